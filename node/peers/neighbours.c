@@ -2,7 +2,6 @@
 #include "neighbours.h"
 
 #include "../process/clock.h"
-#include "known.h"
 #include "protocol/check.h"
 #include "protocol/gossip/membership.h"
 
@@ -14,29 +13,12 @@
 /* Refused connections are logged once in this time. */
 #define REFUSED_EVERY_MS 1000
 
-/* Learnt peers leave room for those that the operator may add, and allies for
- * partners. A few allies are dialled in any case, and pass on the rest. */
-#define PARTNERS_UP_TO (NODE_KEPT_MAX * 5 / 8)
-#define ALLIES_UP_TO (NODE_KEPT_MAX / 2)
-#define ALLIES_MIN 3
-
-/* A peer to stay connected with. */
-struct kept {
-    struct node_address address;
-    bool is_configured; /* Else a reload leaves it. */
-    bool is_learnt;     /* From the ledger, not from the operator. */
-    uint64_t away_ms;   /* A learnt one: since when it is not connected. */
-    uint64_t retry_ms;  /* When to dial it again; 0 while it is connected. */
-    size_t turn;        /* Which of its addresses is tried. */
-};
-
 struct node_neighbours {
     const struct node_given *given;
     struct node_links *links;
     struct assay_membership *membership;
     struct assay_membership_actions actions;
-    struct kept kept[NODE_KEPT_MAX];
-    size_t kept_count;
+    struct node_kept kept;
     struct node_known known;
     struct node_refusals refusals;
     bool is_stopping;
@@ -48,17 +30,6 @@ struct node_neighbours {
 
 /* --- The operator's lists */
 
-static struct kept *find_kept(struct node_neighbours *neighbours,
-                              const struct assay_key *node)
-{
-    for (size_t i = 0; i < neighbours->kept_count; i++) {
-        if (assay_key_equal(&neighbours->kept[i].address.node, node)) {
-            return &neighbours->kept[i];
-        }
-    }
-    return NULL;
-}
-
 static bool is_listed(struct node_neighbours *neighbours,
                       const struct assay_key *node)
 {
@@ -66,7 +37,7 @@ static bool is_listed(struct node_neighbours *neighbours,
 
     return node_list_has_key(&config->allow, node) ||
            node_config_has_mirror(config, node) ||
-           find_kept(neighbours, node) != NULL ||
+           node_kept_find(&neighbours->kept, node) != NULL ||
            node_known_has(&neighbours->known, node);
 }
 
@@ -127,7 +98,8 @@ static void dial(struct node_neighbours *neighbours,
                  const struct assay_peer *peer)
 {
     struct node_address address = {.node = peer->key, .at.port = peer->port};
-    const struct kept *kept = find_kept(neighbours, &peer->key);
+    const struct node_kept_peer *kept =
+        node_kept_find(&neighbours->kept, &peer->key);
 
     memcpy(address.at.host, peer->host, peer->host_len);
     if (kept != NULL && (peer->host_len == 0 ||
@@ -278,36 +250,37 @@ void node_neighbours_message(struct node_neighbours *neighbours,
 
 /* --- The operator's peers */
 
-static void forget(struct node_neighbours *neighbours, struct kept *kept)
+static void forget(struct node_neighbours *neighbours,
+                   struct node_kept_peer *kept)
 {
     struct node_address address = kept->address;
 
-    *kept = neighbours->kept[--neighbours->kept_count];
+    node_kept_remove(&neighbours->kept, kept);
     step_address(neighbours, ASSAY_MEMBERSHIP_REMOVE_STATIC, &address);
 }
 
 /* Whether one more peer can be kept, if need be in place of an ally. */
 static bool find_room(struct node_neighbours *neighbours)
 {
-    const uint64_t active_view = neighbours->given->config->active_view;
-
-    for (size_t i = neighbours->kept_count;
-         i > 0 && neighbours->kept_count + active_view >= NODE_KEPT_MAX; i--) {
-        struct kept *kept = &neighbours->kept[i - 1];
-
-        if (kept->is_learnt &&
-            node_known_is_only_ally(&neighbours->known, &kept->address.node)) {
-            forget(neighbours, kept);
-        }
+    if (neighbours->kept.count + neighbours->given->config->active_view <
+        NODE_KEPT_MAX) {
+        return true;
     }
-    return neighbours->kept_count + active_view < NODE_KEPT_MAX;
+    struct node_kept_peer *ally =
+        node_kept_last_ally(&neighbours->kept, &neighbours->known);
+
+    if (ally != NULL) {
+        forget(neighbours, ally);
+    }
+    return ally != NULL;
 }
 
 enum assay_err node_neighbours_add(struct node_neighbours *neighbours,
                                    const struct node_address *address)
 {
     const struct node_given *given = neighbours->given;
-    struct kept *old = find_kept(neighbours, &address->node);
+    struct node_kept_peer *old =
+        node_kept_find(&neighbours->kept, &address->node);
     struct node_link *link = node_links_to(neighbours->links, &address->node);
 
     if (assay_key_equal(&address->node, &given->key->pair.key)) {
@@ -323,8 +296,8 @@ enum assay_err node_neighbours_add(struct node_neighbours *neighbours,
     if (!find_room(neighbours)) {
         return ASSAY_E_LIMIT;
     }
-    neighbours->kept[neighbours->kept_count++] =
-        (struct kept){.address = *address};
+    neighbours->kept.list[neighbours->kept.count++] =
+        (struct node_kept_peer){.address = *address};
     if (link != NULL) {
         link->is_listed = true;
     }
@@ -336,12 +309,12 @@ enum assay_err node_neighbours_remove(struct node_neighbours *neighbours,
                                       const struct assay_key *node)
 {
     struct node_address address = {.node = *node};
-    struct kept *kept = find_kept(neighbours, node);
+    struct node_kept_peer *kept = node_kept_find(&neighbours->kept, node);
     struct node_link *link = node_links_to(neighbours->links, node);
     bool is_known = kept != NULL || link != NULL;
 
     if (kept != NULL) {
-        *kept = neighbours->kept[--neighbours->kept_count];
+        node_kept_remove(&neighbours->kept, kept);
     }
     /* Membership may know the address of a node that is away. */
     step_address(neighbours, ASSAY_MEMBERSHIP_PART, &address);
@@ -372,7 +345,7 @@ static void keep(struct node_neighbours *neighbours,
     char text[NODE_ADDRESS_TEXT_MAX];
 
     if (err == ASSAY_OK || err == ASSAY_E_EXISTS) {
-        find_kept(neighbours, &address->node)->is_configured = true;
+        node_kept_find(&neighbours->kept, &address->node)->is_configured = true;
         return;
     }
     node_address_format(address, text);
@@ -394,28 +367,10 @@ static bool learnt_address(const struct node_neighbours *neighbours,
                               address_out);
 }
 
-/* Beyond the limits, a node's records still come through the others. */
-static bool is_wanted(const struct node_neighbours *neighbours,
-                      const struct assay_key *node)
-{
-    size_t ally_count = 0;
-
-    if (!node_known_is_only_ally(&neighbours->known, node)) {
-        return neighbours->kept_count < PARTNERS_UP_TO;
-    }
-    for (size_t i = 0; i < neighbours->kept_count; i++) {
-        ally_count += node_known_is_only_ally(
-            &neighbours->known, &neighbours->kept[i].address.node);
-    }
-    return neighbours->kept_count < ALLIES_UP_TO ||
-           (ally_count < ALLIES_MIN &&
-            neighbours->kept_count < PARTNERS_UP_TO + ALLIES_MIN);
-}
-
 static void keep_learnt(struct node_neighbours *neighbours,
                         const struct assay_key *node)
 {
-    struct kept *kept = find_kept(neighbours, node);
+    struct node_kept_peer *kept = node_kept_find(&neighbours->kept, node);
     const size_t turn = kept != NULL ? kept->turn : 0;
     struct node_address address;
 
@@ -424,11 +379,16 @@ static void keep_learnt(struct node_neighbours *neighbours,
          (!kept->is_learnt || node_address_equal(&kept->address, &address)))) {
         return;
     }
-    if ((kept != NULL || is_wanted(neighbours, node)) &&
+    if ((kept != NULL ||
+         node_kept_wants(&neighbours->kept, &neighbours->known, node)) &&
         node_neighbours_add(neighbours, &address) == ASSAY_OK) {
-        kept = find_kept(neighbours, node);
+        kept = node_kept_find(&neighbours->kept, node);
         kept->is_learnt = true;
         kept->turn = turn;
+        kept = node_kept_surplus(&neighbours->kept, &neighbours->known);
+        if (kept != NULL) {
+            forget(neighbours, kept);
+        }
     }
 }
 
@@ -453,8 +413,8 @@ void node_neighbours_configure(struct node_neighbours *neighbours)
     struct assay_membership_event event = {.type = ASSAY_MEMBERSHIP_TICK};
     struct node_link *link = NULL;
 
-    for (size_t i = neighbours->kept_count; i > 0; i--) {
-        struct kept *kept = &neighbours->kept[i - 1];
+    for (size_t i = neighbours->kept.count; i > 0; i--) {
+        struct node_kept_peer *kept = &neighbours->kept.list[i - 1];
 
         if (kept->is_configured && !is_in(peers, &kept->address)) {
             forget(neighbours, kept);
@@ -479,8 +439,9 @@ void node_neighbours_configure(struct node_neighbours *neighbours)
 const struct node_address *
 node_neighbours_kept_at(const struct node_neighbours *neighbours, size_t index)
 {
-    return index < neighbours->kept_count ? &neighbours->kept[index].address
-                                          : NULL;
+    return index < neighbours->kept.count
+               ? &neighbours->kept.list[index].address
+               : NULL;
 }
 
 bool node_neighbours_is_kept(const struct node_neighbours *neighbours,
@@ -499,9 +460,9 @@ const struct node_address *
 node_neighbours_listed_at(const struct node_neighbours *neighbours,
                           size_t index)
 {
-    for (size_t i = 0; i < neighbours->kept_count; i++) {
-        if (!neighbours->kept[i].is_learnt && index-- == 0) {
-            return &neighbours->kept[i].address;
+    for (size_t i = 0; i < neighbours->kept.count; i++) {
+        if (!neighbours->kept.list[i].is_learnt && index-- == 0) {
+            return &neighbours->kept.list[i].address;
         }
     }
     return NULL;
@@ -513,10 +474,10 @@ node_neighbours_named_at(const struct node_neighbours *neighbours, size_t index)
     const struct node_config *config = neighbours->given->config;
     const struct store_known_nodes *known = &neighbours->known.nodes;
 
-    if (index < neighbours->kept_count) {
-        return &neighbours->kept[index].address.node;
+    if (index < neighbours->kept.count) {
+        return &neighbours->kept.list[index].address.node;
     }
-    index -= neighbours->kept_count;
+    index -= neighbours->kept.count;
     if (index < known->count) {
         return &known->list[index].key;
     }
@@ -535,8 +496,8 @@ static void drop_unknown(struct node_neighbours *neighbours)
 {
     struct node_link *link = NULL;
 
-    for (size_t i = neighbours->kept_count; i > 0; i--) {
-        const struct kept *kept = &neighbours->kept[i - 1];
+    for (size_t i = neighbours->kept.count; i > 0; i--) {
+        const struct node_kept_peer *kept = &neighbours->kept.list[i - 1];
         const struct assay_key node = kept->address.node;
 
         if (kept->is_learnt && !node_known_has(&neighbours->known, &node)) {
@@ -560,7 +521,8 @@ void node_neighbours_learn(struct node_neighbours *neighbours,
 }
 
 /* Adding a peer again ends membership's rest. */
-static void dial_next(struct node_neighbours *neighbours, struct kept *kept)
+static void dial_next(struct node_neighbours *neighbours,
+                      struct node_kept_peer *kept)
 {
     struct node_address next;
 
@@ -575,8 +537,8 @@ static void dial_next(struct node_neighbours *neighbours, struct kept *kept)
 }
 
 /* Returns when it is due again. */
-static uint64_t retry(struct node_neighbours *neighbours, struct kept *kept,
-                      uint64_t now_ms)
+static uint64_t retry(struct node_neighbours *neighbours,
+                      struct node_kept_peer *kept, uint64_t now_ms)
 {
     const struct node_link *link =
         node_links_to(neighbours->links, &kept->address.node);
@@ -616,8 +578,8 @@ uint64_t node_neighbours_work(struct node_neighbours *neighbours)
     if (node_known_expire(&neighbours->known, now_ms)) {
         drop_unknown(neighbours);
     }
-    for (size_t i = 0; i < neighbours->kept_count; i++) {
-        struct kept *kept = &neighbours->kept[i];
+    for (size_t i = 0; i < neighbours->kept.count; i++) {
+        struct node_kept_peer *kept = &neighbours->kept.list[i];
 
         if (kept->is_learnt ||
             (kept->is_configured &&

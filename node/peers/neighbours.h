@@ -10,14 +10,11 @@
 #ifndef ASSAY_NODE_PEERS_NEIGHBOURS_H
 #define ASSAY_NODE_PEERS_NEIGHBOURS_H
 
+#include "kept.h"
 #include "links.h"
 #include "protocol/gossip_limits.h"
 #include "refusals.h"
 #include "store/teams/known_nodes.h"
-
-/* Peers that the operator can list. With the neighbours that membership looks
- * for, they make ASSAY_ACTIVE_MAX. */
-#define NODE_KEPT_MAX ASSAY_ACTIVE_MAX
 
 struct node_neighbours; /* Opaque. */
 
