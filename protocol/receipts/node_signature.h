@@ -1,8 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * node_signature.h - signatures by a node's key (RECORDS 14.1). That key
- * is for X25519, and the same secret number is an Ed25519 key, as in XEdDSA. So
+ * is for X25519, and the same secret number is an Ed25519 key. So
  * the desk records that name a node also say whose signature it is.
+ *
+ * This is not XEdDSA: the key keeps its sign bit, since a receipt carries it,
+ * and the nonce is not random. docs/operators/threat-model.md says why one key
+ * may serve both purposes.
  */
 #ifndef ASSAY_PROTOCOL_RECEIPTS_NODE_SIGNATURE_H
 #define ASSAY_PROTOCOL_RECEIPTS_NODE_SIGNATURE_H

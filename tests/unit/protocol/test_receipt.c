@@ -4,7 +4,10 @@
 #include "history.h"
 #include "protocol/channel/noise.h"
 #include "protocol/hash.h"
+#include "protocol/receipts/node_signature.h"
 #include "testing.h"
+
+#include <sodium.h>
 
 static uint8_t ids[ASSAY_RECEIPT_IDS_MAX * ASSAY_ID_SIZE];
 static uint8_t space[ASSAY_RECEIPT_MAX];
@@ -148,11 +151,34 @@ static void the_root_is_that_of_rfc_6962(void **state)
     history_free(chance);
 }
 
+/* Computed with plain integers, and verified with OpenSSL. The key's sign bit
+ * is set, which XEdDSA would clear. */
+static void a_node_signature_has_its_known_value(void **state)
+{
+    uint8_t secret[ASSAY_KEY_SIZE];
+    uint8_t signature[ASSAY_SIGNATURE_SIZE];
+    char hex[2 * ASSAY_SIGNATURE_SIZE + 1];
+    struct assay_key key;
+
+    (void)state;
+    memset(secret, 3, sizeof(secret));
+    assay_node_signing_key(secret, &key);
+    assay_node_sign(secret, assay_bytes_of("A receipt."), signature);
+    assert_string_equal(
+        sodium_bin2hex(hex, sizeof(hex), key.bytes, sizeof(key.bytes)),
+        "5f863f6e46f6c891ead8d9911b5963f509f4fd0a8d97cd839d255c5a6585fed4");
+    assert_string_equal(
+        sodium_bin2hex(hex, sizeof(hex), signature, sizeof(signature)),
+        "5d460ed5ca151947bb74a48014ec9d8c36f7988b9fdf9ae8f1554df7aa470cac"
+        "4651cef4b7a6b6f91d92563291acce8d2c40e91db2d653f92c6c88b8745da909");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_part_shows_whose_receipt_it_is),
         cmocka_unit_test(no_byte_of_a_part_can_change_or_go),
+        cmocka_unit_test(a_node_signature_has_its_known_value),
         cmocka_unit_test(the_root_is_that_of_rfc_6962),
     };
 
