@@ -4,11 +4,15 @@
 #include <stdlib.h>
 
 #include "../client.h"
+#include "../optional_ledger.h"
 #include "../partners/rooms.h"
 #include "../render/json.h"
 #include "../report.h"
 #include "../terminal/lines.h"
 #include "formats/text/display.h"
+#include "protocol/rules/holding.h"
+#include "store/chain/chain.h"
+#include "store/teams/follows.h"
 
 #define VERSION_SIZE 32
 
@@ -18,6 +22,8 @@ struct listing {
     json_t *list; /* NULL: for people. */
     json_t *refused;
     size_t count;
+    struct store_view *view; /* NULL if the ledger can't be read. */
+    struct store_teams teams;
 };
 
 static const char *state_name(uint64_t state)
@@ -94,7 +100,10 @@ static void print_absence(const struct assay_control_peer *peer)
 {
     char heard[FMT_TIME_MAX];
 
-    if (peer->why.len > 0) {
+    if (assay_bytes_equal(peer->why, assay_bytes_of("peer: done: stopping"))) {
+        cli_term_entry(stdout,
+                       "  reason:", assay_bytes_of("the peer has shut down"));
+    } else if (peer->why.len > 0) {
         cli_term_entry(stdout, "  reason:", peer->why);
     }
     if (peer->heard_s > 0) {
@@ -102,6 +111,34 @@ static void print_absence(const struct assay_control_peer *peer)
         (void)printf("  last heard %s\n", heard);
     } else {
         (void)printf("  never heard\n");
+    }
+}
+
+/* A web server in front passes on no port. */
+static struct assay_bytes without_port_0(struct assay_bytes at)
+{
+    if (at.len > 2 && memcmp(at.data + at.len - 2, ":0", 2) == 0) {
+        at.len -= 2;
+    }
+    return at;
+}
+
+/* The followed teams that call a node their own. */
+static void print_desks(const struct listing *listing,
+                        const struct assay_key *node)
+{
+    for (size_t i = 0; i < listing->teams.count; i++) {
+        const struct assay_id *team = &listing->teams.ids[i];
+        struct assay_validity *validity = NULL;
+        bool has = false;
+
+        if (store_view_validity(listing->view, &validity) == ASSAY_OK &&
+            assay_desk_has_node(store_view_logs(listing->view), validity, team,
+                                node, &has) == ASSAY_OK &&
+            has) {
+            (void)printf("  desk: ");
+            cli_term_line(stdout, store_team_name(listing->view, team));
+        }
     }
 }
 
@@ -125,7 +162,7 @@ static void print_peer(const struct assay_control_peer *peer)
     if (!is_away) {
         (void)printf("%s records in, %s out, ", in, out);
     }
-    cli_term_line(stdout, peer->at);
+    cli_term_line(stdout, without_port_0(peer->at));
     if (version_of(peer->agent, version)) {
         (void)printf("  version %s\n", version);
     }
@@ -159,7 +196,8 @@ static void show_refused(struct listing *listing,
     (void)fflush(stdout);
     cli_note("A node at %.*s was refused on %s. To let it connect: assay peer "
              "add %s",
-             (int)peer->at.len, (const char *)peer->at.data, heard, node);
+             (int)without_port_0(peer->at).len, (const char *)peer->at.data,
+             heard, node);
 }
 
 /* These are in the ledger, so they can be shown without a node. */
@@ -197,9 +235,31 @@ static enum cli_exit list(struct cli_client *client, struct listing *listing)
                 add_json(listing, &answer.as.peer);
             } else {
                 print_peer(&answer.as.peer);
+                print_desks(listing, &answer.as.peer.node);
             }
         }
     }
+    return code;
+}
+
+static enum cli_exit list_with_desks(const struct cli_context *context,
+                                     struct cli_client *client,
+                                     struct listing *listing)
+{
+    const struct store_teams none = {NULL, 0};
+    struct store_ledger *ledger = cli_optional_ledger_open(context);
+
+    if (ledger == NULL ||
+        store_view_begin(ledger, STORE_NOW, &listing->view) != ASSAY_OK ||
+        store_followed_teams(ledger, listing->view, &none, 0,
+                             &listing->teams) != ASSAY_OK) {
+        listing->teams.count = 0;
+    }
+    const enum cli_exit code = list(client, listing);
+
+    store_teams_clear(&listing->teams);
+    store_view_end(listing->view);
+    store_ledger_close(ledger);
     return code;
 }
 
@@ -220,7 +280,8 @@ static enum cli_exit run(struct cli_context *context,
         listing.list = fmt_doc_list(&listing.doc);
         listing.refused = fmt_doc_list(&listing.doc);
     }
-    code = list(client, &listing);
+    code = context->json ? list(client, &listing)
+                         : list_with_desks(context, client, &listing);
     cli_client_close(client);
     if (context->json && code == CLI_DONE) {
         json_t *document = fmt_doc_begin(&listing.doc, "assay-peers/1");
