@@ -251,7 +251,8 @@ static void allow_reading(long rules, const char *path)
                   &rule, 0);
 }
 
-/* The paths in also stay readable. The exception is optional. */
+/* The paths in also stay readable. The exceptions are optional, and end with
+ * one that allows nothing. */
 static bool hide_files(const char *const *also,
                        const struct landlock_path_beneath_attr *exception)
 {
@@ -267,7 +268,7 @@ static bool hide_files(const char *const *also,
     for (const char *const *path = readable; *path != NULL; path++) {
         allow_reading(rules, *path);
     }
-    if (exception != NULL) {
+    for (; exception != NULL && exception->allowed_access != 0; exception++) {
         (void)syscall(SYS_landlock_add_rule, rules, LANDLOCK_RULE_PATH_BENEATH,
                       exception, 0);
     }
@@ -319,11 +320,11 @@ static bool reopen_input(const char *path)
 static int confine_program(void *context)
 {
     struct task *task = context;
-    const struct landlock_path_beneath_attr output = {
-        LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_WRITE_FILE,
-        JOB_OUTPUT_FD};
+    const struct landlock_path_beneath_attr output[2] = {
+        {LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_WRITE_FILE,
+         JOB_OUTPUT_FD}};
     const struct landlock_path_beneath_attr *exception =
-        task->job != NULL ? &output : NULL;
+        task->job != NULL ? output : NULL;
 
     if ((task->file != NULL && !reopen_input(task->file)) || clearenv() != 0 ||
         !filter_calls(task) ||
@@ -553,7 +554,7 @@ enum assay_err system_sandbox_enter(void)
 }
 
 enum assay_err system_sandbox_enter_server(const char *const *paths,
-                                           size_t log_max)
+                                           const char *listed, size_t log_max)
 {
     struct task task = {.has_threads = true, .is_server = true};
     const enum assay_err err = make_filter(&task, denied_to_programs, false);
@@ -564,10 +565,14 @@ enum assay_err system_sandbox_enter_server(const char *const *paths,
     (void)setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
     (void)setrlimit(RLIMIT_FSIZE, &(struct rlimit){log_max, log_max});
     (void)signal(SIGXFSZ, SIG_IGN);
-    const struct landlock_path_beneath_attr sockets = {
-        LANDLOCK_ACCESS_FS_MAKE_SOCK, open(".", O_PATH | O_CLOEXEC)};
+    struct landlock_path_beneath_attr rules[3] = {
+        {LANDLOCK_ACCESS_FS_MAKE_SOCK, open(".", O_PATH | O_CLOEXEC)}};
 
-    return clearenv() == 0 && filter_calls(&task) && hide_files(paths, &sockets)
+    if (listed != NULL) {
+        rules[1].allowed_access = LANDLOCK_ACCESS_FS_READ_DIR;
+        rules[1].parent_fd = open(listed, O_PATH | O_CLOEXEC);
+    }
+    return clearenv() == 0 && filter_calls(&task) && hide_files(paths, rules)
                ? ASSAY_OK
                : ASSAY_E_UNSAFE;
 }

@@ -76,8 +76,10 @@ ASSAY_MUST_CHECK enum assay_err system_sandbox_enter(void);
 
 /* The same before a server's program replaces this process. It has no limit of
  * memory, may read paths, which end with NULL, and may listen on a Unix socket
- * in the current folder. Of what it writes, log_max bytes are kept. */
+ * in the current folder. Of what it writes, log_max bytes are kept. Unless
+ * listed is NULL, it may see the names in and below that folder. */
 ASSAY_MUST_CHECK enum assay_err
-system_sandbox_enter_server(const char *const *paths, size_t log_max);
+system_sandbox_enter_server(const char *const *paths, const char *listed,
+                            size_t log_max);
 
 #endif

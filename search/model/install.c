@@ -15,6 +15,8 @@
 #include <unistd.h>
 
 #define HUB "https://huggingface.co"
+/* The commit that has the files with the hashes below. */
+#define REVISION "e8f8c211226b894fcb81acc59f3b34ba3efd5f42"
 #define STANDARD_SIZE 194798848
 #define STALL_S 300L
 #define REDIRECTS_MAX 10
@@ -75,7 +77,7 @@ static void get_rest(struct system_http *http, struct download *download,
         .hooks = {.context = download, .body = take_bytes, .progress = tell}};
 
     (void)snprintf(url, sizeof(url),
-                   "%s/" SEARCH_STANDARD_MODEL "/resolve/main/%s",
+                   "%s/" SEARCH_STANDARD_MODEL "/resolve/" REVISION "/%s",
                    hub != NULL ? hub : HUB, download->part->name);
     system_http_send(http, &request, response_out);
 }

@@ -77,10 +77,28 @@ static void list_readable(const struct search_choice *choice,
     paths_out[count] = NULL;
 }
 
+/* llama.cpp's own releases have a library for each sort of CPU, and list their
+ * folder to find them. Gives that folder, or NULL for other builds. */
+static const char *folder_to_list(const char *const *paths,
+                                  char folder_out[PATH_MAX])
+{
+    for (; *paths != NULL; paths++) {
+        const char *name = strstr(*paths, "/libggml-cpu-");
+
+        if (name != NULL) {
+            (void)snprintf(folder_out, PATH_MAX, "%.*s/", (int)(name - *paths),
+                           *paths);
+            return folder_out;
+        }
+    }
+    return NULL;
+}
+
 static int confine(void *context)
 {
     const struct search_choice *choice = context;
     const char *paths[PATHS_MAX];
+    char folder[PATH_MAX];
     char program[PATH_MAX];
 
     if (realpath(choice->program, program) == NULL) {
@@ -91,7 +109,8 @@ static int confine(void *context)
     (void)close(FOLDER_FD);
     (void)close(LOCK_FD);
     (void)!nice(NICENESS);
-    if (system_sandbox_enter_server(paths, LOG_MAX) != ASSAY_OK) {
+    if (system_sandbox_enter_server(paths, folder_to_list(paths, folder),
+                                    LOG_MAX) != ASSAY_OK) {
         (void)dprintf(
             STDERR_FILENO,
             "confining it needs libseccomp2, and Linux 5.13 with Landlock\n");
