@@ -3,6 +3,7 @@
 
 #include "protocol/text.h"
 #include "store/handle.h"
+#include "store/memo.h"
 #include "system/array.h"
 
 #include <pthread.h>
@@ -12,6 +13,15 @@
 
 #define MINUTE_S UINT64_C(60)
 #define HOUR_S UINT64_C(3600)
+
+#define MEMO "conditions"
+
+/* So soon after a start, a part may report no fault because it hasn't tried
+ * yet. Later, any report ends what is remembered of its kind. */
+#define STARTING_S (2 * MINUTE_S)
+
+/* Some parts report only faults, or have been turned off. */
+#define REMEMBERED_S (2 * HOUR_S)
 
 #define SEPARATORS " \t\n,"
 
@@ -119,7 +129,18 @@ struct board {
     struct store_kept kept;
     pthread_mutex_t lock;
     struct workflow_conditions of_kind[WORKFLOW_CONDITION_COUNT];
+    struct workflow_conditions remembered[WORKFLOW_CONDITION_COUNT];
     bool is_ignored[WORKFLOW_CONDITION_COUNT];
+    uint64_t started_s;
+    bool has_settled;
+};
+
+/* By name, since an upgrade may renumber the kinds. */
+struct memo_entry {
+    uint64_t since_s;
+    struct assay_id desk;
+    char name[32];
+    char subject[ASSAY_ID_TEXT_MAX];
 };
 
 static struct board *board_of(struct store_ledger *ledger)
@@ -134,17 +155,18 @@ static void free_board(struct store_kept *kept)
 
     for (size_t i = 0; i < WORKFLOW_CONDITION_COUNT; i++) {
         free(board->of_kind[i].list);
+        free(board->remembered[i].list);
     }
     (void)pthread_mutex_destroy(&board->lock);
     free(board);
 }
 
-static const struct workflow_condition *
+static struct workflow_condition *
 find(const struct workflow_conditions *conditions,
      const struct workflow_condition *wanted)
 {
     for (size_t i = 0; i < conditions->count; i++) {
-        const struct workflow_condition *other = &conditions->list[i];
+        struct workflow_condition *other = &conditions->list[i];
 
         if (assay_id_equal(&other->desk, &wanted->desk) &&
             strcmp(other->subject, wanted->subject) == 0) {
@@ -169,6 +191,18 @@ static void clean(char *text)
     }
 }
 
+/* WORKFLOW_CONDITION_COUNT for an unknown name. */
+static size_t kind_of(struct assay_bytes name)
+{
+    size_t kind = 0;
+
+    while (kind < WORKFLOW_CONDITION_COUNT &&
+           !assay_bytes_equal(name, assay_bytes_of(kinds[kind].words.name))) {
+        kind++;
+    }
+    return kind;
+}
+
 /* Marks the kinds that a text names. False if it has another word, too. */
 static bool read_names(const char *names, bool *is_named)
 {
@@ -178,13 +212,8 @@ static bool read_names(const char *names, bool *is_named)
          names += strspn(names, SEPARATORS)) {
         const struct assay_bytes word = {(const uint8_t *)names,
                                          strcspn(names, SEPARATORS)};
-        size_t kind = 0;
+        const size_t kind = kind_of(word);
 
-        while (
-            kind < WORKFLOW_CONDITION_COUNT &&
-            !assay_bytes_equal(word, assay_bytes_of(kinds[kind].words.name))) {
-            kind++;
-        }
         if (kind < WORKFLOW_CONDITION_COUNT) {
             is_named[kind] = true;
         } else {
@@ -195,12 +224,106 @@ static bool read_names(const char *names, bool *is_named)
     return are_known;
 }
 
+static enum assay_err remember(struct board *board, struct memo_entry *entry)
+{
+    entry->name[sizeof(entry->name) - 1] = '\0';
+    const size_t kind = kind_of(assay_bytes_of(entry->name));
+
+    if (kind == WORKFLOW_CONDITION_COUNT) {
+        return ASSAY_OK;
+    }
+    struct workflow_conditions *some = &board->remembered[kind];
+    struct workflow_condition condition = {
+        .kind = (enum workflow_condition_kind)kind,
+        .desk = entry->desk,
+        .since_s = entry->since_s};
+
+    memcpy(condition.subject, entry->subject, sizeof(condition.subject) - 1);
+    return SYSTEM_ARRAY_PUSH(some->list, some->count, &condition);
+}
+
+static void load_memo(struct store_ledger *ledger, struct board *board)
+{
+    struct assay_buffer memo = {0};
+    struct memo_entry entry;
+    bool goes_on = store_memo_load(ledger, MEMO, &memo);
+
+    for (size_t at = 0; goes_on && at + sizeof(entry) <= memo.len;
+         at += sizeof(entry)) {
+        memcpy(&entry, memo.data + at, sizeof(entry));
+        goes_on = remember(board, &entry) == ASSAY_OK;
+    }
+    assay_buffer_clear(&memo);
+}
+
+static void add_to_memo(struct assay_buffer *memo,
+                        const struct workflow_conditions *conditions)
+{
+    for (size_t i = 0; i < conditions->count; i++) {
+        const struct workflow_condition *condition = &conditions->list[i];
+        struct memo_entry entry;
+
+        memset(&entry, 0, sizeof(entry));
+        entry.since_s = condition->since_s;
+        entry.desk = condition->desk;
+        (void)snprintf(entry.name, sizeof(entry.name), "%s",
+                       kinds[condition->kind].words.name);
+        (void)snprintf(entry.subject, sizeof(entry.subject), "%s",
+                       condition->subject);
+        SYSTEM_ARRAY_ADD(memo, entry);
+    }
+}
+
+static void keep_earlier_time(struct board *board,
+                              struct workflow_condition *condition)
+{
+    struct workflow_conditions *remembered =
+        &board->remembered[condition->kind];
+    struct workflow_condition *recalled = find(remembered, condition);
+    const struct workflow_condition *old =
+        recalled != NULL ? recalled
+                         : find(&board->of_kind[condition->kind], condition);
+
+    if (old != NULL && old->since_s < condition->since_s) {
+        condition->since_s = old->since_s;
+    }
+    if (recalled != NULL) {
+        *recalled = remembered->list[--remembered->count];
+    }
+}
+
+static enum assay_err read_board(struct store_ledger *ledger,
+                                 bool wants_remembered,
+                                 struct workflow_conditions *conditions)
+{
+    struct board *board = board_of(ledger);
+    enum assay_err err = ASSAY_OK;
+
+    if (board == NULL) {
+        return ASSAY_OK;
+    }
+    (void)pthread_mutex_lock(&board->lock);
+    for (size_t kind = 0; kind < WORKFLOW_CONDITION_COUNT; kind++) {
+        const struct workflow_conditions *some =
+            wants_remembered ? &board->remembered[kind] : &board->of_kind[kind];
+        const size_t count = board->is_ignored[kind] ? 0 : some->count;
+
+        for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
+            err = SYSTEM_ARRAY_PUSH(conditions->list, conditions->count,
+                                    &some->list[i]);
+        }
+    }
+    (void)pthread_mutex_unlock(&board->lock);
+    return err;
+}
+
 void workflow_conditions_attach(struct store_ledger *ledger)
 {
     struct board *board = calloc(1, sizeof(*board));
 
     if (board != NULL) {
         board->kept.free = free_board;
+        load_memo(ledger, board);
         (void)pthread_mutex_init(&board->lock, NULL);
         store_ledger_attach(ledger, STORE_ATTACHED_CONDITIONS, &board->kept);
     }
@@ -239,18 +362,16 @@ void workflow_conditions_replace(struct store_ledger *ledger,
         condition.kind = kind;
         clean(condition.detail);
         clean(condition.subject);
-        const struct workflow_condition *old =
-            find(&board->of_kind[kind], &condition);
-
-        if (old != NULL && old->since_s < condition.since_s) {
-            condition.since_s = old->since_s;
-        }
+        keep_earlier_time(board, &condition);
         if (find(&kept, &condition) == NULL) {
             err = SYSTEM_ARRAY_PUSH(kept.list, kept.count, &condition);
         }
     }
     free(board->of_kind[kind].list);
     board->of_kind[kind] = kept;
+    if (board->has_settled) {
+        board->remembered[kind].count = 0;
+    }
     (void)pthread_mutex_unlock(&board->lock);
 }
 
@@ -269,24 +390,45 @@ void workflow_conditions_ignore(struct store_ledger *ledger, const char *names)
 enum assay_err workflow_conditions_read(struct store_ledger *ledger,
                                         struct workflow_conditions *conditions)
 {
+    return read_board(ledger, false, conditions);
+}
+
+enum assay_err
+workflow_conditions_read_remembered(struct store_ledger *ledger,
+                                    struct workflow_conditions *conditions)
+{
+    return read_board(ledger, true, conditions);
+}
+
+void workflow_conditions_save(struct store_ledger *ledger, uint64_t now_s)
+{
     struct board *board = board_of(ledger);
-    enum assay_err err = ASSAY_OK;
+    struct assay_buffer memo = {0};
+    struct assay_buffer saved = {0};
 
     if (board == NULL) {
-        return ASSAY_OK;
+        return;
     }
     (void)pthread_mutex_lock(&board->lock);
+    if (board->started_s == 0) {
+        board->started_s = now_s;
+    }
+    board->has_settled = now_s >= board->started_s + STARTING_S;
     for (size_t kind = 0; kind < WORKFLOW_CONDITION_COUNT; kind++) {
-        const struct workflow_conditions *some = &board->of_kind[kind];
-        const size_t count = board->is_ignored[kind] ? 0 : some->count;
-
-        for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
-            err = SYSTEM_ARRAY_PUSH(conditions->list, conditions->count,
-                                    &some->list[i]);
+        if (now_s >= board->started_s + REMEMBERED_S) {
+            board->remembered[kind].count = 0;
         }
+        add_to_memo(&memo, &board->of_kind[kind]);
+        add_to_memo(&memo, &board->remembered[kind]);
     }
     (void)pthread_mutex_unlock(&board->lock);
-    return err;
+    (void)store_memo_load(ledger, MEMO, &saved);
+    if (!assay_bytes_equal(assay_buffer_bytes(&memo),
+                           assay_buffer_bytes(&saved))) {
+        store_memo_save(ledger, MEMO, assay_buffer_bytes(&memo));
+    }
+    assay_buffer_clear(&memo);
+    assay_buffer_clear(&saved);
 }
 
 bool workflow_conditions_are_names(const char *names)

@@ -12,6 +12,10 @@
  * does it disturb people. To add a kind, give it a row in conditions.c and in
  * docs/operators/operations.md.
  *
+ * A memo carries the conditions' times over a restart. They are then only
+ * *remembered*: nobody is shown them, but one that is set again gets its time
+ * back.
+ *
  * All functions work on any thread, and do nothing for a ledger without a list.
  */
 #ifndef ASSAY_WORKFLOW_CONDITIONS_H
@@ -92,6 +96,16 @@ void workflow_conditions_ignore(struct store_ledger *ledger, const char *names);
 ASSAY_MUST_CHECK
 enum assay_err workflow_conditions_read(struct store_ledger *ledger,
                                         struct workflow_conditions *conditions);
+
+/* The same for those that are only remembered. They have no details. */
+ASSAY_MUST_CHECK
+enum assay_err
+workflow_conditions_read_remembered(struct store_ledger *ledger,
+                                    struct workflow_conditions *conditions);
+
+/* Updates the memo, and forgets what has not come back since the restart. One
+ * job calls it every few seconds. */
+void workflow_conditions_save(struct store_ledger *ledger, uint64_t now_s);
 
 /* Whether each word of a text is the name of a kind. */
 bool workflow_conditions_are_names(const char *names);

@@ -19,6 +19,9 @@
  * long as the wipe was. */
 #define WIPE_PAUSE_FACTOR 20
 
+/* A server that loads its model answers 503 meanwhile. */
+#define MODEL_BUSY_MAX_S 60
+
 static void report_failure(struct node_job_run *run)
 {
     struct node_indexing *indexing = run->state;
@@ -42,6 +45,21 @@ static void report_failure(struct node_job_run *run)
                     indexing->is_model_logged ? indexing->model_trouble : NULL);
 }
 
+static bool stays_busy(struct node_indexing *indexing)
+{
+    const uint64_t now_s = node_clock_wall_s();
+
+    if (indexing->embedding.err != ASSAY_E_BUSY ||
+        indexing->embedding.made_count > 0) {
+        indexing->model_busy_s = 0;
+        return false;
+    }
+    if (indexing->model_busy_s == 0) {
+        indexing->model_busy_s = now_s;
+    }
+    return now_s >= indexing->model_busy_s + MODEL_BUSY_MAX_S;
+}
+
 /* A failure of the model is logged once, and delays nothing else. */
 static void embed(struct node_job_run *run)
 {
@@ -61,7 +79,11 @@ static void embed(struct node_job_run *run)
             embedding->err != ASSAY_E_STOPPED) {
             search_server_set_resting(&model, true);
         }
-        if (embedding->made_count > 0) {
+        if (stays_busy(indexing) && indexing->model_trouble[0] == '\0') {
+            (void)snprintf(indexing->model_trouble,
+                           sizeof(indexing->model_trouble),
+                           "its server stays busy or unavailable");
+        } else if (embedding->made_count > 0) {
             indexing->model_trouble[0] = '\0';
         } else if (search_server_is_resting(&model) &&
                    indexing->model_trouble[0] == '\0') {

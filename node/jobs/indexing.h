@@ -14,6 +14,7 @@ struct node_indexing {
     struct search_update follow;
     struct search_embedding embedding;
     char model_trouble[SEARCH_MODEL_DETAIL_SIZE];
+    uint64_t model_busy_s; /* Since when; 0 if it is not. */
     bool is_model_logged;
     uint64_t next_wipe_ms;
     enum assay_err err;

@@ -311,6 +311,12 @@ void node_monitor_run(struct node_job_run *run)
     node_job_report(run, WORKFLOW_SANDBOX,
                     system_sandbox_is_available() ? NULL : "");
     look_at_network(&survey);
+    node_monitor_save(run);
+}
+
+void node_monitor_save(struct node_job_run *run)
+{
+    workflow_conditions_save(run->ledger, node_clock_wall_s());
 }
 
 void node_monitor_publish(const void *state, struct node_job_shared *shared)

@@ -20,6 +20,7 @@ struct node_monitor {
 
 void node_monitor_prepare(void *state, const struct node_job_shared *shared);
 void node_monitor_run(struct node_job_run *run);
+void node_monitor_save(struct node_job_run *run);
 void node_monitor_publish(const void *state, struct node_job_shared *shared);
 
 #endif

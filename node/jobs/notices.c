@@ -12,6 +12,9 @@
 /* A mail that failed is tried again sooner, unless its address has gone. */
 #define MAIL_FORGOTTEN_S 7200
 
+/* A desk's members get their mails within so long of each other. */
+#define JUST_BEFORE_S 30
+
 static bool goes_on(void *context, uint64_t done, uint64_t total)
 {
     const struct node_sender *sender = context;
@@ -57,19 +60,44 @@ static void log_failure(const struct node_job_run *run,
     node_log_end(&line);
 }
 
-/* A refusal is about one address, and says nothing of the mail server. */
+static bool is_guest(struct store_ledger *ledger, const struct assay_id *team)
+{
+    struct store_view *view = NULL;
+    const bool is_one =
+        store_view_begin(ledger, STORE_NOW, &view) == ASSAY_OK &&
+        store_hosted_is_guest(view, team);
+
+    store_view_end(view);
+    return is_one;
+}
+
+/* Whether a refusal says nothing of the mail server: a test may go to a
+ * mistyped address, a guest must not raise the server's alarm, or the server
+ * has taken another mail since about the first attempt. */
+static bool blames_address(const struct node_job_run *run,
+                           const struct web_notice *notice)
+{
+    const struct node_notices *notices = run->state;
+
+    return notice->channel.wants_test || is_guest(run->ledger, &notice->team) ||
+           (notices->does_mail_work &&
+            (notice->channel.attempt_count > 1 ||
+             node_clock_wall_s() < notices->mailed_s + JUST_BEFORE_S));
+}
+
 static void report_mail(const struct node_job_run *run,
                         const struct node_sender *sender)
 {
     const enum notice_failure failure = sender->result.failure;
+    struct node_notices *notices = run->state;
 
-    if (!notice_channel_is_webhook(&sender->notice.channel) &&
-        failure != NOTICE_REFUSED) {
-        struct node_notices *notices = run->state;
-
-        notices->mailed_s = node_clock_wall_s();
-        node_job_report(run, WORKFLOW_MAIL, notice_failure_name(failure));
+    if (notice_channel_is_webhook(&sender->notice.channel) ||
+        (failure == NOTICE_REFUSED && blames_address(run, &sender->notice))) {
+        return;
     }
+    notices->does_mail_work = failure == NOTICE_DELIVERED;
+    notices->mailed_s = node_clock_wall_s();
+    node_job_report(run, WORKFLOW_MAIL, notice_failure_name(failure));
 }
 
 /* Saves the result of a sender that has ended or was told to. */
@@ -189,7 +217,8 @@ void node_notices_run(struct node_job_run *run)
     struct assay_buffer desks = {0};
 
     collect_all(run);
-    if (query.now_s > notices->mailed_s + MAIL_FORGOTTEN_S) {
+    if (notices->mailed_s != 0 &&
+        query.now_s > notices->mailed_s + MAIL_FORGOTTEN_S) {
         node_job_report(run, WORKFLOW_MAIL, NULL);
     }
     list_open_desks(run->ledger, &desks);

@@ -37,6 +37,7 @@ struct node_sender {
 struct node_notices {
     struct node_notice_settings settings;
     struct web_desk *desk;
+    bool does_mail_work;
     uint64_t mailed_s; /* When a mail was last tried. */
     uint64_t looked_s;
     size_t run_count;

@@ -149,6 +149,7 @@ const struct node_job node_jobs[] = {
      .is_enabled = is_server,
      .prepare = node_monitor_prepare,
      .run = node_monitor_run,
+     .finish = node_monitor_save,
      .publish = node_monitor_publish},
 
     /* These three go by the wall clock, and mostly find that nothing is due. */

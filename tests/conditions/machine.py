@@ -42,6 +42,28 @@ def a_disk_is_nearly_full(folder, start):
     unmount(desk)
 
 
+def a_restart_keeps_the_time_of_what_is_still_wrong(folder, start):
+    desk = Ledger(folder, "desk")
+    desk.path.mkdir(parents=True)
+    mount("-t", "tmpfs", "-o", "mode=700,size=200m", "none", desk)
+    clock = Clock(desk.folder)
+    desk.env = clock.env
+    node = start(desk.init())
+    node.wait_for_condition("disk-low")
+    node.end()
+    clock.set(HOUR_S)
+    node = start(desk)
+    same(node.wait_for_condition("disk-low")["is_lasting"], True)
+    mount("-o", "remount,size=2g", desk)
+    node.wait_for_condition("disk-low", False)
+    node.end()
+    mount("-o", "remount,size=200m", desk)
+    node = start(desk)
+    same(node.wait_for_condition("disk-low")["is_lasting"], False)
+    node.end()
+    unmount(desk)
+
+
 def backups_fail_and_grow_old(folder, start):
     desk = new_desk(folder)
     clock = Clock(desk.folder)
@@ -124,5 +146,6 @@ def a_reader_holds_up_an_erasure(folder, start):
     node.end()
 
 
-main([a_disk_is_nearly_full, backups_fail_and_grow_old, the_sandbox_lacks_its_library,
+main([a_disk_is_nearly_full, a_restart_keeps_the_time_of_what_is_still_wrong,
+      backups_fail_and_grow_old, the_sandbox_lacks_its_library,
       saved_files_are_missing, the_index_cannot_be_written, a_reader_holds_up_an_erasure])

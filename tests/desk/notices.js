@@ -14,6 +14,7 @@ import { scratch, source, startProgram } from "../driver/programs.js";
 import { client, draft, foundAt, founding, hire, logIn, refuses } from "./support.js";
 
 const NAME = "Häfen `<!channel>` @all =?utf-8?q?x?= 港の新聞港の新聞港の新聞";
+const ALARM = /Trouble on the server/;
 const PRIVATE = "[network]\nprivate-links = yes";
 
 // libcurl takes this name to the loopback, but Assay demands TLS for it.
@@ -210,6 +211,42 @@ await check("mail needs a server, TLS and the right password", async () => {
     assert.equal(await failure(), expected);
     await condition(host.ledger, "mail", expected !== null);
   }
+});
+
+const cleo = await hire(harbor, "Cleo", "checker");
+
+await check("a relay that refuses notices is a condition", async () => {
+  const listed = () => host.ledger.json("status").conditions.find(({ name }) => name === "mail");
+  fs.writeFileSync(file("refuse"), "");
+  await restart(PLAIN);
+  await draft(cleo, "The relay is shut.");
+  assert.equal((await inTime("the refusal", listed)).detail, "refused");
+  fs.rmSync(file("refuse"));
+  await inTime("the retry", () => !listed());
+});
+
+await check("a restart repeats no notice of a condition", async () => {
+  let delay = Promise.resolve();
+  const monitor = await serve((_, response) => delay.then(() => response.writeHead(500).end()));
+  const settings = `${PRIVATE}\n[alarms]\nignore = backup-old disk-low sandbox\nheartbeat = ${monitor}`;
+  const isIdle = async () => (await ann.notices()).webhook.due === 0;
+  await restart(PLAIN, settings);
+  await tried(ann, "webhook", `${chat}hook`);
+  await condition(host.ledger, "heartbeat");
+  clock.advance(3600);
+  await inTime("the alarm", async () => posts.some((text) => ALARM.test(text)) && isIdle());
+
+  // The node looks for news before it has found the condition again.
+  let answer;
+  delay = new Promise((resolve) => (answer = resolve));
+  await restart(PLAIN, settings);
+  posts.length = 0;
+  await draft(cleo, "The monitor is down.");
+  clock.advance(10);
+  await until("the news", async () => !(await isIdle()));
+  answer();
+  assert.ok((await condition(host.ledger, "heartbeat")).is_lasting);
+  assert.doesNotMatch(await inTime("the next notice", () => posts[0]), ALARM);
 });
 
 await host.node.stop();

@@ -7,7 +7,7 @@ import pathlib
 import sqlite3
 import threading
 
-from driver import check, main, same, until
+from driver import Clock, check, main, same, until
 from search.searching import SearchCorpus, ask, claim, verdict
 from search.word_model import WordModel, foreign
 
@@ -129,6 +129,21 @@ def words_answer_while_the_model_does_not(folder, start):
     node.end()
 
 
+def a_model_that_stays_unavailable_is_a_condition(folder, start):
+    corpus, model = with_model(folder, claim("otters", OTTERS))
+    clock, asked = Clock(corpus.folder), []
+    model.trouble = lambda texts: asked.append(texts) or (503, "")
+    corpus.load_claims(claim("late", "Gannets stole ballots"))
+    asked.clear()
+    node = start(corpus, "--http", "127.0.0.1:0", env=clock.env)
+    until(lambda: len(asked) > 1, "the node asks again")
+    clock.set(90)
+    check("unavailable" in node.wait_for_condition("model")["detail"], "another cause")
+    model.trouble = model.answer
+    node.wait_for_condition("model", False)
+    node.end()
+
+
 def vectors_are_remade_only_for_another_model(folder, _):
     corpus, model = with_model(folder, claim("otters", OTTERS))
     before = vectors(corpus)
@@ -187,9 +202,24 @@ os.write(2, str([tries(harm) for harm in (
     check("said: 7" in corpus.said, corpus.said)
 
 
+def a_server_finds_the_library_for_its_cpu(folder, _):
+    corpus, release = SearchCorpus(folder), pathlib.Path(folder, "release")
+    release.mkdir()
+    (release / "libggml-cpu-x64.so").write_text("code")
+    (release / "secret").write_text("secret")
+    program = corpus.write("release/server", f"""#!/bin/sh
+for file in {release}/lib* {release}/secret; do read -r word 2>&- <"$file"; done
+echo "$word" >&2
+""", 0o755)
+    corpus.run("model", "use", corpus.write("some.gguf", "GGUF"), "--program", program, code=4)
+    check("said: code" in corpus.said, corpus.said)
+
+
 main([another_language_is_found_but_never_likely,
       a_filter_comes_before_the_nearest, a_text_without_meaning_holds_nothing_up,
       desks_are_matched_across_languages,
       secrets_are_not_found_by_meaning, words_answer_while_the_model_does_not,
+      a_model_that_stays_unavailable_is_a_condition,
       vectors_are_remade_only_for_another_model,
-      a_wrong_model_is_refused_and_the_old_one_stays, the_server_is_confined])
+      a_wrong_model_is_refused_and_the_old_one_stays, the_server_is_confined,
+      a_server_finds_the_library_for_its_cpu])

@@ -289,3 +289,17 @@ enum assay_err web_inbox_add_conditions(struct web_desk_call *call,
     free(conditions.list);
     return err;
 }
+
+enum assay_err web_inbox_add_remembered(struct web_desk_call *call,
+                                        struct web_inbox *inbox)
+{
+    struct workflow_conditions conditions = {NULL, 0};
+    enum assay_err err =
+        workflow_conditions_read_remembered(call->desk->ledger, &conditions);
+
+    for (size_t i = 0; err == ASSAY_OK && i < conditions.count; i++) {
+        err = add_condition(call, &conditions.list[i], inbox);
+    }
+    free(conditions.list);
+    return err;
+}

@@ -34,4 +34,8 @@ enum assay_err web_inbox_add_undelivered(struct web_desk_call *call,
 enum assay_err web_inbox_add_conditions(struct web_desk_call *call,
                                         struct web_inbox *inbox);
 
+/* Not for members: the conditions from before a restart. */
+enum assay_err web_inbox_add_remembered(struct web_desk_call *call,
+                                        struct web_inbox *inbox);
+
 #endif

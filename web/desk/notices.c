@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "notices.h"
 
+#include "inbox_sources.h"
 #include "notes.h"
 #include "notice_text.h"
 #include "store/teams/counted.h"
@@ -21,6 +22,7 @@ struct round {
     const struct web_notice_query *query;
     struct web_desk_call *call;
     struct web_inbox inbox;
+    struct web_inbox remembered;
     struct web_notice *notice;
     bool has_notice;
     bool has_changed;
@@ -67,6 +69,14 @@ static json_t *summarise(const struct round *round,
             summary->total++;
             summary->counts[item->kind]++;
             summary->examples[item->kind] = item;
+        }
+    }
+    /* A condition that is found again after a restart is no news. */
+    for (size_t i = 0; i < round->remembered.count; i++) {
+        const char *key = round->remembered.items[i].key;
+
+        if (json_object_get(channel->delivered, key) != NULL) {
+            fmt_doc_put_bool(&call->doc, keys, key, true);
         }
     }
     return keys;
@@ -235,6 +245,10 @@ enum assay_err web_notice_next(struct web_desk *desk,
         web_desk_room_init(&call.own, &room, call.unmasked, &query->team);
         err = store_counted_by_desk(call.unmasked, &query->team, &call.counted);
     }
+    /* First, so that a condition that returns meanwhile is in either list. */
+    if (err == ASSAY_OK) {
+        err = web_inbox_add_remembered(&call, &round.remembered);
+    }
     if (err == ASSAY_OK) {
         err = web_inbox_read(&call, &round.inbox);
     }
@@ -242,6 +256,7 @@ enum assay_err web_notice_next(struct web_desk *desk,
         err = update_all(&round);
     }
     free(round.inbox.items);
+    free(round.remembered.items);
     store_teams_clear(&call.counted);
     web_desk_end_view(&call);
     if (err != ASSAY_OK) {
