@@ -37,6 +37,9 @@ static const struct {
         {CLI_REFUSED,
          "$1 is at $2, an address of this computer or of a private network. To "
          "capture it anyway, add --allow-private."},
+    [CAPTURE_OVER_BUDGET] =
+        {CLI_REFUSED,
+         "this takes more than --max-bytes allows. Nothing was saved."},
     [CAPTURE_TOO_MANY_REDIRECTS] =
         {CLI_REFUSED,
          "$1 leads through more than 20 redirects. Nothing was saved."},

@@ -31,6 +31,8 @@ static const struct cli_option options[] = {
     {"warc", "FILE", "save the pages in a WARC file", false, false},
     {"wacz", "FILE", "save the pages in a WACZ file", false, false},
     {"all", NULL, "save every file and copy in the archive", false, false},
+    {"max-bytes", "N", "save nothing if it would take more than N bytes", false,
+     false},
     {"open", "ID", "show the file of a capture", false, false},
     {"text", "ID", "print the text of a capture, to quote from", false, false},
     {"pages", NULL, "with --text: print a form feed before each page of a PDF",
@@ -75,6 +77,7 @@ static const struct {
     {"all", JOB_ARCHIVE | JOB_ARCHIVED_PAGE,
      "needs --warc FILE or --wacz FILE"},
     {"unsigned", JOBS_SINGLE | JOB_ARCHIVE, "needs something to save"},
+    {"max-bytes", JOBS_SINGLE | JOB_ARCHIVE, "needs something to save"},
     {"pages", JOB_OPEN, "needs --text ID"},
 };
 
@@ -208,6 +211,7 @@ static enum cli_exit write_capture(struct cli_context *context,
 {
     struct cli_signer signer = {.secret = NULL};
     uint64_t timeout_s = CAPTURE_FETCH_TIMEOUT_S;
+    uint64_t budget = 0;
     const bool signs = !cli_args_has(args, "unsigned");
     enum cli_exit exit_code = signs ? cli_signer_choose(context, false, &signer)
                                     : open_unsigned(context, &signer.team);
@@ -219,6 +223,10 @@ static enum cli_exit write_capture(struct cli_context *context,
     if (exit_code == CLI_DONE &&
         !cli_args_number(args, "timeout", 1, CAPTURE_FETCH_TIMEOUT_MAX_S,
                          &timeout_s)) {
+        exit_code = CLI_USAGE;
+    }
+    if (exit_code == CLI_DONE &&
+        !cli_args_number(args, "max-bytes", 0, UINT64_MAX, &budget)) {
         exit_code = CLI_USAGE;
     }
     if (exit_code == CLI_DONE && signs) {
@@ -234,6 +242,8 @@ static enum cli_exit write_capture(struct cli_context *context,
             .allows_private = cli_args_has(args, "allow-private"),
             .uses_browser = job == JOB_BROWSER,
             .takes_all = cli_args_has(args, "all"),
+            .has_budget = cli_args_has(args, "max-bytes"),
+            .budget = budget,
             .timeout_s = (unsigned)timeout_s};
 
         exit_code = cli_capture_run(context, &signer, asked, input);

@@ -563,15 +563,12 @@ uint64_t store_uploads_held(struct store_ledger *ledger)
     return held;
 }
 
-enum assay_err store_uploads_check_disk(struct store_ledger *ledger,
-                                        uint64_t size)
+uint64_t store_uploads_room(struct store_ledger *ledger)
 {
-    struct statvfs disk;
+    struct statvfs disk = {.f_bavail = 0};
 
-    if (statvfs(store_ledger_dir(ledger), &disk) != 0) {
-        return ASSAY_E_IO;
-    }
-    return size + SPARE_MIN > (uint64_t)disk.f_bavail * disk.f_frsize
-               ? ASSAY_E_FULL
-               : ASSAY_OK;
+    (void)statvfs(store_ledger_dir(ledger), &disk);
+    const uint64_t free_bytes = (uint64_t)disk.f_bavail * disk.f_frsize;
+
+    return free_bytes > SPARE_MIN ? free_bytes - SPARE_MIN : 0;
 }

@@ -34,11 +34,8 @@ struct store_upload {
     uint64_t now_s;
 };
 
-/* ASSAY_E_FULL if so many more bytes of files would leave the ledger's disk too
- * little room for records. */
-ASSAY_MUST_CHECK
-enum assay_err store_uploads_check_disk(struct store_ledger *ledger,
-                                        uint64_t size);
+/* How many more bytes of files leave the ledger's disk room for records. */
+uint64_t store_uploads_room(struct store_ledger *ledger);
 
 /* Begins or resumes; *held_out bytes are there. With all active uploads, the
  * rest must fit into what is left of the quota (ASSAY_E_LIMIT) and on the disk

@@ -75,6 +75,7 @@ struct store_desk_restore {
     uint64_t offset; /* Checking and taking each go through the file once. */
     uint64_t decisions_offset; /* Of the first piece; 0 without one. */
     struct assay_hasher hasher;
+    uint64_t pages_size; /* Of the saved files that have been checked. */
     bool has_root;
     struct assay_key root;
     /* It has a member's name that the desk's first root key has signed. No

@@ -162,6 +162,9 @@ static enum assay_err check_item(struct store_desk_restore *restore,
     if (item->type == STORE_DESK_END) {
         return check_end(restore, item);
     }
+    if (item->type == STORE_DESK_PAGE) {
+        restore->pages_size += item->bytes.len + item->left;
+    }
     assay_hasher_add(&restore->hasher,
                      (struct assay_bytes){item->head, item->head_len});
     assay_hasher_add(&restore->hasher, item->bytes);

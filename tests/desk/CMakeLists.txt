@@ -5,5 +5,7 @@ foreach(name work copies effects guards hostile laptop moving
   assay_script_test(NAME desk_${name} LABELS slow tsan TIMEOUT 600
     COMMAND sh ../browser/run.sh ${name}.js)
 endforeach()
+assay_script_test(NAME desk_reserve LABELS slow
+  COMMAND sh ../browser/run.sh reserve.js)
 assay_script_test(NAME desk_all_work LABELS slow
   COMMAND sh ../browser/run.sh all_work.js)

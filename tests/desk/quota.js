@@ -2,26 +2,16 @@
 //
 // No way of saving files lets a desk fill its neighbours' disk.
 import assert from "node:assert/strict";
-import { randomBytes } from "node:crypto";
+import { readdirSync } from "node:fs";
 
 import { allowFetching, check, newHost } from "../driver/index.js";
+import { archive, sound, text } from "./sized_files.js";
 import { client, foundAt, founding, logIn, refuses, servePage } from "./support.js";
 
 const KIB = 1024;
 const FULL = "no-room-for-file";
 const page = await servePage("<p>A page.");
 allowFetching(page.url);
-
-const text = (size) => new Blob([randomBytes(size / 2).toString("hex")]);
-
-/** A WAV file of noise. */
-function sound(size) {
-  const file = randomBytes(size);
-  file.write("RIFF....WAVEfmt \x10\0\0\0\x01\0\x01\0\x40\x1f\0\0\x40\x1f\0\0\x01\0\x08\0data", "latin1");
-  file.writeUInt32LE(size - 8, 4);
-  file.writeUInt32LE(size - 44, 40);
-  return new Blob([file]);
-}
 
 async function guestAt(host, name, send) {
   const said = founding(host.ledger.run("host", "invite").split("=")[1], name);
@@ -53,6 +43,35 @@ await check("files count although nobody signs them", async () => {
     codes.push(await guest.keepOriginal(text(400 * KIB)).catch(({ code }) => code === FULL));
   }
   assert.deepEqual(codes, [false, false, true]);
+  await host.node.stop();
+  await host.start();
+  await refuses(FULL, guest.keepOriginal(text(400 * KIB)));
+});
+
+await check("a web archive is saved only if all of it fits when it is unpacked", async () => {
+  const guest = await guestAt(host, "Reef");
+  const stored = () => readdirSync(`${host.ledger.folder}/captures`, { recursive: true }).sort();
+  const before = stored();
+  await refuses(FULL, guest.captureFile(archive(300 * KIB, 300 * KIB)));
+  assert.deepEqual(stored(), before);
+  assert.equal((await guest.captureFile(archive(200 * KIB, 200 * KIB))).length, 2);
+});
+
+await check("a restored guest must fit, but not a server's first desk", async () => {
+  const [from, empty] = [await newHost("from"), await newHost("empty", "[captures]\nquota = 1M")];
+  const restoreAt = ({ node, ledger }, { file }) =>
+    client(node).restore(ledger.run("host", "invite").split("=")[1], file);
+  const cape = await guestAt(from, "Cape");
+  await cape.keepOriginal(text(600 * KIB));
+  const small = await cape.downloadAll();
+  await cape.keepOriginal(text(600 * KIB));
+  const large = await cape.downloadAll();
+  const { records } = host.ledger.json("stats");
+  await refuses(FULL, restoreAt(host, large));
+  assert.equal(host.ledger.json("stats").records, records);
+  await restoreAt(host, small);
+  await restoreAt(empty, large);
+  await Promise.all([from.node.stop(), empty.node.stop()]);
 });
 
 await check("the operator's own desk is bound only by a quota that is set", async () => {

@@ -66,7 +66,9 @@ await check("where no browser can run safely, none does", async () => {
   await refuses("no-browser", ann.captureUrl(`${scripted.url}?ends`, browser));
   const { visits } = scripted;
   const original = await ann.keepOriginal(new Blob(["A secret."]));
+  assert.equal((await ann.overview()).can_browse, true);
   const other = await foundAt(harbor, "Other");
+  assert.equal((await ann.overview()).can_browse, false);
   await refuses("not-found", other.ann.drawnPicture(original));
   const again = (member) => member.keepOriginal(new Blob(["A secret."]), { reuse: [original] });
   assert.equal(await again(ann), original);

@@ -8,6 +8,7 @@
 #include "run_assay.h"
 #include "store/captures/file.h"
 #include "store/teams/hosted.h"
+#include "system/array.h"
 #include "system/files.h"
 #include "workflow/capture/chromium.h"
 #include "workflow/capture/hollow_page.h"
@@ -41,13 +42,12 @@ static FILE *new_upload(const struct web_desk_call *call)
 
 /* Charges the files whose captures `assay capture --unsigned` has proposed. It
  * prints each body as a word in hexadecimal. */
-static enum assay_err charge_saved(struct web_desk_call *call,
-                                   enum assay_err err)
+static void charge_saved(struct web_desk_call *call, const char *rest)
 {
-    const char *rest = json_string_value(json_object_get(call->out, "output"));
+    struct assay_buffer files = {0};
     uint8_t body[ASSAY_RECORD_MAX];
 
-    while (rest != NULL && *rest != '\0') {
+    while (*rest != '\0') {
         const size_t word_len = strcspn(rest, " \n");
         struct store_upload file = {.team = call->me.team};
         struct assay_capture capture;
@@ -59,10 +59,48 @@ static enum assay_err charge_saved(struct web_desk_call *call,
                                NULL) == ASSAY_OK) {
             file.size = capture.size;
             memcpy(file.sha256, capture.sha256, sizeof(file.sha256));
-            web_quota_charge(call->desk->quotas, &file);
+            SYSTEM_ARRAY_ADD(&files, file);
         }
         rest += word_len;
         rest += strspn(rest, " \n");
+    }
+    web_quota_charge(call->desk->quotas, system_array_items(&files),
+                     files.len / sizeof(struct store_upload));
+    assay_buffer_clear(&files);
+}
+
+static bool has_said(const struct web_desk_call *call, const char *words)
+{
+    const char *said = json_string_value(json_object_get(call->out, "detail"));
+
+    return said != NULL && strstr(said, words) != NULL;
+}
+
+/* Runs `assay capture` with up to three more words. A command that fails may
+ * have stored files, too. */
+static enum assay_err run_capture(struct web_desk_call *call,
+                                  const char *const more[3], int input)
+{
+    char limit[sizeof("--max-bytes=18446744073709551615")];
+    const char *const words[] = {"capture", "--unsigned", limit, more[0],
+                                 more[1],   more[2],      NULL};
+    struct assay_buffer printed = {0};
+
+    (void)snprintf(limit, sizeof(limit), "--max-bytes=%" PRIu64,
+                   web_quota_room(call));
+    const enum assay_err err =
+        web_run_assay_noting(call, words, input, &printed);
+
+    assay_buffer_add_byte(&printed, 0);
+    if (!printed.has_failed) {
+        charge_saved(call, (const char *)printed.data);
+    }
+    assay_buffer_clear(&printed);
+    if (has_said(call, "than --max-bytes allows") ||
+        has_said(call, assay_err_phrase(ASSAY_E_FULL))) {
+        return web_desk_refuse(call, WEB_NO_ROOM_FOR_FILE,
+                               "This doesn't fit into the desk's quota or on "
+                               "the node's disk. Tell the node's operator.");
     }
     return err;
 }
@@ -116,17 +154,21 @@ static const char *why_no_browser(const struct web_desk_call *call)
                : NULL;
 }
 
+bool web_desk_can_browse(const struct web_desk_call *call)
+{
+    return why_no_browser(call) == NULL;
+}
+
 static enum assay_err fetch_with_browser(struct web_desk_call *call,
                                          const char *url)
 {
     /* Chromium needs a few seconds more to end. */
-    const char *const words[] = {"capture",      "--unsigned", "--browser",
-                                 "--timeout=42", url,          NULL};
+    const char *const words[] = {"--browser", "--timeout=42", url};
 
     if (atomic_exchange(&call->desk->is_browsing, true)) {
         return ASSAY_E_BUSY;
     }
-    const enum assay_err err = web_run_assay(call, words, NULL, 0);
+    const enum assay_err err = run_capture(call, words, -1);
     call->desk->is_browsing = false;
     /* It does so where it can't set up its sandbox, as under the systemd unit.
      */
@@ -142,8 +184,7 @@ static enum assay_err fetch_with_browser(struct web_desk_call *call,
 enum assay_err web_desk_fetch(struct web_desk_call *call)
 {
     const char *url = json_string_value(json_object_get(call->in, "url"));
-    const char *const words[] = {"capture", "--unsigned", "--timeout=45", url,
-                                 NULL};
+    const char *const words[] = {"--timeout=45", url, NULL};
 
     /* The command would take any other word for a file or an option. */
     if (url == NULL || !assay_text_is_url(assay_bytes_of(url))) {
@@ -166,9 +207,8 @@ enum assay_err web_desk_fetch(struct web_desk_call *call)
     if (err != ASSAY_OK) {
         return err;
     }
-    return charge_saved(call, uses_browser
-                                  ? fetch_with_browser(call, url)
-                                  : web_run_assay(call, words, NULL, 0));
+    return uses_browser ? fetch_with_browser(call, url)
+                        : run_capture(call, words, -1);
 }
 
 enum assay_err web_desk_upload(struct web_desk_call *call)
@@ -204,8 +244,7 @@ enum assay_err web_desk_save(struct web_desk_call *call)
 {
     const bool is_archive =
         json_is_true(json_object_get(call->in, "is_archive"));
-    const char *const words[] = {"capture", "--unsigned",
-                                 is_archive ? "--warc=-" : "-", NULL};
+    const char *const words[] = {is_archive ? "--warc=-" : "-", NULL, NULL};
     enum assay_err err = web_desk_spend(call, WEB_COST_CAPTURE, 1);
 
     if (err != ASSAY_OK) {
@@ -219,12 +258,12 @@ enum assay_err web_desk_save(struct web_desk_call *call)
         return refuse_gap(call);
     }
     err = web_quota_check(call, size);
-    if (err != ASSAY_OK) {
-        (void)fclose(upload);
-        return err;
+    if (err == ASSAY_OK) {
+        (void)lseek(fileno(upload), 0, SEEK_SET);
+        err = run_capture(call, words, fileno(upload));
     }
-    (void)lseek(fileno(upload), 0, SEEK_SET);
-    return charge_saved(call, web_run_assay(call, words, upload, 0));
+    (void)fclose(upload);
+    return err;
 }
 
 enum assay_err web_desk_text(struct web_desk_call *call)
@@ -244,7 +283,7 @@ enum assay_err web_desk_text(struct web_desk_call *call)
     fmt_doc_put_word(&call->doc, call->out, "warning",
                      warnings[capture_hollow_of(call->desk->ledger, &capture)]);
     /* Exit code 1 says that the capture has no text. */
-    return web_run_assay(call, words, NULL, 1);
+    return web_run_assay(call, words, 1);
 }
 
 enum assay_err web_desk_bytes(struct web_desk_call *call)

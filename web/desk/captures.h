@@ -17,6 +17,9 @@ enum assay_err web_desk_capture(struct web_desk_call *call,
 /* Hands over the key's upload if it has this length; else NULL. */
 FILE *web_desk_take_upload(struct web_desk_call *call, uint64_t len);
 
+/* Whether "fetch" would try a browser. */
+bool web_desk_can_browse(const struct web_desk_call *call);
+
 /* The calls of these names. */
 enum assay_err web_desk_fetch(struct web_desk_call *call);
 enum assay_err web_desk_upload(struct web_desk_call *call);

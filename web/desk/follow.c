@@ -92,5 +92,5 @@ enum assay_err web_desk_visit(struct web_desk_call *call)
                                  takes_archive ? "--archive" : NULL,
                                  NULL};
     const enum assay_err err = web_desk_spend(call, WEB_COST_CAPTURE, 1);
-    return err == ASSAY_OK ? web_run_assay(call, words, NULL, EXIT_MAX) : err;
+    return err == ASSAY_OK ? web_run_assay(call, words, EXIT_MAX) : err;
 }

@@ -96,7 +96,7 @@ static enum assay_err keep_copy(const struct job *job, int fd)
     }
     err = upload_rest(fd, &upload, held);
     if (err == ASSAY_OK) {
-        web_quota_charge(job->desk->quotas, &upload);
+        web_quota_charge(job->desk->quotas, &upload, 1);
         err = store_upload_open(&upload, &whole);
     }
     /* The member may have sent other bytes under this hash. */

@@ -157,7 +157,7 @@ static enum assay_err finish(struct web_desk_call *call,
         store_upload_drop(upload);
         return err;
     }
-    web_quota_charge(call->desk->quotas, upload);
+    web_quota_charge(call->desk->quotas, upload, 1);
     return store_upload_keep(upload, check->fd);
 }
 

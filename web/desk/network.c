@@ -76,7 +76,7 @@ static enum assay_err run_with_link(struct web_desk_call *call,
     if (err == ASSAY_OK) {
         err = web_desk_spend(call, WEB_COST_CAPTURE, 1);
     }
-    return err == ASSAY_OK ? web_run_assay(call, words, NULL, EXIT_MAX) : err;
+    return err == ASSAY_OK ? web_run_assay(call, words, EXIT_MAX) : err;
 }
 
 enum assay_err web_desk_link(struct web_desk_call *call)

@@ -3,6 +3,7 @@
 
 #include "../json/team.h"
 #include "../room/reports.h"
+#include "captures.h"
 #include "entries.h"
 #include "invitations.h"
 #include "move.h"
@@ -232,6 +233,8 @@ static enum assay_err put_team(struct web_desk_call *call)
                      store_hosting_find(call->view, team, &hosting) ==
                              ASSAY_OK &&
                          hosting.state == STORE_HOSTING_CLOSED);
+    fmt_doc_put_bool(&call->doc, call->out, "can_browse",
+                     web_desk_can_browse(call));
     fmt_doc_put_bool(&call->doc, call->out, "holds", holds);
     fmt_doc_put_text(&call->doc, call->out, "name", name);
     web_entries_add_notes(call, team, web_desk_list(call, call->out, "notes"));

@@ -6,9 +6,11 @@
 #include "store/desk/usage.h"
 #include "store/lists.h"
 #include "store/log.h"
+#include "store/memo.h"
 #include "store/teams/hosted.h"
 #include "system/array.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 /* Files also come from peers, and a count finds those. */
@@ -40,6 +42,44 @@ struct web_quotas {
     atomic_bool binds_own_desks;
 };
 
+struct memo_name {
+    char text[sizeof("unsigned-") + ASSAY_ID_TEXT_MAX];
+};
+
+static struct memo_name memo_of(const struct account *account)
+{
+    struct memo_name name;
+    char team[ASSAY_ID_TEXT_MAX];
+
+    assay_id_format(ASSAY_ID_TEAM, account->team.hash, team);
+    (void)snprintf(name.text, sizeof(name.text), "unsigned-%s", team);
+    return name;
+}
+
+static void save_unsigned(struct store_ledger *ledger,
+                          const struct account *account)
+{
+    store_memo_save(
+        ledger, memo_of(account).text,
+        (struct assay_bytes){(const uint8_t *)account->files,
+                             account->file_count * sizeof(*account->files)});
+}
+
+static void load_unsigned(struct store_ledger *ledger, struct account *account)
+{
+    struct assay_buffer memo = {0};
+    struct unsigned_file file;
+    bool goes_on = store_memo_load(ledger, memo_of(account).text, &memo);
+
+    for (size_t at = 0; goes_on && at + sizeof(file) <= memo.len;
+         at += sizeof(file)) {
+        memcpy(&file, memo.data + at, sizeof(file));
+        goes_on = SYSTEM_ARRAY_PUSH(account->files, account->file_count,
+                                    &file) == ASSAY_OK;
+    }
+    assay_buffer_clear(&memo);
+}
+
 /* NULL without memory. */
 static struct account *account_of(struct web_quotas *quotas,
                                   const struct assay_id *team)
@@ -51,10 +91,12 @@ static struct account *account_of(struct web_quotas *quotas,
             return &quotas->accounts[i];
         }
     }
-    return SYSTEM_ARRAY_PUSH(quotas->accounts, quotas->count, &fresh) ==
-                   ASSAY_OK
-               ? &quotas->accounts[quotas->count - 1]
-               : NULL;
+    if (SYSTEM_ARRAY_PUSH(quotas->accounts, quotas->count, &fresh) !=
+        ASSAY_OK) {
+        return NULL;
+    }
+    load_unsigned(quotas->ledger, &quotas->accounts[quotas->count - 1]);
+    return &quotas->accounts[quotas->count - 1];
 }
 
 static bool has_file(const struct account *account,
@@ -67,6 +109,19 @@ static bool has_file(const struct account *account,
         }
     }
     return false;
+}
+
+static void add_file(struct account *account, const struct store_upload *upload)
+{
+    struct unsigned_file file = {
+        .size = upload->size > BLOCK_SIZE ? upload->size : BLOCK_SIZE};
+
+    memcpy(file.sha256, upload->sha256, sizeof(file.sha256));
+    if (!has_file(account, &file) &&
+        SYSTEM_ARRAY_PUSH(account->files, account->file_count, &file) ==
+            ASSAY_OK) {
+        account->size += file.size;
+    }
 }
 
 static bool is_signed(struct store_view *view, const struct assay_id *team,
@@ -109,6 +164,7 @@ static uint64_t count_unsigned(struct store_ledger *ledger,
     }
     account->file_count = kept;
     store_view_end(view);
+    save_unsigned(ledger, account);
     return size;
 }
 
@@ -128,8 +184,9 @@ static void recount(struct store_ledger *ledger, struct account *account,
     assay_buffer_clear(&list);
 }
 
-static bool fits(struct web_quotas *quotas, const struct store_upload *upload,
-                 uint64_t quota)
+/* What is left of a quota. It is exact if the upload doesn't fit. */
+static uint64_t left_of(struct web_quotas *quotas,
+                        const struct store_upload *upload, uint64_t quota)
 {
     (void)pthread_mutex_lock(&quotas->lock);
     struct account *account = account_of(quotas, &upload->team);
@@ -139,11 +196,16 @@ static bool fits(struct web_quotas *quotas, const struct store_upload *upload,
          upload->now_s - account->counted_s >= COUNT_EVERY_S)) {
         recount(quotas->ledger, account, upload->now_s);
     }
-    const bool does_fit =
-        account != NULL && account->size + upload->size <= quota;
+    const uint64_t used = account != NULL ? account->size : quota;
 
     (void)pthread_mutex_unlock(&quotas->lock);
-    return does_fit;
+    return used < quota ? quota - used : 0;
+}
+
+static bool fits(struct web_quotas *quotas, const struct store_upload *upload,
+                 uint64_t quota)
+{
+    return upload->size <= left_of(quotas, upload, quota);
 }
 
 /* By default, the operator's own desks may save any number of ordinary files.
@@ -221,31 +283,49 @@ uint64_t web_quota_left(struct web_quotas *quotas,
 }
 
 void web_quota_charge(struct web_quotas *quotas,
-                      const struct store_upload *upload)
+                      const struct store_upload *uploads, size_t count)
 {
-    struct unsigned_file file = {
-        .size = upload->size > BLOCK_SIZE ? upload->size : BLOCK_SIZE};
-
-    if (upload->size <= ASSAY_CAPTURE_MAX &&
-        !binds_all_files(quotas, &upload->team)) {
+    if (count == 0 || (uploads->size <= ASSAY_CAPTURE_MAX &&
+                       !binds_all_files(quotas, &uploads->team))) {
         return;
     }
-    memcpy(file.sha256, upload->sha256, sizeof(file.sha256));
     (void)pthread_mutex_lock(&quotas->lock);
-    struct account *account = account_of(quotas, &upload->team);
+    struct account *account = account_of(quotas, &uploads->team);
 
-    if (account != NULL && !has_file(account, &file) &&
-        SYSTEM_ARRAY_PUSH(account->files, account->file_count, &file) ==
-            ASSAY_OK) {
-        account->size += file.size;
+    if (account != NULL) {
+        for (size_t i = 0; i < count; i++) {
+            add_file(account, &uploads[i]);
+        }
+        save_unsigned(quotas->ledger, account);
     }
     (void)pthread_mutex_unlock(&quotas->lock);
 }
 
+bool web_quota_admits_desk(const struct web_quotas *quotas, bool is_guest,
+                           uint64_t size)
+{
+    return !(is_guest || quotas->binds_own_desks) || size <= quotas->team_quota;
+}
+
+uint64_t web_quota_room(struct web_desk_call *call)
+{
+    struct web_quotas *quotas = call->desk->quotas;
+    const struct store_upload page = {.team = call->me.team,
+                                      .size = ASSAY_CAPTURE_MAX,
+                                      .now_s = call->request->now_s};
+    const uint64_t on_disk = store_uploads_room(quotas->ledger);
+    const uint64_t left = binds_all_files(quotas, &page.team)
+                              ? left_of(quotas, &page, quotas->team_quota)
+                              : UINT64_MAX;
+
+    return left < on_disk ? left : on_disk;
+}
+
 enum assay_err web_quota_check_disk(struct web_desk_call *call, uint64_t size)
 {
-    return web_quota_explain(
-        call, store_uploads_check_disk(call->desk->ledger, size));
+    return size > store_uploads_room(call->desk->ledger)
+               ? web_quota_explain(call, ASSAY_E_FULL)
+               : ASSAY_OK;
 }
 
 enum assay_err web_quota_check(struct web_desk_call *call, uint64_t size)

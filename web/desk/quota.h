@@ -6,7 +6,9 @@
  * Counting a team's files reads all captures of the ledger. So each team has an
  * account: its last count, and the files stored since, which also stay in it
  * while nobody signs them. It is counted again when it is old, and before a
- * refusal. All functions work on any thread that has no view.
+ * refusal. A memo carries the unsigned files over a restart.
+ *
+ * All functions work on any thread that has no view.
  */
 #ifndef ASSAY_WEB_DESK_QUOTA_H
 #define ASSAY_WEB_DESK_QUOTA_H
@@ -25,9 +27,16 @@ void web_quotas_set(struct web_quotas *quotas,
 uint64_t web_quota_left(struct web_quotas *quotas,
                         const struct store_upload *upload);
 
-/* Notes a file that is stored, but not signed yet. */
+/* Notes one team's files that are stored, but not signed yet. */
 void web_quota_charge(struct web_quotas *quotas,
-                      const struct store_upload *upload);
+                      const struct store_upload *uploads, size_t count);
+
+/* Whether a new desk may bring so many bytes of files. */
+bool web_quota_admits_desk(const struct web_quotas *quotas, bool is_guest,
+                           uint64_t size);
+
+/* How many bytes of pages the caller's quota and the disk still take. */
+uint64_t web_quota_room(struct web_desk_call *call);
 
 /* Refuse a call if so many more bytes would use the disk's room for records, or
  * also if they are beyond the team's quota. The second ends the call's view. */

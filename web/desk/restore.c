@@ -3,18 +3,16 @@
 
 #include "../query.h"
 #include "protocol/rules/holding.h"
+#include "quota.h"
 #include "store/chain/chain.h"
 #include "store/desk/files.h"
+#include "store/teams/counted.h"
 #include "store/teams/invitation.h"
 #include "store/write/batch_end.h"
 #include "system/files.h"
 #include "write_records.h"
 
-#include <sys/statvfs.h>
 #include <unistd.h>
-
-/* What a restore leaves free on the disk for the other desks. */
-#define SPARE_BYTES ((uint64_t)64 << 20)
 
 static enum assay_err find_code(struct web_desk_call *call,
                                 struct store_access *code_out)
@@ -101,19 +99,26 @@ static enum assay_err check_origin(struct web_desk_call *call,
     return err;
 }
 
-/* The disk has the file and its content at the same time. */
-static enum assay_err check_room(const struct web_transfer *transfer,
-                                 uint64_t size)
+/* A link from `assay host invite` makes a guest of every desk but the first. */
+static enum assay_err check_quota(struct web_desk_call *call,
+                                  const struct store_access *code,
+                                  uint64_t size)
 {
-    struct statvfs disk;
+    struct store_teams own = {NULL, 0};
+    const enum assay_err err =
+        store_own_teams(call->desk->ledger, call->unmasked, &own);
+    const bool is_guest =
+        code->text.len > 0 && store_counted_has_home(call->unmasked, &own);
 
-    if (fstatvfs(transfer->fd, &disk) != 0) {
-        return ASSAY_E_IO;
+    store_teams_clear(&own);
+    if (err == ASSAY_OK &&
+        !web_quota_admits_desk(call->desk->quotas, is_guest, size)) {
+        return web_desk_refuse(
+            call, WEB_NO_ROOM_FOR_FILE,
+            "The desk's saved files are beyond this node's quota. Ask the "
+            "operator to raise quota-per-team.");
     }
-    const uint64_t free_bytes = (uint64_t)disk.f_bavail * disk.f_frsize;
-    return free_bytes < SPARE_BYTES || size > (free_bytes - SPARE_BYTES) / 2
-               ? ASSAY_E_FULL
-               : ASSAY_OK;
+    return err;
 }
 
 /* What can be refused early is, before gigabytes are sent. */
@@ -127,12 +132,15 @@ static enum assay_err begin(struct web_desk_call *call,
     if (err == ASSAY_OK) {
         err = check_vacancy(call, &desk);
     }
+    /* The disk has the file and its content at the same time. */
+    if (err == ASSAY_OK && size > store_uploads_room(call->desk->ledger) / 2) {
+        err = ASSAY_E_FULL;
+    }
     if (err == ASSAY_OK) {
         err = web_transfer_new(call->desk->ledger, &code->name, transfer_out);
     }
     if (err == ASSAY_OK) {
         (*transfer_out)->restore.size = size;
-        err = check_room(*transfer_out, size);
     }
     return err;
 }
@@ -184,6 +192,7 @@ static enum assay_err host(struct web_desk_call *call,
 }
 
 static enum assay_err step(struct web_desk_call *call,
+                           const struct store_access *code,
                            struct web_transfer *transfer)
 {
     struct store_desk_restore *restore = &transfer->restore;
@@ -196,6 +205,8 @@ static enum assay_err step(struct web_desk_call *call,
     if (err == ASSAY_OK && restore->phase == STORE_DESK_CHECKED) {
         err = check_vacancy(call, &restore->desk);
         err = err == ASSAY_OK ? check_origin(call, restore) : err;
+        err = err == ASSAY_OK ? check_quota(call, code, restore->pages_size)
+                              : err;
     }
     web_desk_end_view(call);
     if (err == ASSAY_OK) {
@@ -260,7 +271,7 @@ enum assay_err web_desk_restore(struct web_desk_call *call)
     if (transfer == NULL) {
         return refuse_gap(call);
     }
-    err = step(call, transfer);
+    err = step(call, &code, transfer);
     if (err == ASSAY_OK && transfer->restore.phase != STORE_DESK_RESTORED) {
         web_transfers_keep(&call->desk->transfers, transfer,
                            call->request->now_s);

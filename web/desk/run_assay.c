@@ -58,10 +58,10 @@ static enum assay_err answer(struct web_desk_call *call,
     return ASSAY_OK;
 }
 
-enum assay_err web_run_assay_with(struct web_desk_call *call,
-                                  const char *const *words,
-                                  const struct web_child_files *files,
-                                  int exit_max)
+static enum assay_err run_and_answer(struct web_desk_call *call,
+                                     const char *const *words,
+                                     const struct web_child_files *files,
+                                     int exit_max, struct assay_buffer *printed)
 {
     char team[ASSAY_ID_TEXT_MAX];
     const char *argv[ARGUMENTS_MAX] = {"assay", "--ledger",
@@ -80,21 +80,32 @@ enum assay_err web_run_assay_with(struct web_desk_call *call,
     if (err == ASSAY_OK) {
         err = answer(call, &result, exit_max);
     }
+    if (printed != NULL) {
+        assay_buffer_add(printed, assay_buffer_bytes(&result.output));
+    }
     system_output_clear(&result);
     return err;
 }
 
-enum assay_err web_run_assay(struct web_desk_call *call,
-                             const char *const *words, FILE *input,
-                             int exit_max)
+enum assay_err web_run_assay_with(struct web_desk_call *call,
+                                  const char *const *words,
+                                  const struct web_child_files *files,
+                                  int exit_max)
 {
-    const struct web_child_files files = {input != NULL ? fileno(input) : -1,
-                                          -1, -1};
-    const enum assay_err err =
-        web_run_assay_with(call, words, &files, exit_max);
+    return run_and_answer(call, words, files, exit_max, NULL);
+}
 
-    if (input != NULL) {
-        (void)fclose(input);
-    }
-    return err;
+enum assay_err web_run_assay(struct web_desk_call *call,
+                             const char *const *words, int exit_max)
+{
+    return web_run_assay_with(call, words,
+                              &(struct web_child_files){-1, -1, -1}, exit_max);
+}
+
+enum assay_err web_run_assay_noting(struct web_desk_call *call,
+                                    const char *const *words, int input,
+                                    struct assay_buffer *printed)
+{
+    return run_and_answer(call, words, &(struct web_child_files){input, -1, -1},
+                          0, printed);
 }

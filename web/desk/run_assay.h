@@ -11,14 +11,12 @@
 #include "call.h"
 
 /*
- * Runs the command with at most eight words, which end with NULL, and with
- * input, which it takes and which may be NULL. Puts what it printed as
- * "output". Refuses the call if the command's exit code is above exit_max. Ends
- * the call's view first.
+ * Runs the command with at most eight words, which end with NULL. Puts what it
+ * printed as "output". Refuses the call if the command's exit code is above
+ * exit_max. Ends the call's view first.
  */
 enum assay_err web_run_assay(struct web_desk_call *call,
-                             const char *const *words, FILE *input,
-                             int exit_max);
+                             const char *const *words, int exit_max);
 
 /* The command's descriptors 0, 3 and 4; -1 for none. */
 struct web_child_files {
@@ -32,5 +30,11 @@ enum assay_err web_run_assay_with(struct web_desk_call *call,
                                   const char *const *words,
                                   const struct web_child_files *files,
                                   int exit_max);
+
+/* The same for a command that must exit with 0. Even if it fails,
+ * what it has printed is added to a buffer. */
+enum assay_err web_run_assay_noting(struct web_desk_call *call,
+                                    const char *const *words, int input,
+                                    struct assay_buffer *printed);
 
 #endif

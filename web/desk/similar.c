@@ -231,7 +231,7 @@ enum assay_err web_desk_pictured(struct web_desk_call *call)
     /* Any other file simply has no matches. */
     const bool is_picture = assay_ascii_has(capture.media_type, 0, "image/");
     enum assay_err err =
-        web_run_assay(call, words, NULL, is_picture ? EXIT_NO : EXIT_REFUSED);
+        web_run_assay(call, words, is_picture ? EXIT_NO : EXIT_REFUSED);
     if (call->exit_code == EXIT_REFUSED ||
         call->exit_code == EXIT_ENVIRONMENT) {
         web_desk_rename_problem(call, call->exit_code == EXIT_REFUSED

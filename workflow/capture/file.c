@@ -146,6 +146,9 @@ enum capture_reason capture_store_file(struct capture_job *job,
 
     if (err == ASSAY_E_LIMIT) {
         reason = refuse_size(&storing);
+    } else if (err == ASSAY_OK && job->has_budget &&
+               storing.stage.size > job->budget) {
+        reason = capture_fail(job, CAPTURE_OVER_BUDGET, name, "");
     } else if (err == ASSAY_OK) {
         reason = examine(&storing);
     }

@@ -32,5 +32,7 @@ enum capture_reason capture_fail_err(struct capture_job *job,
 enum capture_reason capture_deliver(const struct capture_job *job,
                                     const struct capture_saved *saved)
 {
-    return job->take(job->context, saved) ? CAPTURE_OK : CAPTURE_NOT_TAKEN;
+    return job->only_measures || job->take(job->context, saved)
+               ? CAPTURE_OK
+               : CAPTURE_NOT_TAKEN;
 }

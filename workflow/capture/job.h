@@ -28,6 +28,7 @@ enum capture_reason {
     CAPTURE_HEADERS_TOO_LARGE,
     CAPTURE_UNPACKED_TOO_LARGE,
     CAPTURE_FILE_TOO_LARGE,
+    CAPTURE_OVER_BUDGET,
     CAPTURE_MEDIA_TOO_LARGE,
     CAPTURE_MEDIA_MISLABELLED, /* The type that the bytes have. */
     CAPTURE_MEDIA_CUT,
@@ -111,6 +112,10 @@ struct capture_job {
     bool takes_all;     /* Every copy and every file of a web archive. */
     unsigned timeout_s;
     const char *post; /* JSON to send with the request; or NULL. */
+
+    bool has_budget;
+    uint64_t budget;    /* The bytes that it may still store. */
+    bool only_measures; /* Pages use up the budget, but are not stored. */
 
     const struct store_watch *watch; /* Counts bytes. Optional. */
     void *context;

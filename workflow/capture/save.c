@@ -20,27 +20,35 @@ struct saving {
     struct capture_saved saved;
 };
 
-static enum assay_err put_staged(void *context, struct assay_bytes bytes)
+/* Without a stage, it only counts. */
+struct sink {
+    struct store_capture_stage *stage;
+    uint64_t size;
+};
+
+static enum assay_err put(void *context, struct assay_bytes bytes)
 {
-    return store_capture_stage_add(context, bytes);
+    struct sink *sink = context;
+
+    sink->size += bytes.len;
+    return sink->stage != NULL ? store_capture_stage_add(sink->stage, bytes)
+                               : ASSAY_OK;
 }
 
 /* Writes what is to be captured. */
 typedef enum assay_err (*write_fn)(const struct saving *saving,
-                                   struct store_capture_stage *stage);
+                                   struct sink *sink);
 
 static enum assay_err write_document(const struct saving *saving,
-                                     struct store_capture_stage *stage)
+                                     struct sink *sink)
 {
-    return fmt_unpack(saving->page->document, ASSAY_CAPTURE_MAX, put_staged,
-                      stage);
+    return fmt_unpack(saving->page->document, ASSAY_CAPTURE_MAX, put, sink);
 }
 
-static enum assay_err write_warc(const struct saving *saving,
-                                 struct store_capture_stage *stage)
+static enum assay_err write_warc(const struct saving *saving, struct sink *sink)
 {
     struct fmt_warc_writer writer = {
-        .put = put_staged, .context = stage, .time_s = saving->job->now_s};
+        .put = put, .context = sink, .time_s = saving->job->now_s};
     enum assay_err err = fmt_warc_write_info(&writer, capture_fetch_agent());
 
     for (size_t index = 0;
@@ -54,15 +62,31 @@ static enum assay_err write_warc(const struct saving *saving,
 }
 
 static enum assay_err write_picture(const struct saving *saving,
-                                    struct store_capture_stage *stage)
+                                    struct sink *sink)
 {
-    return store_capture_stage_add(stage, saving->page->picture);
+    return put(sink, saving->page->picture);
 }
 
 static enum assay_err write_screen(const struct saving *saving,
-                                   struct store_capture_stage *stage)
+                                   struct sink *sink)
 {
-    return store_capture_stage_add(stage, saving->page->screen);
+    return put(sink, saving->page->screen);
+}
+
+static const write_fn writers[CAPTURE_PART_COUNT] = {
+    write_document, write_warc, write_picture, write_screen};
+
+static enum assay_err measure(const struct saving *saving, struct sink *sink)
+{
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t part = 0; err == ASSAY_OK && part < CAPTURE_PART_COUNT;
+         part++) {
+        if (saving->saved.has[part]) {
+            err = writers[part](saving, sink);
+        }
+    }
+    return err;
 }
 
 /* Stores bytes, and notes in capture which they are. */
@@ -74,7 +98,7 @@ static enum assay_err store_bytes(const struct saving *saving, write_fn write,
     enum assay_err err = store_capture_stage_begin(saving->job->ledger, &stage);
 
     if (err == ASSAY_OK) {
-        err = write(saving, &stage);
+        err = write(saving, &(struct sink){&stage, 0});
     }
     if (err == ASSAY_OK) {
         store_capture_stage_finish(&stage, &info);
@@ -110,8 +134,6 @@ static bool is_type(struct assay_bytes type)
 
 static enum assay_err store_all(struct saving *saving)
 {
-    static const write_fn writers[CAPTURE_PART_COUNT] = {
-        write_document, write_warc, write_picture, write_screen};
     enum assay_err err = ASSAY_OK;
 
     for (size_t part = 0; err == ASSAY_OK && part < CAPTURE_PART_COUNT;
@@ -184,9 +206,20 @@ enum capture_reason capture_save_page(struct capture_job *job,
         {.has = {true, page->answer_count > 0, page->picture.len > 0,
                  page->screen.len > 0},
          .is_one_of_many = page->is_one_of_many}};
+    struct sink needed = {NULL, 0};
+    enum assay_err err = job->has_budget ? measure(&saving, &needed) : ASSAY_OK;
 
-    describe(&saving, &job->said);
-    enum assay_err err = store_all(&saving);
+    if (err == ASSAY_OK) {
+        if (needed.size > job->budget) {
+            return capture_fail(job, CAPTURE_OVER_BUDGET, url, "");
+        }
+        job->budget -= needed.size;
+        if (job->only_measures) {
+            return CAPTURE_OK;
+        }
+        describe(&saving, &job->said);
+        err = store_all(&saving);
+    }
     if (err == ASSAY_E_LIMIT) {
         return capture_fail(job, CAPTURE_UNPACKED_TOO_LARGE, url, "");
     }

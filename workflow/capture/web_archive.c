@@ -232,8 +232,8 @@ static enum capture_reason take(struct capture_archived *archived)
     return reason;
 }
 
-enum capture_reason capture_web_archive(struct capture_job *job,
-                                        const char *path, int fd)
+static enum capture_reason read_and_take(struct capture_job *job,
+                                         const char *path, int fd)
 {
     struct capture_archived archived = {.job = job, .path = path};
     struct stat info;
@@ -253,4 +253,29 @@ enum capture_reason capture_web_archive(struct capture_job *job,
     capture_visit_clear(&archived.visit);
     fmt_catalog_clear(&archived.catalog);
     return reason;
+}
+
+static void ignore_note(void *context, enum capture_note note,
+                        const char *subject, uint64_t number)
+{
+    (void)context;
+    (void)note;
+    (void)subject;
+    (void)number;
+}
+
+enum capture_reason capture_web_archive(struct capture_job *job,
+                                        const char *path, int fd)
+{
+    struct capture_job trial = *job;
+
+    /* All pages must fit before the first is stored. Other failures come again.
+     */
+    trial.only_measures = true;
+    trial.note = ignore_note;
+    if (job->has_budget &&
+        read_and_take(&trial, path, fd) == CAPTURE_OVER_BUDGET) {
+        return capture_fail(job, CAPTURE_OVER_BUDGET, path, "");
+    }
+    return read_and_take(job, path, fd);
 }

@@ -21,6 +21,9 @@ export const node = connect(new URL("api/", location.href));
 /** @type {{grant: string, desk: Desk} | undefined} */
 let current;
 
+/** What the node can do, as of the last overview. */
+export const abilities = { canBrowse: false };
+
 /**
  * Gives nothing if the grant has ended.
  * @type {(key: import("./keys/key.js").Key, grant: string) =>
@@ -32,7 +35,9 @@ async function logIn(key, grant) {
       current = { grant, desk: await node.login(signerOf(key), grant) };
     }
     const { desk } = current;
-    return { desk, overview: await desk.overview() };
+    const overview = await desk.overview();
+    abilities.canBrowse = overview.can_browse;
+    return { desk, overview };
   } catch (error) {
     return ignoring("revoked")(error);
   }

@@ -8,6 +8,7 @@ import {
 import { ask } from "../page/dialog.js";
 import { h } from "../page/dom.js";
 import { problem, t } from "../page/words.js";
+import { abilities } from "../session.js";
 import { showingFields, showingOf } from "../show/showing.js";
 import { isLive } from "./check.js";
 import {
@@ -123,7 +124,7 @@ function placeEditor(desk, place) {
     key: "url",
     fields: [
       input("url", "edit-source.url", { type: "url" }),
-      checkbox("browser", "source.browser"),
+      abilities.canBrowse && checkbox("browser", "source.browser"),
       checkbox("unsaved", "source.unsaved"),
     ],
     find: placeFinder(desk),

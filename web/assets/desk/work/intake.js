@@ -7,6 +7,7 @@ import { acceptFiles, form } from "../page/form.js";
 import { keepUnsent } from "../page/local.js";
 import { go } from "../page/stage.js";
 import { problem } from "../page/words.js";
+import { abilities } from "../session.js";
 import { firstChoices } from "../show/copy.js";
 import { save } from "../show/saved.js";
 import { PLAIN_TEXT } from "../show/text-copy.js";
@@ -52,7 +53,8 @@ export function intake(desk) {
       }
     } catch (/** @type {any} */ error) {
       unsaved.hidden = Boolean(file) || error.code !== "capture-failed";
-      browser.hidden = unsaved.hidden || Boolean(values.browser);
+      browser.hidden =
+        unsaved.hidden || Boolean(values.browser) || !abilities.canBrowse;
       box.file.value = "";
       throw error;
     }

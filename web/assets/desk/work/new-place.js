@@ -9,6 +9,7 @@ import { checkbox, input } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { fill, h, tame } from "../page/dom.js";
 import { problem } from "../page/words.js";
+import { abilities } from "../session.js";
 import { copyMaker, discardOriginal, firstChoices } from "../show/copy.js";
 import { save, savedView } from "../show/saved.js";
 import { secondsOf, showingFields } from "../show/showing.js";
@@ -73,7 +74,7 @@ async function askForCopy(desk, original, values) {
 /** The fields beside the address, which placeFinder reads. */
 export const placeFields = () => [
   checkbox("passage", "source.passage"),
-  checkbox("browser", "source.browser"),
+  abilities.canBrowse && checkbox("browser", "source.browser"),
   checkbox("unsaved", "source.unsaved"),
   input("file", "source.file", { type: "file" }),
   input("title", "edited.title"),
@@ -133,7 +134,9 @@ export function placeFinder(desk, live) {
     }
     const saved = await readSaved(desk, captures.get(key) ?? "");
     if (isNew && saved.warning) {
-      throw problem(`copy-${saved.warning}`, "browser");
+      throw abilities.canBrowse
+        ? problem(`copy-${saved.warning}`, "browser")
+        : problem("copy-hollow", "url");
     }
     return askAboutPage(desk, saved, values);
   }

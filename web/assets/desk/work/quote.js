@@ -14,6 +14,7 @@ import {
 } from "../page/local.js";
 import { go, replaceRoute, showTrouble, whisper } from "../page/stage.js";
 import { language, problem, say, section, t } from "../page/words.js";
+import { abilities } from "../session.js";
 import { copyMaker, discardOriginal, firstChoices } from "../show/copy.js";
 import { savedView } from "../show/saved.js";
 import { showingFields } from "../show/showing.js";
@@ -162,7 +163,7 @@ async function pageChooser(desk, taken, open) {
  * @type {(saved: Json, retry?: () => Promise<void>) => unknown}
  */
 function warningView({ warning, media_type: type }, retry) {
-  const canRetry = retry && type.startsWith("text/html");
+  const canRetry = abilities.canBrowse && retry && type.startsWith("text/html");
   if (!warning) return canRetry && acts(quietButton("saved.browser", retry));
   return h(
     "div",
