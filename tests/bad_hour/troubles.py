@@ -64,6 +64,8 @@ class Troubles:
         with self.victim() as machine:
             fill(machine.ledger.path / "filler")
             machine.is_full = True
+            if machine.has_desk:
+                self.work.publish_until_full(machine)
             yield machine
             os.unlink(machine.ledger.path / "filler")
             self.look_at_nodes()

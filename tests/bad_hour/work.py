@@ -65,9 +65,10 @@ class Work:
         return claim
 
     def rate(self, desk, claim, *options):
+        reasons = f"We asked {self.random.randrange(10**9)} people." * (400 if desk.is_full else 1)
         claim.verdicts[desk] = self.sign(
             desk, "verdict", "add", claim.id, "--rating", self.random.choice(RATINGS),
-            "--rationale", f"We asked {self.random.randrange(10**9)} people.", "--publish", *options)
+            "--rationale", reasons, "--publish", *options)
 
     def correct(self, desk, claim):
         self.rate(desk, claim, "--correction", "We miscounted.")
@@ -82,6 +83,16 @@ class Work:
     def erase(self, desk, claim):
         claim.removal = self.sign(desk, "retract", claim.id, "--erase", "--reason", "An order.")
         claim.is_erased = True
+
+    def publish_until_full(self, desk):
+        """The database's free pages take some records even on a full disk, so
+        verdicts are long there."""
+        try:
+            for _ in range(10):
+                self.publish(desk)
+                self.counts["publish"] += 1
+        except DiskFull:
+            self.counts["refused on a full disk"] += 1
 
     def choices(self, action):
         """Who could do it to which claim, and the record that they need for it."""
