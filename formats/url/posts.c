@@ -7,6 +7,7 @@
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 #define VALUES_MAX 2
+#define DOMAIN_SIZE 32
 
 /* Redirectors and archives around one another. */
 #define WRAPPERS_MAX 4
@@ -306,17 +307,38 @@ static void put_result(struct address *out, const char *result,
     }
 }
 
+/* The last two labels of a host, in small letters. Every list of hosts that
+ * has the host has this text, so strstr rules most lists out. */
+static void write_domain(struct assay_bytes host, char out[DOMAIN_SIZE])
+{
+    size_t len = 0;
+
+    for (size_t dots = 0; len < host.len && len < DOMAIN_SIZE - 1; len++) {
+        dots += host.data[host.len - 1 - len] == '.';
+        if (dots == 2) {
+            break;
+        }
+    }
+    for (size_t i = 0; i < len; i++) {
+        out[i] = (char)assay_ascii_lower(host.data[host.len - len + i]);
+    }
+    out[len] = '\0';
+}
+
 /* Writes the usual address, if a site of the table has a form that fits. */
 static const struct site *look_up(const struct site *table, size_t count,
                                   struct fmt_url url, struct address *out)
 {
+    char domain[DOMAIN_SIZE];
     struct fit fit;
 
     (void)(fmt_url_skip(&url.host, "www.") || fmt_url_skip(&url.host, "m."));
+    write_domain(url.host, domain);
     for (size_t i = 0; i < count; i++) {
         const bool is_any = table[i].hosts[0] == '*';
         const bool is_host =
-            is_any || is_one_of(url.host, assay_bytes_of(table[i].hosts));
+            is_any || (strstr(table[i].hosts, domain) != NULL &&
+                       is_one_of(url.host, assay_bytes_of(table[i].hosts)));
         struct assay_bytes forms =
             assay_bytes_of(is_host ? table[i].forms : "");
 

@@ -44,6 +44,7 @@ struct work {
     struct search_index *index;
     struct store_view *view;
     struct assay_buffer postings;
+    struct assay_buffer new_listings;
     /* Of one claim: */
     struct store_row row;
     struct assay_claim claim;
@@ -454,7 +455,8 @@ static void refresh(struct work *work, struct assay_buffer *again)
         list_at_all_dates(work, SEARCH_FACET_UNSETTLED);
     }
     if (search_listings_set(work->index, work->row.lsn, &work->listings,
-                            store_view_last_lsn(work->view))) {
+                            store_view_last_lsn(work->view),
+                            &work->new_listings)) {
         assay_buffer_add(again, assay_buffer_bytes(&work->linked));
     } else if (work->has_retraction) {
         add_later_wordings(work, again);
@@ -486,6 +488,7 @@ void search_claims_refresh(struct search_index *index, struct store_view *view,
                 refresh(&work, &again);
             }
         }
+        search_listings_flush(index, &work.new_listings);
         assay_buffer_clear(lsns);
         *lsns = again;
     }

@@ -71,6 +71,10 @@ void search_texts_add_parts(struct search_index *index, uint64_t count)
                "instance)");
         run_in(&index->sql, part,
                "INSERT INTO texts#(texts#, rank) VALUES('usermerge', 2)");
+        /* With the usual megabyte, a long step writes and merges many segments.
+         */
+        run_in(&index->sql, part,
+               "INSERT INTO texts#(texts#, rank) VALUES('hashsize', 33554432)");
     }
 }
 

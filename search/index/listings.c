@@ -13,6 +13,15 @@
 /* Some thousand claims. With more, the whole index counts as changed. */
 #define CHANGES_BYTES_MAX ((size_t)8 << 20)
 
+/* Some tens of thousands of claims. */
+#define PENDING_BYTES_MAX ((size_t)16 << 20)
+
+/* Of the table "lists". */
+struct row {
+    struct search_listing listing;
+    uint64_t claim;
+};
+
 static int compare(const void *left, const void *right)
 {
     const struct search_listing *a = left;
@@ -39,30 +48,33 @@ static void count_speaker(struct search_index *index, uint32_t hash,
     }
 }
 
-/* Adds or removes the listings of one array that another lacks. */
+/* Makes the listings of one array that another lacks pending; without pending,
+ * removes them. */
 static bool change(struct search_index *index, uint64_t claim,
                    const struct assay_buffer *these,
-                   const struct assay_buffer *except, bool is_added)
+                   const struct assay_buffer *except,
+                   struct assay_buffer *pending)
 {
-    const char *text =
-        is_added
-            ? "INSERT OR IGNORE INTO lists VALUES(?, ?, ?, ?)"
-            : "DELETE FROM lists WHERE (facet, key, tie, claim) = (?, ?, ?, ?)";
     const struct search_listing *list = system_array_items(these);
     bool has_standing = false;
 
     for (size_t i = 0; i < these->len / sizeof(*list); i++) {
         const uint32_t facet = list[i].facet;
+        const struct row row = {list[i], claim};
 
-        if (except->len > 0 &&
-            bsearch(&list[i], except->data, except->len / sizeof(*list),
-                    sizeof(*list), compare) != NULL) {
+        if (system_array_has(except, &list[i], sizeof(*list), compare)) {
             continue;
         }
-        SEARCH_SQL_RUN(&index->sql, text, facet, list[i].key, list[i].tie,
-                       claim);
+        if (pending != NULL) {
+            SYSTEM_ARRAY_ADD(pending, row);
+        } else {
+            SEARCH_SQL_RUN(&index->sql,
+                           "DELETE FROM lists WHERE (facet, key, tie, claim) = "
+                           "(?, ?, ?, ?)",
+                           facet, list[i].key, list[i].tie, claim);
+        }
         if (facet == SEARCH_FACET_BY_SPEAKER && list[i].key != 0) {
-            count_speaker(index, list[i].key, is_added);
+            count_speaker(index, list[i].key, pending != NULL);
         }
         has_standing |=
             facet >= SEARCH_FACET_CHECKED && facet <= SEARCH_FACET_DIFFERING;
@@ -121,7 +133,8 @@ size_t search_listings_get(struct search_index *index, uint64_t claim,
 }
 
 bool search_listings_set(struct search_index *index, uint64_t claim,
-                         struct assay_buffer *listings, uint64_t last_lsn)
+                         struct assay_buffer *listings, uint64_t last_lsn,
+                         struct assay_buffer *pending)
 {
     struct assay_buffer old = {0};
     bool has_standing = false;
@@ -137,11 +150,34 @@ bool search_listings_set(struct search_index *index, uint64_t claim,
 
         search_sql_bind(put, 3, assay_buffer_bytes(listings));
         (void)search_sql_next(put);
-        (void)change(index, claim, &old, listings, false);
-        has_standing = change(index, claim, listings, &old, true);
+        (void)change(index, claim, &old, listings, NULL);
+        has_standing = change(index, claim, listings, &old, pending);
     }
     assay_buffer_clear(&old);
+    if (pending->len > PENDING_BYTES_MAX) {
+        search_listings_flush(index, pending);
+    }
     return has_standing;
+}
+
+/* In the table's order, each of its pages is read and written only once. */
+void search_listings_flush(struct search_index *index,
+                           struct assay_buffer *pending)
+{
+    struct row *rows = system_array_items(pending);
+    const size_t count = pending->len / sizeof(*rows);
+
+    if (search_sql_ok(&index->sql, assay_buffer_err(pending)) && count > 0) {
+        qsort(rows, count, sizeof(*rows), compare);
+    }
+    for (size_t i = 0; i < count; i++) {
+        const struct search_listing *listing = &rows[i].listing;
+
+        SEARCH_SQL_RUN(
+            &index->sql, "INSERT OR IGNORE INTO lists VALUES(?, ?, ?, ?)",
+            listing->facet, listing->key, listing->tie, rows[i].claim);
+    }
+    assay_buffer_clear(pending);
 }
 
 static uint32_t span_input(uint32_t facet, unsigned bits, uint64_t number)

@@ -62,9 +62,15 @@ size_t search_listings_get(struct search_index *index, uint64_t claim,
                            struct assay_buffer *listings);
 
 /* Replaces them with those of an array, as a view up to last_lsn has them. True
- * if a list by standing changed. */
+ * if a list by standing changed. New rows of the lists wait in pending, which
+ * begins as zeros; flush it before the same claim is set again. */
 bool search_listings_set(struct search_index *index, uint64_t claim,
-                         struct assay_buffer *listings, uint64_t last_lsn);
+                         struct assay_buffer *listings, uint64_t last_lsn,
+                         struct assay_buffer *pending);
+
+/* Writes what is pending, and clears it. */
+void search_listings_flush(struct search_index *index,
+                           struct assay_buffer *pending);
 
 /* Notes a list from one key to another as an input (store/inputs.h). */
 void search_listings_note(uint32_t facet, uint64_t low, uint64_t high);

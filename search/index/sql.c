@@ -184,11 +184,20 @@ static struct search_statement *find(struct search_sql *sql, uint64_t part,
     while (*at != NULL && ((*at)->text != text || (*at)->part != part)) {
         at = &(*at)->next;
     }
-    if (*at == NULL && (*at = malloc(sizeof(**at))) != NULL) {
-        **at =
+    struct search_statement *found = *at;
+
+    if (found != NULL) {
+        *at = found->next;
+    } else if ((found = malloc(sizeof(*found))) != NULL) {
+        *found =
             (struct search_statement){.sql = sql, .text = text, .part = part};
+    } else {
+        return NULL;
     }
-    return *at;
+    /* A large index has hundreds of statements, and a loop uses a few. */
+    found->next = sql->statements;
+    sql->statements = found;
+    return found;
 }
 
 struct search_statement *search_sql_begin_in(struct search_sql *sql,

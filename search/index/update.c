@@ -21,6 +21,10 @@
 #define BUDGET_RECORDS 2048
 #define RECORD_BYTES 512
 
+/* A step through an archive rewrites most pages of the lists and postings,
+ * however short it is. So steps grow with the index, up to a few seconds. */
+#define LONG_STEP_RECORDS 131072
+
 #define PATIENT_MS 60000
 #define BUDGET_MS 500
 
@@ -306,7 +310,7 @@ static void take_changes(struct step *step)
     take_late_bodies(step);
 }
 
-static void write_step(struct step *step)
+static size_t step_length(const struct step *step)
 {
     static const size_t records[] = {
         [SEARCH_UPDATE_ALL] = ALL_RECORDS,
@@ -314,12 +318,23 @@ static void write_step(struct step *step)
         [SEARCH_UPDATE_LIMITED] = BUDGET_RECORDS,
         [SEARCH_UPDATE_REMOVALS] = 0,
     };
+    const size_t least = records[step->follow->mode];
+    const uint64_t grown = step->index->state.lsn;
+
+    if (least < STEP_RECORDS || grown < least) {
+        return least;
+    }
+    return grown < LONG_STEP_RECORDS ? (size_t)grown : LONG_STEP_RECORDS;
+}
+
+static void write_step(struct step *step)
+{
     struct search_index *index = step->index;
     struct search_update *follow = step->follow;
     const uint64_t part_count = search_texts_count_parts(index);
 
     take_changes(step);
-    take_new_records(step, records[follow->mode]);
+    take_new_records(step, step_length(step));
     search_texts_add_parts(index, part_count);
     search_texts_add(index, step->view, &step->texts);
     search_texts_close_parts(index, part_count);

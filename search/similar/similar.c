@@ -36,7 +36,7 @@ static enum assay_err compare(struct assay_bytes text,
                               const struct search_hit *hit,
                               struct search_comparison *found_out)
 {
-    struct search_stemmers stemmers = {{NULL}};
+    struct search_stemmers stemmers = {0};
     const enum assay_err err =
         search_difference_find(&stemmers, hit->chain->claim.lang, text,
                                hit->chain->claim.text, found_out);

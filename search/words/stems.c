@@ -17,6 +17,18 @@ static const char *const languages[SEARCH_LANGUAGES] = {
     "ga", "hi", "hu", "hy", "id", "it", "lt", "ne", "nl", "no",
     "pt", "ro", "ru", "sr", "sv", "ta", "tr", "yi"};
 
+/* A few thousand short words make up most of any text. */
+#define CACHE_SLOTS 8192
+#define CACHED_LEN_MAX 14
+
+struct search_cached_stem {
+    uint8_t language;
+    uint8_t word_len;
+    uint8_t stem_len;
+    uint8_t word[CACHED_LEN_MAX];
+    uint8_t stem[CACHED_LEN_MAX];
+};
+
 /* Written once. */
 static struct {
     FUNCTIONS(SYSTEM_LIBRARY_MEMBER)
@@ -69,9 +81,9 @@ struct assay_bytes search_stem(struct search_stemmers *stemmers,
         (struct assay_bytes){(const uint8_t *)word->folded, word->len});
 }
 
-struct assay_bytes search_stem_bytes(struct search_stemmers *stemmers,
-                                     unsigned language,
-                                     struct assay_bytes letters)
+static struct assay_bytes run_stemmer(struct search_stemmers *stemmers,
+                                      unsigned language,
+                                      struct assay_bytes letters)
 {
     struct sb_stemmer **stemmer = &stemmers->of[language];
     const sb_symbol *stem = NULL;
@@ -88,6 +100,36 @@ struct assay_bytes search_stem_bytes(struct search_stemmers *stemmers,
     }
     return (struct assay_bytes){stem,
                                 (size_t)library.sb_stemmer_length(*stemmer)};
+}
+
+struct assay_bytes search_stem_bytes(struct search_stemmers *stemmers,
+                                     unsigned language,
+                                     struct assay_bytes letters)
+{
+    if (stemmers->cache == NULL) {
+        stemmers->cache = calloc(CACHE_SLOTS, sizeof(*stemmers->cache));
+    }
+    if (stemmers->cache == NULL || letters.len > CACHED_LEN_MAX) {
+        return run_stemmer(stemmers, language, letters);
+    }
+    const uint64_t hash = search_words_mix(language, letters.data, letters.len);
+    struct search_cached_stem *slot = &stemmers->cache[hash % CACHE_SLOTS];
+
+    if (slot->language == language &&
+        assay_bytes_equal(letters,
+                          (struct assay_bytes){slot->word, slot->word_len})) {
+        return (struct assay_bytes){slot->stem, slot->stem_len};
+    }
+    const struct assay_bytes stem = run_stemmer(stemmers, language, letters);
+
+    if (stem.len > 0 && stem.len <= CACHED_LEN_MAX) {
+        slot->language = (uint8_t)language;
+        slot->word_len = (uint8_t)letters.len;
+        slot->stem_len = (uint8_t)stem.len;
+        memcpy(slot->word, letters.data, letters.len);
+        memcpy(slot->stem, stem.data, stem.len);
+    }
+    return stem;
 }
 
 bool search_stem_written(struct search_stemmers *stemmers, unsigned language,
@@ -116,6 +158,8 @@ bool search_stem_written(struct search_stemmers *stemmers, unsigned language,
 
 void search_stemmers_clear(struct search_stemmers *stemmers)
 {
+    free(stemmers->cache);
+    stemmers->cache = NULL;
     for (size_t i = 0; i < SEARCH_LANGUAGES; i++) {
         if (stemmers->of[i] != NULL) {
             library.sb_stemmer_delete(stemmers->of[i]);

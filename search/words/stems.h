@@ -12,6 +12,7 @@
 /* For one thread. Begin with zeros. */
 struct search_stemmers {
     struct sb_stemmer *of[SEARCH_LANGUAGES];
+    struct search_cached_stem *cache;
 };
 
 /* Loads libstemmer, once. It must succeed before any word is stemmed. */

@@ -182,9 +182,31 @@ static void the_last_word_may_be_unfinished(void **state)
     assert_int_equal(match_while_typing("ol bridge"), SEARCH_MATCH_NONE);
 }
 
+static void cached_stems_are_those_of_word_and_language(void **state)
+{
+    const unsigned german = search_stems_language(assay_bytes_of("de"));
+    struct search_stemmers stemmers = {0};
+    char word[sizeof("katz4294967295en")];
+
+    (void)state;
+    assert_true(search_stems_load());
+    /* Each word twice, and more words than the cache has slots. */
+    for (unsigned i = 0; i < 40000; i++) {
+        (void)snprintf(word, sizeof(word), "katz%uen", i / 2);
+        const struct assay_bytes whole = assay_bytes_of(word);
+
+        assert_true(
+            assay_bytes_equal(search_stem_bytes(&stemmers, 0, whole), whole));
+        assert_true(
+            assay_bytes_equal(search_stem_bytes(&stemmers, german, whole),
+                              (struct assay_bytes){whole.data, whole.len - 2}));
+    }
+    search_stemmers_clear(&stemmers);
+}
+
 static unsigned differences(const char *text, const char *claim)
 {
-    struct search_stemmers stemmers = {{NULL}};
+    struct search_stemmers stemmers = {0};
     struct search_comparison found;
 
     assert_true(search_stems_load());
@@ -291,6 +313,7 @@ int main(void)
         cmocka_unit_test(shared_addresses_are_recognised),
         cmocka_unit_test(a_post_has_one_key_of_its_own),
         cmocka_unit_test(the_last_word_may_be_unfinished),
+        cmocka_unit_test(cached_stems_are_those_of_word_and_language),
         cmocka_unit_test(small_differences_are_named),
         cmocka_unit_test(any_match_has_marks_within_its_snippet),
     };
