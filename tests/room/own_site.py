@@ -87,6 +87,18 @@ def a_look_dresses_only_its_own_room(folder, start):
     check(ask(room, "/look/logo-0.png").status == 404, "the logo stays")
 
 
+def a_related_claim_shows_who_disagrees(folder, start):
+    room = ReadingRoom(folder, start)
+    claim, related = (write_claim(room, text) for text in ("One.", "Two."))
+    write_verdict(room, related, "false", "No.")
+    room.by("cyd", "link", claim, "repeats", related)
+    other, _ = room.other_team("Inland", (
+        "verdict", "add", related, "--rating", "true", "--rationale", "Yes."))
+    room.run("trust", "add", other)
+    section = ask(room, f"/claim/{claim}/").text.split(f"claim/{related}/")[1]
+    check(re.search("False.*Inland.*disagrees", section.split("</li>")[0]), section)
+
+
 def a_preview_follows_its_check(folder, start):
     room = ReadingRoom(folder, start)
     claims = [write_claim(room, text) for text in ("One.", "Two.")]
@@ -244,6 +256,7 @@ def a_language_is_one_file(folder, start):
 
 
 main([a_look_dresses_only_its_own_room, a_preview_follows_its_check,
+      a_related_claim_shows_who_disagrees,
       a_plain_picture_stands_in_until_one_can_be_drawn,
       search_engines_get_the_rooms_own_checks,
       a_static_site_keeps_its_owners_files, browsers_get_errors_as_pages,

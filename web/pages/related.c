@@ -42,7 +42,9 @@ static bool is_joined(const struct store_chain *whole,
 static void write_link(struct web_page *page,
                        const struct store_chain_link *link, bool with_headline)
 {
-    const struct store_chain_options options = {.page_max = 1};
+    /* A desk's site looks through the verdicts for its own, and for dissent. */
+    const struct store_chain_options options = {
+        .page_max = web_visit_desk(page->visit) != NULL ? 0 : 1};
     struct store_chain *other = NULL;
     if (with_headline &&
         web_page_is_ok(page, web_visit_chain(page->visit, &link->other.id,
