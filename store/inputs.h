@@ -15,6 +15,7 @@
 
 enum store_input {
     STORE_INPUT_ANY,      /* The result may change with any write. */
+    STORE_INPUT_CHECKS,   /* Any new record but a claim that nothing names. */
     STORE_INPUT_BODILESS, /* A body that may still come. */
     STORE_INPUT_INDEX,    /* The search index. */
     STORE_INPUT_FILES,    /* Plus the first byte of a saved file's hash. */

@@ -173,6 +173,15 @@ static enum assay_err touch_named(struct store_view *view,
     return err;
 }
 
+static bool is_lone_claim(struct store_view *view, const struct store_row *row)
+{
+    struct store_entry first_reference;
+
+    store_entry_ref(row->lsn, 0, 0, &first_reference);
+    return row->record.payload.kind == ASSAY_KIND_CLAIM &&
+           store_index_seek(view, &first_reference) == ASSAY_E_NOT_FOUND;
+}
+
 static enum assay_err touch_record(struct store_view *view,
                                    const struct store_row *row,
                                    struct store_changes *changes)
@@ -186,6 +195,9 @@ static enum assay_err touch_record(struct store_view *view,
     changes->is_all |= changes_all(row->record.payload.kind) ||
                        row->record.payload.prev_count == 0;
     touch(changes, store_input_of_id(&row->record.id));
+    if (!is_lone_claim(view, row)) {
+        touch(changes, STORE_INPUT_CHECKS);
+    }
     if (err == ASSAY_OK) {
         err = store_lsn_of(view, &log.team, &team_lsn);
     }
@@ -271,6 +283,10 @@ static enum assay_err compare(struct store_view *view,
     }
     if (bytes != now->record_bytes) {
         touch(changes, STORE_INPUT_BODILESS);
+    }
+    /* A takedown reaches a whole archive before the pass over all else. */
+    if (changes->is_all) {
+        touch(changes, STORE_INPUT_CHECKS);
     }
     if (err == ASSAY_OK && (changes->is_all || bytes != now->record_bytes)) {
         err = hash_authors(view, now->authors);

@@ -10,6 +10,8 @@ import shutil
 import signal
 import subprocess
 
+import cbor2
+
 from driver import check, main, until
 from publishing.drafts import Check, new_reader, write_claim, write_verdict
 from room.mirrored import MirrorGroup
@@ -182,6 +184,34 @@ def long_lists_change_in_one_place(folder, _):
     check(contents(room.site) == contents(anew), "the folders differ")
 
 
+def without_record(export, words):
+    with open(export, "rb") as file:
+        head, *records, _ = cbor2.loads(b"\x9f" + file.read() + b"\xff")
+    kept = [record for record in records if words not in (record[1] or b"")]
+    pathlib.Path(export).write_bytes(b"".join(map(cbor2.dumps, [head, *kept, ["end", len(kept)]])))
+    return export
+
+
+def a_claim_that_comes_after_its_verdict_reaches_the_feed(folder, _):
+    room = ReadingRoom(folder)
+    author, judge = (new_reader(room, name) for name in ("valley", "inland"))
+    teams = [author.new_team("Valley"), judge.new_team("Inland")]
+    author.run("claim", "add", "--text", "Early.")
+    room.run("import", author.export())
+    claim = author.run("claim", "add", "--text", "Overtaken.")
+    judge.run("import", author.export())
+    judge.run("verdict", "add", claim, "--rating", "true", "--rationale", "So.")
+    room.run("import", without_record(judge.export(), b"Overtaken."))
+    for team in teams:
+        room.run("trust", "add", team)
+    feed = room.site / f"api/v1/teams/{teams[1]}/feed.json"
+    room.run("site", str(room.site), "--url", URL)
+    check("Overtaken." not in feed.read_text(), "the claim came with its verdict")
+    room.run("import", author.export())
+    room.run("site", str(room.site), "--url", URL)
+    check("Overtaken." in feed.read_text(), "the feed is stale")
+
+
 def a_site_follows(folder, _):
     room = ReadingRoom(folder)
     with subprocess.Popen(room.command("site", str(room.site),
@@ -201,4 +231,4 @@ def a_site_follows(folder, _):
 
 
 main([a_desk_works, another_desk_works, long_lists_change_in_one_place,
-      a_site_follows])
+      a_claim_that_comes_after_its_verdict_reaches_the_feed, a_site_follows])

@@ -2,6 +2,7 @@
 /* Verdicts as schema.org's ClaimReview. */
 #include "routes.h"
 
+#include "store/inputs.h"
 #include "workflow/export/claimreview.h"
 
 #include <inttypes.h>
@@ -29,6 +30,25 @@ enum assay_err web_api_review(struct web_call *call)
     return send_markup(call, review, err);
 }
 
+/* A static site's feed has a desk's whole archive. It reads too many records to
+ * note each, and takes too long to be made anew after every write. */
+static enum assay_err read_feed(struct web_call *call,
+                                struct export_feed_page *page,
+                                json_t **feed_out)
+{
+    if (page->limit != 0) {
+        return export_datafeed(call->visit->view, &call->id, page, feed_out);
+    }
+    store_inputs_note(STORE_INPUT_CHECKS);
+    store_inputs_note(STORE_INPUT_BODILESS);
+    struct store_inputs *inputs = store_inputs_into(NULL);
+    const enum assay_err err =
+        export_datafeed(call->visit->view, &call->id, page, feed_out);
+
+    (void)store_inputs_into(inputs);
+    return err;
+}
+
 enum assay_err web_api_datafeed(struct web_call *call)
 {
     const struct web_room *room = call->visit->room;
@@ -45,7 +65,7 @@ enum assay_err web_api_datafeed(struct web_call *call)
     enum assay_err err = web_call_row(call, ASSAY_KIND_FOUND, &row);
 
     if (err == ASSAY_OK) {
-        err = export_datafeed(call->visit->view, &call->id, &page, &feed);
+        err = read_feed(call, &page, &feed);
     }
     /* schema.org has no member for the next page. */
     if (page.next != 0) {
