@@ -17,14 +17,15 @@ import random
 import re
 import shutil
 import socket
+import sqlite3
 import statistics
 import subprocess
+import sys
 import tempfile
 import threading
 import time
 import urllib.parse
 
-DESKS = 10
 URL = "https://room.example/"
 WRITE_PAUSE_S = 0.2
 LOAD = """
@@ -75,6 +76,12 @@ class Night:
             raise SystemExit(f"{words}: {done.stderr}")
         return done.stdout.strip()
 
+    def measure(self, step):
+        """Each build begins with its files in the system's cache."""
+        subprocess.run(["cat", *self.ledger.glob("db/data*"), *self.ledger.glob("search/*.db")],
+                       check=True, stdout=subprocess.DEVNULL)
+        return dict(getattr(self, step)())
+
     def sentence(self):
         first, second = self.chance.choices(self.claims, k=2)
         return " ".join(first[:len(first) // 2] + second[len(second) // 2:])[:900]
@@ -103,8 +110,8 @@ class Night:
 
     def fill(self):
         self.run("init")
-        for desk in range(DESKS):
-            self.import_archive(f"d{desk}", self.options.checks // DESKS)
+        for desk in range(self.options.desks):
+            self.import_archive(f"d{desk}", self.options.checks // self.options.desks)
 
     @contextlib.contextmanager
     def writing(self):
@@ -152,6 +159,12 @@ class Night:
     def commands(self):
         yield "list waiting, ms", 1e3 * statistics.median(
             seconds_of(self.run, "--as", "d0", "list", "waiting") for _ in range(3))
+        for name, words in (("a search", ("search", "photograph shows")),
+                            ("similar", ("similar", texts_in(self.options.posts)[3]))):
+            yield f"{name}, ms", 1e3 * statistics.median(
+                seconds_of(self.run, *words) for _ in range(9))
+        yield "add a claim, ms", 1e3 * statistics.median(
+            seconds_of(self.add_claim) for _ in range(9))
         claim = json.loads(self.run("--json", "search", "video"))["hits"][0]["id"]
         with self.writing() as times:
             erasing = seconds_of(self.run, "erase", claim, "--all", "--reason", "Asked")
@@ -164,12 +177,14 @@ class Night:
         os.sync()
         yield "a full site, s", seconds_of(self.run, *words)
         yield "its files", sum(file.is_file() for file in words[1].rglob("*"))
-        self.add_claim()
+        claim = self.add_claim()
         os.sync()
         yield "site after one claim, s", seconds_of(self.run, *words)
+        self.run("--as", "d0", "verdict", "add", claim, "--rating", "false", "--rationale", "No.")
+        yield "site after its verdict, s", seconds_of(self.run, *words)
 
     @contextlib.contextmanager
-    def node(self):
+    def node(self, *words):
         with socket.socket() as probe:
             probe.bind(("127.0.0.1", 0))
             address = f"127.0.0.1:{probe.getsockname()[1]}"
@@ -178,7 +193,7 @@ class Night:
         with subprocess.Popen(
                 [self.build / "node/assayd", "--config", config, "--ledger", self.ledger,
                  "--listen", "127.0.0.1:0", "--allow", "open", "--ready-file",
-                 self.folder / "ready"], stderr=subprocess.DEVNULL) as node:
+                 self.folder / "ready", *words], stderr=subprocess.DEVNULL) as node:
             try:
                 time.sleep(3)
                 yield address, node.pid
@@ -210,9 +225,9 @@ class Night:
                 together = figures_of(self.load(address, "mixed", mixed, 64))
             yield "pages beside writes, a second", alone[0]
             yield "with front page and searches, a second", together[0]
+            yield "p99 of all these requests, ms", together[1]
             yield "p99 of pages beside searches, ms", beside[1]
-            status = pathlib.Path(f"/proc/{pid}/status").read_text()
-            yield "the node's own memory, MB", int(status.split("RssAnon:")[1].split()[0]) / 1e3
+            yield "the node's own memory, MB", own_megabytes(pid)
 
     def pages(self):
         """Each is asked for once, in a room that hides a check."""
@@ -220,34 +235,72 @@ class Night:
         hidden, *claims = (each["id"] for each in listed["records"])
         self.run("hide", hidden)
         with self.node() as (address, pid):
-            before = cpu_seconds(pid)
-            for claim in claims:
-                get(address, f"/claim/{claim}/")
-            yield "a new page, ms of CPU", 1e3 * (cpu_seconds(pid) - before) / len(claims)
+            for name, path in (("page", "/claim/%s/"),
+                               ("chain.json", "/api/v1/claims/%s/chain.json")):
+                before = cpu_seconds(pid)
+                for claim in claims:
+                    get(address, path % claim)
+                yield (f"a new {name}, ms of CPU",
+                       1e3 * (cpu_seconds(pid) - before) / len(claims))
 
-    def sync(self):
+    @contextlib.contextmanager
+    def beside_empty_ledger(self):
+        """Gives a ledger that trusts all desks, and our node's address and process."""
         empty = Night(self.options, self.build, self.folder / "empty")
         empty.run("init")
         for team in json.loads(self.run("--json", "team", "list"))["teams"]:
             empty.run("trust", "add", team["id"])
+        os.sync()
         with self.node() as (_, pid):
             ready = dict(re.findall(r"(\w+)[ =:]+(.*)", (self.folder / "ready").read_text()))
-            before = cpu_seconds(pid)
-            yield "sync into an empty ledger, s", seconds_of(
-                empty.run, "sync", f"{ready['node']}@{ready['listen']}")
-            yield "that sync at both ends, s of CPU", empty.cpu_s + cpu_seconds(pid) - before
-        yield "its records", json.loads(empty.run("--json", "stats"))["records"]
+            yield empty, f"{ready['node']}@{ready['listen']}", pid
         shutil.rmtree(empty.folder)
+
+    def record_count(self):
+        return json.loads(self.run("--json", "stats"))["records"]
+
+    def sync(self):
+        with self.beside_empty_ledger() as (empty, peer, pid):
+            before = cpu_seconds(pid)
+            yield "sync into an empty ledger, s", seconds_of(empty.run, "sync", peer)
+            yield "that sync at both ends, s of CPU", empty.cpu_s + cpu_seconds(pid) - before
+            yield "its records", empty.record_count()
+
+    def indexed_count(self):
+        """A search would tell, too, but would itself index some records."""
+        with contextlib.closing(sqlite3.connect(self.ledger / "search/index.db")) as index:
+            state = index.execute("SELECT value FROM state").fetchone()
+        return int.from_bytes(state[0][:8], sys.byteorder) if state else 0
+
+    def comeback(self):
+        """From the start of an empty node until it is in step and fully searchable."""
+        count, memory = self.record_count(), 0
+        with self.beside_empty_ledger() as (empty, peer, _):
+            began = time.perf_counter()
+            with empty.node("--peer", peer) as (_, pid):
+                for name, progress in (("in step", empty.record_count),
+                                       ("fully searchable", empty.indexed_count)):
+                    while progress() < count:
+                        memory = max(memory, own_megabytes(pid))
+                        time.sleep(0.5)
+                    yield f"an empty node is {name}, s", time.perf_counter() - began
+                yield "that node, s of CPU", cpu_seconds(pid)
+                yield "its own memory at most, MB", memory
 
     def archive(self):
         yield "import one more archive, s", self.import_archive(
-            f"more{time.time():.0f}", self.options.checks // DESKS)
+            f"more{time.time():.0f}", self.options.checks // self.options.desks)
         yield "that import, s of CPU", self.cpu_s
 
 
 def cpu_seconds(pid):
     fields = pathlib.Path(f"/proc/{pid}/stat").read_text().rsplit(")")[-1].split()
     return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+
+
+def own_megabytes(pid):
+    status = pathlib.Path(f"/proc/{pid}/status").read_text()
+    return int(status.split("RssAnon:")[1].split()[0]) / 1e3
 
 
 def get(address, path):
@@ -265,13 +318,15 @@ def figures_of(*loads):
 
 
 def main():
-    steps = ["index", "lists", "desk", "commands", "site", "room", "pages", "sync", "archive"]
+    steps = ["index", "lists", "desk", "commands", "site", "room", "pages", "sync",
+             "comeback", "archive"]
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("old", type=pathlib.Path, help="the folder of an optimised build")
     parser.add_argument("new", type=pathlib.Path, help="the same")
     parser.add_argument("claims", help="TSV: id, text")
     parser.add_argument("posts", help="TSV: id, text")
     parser.add_argument("--checks", type=int, default=25000)
+    parser.add_argument("--desks", type=int, default=10)
     parser.add_argument("--steps", nargs="+", choices=steps, default=steps)
     parser.add_argument("--keep", type=pathlib.Path, metavar="FOLDER",
                         help="where the ledgers stay for the next run")
@@ -286,7 +341,7 @@ def main():
             shutil.copytree(old.ledger, new.ledger)
         print(f"{f'{options.checks:,} checks':40} {'old':>10} {'new':>10} {'new/old':>8}")
         for step in options.steps:
-            before, after = (dict(getattr(night, step)()) for night in (old, new))
+            before, after = (night.measure(step) for night in (old, new))
             for name, figure in before.items():
                 print(f"{name:40} {figure:10.2f} {after[name]:10.2f} "
                       f"{after[name] / figure if figure else 0:8.3f}", flush=True)
