@@ -2,8 +2,23 @@
 /* uthash asks for this before its first inclusion: it then says that memory
  * is exhausted by a handle without a table, where it would end the program. */
 #define HASH_NONFATAL_OOM 1
+#define HASH_FUNCTION(id, len, hash) ((hash) = hash_of(id))
 
 #include "id_table.h"
+
+/* An id is a hash already, so little mixing will do. */
+static unsigned hash_of(const struct assay_id *id)
+{
+    uint64_t words[ASSAY_ID_SIZE / sizeof(uint64_t)];
+    uint64_t hash = 0;
+
+    memcpy(words, id->hash, sizeof(words));
+    for (size_t i = 0; i < sizeof(words) / sizeof(words[0]); i++) {
+        hash ^= words[i];
+        hash = (hash ^ hash >> 32) * UINT64_C(0x9e3779b97f4a7c15);
+    }
+    return (unsigned)(hash >> 32);
+}
 
 /* NOLINTBEGIN(readability-function-size): uthash's macros nest deeply. */
 

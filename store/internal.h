@@ -21,6 +21,7 @@
 #include "log.h"
 #include "numbers.h"
 #include "view.h"
+#include "view_cache.h"
 
 /* A new ledger has the first format. It gets the second with the first body
  * that was written to wait, since older programs would give that body to
@@ -84,6 +85,9 @@ enum store_list_tag {
 struct store_ended_logs;
 struct store_kept;
 
+/* Ended views that are kept: one for each thread that is making a page. */
+#define STORE_RESTED_MAX 8
+
 struct store_ledger {
     char *dir;
     int dir_fd;
@@ -96,8 +100,9 @@ struct store_ledger {
     pthread_mutex_t turnstile;
     uint64_t headroom; /* Bytes that the map has free when a batch begins. */
     struct store_ended_logs *ended_logs; /* What views showed; ended_logs.h. */
-    _Atomic(struct store_view *) rested; /* What the last view learnt. */
-    const struct store_watch *watch;     /* Lent; NULL where nobody watches. */
+    /* What the last views learnt. */
+    _Atomic(struct store_view *) rested[STORE_RESTED_MAX];
+    const struct store_watch *watch; /* Lent; NULL where nobody watches. */
     uint64_t lift_count; /* Erasures that the batches of this process lifted. */
     atomic_bool has_erased; /* A batch of this process changed their list. */
     atomic_bool has_doomed; /* This process made an object deletable. */
@@ -139,11 +144,13 @@ struct store_view {
     bool is_trial;    /* It shows a commit that may never come. */
     bool is_doubted;  /* Its rows are being checked, and not believed. */
     struct store_filter mask; /* With one, its transaction is borrowed. */
+    struct store_view *base;  /* Which lends it; else NULL. */
     uint64_t as_of_s;
     uint64_t last_lsn;
     struct assay_log_view logs;
     struct assay_validity *validity; /* NULL until it is asked for. */
     struct store_kept *names;        /* Likewise; of chain/item.c. */
+    struct store_cached_answer cached[STORE_QUESTION_COUNT];
     /* On indexes, as far as they were needed; none in a batch. */
     MDB_cursor *cursors[STORE_TABLE_COUNT];
     /* Telling an id's LSN means hashing a record, and a walk over a chain asks

@@ -200,12 +200,15 @@ static void free_view(struct store_view *view)
         view->names->free(view->names);
     }
     assay_validity_free(view->validity);
+    store_view_cache_clear(view);
     free(view);
 }
 
 void store_view_forget(struct store_ledger *ledger)
 {
-    free_view(atomic_exchange(&ledger->rested, NULL));
+    for (size_t i = 0; i < STORE_RESTED_MAX; i++) {
+        free_view(atomic_exchange(&ledger->rested[i], NULL));
+    }
 }
 
 /*
@@ -217,21 +220,26 @@ static void rest(struct store_view *view)
     bool is_kept = view->as_of_s == STORE_NOW && !view->is_doubted &&
                    view->learnt <= STORE_LEARNT_MAX;
 
-    free_view(is_kept ? atomic_exchange(&view->ledger->rested, view) : view);
+    for (size_t i = 0; is_kept && view != NULL && i < STORE_RESTED_MAX; i++) {
+        view = atomic_exchange(&view->ledger->rested[i], view);
+    }
+    free_view(view);
 }
 
-/* Takes up the view that rests; NULL where there is none, or where something
+/* Takes up a view that rests; NULL where there is none, or where something
  * was written since. */
 static struct store_view *wake(struct store_ledger *ledger, MDB_txn *txn)
 {
-    struct store_view *view = atomic_exchange(&ledger->rested, NULL);
+    for (size_t i = 0; i < STORE_RESTED_MAX; i++) {
+        struct store_view *view = atomic_exchange(&ledger->rested[i], NULL);
 
-    if (view == NULL || view->commits != mdb_txn_id(txn)) {
+        if (view != NULL && view->commits == mdb_txn_id(txn)) {
+            view->txn = txn;
+            return view;
+        }
         free_view(view);
-        return NULL;
     }
-    view->txn = txn;
-    return view;
+    return NULL;
 }
 
 /* A view of all that a transaction shows. */
@@ -294,6 +302,7 @@ enum assay_err store_view_mask(struct store_view *base, uint64_t as_of_s,
     }
     store_view_over(view, base->ledger, base->txn, base->last_lsn);
     view->mask = mask;
+    view->base = base;
     view->as_of_s = as_of_s;
     enum assay_err err = as_of_s == STORE_NOW ? ASSAY_OK : find_last_lsn(view);
     if (err != ASSAY_OK) {

@@ -84,6 +84,10 @@ const struct assay_log_view *store_view_logs(struct store_view *view)
 enum assay_err store_view_validity(struct store_view *view,
                                    struct assay_validity **validity_out)
 {
+    /* Validity reads no bodies, so a mask makes no difference to it. */
+    while (view->base != NULL && view->base->last_lsn == view->last_lsn) {
+        view = view->base;
+    }
     if (view->validity == NULL) {
         enum assay_err err = assay_validity_new(&view->logs, &view->validity);
 

@@ -5,15 +5,17 @@
 
 #include <stdio.h>
 
+#define BIT(sign) (UINT64_C(1) << (sign) % 64)
+
 struct dump {
     struct assay_buffer *out;
     bool is_indented;
+    uint64_t plain[4]; /* A bit for each byte that needs no escape. */
 };
 
 static bool is_plain(const struct dump *dump, uint8_t byte)
 {
-    return byte >= ' ' && byte <= INT8_MAX && byte != '"' && byte != '\\' &&
-           byte != '<' && !(dump->is_indented && (byte == '>' || byte == '&'));
+    return (dump->plain[byte / 64] >> byte % 64 & 1) != 0;
 }
 
 static void put_escape(struct assay_buffer *out, uint32_t code)
@@ -127,6 +129,14 @@ static void put_value(const struct dump *dump, json_t *value, size_t depth)
 void fmt_json_dump(json_t *value, enum fmt_json_style style,
                    struct assay_buffer *out)
 {
-    put_value(&(struct dump){out, style == FMT_JSON_INDENTED}, value, 0);
+    const uint64_t controls = BIT(' ') - 1;
+    struct dump dump = {out,
+                        style == FMT_JSON_INDENTED,
+                        {~(controls | BIT('"') | BIT('<')), ~BIT('\\')}};
+
+    if (dump.is_indented) {
+        dump.plain[0] &= ~(BIT('>') | BIT('&'));
+    }
+    put_value(&dump, value, 0);
     assay_buffer_add_byte(out, '\n');
 }

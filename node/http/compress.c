@@ -9,7 +9,7 @@
 
 /* Higher levels take twice the time and save a few percent. */
 #define GZIP_LEVEL 4
-#define ZSTD_LEVEL 3
+#define ZSTD_LEVEL 1
 
 /* zlib's window of 32 KiB, with the frame of gzip. */
 #define GZIP_WINDOW (15 + 16)

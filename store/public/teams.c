@@ -6,6 +6,8 @@
 #include "../teams/omitted.h"
 #include "../teams/own_teams_cache.h"
 #include "../teams/trust.h"
+#include "../view_cache.h"
+#include "system/array.h"
 
 #define SHOWS_BOTH (STORE_SHOWS_VERDICTS | STORE_SHOWS_OBJECTIONS)
 
@@ -184,24 +186,13 @@ static void count_team(struct store_visibility *visibility,
     }
 }
 
-static void read_teams(struct store_visibility *visibility)
+static void count_teams(struct store_visibility *visibility)
 {
     struct store_view *view = visibility->view;
     struct store_choice entry = {0};
     struct assay_id team = {{0}};
     uint64_t since_s = 0;
 
-    if (visibility->has_teams) {
-        return;
-    }
-    visibility->has_teams = true;
-    read_own(visibility);
-    store_visibility_is_ok(
-        visibility,
-        visibility->team != NULL
-            ? store_counted_by_desk(view, visibility->team, &visibility->chosen)
-            : store_counted_at_home_cached(visibility->ledger, view,
-                                           &visibility->chosen));
     for (size_t index = 0; index < visibility->chosen.count; index++) {
         count_team(visibility, &visibility->chosen.ids[index]);
     }
@@ -218,7 +209,51 @@ static void read_teams(struct store_visibility *visibility)
             count_team(visibility, &entry.id);
         }
     }
-    store_visibility_is_ok(visibility, assay_buffer_err(&visibility->counted));
+}
+
+void store_visibility_cache_key(struct store_visibility *visibility,
+                                struct assay_buffer *key)
+{
+    read_own(visibility);
+    assay_buffer_add_byte(key, visibility->ignores_covers);
+    assay_buffer_add_byte(key, visibility->ignores_hidden_teams);
+    assay_buffer_add_byte(key, visibility->team != NULL);
+    if (visibility->team != NULL) {
+        SYSTEM_ARRAY_ADD(key, *visibility->team);
+    }
+    for (size_t index = 0; index < visibility->own.count; index++) {
+        SYSTEM_ARRAY_ADD(key, visibility->own.ids[index]);
+    }
+}
+
+static void read_teams(struct store_visibility *visibility)
+{
+    struct store_view *view = visibility->view;
+    struct assay_buffer *counted = &visibility->counted;
+    struct assay_buffer key = {0};
+
+    if (visibility->has_teams) {
+        return;
+    }
+    visibility->has_teams = true;
+    read_own(visibility);
+    store_visibility_is_ok(
+        visibility,
+        visibility->team != NULL
+            ? store_counted_by_desk(view, visibility->team, &visibility->chosen)
+            : store_counted_at_home_cached(visibility->ledger, view,
+                                           &visibility->chosen));
+    store_visibility_cache_key(visibility, &key);
+    if (!store_view_cache_get(view, STORE_QUESTION_COUNTED_TEAMS, &key,
+                              counted)) {
+        count_teams(visibility);
+        if (visibility->err == ASSAY_OK) {
+            store_view_cache_put(view, STORE_QUESTION_COUNTED_TEAMS, &key,
+                                 counted);
+        }
+    }
+    assay_buffer_clear(&key);
+    store_visibility_is_ok(visibility, assay_buffer_err(counted));
 }
 
 unsigned store_visibility_of_team(struct store_visibility *visibility,

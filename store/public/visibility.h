@@ -50,6 +50,10 @@ unsigned store_visibility_of_team(struct store_visibility *visibility,
 const struct assay_id *
 store_visibility_teams(struct store_visibility *visibility, size_t *count_out);
 
+/* Adds what tells this room from others of the same view (../view_cache.h). */
+void store_visibility_cache_key(struct store_visibility *visibility,
+                                struct assay_buffer *key);
+
 /* Whether this is a team's room, alone or with other desks at home. */
 bool store_visibility_is_room_of(struct store_visibility *visibility,
                                  const struct assay_id *team);

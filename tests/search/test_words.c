@@ -6,6 +6,8 @@
 #include "search/words/url_terms.h"
 #include "tests/support/testing.h"
 
+#include <stdio.h>
+
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 
 static bool are_same_words(const char *a, const char *b)

@@ -2,7 +2,10 @@
 #include "witnesses.h"
 
 #include "parts.h"
+#include "store/public/visibility.h"
 #include "store/teams/rooms.h"
+#include "store/view_cache.h"
+#include "system/array.h"
 
 #include <sodium.h>
 #include <stdio.h>
@@ -79,27 +82,43 @@ static void add_origin(const char *room, struct assay_buffer *origins)
     }
 }
 
-void web_witnesses_allow_rooms(struct web_page *page)
+static bool find_origins(struct web_page *page, struct assay_buffer *origins)
 {
-    struct assay_buffer *origins = &page->response->origins;
     struct assay_buffer rooms = {0};
     size_t count = 0;
     const struct assay_id *teams = web_visit_teams(page->visit, &count);
+    const bool is_found = web_page_is_ok(
+        page, store_rooms_find(page->visit->view, teams, count, &rooms));
 
-    if (web_page_is_ok(
-            page, store_rooms_find(page->visit->view, teams, count, &rooms))) {
-        for (size_t at = 0; at < rooms.len;) {
-            const char *room = (const char *)rooms.data + at;
+    for (size_t at = 0; is_found && at < rooms.len;) {
+        const char *room = (const char *)rooms.data + at;
 
-            add_origin(room, origins);
-            at += strlen(room) + 1;
-        }
+        add_origin(room, origins);
+        at += strlen(room) + 1;
     }
     if (origins->len > 0) {
         assay_buffer_add_byte(origins, 0);
     }
+    assay_buffer_clear(&rooms);
+    return is_found && web_visit_err(page->visit) == ASSAY_OK;
+}
+
+void web_witnesses_allow_rooms(struct web_page *page)
+{
+    struct assay_buffer *origins = &page->response->origins;
+    struct store_view *view = page->visit->visibility->view;
+    const uint64_t as_of_s = store_view_as_of(page->visit->view);
+    struct assay_buffer key = {0};
+
+    SYSTEM_ARRAY_ADD(&key, as_of_s);
+    store_visibility_cache_key(page->visit->visibility, &key);
+    if (!store_view_cache_get(view, STORE_QUESTION_ROOM_ORIGINS, &key,
+                              origins) &&
+        find_origins(page, origins)) {
+        store_view_cache_put(view, STORE_QUESTION_ROOM_ORIGINS, &key, origins);
+    }
     if (!web_page_is_ok(page, assay_buffer_err(origins))) {
         assay_buffer_clear(origins);
     }
-    assay_buffer_clear(&rooms);
+    assay_buffer_clear(&key);
 }
