@@ -241,7 +241,8 @@ static enum cli_exit change(const struct cli_site *site,
 }
 
 /* Caddy needs the way out for Let's Encrypt. The address may have a password,
- * and anybody can ask systemd for a unit's own variables. */
+ * and anybody can ask systemd for a unit's own variables. Debian's unit has
+ * Caddy print them to its standard output; its log is the standard error. */
 static enum cli_exit write_proxy(void)
 {
     static const struct cli_machine_file variables = {PROXY_FILE, 0600, NULL};
@@ -262,7 +263,8 @@ static enum cli_exit write_proxy(void)
     }
     if (code == CLI_DONE) {
         code = cli_machine_print(
-            &unit, WRITTEN "[Service]\nEnvironmentFile=-" PROXY_FILE "\n");
+            &unit, WRITTEN "[Service]\nEnvironmentFile=-" PROXY_FILE "\n"
+                           "StandardOutput=null\nStandardError=journal\n");
     }
     return code == CLI_DONE
                ? cli_machine_run(CLI_WORDS("systemctl", "daemon-reload"),

@@ -165,6 +165,7 @@ await tell(async () => {
     await server.sh(`pid=$(systemctl show --value --property=MainPID caddy)
       grep -qz ^HTTPS_PROXY=http://a:b@ /proc/$pid/environ
       ! runuser -u nobody cat /etc/caddy/assay.env`);
+    await server.sh("! journalctl -u caddy | grep HTTPS_PROXY=");
     assert.match(server.read("/etc/assay/backup.env"), /^HTTPS_PROXY='http:..a:b@/m);
     await fails(server, `${domain} --backup rest:https://walled.example/`, 4, /Forbidden/);
     assert.ok(asked.some(([host]) => host === "walled.example:443"));
