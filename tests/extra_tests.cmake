@@ -41,6 +41,7 @@ set(ASSAY_EXTRA_TESTS
   alliance_hosting
   alliance_links
   alliance_partners
+  alliance_renamed
   alliance_restores
   archives_real
   backup_restic

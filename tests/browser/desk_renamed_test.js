@@ -63,6 +63,24 @@ await step("an editor announces the new address", async () => {
   await until("the new address", async () => (await signed()).includes(NEW));
 });
 
+await step("a node with two records has one row, and is removed whole", async () => {
+  const second = await startNode(other);
+  await second.stop();
+  const rowsOf = ({ id }) => ann.page.locator(".people code", { hasText: id }).count();
+  await ann.open("settings");
+  for (const node of [second.id, second.id]) {
+    await ann.press("nodes.add");
+    await ann.fill({ "nodes.id": node });
+    await ann.confirm("nodes.add");
+  }
+  assert.equal(server.ledger.json("stats").kinds.desk, 4);
+  await until("its row", () => rowsOf(second));
+  assert.deepEqual([await rowsOf(server.node), await rowsOf(second)], [1, 1]);
+  await ann.press("nodes.remove.do");
+  await ann.confirm("nodes.remove");
+  await until("its removal", async () => (await rowsOf(second)) === 0);
+});
+
 await step("an invitation from before works", async () => {
   await ben.page.goto(invitation, { waitUntil: "commit" });
   await ben.page.waitForURL(`${NEW}desk/#create`);

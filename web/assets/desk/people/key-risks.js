@@ -16,8 +16,12 @@ export const subfolderNotice = () =>
  * For a dialog that may end a grant, which voids what this server doesn't have.
  * @param {import("../session.js").Session} session
  */
-export const syncNotice = ({ overview }) =>
-  overview.nodes.length > 1 && h("p", "notice", t("risk.unsynced"));
+export function syncNotice({ overview }) {
+  /** @type {import("../page/dom.js").Json[]} */
+  const nodes = overview.nodes;
+  const hasOthers = nodes.some(({ body }) => body.node !== overview.node);
+  return hasOthers && h("p", "notice", t("risk.unsynced"));
+}
 
 /** For the settings, beside the key file. */
 export const deletionNotice = async () =>

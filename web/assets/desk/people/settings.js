@@ -77,14 +77,20 @@ const editRoom = ({ desk, overview }) =>
 function servers({ desk, overview }) {
   /** @type {Json[]} */
   const nodes = overview.nodes;
-  /** @param {string} id */
-  const remove = (id) =>
-    ask("nodes.remove", { send: () => desk.retract(id, t("nodes.reason")) });
-  const rows = nodes.map(({ id, body }) => [
-    h("code", "", body.node),
-    body.node === overview.node
+  /** @param {string} node It stays as long as any record names it. */
+  async function retractAll(node) {
+    for (const { id, body } of (await desk.overview()).nodes) {
+      if (body.node === node) await desk.retract(id, t("nodes.reason"));
+    }
+  }
+  /** @param {string} node */
+  const remove = (node) =>
+    ask("nodes.remove", { send: () => retractAll(node) });
+  const rows = [...new Set(nodes.map(({ body }) => body.node))].map((node) => [
+    h("code", "", node),
+    node === overview.node
       ? h("small", "", t("nodes.this"))
-      : quietButton("nodes.remove.do", () => remove(id)),
+      : quietButton("nodes.remove.do", () => remove(node)),
   ]);
   const add = () =>
     ask(
