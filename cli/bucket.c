@@ -7,6 +7,7 @@
 #include "workflow/bucket/fetcher.h"
 #include "workflow/bucket/move.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -115,14 +116,20 @@ bool cli_bucket_tell_missed(struct store_ledger *ledger)
     return has_missed;
 }
 
-void cli_bucket_tell_of_backup(struct store_ledger *ledger)
+void cli_bucket_tell_of_backup(struct store_ledger *ledger,
+                               uint64_t unfetched_count)
 {
     const char *gap = bucket_backup_gap(ledger);
 
     (void)cli_bucket_tell_missed(ledger);
     cli_note("The backup has the bucket's address and keys%s.",
              gap == NULL ? ", and its files" : "");
-    if (gap != NULL) {
+    if (unfetched_count > 0) {
+        cli_report("this backup is incomplete: it lacks %" PRIu64
+                   " file%s of the bucket. Run the command again when the "
+                   "bucket works.",
+                   unfetched_count, unfetched_count == 1 ? "" : "s");
+    } else if (gap != NULL) {
         cli_note("%s", gap);
     }
 }

@@ -45,7 +45,8 @@ void cli_bucket_delete(struct store_ledger *ledger);
 bool cli_bucket_tell_missed(struct store_ledger *ledger);
 
 /* After a whole backup: says whether it has the bucket's files. */
-void cli_bucket_tell_of_backup(struct store_ledger *ledger);
+void cli_bucket_tell_of_backup(struct store_ledger *ledger,
+                               uint64_t unfetched_count);
 
 /* The sentence for a bucket with plain objects; else NULL. */
 const char *cli_bucket_plain_warning(const struct bucket_settings *settings);

@@ -73,7 +73,7 @@ static void tell_of_all(struct store_ledger *ledger, const char *dir,
              dir, report->pages, report->pages == 1 ? "" : "s",
              report->settings, report->settings == 1 ? "" : "s", dir);
     if (report->has_bucket) {
-        cli_bucket_tell_of_backup(ledger);
+        cli_bucket_tell_of_backup(ledger, report->unfetched_pages);
     }
     if (report->damaged_pages > 0) {
         cli_note("Damaged saved pages were left out: %" PRIu64

@@ -105,6 +105,35 @@ static enum cli_exit report(struct cli_bucket *bucket,
     return session->lost_count > 0 ? CLI_NO : CLI_DONE;
 }
 
+static enum cli_exit report_abandoned(struct cli_bucket *bucket,
+                                      enum assay_err err)
+{
+    const struct bucket_session *session = &bucket->session;
+
+    if (err != ASSAY_OK && err != ASSAY_E_EXISTS) {
+        return cli_bucket_report(bucket, err);
+    }
+    cli_watch_end(&bucket->watch);
+    if (err == ASSAY_E_EXISTS) {
+        cli_report("the bucket still works. To bring its files back: assay "
+                   "files move " DISK);
+        return CLI_REFUSED;
+    }
+    printf("%" PRIu64 " file%s kept on the disk\n", session->done_count,
+           session->done_count == 1 ? "" : "s");
+    (void)fflush(stdout);
+    if (session->lost_count > 0) {
+        cli_report("files that only the bucket had: %" PRIu64
+                   ". They now count as missing. See: assay check",
+                   session->lost_count);
+    }
+    cli_note("Erasures no longer reach the bucket. Make a new backup now. If "
+             "the bucket works again, this brings its files back: assay files "
+             "move %s --take-over",
+             session->settings.address.url);
+    return session->lost_count > 0 ? CLI_NO : CLI_DONE;
+}
+
 static enum assay_err take_over(struct store_ledger *ledger,
                                 const struct cli_args *args)
 {
@@ -145,7 +174,6 @@ static enum cli_exit move(struct store_ledger *ledger,
 {
     const bool abandons = cli_args_has(args, "abandon");
     struct cli_bucket bucket;
-    enum cli_exit code = CLI_REFUSED;
     enum assay_err err;
 
     cli_bucket_begin(&bucket, ledger, "files moved");
@@ -155,13 +183,9 @@ static enum cli_exit move(struct store_ledger *ledger,
         err = abandons ? bucket_move_abandon(&bucket.session)
                        : bucket_move_back(&bucket.session);
     }
-    if (abandons && err == ASSAY_E_EXISTS) {
-        cli_watch_end(&bucket.watch);
-        cli_report("the bucket still works. To bring its files back: assay "
-                   "files move " DISK);
-    } else {
-        code = report(&bucket, wanted, err);
-    }
+    const enum cli_exit code = abandons ? report_abandoned(&bucket, err)
+                                        : report(&bucket, wanted, err);
+
     bucket_session_clear(&bucket.session);
     return code;
 }

@@ -330,7 +330,7 @@ def a_backup_outlasts_the_bucket(folder, start):
     desk.forget_copies()
     STORE.fault = "down"
     desk.run("backup", "--all", backup)
-    check("may lack files" in desk.said, desk.said)
+    check("incomplete: it lacks 2 files" in desk.said, desk.said)
     STORE.mend()
     start(desk).wait_for_condition("bucket-no-backup")
     desk.forget_copies()
@@ -346,7 +346,7 @@ def a_backup_outlasts_the_bucket(folder, start):
     check(not STORE.methods and not files_with(backup, "A secret."), STORE.methods)
     for name in STORE.names(desk.prefix):
         STORE.delete(f"{desk.prefix}/{name}")
-    desk.refuses("has lost: 1", "files", "move", "disk", "--abandon", code=1)
+    desk.refuses("only the bucket had: 1", "files", "move", "disk", "--abandon", code=1)
     new = Ledger(folder, "new")
     new.run("restore", backup)
     check("--abandon" in new.said, new.said)
@@ -354,6 +354,50 @@ def a_backup_outlasts_the_bucket(folder, start):
     new.run("files", "move", "disk", "--abandon")
     new.run("files", "move", STORE.url(desk.prefix + "2"), env=KEYED)
     check_whole(new)
+
+
+def a_backup_opens_a_bucket_that_was_abandoned_in_an_outage(folder, _start):
+    def abandon(ledger):
+        shutil.rmtree(ledger.path / "bucket/cache")
+        STORE.fault = "down"
+        ledger.refuses("--take-over", "files", "move", "disk", "--abandon", code=1)
+        STORE.mend()
+
+    def find_files_again():
+        new.run("files", "move", STORE.url(desk.prefix), "--take-over", env=KEYED)
+        same(new.json("check", "--download")["bucket_files"], 1)
+        same(STORE.names(desk.prefix), {"assay-ledger", Key.of(new).name(page_of(PIER))})
+
+    desk, new = BucketFiles(folder), Ledger(folder, "new")
+    secret = save_page(desk, "A secret.")
+    desk.move()
+    (desk.path / "node.key").unlink(missing_ok=True)
+    abandon(desk)
+    desk.run("erase", secret, "--reason", "Order")
+    desk.run("backup", "--all", desk.folder / "backup")
+    new.run("restore", desk.folder / "backup")
+    find_files_again()
+    abandon(new)
+    STORE.delete(f"{desk.prefix}/assay-ledger")
+    find_files_again()
+    check_whole(new)
+
+
+def a_backup_in_restic_is_rehearsed_without_the_bucket(folder, _start):
+    desk = BucketFiles(folder)
+    env = {**os.environ, "RESTIC_REPOSITORY": str(desk.folder / "repository"),
+           "TMPDIR": str(desk.folder)}
+    desk.move()
+    desk.run("backup", "--all", desk.folder / "without")
+    desk.move("--backup", "yes")
+    desk.forget_copies()
+    desk.run("backup", "--all", "--restic", desk.folder / "copy", env=env)
+    STORE.methods.clear()
+    printed = desk.run("restore", "--rehearse", env=env)
+    check("saved files   1" in printed and "not included" not in printed, printed)
+    printed = desk.run("restore", "--rehearse", desk.folder / "without", env=env)
+    check("not included  1" in printed, printed)
+    same(STORE.methods, [])
 
 
 def each_team_has_its_quota(folder, start):
@@ -392,5 +436,7 @@ with Store() as STORE:
         a_restore_finds_the_files_in_a_long_list,
         a_backup_from_before_the_move_opens_the_bucket,
         a_backup_outlasts_the_bucket,
+        a_backup_opens_a_bucket_that_was_abandoned_in_an_outage,
+        a_backup_in_restic_is_rehearsed_without_the_bucket,
         each_team_has_its_quota,
     ])

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "move.h"
 
+#include "abandoned.h"
 #include "listing.h"
 #include "owner.h"
 #include "saved_file.h"
@@ -41,6 +42,23 @@ static void leave_out(struct assay_buffer *hashes, struct assay_buffer *others)
 
 /* --- The beginning */
 
+/* As bucket_owner_read, for a ledger without a bucket. It may have abandoned
+ * this folder, or come from a backup that is older than the move. */
+static enum assay_err recognise(struct bucket_session *session,
+                                struct bucket_owner *owner_out)
+{
+    const enum assay_err found = bucket_owner_read(session, owner_out);
+    enum assay_err err = assay_allow_not_found(found);
+
+    if (err == ASSAY_OK) {
+        err = bucket_abandoned_find_key(session, owner_out);
+    }
+    if (bucket_owner_has_key(owner_out, &session->settings.cipher)) {
+        memcpy(session->settings.owner, owner_out->name, BUCKET_OWNER_SIZE);
+    }
+    return err == ASSAY_OK ? found : err;
+}
+
 /* *is_new_out: the folder had no owner. */
 static enum assay_err claim(struct bucket_session *session, bool is_first,
                             bool is_same, bool *is_new_out)
@@ -52,12 +70,8 @@ static enum assay_err claim(struct bucket_session *session, bool is_first,
     enum assay_err err = bucket_refuse_versions(client);
 
     if (err == ASSAY_OK) {
-        err = bucket_owner_read(session, &owner);
-    }
-    /* The ledger comes from a backup that is older than the move. */
-    if (err == ASSAY_OK && is_first &&
-        bucket_owner_has_key(&owner, &session->settings.cipher)) {
-        memcpy(session->settings.owner, owner.name, BUCKET_OWNER_SIZE);
+        err = is_first ? recognise(session, &owner)
+                       : bucket_owner_read(session, &owner);
     }
     if (err != ASSAY_E_NOT_FOUND) {
         return err;
@@ -502,7 +516,10 @@ enum assay_err bucket_move_abandon(struct bucket_session *session)
     if (err != ASSAY_E_REMOTE) {
         return unlock(session, err == ASSAY_OK ? ASSAY_E_EXISTS : err);
     }
-    err = store_marks_list(ledger, STORE_PATH_BUCKET_STORED, &hashes);
+    err = bucket_abandoned_keep_key(session);
+    if (err == ASSAY_OK) {
+        err = store_marks_list(ledger, STORE_PATH_BUCKET_STORED, &hashes);
+    }
     for (size_t at = 0; err == ASSAY_OK && at < hashes.len;
          at += ASSAY_HASH_SIZE) {
         err = store_marks_lost(ledger, hashes.data + at);

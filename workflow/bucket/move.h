@@ -40,8 +40,8 @@ enum assay_err bucket_move_encrypt(struct bucket_session *session);
 ASSAY_MUST_CHECK
 enum assay_err bucket_move_back(struct bucket_session *session);
 
-/* Forgets a bucket that no longer works, and keeps the files of its cache.
- * ASSAY_E_EXISTS if it does work. */
+/* Forgets a bucket that no longer works, and keeps its key and the files of its
+ * cache. ASSAY_E_EXISTS if it does work. */
 ASSAY_MUST_CHECK
 enum assay_err bucket_move_abandon(struct bucket_session *session);
 
