@@ -154,17 +154,21 @@ void cli_bucket_recover(struct cli_context *context)
     }
     bucket_session_init(&session, context->ledger, NULL);
     const enum assay_err err = bucket_move_recover(&session);
+    const char *folder = store_ledger_dir(context->ledger);
 
     if (err == ASSAY_OK) {
         cli_note("More saved files are in %s. This ledger only reads there. If "
-                 "it replaces the old one, run: assay files move --take-over",
-                 session.settings.address.url);
+                 "it replaces the old one, run: assay --ledger %s files move "
+                 "--take-over",
+                 session.settings.address.url, folder);
     } else if (err != ASSAY_E_NOT_FOUND) {
         cli_note("Saved files that only the bucket has count as missing for "
                  "now: %s. "
-                 "To try again: assay files move",
-                 bucket_session_why(&session, err));
-        cli_note(CLI_BUCKET_IF_GONE);
+                 "To try again: assay --ledger %s files move",
+                 bucket_session_why(&session, err), folder);
+        cli_note("If the bucket is gone for good: assay --ledger %s files move "
+                 "disk --abandon",
+                 folder);
     }
     bucket_session_clear(&session);
     store_ledger_close(context->ledger);

@@ -91,6 +91,8 @@ static const struct {
                            "disk. The node tries again."},
     {"backed-up, backup-failed", "The daily backup of [backup] was made, or "
                                  "has failed and is tried again in an hour."},
+    {"backup-incomplete", "That backup may lack files of the bucket, and is "
+                          "tried again in an hour."},
     {"notice-failed", "A desk's mail or webhook was not delivered."},
     {"visit-failed", "A desk's website could not be visited, because the "
                      "program assay did not run or did not end."},

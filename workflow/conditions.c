@@ -43,7 +43,7 @@ static const struct {
                                 0},
     [WORKFLOW_BACKUP_OLD] =
         {{"backup-old", "There is no backup from the last day.",
-          "Check the nightly backup, or make one: assay backup --all FOLDER"},
+          "Check the nightly backup, and run it now. See: assay help backup"},
          38 * HOUR_S},
     [WORKFLOW_NODE_CLONED] = {{"node-cloned",
                                "Another node seems to use this node's key.",

@@ -3,6 +3,7 @@
 
 #include "../report.h"
 #include "../write/input.h"
+#include "formats/input/date.h"
 #include "system/temporary.h"
 
 #include <stdio.h>
@@ -20,8 +21,7 @@ static bool find_password(struct cli_restic *restic, const char *ledger)
         return true;
     }
     if (ledger != NULL) {
-        (void)snprintf(path, sizeof(path), "%s/" CLI_RESTIC_LEDGER_PASSWORD,
-                       ledger);
+        (void)snprintf(path, sizeof(path), "%s/" STORE_WHOLE_PASSWORD, ledger);
     }
     return (access(path, R_OK) == 0 &&
             setenv("RESTIC_PASSWORD_FILE", path, 1) == 0) ||
@@ -31,28 +31,46 @@ static bool find_password(struct cli_restic *restic, const char *ledger)
                                    "file that has it in RESTIC_PASSWORD_FILE.");
 }
 
+static bool fits(const struct cli_snapshot *snapshot, const char *day)
+{
+    return strlen(day) > DAY_LEN ? snapshot->time_s <= fmt_date_seconds(day)
+                                 : strncmp(snapshot->time, day, DAY_LEN) == 0;
+}
+
 static bool choose(struct cli_restic *restic, const char *day,
                    struct cli_snapshot *snapshot_out)
 {
     for (size_t i = 0; cli_restic_snapshot(restic, i, snapshot_out); i++) {
-        if (day == NULL || strncmp(snapshot_out->time, day, DAY_LEN) == 0) {
+        if (day == NULL || fits(snapshot_out, day)) {
             return true;
         }
     }
     return cli_restic_fail(restic, "the repository has no backup of a ledger.");
 }
 
-static void list_days(const struct cli_restic *restic, const char *wanted)
+static void list_since(const struct cli_restic *restic, uint64_t since_s)
 {
     struct cli_snapshot snapshot;
-    const char *last = "";
 
-    cli_report("there is no backup of %s. Choose one of these days:", wanted);
-    for (size_t i = 0; cli_restic_snapshot(restic, i, &snapshot); i++) {
-        if (strncmp(snapshot.time, last, DAY_LEN) != 0) {
-            cli_note("  %.*s", (int)DAY_LEN, snapshot.time);
-        }
-        last = snapshot.time;
+    for (size_t i = 0; cli_restic_snapshot(restic, i, &snapshot) &&
+                       snapshot.time_s >= since_s;
+         i++) {
+        cli_note("  %s%s", snapshot.time,
+                 snapshot.follows_restore ? "  (the first after a restore)"
+                                          : "");
+    }
+}
+
+static void tell_of_newer(const struct cli_restic *restic,
+                          const struct cli_snapshot *chosen)
+{
+    struct cli_snapshot newest;
+
+    if (cli_restic_snapshot(restic, 0, &newest) &&
+        newest.time_s > chosen->time_s) {
+        cli_note("These newer backups stay until they are four weeks old. To "
+                 "restore one, give its time to --day:");
+        list_since(restic, chosen->time_s + 1);
     }
 }
 
@@ -86,7 +104,7 @@ enum cli_exit cli_fetch_backup(const struct cli_fetch *fetch,
                                char folder_out[PATH_MAX])
 {
     struct cli_restic restic = {.snapshots = NULL};
-    struct cli_snapshot snapshot = {"", "", ""};
+    struct cli_snapshot snapshot = {.id = "", .folder = ""};
 
     /* A cache would hide damage in the repository. */
     if (setenv("RESTIC_REPOSITORY", fetch->repository, 1) != 0 ||
@@ -98,14 +116,17 @@ enum cli_exit cli_fetch_backup(const struct cli_fetch *fetch,
         return cli_restic_end(&restic, false);
     }
     if (!choose(&restic, fetch->day, &snapshot)) {
-        list_days(&restic, fetch->day);
+        cli_report("no backup fits %s. Give one of these to --day:",
+                   fetch->day);
+        list_since(&restic, 0);
         (void)cli_restic_end(&restic, true);
         return CLI_NO;
     }
-    const char *clock = strchr(snapshot.time, 'T');
-
-    cli_note("Fetching the backup of %.*s %.5s into %s.", (int)DAY_LEN,
-             snapshot.time, clock != NULL ? clock + 1 : "", fetch->target);
+    cli_note("Fetching the backup of %s into %s.", snapshot.time,
+             fetch->target);
+    if (!fetch->is_rehearsal) {
+        tell_of_newer(&restic, &snapshot);
+    }
     (void)snprintf(folder_out, PATH_MAX, "%s%s", fetch->target,
                    snapshot.folder);
     return cli_restic_end(

@@ -13,7 +13,8 @@
 #define CLI_FETCH_DAY_OPTION                                                   \
     {                                                                          \
         "day", "DATE",                                                         \
-            "restore a repository's last backup of this day (default: the "    \
+            "restore a repository's last backup of this day, or up to this "   \
+            "time (default: the "                                              \
             "newest)",                                                         \
             false, false                                                       \
     }
@@ -23,9 +24,10 @@
 
 struct cli_fetch {
     const char *repository;
-    const char *day;    /* NULL: the newest backup. */
+    const char *day;    /* Or a time. NULL: the newest backup. */
     const char *ledger; /* A folder that may have the password; or NULL. */
     const char *target; /* An empty, private folder. */
+    bool is_rehearsal;
 };
 
 /* Whether a path or an address can only mean a repository. */
@@ -36,7 +38,7 @@ enum cli_exit cli_fetch_check_day(const char *from,
                                   const struct cli_args *args);
 
 /* Asks for the password if it finds none. folder_out is the backup below the
- * target. CLI_NO, with the days that exist, if the day has no backup. */
+ * target. CLI_NO, with the backups that exist, if none fits the day. */
 enum cli_exit cli_fetch_backup(const struct cli_fetch *fetch,
                                char folder_out[PATH_MAX]);
 

@@ -3,6 +3,7 @@
 
 #include "../interrupt.h"
 #include "../report.h"
+#include "formats/input/date.h"
 #include "protocol/check.h"
 #include "protocol/reading/ascii.h"
 #include "system/process.h"
@@ -139,20 +140,55 @@ bool cli_restic_list(struct cli_restic *restic)
            cli_restic_fail(restic, "restic's list of backups can't be read.");
 }
 
+/* Leaves out the fraction of a second. */
+static bool read_time(const char *text, struct cli_snapshot *snapshot)
+{
+    const size_t len = strcspn(text, ".");
+    char date[FMT_DATE_MAX];
+    struct fmt_remark unused;
+
+    (void)snprintf(snapshot->time, sizeof(snapshot->time), "%.*s%s", (int)len,
+                   text, text + len + strspn(text + len, ".0123456789"));
+    if (!fmt_date_read(snapshot->time, date, &unused)) {
+        return false;
+    }
+    snapshot->time_s = fmt_date_seconds(date);
+    return true;
+}
+
+static bool has_tag(const json_t *snapshot, const char *wanted)
+{
+    const json_t *tags = json_object_get(snapshot, "tags");
+
+    for (size_t i = 0; i < json_array_size(tags); i++) {
+        const char *tag = json_string_value(json_array_get(tags, i));
+
+        if (tag != NULL && strcmp(tag, wanted) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool cli_restic_snapshot(const struct cli_restic *restic, size_t index,
                          struct cli_snapshot *snapshot_out)
 {
     const size_t count = json_array_size(restic->snapshots);
+    json_t *entry = index < count
+                        ? json_array_get(restic->snapshots, count - 1 - index)
+                        : NULL;
+    const char *made = NULL;
     const char *second = NULL;
     json_t *paths = NULL;
 
-    if (index >= count ||
-        json_unpack(json_array_get(restic->snapshots, count - 1 - index),
-                    "{s:s, s:s, s:o}", "id", &snapshot_out->id, "time",
-                    &snapshot_out->time, "paths", &paths) != 0 ||
+    if (entry == NULL ||
+        json_unpack(entry, "{s:s, s:s, s:o}", "id", &snapshot_out->id, "time",
+                    &made, "paths", &paths) != 0 ||
+        !read_time(made, snapshot_out) ||
         json_unpack(paths, "[s]", &snapshot_out->folder) != 0) {
         return false;
     }
+    snapshot_out->follows_restore = has_tag(entry, CLI_RESTIC_RESTORED);
     second = json_string_value(json_array_get(paths, 1));
     if (second != NULL &&
         strcmp(snapshot_out->folder, STORE_SERVICE_SETTINGS) == 0) {

@@ -17,6 +17,7 @@
 #include "store/contents.h"
 #include "store/service.h"
 #include "store/transfer/last_backup.h"
+#include "store/transfer/whole.h"
 
 #include <jansson.h>
 
@@ -25,8 +26,8 @@
 
 #define CLI_RESTIC_HOST "--host=assay"
 
-/* Below a ledger's folder. It is in the backup, so a restored node has it. */
-#define CLI_RESTIC_LEDGER_PASSWORD STORE_PATH_SETTINGS "/backup.password"
+/* The tag of a ledger's first backup after a restore. */
+#define CLI_RESTIC_RESTORED "restored"
 
 /* assay host setup writes these. Root runs the service's restic, so they are
  * not in the folder of the service's user. */
@@ -44,8 +45,11 @@ struct cli_restic {
 /* Borrows from the list of snapshots. */
 struct cli_snapshot {
     const char *id;
-    const char *time; /* RFC 3339, in the zone of the machine that made it. */
+    /* In the zone of the machine that made it. */
+    char time[sizeof("2025-10-09T08:00:00+02:00")];
+    uint64_t time_s;
     const char *folder;
+    bool follows_restore;
 };
 
 /* Runs a command, which is the first word, until it ends or Ctrl-C comes.

@@ -2,7 +2,6 @@
 #include "upload.h"
 
 #include "../report.h"
-#include "formats/text/display.h"
 #include "store/transfer/manifest.h"
 #include "system/aside.h"
 #include "system/lock.h"
@@ -19,6 +18,7 @@
 /* Erased text is in backups until they are forgotten. */
 #define KEPT "--keep-last=3", "--keep-daily=7", "--keep-weekly=4"
 #define KEPT_S (UINT64_C(4) * 7 * 24 * 3600)
+#define KEPT_AFTER_RESTORE "--keep-within=28d"
 #define PRUNED "--prune", "--max-unused=0"
 
 static enum assay_err make_password(const char *path)
@@ -118,6 +118,27 @@ static bool is_own(struct cli_restic *restic, const struct cli_upload *upload)
                "changed. Name another repository, or restore that node.");
 }
 
+static bool is_recent(const struct cli_snapshot *snapshot)
+{
+    return snapshot->time_s + KEPT_S >= (uint64_t)time(NULL);
+}
+
+/* A restore may have gone back too far. So for four weeks, the backups of the
+ * restored state displace no others, which expire only by their age. */
+static bool expire(struct cli_restic *restic, const struct cli_upload *upload)
+{
+    bool keeps_all = upload->history.is_restored;
+    struct cli_snapshot snapshot;
+
+    for (size_t i = 0; !keeps_all && cli_restic_snapshot(restic, i, &snapshot);
+         i++) {
+        keeps_all = snapshot.follows_restore && is_recent(&snapshot);
+    }
+    return cli_restic_run(restic,
+                          CLI_WORDS("forget", CLI_RESTIC_HOST, KEPT, PRUNED,
+                                    keeps_all ? KEPT_AFTER_RESTORE : NULL));
+}
+
 /* Since the backups go elsewhere, no new one displaces those on this machine.
  */
 static void expire_local(const struct cli_upload *upload)
@@ -125,20 +146,18 @@ static void expire_local(const struct cli_upload *upload)
     const char *current = cli_restic_repository();
     struct cli_restic local = {.snapshots = NULL};
     struct cli_snapshot snapshot;
-    char oldest[FMT_TIME_MAX] = "";
 
     if (current == NULL || strcmp(current, CLI_RESTIC_LOCAL) == 0 ||
         access(CLI_RESTIC_LOCAL "/config", F_OK) != 0 ||
         setenv("RESTIC_REPOSITORY", CLI_RESTIC_LOCAL, 1) != 0) {
         return;
     }
-    (void)fmt_time_rfc3339((uint64_t)time(NULL) - KEPT_S, oldest);
     bool is_done = cli_restic_list(&local) && is_own(&local, upload);
 
     for (size_t i = 0; is_done && cli_restic_snapshot(&local, i, &snapshot);
          i++) {
         is_done =
-            strcmp(snapshot.time, oldest) >= 0 ||
+            is_recent(&snapshot) ||
             (cli_restic_run(&local, CLI_WORDS("unlock")) &&
              cli_restic_run(&local, CLI_WORDS("forget", PRUNED, snapshot.id)));
     }
@@ -166,15 +185,40 @@ static bool save(struct cli_restic *restic, const struct cli_upload *upload)
 {
     const int lock = open(upload->folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     char resolved[PATH_MAX];
+    const char *words[] = {"backup",
+                           CLI_RESTIC_HOST,
+                           path_to_save(upload->folder, resolved),
+                           NULL,
+                           NULL,
+                           NULL};
+    size_t count = 3;
 
+    if (upload->is_service) {
+        words[count++] = STORE_SERVICE_SETTINGS;
+    }
+    if (upload->history.is_restored) {
+        words[count] = "--tag=" CLI_RESTIC_RESTORED;
+    }
     (void)system_lock_wait_interruptibly(lock, SYSTEM_LOCK_SHARED);
-    const bool is_done = cli_restic_run(
-        restic, CLI_WORDS("backup", CLI_RESTIC_HOST,
-                          path_to_save(upload->folder, resolved),
-                          upload->is_service ? STORE_SERVICE_SETTINGS : NULL));
+    const bool is_done = cli_restic_run(restic, words);
 
     system_files_close(lock);
     return is_done;
+}
+
+static bool refuse_missing(struct cli_restic *restic)
+{
+    const char *password = getenv("RESTIC_PASSWORD_FILE");
+
+    if (strstr(restic->reason, "no such file") == NULL &&
+        strstr(restic->reason, "does not exist") == NULL) {
+        return false;
+    }
+    return cli_restic_fail(
+        restic,
+        "the repository with the earlier backups is gone. Mount its disk. If "
+        "it is lost, begin a new one: restic init%s%s",
+        password != NULL ? " -p " : "", password != NULL ? password : "");
 }
 
 bool cli_upload_use_password(struct cli_restic *restic, const char *path)
@@ -198,8 +242,7 @@ bool cli_upload_find_password(struct cli_restic *restic, const char *ledger)
     }
     (void)snprintf(path, sizeof(path), "%s/" STORE_PATH_SETTINGS, ledger);
     (void)mkdir(path, 0700);
-    (void)snprintf(path, sizeof(path), "%s/" CLI_RESTIC_LEDGER_PASSWORD,
-                   ledger);
+    (void)snprintf(path, sizeof(path), "%s/" STORE_WHOLE_PASSWORD, ledger);
     cli_note("The password is in %s. Keep a copy elsewhere: no backup opens "
              "without it.",
              path);
@@ -227,18 +270,26 @@ bool cli_upload_open(struct cli_restic *restic, const struct cli_upload *upload)
             "the repository has another password, and was not changed. Give "
             "its password, restore its node, or name another repository.");
     }
-    return !upload->is_service && cli_restic_run(restic, CLI_WORDS("init"));
+    if (upload->is_service) {
+        return false;
+    }
+    if (upload->history.knows_repository) {
+        return refuse_missing(restic);
+    }
+    if (!cli_restic_run(restic, CLI_WORDS("init"))) {
+        return false;
+    }
+    cli_note("The repository did not exist, so a new one was created.");
+    return true;
 }
 
 bool cli_upload_send(struct cli_restic *restic, const struct cli_upload *upload)
 {
     /* A backup that was killed has left its lock. */
-    const bool is_done =
-        cli_upload_open(restic, upload) &&
-        cli_restic_run(restic, CLI_WORDS("unlock")) && save(restic, upload) &&
-        cli_restic_run(restic,
-                       CLI_WORDS("forget", CLI_RESTIC_HOST, KEPT, PRUNED)) &&
-        cli_restic_run(restic, CLI_WORDS("check"));
+    const bool is_done = cli_upload_open(restic, upload) &&
+                         cli_restic_run(restic, CLI_WORDS("unlock")) &&
+                         save(restic, upload) && expire(restic, upload) &&
+                         cli_restic_run(restic, CLI_WORDS("check"));
 
     if (is_done && upload->is_service) {
         expire_local(upload);

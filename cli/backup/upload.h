@@ -7,6 +7,7 @@
 #ifndef ASSAY_CLI_BACKUP_UPLOAD_H
 #define ASSAY_CLI_BACKUP_UPLOAD_H
 
+#include "history.h"
 #include "restic.h"
 
 struct cli_upload {
@@ -15,6 +16,7 @@ struct cli_upload {
     /* The service's backup includes /etc/assay, and creates no repository,
      * since a missing one may be on a disk that is not mounted. */
     bool is_service;
+    struct cli_backup_history history;
 };
 
 /* Makes a file with a new password, unless it exists, and gives it to restic.
@@ -27,7 +29,8 @@ bool cli_upload_find_password(struct cli_restic *restic, const char *ledger);
 /* Whether the whole backup has the key of the ledger's node. */
 bool cli_upload_has_node_key(const struct cli_upload *upload);
 
-/* Opens or creates the repository. Refuses one with another node's backups. */
+/* Opens the repository, or creates one that the ledger doesn't know. Refuses
+ * one with another node's backups. */
 bool cli_upload_open(struct cli_restic *restic,
                      const struct cli_upload *upload);
 

@@ -190,7 +190,8 @@ static enum cli_exit send_to_restic(struct cli_context *context,
 {
     char ledger[PATH_MAX];
     const struct cli_upload upload = {ledger, cli_args_positional(args, 0),
-                                      system_user_acts_for_root()};
+                                      system_user_acts_for_root(),
+                                      cli_backup_history_read(context->ledger)};
     struct cli_restic restic = {.snapshots = NULL};
 
     (void)snprintf(ledger, sizeof(ledger), "%s",
@@ -204,6 +205,9 @@ static enum cli_exit send_to_restic(struct cli_context *context,
     if (cli_service_user_enter(context) == CLI_DONE &&
         cli_context_open(context, STORE_READ) == CLI_DONE) {
         note_result(context, args, is_done ? NULL : restic.reason);
+        if (is_done) {
+            cli_backup_history_note_upload(context->ledger);
+        }
     }
     if (is_done) {
         cli_note("The repository has the backup. To test it: assay restore "
@@ -328,7 +332,9 @@ const struct cli_command cli_cmd_backup = {
         "--restic keeps the last 3 backups, one for each of 7 days and one for "
         "each of 4 weeks, and checks the repository. Without "
         "$RESTIC_PASSWORD_FILE, it makes a password and keeps it in the "
-        "ledger's folder.",
+        "ledger's folder.\n\nTo run the daily backup now on a server from "
+        "assay host setup: systemctl start assay-backup\n\nIn the container: "
+        "assay backup --all --restic /data/copy",
     .example = "assay backup --all backup",
     .run = run,
 };

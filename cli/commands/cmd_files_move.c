@@ -47,8 +47,9 @@ static void advise(const struct bucket_session *session,
     if (warning != NULL) {
         cli_note("%s", warning);
     } else if (!bucket_settings_is_encrypted(before)) {
-        cli_note("The files are encrypted, and are lost without the key in "
-                 "this ledger. Back it up now: assay backup --all FOLDER");
+        cli_note(
+            "The files are encrypted, and are lost without the key in "
+            "this ledger. Run your usual backup now. See: assay help backup");
     }
     if (gap != NULL) {
         cli_note("%s", gap);
@@ -127,7 +128,8 @@ static enum cli_exit report_abandoned(struct cli_bucket *bucket,
                    ". They now count as missing. See: assay check",
                    session->lost_count);
     }
-    cli_note("Erasures no longer reach the bucket. Make a new backup now. If "
+    cli_note("The bucket is forgotten, so erasures no longer reach it. Make a "
+             "new backup now. If "
              "the bucket works again, this brings its files back: assay files "
              "move %s --take-over",
              session->settings.address.url);

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "../backup/fetch.h"
+#include "../backup/history.h"
 #include "../backup/rehearsal.h"
 #include "../bucket.h"
 #include "../context.h"
@@ -50,6 +51,7 @@ static void tell_what_is_next(struct cli_context *context, const char *folder)
     cli_note("At its start, the node catches up with its peers and mirrors "
              "before it serves. To see whom it could not ask: assay status");
     if (cli_context_open(context, STORE_READ) == CLI_DONE) {
+        cli_backup_history_note_restore(context->ledger);
         cli_restored_tell_hours(context);
         cli_restored_tell_moves(context);
     }
@@ -178,16 +180,14 @@ static enum cli_exit report_failure(const struct store_whole_restore *restore,
     return CLI_ENVIRONMENT;
 }
 
-/* The backups' own password is where the next backup looks for it. */
-static bool has_node_settings(const char *folder,
-                              const struct store_whole_report *report)
+static void tell_of_password(const char *folder)
 {
     char path[PATH_MAX];
 
-    (void)snprintf(path, sizeof(path), "%s/" CLI_RESTIC_LEDGER_PASSWORD,
-                   folder);
-    return report->settings > 1 ||
-           (report->settings == 1 && access(path, F_OK) != 0);
+    (void)snprintf(path, sizeof(path), "%s/" STORE_WHOLE_PASSWORD, folder);
+    if (access(path, F_OK) == 0) {
+        cli_note("The password of this ledger's backups is in %s.", path);
+    }
 }
 
 static void tell_of_all(const struct store_whole_restore *restore,
@@ -203,11 +203,12 @@ static void tell_of_all(const struct store_whole_restore *restore,
     }
     if (report->settings > 0 && restore->settings != NULL) {
         cli_note(CLI_FETCH_SETTINGS_NOTE "%s.", restore->settings);
-    } else if (has_node_settings(restore->dir, report)) {
+    } else if (report->settings > 0) {
         cli_note(CLI_FETCH_SETTINGS_NOTE "%s/" STORE_PATH_SETTINGS
                                          ". Give them to assayd with --config.",
                  restore->dir);
     }
+    tell_of_password(restore->dir);
     if (report->has_node_key) {
         cli_note("The node has the same id as before, so don't run the old one "
                  "beside it.");
@@ -347,7 +348,8 @@ static enum cli_exit use_temporary(struct cli_context *context,
         .repository = cli_fetch_is_repository(from) ? from : NULL,
         .day = cli_args_value(args, "day"),
         .ledger = has_ledger ? ledger : NULL,
-        .target = target};
+        .target = target,
+        .is_rehearsal = cli_args_has(args, "rehearse")};
 
     if (fetch.repository != NULL) {
         code = cli_fetch_backup(&fetch, fetched);
@@ -384,6 +386,17 @@ static enum cli_exit check_usage(const struct cli_args *args, const char *from)
         cli_report("a rehearsal writes no settings. Leave out --config.");
         return CLI_USAGE;
     }
+    for (size_t i = 0; i < cli_args_count(args, "erasures"); i++) {
+        const char *list = cli_args_value_at(args, "erasures", i);
+
+        if (cli_fetch_is_repository(list)) {
+            cli_report("--erasures can't read a restic repository. Restore its "
+                       "newest backup into another folder, and give that "
+                       "folder: assay --ledger FOLDER restore %s",
+                       list);
+            return CLI_ENVIRONMENT;
+        }
+    }
     return cli_fetch_check_day(from, args);
 }
 
@@ -408,8 +421,10 @@ static enum cli_exit run(struct cli_context *context,
         cli_report("an argument is missing. Usage: assay restore PATH");
         return CLI_USAGE;
     }
-    if (check_usage(args, from) != CLI_DONE) {
-        return CLI_USAGE;
+    const enum cli_exit code = check_usage(args, from);
+
+    if (code != CLI_DONE) {
+        return code;
     }
     return is_rehearsal || cli_fetch_is_repository(from)
                ? use_temporary(context, args, from)

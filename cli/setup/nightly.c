@@ -276,19 +276,21 @@ static enum cli_exit keep_ledger(const char *copy)
 
 /* A restore leaves the node's settings in the ledger's folder. They are the
  * service's user's, so root takes no other names from there, no links and no
- * modes. That user reads them, in case one is swapped for a link. */
+ * modes. That user reads them, in case one is swapped for a link. The
+ * password of a container's backups stays. */
 static enum cli_exit take_settings(void)
 {
     static const char script[] =
         "cd " RESTORED_SETTINGS "; umask 027\n"
+        "mkdir -p " STORE_SERVICE_CONF_D "\n"
         "for name in assayd.conf conf.d/*.conf; do\n"
         "    [ -f \"$name\" ] || continue\n"
         "    text=$(runuser -u " STORE_SERVICE_USER " -- cat \"$name\")\n"
-        "    mkdir -p " STORE_SERVICE_CONF_D "\n"
         "    printf '%s\\n' \"$text\" >\"" STORE_SERVICE_SETTINGS "/$name\"\n"
         "done\n"
         "chgrp -R " STORE_SERVICE_USER " " STORE_SERVICE_CONF_D "\n"
-        "rm -r " RESTORED_SETTINGS;
+        "cd /; find " RESTORED_SETTINGS " ! -path " STORE_SERVICE_LEDGER
+        "/" STORE_WHOLE_PASSWORD " \\( ! -type d -o -empty \\) -delete";
 
     return cli_machine_has(RESTORED_SETTINGS)
                ? cli_machine_run(CLI_WORDS("sh", "-ec", script), NO_SETTINGS)

@@ -163,7 +163,8 @@ static struct node_refusal admit(struct node_exchange *exchange)
                          exchange->own_end.host)) {
         return (struct node_refusal){
             421, "This server does not answer to that host name. Its operator "
-                 "can add the name to hosts in [http]."};
+                 "can add the name to hosts in [http]. A name that it had "
+                 "before belongs in former-names."};
     }
     if (!all->site.is_public && web_pairs_get(web->headers, "Origin") != NULL &&
         node_hosts_is_cross_site(all->site.config, request->host,

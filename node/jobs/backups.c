@@ -5,6 +5,7 @@
 #include "store/teams/restored.h"
 #include "store/transfer/last_backup.h"
 #include "system/process.h"
+#include "workflow/bucket/backup.h"
 
 #include <poll.h>
 
@@ -35,7 +36,7 @@ static bool is_due(const struct node_job_run *run, uint64_t now_s)
 
     /* The difference is also large if the clock was set back. */
     return now_s - backups->tried_s >= HOUR_S &&
-           (last.failed_s != 0 ||
+           (last.failed_s != 0 || bucket_backup_is_incomplete(run->ledger) ||
             day_of(backups, last.made_s) != day_of(backups, now_s)) &&
            !store_restored_is_behind(run->ledger);
 }
@@ -108,7 +109,10 @@ void node_backups_run(struct node_job_run *run)
     backups->tried_s = now_s;
     const int code = run_assay(run);
 
-    if (code == 0) {
+    if (code == 0 && bucket_backup_is_incomplete(run->ledger)) {
+        node_log_event(&run->log, NODE_LOG_ERROR, "backup-incomplete", "reason",
+                       "It may lack files of the bucket.");
+    } else if (code == 0) {
         node_log_event(&run->log, NODE_LOG_INFO, "backed-up", NULL, NULL);
     } else if (poll(&stop, 1, 0) <= 0) {
         log_failure(run, code);

@@ -6,9 +6,14 @@
 #ifndef ASSAY_STORE_TRANSFER_WHOLE_H
 #define ASSAY_STORE_TRANSFER_WHOLE_H
 
+#include "../contents.h"
 #include "../erasure/list.h"
 
 #include <limits.h>
+
+/* restic's password. It is in the backup, and a restore keeps it in the ledger,
+ * where the next backup looks for it. */
+#define STORE_WHOLE_PASSWORD STORE_PATH_SETTINGS "/backup.password"
 
 struct store_whole_report {
     uint64_t pages;

@@ -180,6 +180,9 @@ static enum assay_err put_file(struct restoring *restoring,
         return copy_to(restoring, file, top,
                        STORE_NEW_DATABASE "/" STORE_PATH_DATA);
     }
+    if (strcmp(file->place, STORE_WHOLE_PASSWORD) == 0) {
+        return copy_to(restoring, file, top, file->place);
+    }
     report->has_node_key |= is_in(file, STORE_PATH_NODE_KEY);
     report->has_bucket |= is_in(file, STORE_PATH_BUCKET_SETTINGS);
     report->settings += is_in(file, STORE_PATH_SETTINGS);

@@ -96,7 +96,7 @@ def a_day_is_chosen_and_only_that_node_goes_on(folder, _start):
 
     early.refuses("RESTIC_PASSWORD_FILE", *restore)
     early.refuses("wrong password", *restore, stdin="wrong\n")
-    early.refuses("  2021-03-04\n", *restore, "--day=2021-03-05", stdin=password, code=1)
+    early.refuses("  2021-03-04T03:00:00", *restore, "--day=2021-03-05", stdin=password, code=1)
     early.refuses("needs a restic", "restore", desk.folder / "old", "--day=2021-03-04", code=2)
     early.run(*restore, "--day", "4 March 2021", stdin=password)
     same(early.claims(), [old])
@@ -110,6 +110,36 @@ def a_day_is_chosen_and_only_that_node_goes_on(folder, _start):
     check("another node" in other.said, other.said)
     same(len(json.loads(restic(desk, "snapshots", "--json"))), 3)
     same(os.listdir(desk.temporary), [])
+
+
+def newer_backups_outlast_a_restore_for_four_weeks(folder, _start):
+    desk = new_desk(folder)
+    clock = Clock(desk.folder)
+    with_repository(desk, {**clock.env, "TZ": "UTC"})
+    back_up(desk)
+    check("a new one was created" in desk.said, desk.said)
+    day = time.strftime("%F", time.gmtime(time.time() - 48 * HOUR_S))
+    for hour in 3, 4, 5:
+        restic(desk, "backup", "--host=assay", f"--time={day} 0{hour}:00:00", f"{desk}-copy")
+    newer = f"{day}T04:00:00Z"
+    password = desk.password.read_text()
+    shutil.rmtree(desk.path)
+    desk.run("restore", desk.repository, "--day", f"{day}T05:00:00+02:00",
+             "--config", desk.folder / "etc", stdin=password)
+    check(f"backup of {day}T03:00:00Z" in desk.said and f"  {newer}\n" in desk.said, desk.said)
+    same(desk.password.read_text(), password)
+    back_up(desk)
+    back_up(desk)
+    check(newer.encode() in restic(desk, "snapshots", "--json"), "it was displaced")
+    clock.set(29 * 24 * HOUR_S)
+    back_up(desk)
+    check(newer.encode() not in restic(desk, "snapshots", "--json"), "it stays for ever")
+
+    Ledger(folder, "new").refuses("into another folder", "restore", f"{desk}-copy",
+                                  "--erasures", desk.repository)
+    shutil.rmtree(desk.repository)
+    back_up(desk, code=4)
+    check("Mount its disk" in desk.said and not desk.repository.exists(), desk.said)
 
 
 def a_rehearsal_changes_nothing_and_finds_damage(folder, start):
@@ -172,5 +202,6 @@ def a_silent_repository_holds_up_neither_ctrl_c_nor_the_node(folder, start):
 main([the_node_backs_up_at_its_hour_and_after_a_missed_one,
       only_restic_clears_its_failure,
       a_day_is_chosen_and_only_that_node_goes_on,
+      newer_backups_outlast_a_restore_for_four_weeks,
       a_rehearsal_changes_nothing_and_finds_damage,
       a_silent_repository_holds_up_neither_ctrl_c_nor_the_node])

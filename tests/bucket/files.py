@@ -284,6 +284,7 @@ def a_restore_finds_the_files_in_a_long_list(folder, _start):
     STORE.put(desk.object_of("A secret."), Key.of(desk).encrypt(page_of("A secret.")))
     new = Ledger(folder, "new")
     new.run("restore", desk.folder / "backup", "--erasures", desk.path)
+    check(f"--ledger {new.path} files move --take-over" in new.said, new.said)
     check("quote found" in new.run("chain", desk.pier), new.said)
     new.refuses("--take-over", "files", "move")
     trial = Ledger(folder, "trial")
@@ -331,10 +332,15 @@ def a_backup_outlasts_the_bucket(folder, start):
     STORE.fault = "down"
     desk.run("backup", "--all", backup)
     check("incomplete: it lacks 2 files" in desk.said, desk.said)
+    clock = Clock(desk.folder)
+    desk.env = clock.env
+    clock.set(-3600)  # The store takes only requests with the right time.
+    start(desk, desk.configure("[backup]", f"folder = {backup}"))
+    desk.node.wait("backup-incomplete")
+    check("help backup" in desk.node.wait_for_condition("bucket-no-backup")["detail"], "no advice")
     STORE.mend()
-    start(desk).wait_for_condition("bucket-no-backup")
-    desk.forget_copies()
-    desk.run("backup", "--all", backup)
+    clock.set(0)
+    desk.node.wait("backed-up")
     desk.node.wait_for_condition("bucket-no-backup", False)
     desk.node.end()
     check(files_with(backup / "captures", "A secret."), "not fetched")
@@ -352,6 +358,7 @@ def a_backup_outlasts_the_bucket(folder, start):
     check("--abandon" in new.said, new.said)
     check("quote found" in new.run("chain", desk.pier), "the page is lost")
     new.run("files", "move", "disk", "--abandon")
+    check("is forgotten" in new.said, new.said)
     new.run("files", "move", STORE.url(desk.prefix + "2"), env=KEYED)
     check_whole(new)
 

@@ -62,6 +62,7 @@ def only_configured_hosts_are_answered(room):
     for host in ("other.example", "desk.lan.other.example", "", "[::1",
                  "desk.lan:1@other.example", "localhost:<b>", "192.0.2.1"):
         same((host, room.node.request(STYLE, host=host).status), (host, 421))
+    check(b"former-names" in room.node.request(STYLE, host="old.example").data, "no advice")
     same(status_of(room, STYLE.encode(), b"Host: desk.lan"), 400)
     same(status_of(room, b"http://other.example" + STYLE.encode()), 421)
     same(status_of(room, b"http://desk.lan" + STYLE.encode()), 421)

@@ -195,6 +195,15 @@ def a_missing_or_broken_chromium_is_explained(folder, _start):
     check_nothing_is_left(desk)
 
 
+def chromium_gets_no_secrets(folder, _start):
+    desk = CaptureSetup(folder, {"/": html("Hello")})
+    seen = desk.folder / "seen"
+    program = desk.write("chromium", f"#!/bin/sh\nenv >'{seen}'\n".encode(), 0o700)
+    secrets = ("RESTIC_PASSWORD", "AWS_SECRET_ACCESS_KEY", "ASSAYD_ALARMS_HEARTBEAT")
+    desk.capture("/", *BROWSER, code=4, ASSAY_CHROMIUM=program, **dict.fromkeys(secrets, "sesame"))
+    check("PATH=" in seen.read_text() and "sesame" not in seen.read_text(), "wrong variables")
+
+
 def hostile_pages_are_left(folder, _start):
     def reading(path):
         return html(f'<script>fetch("{path}").then(answer => '
@@ -267,6 +276,7 @@ if __name__ == "__main__":
         the_second_look_up_is_judged_too,
         an_interrupt_leaves_nothing,
         a_missing_or_broken_chromium_is_explained,
+      chromium_gets_no_secrets,
         an_opened_page_runs_and_loads_nothing,
     ] + ([
         hostile_pages_are_left,

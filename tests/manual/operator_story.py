@@ -96,7 +96,7 @@ def nothing_is_lost_or_shown():
 
 
 def make_authority():
-    append("/etc/hosts", "127.0.0.1 localhost desk.example inland.example\n")
+    append("/etc/hosts", "127.0.0.1 localhost desk.example inland.example new.example.org\n")
     sh(f"openssl req {NEW_KEY} -days 30 -subj /CN=Test -out {AUTHORITY} "
        f"-keyout {AUTHORITY_KEY} 2>&1; chmod a+r {AUTHORITY_KEY}\n"
        "update-ca-certificates")
@@ -261,6 +261,13 @@ def name_a_proxy():
        "systemctl restart assayd")
 
 
+def change_the_host_name():
+    append("/tmp/names.conf", block("backup", "[http]") + "listen = 127.0.0.1:8420\n")
+    sh("assayd --check-config --config /tmp/names.conf")
+    follow("backup", "assay host setup new.example.org")
+    assert "https://new.example.org/list/" in sh("curl -sSI https://desk.example/list/")
+
+
 def host_a_guest():
     links = follow("hosting", "assay host invite").split()
     sh(f"mkdir guest; cd guest; {EDITOR} {links[0].split('=')[1]} 'A guest.'")
@@ -391,6 +398,9 @@ def back_up_and_restore():
 
 
 def restore_a_folder_by_setup():
+    password = LEDGER / "settings/backup.password"  # As a container has it.
+    append(password, "secret\n")
+    sh(f"chown -R assay: {password.parent}")
     follow("backup", "assay backup")
     get_a_new_server()
     sh("assay host setup desk.example")
@@ -398,6 +408,7 @@ def restore_a_folder_by_setup():
     refusal = sh(f"! {restore} 2>&1")
     sh(re.search("systemctl stop .*", refusal)[0])
     sh(restore)
+    assert list(password.parent.iterdir()) == [password]
     assert "allow = open" in Path(CONF).read_text()
     [report] = json.loads(sh("assay room reports --json"))["reports"]
     assert CONTACT in follow("site", "assay room reports", REPORT=report["id"])
@@ -481,6 +492,7 @@ def main():
                  back_up_and_restore, restore_a_folder_by_setup):
         step()
         nothing_is_lost_or_shown()
+    change_the_host_name()
     protect_the_node_key()
     upgrade_a_server_that_was_set_up_by_hand()
     do_without_the_package()

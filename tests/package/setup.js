@@ -218,7 +218,7 @@ await tell(async () => {
       assay restore /var/backups/assay-restic </etc/assay/backup.password
       assay host list | grep closed; ${destroy}`);
     const restore = `${domain} --restore /var/backups/assay-restic </etc/assay/backup.password`;
-    await fails(server, `${restore} --day 2021-03-05`, 4, /^ +2021-03-04$/m);
+    await fails(server, `${restore} --day 2021-03-05`, 4, /^ +2021-03-04T03:00:00\S+$/m);
     const said = await server.sh(`assay host setup ${restore} --day 2021-03-04 2>&1`);
     assert.match(said, /--rehearse.*assay model use/s);
     assert.doesNotMatch(said, /--config/);

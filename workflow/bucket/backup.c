@@ -31,6 +31,14 @@ enum assay_err bucket_backup_make(struct store_ledger *ledger,
     return ASSAY_OK;
 }
 
+bool bucket_backup_is_incomplete(struct store_ledger *ledger)
+{
+    struct bucket_settings settings;
+
+    return bucket_settings_load(ledger, &settings) == ASSAY_OK &&
+           settings.is_in_backups && !bucket_flag_is_set(ledger, BACKED_UP);
+}
+
 const char *bucket_backup_gap(struct store_ledger *ledger)
 {
     struct bucket_settings settings;
@@ -44,6 +52,6 @@ const char *bucket_backup_gap(struct store_ledger *ledger)
     }
     return bucket_flag_is_set(ledger, BACKED_UP)
                ? NULL
-               : "The last backup may lack files of the bucket. Run: assay "
-                 "backup --all FOLDER";
+               : "The last backup may lack files of the bucket. Run it again; "
+                 "see: assay help backup";
 }

@@ -15,6 +15,9 @@ enum assay_err bucket_backup_make(struct store_ledger *ledger,
                                   const struct store_whole_backup *backup,
                                   struct store_whole_report *report);
 
+/* Whether backups are to have the files, and the last one may lack some. */
+bool bucket_backup_is_incomplete(struct store_ledger *ledger);
+
 /* A static sentence on why backups lack files of the bucket; NULL if they
  * don't. */
 const char *bucket_backup_gap(struct store_ledger *ledger);

@@ -22,6 +22,8 @@
 #define REMOVE_TRIES 50
 #define REMOVE_PAUSE_MS 20
 
+extern char **environ;
+
 static const char *const flags[] = {
     "--headless",
     "--remote-debugging-pipe",
@@ -55,11 +57,40 @@ static const char *const flags[] = {
 };
 enum { FLAG_COUNT = sizeof(flags) / sizeof(flags[0]) };
 
+/* The node's settings, the proxy, and the keys of backups and their storage. */
+static bool may_be_secret(const char *variable)
+{
+    static const char *const starts[] = {
+        "ASSAYD_", "ASSAY_PROXY=", "HTTPS_PROXY=", "https_proxy=",
+        "RESTIC_", "AWS_",         "AZURE_",       "B2_",
+        "GOOGLE_", "OS_",          "RCLONE_",      "ST_"};
+
+    for (size_t i = 0; i < sizeof(starts) / sizeof(starts[0]); i++) {
+        if (strncmp(variable, starts[i], strlen(starts[i])) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void drop_secrets(void)
+{
+    char **kept = environ;
+
+    for (char **at = environ; *at != NULL; at++) {
+        if (!may_be_secret(*at)) {
+            *kept++ = *at;
+        }
+    }
+    *kept = NULL;
+}
+
 /* Keeps Chromium in the working folder, and away from the user's desktop. */
 static bool set_environment(void)
 {
     char folder[PATH_MAX];
 
+    drop_secrets();
     /* TMPDIR is relative because the path of a socket in it must be short. */
     return getcwd(folder, sizeof(folder)) != NULL &&
            setenv("TMPDIR", ".", 1) == 0 &&
