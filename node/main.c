@@ -4,18 +4,15 @@
 
 #include "config/environment.h"
 #include "formats/text/json_arena.h"
+#include "process/memory.h"
 #include "protocol/key.h"
 #include "store/guard.h"
 #include "workflow/capture/newer_copy.h"
 
-#include <malloc.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <uv.h>
-
-/* What one search needs in a ledger of a million claims. */
-#define KEPT_BYTES (16 << 20)
 
 /* Prints "FILE:LINE: why". */
 static enum node_exit say_refused(const struct node_options *options,
@@ -77,22 +74,12 @@ static void size_pool(void)
     (void)setenv("UV_THREADPOOL_SIZE", count, 0);
 }
 
-/* glibc would return a request's memory to the system, and the next request
- * would pay for each page again. */
-static void keep_freed_memory(void)
-{
-#ifdef M_TRIM_THRESHOLD
-    (void)mallopt(M_TRIM_THRESHOLD, KEPT_BYTES);
-    (void)mallopt(M_MMAP_THRESHOLD, KEPT_BYTES / 2);
-#endif
-}
-
 int main(int argc, char **argv)
 {
     struct node_options options;
 
     size_pool();
-    keep_freed_memory();
+    node_memory_keep_freed();
     fmt_json_arena_install();
     (void)signal(SIGPIPE, SIG_IGN);
     if (!node_options_parse(argc, argv, &options)) {

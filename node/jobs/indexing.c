@@ -2,6 +2,7 @@
 #include "indexing.h"
 
 #include "../process/clock.h"
+#include "../process/memory.h"
 #include "search/model/server.h"
 #include "store/captures/remote.h"
 #include "system/sandbox.h"
@@ -11,6 +12,7 @@
 /* Between steps, other writers of the index get their turn. */
 #define STEP_PAUSE_MS 20
 #define FAILURE_PAUSE_MS 10000
+#define LONG_STEP_MS 500
 
 /* A step holds the index. Pages that a bucket gives later are read then. */
 #define BUCKET_WAIT_MS 5000
@@ -140,8 +142,13 @@ void node_indexing_prepare(void *state, const struct node_job_shared *shared)
 void node_indexing_run(struct node_job_run *run)
 {
     const struct node_indexing *indexing = run->state;
+    const uint64_t began_ms = node_clock_ms();
 
     step(run);
+    /* Each thread of the pool would otherwise keep what a long step needs. */
+    if (node_clock_ms() - began_ms > LONG_STEP_MS) {
+        node_memory_trim();
+    }
     report_failure(run);
     if (indexing->err != ASSAY_OK) {
         run->pause_ms = FAILURE_PAUSE_MS;

@@ -21,6 +21,9 @@ static const char *const languages[SEARCH_LANGUAGES] = {
 #define CACHE_SLOTS 8192
 #define CACHED_LEN_MAX 14
 
+/* For a single claim, clearing the cache would cost more than it saves. */
+#define UNCACHED_WORDS 256
+
 struct search_cached_stem {
     uint8_t language;
     uint8_t word_len;
@@ -106,7 +109,7 @@ struct assay_bytes search_stem_bytes(struct search_stemmers *stemmers,
                                      unsigned language,
                                      struct assay_bytes letters)
 {
-    if (stemmers->cache == NULL) {
+    if (stemmers->cache == NULL && stemmers->word_count++ > UNCACHED_WORDS) {
         stemmers->cache = calloc(CACHE_SLOTS, sizeof(*stemmers->cache));
     }
     if (stemmers->cache == NULL || letters.len > CACHED_LEN_MAX) {

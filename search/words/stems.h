@@ -13,6 +13,7 @@
 struct search_stemmers {
     struct sb_stemmer *of[SEARCH_LANGUAGES];
     struct search_cached_stem *cache;
+    size_t word_count; /* Before there was a cache. */
 };
 
 /* Loads libstemmer, once. It must succeed before any word is stemmed. */
