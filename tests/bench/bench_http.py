@@ -38,14 +38,15 @@ def output(*command):
 
 
 class Bench:
-    def __init__(self, options, folder):
-        self.options = options
+    def __init__(self, options, build, folder):
+        self.options, self.build = options, build
+        self.rates = {}  # Of what is never cached.
         self.folder = pathlib.Path(folder)
         self.tool = options.build / "tests/bench/bench_http"
         self.ledger = f"--ledger={folder}/ledger"
 
     def assay(self, *words):
-        return output(self.options.build / "cli/assay", self.ledger, *words)
+        return output(self.build / "cli/assay", self.ledger, *words)
 
     def fill(self, count):
         """Returns the typical claims."""
@@ -58,7 +59,7 @@ class Bench:
         file.unlink()
         for team in json.loads(self.assay("team", "list", "--json"))["teams"]:
             self.assay("trust", "add", team["id"])
-        self.assay("search", "--limit=1")  # The node need not make the index.
+        self.assay("search", "--reindex")  # The node need not make the index.
         return claims
 
     def add_quoted(self):
@@ -94,6 +95,7 @@ class Bench:
             url).splitlines()[-1].split())
         print(f"  {name:24} {connections:11} {rate:10,.0f} {p50:7.2f} "
               f"{p99:7.2f} {errors:6.0f}", flush=True)
+        return rate
 
     def measure(self, at, name, paths):
         plain = len(get(at, paths[0]))
@@ -103,8 +105,8 @@ class Bench:
         self.wrk("cached", f"http://{at}{paths[0]}", 64)
         listed = ",".join(map(json.dumps, paths[::len(paths) // 5000 + 1]))
         for connections in 64, 1:
-            self.wrk("never cached", f"http://{at}/", connections,
-                     ANEW % (listed, connections))
+            self.rates[name, connections] = self.wrk(
+                "never cached", f"http://{at}/", connections, ANEW % (listed, connections))
             get(at, paths[0] + "?last")  # Waits for the queue to empty.
         with subprocess.Popen([self.tool, "constant", str(size)], text=True,
                               stdin=subprocess.PIPE,
@@ -117,7 +119,7 @@ class Bench:
         quoted = self.add_quoted()
         ready = self.folder / "ready"
         with subprocess.Popen([
-                self.options.build / "node/assayd", self.ledger, "--listen=",
+                self.build / "node/assayd", self.ledger, "--listen=",
                 "--http=127.0.0.1:0", "--log=warn", "--ready-file", ready
         ]) as node:
             try:
@@ -163,16 +165,28 @@ def page_through(at):
         for page, times in times_ms.items()))
 
 
+def rates_of(options, build, count):
+    with tempfile.TemporaryDirectory(prefix="assay-bench.") as folder:
+        bench = Bench(options, build, folder)
+        bench.run(count)
+        return bench.rates
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("build", type=lambda text: pathlib.Path(text).resolve())
     parser.add_argument("records", type=int, nargs="*", default=[10000, 1000000])
     parser.add_argument("--seconds", type=int, default=5)
     parser.add_argument("--encoding", default="gzip, zstd")
+    parser.add_argument("--beside", type=pathlib.Path, metavar="OLD",
+                        help="also measure this build, and print the ratios")
     options = parser.parse_args()
     for count in options.records:
-        with tempfile.TemporaryDirectory(prefix="assay-bench.") as folder:
-            Bench(options, folder).run(count)
+        old = rates_of(options, options.beside, count) if options.beside else {}
+        new = rates_of(options, options.build, count)
+        for (name, connections), rate in old.items():
+            print(f"{name}, never cached, {connections} connections: "
+                  f"{new[name, connections] / rate:.2f} times as fast")
 
 
 if __name__ == "__main__":

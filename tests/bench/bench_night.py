@@ -108,10 +108,10 @@ class Night:
         self.run("--as", desk, "team", "found", "--name", desk, "--no-passphrase")
         return seconds_of(self.run, "--as", desk, "import", sheet, "--own")
 
-    def fill(self):
+    def fill(self, count):
         self.run("init")
         for desk in range(self.options.desks):
-            self.import_archive(f"d{desk}", self.options.checks // self.options.desks)
+            self.import_archive(f"d{desk}", count // self.options.desks)
 
     @contextlib.contextmanager
     def writing(self):
@@ -242,6 +242,7 @@ class Night:
                     get(address, path % claim)
                 yield (f"a new {name}, ms of CPU",
                        1e3 * (cpu_seconds(pid) - before) / len(claims))
+        self.run("hide", hidden, "--undo")
 
     @contextlib.contextmanager
     def beside_empty_ledger(self):
@@ -326,6 +327,7 @@ def main():
     parser.add_argument("claims", help="TSV: id, text")
     parser.add_argument("posts", help="TSV: id, text")
     parser.add_argument("--checks", type=int, default=25000)
+    parser.add_argument("--new-checks", type=int, help="to compare two sizes of ledger")
     parser.add_argument("--desks", type=int, default=10)
     parser.add_argument("--steps", nargs="+", choices=steps, default=steps)
     parser.add_argument("--keep", type=pathlib.Path, metavar="FOLDER",
@@ -336,7 +338,9 @@ def main():
         old, new = (Night(options, getattr(options, name).resolve(), folder / name)
                     for name in ("old", "new"))
         if not old.ledger.exists():
-            old.fill()
+            old.fill(options.checks)
+        if not new.ledger.exists() and options.new_checks:
+            new.fill(options.new_checks)
         if not new.ledger.exists():
             shutil.copytree(old.ledger, new.ledger)
         print(f"{f'{options.checks:,} checks':40} {'old':>10} {'new':>10} {'new/old':>8}")
