@@ -180,8 +180,12 @@ static enum assay_err put_file(struct restoring *restoring,
         return copy_to(restoring, file, top,
                        STORE_NEW_DATABASE "/" STORE_PATH_DATA);
     }
+    /* The next backup looks for it in the ledger, wherever the settings go. */
     if (strcmp(file->place, STORE_WHOLE_PASSWORD) == 0) {
-        return copy_to(restoring, file, top, file->place);
+        err = copy_to(restoring, file, top, file->place);
+        if (err != ASSAY_OK || restoring->settings < 0) {
+            return err;
+        }
     }
     report->has_node_key |= is_in(file, STORE_PATH_NODE_KEY);
     report->has_bucket |= is_in(file, STORE_PATH_BUCKET_SETTINGS);
