@@ -20,6 +20,7 @@ struct transfer {
     size_t sent_len;
     bool needs_tls;
     bool has_failed;
+    char error[CURL_ERROR_SIZE];
 };
 
 static size_t on_read(char *out, size_t size, size_t count, void *context)
@@ -75,6 +76,7 @@ static void set_options(struct transfer *transfer, struct curl_slist *to)
     }
     SET(transfer, CURLOPT_MAIL_FROM, request->from);
     SET(transfer, CURLOPT_MAIL_RCPT, to);
+    SET(transfer, CURLOPT_ERRORBUFFER, transfer->error);
     SET(transfer, CURLOPT_UPLOAD, 1L);
     SET(transfer, CURLOPT_READFUNCTION, on_read);
     SET(transfer, CURLOPT_READDATA, transfer);
@@ -90,7 +92,16 @@ static void set_options(struct transfer *transfer, struct curl_slist *to)
     SET(transfer, CURLOPT_SERVER_RESPONSE_TIMEOUT, request->timeout_ms / 1000);
 }
 
-static enum system_smtp_result result_of(CURLcode code, long refusal)
+/* Only libcurl's message tells which command was refused. */
+static enum system_smtp_result refusal_of(const struct transfer *transfer)
+{
+    return transfer->sent_len > 0 || strstr(transfer->error, "RCPT") != NULL
+               ? SYSTEM_SMTP_MAIL_REFUSED
+               : SYSTEM_SMTP_REFUSED;
+}
+
+static enum system_smtp_result result_of(const struct transfer *transfer,
+                                         CURLcode code, long refusal)
 {
     switch ((int)code) {
     case CURLE_OK:
@@ -105,7 +116,7 @@ static enum system_smtp_result result_of(CURLcode code, long refusal)
     case CURLE_LOGIN_DENIED:
         return SYSTEM_SMTP_BAD_LOGIN;
     default:
-        return refusal != 0 ? SYSTEM_SMTP_REFUSED : SYSTEM_SMTP_UNREACHABLE;
+        return refusal != 0 ? refusal_of(transfer) : SYSTEM_SMTP_UNREACHABLE;
     }
 }
 
@@ -168,5 +179,5 @@ system_libcurl_send_mail(const struct system_smtp_request *request,
     }
     lib->curl_easy_cleanup(transfer.curl);
     lib->curl_slist_free_all(to);
-    return result_of(code, *status_out);
+    return result_of(&transfer, code, *status_out);
 }

@@ -31,7 +31,8 @@ enum system_smtp_result {
     SYSTEM_SMTP_TIMED_OUT,
     SYSTEM_SMTP_NO_TLS, /* Or the certificate is not trusted. */
     SYSTEM_SMTP_BAD_LOGIN,
-    SYSTEM_SMTP_REFUSED
+    SYSTEM_SMTP_REFUSED,     /* The connection or the sender. */
+    SYSTEM_SMTP_MAIL_REFUSED /* The recipient or the message. */
 };
 
 /* Whether it is smtp://HOST or smtps://HOST, perhaps with a port. */

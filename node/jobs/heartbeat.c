@@ -11,18 +11,43 @@
 #define TIMEOUT_MS 20000
 #define REDIRECTS_MAX 3
 
-/* One desk's trouble is not the server's. */
-static bool is_well(struct store_ledger *ledger, uint64_t now_s)
-{
-    struct workflow_conditions conditions = {NULL, 0};
-    bool has_none = workflow_conditions_read(ledger, &conditions) == ASSAY_OK;
+/* How long a restarted node has to find a remembered condition again. */
+#define DOUBT_S 600
 
-    for (size_t i = 0; i < conditions.count; i++) {
-        has_none &= conditions.list[i].kind == WORKFLOW_HEARTBEAT ||
-                    workflow_condition_has_desk(&conditions.list[i]) ||
-                    !workflow_condition_is_lasting(&conditions.list[i], now_s);
+/* One desk's trouble is not the server's. */
+static bool has_alarm(const struct workflow_conditions *conditions,
+                      uint64_t at_s)
+{
+    bool has_one = false;
+
+    for (size_t i = 0; i < conditions->count; i++) {
+        has_one |= conditions->list[i].kind != WORKFLOW_HEARTBEAT &&
+                   !workflow_condition_has_desk(&conditions->list[i]) &&
+                   workflow_condition_is_lasting(&conditions->list[i], at_s);
     }
-    free(conditions.list);
+    return has_one;
+}
+
+static bool is_well(const struct node_job_run *run, uint64_t now_s)
+{
+    const struct node_heartbeat *heartbeat = run->state;
+    struct workflow_conditions remembered = {NULL, 0};
+    struct workflow_conditions present = {NULL, 0};
+    enum assay_err err = ASSAY_OK;
+
+    /* In this order, one that is found again meanwhile is not missed. */
+    if (now_s - heartbeat->started_s < DOUBT_S) {
+        err = workflow_conditions_read_remembered(run->ledger, &remembered);
+    }
+    if (err == ASSAY_OK) {
+        err = workflow_conditions_read(run->ledger, &present);
+    }
+    const bool has_none = err == ASSAY_OK &&
+                          !has_alarm(&remembered, heartbeat->started_s) &&
+                          !has_alarm(&present, now_s);
+
+    free(remembered.list);
+    free(present.list);
     return has_none;
 }
 
@@ -71,8 +96,11 @@ void node_heartbeat_run(struct node_job_run *run)
     struct node_heartbeat *heartbeat = run->state;
     const uint64_t now_s = node_clock_wall_s();
 
+    if (heartbeat->started_s == 0) {
+        heartbeat->started_s = now_s;
+    }
     /* The difference is also large if the clock was set back. */
-    if (now_s - heartbeat->sent_s >= EVERY_S && is_well(run->ledger, now_s)) {
+    if (now_s - heartbeat->sent_s >= EVERY_S && is_well(run, now_s)) {
         heartbeat->sent_s = now_s;
         node_job_report(run, WORKFLOW_HEARTBEAT, request(run, heartbeat->url));
     }

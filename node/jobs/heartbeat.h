@@ -10,6 +10,7 @@
 
 struct node_heartbeat {
     char url[NODE_TEXT_MAX];
+    uint64_t started_s;
     uint64_t sent_s;
 };
 

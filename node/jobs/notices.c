@@ -71,6 +71,68 @@ static bool is_guest(struct store_ledger *ledger, const struct assay_id *team)
     return is_one;
 }
 
+/* Adds their ids. A restored ledger has none until it has caught up. */
+static void list_open_desks(struct store_ledger *ledger,
+                            struct assay_buffer *teams)
+{
+    struct store_view *view = NULL;
+    struct store_hosting hosting;
+    struct assay_id team = {{0}};
+
+    if (store_restored_is_behind(ledger) ||
+        store_view_begin(ledger, STORE_NOW, &view) != ASSAY_OK) {
+        return;
+    }
+    while (store_hosted_next(view, &team) == ASSAY_OK) {
+        if (store_hosting_find(view, &team, &hosting) == ASSAY_OK &&
+            hosting.state == STORE_HOSTING_OPEN) {
+            SYSTEM_ARRAY_ADD(teams, team);
+        }
+    }
+    store_view_end(view);
+}
+
+/* Among the members of the operator's own desks. */
+static bool is_only_address(struct store_ledger *ledger, const char *address)
+{
+    struct assay_buffer desks = {0};
+    bool is_only = true;
+
+    list_open_desks(ledger, &desks);
+    const struct assay_id *teams = system_array_items(&desks);
+
+    for (size_t i = 0; is_only && i < desks.len / sizeof(*teams); i++) {
+        struct notice_channels channels;
+
+        if (notice_channels_read(ledger, &teams[i], &channels) == ASSAY_OK &&
+            !is_guest(ledger, &teams[i])) {
+            for (size_t k = 0; k < channels.count; k++) {
+                is_only &= notice_channel_is_webhook(&channels.list[k]) ||
+                           strcmp(channels.list[k].address, address) == 0;
+            }
+        }
+        notice_channels_close(&channels);
+    }
+    assay_buffer_clear(&desks);
+    return is_only;
+}
+
+/* Notes a refused recipient. True if the server may be refusing everybody. */
+static bool note_refusal(const struct node_job_run *run,
+                         const struct notice_channel *channel)
+{
+    struct node_notices *notices = run->state;
+
+    if (notices->refused[0] == '\0') {
+        memcpy(notices->refused, channel->address, sizeof(notices->refused));
+        notices->has_refused_others = false;
+    }
+    notices->has_refused_others |=
+        strcmp(notices->refused, channel->address) != 0;
+    return notices->has_refused_others ||
+           is_only_address(run->ledger, channel->address);
+}
+
 /* Whether a refusal says nothing of the mail server: a test may go to a
  * mistyped address, a guest must not raise the server's alarm, or the server
  * has taken another mail since about the first attempt. */
@@ -92,12 +154,20 @@ static void report_mail(const struct node_job_run *run,
     struct node_notices *notices = run->state;
 
     if (notice_channel_is_webhook(&sender->notice.channel) ||
-        (failure == NOTICE_REFUSED && blames_address(run, &sender->notice))) {
+        (sender->result.may_be_mailbox &&
+         blames_address(run, &sender->notice))) {
         return;
     }
     notices->does_mail_work = failure == NOTICE_DELIVERED;
     notices->mailed_s = node_clock_wall_s();
-    node_job_report(run, WORKFLOW_MAIL, notice_failure_name(failure));
+    if (notices->does_mail_work) {
+        notices->refused[0] = '\0';
+    }
+    const bool is_one_mailbox = sender->result.may_be_mailbox &&
+                                !note_refusal(run, &sender->notice.channel);
+
+    node_job_report(run, WORKFLOW_MAIL,
+                    is_one_mailbox ? NULL : notice_failure_name(failure));
 }
 
 /* Saves the result of a sender that has ended or was told to. */
@@ -178,27 +248,6 @@ static void start_next(const struct node_job_run *run,
     if (!sender->is_busy) {
         web_notice_clear(&sender->notice);
     }
-}
-
-/* Adds their ids. A restored ledger has none until it has caught up. */
-static void list_open_desks(struct store_ledger *ledger,
-                            struct assay_buffer *teams)
-{
-    struct store_view *view = NULL;
-    struct store_hosting hosting;
-    struct assay_id team = {{0}};
-
-    if (store_restored_is_behind(ledger) ||
-        store_view_begin(ledger, STORE_NOW, &view) != ASSAY_OK) {
-        return;
-    }
-    while (store_hosted_next(view, &team) == ASSAY_OK) {
-        if (store_hosting_find(view, &team, &hosting) == ASSAY_OK &&
-            hosting.state == STORE_HOSTING_OPEN) {
-            SYSTEM_ARRAY_ADD(teams, team);
-        }
-    }
-    store_view_end(view);
 }
 
 void node_notices_prepare(void *state, const struct node_job_shared *shared)

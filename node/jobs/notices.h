@@ -38,7 +38,9 @@ struct node_notices {
     struct node_notice_settings settings;
     struct web_desk *desk;
     bool does_mail_work;
-    uint64_t mailed_s; /* When a mail was last tried. */
+    uint64_t mailed_s;                 /* When a mail was last tried. */
+    char refused[NOTICE_ADDRESS_SIZE]; /* The first since a mail was taken. */
+    bool has_refused_others;
     uint64_t looked_s;
     size_t run_count;
     struct node_sender mails[NODE_SENDERS_MAX];

@@ -85,6 +85,32 @@ await check("the heartbeat stops while a condition lasts, and its failure is one
   await node.stop();
 });
 
+await check("after a restart, the heartbeat waits a while for a condition that was lasting", async () => {
+  let beats = 0;
+  const monitor = await serve((_, response) => response.end(`${beats++}`));
+  const mail = `[mail]\nserver = smtp://127.0.0.1:${await freePort()}\nfrom = desk@example.org`;
+  const host = await newServer("restart", `heartbeat = ${monitor}\n${mail}`);
+  const { ledger, clock } = host;
+  const { ann } = await foundAt(host, "Harbor", 0);
+  await ann.setNotices("mail", "ann@example.org");
+  const memo = join(ledger.folder, "cache/memos/conditions");
+  await until("the memo", () => beats > 0 && fs.existsSync(memo) && fs.readFileSync(memo).includes("mail"));
+  await ann.setNotices("mail", "");
+  await host.node.stop();
+  clock.advance(HOUR);
+  beats = 0;
+  await host.start();
+  // The job that writes the memo runs no more often than the heartbeat's.
+  for (let turn = 0; turn < 3; turn++) {
+    fs.rmSync(memo);
+    await until("the memo", () => fs.existsSync(memo));
+  }
+  assert.equal(beats, 0);
+  clock.advance(600);
+  await until("the heartbeat", () => beats > 0);
+  await host.node.stop();
+});
+
 await check("a certificate is missing, ends soon, and is renewed", async () => {
   const issue = (days) => {
     const words = `req -x509 -newkey ed25519 -nodes -subj /CN=desk -keyout - -days ${days}`;

@@ -2,7 +2,8 @@
 """mail_server.py FOLDER: mail servers on the loopback, for notices.js.
 
 Prints their ports, and then each message, as lines of JSON. FOLDER has cert.pem and key.pem.
-While it has a file named "refuse", every recipient is refused.
+While it has a file named "refuse", every recipient is refused; with "refuse-sender", the sender.
+The mailbox gone@example.org doesn't exist.
 """
 import asyncio
 import email
@@ -19,9 +20,17 @@ FOLDER = pathlib.Path(sys.argv[1])
 
 
 class Handler:
+    async def handle_MAIL(self, server, session, envelope, address, options):
+        if (FOLDER / "refuse-sender").exists():
+            return "550 Unknown sender"
+        envelope.mail_from = address
+        return "250 OK"
+
     async def handle_RCPT(self, server, session, envelope, address, options):
         if (FOLDER / "refuse").exists():
             return "450 Not now"
+        if address == "gone@example.org":
+            return "550 No such mailbox"
         envelope.rcpt_tos.append(address)
         return "250 OK"
 

@@ -214,15 +214,43 @@ await check("mail needs a server, TLS and the right password", async () => {
 });
 
 const cleo = await hire(harbor, "Cleo", "checker");
+const listed = () => host.ledger.json("status").conditions.find(({ name }) => name === "mail");
 
 await check("a relay that refuses notices is a condition", async () => {
-  const listed = () => host.ledger.json("status").conditions.find(({ name }) => name === "mail");
+  await tried(ann, "mail", "ann@example.org");
   fs.writeFileSync(file("refuse"), "");
   await restart(PLAIN);
   await draft(cleo, "The relay is shut.");
   assert.equal((await inTime("the refusal", listed)).detail, "refused");
   fs.rmSync(file("refuse"));
   await inTime("the retry", () => !listed());
+});
+
+await check("one dead mailbox is no condition, but two refused ones or the sender are", async () => {
+  const eve = await hire(harbor, "Eve", "editor");
+  await tried(eve, "mail", "gone@example.org");
+  await ann.setNotices("mail", "");
+  await tried(cleo, "mail", "cleo@example.org");
+  await restart(PLAIN);
+  await draft(cleo, "The mailbox has gone.");
+  const dues = new Set([0]);
+  await inTime("the retries", async () => dues.add((await eve.notices()).mail.due).size > 3);
+  assert.equal(listed(), undefined);
+
+  fs.writeFileSync(file("refuse"), "");
+  await tried(ann, "mail", "ann@example.org");
+  await draft(cleo, "The relay is shut again.");
+  await inTime("the second recipient", listed);
+  fs.rmSync(file("refuse"));
+  await eve.setNotices("mail", "");
+  await inTime("the retry", () => !listed());
+
+  fs.writeFileSync(file("refuse-sender"), "");
+  await tried(cleo, "mail", "cleo@example.org");
+  await condition(host.ledger, "mail");
+  fs.rmSync(file("refuse-sender"));
+  await tried(cleo, "mail", "cleo@example.org");
+  await condition(host.ledger, "mail", false);
 });
 
 await check("a restart repeats no notice of a condition", async () => {

@@ -132,8 +132,9 @@ static struct notice_result submit(struct system_smtp_request request,
         [SYSTEM_SMTP_TIMED_OUT] = NOTICE_TIMED_OUT,
         [SYSTEM_SMTP_NO_TLS] = NOTICE_NO_TLS,
         [SYSTEM_SMTP_BAD_LOGIN] = NOTICE_BAD_LOGIN,
-        [SYSTEM_SMTP_REFUSED] = NOTICE_REFUSED};
-    enum notice_failure failure = NOTICE_UNREACHABLE;
+        [SYSTEM_SMTP_REFUSED] = NOTICE_REFUSED,
+        [SYSTEM_SMTP_MAIL_REFUSED] = NOTICE_REFUSED};
+    enum system_smtp_result sent = SYSTEM_SMTP_UNREACHABLE;
     struct assay_buffer message = {0};
     long status = 0;
 
@@ -142,10 +143,11 @@ static struct notice_result submit(struct system_smtp_request request,
     add_body(&message, assay_buffer_bytes(&text->body));
     request.message = assay_buffer_bytes(&message);
     if (!message.has_failed) {
-        failure = failures[system_smtp_send(&request, &status)];
+        sent = system_smtp_send(&request, &status);
     }
     assay_buffer_clear(&message);
-    return (struct notice_result){failure, (uint64_t)status};
+    return (struct notice_result){failures[sent], (uint64_t)status,
+                                  sent == SYSTEM_SMTP_MAIL_REFUSED};
 }
 
 struct notice_result notice_send_mail(const struct notice_mail_server *server,
@@ -164,7 +166,7 @@ struct notice_result notice_send_mail(const struct notice_mail_server *server,
         .timeout_ms = NOTICE_TIMEOUT_S * 1000L,
         .context = watch->context,
         .goes_on = watch->goes_on};
-    struct notice_result result = {NOTICE_BAD_SETTINGS, 0};
+    struct notice_result result = {.failure = NOTICE_BAD_SETTINGS};
 
     if (system_smtp_is_server(server->url) &&
         system_smtp_is_address(server->from) && system_smtp_is_address(to) &&

@@ -27,7 +27,8 @@ enum notice_failure {
 
 struct notice_result {
     enum notice_failure failure;
-    uint64_t status; /* Of SMTP or HTTP; or 0. */
+    uint64_t status;     /* Of SMTP or HTTP; or 0. */
+    bool may_be_mailbox; /* The refusal came after the sender was accepted. */
 };
 
 /* Only the desk's name is a stranger's text. It has no control characters. */

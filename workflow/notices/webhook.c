@@ -61,7 +61,7 @@ static bool is_first_request(void *context, const char *url)
 static struct notice_result result_of(enum capture_reason reason,
                                       const struct capture_visit *visit)
 {
-    struct notice_result result = {NOTICE_UNREACHABLE, 0};
+    struct notice_result result = {.failure = NOTICE_UNREACHABLE};
 
     if (visit->count > 1) {
         result.failure = NOTICE_REDIRECTED;
