@@ -86,8 +86,10 @@ static enum cli_exit run(struct cli_context *context,
     struct website *site = NULL;
     struct assay_id desk;
     uint64_t seconds = WEBSITE_VISIT_S;
+    uint64_t budget = 0;
     enum cli_exit code =
-        cli_args_number(args, "seconds", 1, SECONDS_MAX, &seconds)
+        cli_args_number(args, "seconds", 1, SECONDS_MAX, &seconds) &&
+                cli_args_number(args, "max-bytes", 0, UINT64_MAX, &budget)
             ? find_desk(context, &desk)
             : CLI_USAGE;
 
@@ -101,6 +103,8 @@ static enum cli_exit run(struct cli_context *context,
                          .takes_archive = cli_args_has(args, "archive"),
                          .allows_private = cli_args_has(args, "allow-private"),
                          .waits = cli_args_has(args, "wait"),
+                         .has_budget = cli_args_has(args, "max-bytes"),
+                         .budget = budget,
                          .seconds = (unsigned)seconds});
     }
     website_close(site);
@@ -110,6 +114,7 @@ static enum cli_exit run(struct cli_context *context,
 static const struct cli_option options[] = {
     {"archive", NULL, "read the old articles, too", false, false},
     {"seconds", "N", "stop after N seconds (default: 600)", false, false},
+    {"max-bytes", "N", "stop before saving more than N bytes", false, false},
     {"wait", NULL, "if a visit is running, wait for it to end", false, false},
     {"allow-private", NULL,
      "fetch from this computer and private networks, too", false, false},

@@ -81,6 +81,7 @@ const struct node_job node_jobs[] = {
      .start = NODE_JOB_AFTER_INTERVAL,
      .state_size = sizeof(struct web_rounds),
      .is_enabled = is_server_but_no_mirror,
+     .prepare = node_visits_prepare,
      .run = node_visits_run,
      .finish = node_visits_finish},
 

@@ -4,6 +4,14 @@
 #include "../process/clock.h"
 #include "store/teams/restored.h"
 
+void node_visits_prepare(void *state, const struct node_job_shared *shared)
+{
+    struct web_rounds *rounds = state;
+
+    rounds->limits.team_quota = node_config_team_quota(shared->config);
+    rounds->limits.is_team_quota_set = shared->config->quota_per_team > 0;
+}
+
 void node_visits_run(struct node_job_run *run)
 {
     struct web_rounds *rounds = run->state;

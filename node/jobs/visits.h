@@ -9,6 +9,7 @@
 #include "job.h"
 #include "web/desk/follow_rounds.h"
 
+void node_visits_prepare(void *state, const struct node_job_shared *shared);
 void node_visits_run(struct node_job_run *run);
 
 /* Ends a visit that is still running. */

@@ -4,14 +4,26 @@
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
 
-import { allowFetching, check, newHost } from "../driver/index.js";
+import { allowFetching, check, condition, newHost, serve } from "../driver/index.js";
 import { archive, sound, text } from "./sized_files.js";
 import { client, foundAt, founding, logIn, refuses, servePage } from "./support.js";
 
 const KIB = 1024;
 const FULL = "no-room-for-file";
 const page = await servePage("<p>A page.");
-allowFetching(page.url);
+
+// Each article takes 400 KiB with its web archive.
+const site = await serve(({ url }, response) => {
+  if (url.endsWith(".csv")) return response.end(`Claim,Rating\n${"Ice.,True\n".repeat(60 * KIB)}`);
+  if (url.endsWith(".xml")) {
+    const entries = [1, 2, 3].map((n) => `<url><loc>${site}check${url}/${n}</loc></url>`);
+    return response.end(`<urlset>${entries.join("")}</urlset>`);
+  }
+  const review = { "@type": "ClaimReview", claimReviewed: url, reviewRating: { alternateName: "False" } };
+  response.writeHead(url.startsWith("/check/") ? 200 : 404, { "Content-Type": "text/html" });
+  response.end(`<script type="application/ld+json">${JSON.stringify(review)}</script>`.padEnd(200 * KIB));
+});
+allowFetching("http://127.0.0.1:");
 
 async function guestAt(host, name, send) {
   const said = founding(host.ledger.run("host", "invite").split("=")[1], name);
@@ -55,6 +67,30 @@ await check("a web archive is saved only if all of it fits when it is unpacked",
   await refuses(FULL, guest.captureFile(archive(300 * KIB, 300 * KIB)));
   assert.deepEqual(stored(), before);
   assert.equal((await guest.captureFile(archive(200 * KIB, 200 * KIB))).length, 2);
+});
+
+await check("visits end at the quota, and don't add up beyond it", async () => {
+  const guest = await guestAt(host, "Bay");
+  const visit = async (name) => {
+    const { website } = await guest.visit(site + name);
+    return [website.problem, website.pending];
+  };
+  const file = await guest.keepOriginal(text(400 * KIB));
+  await guest.note("follow", (await guest.overview()).team.id, { url: `${site}a.xml` });
+  assert.match((await condition(host.ledger, "website")).detail, /no room/);
+  await refuses(FULL, guest.keepOriginal(text(400 * KIB)));
+  assert.deepEqual(await visit("a.xml"), ["no-room", 1]);
+  assert.deepEqual(await visit("b.xml"), ["no-room", 0]);
+  await guest.retract(file, "Too large.", { erase: true });
+  assert.deepEqual(await visit("a.xml"), ["no-room", 2]);
+  assert.equal((await ann.visit(`${site}c.xml`)).website.pending, 3);
+});
+
+await check("visits count each spreadsheet once", async () => {
+  const guest = await guestAt(host, "Sound");
+  for (const [name, problem] of [["a", null], ["a", null], ["b", "no-room"], ["b", "no-room"]]) {
+    assert.equal((await guest.visit(`${site}${name}.csv`)).website.problem, problem);
+  }
 });
 
 await check("a restored guest must fit, but not a server's first desk", async () => {

@@ -81,13 +81,11 @@ static bool has_said(const struct web_desk_call *call, const char *words)
 static enum assay_err run_capture(struct web_desk_call *call,
                                   const char *const more[3], int input)
 {
-    char limit[sizeof("--max-bytes=18446744073709551615")];
-    const char *const words[] = {"capture", "--unsigned", limit, more[0],
+    const struct web_quota_option limit =
+        web_quota_option(web_quota_room(call));
+    const char *const words[] = {"capture", "--unsigned", limit.text, more[0],
                                  more[1],   more[2],      NULL};
     struct assay_buffer printed = {0};
-
-    (void)snprintf(limit, sizeof(limit), "--max-bytes=%" PRIu64,
-                   web_quota_room(call));
     const enum assay_err err =
         web_run_assay_noting(call, words, input, &printed);
 

@@ -4,6 +4,7 @@
 #include "formats/url/clean.h"
 #include "notes.h"
 #include "protocol/text.h"
+#include "quota.h"
 #include "run_assay.h"
 #include "store/refs.h"
 
@@ -82,15 +83,23 @@ enum assay_err web_desk_visit(struct web_desk_call *call)
         takes_archive |=
             follows[i].takes_archive && strcmp(follows[i].url, url) == 0;
     }
+    const enum assay_err err = web_desk_spend(call, WEB_COST_CAPTURE, 1);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    web_desk_end_view(call);
+    const struct web_quota_option limit = web_quota_option(
+        web_quota_visit_room(call->desk->quotas, &call->me.team));
     /* The last request and the bookkeeping come on top of the seconds. */
     const char *const words[] = {"imports",
                                  "visit",
                                  "--json",
                                  "--wait",
                                  "--seconds=40",
+                                 limit.text,
                                  url,
                                  takes_archive ? "--archive" : NULL,
                                  NULL};
-    const enum assay_err err = web_desk_spend(call, WEB_COST_CAPTURE, 1);
-    return err == ASSAY_OK ? web_run_assay(call, words, EXIT_MAX) : err;
+    return web_run_assay(call, words, EXIT_MAX);
 }

@@ -2,6 +2,7 @@
 #include "follow_rounds.h"
 
 #include "follow.h"
+#include "quota.h"
 #include "store/teams/hosted.h"
 #include "system/array.h"
 #include "system/process.h"
@@ -116,9 +117,25 @@ static bool is_due(const struct web_rounds *rounds, struct web_round *round,
     return due_s <= now_s && !status.is_visiting;
 }
 
+static uint64_t room_of(const struct web_rounds *rounds,
+                        const struct assay_id *team)
+{
+    struct web_quotas *quotas = web_quotas_new(rounds->ledger);
+    uint64_t room = 0;
+
+    if (quotas != NULL) {
+        web_quotas_set(quotas, &rounds->limits);
+        room = web_quota_visit_room(quotas, team);
+    }
+    web_quotas_free(quotas);
+    return room;
+}
+
 static void start(struct web_rounds *rounds, size_t index, uint64_t now_s)
 {
     struct web_round *round = &rounds->rounds[index];
+    const struct web_quota_option limit =
+        web_quota_option(room_of(rounds, &round->follow.team));
     char team[ASSAY_ID_TEXT_MAX];
     char path[PATH_MAX];
     const char *const argv[] = {"assay",
@@ -129,6 +146,7 @@ static void start(struct web_rounds *rounds, size_t index, uint64_t now_s)
                                 "imports",
                                 "visit",
                                 SECONDS_OPTION,
+                                limit.text,
                                 round->follow.url,
                                 round->follow.takes_archive ? "--archive"
                                                             : NULL,

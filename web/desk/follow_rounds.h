@@ -6,13 +6,15 @@
 #ifndef ASSAY_WEB_DESK_FOLLOW_ROUNDS_H
 #define ASSAY_WEB_DESK_FOLLOW_ROUNDS_H
 
+#include "desk.h"
 #include "store/ledger.h"
 
 #include <sys/types.h>
 
-/* Begins with the ledger, and zeros. For one thread at a time. */
+/* Begins with the ledger, the limits, and zeros. For one thread at a time. */
 struct web_rounds {
     struct store_ledger *ledger;
+    struct web_desk_limits limits;
     struct web_round *rounds;
     size_t count;
     uint64_t commits; /* Of the ledger, when its notes were read. */

@@ -9,7 +9,9 @@
 #include "store/memo.h"
 #include "store/teams/hosted.h"
 #include "system/array.h"
+#include "workflow/website/tidy.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -27,7 +29,8 @@ struct unsigned_file {
 struct account {
     struct assay_id team;
     uint64_t size;
-    uint64_t counted_s; /* 0: never. */
+    uint64_t visits_size; /* The part that visits keep. */
+    uint64_t counted_s;   /* 0: never. */
     struct unsigned_file *files;
     size_t file_count;
 };
@@ -164,7 +167,6 @@ static uint64_t count_unsigned(struct store_ledger *ledger,
     }
     account->file_count = kept;
     store_view_end(view);
-    save_unsigned(ledger, account);
     return size;
 }
 
@@ -172,7 +174,8 @@ static uint64_t count_unsigned(struct store_ledger *ledger,
 static void recount(struct store_ledger *ledger, struct account *account,
                     uint64_t now_s)
 {
-    const uint64_t unsigned_size = count_unsigned(ledger, account);
+    const uint64_t unsigned_size =
+        count_unsigned(ledger, account) + account->visits_size;
     struct assay_buffer list = {0};
 
     if (store_usage_count(ledger, &account->team, &list) == ASSAY_OK) {
@@ -188,13 +191,19 @@ static void recount(struct store_ledger *ledger, struct account *account,
 static uint64_t left_of(struct web_quotas *quotas,
                         const struct store_upload *upload, uint64_t quota)
 {
+    const uint64_t visits_size =
+        website_unsigned_size(quotas->ledger, &upload->team);
+
     (void)pthread_mutex_lock(&quotas->lock);
     struct account *account = account_of(quotas, &upload->team);
 
     if (account != NULL &&
         (account->size + upload->size > quota ||
+         account->visits_size != visits_size ||
          upload->now_s - account->counted_s >= COUNT_EVERY_S)) {
+        account->visits_size = visits_size;
         recount(quotas->ledger, account, upload->now_s);
+        save_unsigned(quotas->ledger, account);
     }
     const uint64_t used = account != NULL ? account->size : quota;
 
@@ -319,6 +328,34 @@ uint64_t web_quota_room(struct web_desk_call *call)
                               : UINT64_MAX;
 
     return left < on_disk ? left : on_disk;
+}
+
+uint64_t web_quota_visit_room(const struct web_quotas *quotas,
+                              const struct assay_id *team)
+{
+    const uint64_t on_disk = store_uploads_room(quotas->ledger);
+    const uint64_t quota = quotas->team_quota;
+    struct account account = {.team = *team, .size = quota};
+
+    if (!binds_all_files(quotas, team)) {
+        return on_disk;
+    }
+    account.visits_size = website_unsigned_size(quotas->ledger, team);
+    load_unsigned(quotas->ledger, &account);
+    recount(quotas->ledger, &account, 0);
+    free(account.files);
+    const uint64_t left = account.size < quota ? quota - account.size : 0;
+
+    return left < on_disk ? left : on_disk;
+}
+
+struct web_quota_option web_quota_option(uint64_t room)
+{
+    struct web_quota_option option;
+
+    (void)snprintf(option.text, sizeof(option.text), "--max-bytes=%" PRIu64,
+                   room);
+    return option;
 }
 
 enum assay_err web_quota_check_disk(struct web_desk_call *call, uint64_t size)

@@ -6,7 +6,8 @@
  * Counting a team's files reads all captures of the ledger. So each team has an
  * account: its last count, and the files stored since, which also stay in it
  * while nobody signs them. It is counted again when it is old, and before a
- * refusal. A memo carries the unsigned files over a restart.
+ * refusal. A memo carries the unsigned files over a restart. Visits to websites
+ * run in other processes, so what they keep is measured each time.
  *
  * All functions work on any thread that has no view.
  */
@@ -37,6 +38,17 @@ bool web_quota_admits_desk(const struct web_quotas *quotas, bool is_guest,
 
 /* How many bytes of pages the caller's quota and the disk still take. */
 uint64_t web_quota_room(struct web_desk_call *call);
+
+/* The same for a team's visit to a website. It counts afresh and changes no
+ * account, so the quotas need not be those of the desk app. */
+uint64_t web_quota_visit_room(const struct web_quotas *quotas,
+                              const struct assay_id *team);
+
+/* Passes that room on to a child "assay". */
+struct web_quota_option {
+    char text[sizeof("--max-bytes=18446744073709551615")];
+};
+struct web_quota_option web_quota_option(uint64_t room);
 
 /* Refuse a call if so many more bytes would use the disk's room for records, or
  * also if they are beyond the team's quota. The second ends the call's view. */

@@ -327,6 +327,8 @@ static void save(struct keeping *keeping)
     struct capture_job job = {.ledger = run->site->ledger,
                               .team = run->site->team,
                               .now_s = website_now_s(),
+                              .has_budget = run->options->has_budget,
+                              .budget = run->budget,
                               .context = keeping,
                               .note = ignore_note,
                               .take = take_saved};
@@ -336,7 +338,17 @@ static void save(struct keeping *keeping)
                        "UPDATE articles SET due = max(due, 2) WHERE id = ?",
                        keeping->article->id);
         end_as_full(run);
-    } else if (capture_save_page(&job, &page) != CAPTURE_OK) {
+        return;
+    }
+    const enum capture_reason reason = capture_save_page(&job, &page);
+
+    run->budget = job.budget;
+    if (reason == CAPTURE_OVER_BUDGET) {
+        SEARCH_SQL_RUN(run->sql,
+                       "UPDATE articles SET due = 2 WHERE id = ? AND due = 0",
+                       keeping->article->id);
+        website_trouble_budget(run);
+    } else if (reason != CAPTURE_OK) {
         run->err = job.err != ASSAY_OK ? job.err : ASSAY_E_IO;
     }
 }

@@ -324,6 +324,16 @@ static uint64_t read_retry_after(struct assay_bytes head, uint64_t now_s)
     return wait_s < RETRY_AFTER_MAX_S ? wait_s : RETRY_AFTER_MAX_S;
 }
 
+void website_trouble_budget(struct website_run *run)
+{
+    (void)website_trouble(
+        run, WEBSITE_NO_ROOM,
+        "The visit ended because it has no room to save more. Erase files that "
+        "you don't need, or ask the node's operator for a larger quota or more "
+        "disk space.");
+    end_visit(run);
+}
+
 void website_trouble_wait(struct website_run *run, uint64_t until_s)
 {
     const time_t until = (time_t)until_s;

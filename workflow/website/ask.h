@@ -47,6 +47,7 @@ struct website_run {
     struct website_trouble last;  /* Of the last request. */
     struct website_trouble shown; /* What the status will have. */
 
+    uint64_t budget; /* What is left of it. */
     uint64_t deadline_ms;
     uint64_t asked_ms; /* When the last request ended; 0 before the first. */
     uint64_t next_ms;  /* By Crawl-delay. */
@@ -114,6 +115,9 @@ website_trouble(struct website_run *run, enum website_problem problem,
 
 /* Ends the visit, because the server wants to be left alone. */
 void website_trouble_wait(struct website_run *run, uint64_t until_s);
+
+/* Ends the visit, because its budget is used up. */
+void website_trouble_budget(struct website_run *run);
 
 /* Makes the last trouble the visit's problem, unless it has one. */
 void website_show_trouble(struct website_run *run);

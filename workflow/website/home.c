@@ -244,6 +244,15 @@ static void take_page(struct website_run *run,
     fmt_signposts_clear(&signposts);
 }
 
+/* A spreadsheet replaces its last copy. */
+static bool file_fits(const struct website_run *run, uint64_t size)
+{
+    const uint64_t old_size = website_file_size(run->site);
+
+    return !run->options->has_budget || size <= old_size ||
+           size - old_size <= run->budget;
+}
+
 static void take_file(struct website_run *run,
                       const struct website_answer *answer)
 {
@@ -283,6 +292,10 @@ enum website_outcome website_home_take(struct website_run *run,
     const struct fmt_url given = fmt_url_split(assay_bytes_of(run->site->url));
 
     if (!is_html(answer)) {
+        if (!file_fits(run, answer->body.len)) {
+            website_trouble_budget(run);
+            return WEBSITE_UNASKED;
+        }
         take_file(run, answer);
     } else if (home->request.is_sheet ||
                (run->form == WEBSITE_IS_FILE && given.path.len > 0)) {

@@ -241,6 +241,15 @@ uint64_t website_is_narrow(struct website *site)
         &site->sql, "SELECT 1 FROM articles WHERE is_inside LIMIT 1", NULL, 0));
 }
 
+uint64_t website_file_size(const struct website *site)
+{
+    struct stat file;
+
+    return fstatat(site->folder, WEBSITE_FILE, &file, AT_SYMLINK_NOFOLLOW) == 0
+               ? (uint64_t)file.st_size
+               : 0;
+}
+
 bool website_is_full(struct website *site)
 {
     return search_sql_value(

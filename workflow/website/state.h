@@ -118,6 +118,9 @@ void website_column(struct search_statement *row, int column, char *out,
 /* The same as 1 or 0: whether only the articles inside the section count. */
 uint64_t website_is_narrow(struct website *site);
 
+/* Of the copy of a spreadsheet; or 0. */
+uint64_t website_file_size(const struct website *site);
+
 /* Whether no more articles can be pending. */
 bool website_is_full(struct website *site);
 

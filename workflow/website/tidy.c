@@ -3,7 +3,7 @@
 
 #include "protocol/kinds/verdict.h"
 #include "state.h"
-#include "store/captures/captures.h"
+#include "store/captures/file.h"
 #include "store/contents.h"
 #include "store/erased.h"
 #include "store/handle.h"
@@ -28,6 +28,8 @@ struct tidying {
     struct assay_id team;
     uint64_t now_s;
     struct store_teams desks;
+    const struct assay_id *measured; /* The team whose size is wanted. */
+    uint64_t size;
 };
 
 static enum assay_err each_site(struct tidying *tidying,
@@ -318,4 +320,62 @@ enum assay_err website_prune(struct store_ledger *ledger, uint64_t now_s)
     }
     store_teams_clear(&tidying.desks);
     return err;
+}
+
+static uint64_t measure_pages(struct website *site, struct store_view *view)
+{
+    struct search_statement *hashes = search_sql_begin(
+        &site->sql,
+        "SELECT hash FROM (SELECT hash FROM litter"
+        " UNION SELECT document_hash FROM pages"
+        " UNION SELECT warc_hash FROM pages) WHERE length(hash) = 32",
+        NULL, 0);
+    uint64_t sum = 0;
+
+    while (search_sql_next(hashes)) {
+        struct store_list_query query = {.list = STORE_LIST_SHA256};
+        struct store_row row;
+        uint64_t cursor = 0;
+        uint64_t size = 0;
+
+        memcpy(query.id.hash, search_sql_bytes(hashes, 0).data,
+               ASSAY_HASH_SIZE);
+        if (store_list_next(view, &query, &cursor, &row) != ASSAY_OK &&
+            store_captures_size(site->ledger, query.id.hash, &size) ==
+                ASSAY_OK) {
+            sum += size;
+        }
+    }
+    search_sql_end(&site->sql);
+    return sum;
+}
+
+static enum assay_err measure(struct tidying *tidying)
+{
+    struct website site = {.ledger = tidying->ledger};
+    struct store_view *view = NULL;
+
+    if (!assay_id_equal(&tidying->team, tidying->measured)) {
+        return ASSAY_OK;
+    }
+    enum assay_err err =
+        website_state_open(&site, tidying->parent, tidying->name);
+    if (err == ASSAY_OK) {
+        err = store_view_begin(site.ledger, STORE_NOW, &view);
+    }
+    if (err == ASSAY_OK) {
+        tidying->size += website_file_size(&site) + measure_pages(&site, view);
+    }
+    store_view_end(view);
+    website_state_close(&site);
+    return err;
+}
+
+uint64_t website_unsigned_size(struct store_ledger *ledger,
+                               const struct assay_id *team)
+{
+    struct tidying tidying = {.ledger = ledger, .measured = team};
+
+    (void)each_site(&tidying, measure);
+    return tidying.size;
 }

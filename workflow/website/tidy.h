@@ -21,6 +21,11 @@ ASSAY_MUST_CHECK enum assay_err website_wipe(struct store_ledger *ledger);
 ASSAY_MUST_CHECK
 enum assay_err website_prune(struct store_ledger *ledger, uint64_t now_s);
 
+/* The bytes that a team's visits keep and that no record has: pending and
+ * replaced pages, and spreadsheets. Leaves out a state that can't be read. */
+uint64_t website_unsigned_size(struct store_ledger *ledger,
+                               const struct assay_id *team);
+
 /* For the first visit: earlier erasures have left nothing in its state. */
 struct website;
 void website_note_erasures(struct website *site);

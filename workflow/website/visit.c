@@ -136,7 +136,8 @@ static bool visit_site(struct website_run *run)
                      !skips_lists && run->is_out_of_time &&
                          run->report.read_count == 0);
     if (run->has_ended) {
-        return run->shown.problem == WEBSITE_FULL;
+        return run->shown.problem == WEBSITE_FULL ||
+               run->shown.problem == WEBSITE_NO_ROOM;
     }
     return has_lists || run->answer_count > before ||
            run->shown.problem == WEBSITE_FINE;
@@ -188,6 +189,7 @@ enum assay_err website_visit(struct website *site,
     run->site = site;
     run->sql = &site->sql;
     run->options = options;
+    run->budget = options->budget;
     if (!system_http_load()) {
         run->err = ASSAY_E_LIBRARY;
     } else if (lock(run)) {

@@ -251,7 +251,8 @@ static void count(struct website *site, struct website_status *status)
         status->gone_count = search_sql_number(row, 2);
         status->pending_count = search_sql_number(row, 3);
         status->changed_count = search_sql_number(row, 4);
-        status->has_more = !is_full && search_sql_number(row, 5) > 0;
+        status->has_more = !is_full && status->problem != WEBSITE_NO_ROOM &&
+                           search_sql_number(row, 5) > 0;
     }
     search_sql_end(&site->sql);
     if (status->problem == WEBSITE_FULL && !is_full) {

@@ -39,7 +39,8 @@
     X(WEBSITE_MALFORMED, "malformed")                                          \
     X(WEBSITE_NO_ARTICLES, "no-articles")                                      \
     X(WEBSITE_FULL, "full")                                                    \
-    X(WEBSITE_MANY_CHANGED, "many-changed")
+    X(WEBSITE_MANY_CHANGED, "many-changed")                                    \
+    X(WEBSITE_NO_ROOM, "no-room")
 
 enum website_problem {
 #define WEBSITE_PROBLEM_ENUM(name, word) name,
@@ -56,6 +57,8 @@ struct website_options {
     bool waits;          /* For a visit that is running, within the seconds. */
     unsigned seconds;    /* 0: WEBSITE_VISIT_S. The next visit goes on. */
     const struct store_watch *watch; /* Counts articles. Optional. */
+    bool has_budget;
+    uint64_t budget; /* The bytes that the visit may add. */
 };
 
 /* Of one visit. Its problem is in the status. */
