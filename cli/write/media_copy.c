@@ -167,6 +167,19 @@ static void warn_of_position(const struct cli_place_file *file)
     }
 }
 
+/* For a place that names the file itself. */
+static void warn_of_whole_video(const struct cli_place_file *file,
+                                const struct assay_place *place)
+{
+    if (place->show == ASSAY_SHOW_PICTURE && !file->is_public &&
+        assay_capture_is_media(file->capture.media_type)) {
+        cli_note(
+            "Warning: readers see a still, but partners get the whole video "
+            "with the check. To send only a still, add the video in the desk "
+            "app, or capture a picture of that moment and name that instead.");
+    }
+}
+
 static const char *advice_for(enum assay_err err)
 {
     if (err == ASSAY_E_NOT_FOUND || err == ASSAY_E_LIBRARY) {
@@ -185,6 +198,7 @@ static const char *advice_for(enum assay_err err)
 /* Released versions name the file itself. That stays so unless it would give
  * away a position, or metadata that is still private. */
 static enum cli_exit report_failure(const struct cli_place_file *file,
+                                    const struct assay_place *place,
                                     const struct fmt_media_facts *facts,
                                     enum assay_err err)
 {
@@ -193,6 +207,7 @@ static enum cli_exit report_failure(const struct cli_place_file *file,
             "Warning: no copy could be made, so readers get the file as it "
             "is, and it may not play in every browser. %s",
             advice_for(err));
+        warn_of_whole_video(file, place);
         return CLI_DONE;
     }
     cli_report("%sshow: the file has %s, and no copy without it could be made. "
@@ -220,6 +235,7 @@ enum cli_exit cli_media_copy(const struct cli_place_file *file,
         warn_of_position(file);
     }
     if (facts.is_plain || !is_shown) {
+        warn_of_whole_video(file, place);
         return CLI_DONE;
     }
     ASSAY_CHECK(copy != NULL);
@@ -227,8 +243,9 @@ enum cli_exit cli_media_copy(const struct cli_place_file *file,
 
     if (err != ASSAY_OK) {
         cli_post_clear(copy);
-        return err == ASSAY_E_STOPPED ? CLI_INTERRUPTED
-                                      : report_failure(file, &facts, err);
+        return err == ASSAY_E_STOPPED
+                   ? CLI_INTERRUPTED
+                   : report_failure(file, place, &facts, err);
     }
     cli_note("Readers get %s without metadata, as a capture of its own.",
              copy->capture.derived == ASSAY_DERIVED_STILL ? "a still"

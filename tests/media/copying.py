@@ -177,6 +177,16 @@ def only_a_plain_file_is_named_itself(folder, _):
     same(show(desk, unplayable, "--show", "player")[1]["media_type"], "video/mp4")
 
 
+def a_still_that_sends_the_whole_video_warns(folder, _):
+    desk, path = holding_desk(folder), write(folder, "a.mp4", recorded()["mp4"])
+    original, still = desk.run("capture", path), ("--moment", "1", "--show", "picture")
+    claim, named, _, said = show(desk, original, *still)
+    check(named["sha256"] == hash_of(path) and "partners get the whole video" in said, said)
+    check("whole video" not in show(desk, original, "--show", "player")[3], "a player warns")
+    desk.run("publish", claim)
+    check("whole video" not in show(desk, original, *still)[3], "a public video warns")
+
+
 main([only_a_clean_copy_of_a_video_is_published,
       a_photo_loses_its_position_or_its_author_is_told,
       a_public_voice_note_is_converted_with_a_warning,
@@ -186,4 +196,5 @@ main([only_a_clean_copy_of_a_video_is_published,
       a_longer_second_track_is_no_damage,
       a_manifest_warns_if_it_names_the_original_too,
       a_private_original_takes_its_copy_along,
+      a_still_that_sends_the_whole_video_warns,
       only_a_plain_file_is_named_itself])
