@@ -75,15 +75,18 @@ await check("visits end at the quota, and don't add up beyond it", async () => {
     const { website } = await guest.visit(site + name);
     return [website.problem, website.pending];
   };
-  const file = await guest.keepOriginal(text(400 * KIB));
+  await guest.keepOriginal(text(400 * KIB));
   await guest.note("follow", (await guest.overview()).team.id, { url: `${site}a.xml` });
   assert.match((await condition(host.ledger, "website")).detail, /no room/);
   await refuses(FULL, guest.keepOriginal(text(400 * KIB)));
   assert.deepEqual(await visit("a.xml"), ["no-room", 1]);
   assert.deepEqual(await visit("b.xml"), ["no-room", 0]);
-  await guest.retract(file, "Too large.", { erase: true });
-  assert.deepEqual(await visit("a.xml"), ["no-room", 2]);
   assert.equal((await ann.visit(`${site}c.xml`)).website.pending, 3);
+  for (const quota of ["1500K", "1M"]) {
+    await host.node.stop();
+    await host.start(`[captures]\nquota = ${quota}`);
+    assert.deepEqual(await visit("a.xml"), ["no-room", 2]);
+  }
 });
 
 await check("visits count each spreadsheet once", async () => {
