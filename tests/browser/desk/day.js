@@ -196,7 +196,9 @@ export async function besideOthers({ harbor, inland, ann, ida, claim }) {
     await keys("t", "today.title");
     await keyboard.insertText(`${site}ferry`);
     await keys("Enter", "quote.select");
-    await keys("Tab Tab Tab ArrowDown ArrowDown ArrowDown ArrowDown");
+    // Only a node that can run a browser offers this button.
+    if (await ida.control("saved.browser").count()) await keys("Tab");
+    await keys("Tab Tab ArrowDown ArrowDown ArrowDown ArrowDown");
     assert.equal(await ida.field("quote.claim").inputValue(), SENTENCE);
     await keys("Tab Tab Control+Enter", "judge.preview");
     await keyboard.insertText(`${site}timetable`);
