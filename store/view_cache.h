@@ -23,7 +23,7 @@ enum store_question {
 };
 
 struct store_cached_answer {
-    struct assay_buffer key; /* Empty: there is no answer. */
+    struct assay_buffer key; /* Empty if nothing is cached. */
     struct assay_buffer value;
 };
 

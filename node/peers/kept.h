@@ -40,7 +40,7 @@ bool node_kept_wants(const struct node_kept *kept,
                      const struct node_known *known,
                      const struct assay_key *node);
 
-/* The peer that gives way when the list is full; or NULL. */
+/* The peer to evict when the list is full, or NULL. */
 struct node_kept_peer *node_kept_last_ally(struct node_kept *kept,
                                            const struct node_known *known);
 

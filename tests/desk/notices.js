@@ -226,7 +226,7 @@ await check("a relay that refuses notices is a condition", async () => {
   await inTime("the retry", () => !listed());
 });
 
-await check("one dead mailbox is no condition, but two refused ones or the sender are", async () => {
+await check("refusing the sender or two mailboxes raises a condition; one does not", async () => {
   const eve = await hire(harbor, "Eve", "editor");
   await tried(eve, "mail", "gone@example.org");
   await ann.setNotices("mail", "");

@@ -71,7 +71,7 @@ static json_t *summarise(const struct round *round,
             summary->examples[item->kind] = item;
         }
     }
-    /* A condition that is found again after a restart is no news. */
+    /* A condition from before a restart must not cause a second notice. */
     for (size_t i = 0; i < round->remembered.count; i++) {
         const char *key = round->remembered.items[i].key;
 
