@@ -4,10 +4,53 @@
 #include "cbor_head.h"
 #include "check.h"
 
-/* Reads an item of one type. */
-static bool read_typed(struct assay_cbor_reader *reader,
-                       enum assay_cbor_type type, uint64_t len_max,
-                       const char *rule, struct assay_cbor_head *head)
+/* In an initial byte: the number is in the next byte. Less is the number. */
+#define NUMBER_FOLLOWS 24U
+
+/* The initial byte of a type's number 0; no byte if the type has no numbers. */
+static inline unsigned initial_of(enum assay_cbor_type type)
+{
+    static const unsigned initials[] = {
+        [ASSAY_CBOR_UINT] = 0x00,  [ASSAY_CBOR_NEGINT] = 0x20,
+        [ASSAY_CBOR_BYTES] = 0x40, [ASSAY_CBOR_TEXT] = 0x60,
+        [ASSAY_CBOR_ARRAY] = 0x80, [ASSAY_CBOR_MAP] = 0xa0,
+        [ASSAY_CBOR_TAG] = 0xc0,   [ASSAY_CBOR_BOOL] = 0x100,
+        [ASSAY_CBOR_NULL] = 0x100};
+
+    return initials[type];
+}
+
+/* Nearly all heads have a number below 256, and need no call to libcbor. Any
+ * other head, and any fault, leaves the reader as it was. */
+static inline bool read_short_head(struct assay_cbor_reader *reader,
+                                   enum assay_cbor_type type,
+                                   struct assay_cbor_head *head)
+{
+    if (reader->err != ASSAY_OK || assay_cbor_left(reader) < 2) {
+        return false;
+    }
+    const bool is_string = type == ASSAY_CBOR_BYTES || type == ASSAY_CBOR_TEXT;
+    const uint8_t *at = reader->input.data + reader->pos;
+    unsigned number = at[0] ^ initial_of(type);
+    size_t size = 1;
+
+    if (number == NUMBER_FOLLOWS && at[1] >= NUMBER_FOLLOWS) {
+        number = at[size++];
+    } else if (number >= NUMBER_FOLLOWS) {
+        return false;
+    }
+    if (is_string && number > assay_cbor_left(reader) - size) {
+        return false;
+    }
+    *head =
+        (struct assay_cbor_head){type, number, is_string ? at + size : NULL};
+    reader->pos += is_string ? size + number : size;
+    return true;
+}
+
+static bool read_any_head(struct assay_cbor_reader *reader,
+                          enum assay_cbor_type type, uint64_t len_max,
+                          const char *rule, struct assay_cbor_head *head)
 {
     enum assay_cbor_type found = assay_cbor_peek(reader);
 
@@ -20,6 +63,15 @@ static bool read_typed(struct assay_cbor_reader *reader,
         return false;
     }
     return assay_cbor_read_head(reader, len_max, head);
+}
+
+/* Reads an item of one type. */
+static inline bool read_typed(struct assay_cbor_reader *reader,
+                              enum assay_cbor_type type, uint64_t len_max,
+                              const char *rule, struct assay_cbor_head *head)
+{
+    return read_short_head(reader, type, head) ||
+           read_any_head(reader, type, len_max, rule, head);
 }
 
 static struct assay_bytes read_string(struct assay_cbor_reader *reader,

@@ -294,10 +294,6 @@ static size_t decode(const struct assay_cbor_reader *reader,
 {
     uint8_t initial = reader->input.data[reader->pos];
 
-    if (initial <= ARGUMENT_IN_INITIAL) {
-        on_uint(head, initial); /* The most frequent item: the keys of maps. */
-        return 1;
-    }
     if (initial >> MAJOR_SHIFT == MAJOR_TAG) {
         size_t size = read_argument(reader, head);
 

@@ -168,8 +168,11 @@ static bool has_prefix(struct assay_bytes text, const char *word)
 /* Whether a URI may hold the byte (RFC 3986, 2: reserved, unreserved, "%"). */
 static bool is_url_byte(uint8_t byte)
 {
-    return is_letter(byte) || is_digit(byte) ||
-           (byte != '\0' && strchr("-._~:/?#[]@!$&'()*+,;=%", byte) != NULL);
+    static const bool is_excluded[DELETE] = {
+        ['"'] = true, ['<'] = true, ['>'] = true, ['\\'] = true, ['^'] = true,
+        ['`'] = true, ['{'] = true, ['|'] = true, ['}'] = true};
+
+    return byte > ' ' && byte < DELETE && !is_excluded[byte];
 }
 
 static struct assay_bytes tail(struct assay_bytes text, size_t from)
@@ -260,6 +263,11 @@ enum assay_err assay_text_check(struct assay_bytes text,
         if (text.len - fault.offset >= sizeof(uint64_t) &&
             is_plain_word(text.data + fault.offset)) {
             fault.offset += sizeof(uint64_t);
+            continue;
+        }
+        if (text.data[fault.offset] >= C0_END &&
+            text.data[fault.offset] < DELETE) {
+            fault.offset++;
             continue;
         }
         size_t len = decode(text, fault.offset, &code_point);
