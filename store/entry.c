@@ -138,11 +138,6 @@ bool store_entry_has_kind(const struct store_entry *entry, uint64_t kind)
     return entry->value[0] == kind_byte(kind);
 }
 
-uint8_t store_entry_kind(const struct store_entry *entry)
-{
-    return entry->value[0];
-}
-
 uint64_t store_entry_seq(const struct store_entry *entry)
 {
     return store_get_number(entry->value, LSN_SIZE);
@@ -179,7 +174,7 @@ static enum assay_err take(struct store_entry *entry, const MDB_val *key,
 }
 
 /*
- * A cursor on a table of indexes, until drop_cursor. One that only reads then
+ * A cursor on a table, until drop_cursor. One that only reads then
  * stays with its view: what names a record is asked for several times in a
  * row, and LMDB begins its search where a cursor stands. In a batch it would
  * have to be led along with each entry that is written.
@@ -189,6 +184,7 @@ static int take_cursor(struct store_view *view, enum store_table table,
 {
     int code = 0;
 
+    view = store_view_root(view);
     *cursor_out = view->cursors[table];
     if (*cursor_out == NULL) {
         code =
@@ -205,6 +201,23 @@ static void drop_cursor(struct store_view *view, MDB_cursor *cursor)
     if (view->is_batch) {
         mdb_cursor_close(cursor);
     }
+}
+
+enum assay_err store_table_get(struct store_view *view, enum store_table table,
+                               MDB_val key, MDB_val *val_out)
+{
+    MDB_cursor *cursor = NULL;
+
+    if (view->is_batch || view->is_doubted) {
+        return store_err_from_mdb(
+            mdb_get(view->txn, view->ledger->tables[table], &key, val_out));
+    }
+    int code = take_cursor(view, table, &cursor);
+
+    if (code == 0) {
+        code = mdb_cursor_get(cursor, &key, val_out, MDB_SET);
+    }
+    return store_err_from_mdb(code);
 }
 
 uint32_t store_entry_input(const struct store_entry *entry)
@@ -234,6 +247,66 @@ enum assay_err store_index_seek(struct store_view *view,
     }
     drop_cursor(view, cursor);
     return err;
+}
+
+static enum assay_err read_page(struct store_view *view,
+                                const struct store_entry *entry,
+                                struct store_index_page *page_out)
+{
+    MDB_val key = store_val(entry->key, entry->key_len);
+    MDB_val val = {0, NULL};
+    MDB_cursor *cursor = NULL;
+    size_t total = 0;
+    int code = take_cursor(view, entry->table, &cursor);
+
+    if (code == 0) {
+        code = mdb_cursor_get(cursor, &key, &val, MDB_SET);
+    }
+    if (code == 0) {
+        code = val.mv_size == entry->value_len
+                   ? mdb_cursor_count(cursor, &total)
+                   : MDB_CORRUPTED;
+    }
+    if (code == 0 && total != 1) {
+        code = mdb_cursor_get(cursor, &key, &val, MDB_GET_MULTIPLE);
+    }
+    drop_cursor(view, cursor);
+    if (code != 0 && code != MDB_NOTFOUND) {
+        return store_err_from_mdb(code);
+    }
+    const uint32_t count = (uint32_t)(val.mv_size / entry->value_len);
+
+    *page_out =
+        (struct store_index_page){val.mv_data, count, true, count == total};
+    return ASSAY_OK;
+}
+
+enum assay_err store_index_seek_in(struct store_view *view,
+                                   struct store_index_page *page,
+                                   struct store_entry *entry)
+{
+    const enum assay_err err =
+        page->is_read ? ASSAY_OK : read_page(view, entry, page);
+    const size_t len = entry->value_len;
+    size_t low = 0;
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    for (size_t high = page->count; low < high;) {
+        const size_t middle = (low + high) / 2;
+
+        if (memcmp(page->values + middle * len, entry->value, len) < 0) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    if (low == page->count) {
+        return page->is_all ? ASSAY_E_NOT_FOUND : store_index_seek(view, entry);
+    }
+    memcpy(entry->value, page->values + low * len, len);
+    return ASSAY_OK;
 }
 
 /* Puts a cursor on the last value of the key that is below val. */

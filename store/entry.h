@@ -61,7 +61,6 @@ void store_entry_forsake(const struct store_entry *ref,
 bool store_entry_has_id(const struct store_entry *entry,
                         const struct assay_id *id);
 bool store_entry_has_kind(const struct store_entry *entry, uint64_t kind);
-uint8_t store_entry_kind(const struct store_entry *entry); /* As its byte. */
 uint64_t store_entry_seq(const struct store_entry *entry);
 
 /* The first 8 bytes of the id that an entry of ids stands for. */
@@ -102,5 +101,12 @@ enum assay_err store_index_put(struct store_view *view,
 ASSAY_MUST_CHECK
 enum assay_err store_index_del(struct store_view *view,
                                const struct store_entry *entry);
+
+/* As store_index_seek, for many seeks under one key, outside a batch. The page
+ * begins as zeros, and spares all look-ups but the first. */
+ASSAY_MUST_CHECK
+enum assay_err store_index_seek_in(struct store_view *view,
+                                   struct store_index_page *page,
+                                   struct store_entry *entry);
 
 #endif

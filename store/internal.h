@@ -84,6 +84,7 @@ enum store_list_tag {
 
 struct store_ended_logs;
 struct store_kept;
+struct store_row_cache;
 
 /* Ended views that are kept: one for each thread that is making a page. */
 #define STORE_RESTED_MAX 8
@@ -118,17 +119,20 @@ struct store_ledger {
  * A place is told by one byte of the id; the newest stays. */
 #define STORE_KNOWN_IDS 256
 
-/* What of the table of references is known of a record: not looked yet, or
- * nobody names it; else the smallest kind that does, as its byte. */
-#define STORE_NAMERS_UNSEEN 0
-#define STORE_NAMERS_NONE 256
+/* The first values of an index under one key, side by side and in order. */
+struct store_index_page {
+    const uint8_t *values; /* Borrowed from the view. */
+    uint32_t count;
+    bool is_read;
+    bool is_all; /* The key has no other values. */
+};
 
 /* An id whose record was seen; an LSN of 0 is none. */
 struct store_known_id {
     struct assay_id id;
     uint64_t lsn;
     /* It is not kept in a batch, where references come. */
-    uint16_t namers; /* STORE_NAMERS_*, or a kind's byte. */
+    struct store_index_page namers;
 };
 
 /* Records that a view may have read to learn who speaks, where what it learnt
@@ -149,15 +153,34 @@ struct store_view {
     uint64_t last_lsn;
     struct assay_log_view logs;
     struct assay_validity *validity; /* NULL until it is asked for. */
-    struct store_kept *names;        /* Likewise; of chain/item.c. */
+    struct store_kept *names;        /* Likewise; of chain/names.c. */
+    store_mask_key_fn mask_key;      /* NULL unless it shares its names. */
+    struct store_kept *masked_names; /* Left by a masked view for the next. */
     struct store_cached_answer cached[STORE_QUESTION_COUNT];
-    /* On indexes, as far as they were needed; none in a batch. */
+    /* The rest is used only in the view that store_view_root gives. */
+    struct store_row_cache *rows; /* NULL until a view has masked this one. */
+    /* As far as they were needed; none in a batch. */
     MDB_cursor *cursors[STORE_TABLE_COUNT];
     /* Telling an id's LSN means hashing a record, and a walk over a chain asks
      * for the same few again and again. A row tells two: its own, and that of
      * the grant whose log it is in. */
     struct store_known_id known[STORE_KNOWN_IDS];
 };
+
+/* The view that lends its transaction to this one, or else this one. It keeps
+ * what is the same under every mask and for every time. */
+static inline struct store_view *store_view_root(struct store_view *view)
+{
+    while (view->base != NULL) {
+        view = view->base;
+    }
+    return view;
+}
+
+/* The value under a key, borrowed from the view. ASSAY_E_NOT_FOUND. */
+ASSAY_MUST_CHECK
+enum assay_err store_table_get(struct store_view *view, enum store_table table,
+                               MDB_val key, MDB_val *val_out);
 
 /* Codes of LMDB and of the system, as ours. */
 enum assay_err store_err_from_mdb(int code);

@@ -36,10 +36,15 @@ static enum assay_err find_start(struct store_view *view,
 }
 
 /* Moves to the first reference from there on that the view shows. */
-static enum assay_err find_next(struct store_view *view, uint64_t kind,
+static enum assay_err find_next(struct store_view *view,
+                                const struct assay_id *id, uint64_t kind,
                                 struct store_entry *entry)
 {
-    enum assay_err err = store_index_seek(view, entry);
+    struct store_known_id *known =
+        view->is_batch ? NULL : store_known(view, id);
+    enum assay_err err = known != NULL
+                             ? store_index_seek_in(view, &known->namers, entry)
+                             : store_index_seek(view, entry);
 
     if (err == ASSAY_OK && (!store_entry_has_kind(entry, kind) ||
                             store_entry_lsn(entry) > view->last_lsn)) {
@@ -48,51 +53,23 @@ static enum assay_err find_next(struct store_view *view, uint64_t kind,
     return err;
 }
 
-/*
- * Whether it is known that no record of the kind in wanted names an id. What is
- * asked most, who retracts or challenges a record, has mostly the answer
- * nobody; so the first question about a record looks who names it at all.
- */
-static enum assay_err rule_out(struct store_view *view,
-                               const struct assay_id *id,
-                               const struct store_entry *wanted,
-                               bool *is_none_out)
-{
-    struct store_known_id *known = store_known(view, id);
-    struct store_entry entry;
-    enum assay_err err = ASSAY_OK;
-
-    *is_none_out = false;
-    if (known == NULL || view->is_batch) {
-        return ASSAY_OK;
-    }
-    if (known->namers == STORE_NAMERS_UNSEEN) {
-        store_entry_ref(known->lsn, 0, 0, &entry);
-        err = store_index_seek(view, &entry);
-        if (err == ASSAY_OK) {
-            known->namers = store_entry_kind(&entry);
-        } else if (err == ASSAY_E_NOT_FOUND) {
-            known->namers = STORE_NAMERS_NONE;
-            err = ASSAY_OK;
-        }
-    }
-    *is_none_out = known->namers > store_entry_kind(wanted);
-    return err;
-}
-
 enum assay_err store_refs_next(struct store_view *view,
                                const struct assay_id *id, uint64_t kind,
                                uint64_t *after_lsn, struct store_row *row_out)
 {
+    const struct store_known_id *known = store_known(view, id);
     struct store_entry entry;
-    bool is_none = false;
+
+    /* Mostly the question is who retracts or challenges a record that nothing
+     * names. */
+    if (known != NULL && known->namers.is_all && known->namers.count == 0) {
+        store_inputs_note(store_input_of_id(id));
+        return ASSAY_E_NOT_FOUND;
+    }
     enum assay_err err = find_start(view, id, kind, *after_lsn, &entry);
 
     if (err == ASSAY_OK) {
-        err = rule_out(view, id, &entry, &is_none);
-    }
-    if (err == ASSAY_OK) {
-        err = is_none ? ASSAY_E_NOT_FOUND : find_next(view, kind, &entry);
+        err = find_next(view, id, kind, &entry);
     }
     if (err == ASSAY_OK) {
         err = store_view_by_lsn(view, store_entry_lsn(&entry), row_out);
@@ -114,7 +91,7 @@ enum assay_err store_refs_count(struct store_view *view,
     enum assay_err err = find_start(view, id, kind, after_lsn, &entry);
 
     while (err == ASSAY_OK && count < max) {
-        err = find_next(view, kind, &entry);
+        err = find_next(view, id, kind, &entry);
         if (err == ASSAY_OK) {
             count++;
             store_entry_step(&entry);

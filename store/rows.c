@@ -126,8 +126,7 @@ enum assay_err store_row_get(struct store_view *view, uint64_t lsn,
     if (lsn == 0 || lsn > view->last_lsn) {
         return ASSAY_E_NOT_FOUND;
     }
-    enum assay_err err = store_err_from_mdb(
-        mdb_get(view->txn, view->ledger->tables[STORE_RECORDS], &key, &val));
+    enum assay_err err = store_table_get(view, STORE_RECORDS, key, &val);
     return err == ASSAY_OK
                ? store_row_read((struct assay_bytes){val.mv_data, val.mv_size},
                                 row_out)
@@ -190,7 +189,7 @@ static enum assay_err find_lsn(struct store_view *view,
 static struct store_known_id *known_place(struct store_view *view,
                                           const struct assay_id *id)
 {
-    return &view->known[id->hash[1] % STORE_KNOWN_IDS];
+    return &store_view_root(view)->known[id->hash[1] % STORE_KNOWN_IDS];
 }
 
 struct store_known_id *store_known(struct store_view *view,
@@ -218,7 +217,7 @@ void store_lsn_note(struct store_view *view, const struct assay_id *id,
 
 void store_lsn_forget(struct store_view *view)
 {
-    memset(view->known, 0, sizeof(view->known));
+    memset(store_view_root(view)->known, 0, sizeof(view->known));
 }
 
 enum assay_err store_lsn_of(struct store_view *view, const struct assay_id *id,

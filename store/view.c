@@ -7,6 +7,7 @@
 #include "inputs.h"
 #include "internal.h"
 #include "protocol/check.h"
+#include "row_cache.h"
 #include "rows.h"
 
 /* What a row tells: its record's LSN, and where nothing moves, whose log it is
@@ -56,7 +57,7 @@ static enum assay_err parse_row(const struct store_view *view,
                : ASSAY_E_CORRUPT;
 }
 
-static enum assay_err read_row(struct store_view *view, uint64_t lsn,
+static enum assay_err load_row(struct store_view *view, uint64_t lsn,
                                const struct assay_id *id,
                                struct store_row *row_out)
 {
@@ -73,9 +74,31 @@ static enum assay_err read_row(struct store_view *view, uint64_t lsn,
     row_out->received_s = raw.received_s;
     row_out->log_lsn = raw.log_lsn;
     row_out->is_erased = (raw.flags & STORE_ROW_ERASED) != 0;
+    return ASSAY_OK;
+}
+
+static enum assay_err read_row(struct store_view *view, uint64_t lsn,
+                               const struct assay_id *id,
+                               struct store_row *row_out)
+{
+    struct store_row_cache *cache =
+        view->is_doubted ? NULL : store_view_root(view)->rows;
+
+    if (lsn > view->last_lsn) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    if (!store_row_cache_get(cache, lsn, id, row_out)) {
+        const enum assay_err err = load_row(view, lsn, id, row_out);
+
+        if (err != ASSAY_OK) {
+            return err;
+        }
+        store_row_cache_put(cache, row_out, id == NULL);
+    }
     note_row(view, row_out);
     note_input(row_out);
-    if (raw.body.data != NULL && !store_filter_picks(view->mask, row_out)) {
+    if (row_out->record.body.data != NULL &&
+        !store_filter_picks(view->mask, row_out)) {
         row_out->record.body = ASSAY_BYTES_NONE;
     }
     return ASSAY_OK;
@@ -196,9 +219,7 @@ static void free_view(struct store_view *view)
     if (view == NULL) {
         return;
     }
-    if (view->names != NULL) {
-        view->names->free(view->names);
-    }
+    free(view->rows);
     assay_validity_free(view->validity);
     store_view_cache_clear(view);
     free(view);
@@ -303,6 +324,9 @@ enum assay_err store_view_mask(struct store_view *base, uint64_t as_of_s,
     store_view_over(view, base->ledger, base->txn, base->last_lsn);
     view->mask = mask;
     view->base = base;
+    if (base->base == NULL && base->rows == NULL) {
+        base->rows = store_row_cache_new();
+    }
     view->as_of_s = as_of_s;
     enum assay_err err = as_of_s == STORE_NOW ? ASSAY_OK : find_last_lsn(view);
     if (err != ASSAY_OK) {
@@ -327,11 +351,13 @@ void store_view_end(struct store_view *view)
         view->cursors[i] = NULL;
     }
     if (view->mask.picks != NULL) {
+        store_view_leave_names(view);
         free_view(view);
         return;
     }
     mdb_txn_abort(view->txn);
     view->txn = NULL;
+    store_row_cache_empty(view->rows);
     rest(view);
     ASSAY_CHECK(pthread_rwlock_unlock(&ledger->map_lock) == 0);
 }

@@ -19,6 +19,7 @@ struct store_view;
 enum store_question {
     STORE_QUESTION_COUNTED_TEAMS,
     STORE_QUESTION_ROOM_ORIGINS,
+    STORE_QUESTION_NAMES, /* Only the key: that of names or masked_names. */
     STORE_QUESTION_COUNT
 };
 
@@ -38,6 +39,20 @@ void store_view_cache_put(struct store_view *view, enum store_question question,
                           const struct assay_buffer *key,
                           const struct assay_buffer *value);
 
+/* Adds what tells a mask from all others, given the mask's context. It lets the
+ * key fail if the mask has failed. */
+typedef void (*store_mask_key_fn)(void *context, struct assay_buffer *key);
+
+/* Lets a masked view of the present pass the names that it has read
+ * (chain/names.h) to the next one with the same base and key. */
+void store_view_share_names(struct store_view *view,
+                            store_mask_key_fn mask_key);
+
+/* For such a view: before it reads its first name, and at its end. */
+void store_view_take_names(struct store_view *view);
+void store_view_leave_names(struct store_view *view);
+
+/* Frees the names, too. */
 void store_view_cache_clear(struct store_view *view);
 
 #endif

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "chain.h"
 
+#include "../row_cache.h"
 #include "../teams/trust.h"
 #include "chain_walk.h"
 #include "protocol/check.h"
@@ -13,7 +14,7 @@
 /* A usual chain fits into one block. With several, glibc grows and trims its
  * heap for every chain. */
 #define ARENA_BLOCK (256 * 1024)
-#define SCRATCH_BLOCK (8 * 1024)
+#define SCRATCH_BLOCK (32 * 1024)
 #define ID_LIST_FIRST 16
 
 /* A chain and the memory that it lives in. */
@@ -100,15 +101,16 @@ enum assay_err store_chain_keep(struct store_chain_walk *walk,
                                 const struct store_row *row,
                                 struct store_item *item_out)
 {
-    struct store_row *kept = system_arena_copy(walk->arena, row, sizeof(*kept));
+    struct store_row *kept = system_arena_take(walk->arena, sizeof(*kept));
     enum assay_err err;
 
     if (kept == NULL) {
         return ASSAY_E_NOMEM;
     }
+    store_row_copy(row, kept);
     walk->item_count++;
-    err = store_item_fill_by(walk->memo, kept, walk->options->verify_signatures,
-                             item_out);
+    err = store_item_fill(walk->view, kept, walk->options->verify_signatures,
+                          item_out);
     if (err == ASSAY_OK &&
         item_out->validity.state == ASSAY_AUTHORITY_MISSING) {
         err = store_id_list_add(&walk->missing, walk->scratch,
@@ -360,7 +362,7 @@ enum assay_err store_chain_check(struct store_chain_walk *walk)
 
 static enum assay_err take_all(struct store_chain_walk *walk)
 {
-    enum assay_err err = store_item_memo_of(walk->view, &walk->memo);
+    enum assay_err err = store_view_validity(walk->view, &walk->validity);
 
     if (err == ASSAY_OK) {
         err = take_cursors(walk);
@@ -383,13 +385,28 @@ static enum assay_err take_all(struct store_chain_walk *walk)
     return err;
 }
 
+/* All zeros, but for the room for a claim's further places, which is most of
+ * it. */
+static struct chain_memory *new_memory(void)
+{
+    struct chain_memory *memory = malloc(sizeof(*memory));
+    const size_t places = offsetof(struct chain_memory, chain.claim.places);
+    const size_t rest = places + sizeof(memory->chain.claim.places);
+
+    if (memory != NULL) {
+        memset(memory, 0, places + sizeof(memory->chain.claim.places[0]));
+        memset((uint8_t *)memory + rest, 0, sizeof(*memory) - rest);
+    }
+    return memory;
+}
+
 enum assay_err store_chain_walk(struct store_view *view,
                                 struct store_ledger *captures_of,
                                 const struct assay_id *claim,
                                 const struct store_chain_options *options,
                                 struct store_chain **chain_out)
 {
-    struct chain_memory *memory = calloc(1, sizeof(*memory));
+    struct chain_memory *memory = new_memory();
     struct system_arena scratch;
     struct store_chain_walk walk;
     enum assay_err err;

@@ -48,7 +48,7 @@ static enum assay_err find_entered_again(struct store_chain_walk *walk,
             !assay_trace_is_same_evidence(&old, &row.record)) {
             continue;
         }
-        err = store_item_fill_by(walk->memo, &row, false, &item);
+        err = store_item_fill(walk->view, &row, false, &item);
         if (err == ASSAY_OK && store_chain_is_live(&item) && !item.is_waiting &&
             is_same_team(&item, source) &&
             store_filter_picks(walk->options->filter, &row)) {
@@ -69,7 +69,7 @@ static enum assay_err compare_with_sibling(struct store_chain_walk *walk,
     struct store_item sibling;
     struct store_item claim;
     struct assay_id successor;
-    enum assay_err err = store_item_fill_by(walk->memo, row, false, &sibling);
+    enum assay_err err = store_item_fill(walk->view, row, false, &sibling);
 
     if (err != ASSAY_OK || !is_withdrawn(&sibling) || sibling.is_waiting ||
         sibling.body != STORE_BODY_HELD ||
@@ -132,9 +132,8 @@ static enum assay_err find_disclosure(struct store_chain_walk *walk,
     if (item.is_waiting) {
         return ASSAY_E_NOT_FOUND;
     }
-    err = assay_publication_find(store_view_logs(walk->view),
-                                 walk->memo->validity, &row_out->record,
-                                 &publication);
+    err = assay_publication_find(store_view_logs(walk->view), walk->validity,
+                                 &row_out->record, &publication);
     return err == ASSAY_OK
                ? store_view_by_id(walk->view, &publication.by, row_out)
                : err;
@@ -157,7 +156,7 @@ enum assay_err store_chain_successor(struct store_chain_walk *walk,
     if (source->is_blacked_out) {
         struct assay_record copy = source->row->record;
         const enum assay_err err = assay_publication_follow(
-            store_view_logs(walk->view), walk->memo->validity, &copy);
+            store_view_logs(walk->view), walk->validity, &copy);
 
         if (err != ASSAY_OK) {
             return err;

@@ -69,9 +69,9 @@ static enum assay_err take_endorsement(struct store_chain_walk *walk,
         return keep_endorsement(walk, &endorsers->signoffs[index],
                                 &endorsers->items[index]);
     }
-    return assay_endorsement_judge(store_view_logs(walk->view),
-                                   walk->memo->validity, &walk->row.record,
-                                   author, &endorsers->signoffs[index]);
+    return assay_endorsement_judge(store_view_logs(walk->view), walk->validity,
+                                   &walk->row.record, author,
+                                   &endorsers->signoffs[index]);
 }
 
 /* Whether the filter drops the endorsement in walk->row. Those of the verdict's
@@ -85,7 +85,7 @@ static bool is_left_out(struct store_chain_walk *walk,
         return false;
     }
     return author == NULL ||
-           assay_validity_authority(walk->memo->validity,
+           assay_validity_authority(walk->validity,
                                     assay_record_log(&walk->row.record),
                                     &by) != ASSAY_OK ||
            !assay_id_equal(&by->team, &author->team);
@@ -254,9 +254,8 @@ static enum assay_err see_signoffs(struct store_chain_walk *walk,
     bool defers = false;
 
     if (err == ASSAY_OK && item->is_waiting) {
-        err = assay_holding_defers(store_view_logs(walk->view),
-                                   walk->memo->validity, &item->row->record,
-                                   &defers);
+        err = assay_holding_defers(store_view_logs(walk->view), walk->validity,
+                                   &item->row->record, &defers);
     }
     finding->is_published = item->validity.authority != NULL && !defers &&
                             seen->signoffs_count >= seen->signoffs_needed;
@@ -293,7 +292,7 @@ static enum assay_err see_only(struct store_chain_walk *walk,
     struct store_row row = walk->row;
     struct system_arena_mark mark;
     struct store_item item;
-    enum assay_err err = store_item_fill_by(walk->memo, &row, false, &item);
+    enum assay_err err = store_item_fill(walk->view, &row, false, &item);
 
     if (err == ASSAY_OK) {
         err = see(walk, &item, findings);

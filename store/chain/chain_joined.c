@@ -14,7 +14,7 @@ static bool is_replaced_draft(struct store_chain_walk *walk,
     uint64_t cursor = 0;
 
     if (store_view_by_id(walk->view, claim, &walk->named) != ASSAY_OK ||
-        assay_holding_waits(store_view_logs(walk->view), walk->memo->validity,
+        assay_holding_waits(store_view_logs(walk->view), walk->validity,
                             &walk->named.record, &waits) != ASSAY_OK) {
         return false;
     }
@@ -157,7 +157,7 @@ static bool may_be_joined(const struct store_chain_walk *walk)
 static enum assay_err join(struct store_chain_walk *walk)
 {
     const struct assay_asker asker = {store_view_logs(walk->view),
-                                      walk->memo->validity, accepts, walk};
+                                      walk->validity, accepts, walk};
     struct store_chain *first = walk->chain;
     struct assay_joined joined;
     enum assay_err err = assay_joining_find(&asker, &first->item.id, &joined);

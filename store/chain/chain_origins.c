@@ -146,8 +146,7 @@ static enum assay_err take_trace(struct graph *graph, struct store_row *row,
     struct store_chain_walk *walk = graph->walk;
     struct store_trace trace = {.next = source->traces};
     size_t to = 0;
-    enum assay_err err =
-        store_item_fill_by(walk->memo, row, false, &trace.item);
+    enum assay_err err = store_item_fill(walk->view, row, false, &trace.item);
 
     if (err != ASSAY_OK || !store_chain_is_live(&trace.item) ||
         !store_chain_has_say(walk, &trace.item, &source->item)) {

@@ -29,7 +29,7 @@ static enum assay_err walk_part(struct store_chain_walk *outer,
         .chain = part,
         .arena = outer->arena,
         .scratch = outer->scratch,
-        .memo = outer->memo,
+        .validity = outer->validity,
         .search_left = outer->search_left,
         .item_count = outer->item_count,
     };
@@ -149,7 +149,7 @@ static enum assay_err follow_links(struct queue *queue,
         if (part == NULL || !store_filter_picks(walk->options->filter, &row)) {
             continue;
         }
-        err = store_item_fill_by(walk->memo, &row, false, &link);
+        err = store_item_fill(walk->view, &row, false, &link);
         if (err == ASSAY_OK && store_chain_is_live(&link) &&
             store_chain_accepts(walk, &link.validity.authority->team) &&
             store_chain_picks(walk, part)) {

@@ -19,8 +19,9 @@
 #define ASSAY_STORE_CHAIN_CHAIN_WALK_H
 
 #include "../captures/page.h"
+#include "../internal.h"
 #include "chain.h"
-#include "item.h"
+#include "id_map.h"
 #include "protocol/buffer.h"
 
 /*
@@ -67,7 +68,7 @@ struct store_chain_walk {
     struct store_chain *chain;          /* The result, */
     struct system_arena *arena;         /* which lives here. */
     struct system_arena *scratch;       /* Until the walk ends. */
-    struct store_item_memo *memo;       /* The view's. */
+    struct assay_validity *validity;    /* The view's. */
     struct store_id_map captures;       /* struct chain_capture by id. */
     struct store_id_map accepted;       /* By team. */
     struct store_chain_page open;

@@ -63,7 +63,7 @@ static enum assay_err next_on(struct store_chain_walk *walk,
         err = store_refs_next(walk->view, claim, kind, cursor, &walk->row);
     } while (err == ASSAY_OK && !assay_record_is_on(&walk->row.record, claim));
     return err == ASSAY_OK
-               ? store_item_fill_by(walk->memo, &walk->row, false, item_out)
+               ? store_item_fill(walk->view, &walk->row, false, item_out)
                : err;
 }
 

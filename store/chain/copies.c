@@ -125,7 +125,7 @@ static enum assay_err list_address(struct listing *listing,
             !is_comparable(&listing->source->place, &row, &about)) {
             continue;
         }
-        err = store_item_fill_by(walk->memo, &row, false, &item);
+        err = store_item_fill(walk->view, &row, false, &item);
         if (err == ASSAY_OK && store_chain_is_live(&item) &&
             store_chain_has_say(walk, &item, &listing->source->item)) {
             SYSTEM_ARRAY_ADD(&listing->newer, copy);

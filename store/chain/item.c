@@ -1,36 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "item.h"
+/* What is known of one record. */
+#include "chain.h"
 
-#include "../log.h"
-#include "../teams/profile.h"
-#include "protocol/check.h"
+#include "names.h"
 #include "protocol/kinds/body.h"
 #include "protocol/rules/holding.h"
-#include "protocol/rules/names.h"
 #include "protocol/rules/profile.h"
 #include "protocol/rules/retraction.h"
-#include "protocol/rules/team_name.h"
-
-#include <stdlib.h>
 
 /* An author's clock may be ahead of ours by that much without a word. */
 #define AHEAD_S (24 * 60 * 60)
-
-/* The first piece of memory for names: those of a usual chain. */
-#define MEMO_BLOCK ((size_t)8 * 1024)
-
-/* What a team calls itself and the ratings. */
-struct team {
-    struct assay_bytes name;
-    struct assay_bytes words[ASSAY_RATING_COUNT + 1];
-};
-
-/* Who speaks under a grant. */
-struct speaker {
-    const struct team *team;
-    struct assay_bytes member_name;
-    bool is_log_forked;
-};
 
 /* Reads the text of a body that is a salt and a text; none where it is not
  * held or malformed. */
@@ -166,74 +145,30 @@ static enum assay_err fill_state(struct store_view *view,
     return err;
 }
 
-struct assay_bytes store_team_name(struct store_view *view,
-                                   const struct assay_id *team)
+static enum assay_err fill_speaker(struct store_view *view,
+                                   struct assay_validity *validity,
+                                   struct store_item *item)
 {
-    struct assay_validity *validity = NULL;
-    struct assay_bytes name = ASSAY_BYTES_NONE;
+    const struct assay_authority *authority = item->validity.authority;
+    struct store_speaker speaker;
+    struct assay_profile_now then;
+    enum assay_err err =
+        store_names_of_speaker(view, &authority->grant, &speaker);
 
-    if (store_view_validity(view, &validity) != ASSAY_OK ||
-        assay_team_name(store_view_logs(view), validity, team, &name, NULL) !=
-            ASSAY_OK) {
-        return ASSAY_BYTES_NONE;
-    }
-    return name;
-}
-
-static enum assay_err find_team(struct store_view *view,
-                                const struct assay_id *id, struct team *team)
-{
-    struct assay_profile profile;
-    enum assay_err err = store_team_profile(view, id, &profile);
-
-    if (err == ASSAY_OK) {
-        team->name = profile.name;
-        memcpy(team->words, profile.words, sizeof(team->words));
-    }
-    return err == ASSAY_E_NOT_FOUND || err == ASSAY_E_AUTH ? ASSAY_OK : err;
-}
-
-/* A member's name and whether the log is forked. */
-static enum assay_err find_speaker(struct store_view *view,
-                                   const struct assay_authority *authority,
-                                   struct speaker *speaker)
-{
-    struct store_log log;
-    struct assay_validity *validity = NULL;
-    enum assay_err err = store_log_find(view, &authority->grant, &log);
-
-    if (err == ASSAY_OK) {
-        speaker->is_log_forked = log.head_count > 1;
-    } else if (err != ASSAY_E_NOT_FOUND) {
+    if (err != ASSAY_OK) {
         return err;
     }
-    err = store_view_validity(view, &validity);
-    return err == ASSAY_OK ? assay_names_of(store_view_logs(view), validity,
-                                            authority, &speaker->member_name)
-                           : err;
-}
-
-static enum assay_err set_speaker(struct store_view *view,
-                                  struct store_item *item,
-                                  const struct speaker *speaker)
-{
-    struct assay_validity *validity = NULL;
-    struct assay_profile_now then;
-
-    item->team_name = speaker->team->name;
-    item->member_name = speaker->member_name;
-    item->is_log_forked = speaker->is_log_forked;
+    item->team_name = speaker.team.name;
+    item->member_name = speaker.member_name;
+    item->is_log_forked = speaker.is_log_forked;
     /* A team that has no word now never had one. */
     if (item->word.data != NULL ||
-        speaker->team->words[item->rating].data == NULL) {
+        speaker.team.words[item->rating].data == NULL) {
         return ASSAY_OK;
     }
-    enum assay_err err = store_view_validity(view, &validity);
-    if (err == ASSAY_OK) {
-        err = assay_profile_find_at(store_view_logs(view), validity,
-                                    &item->validity.authority->team,
-                                    item->row->record.payload.time_s, &then);
-    }
+    err =
+        assay_profile_find_at(store_view_logs(view), validity, &authority->team,
+                              item->row->record.payload.time_s, &then);
     if (err == ASSAY_OK) {
         item->word = then.profile.words[item->rating];
     }
@@ -252,14 +187,7 @@ enum assay_err store_item_fill(struct store_view *view, struct store_row *row,
         err = fill_state(view, validity, row, verify_signature, &item);
     }
     if (err == ASSAY_OK && item.validity.authority != NULL) {
-        struct team team = {.name = ASSAY_BYTES_NONE};
-        struct speaker speaker = {.team = &team};
-
-        err = find_team(view, &item.validity.authority->team, &team);
-        if (err == ASSAY_OK) {
-            err = find_speaker(view, item.validity.authority, &speaker);
-        }
-        err = err == ASSAY_OK ? set_speaker(view, &item, &speaker) : err;
+        err = fill_speaker(view, validity, &item);
     }
     if (err == ASSAY_OK) {
         *item_out = item;
@@ -276,104 +204,4 @@ enum assay_err store_item_find(struct store_view *view,
 
     return err == ASSAY_OK ? store_item_fill(view, row_out, false, item_out)
                            : err;
-}
-
-static void free_memo(struct store_kept *kept)
-{
-    struct store_item_memo *memo = (struct store_item_memo *)kept;
-
-    system_arena_clear(&memo->arena);
-    free(memo);
-}
-
-enum assay_err store_item_memo_of(struct store_view *view,
-                                  struct store_item_memo **memo_out)
-{
-    struct store_item_memo *memo = (struct store_item_memo *)view->names;
-    enum assay_err err = ASSAY_OK;
-
-    ASSAY_CHECK(!view->is_batch);
-    if (memo == NULL) {
-        memo = calloc(1, sizeof(*memo));
-        if (memo == NULL) {
-            return ASSAY_E_NOMEM;
-        }
-        memo->kept.free = free_memo;
-        memo->view = view;
-        system_arena_init(&memo->arena, MEMO_BLOCK);
-        err = store_view_validity(view, &memo->validity);
-        if (err != ASSAY_OK) {
-            free_memo(&memo->kept);
-            return err;
-        }
-        view->names = &memo->kept;
-    }
-    *memo_out = memo;
-    return ASSAY_OK;
-}
-
-static enum assay_err recall_team(struct store_item_memo *memo,
-                                  const struct assay_id *id,
-                                  const struct team **team_out)
-{
-    struct team *team = store_id_map_get(&memo->teams, id);
-
-    if (team == NULL) {
-        team = system_arena_alloc(&memo->arena, sizeof(*team));
-        enum assay_err err =
-            team == NULL ? ASSAY_E_NOMEM : find_team(memo->view, id, team);
-        if (err != ASSAY_OK) {
-            return err;
-        }
-        store_id_map_put(&memo->teams, &memo->arena, id, team);
-    }
-    *team_out = team;
-    return ASSAY_OK;
-}
-
-static enum assay_err recall_speaker(struct store_item_memo *memo,
-                                     const struct assay_authority *authority,
-                                     struct store_item *item)
-{
-    struct speaker *speaker =
-        store_id_map_get(&memo->speakers, &authority->grant);
-    enum assay_err err = ASSAY_OK;
-
-    if (speaker == NULL) {
-        speaker = system_arena_alloc(&memo->arena, sizeof(*speaker));
-        if (speaker == NULL) {
-            return ASSAY_E_NOMEM;
-        }
-        err = recall_team(memo, &authority->team, &speaker->team);
-        if (err == ASSAY_OK) {
-            err = find_speaker(memo->view, authority, speaker);
-        }
-        if (err != ASSAY_OK) {
-            return err;
-        }
-        store_id_map_put(&memo->speakers, &memo->arena, &authority->grant,
-                         speaker);
-        if (memo->speakers.count == STORE_ID_MAP_MAX) {
-            memo->view->learnt =
-                STORE_LEARNT_MAX + 1; /* Too much for the next view. */
-        }
-    }
-    return set_speaker(memo->view, item, speaker);
-}
-
-enum assay_err store_item_fill_by(struct store_item_memo *memo,
-                                  struct store_row *row, bool verify_signature,
-                                  struct store_item *item_out)
-{
-    struct store_item item;
-    enum assay_err err =
-        fill_state(memo->view, memo->validity, row, verify_signature, &item);
-
-    if (err == ASSAY_OK && item.validity.authority != NULL) {
-        err = recall_speaker(memo, item.validity.authority, &item);
-    }
-    if (err == ASSAY_OK) {
-        *item_out = item;
-    }
-    return err;
 }

@@ -259,12 +259,14 @@ static void read_teams(struct store_visibility *visibility)
 unsigned store_visibility_of_team(struct store_visibility *visibility,
                                   const struct assay_id *team)
 {
+    const size_t slot = team->hash[0] % STORE_LAST_TEAMS_MAX;
+
     read_teams(visibility);
-    if (!assay_id_equal(team, &visibility->last_team)) {
-        visibility->last_team = *team;
-        visibility->last_shows = shows_of(visibility, team);
+    if (!assay_id_equal(team, &visibility->last_teams[slot])) {
+        visibility->last_teams[slot] = *team;
+        visibility->last_shows[slot] = shows_of(visibility, team);
     }
-    return visibility->err == ASSAY_OK ? visibility->last_shows : 0;
+    return visibility->err == ASSAY_OK ? visibility->last_shows[slot] : 0;
 }
 
 const struct assay_id *

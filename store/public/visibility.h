@@ -17,6 +17,9 @@
 /* Enough for the records of one check. */
 #define STORE_UNCOVERED_MAX 64
 
+/* Enough for the teams on one page. */
+#define STORE_LAST_TEAMS_MAX 64
+
 /* Set ledger, view and team, and leave the rest zero. */
 struct store_visibility {
     struct store_ledger *ledger;
@@ -33,8 +36,8 @@ struct store_visibility {
     bool may_cover;
     bool has_takedowns;
     struct assay_id uncovered[STORE_UNCOVERED_MAX];
-    struct assay_id last_team; /* The last that was asked about, */
-    unsigned last_shows;       /* and the answer. */
+    struct assay_id last_teams[STORE_LAST_TEAMS_MAX]; /* Those asked about, */
+    unsigned last_shows[STORE_LAST_TEAMS_MAX];        /* and the answers. */
     struct store_teams own;
     struct store_teams chosen; /* By the room's desks, and these themselves. */
     struct assay_buffer counted; /* Ids of the teams whose verdicts show. */

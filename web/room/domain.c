@@ -4,18 +4,17 @@
 #include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
+#include "store/chain/names.h"
 #include "store/teams/choices.h"
-#include "store/teams/profile.h"
 
 static struct assay_bytes url_of(struct store_view *view,
                                  const struct assay_id *team)
 {
-    struct assay_profile profile;
+    struct store_team_names names;
 
-    if (store_team_profile(view, team, &profile) != ASSAY_OK) {
-        return ASSAY_BYTES_NONE;
-    }
-    return profile.url;
+    return store_names_of_team(view, team, &names) == ASSAY_OK
+               ? names.url
+               : ASSAY_BYTES_NONE;
 }
 
 /* Accepts a plain host only: "https://famous.example@other.example" must not

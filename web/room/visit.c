@@ -6,6 +6,7 @@
 #include "store/teams/counted.h"
 #include "store/teams/own_teams_cache.h"
 #include "store/teams/site.h"
+#include "store/view_cache.h"
 
 #include <stdlib.h>
 
@@ -18,6 +19,14 @@ static bool shows(void *visibility, const struct store_row *row)
 {
     return row->record.body.data != NULL ||
            store_visibility_shows(visibility, &row->record);
+}
+
+static void add_mask_key(void *context, struct assay_buffer *key)
+{
+    struct store_visibility *visibility = context;
+
+    store_visibility_cache_key(visibility, key);
+    key->has_failed |= visibility->err != ASSAY_OK;
 }
 
 static enum assay_err begin(struct web_visit *visit,
@@ -43,7 +52,9 @@ static enum assay_err begin(struct web_visit *visit,
                               (struct store_filter){gives_body, visibility},
                               &visit->view);
     }
-    if (err != ASSAY_OK) {
+    if (err == ASSAY_OK) {
+        store_view_share_names(visit->view, add_mask_key);
+    } else {
         web_visit_end(visit);
     }
     return err;
