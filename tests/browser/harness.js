@@ -93,6 +93,9 @@ export async function axe(page, rules) {
   assert.deepEqual(lines, [], `${page.url()}\n${lines.join("\n")}`);
 }
 
+/** A control has no box if a redraw replaces it while it is measured. */
+export const boxOf = (control) => until("a control's box", () => control.boundingBox());
+
 /** Fails if the page scrolls sideways. */
 export async function fits(page) {
   const excess = await page.evaluate(

@@ -7,7 +7,7 @@ import { client, newKey, report } from "../desk/support.js";
 import { newHost, serve, until } from "../driver/index.js";
 import { Person } from "./desk/person.js";
 import { create, rate, startCheck, step, takeIn } from "./desk/world.js";
-import { launch } from "./harness.js";
+import { boxOf, launch } from "./harness.js";
 
 let chatStatus = 404;
 const chat = await serve((_, response) => response.writeHead(chatStatus).end());
@@ -43,7 +43,7 @@ await step("waiting work is on a phone's first screen", async () => {
   await client(harbor.node).askToJoin({ signer: newKey(), name: "Cem", secret });
   await counts(6);
   await ann.sees("inbox.more.one");
-  const { y, height } = await ann.control("people.admit").boundingBox();
+  const { y, height } = await boxOf(ann.control("people.admit"));
   assert.ok(y + height < 660);
   await ann.look("inbox");
   await ann.press("people.decline");

@@ -6,13 +6,13 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 
 import { report } from "../desk/support.js";
-import { newLedger } from "../driver/index.js";
+import { newLedger, until } from "../driver/index.js";
 import { Person, WIDE } from "./desk/person.js";
 import {
   SENTENCE, acceptInvitation, current, found, rate, reasonsOf, saveRecovery, setRule,
   site, startCheck, startDesk, step, takeIn,
 } from "./desk/world.js";
-import { axe, fits, launch } from "./harness.js";
+import { axe, boxOf, fits, launch } from "./harness.js";
 
 const PHONE = { width: 390, height: 760 };
 const browser = await launch();
@@ -26,7 +26,7 @@ let ferry;
 async function look({ page }, name, control) {
   for (const viewport of [WIDE, PHONE]) {
     await page.setViewportSize(viewport);
-    const { y, height } = await control.boundingBox();
+    const { y, height } = await boxOf(control);
     assert.ok(y > 0 && y + height <= viewport.height, `the step of ${name} is out of view`);
     await axe(page);
     await fits(page);
@@ -333,7 +333,7 @@ await step("a partner's check is used, with its sources and credit", async () =>
   harbor.ledger.run("import", "valley.assay");
   await ann.open(`claim=${claim}`);
   await ann.press("check.use");
-  assert.equal(await reasonsOf(ann), "They cost two euros");
+  await until("their reasons", async () => (await reasonsOf(ann)) === "They cost two euros");
   await lookAt(ann, "using", "publish.open");
   await ann.press("publish.open");
   await ann.confirm("publish");
