@@ -147,6 +147,29 @@ void search_texts_select(struct search_index *index,
     assay_buffer_clear(expression);
 }
 
+bool search_texts_have(struct search_index *index,
+                       struct assay_bytes expression, enum search_rank low)
+{
+    const uint64_t first = SEARCH_TEXT_ID(low, 0);
+
+    for (uint64_t part = 0; part < search_texts_count_parts(index); part++) {
+        if (!has_claims(part) && first >= FIRST_CLAIM) {
+            continue;
+        }
+        struct search_statement *row =
+            search_sql_begin_in(&index->sql, part,
+                                "SELECT rowid FROM texts# WHERE texts# MATCH "
+                                "?2 AND rowid >= ?1 LIMIT 1",
+                                &first, 1);
+
+        search_sql_bind(row, 2, expression);
+        if (search_sql_value(row) != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool search_texts_next(struct search_text_rows *rows)
 {
     struct head *heads = system_array_items(&rows->heads);

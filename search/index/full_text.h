@@ -47,6 +47,10 @@ void search_texts_select(struct search_index *index,
                          struct assay_buffer *expression, uint64_t first,
                          uint64_t end, struct search_text_rows *rows);
 
+/* Whether any row from a rank on fits an expression. */
+bool search_texts_have(struct search_index *index,
+                       struct assay_bytes expression, enum search_rank low);
+
 /* Moves to the next lower number; false at the end. */
 bool search_texts_next(struct search_text_rows *rows);
 

@@ -14,6 +14,11 @@
 /* Rows that are counted of each list, to find the shortest. */
 #define COUNTED_MAX 2048
 
+/* Most posts match nothing, and samples of so many of their longest words show
+ * that at little cost. */
+#define SAMPLE_MIN 2
+#define SAMPLE_MAX 8
+
 #define LSN_END SEARCH_TEXT_ID(1, 0)
 
 static struct search_sql *sql_of(const struct search_candidates *walk)
@@ -54,18 +59,19 @@ static bool walk_rows(const struct search_candidates *walk, uint64_t base,
     return goes_on;
 }
 
-/* Whether any row from a rank on fits an expression, which is cleared. */
-static bool has_rows(const struct search_candidates *walk,
-                     struct assay_buffer *expression, enum search_rank low)
+/* Whether a sample, which is cleared, shows that no row from a rank on matches.
+ */
+static bool rules_out(const struct search_candidates *walk,
+                      struct assay_buffer *sample, enum search_rank low)
 {
-    struct search_text_rows rows = {.id = 0};
+    const bool is_ruled_out =
+        search_sql_ok(sql_of(walk), assay_buffer_err(sample)) &&
+        sample->len > 0 &&
+        !search_texts_have(walk->matcher->filter.index,
+                           assay_buffer_bytes(sample), low);
 
-    search_texts_select(walk->matcher->filter.index, expression,
-                        SEARCH_TEXT_ID(low, 0), INT64_MAX, &rows);
-    const bool has_any = search_texts_next(&rows);
-
-    assay_buffer_clear(&rows.heads);
-    return has_any;
+    assay_buffer_clear(sample);
+    return is_ruled_out;
 }
 
 static bool walk_ranks(const struct search_candidates *walk,
@@ -96,12 +102,18 @@ static bool walk_loose(const struct search_candidates *walk,
 {
     struct assay_buffer expression = {0};
 
-    if (walk->after.key < (uint64_t)looseness + SEARCH_RANK_CLAIM ||
-        (looseness == SEARCH_LOOSE_FORM &&
-         search_loose_express_sample(
-             &walk->matcher->loose, walk->matcher->filter.index, &expression) &&
-         !has_rows(walk, &expression, SEARCH_RANK_CLAIM)) ||
-        !express_loose(walk->matcher, looseness, &expression)) {
+    if (walk->after.key < (uint64_t)looseness + SEARCH_RANK_CLAIM) {
+        return true;
+    }
+    for (size_t size = SAMPLE_MIN; size <= SAMPLE_MAX; size *= 2) {
+        search_loose_express_sample(&walk->matcher->loose,
+                                    walk->matcher->filter.index, looseness,
+                                    size, &expression);
+        if (rules_out(walk, &expression, SEARCH_RANK_CLAIM)) {
+            return true;
+        }
+    }
+    if (!express_loose(walk->matcher, looseness, &expression)) {
         return true;
     }
     assay_buffer_add(&expression, assay_bytes_of(" NOT "));
@@ -119,9 +131,11 @@ static bool walk_exact(const struct search_candidates *walk)
                                         ? SEARCH_MATCH_WHOLE
                                         : SEARCH_MATCH_CLAIM;
 
-    if (search_pattern_express_sample(&matcher->pattern, &sample) &&
-        !has_rows(walk, &sample, SEARCH_RANK_PAGE)) {
-        return true;
+    for (size_t size = SAMPLE_MIN; size <= SAMPLE_MAX; size *= 2) {
+        search_pattern_express_sample(&matcher->pattern, size, &sample);
+        if (rules_out(walk, &sample, SEARCH_RANK_PAGE)) {
+            return true;
+        }
     }
     for (; match != SEARCH_MATCH_NONE; match--) {
         if (!walk_ranks(walk, match, SEARCH_RANK_CLAIM, SEARCH_RANK_MAX)) {

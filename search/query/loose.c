@@ -326,25 +326,28 @@ bool search_loose_may_have_typos(struct search_loose *loose)
     return has_words(loose) && loose->allows_typos;
 }
 
-bool search_loose_express_sample(struct search_loose *loose,
+void search_loose_express_sample(struct search_loose *loose,
                                  struct search_index *index,
+                                 enum search_looseness looseness, size_t size,
                                  struct assay_buffer *out)
 {
     size_t lens[SEARCH_LOOSE_MAX] = {0};
 
-    if (!has_words(loose) || loose->count <= SEARCH_SAMPLE_WORDS) {
-        return false;
+    if (!has_words(loose) || loose->count <= size) {
+        return;
     }
     for (size_t i = 0; i < loose->count; i++) {
-        lens[i] = loose->words[i].len;
+        if (looseness == SEARCH_LOOSE_FORM ||
+            !search_typos_are_likely(&loose->words[i])) {
+            lens[i] = loose->words[i].len;
+        }
     }
     for (size_t i = 0; i < loose->count; i++) {
-        if (search_pattern_is_in_sample(lens, loose->count, i)) {
+        if (search_pattern_is_in_sample(size, lens, loose->count, i)) {
             put(out, out->len > 0 ? " AND " : "");
             put_word(loose, index, i, SEARCH_LOOSE_FORM, out);
         }
     }
-    return true;
 }
 
 bool search_loose_express(struct search_loose *loose,

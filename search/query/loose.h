@@ -45,10 +45,11 @@ bool search_loose_match(struct search_loose *loose, struct search_index *index,
                         enum search_looseness *looseness_out,
                         struct search_snippet *snippet_out);
 
-/* Fills an empty buffer with an expression for the forms of the longest words,
- * as in pattern.h. False if there are few others. */
-bool search_loose_express_sample(struct search_loose *loose,
+/* Fills an empty buffer with an expression for the forms of a sample, as in
+ * pattern.h. Words that may be mistyped at this looseness are not in it. */
+void search_loose_express_sample(struct search_loose *loose,
                                  struct search_index *index,
+                                 enum search_looseness looseness, size_t size,
                                  struct assay_buffer *out);
 
 /* Whether the words are few and long enough to guess at typing errors. */

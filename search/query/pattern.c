@@ -189,14 +189,15 @@ void search_pattern_express(const struct search_pattern *pattern,
     }
 }
 
-bool search_pattern_is_in_sample(const size_t *lens, size_t count, size_t at)
+bool search_pattern_is_in_sample(size_t size, const size_t *lens, size_t count,
+                                 size_t at)
 {
     size_t before = 0;
 
     for (size_t i = 0; i < count; i++) {
         before += lens[i] > lens[at] || (lens[i] == lens[at] && i < at);
     }
-    return lens[at] > 0 && before < SEARCH_SAMPLE_WORDS;
+    return lens[at] > 0 && before < size;
 }
 
 /* The words that every hit has; a prefix is none. Returns how many. */
@@ -220,22 +221,21 @@ static size_t list_wanted(const struct search_pattern *pattern,
     return count;
 }
 
-bool search_pattern_express_sample(const struct search_pattern *pattern,
-                                   struct assay_buffer *out)
+void search_pattern_express_sample(const struct search_pattern *pattern,
+                                   size_t size, struct assay_buffer *out)
 {
     const char *words[SEARCH_WORDS_MAX];
     size_t lens[SEARCH_WORDS_MAX] = {0};
     const size_t count = list_wanted(pattern, words, lens);
 
-    for (size_t i = 0; i < count && count > SEARCH_SAMPLE_WORDS; i++) {
-        if (search_pattern_is_in_sample(lens, count, i)) {
+    for (size_t i = 0; i < count && count > size; i++) {
+        if (search_pattern_is_in_sample(size, lens, count, i)) {
             put(out, " \"");
             assay_buffer_add(
                 out, (struct assay_bytes){(const uint8_t *)words[i], lens[i]});
             put(out, "\"");
         }
     }
-    return count > SEARCH_SAMPLE_WORDS;
 }
 
 void search_pattern_express_strict(const struct search_pattern *pattern,

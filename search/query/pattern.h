@@ -50,16 +50,14 @@ void search_pattern_express(const struct search_pattern *pattern,
                             enum search_match_level match, bool is_exact,
                             struct assay_buffer *out);
 
-/* Most posts match nothing, and their longest words show that at little cost.
- */
-#define SEARCH_SAMPLE_WORDS 4
+/* A sample is a number of the longest words. Tells whether one of some lengths
+ * belongs to it; a length of 0 never does. */
+bool search_pattern_is_in_sample(size_t size, const size_t *lens, size_t count,
+                                 size_t at);
 
-/* Whether one of some lengths is among the SEARCH_SAMPLE_WORDS greatest. */
-bool search_pattern_is_in_sample(const size_t *lens, size_t count, size_t at);
-
-/* Adds an expression for those words. False if there are few others. */
-bool search_pattern_express_sample(const struct search_pattern *pattern,
-                                   struct assay_buffer *out);
+/* Adds an expression for a sample, or nothing if there are no other words. */
+void search_pattern_express_sample(const struct search_pattern *pattern,
+                                   size_t size, struct assay_buffer *out);
 
 /* Adds " AND phrase" for each strict phrase. */
 void search_pattern_express_strict(const struct search_pattern *pattern,
