@@ -83,9 +83,15 @@ static enum role role_of(uint32_t code)
                : LETTER;
 }
 
+/* For one more letter of any script. */
+static bool has_room(size_t len)
+{
+    return len + 4 <= SEARCH_WORD_MAX;
+}
+
 static void append(struct search_word *word, uint32_t code)
 {
-    if (code == 0 || word->len + 4 > SEARCH_WORD_MAX) {
+    if (code == 0 || !has_room(word->len)) {
         return;
     }
     if (code < 0x80) {
@@ -155,6 +161,20 @@ static bool ends_before(const struct search_word *word, enum role role)
            (role == LETTER && word->is_unspaced);
 }
 
+/* Most letters are these, which need no other rule inside a word. */
+static size_t add_small_letters(struct search_word *word,
+                                struct assay_bytes text, size_t pos)
+{
+    size_t len = word->len;
+
+    while (pos < text.len && text.data[pos] >= 'a' && text.data[pos] <= 'z' &&
+           has_room(len)) {
+        word->folded[len++] = (char)text.data[pos++];
+    }
+    word->len = len;
+    return pos;
+}
+
 bool search_word_next(struct assay_bytes text, struct search_word *word)
 {
     size_t pos = word->end;
@@ -179,6 +199,7 @@ bool search_word_next(struct assay_bytes text, struct search_word *word)
         }
         if (code < 0x80) {
             append(word, code | 0x20);
+            pos = add_small_letters(word, text, pos);
         } else {
             add_beyond_ascii(word, code);
         }
@@ -192,12 +213,17 @@ bool search_word_next(struct assay_bytes text, struct search_word *word)
 
 bool search_word_is_in(const struct search_word *word, const char *list)
 {
-    char entry[SEARCH_WORD_MAX + sizeof("  ")];
-
-    entry[0] = ' ';
-    memcpy(entry + 1, word->folded, word->len);
-    memcpy(entry + 1 + word->len, " ", sizeof(" "));
-    return strstr(list, entry) != NULL;
+    if (word->len == 0) {
+        return false;
+    }
+    for (const char *at = strchr(list, word->folded[0]); at != NULL;
+         at = strchr(at + 1, word->folded[0])) {
+        if (at > list && at[-1] == ' ' &&
+            strncmp(at, word->folded, word->len) == 0 && at[word->len] == ' ') {
+            return true;
+        }
+    }
+    return false;
 }
 
 void search_words_fold(struct assay_bytes text, struct assay_buffer *out)
