@@ -3,7 +3,6 @@
 
 #include "system/array.h"
 
-#define BLOCK_SIZE (UINT64_C(1) << SEARCH_BLOCK_BITS)
 #define COUNT_MAX 4
 
 /* A list's id is its block's group, its term, and the block in the group. */
@@ -60,7 +59,7 @@ static void add_terms(struct search_index *index,
                       struct assay_buffer *pending)
 {
     struct search_index_state *state = &index->state;
-    const uint64_t place = (state->last_wording + 1) % BLOCK_SIZE;
+    const uint64_t place = (state->last_wording + 1) % SEARCH_BLOCK_SIZE;
 
     if (place == 0 || pending->len > PENDING_BYTES_MAX) {
         search_postings_flush(index, pending);

@@ -16,6 +16,7 @@
 
 #define SEARCH_POSTING_SIZE 3
 #define SEARCH_BLOCK_BITS 14
+#define SEARCH_BLOCK_SIZE (UINT64_C(1) << SEARCH_BLOCK_BITS)
 
 struct search_posting {
     uint32_t index;  /* Of the wording, in its block. */

@@ -8,14 +8,20 @@
 #define K1 1.2F
 #define B 0.75F
 
-/* A piece that so many wordings have, and one in COMMON_SHARE, tells little and
- * costs the most. It doesn't help to find candidates, but counts when these are
- * scored. */
+/* A piece that so many wordings have tells little and costs the most. It
+ * doesn't help to find candidates, but counts when these are scored. Its number
+ * is estimated from the first blocks that have SAMPLE_MIN of them, so that its
+ * cost doesn't grow with the ledger. */
 #define COMMON_MIN 2000
-#define COMMON_SHARE 125
+#define SAMPLE_MIN 100
 
-/* The heap has the wordings from a score on. Below this one, it has all. */
+/* Each floor is a quarter of the last, which begins above all scores. Below
+ * FLOOR_MIN, the heap gets all wordings. */
+#define FLOOR_MAX 2.2F
 #define FLOOR_MIN 0.2F
+
+/* Wordings that are passed over together; a block has whole chunks. */
+#define CHUNK 32
 
 #define LOG_BITS 24
 #define COUNTS 4
@@ -24,16 +30,26 @@
 /* A block's part of a term's postings. */
 struct run {
     uint64_t block;
+    size_t term; /* Its place in the question. */
+    size_t begin;
     size_t end;
 };
 
-struct adding {
-    struct search_ranking *ranking;
+struct search_sums {
     struct assay_buffer postings;
-    struct assay_buffer runs;
-    float found_weight; /* Of the pieces that some wording has, */
-    float added_weight; /* and of those that are not common. */
+    struct assay_buffer runs;      /* By block. */
+    float found_weight;            /* Of the pieces that some wording has, */
+    float added_weight;            /* and of those that are not common. */
+    float scales[SEARCH_FAMILIES]; /* Make one score of two. */
     float gains[SEARCH_FAMILIES][COUNTS][LENGTHS];
+    float scores[SEARCH_FAMILIES][SEARCH_BLOCK_SIZE]; /* Of one block. */
+};
+
+struct ranked {
+    float stems;
+    float pieces;
+    float score;
+    uint32_t wording;
 };
 
 /* The logarithm of a number from 1 on, bit by bit. Linking libm for this would
@@ -65,43 +81,55 @@ static float gain(const struct search_index_state *state, size_t family,
            ((float)count + K1 * (1 - B + B * (float)length / usual));
 }
 
-static void fill_gains(struct adding *adding,
+static void fill_gains(struct search_sums *sums,
                        const struct search_index_state *state)
 {
     for (size_t count = 0; count < COUNTS; count++) {
         for (size_t length = 0; length < LENGTHS; length++) {
-            adding->gains[SEARCH_STEMS][count][length] =
+            sums->gains[SEARCH_STEMS][count][length] =
                 gain(state, SEARCH_STEMS, count + 1, length);
-            adding->gains[SEARCH_PIECES][count][length] =
+            sums->gains[SEARCH_PIECES][count][length] =
                 gain(state, SEARCH_PIECES, count + 1, length);
         }
     }
 }
 
-/* Returns how many wordings have the term. For a common piece that is an
- * estimate, and no postings are given. */
-static float read_term(struct adding *adding, uint64_t term)
+static size_t family_at(const struct search_ranking *ranking, size_t term)
 {
-    struct search_lists lists = {.index = adding->ranking->index, .term = term};
+    return SEARCH_TERM_FAMILY(ranking->question->list[term].hash);
+}
+
+/* Returns how many wordings have the term. For a common piece that is an
+ * estimate, and no postings are kept. */
+static float read_postings(struct search_ranking *ranking, size_t term)
+{
+    struct search_lists lists = {.index = ranking->index,
+                                 .term = ranking->question->list[term].hash};
     const struct search_index_state *state = &lists.index->state;
+    struct search_sums *sums = ranking->sums;
+    const size_t postings_len = sums->postings.len;
+    const size_t runs_len = sums->runs.len;
     size_t count = 0;
 
-    adding->postings.len = adding->runs.len = 0;
     while (search_lists_next(&lists)) {
-        const struct run run = {lists.block,
-                                adding->postings.len + lists.list.len};
-        const uint64_t seen = (lists.block + 1) << SEARCH_BLOCK_BITS;
+        const struct run run = {lists.block, term, sums->postings.len,
+                                sums->postings.len + lists.list.len};
+        const uint64_t seen = (lists.block + 1) * SEARCH_BLOCK_SIZE;
 
-        count = run.end / SEARCH_POSTING_SIZE;
-        if (SEARCH_TERM_FAMILY(term) == SEARCH_PIECES &&
-            seen < state->last_wording && count > COMMON_MIN &&
-            count > state->wording_count / COMMON_SHARE) {
-            adding->runs.len = 0;
-            return (float)count * (float)state->wording_count / (float)seen;
+        count += lists.list.len / SEARCH_POSTING_SIZE;
+        const float estimate =
+            (float)count * (float)state->wording_count / (float)seen;
+
+        if (family_at(ranking, term) == SEARCH_PIECES &&
+            seen < state->last_wording && count > SAMPLE_MIN &&
+            estimate > COMMON_MIN) {
+            sums->postings.len = postings_len;
+            sums->runs.len = runs_len;
+            return estimate;
         }
-        assay_buffer_add(&adding->postings, lists.list);
-        if (!adding->postings.has_failed) {
-            SYSTEM_ARRAY_ADD(&adding->runs, run);
+        assay_buffer_add(&sums->postings, lists.list);
+        if (!sums->postings.has_failed) {
+            SYSTEM_ARRAY_ADD(&sums->runs, run);
         }
     }
     return (float)count;
@@ -113,41 +141,59 @@ float search_ranking_weight(const struct search_ranking *ranking, float count)
                    (count + 0.5F));
 }
 
-/* Returns the term's weight. */
-static float add_term(struct adding *adding, uint64_t term)
+static void read_term(struct search_ranking *ranking, size_t term)
 {
-    struct search_ranking *ranking = adding->ranking;
-    const size_t family = SEARCH_TERM_FAMILY(term);
-    const float found = read_term(adding, term);
+    struct search_sums *sums = ranking->sums;
+    const size_t runs_len = sums->runs.len;
+    const float found = read_postings(ranking, term);
     const float weight = search_ranking_weight(ranking, found);
-    const struct run *runs = system_array_items(&adding->runs);
+
+    ranking->weights[term] = weight;
+    if (family_at(ranking, term) == SEARCH_PIECES) {
+        ranking->total += weight;
+        sums->found_weight += found > 0 ? weight : 0;
+        sums->added_weight += sums->runs.len > runs_len ? weight : 0;
+    }
+}
+
+static int compare_runs(const void *left, const void *right)
+{
+    const struct run *a = left;
+    const struct run *b = right;
+
+    return a->block != b->block ? system_array_order(a->block, b->block)
+                                : system_array_order(a->term, b->term);
+}
+
+static float gain_of(const struct search_sums *sums, size_t family,
+                     struct search_posting posting)
+{
+    return sums->gains[family][posting.count - 1][posting.length];
+}
+
+static void add_run(struct search_ranking *ranking, const struct run *run)
+{
+    struct search_sums *sums = ranking->sums;
+    const size_t family = family_at(ranking, run->term);
+    const float weight = ranking->weights[run->term];
     float best = ranking->best[family];
 
-    for (size_t i = 0, at = 0; i < adding->runs.len / sizeof(*runs); i++) {
-        for (; at + SEARCH_POSTING_SIZE <= runs[i].end;
-             at += SEARCH_POSTING_SIZE) {
-            const struct search_posting posting =
-                search_posting_read(adding->postings.data + at);
-            float *score = &ranking->scores[runs[i].block << SEARCH_BLOCK_BITS |
-                                            posting.index][family];
+    for (size_t at = run->begin; at + SEARCH_POSTING_SIZE <= run->end;
+         at += SEARCH_POSTING_SIZE) {
+        const struct search_posting posting =
+            search_posting_read(sums->postings.data + at);
+        float *score = &sums->scores[family][posting.index];
 
-            *score += weight *
-                      adding->gains[family][posting.count - 1][posting.length];
-            best = *score > best ? *score : best;
-        }
+        *score += weight * gain_of(sums, family, posting);
+        best = *score > best ? *score : best;
     }
     ranking->best[family] = best;
-    if (family == SEARCH_PIECES && found > 0) {
-        adding->found_weight += weight;
-        adding->added_weight += adding->runs.len > 0 ? weight : 0;
-    }
-    return weight;
 }
 
 static void sift_down(struct search_ranking *ranking, size_t at)
 {
-    struct search_ranked *heap = system_array_items(&ranking->heap);
-    const struct search_ranked moved = heap[at];
+    struct ranked *heap = system_array_items(&ranking->heap);
+    const struct ranked moved = heap[at];
 
     for (size_t child = 2 * at + 1; child < ranking->count;
          child = 2 * at + 1) {
@@ -162,84 +208,141 @@ static void sift_down(struct search_ranking *ranking, size_t at)
     heap[at] = moved;
 }
 
-/* Few questions get beyond the best wordings, so the others wait. */
-static void fill_heap(struct search_ranking *ranking)
+/* The pieces count for less if only some of them were added. The square is from
+ * trials with bench_similar.py --pad. */
+static void set_scales(struct search_ranking *ranking)
 {
-    const float *scales = ranking->scales;
-    const float ceiling = ranking->floor;
-    const float floor = ceiling > FLOOR_MIN ? ceiling / 4 : 0;
-    const size_t count = (size_t)ranking->index->state.last_wording + 1;
+    struct search_sums *sums = ranking->sums;
 
-    ranking->heap.len = 0;
-    for (size_t i = 0; i < count; i++) {
-        const float score = ranking->scores[i][0] * scales[0] +
-                            ranking->scores[i][1] * scales[1];
+    if (ranking->best[SEARCH_STEMS] > 0) {
+        sums->scales[SEARCH_STEMS] = 1 / ranking->best[SEARCH_STEMS];
+    }
+    if (ranking->best[SEARCH_PIECES] > 0) {
+        const float share = sums->added_weight / sums->found_weight;
 
-        if (score > floor && score <= ceiling) {
-            const struct search_ranked ranked = {score, (uint32_t)i};
+        sums->scales[SEARCH_PIECES] =
+            share * share / ranking->best[SEARCH_PIECES];
+    }
+}
 
-            SYSTEM_ARRAY_ADD(&ranking->heap, ranked);
+static float scaled(const struct search_sums *sums, float stems, float pieces)
+{
+    return stems * sums->scales[SEARCH_STEMS] +
+           pieces * sums->scales[SEARCH_PIECES];
+}
+
+static bool is_above(const struct search_sums *sums, size_t at, float floor)
+{
+    return scaled(sums, sums->scores[SEARCH_STEMS][at],
+                  sums->scores[SEARCH_PIECES][at]) > floor;
+}
+
+/* Without a branch, so that the compiler tests several wordings at once. */
+static bool is_any_above(const struct search_sums *sums, size_t first,
+                         float floor)
+{
+    int count = 0;
+
+    for (size_t i = 0; i < CHUNK; i++) {
+        count += is_above(sums, first + i, floor);
+    }
+    return count > 0;
+}
+
+/* A later block can only lower the scales, so no wording is missed. */
+static void end_block(struct search_ranking *ranking, uint64_t block)
+{
+    struct search_sums *sums = ranking->sums;
+
+    set_scales(ranking);
+    for (size_t first = 0; first < SEARCH_BLOCK_SIZE; first += CHUNK) {
+        if (!is_any_above(sums, first, ranking->floor)) {
+            continue;
+        }
+        for (size_t i = first; i < first + CHUNK; i++) {
+            if (is_above(sums, i, ranking->floor)) {
+                const struct ranked ranked = {
+                    .stems = sums->scores[SEARCH_STEMS][i],
+                    .pieces = sums->scores[SEARCH_PIECES][i],
+                    .wording = (uint32_t)(block * SEARCH_BLOCK_SIZE + i)};
+
+                SYSTEM_ARRAY_ADD(&ranking->heap, ranked);
+            }
         }
     }
-    (void)search_sql_ok(&ranking->index->sql, assay_buffer_err(&ranking->heap));
-    ranking->floor = floor;
-    ranking->count = ranking->heap.len / sizeof(struct search_ranked);
+    memset(sums->scores, 0, sizeof(sums->scores));
+}
+
+/* The wordings above the ceiling were in an earlier heap. */
+static void make_heap(struct search_ranking *ranking, float ceiling)
+{
+    struct ranked *heap = system_array_items(&ranking->heap);
+
+    ranking->count = 0;
+    for (size_t i = 0; i < ranking->heap.len / sizeof(*heap); i++) {
+        heap[i].score = scaled(ranking->sums, heap[i].stems, heap[i].pieces);
+        if (heap[i].score > ranking->floor && heap[i].score <= ceiling) {
+            heap[ranking->count++] = heap[i];
+        }
+    }
     for (size_t i = ranking->count / 2; i > 0; i--) {
         sift_down(ranking, i - 1);
     }
 }
 
-/* The pieces count for less if only some of them were added. The square is from
- * trials with bench_similar.py --pad. */
-static void set_scales(const struct adding *adding)
+static void fill_heap(struct search_ranking *ranking)
 {
-    struct search_ranking *ranking = adding->ranking;
+    const struct run *runs = system_array_items(&ranking->sums->runs);
+    const size_t count = ranking->sums->runs.len / sizeof(*runs);
+    const float ceiling = ranking->floor;
 
-    if (ranking->best[SEARCH_STEMS] > 0) {
-        ranking->scales[SEARCH_STEMS] = 1 / ranking->best[SEARCH_STEMS];
+    ranking->floor = ceiling > FLOOR_MIN ? ceiling / 4 : 0;
+    ranking->heap.len = 0;
+    for (size_t i = 0; i < count; i++) {
+        add_run(ranking, &runs[i]);
+        if (i + 1 == count || runs[i + 1].block != runs[i].block) {
+            end_block(ranking, runs[i].block);
+        }
     }
-    if (ranking->best[SEARCH_PIECES] > 0) {
-        const float share = adding->added_weight / adding->found_weight;
-
-        ranking->scales[SEARCH_PIECES] =
-            share * share / ranking->best[SEARCH_PIECES];
-    }
+    (void)search_sql_ok(&ranking->index->sql, assay_buffer_err(&ranking->heap));
+    make_heap(ranking, ceiling);
 }
 
 void search_ranking_init(struct search_ranking *ranking,
                          struct search_index *index,
                          const struct search_terms *question)
 {
-    const size_t blocks =
-        (size_t)(index->state.last_wording >> SEARCH_BLOCK_BITS) + 1;
-    struct adding adding = {.ranking = ranking};
+    struct search_sums *sums = calloc(1, sizeof(*sums));
 
-    *ranking = (struct search_ranking){.index = index, .question = question};
+    *ranking = (struct search_ranking){
+        .index = index, .question = question, .sums = sums};
     ranking->weights = calloc(question->count + 1, sizeof(*ranking->weights));
-    ranking->scores =
-        calloc(blocks << SEARCH_BLOCK_BITS, sizeof(*ranking->scores));
-    if (ranking->weights == NULL || ranking->scores == NULL) {
+    if (ranking->weights == NULL || sums == NULL) {
         (void)search_sql_ok(&index->sql, ASSAY_E_NOMEM);
         return;
     }
-    fill_gains(&adding, &index->state);
+    fill_gains(sums, &index->state);
     for (size_t i = 0; i < question->count; i++) {
-        ranking->weights[i] = add_term(&adding, question->list[i].hash);
-        if (SEARCH_TERM_FAMILY(question->list[i].hash) == SEARCH_PIECES) {
-            ranking->total += ranking->weights[i];
-        }
+        read_term(ranking, i);
     }
-    set_scales(&adding);
-    ranking->floor = SEARCH_FAMILIES + 1;
-    assay_buffer_clear_for(&adding.runs, &adding.postings);
-    (void)search_sql_ok(&index->sql, assay_buffer_err(&adding.postings));
-    assay_buffer_clear(&adding.postings);
+    (void)search_sql_ok(&index->sql, assay_buffer_err(&sums->postings));
+    (void)search_sql_ok(&index->sql, assay_buffer_err(&sums->runs));
+    if (sums->runs.len > 0) {
+        qsort(sums->runs.data, sums->runs.len / sizeof(struct run),
+              sizeof(struct run), compare_runs);
+    }
+    ranking->floor = FLOOR_MAX;
+    fill_heap(ranking);
 }
 
 void search_ranking_clear(struct search_ranking *ranking)
 {
+    if (ranking->sums != NULL) {
+        assay_buffer_clear(&ranking->sums->postings);
+        assay_buffer_clear(&ranking->sums->runs);
+    }
+    free(ranking->sums);
     free(ranking->weights);
-    free(ranking->scores);
     assay_buffer_clear(&ranking->heap);
     memset(ranking, 0, sizeof(*ranking));
 }
@@ -249,7 +352,7 @@ uint64_t search_ranking_next(struct search_ranking *ranking)
     uint64_t claim = 0;
 
     while (claim == 0 && (ranking->count > 0 || ranking->floor > 0)) {
-        struct search_ranked *heap = system_array_items(&ranking->heap);
+        struct ranked *heap = system_array_items(&ranking->heap);
 
         if (ranking->count == 0) {
             fill_heap(ranking);
@@ -262,17 +365,47 @@ uint64_t search_ranking_next(struct search_ranking *ranking)
     return claim;
 }
 
+static int compare_posting(const void *index, const void *posting)
+{
+    return system_array_order(*(const uint64_t *)index,
+                              search_posting_read(posting).index);
+}
+
+static void recall_run(const struct search_ranking *ranking,
+                       const struct run *run, uint64_t index,
+                       float scores[SEARCH_FAMILIES])
+{
+    const size_t family = family_at(ranking, run->term);
+    const uint8_t *found = bsearch(
+        &index, assay_buffer_bytes(&ranking->sums->postings).data + run->begin,
+        (run->end - run->begin) / SEARCH_POSTING_SIZE, SEARCH_POSTING_SIZE,
+        compare_posting);
+
+    if (found != NULL) {
+        scores[family] +=
+            ranking->weights[run->term] *
+            gain_of(ranking->sums, family, search_posting_read(found));
+    }
+}
+
 void search_ranking_recall(const struct search_ranking *ranking, uint64_t claim,
                            float scores_out[SEARCH_FAMILIES])
 {
     const uint64_t wording = search_sql_value(
         SEARCH_SQL(&ranking->index->sql,
                    "SELECT id FROM wordings WHERE claim = ?", claim));
-    const bool is_known =
-        wording > 0 && wording <= ranking->index->state.last_wording;
 
-    for (size_t i = 0; i < SEARCH_FAMILIES; i++) {
-        scores_out[i] = is_known ? ranking->scores[wording][i] : 0;
+    scores_out[SEARCH_STEMS] = scores_out[SEARCH_PIECES] = 0;
+    if (wording == 0) {
+        return;
+    }
+    const struct run *runs = system_array_items(&ranking->sums->runs);
+
+    for (size_t i = 0; i < ranking->sums->runs.len / sizeof(*runs); i++) {
+        if (runs[i].block == wording / SEARCH_BLOCK_SIZE) {
+            recall_run(ranking, &runs[i], wording % SEARCH_BLOCK_SIZE,
+                       scores_out);
+        }
     }
 }
 

@@ -3,26 +3,25 @@
  * ranking.h - scores all wordings against a question: BM25 on stems plus BM25
  * on pieces, each divided by its best score. Failures go to the index's
  * sql.err.
+ *
+ * The question's postings are read once, and added up one block at a time: a
+ * block's scores fit into the processor's cache, and a ledger's don't. Only the
+ * wordings above a floor are kept, in a heap. The few questions that use these
+ * up add the postings again, with a lower floor.
  */
 #ifndef ASSAY_SEARCH_SIMILAR_RANKING_H
 #define ASSAY_SEARCH_SIMILAR_RANKING_H
 
 #include "../index/index.h"
 
-struct search_ranked {
-    float score;
-    uint32_t wording;
-};
-
 struct search_ranking {
     struct search_index *index;
     const struct search_terms *question; /* Borrowed. */
     float *weights;                      /* Of its terms. */
     float total;                         /* The weights of its pieces. */
-    float (*scores)[SEARCH_FAMILIES];    /* By wording. */
+    struct search_sums *sums;
     float best[SEARCH_FAMILIES];
-    float scales[SEARCH_FAMILIES]; /* Make one score of them. */
-    struct assay_buffer heap; /* Of search_ranked, with scores above floor. */
+    struct assay_buffer heap; /* Of the wordings with scores above floor. */
     size_t count;
     float floor;
 };

@@ -2,6 +2,8 @@
 # Lists, search and similar claims.
 assay_test(NAME search_words SOURCES test_words.c
   LIBS assay_search assay_test_ledgers)
+assay_test(NAME search_ranking SOURCES test_ranking.c
+  LIBS assay_search assay_test_ledgers)
 assay_test(NAME search_threads SOURCES test_threads.c
   LIBS assay_search assay_test_ledgers LABELS tsan TIMEOUT 240)
 foreach(name IN ITEMS finding index marks public)

@@ -24,6 +24,8 @@ FORMS = [
     ("zh", "[颱風]來了", "台风"),
     ("th", "น้ำ[มะนาว]รักษา[มะเร็ง]ได้", "มะนาวมะเร็ง"),
     ("en", "[Penguins] [steal] [bicycles]", "pengiuns steaal bicyles"),
+    ("en", "[Six] [red] [cats] [ate] [all] [ten] [big] [pies] [in] [Marseille]",
+     "six red cat ate all ten big pie in Marsielle"),
     ("ru", "[Правительство] молчит", "провительство")]
 
 
