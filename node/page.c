@@ -158,8 +158,9 @@ void node_page_end(FILE *out)
         "option nor the configuration names "
         "one.\n\n*ASSAY_PASSPHRASE_FILE*\n\tA file of mode 0600. Its first "
         "line is the passphrase that protects the node's "
-        "key.\n\n*UV_THREADPOOL_SIZE*\n\tThe number of threads that check "
-        "signatures and use the ledger. Default: two more than there are "
+        "key.\n\n*UV_THREADPOOL_SIZE*\n\tThe number of threads that use "
+        "the ledger, and the most that check signatures. Default: two more "
+        "than there are "
         "cores.\n\n# FILES\n\n_LEDGER_/node.key\n\tThe node's "
         "key.\n\n_LEDGER_/control.sock\n\tThe socket for *assay*(1), of mode "
         "0600.\n\n_LEDGER_/incoming/\n\tPages that are being fetched.\n\n",

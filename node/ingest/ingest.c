@@ -8,24 +8,12 @@
 
 static void pump(struct node_ingest *ingest);
 
-/* On the pool. */
-static void check_chunk(uv_work_t *work)
+static void on_checked(uv_async_t *handle)
 {
-    struct node_ingest_chunk *chunk = work->data;
-
-    store_unit_check(&chunk->unit);
+    pump(handle->data);
 }
 
-static void after_check(uv_work_t *work, int status)
-{
-    struct node_ingest_chunk *chunk = work->data;
-
-    ASSAY_CHECK(status == 0); /* Work is never cancelled. */
-    chunk->is_checked = true;
-    pump(chunk->ingest);
-}
-
-/* Sends the chunk that is being filled to the pool. */
+/* Sends the chunk that is being filled to the checkers. */
 static void send_off(struct node_ingest *ingest)
 {
     struct node_ingest_chunk *chunk = ingest->filling;
@@ -36,9 +24,7 @@ static void send_off(struct node_ingest *ingest)
     ingest->filling = NULL;
     *ingest->last = chunk;
     ingest->last = &chunk->next;
-    chunk->work.data = chunk;
-    ASSAY_CHECK(uv_queue_work(ingest->loop, &chunk->work, check_chunk,
-                              after_check) == 0);
+    node_checkers_add(&ingest->checkers, &chunk->checking, &chunk->unit);
 }
 
 static void on_idle(uv_idle_t *handle)
@@ -55,9 +41,7 @@ static enum assay_err begin_chunk(struct node_ingest *ingest)
     if (chunk == NULL) {
         return ASSAY_E_NOMEM;
     }
-    chunk->ingest = ingest;
     chunk->next = NULL;
-    chunk->is_checked = false;
     store_unit_reset(&chunk->unit);
     ingest->filling = chunk;
     ingest->chunk_count++;
@@ -175,8 +159,8 @@ static void after_write(uv_work_t *work, int status)
     pump(ingest);
 }
 
-/* Makes a batch of the checked chunks, up to the first unchecked one. A batch
- * that failed is kept. */
+/* Makes a batch of the first chunks once all of them are checked: many small
+ * batches would cost more than the wait. A batch that failed is kept. */
 static void gather(struct node_ingest *ingest)
 {
     struct node_ingest_chunk **end = &ingest->first;
@@ -184,9 +168,10 @@ static void gather(struct node_ingest *ingest)
     if (ingest->batch != NULL) {
         return;
     }
-    for (size_t count = 0;
-         count < STORE_UNITS_BATCH && *end != NULL && (*end)->is_checked;
-         count++) {
+    for (size_t count = 0; count < STORE_UNITS_BATCH && *end != NULL; count++) {
+        if (!(*end)->checking.is_done) {
+            return;
+        }
         end = &(*end)->next;
     }
     if (end != &ingest->first) {
@@ -266,7 +251,10 @@ enum assay_err node_ingest_new(uv_loop_t *loop, struct store_ledger *ledger,
     }
     ASSAY_CHECK(uv_idle_init(loop, &ingest->idle) == 0);
     ASSAY_CHECK(uv_timer_init(loop, &ingest->retry) == 0);
-    ingest->open_handles = 2;
+    ASSAY_CHECK(uv_async_init(loop, &ingest->checked, on_checked) == 0);
+    node_checkers_init(&ingest->checkers, &ingest->checked);
+    ingest->open_handles = 3;
+    ingest->checked.data = ingest;
     ingest->idle.data = ingest;
     ingest->retry.data = ingest;
     *ingest_out = ingest;
@@ -301,6 +289,8 @@ void node_ingest_free(struct node_ingest *ingest)
                 ingest->filling == NULL && ingest->batch == NULL);
     store_writer_clear(&ingest->writer);
     free(ingest->forgotten);
+    node_checkers_clear(&ingest->checkers);
+    uv_close((uv_handle_t *)&ingest->checked, on_close);
     uv_close((uv_handle_t *)&ingest->idle, on_close);
     uv_close((uv_handle_t *)&ingest->retry, on_close);
 }

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * ingest.h - brings records from peers into the ledger. The worker pool checks
+ * ingest.h - brings records from peers into the ledger. Several threads check
  * their signatures, one writer puts all that have been checked into a batch,
  * and once the batch is durable, the node learns what became of each record.
  *
- *   put -> chunk -> checked on the pool -> batch -> durable -> settled
+ *   put -> chunk -> checked -> batch -> durable -> settled
  *
  * While one batch is written, the next records are checked. So a batch has one
  * record on an idle node, and thousands on a busy one. Records are written in

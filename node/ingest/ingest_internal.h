@@ -9,13 +9,12 @@
 #ifndef ASSAY_NODE_INGEST_INGEST_INTERNAL_H
 #define ASSAY_NODE_INGEST_INGEST_INTERNAL_H
 
+#include "checkers.h"
 #include "ingest.h"
 
 struct node_ingest_chunk {
-    uv_work_t work;
-    struct node_ingest *ingest;
     struct node_ingest_chunk *next;
-    bool is_checked;
+    struct node_checking checking;
     struct store_unit unit;
 };
 
@@ -25,6 +24,8 @@ struct node_ingest {
     uv_idle_t idle;    /* Sends off what a turn of the loop gathered. */
     uv_timer_t retry;  /* Of a batch that failed. */
     uv_work_t writing; /* The writer's. */
+    uv_async_t checked;
+    struct node_checkers checkers;
     size_t open_handles;
     bool is_writing;
     bool is_blocked; /* The last batch failed; its chunks are in batch. */
@@ -32,7 +33,7 @@ struct node_ingest {
     void (*done)(void *context);
 
     struct node_ingest_chunk *filling;
-    struct node_ingest_chunk *first; /* On the pool, or checked; in order. */
+    struct node_ingest_chunk *first; /* Being checked, or checked; in order. */
     struct node_ingest_chunk **last;
     size_t chunk_count;
     size_t queued; /* Records. */

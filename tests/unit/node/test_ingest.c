@@ -585,7 +585,7 @@ static bool are_all_checked(const struct fixture *fixture)
 {
     const struct node_ingest_chunk *chunk = fixture->ingest->first;
 
-    while (chunk != NULL && chunk->is_checked) {
+    while (chunk != NULL && chunk->checking.is_done) {
         chunk = chunk->next;
     }
     return chunk == NULL && fixture->ingest->filling == NULL;
