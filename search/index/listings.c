@@ -16,6 +16,10 @@
 /* Some tens of thousands of claims. */
 #define PENDING_BYTES_MAX ((size_t)16 << 20)
 
+/* Beginning and ending a statement costs about as much as inserting a row. */
+#define ROWS_AT_ONCE 16
+#define FOUR_TIMES(text) text "," text "," text "," text
+
 /* Of the table "lists". */
 struct row {
     struct search_listing listing;
@@ -160,6 +164,27 @@ bool search_listings_set(struct search_index *index, uint64_t claim,
     return has_standing;
 }
 
+/* Inserts the first rows. If there are too few, the last is repeated. */
+static void insert(struct search_sql *sql, const struct row *rows, size_t count)
+{
+    uint64_t numbers[4 * ROWS_AT_ONCE];
+    size_t at = 0;
+
+    for (size_t i = 0; i < ROWS_AT_ONCE; i++) {
+        const struct row *row = &rows[i < count ? i : count - 1];
+
+        numbers[at++] = row->listing.facet;
+        numbers[at++] = row->listing.key;
+        numbers[at++] = row->listing.tie;
+        numbers[at++] = row->claim;
+    }
+    (void)search_sql_next(
+        search_sql_begin(sql,
+                         "INSERT OR IGNORE INTO lists VALUES" FOUR_TIMES(
+                             FOUR_TIMES("(?, ?, ?, ?)")),
+                         numbers, at));
+}
+
 /* In the table's order, each of its pages is read and written only once. */
 void search_listings_flush(struct search_index *index,
                            struct assay_buffer *pending)
@@ -170,12 +195,8 @@ void search_listings_flush(struct search_index *index,
     if (search_sql_ok(&index->sql, assay_buffer_err(pending)) && count > 0) {
         qsort(rows, count, sizeof(*rows), compare);
     }
-    for (size_t i = 0; i < count; i++) {
-        const struct search_listing *listing = &rows[i].listing;
-
-        SEARCH_SQL_RUN(
-            &index->sql, "INSERT OR IGNORE INTO lists VALUES(?, ?, ?, ?)",
-            listing->facet, listing->key, listing->tie, rows[i].claim);
+    for (size_t i = 0; i < count; i += ROWS_AT_ONCE) {
+        insert(&index->sql, rows + i, count - i);
     }
     assay_buffer_clear(pending);
 }
