@@ -98,6 +98,13 @@ bool web_notes_load(struct store_ledger *ledger, const char *name,
     return is_whole;
 }
 
+static void add_numbers(struct assay_buffer *out, struct web_numbers numbers)
+{
+    assay_buffer_add(out,
+                     (struct assay_bytes){(const uint8_t *)numbers.list,
+                                          numbers.count * sizeof(uint32_t)});
+}
+
 static void write_path(const struct web_path *path, const uint32_t *renumbered,
                        struct assay_buffer *out)
 {
@@ -114,11 +121,14 @@ static void write_path(const struct web_path *path, const uint32_t *renumbered,
                               .hash = path->hash};
 
     SYSTEM_ARRAY_ADD(out, head);
-    assay_buffer_add(
-        out, (struct assay_bytes){(const uint8_t *)path->inputs.list,
-                                  path->inputs.count * sizeof(uint32_t)});
-    for (size_t i = 0; i < path->links.count; i++) {
-        SYSTEM_ARRAY_ADD(out, renumbered[path->links.list[i]]);
+    add_numbers(out, path->inputs);
+    const size_t first_link = out->len / sizeof(uint32_t);
+
+    add_numbers(out, path->links);
+    uint32_t *numbers = system_array_items(out);
+
+    for (size_t i = first_link; i < out->len / sizeof(*numbers); i++) {
+        numbers[i] = renumbered[numbers[i]];
     }
     assay_buffer_add(out, text);
     assay_buffer_add(out, (struct assay_bytes){

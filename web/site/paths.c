@@ -7,6 +7,7 @@
 
 #define BLOCK_SIZE 65536
 #define SLOTS_MIN 1024
+#define STRIDE 16
 
 static uint32_t hash_of(const char *text)
 {
@@ -56,11 +57,38 @@ static bool make_room(struct web_paths *paths)
     paths->slots = slots;
     paths->slot_count = slot_count;
     for (size_t i = 0; i < count; i++) {
-        const struct web_path *path = web_paths_at(paths, i);
+        size_t at = web_paths_at(paths, i)->hash;
 
-        *slot_of(paths, path->text, path->hash) = path->number + 1;
+        while (slots[at & (slot_count - 1)] != 0) {
+            at++;
+        }
+        slots[at & (slot_count - 1)] = (uint32_t)i + 1;
     }
     return true;
+}
+
+static unsigned is_within(uint8_t byte, char first, char last)
+{
+    return (uint8_t)(byte - first) <= (uint8_t)(last - first);
+}
+
+/* Checks the STRIDE bytes after the first. Each run does this for all paths of
+ * the site; without branches, compilers check the bytes all at once. */
+static bool goes_on_plainly(const uint8_t *bytes)
+{
+    uint8_t count = 0;
+
+    for (size_t i = 0; i < STRIDE; i++) {
+        const uint8_t byte = bytes[i + 1];
+        const unsigned is_allowed =
+            is_within(byte, 'a', 'z') | is_within(byte, 'A', 'Z') |
+            is_within(byte, '-', '9') | is_within(byte, '_', '_');
+        const unsigned begins_badly =
+            is_within(bytes[i], '/', '/') & is_within(byte, '.', '/');
+
+        count += (uint8_t)(is_allowed & ~begins_badly);
+    }
+    return count == STRIDE;
 }
 
 void web_paths_init(struct web_paths *paths)
@@ -71,11 +99,20 @@ void web_paths_init(struct web_paths *paths)
 
 bool web_path_is_plain(const char *path)
 {
-    size_t len = strspn(path, "abcdefghijklmnopqrstuvwxyz0123456789-._/"
-                              "ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+    const size_t len = strlen(path);
+    uint8_t padded[WEB_PATH_SIZE + STRIDE];
 
-    return path[0] == '/' && path[len] == '\0' && len < WEB_PATH_SIZE &&
-           strstr(path, "/.") == NULL && strstr(path, "//") == NULL;
+    if (path[0] != '/' || len >= WEB_PATH_SIZE) {
+        return false;
+    }
+    memcpy(padded, path, len + 1);
+    memset(padded + len, 'a', STRIDE);
+    for (size_t at = 0; at + 1 < len; at += STRIDE) {
+        if (!goes_on_plainly(padded + at)) {
+            return false;
+        }
+    }
+    return true;
 }
 
 bool web_path_is_saved_file(const char *path)
@@ -89,7 +126,7 @@ bool web_path_is_saved_file(const char *path)
 struct web_path *web_paths_append(struct web_paths *paths, const char *text,
                                   uint32_t hash)
 {
-    struct web_path *path = system_arena_alloc(&paths->arena, sizeof(*path));
+    struct web_path *path = system_arena_take(&paths->arena, sizeof(*path));
 
     if (path == NULL) {
         return NULL;
