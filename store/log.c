@@ -136,14 +136,20 @@ static enum assay_err next_in_log(struct store_view *view, uint64_t log_lsn,
     return err;
 }
 
+enum assay_err store_log_step(struct store_view *view, uint64_t log_lsn,
+                              struct store_log_cursor *cursor)
+{
+    note_log(log_lsn);
+    return next_in_log(view, log_lsn, cursor);
+}
+
 enum assay_err store_log_next_row(struct store_view *view, uint64_t log_lsn,
                                   struct store_log_cursor *cursor,
                                   struct store_row *row_out)
 {
     struct store_log_cursor next = *cursor;
-    enum assay_err err = next_in_log(view, log_lsn, &next);
+    enum assay_err err = store_log_step(view, log_lsn, &next);
 
-    note_log(log_lsn);
     if (err == ASSAY_OK) {
         err = store_view_by_lsn(view, next.lsn, row_out);
         err = err == ASSAY_E_NOT_FOUND ? ASSAY_E_CORRUPT : err;

@@ -64,6 +64,11 @@ struct store_log_cursor {
     uint64_t lsn;
 };
 
+/* Moves the cursor like store_log_next_row, without reading the record. */
+ASSAY_MUST_CHECK
+enum assay_err store_log_step(struct store_view *view, uint64_t log_lsn,
+                              struct store_log_cursor *cursor);
+
 /* The next record of a log, by seq, then LSN. ASSAY_E_NOT_FOUND at the end. */
 ASSAY_MUST_CHECK
 enum assay_err store_log_next_row(struct store_view *view, uint64_t log_lsn,

@@ -18,6 +18,7 @@ struct web_pairs {
     size_t count;
 };
 
+struct web_earlier_file;
 struct web_visit;
 
 /* Everything is borrowed. */
@@ -31,6 +32,7 @@ struct web_request {
     uint64_t now_s;
     struct web_visit
         *visit; /* NULL, or one of today that several requests share. */
+    const struct web_earlier_file *earlier; /* Of a static site; or NULL. */
 };
 
 /* Who may do what with a response. The server derives headers from it. */

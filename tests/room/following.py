@@ -4,6 +4,7 @@ node's cache, a mirror, the static files, and the list of open claims."""
 
 import itertools
 import json
+import os
 import pathlib
 import re
 import shutil
@@ -212,6 +213,54 @@ def a_claim_that_comes_after_its_verdict_reaches_the_feed(folder, _):
     check("Overtaken." in feed.read_text(), "the feed is stale")
 
 
+def changes_to_an_archive(room, feed):
+    """Names each step. All of them change the feed."""
+    claims, verdicts = ([each["id"] for each in room.json("list", kind, "--limit", "999")["records"]]
+                        for kind in ("claims", "verdicts"))
+    yield "the import"
+    Check(room, "new")
+    yield "another member's check"
+    room.add_verdict(claims[0], "true", "Now.", "--supersedes", verdicts[0],
+                     "--correction", "Misread.", by="cyd")
+    yield "a correction"
+    for at in 1, -1:
+        room.by("cyd", "retract", verdicts[at], "--reason", "Wrong.")
+        yield "a retraction"
+    room.run("hide", verdicts[2])
+    yield "hiding"
+    room.run("hide", verdicts[2], "--undo")
+    yield "showing again"
+    room.by("cyd", "takedown", claims[3], "--reason", "Order")
+    yield "a takedown"
+    room.run("erase", claims[4], "--all", "--reason", "Order")
+    yield "an erasure"
+    before = feed.stat()
+    feed.write_bytes(feed.read_bytes().replace(b"Boat", b"Coat"))
+    os.utime(feed, ns=(before.st_atime_ns, before.st_mtime_ns))
+    Check(room, "later")
+    yield "unnoticed damage to the file"
+    memo, = pathlib.Path(room.path, "cache/memos").glob("feed-*")
+    memo.write_bytes(memo.read_bytes()[:-9])
+    Check(room, "last")
+    yield "damage to its memo"
+
+
+def a_feed_with_copied_sections_equals_a_new_one(folder, start):
+    """The node makes its feed in one piece, and a section has 256 records."""
+    room = ReadingRoom(folder, start)
+    sheet = pathlib.Path(folder, "checks.csv")
+    sheet.write_text("claim,rating,url\n" + "".join(
+        f"Boat {n} leaks.,False,https://a.example/{n}\n" for n in range(140)))
+    room.by("cyd", "import", str(sheet), "--own", "--publish")
+    path, last = f"api/v1/teams/{room.team}/feed.json", None
+    for what in changes_to_an_archive(room, room.site / path):
+        room.run("site", str(room.site), "--lang", "en", "--url", f"http://{room.address}/")
+        feed = (room.site / path).read_bytes()
+        check(feed != last, f"{what} has not changed the feed")
+        check(feed == room.get(respelled(f"/{path}"))[1], f"the feed is wrong after {what}")
+        last = feed
+
+
 def a_site_follows(folder, _):
     room = ReadingRoom(folder)
     with subprocess.Popen(room.command("site", str(room.site),
@@ -231,4 +280,5 @@ def a_site_follows(folder, _):
 
 
 main([a_desk_works, another_desk_works, long_lists_change_in_one_place,
-      a_claim_that_comes_after_its_verdict_reaches_the_feed, a_site_follows])
+      a_claim_that_comes_after_its_verdict_reaches_the_feed,
+      a_feed_with_copied_sections_equals_a_new_one, a_site_follows])

@@ -2,16 +2,18 @@
 /* Verdicts as schema.org's ClaimReview. */
 #include "routes.h"
 
-#include "store/inputs.h"
+#include "whole_feed.h"
 #include "workflow/export/claimreview.h"
 
 #include <inttypes.h>
+
+#define MARKUP_TYPE "application/ld+json"
 
 static enum assay_err send_markup(struct web_call *call, json_t *markup,
                                   enum assay_err err)
 {
     err = web_call_json(call, markup, err);
-    call->response->media_type = "application/ld+json";
+    call->response->media_type = MARKUP_TYPE;
     return err;
 }
 
@@ -30,23 +32,14 @@ enum assay_err web_api_review(struct web_call *call)
     return send_markup(call, review, err);
 }
 
-/* A static site's feed has a desk's whole archive. It reads too many records to
- * note each, and takes too long to be made anew after every write. */
-static enum assay_err read_feed(struct web_call *call,
-                                struct export_feed_page *page,
-                                json_t **feed_out)
+static enum assay_err send_whole_feed(struct web_call *call)
 {
-    if (page->limit != 0) {
-        return export_datafeed(call->visit->view, &call->id, page, feed_out);
-    }
-    store_inputs_note(STORE_INPUT_CHECKS);
-    store_inputs_note(STORE_INPUT_BODILESS);
-    struct store_inputs *inputs = store_inputs_into(NULL);
-    const enum assay_err err =
-        export_datafeed(call->visit->view, &call->id, page, feed_out);
+    const enum assay_err err = web_whole_feed_write(
+        call->visit, &call->id, call->request->earlier, &call->response->body);
 
-    (void)store_inputs_into(inputs);
-    return err;
+    return err == ASSAY_OK
+               ? web_call_bytes(call, MARKUP_TYPE, assay_bytes_of(""))
+               : err;
 }
 
 enum assay_err web_api_datafeed(struct web_call *call)
@@ -54,7 +47,7 @@ enum assay_err web_api_datafeed(struct web_call *call)
     const struct web_room *room = call->visit->room;
     struct export_feed_page page = {
         .room_url = room->url,
-        .limit = room->is_static ? 0 : web_call_limit(call, WEB_CALL_LIMIT_MAX),
+        .limit = web_call_limit(call, WEB_CALL_LIMIT_MAX),
         .after = web_call_number(call, "after")};
     struct store_row row;
     json_t *feed = NULL;
@@ -64,8 +57,11 @@ enum assay_err web_api_datafeed(struct web_call *call)
     }
     enum assay_err err = web_call_row(call, ASSAY_KIND_FOUND, &row);
 
+    if (err == ASSAY_OK && room->is_static) {
+        return send_whole_feed(call);
+    }
     if (err == ASSAY_OK) {
-        err = read_feed(call, &page, &feed);
+        err = export_datafeed(call->visit->view, &call->id, &page, &feed);
     }
     /* schema.org has no member for the next page. */
     if (page.next != 0) {

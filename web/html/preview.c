@@ -5,6 +5,7 @@
 #include "finding.h"
 #include "formats/image/picture.h"
 #include "look.h"
+#include "store/inputs.h"
 
 #include <pthread.h>
 #include <stdlib.h>
@@ -15,14 +16,17 @@
 #define PLAIN_ASSET "pages/preview.png"
 #define PNG_END "IEND\xae\x42\x60\x82"
 
+#define TURN_COUNT 64
+
 struct kept {
     char version[WEB_LOOK_VERSION_SIZE];
     struct assay_buffer png;
 };
 
 struct web_previews {
-    pthread_mutex_t drawing; /* Threads mostly want the same picture. */
-    pthread_mutex_t lock;    /* For all below. */
+    /* By version: threads mostly want the same picture. */
+    pthread_mutex_t drawing[TURN_COUNT];
+    pthread_mutex_t lock; /* For all below. */
     struct kept list[KEPT_MAX];
     size_t next; /* The oldest. */
     const char *missing;
@@ -149,11 +153,16 @@ static void draw_in_turn(struct web_page *page, const struct plan *plan)
     } else if (previews == NULL) {
         draw(page, plan);
     } else {
-        (void)pthread_mutex_lock(&previews->drawing);
+        pthread_mutex_t *turn =
+            &previews->drawing[store_input_of_key(
+                                   0, assay_bytes_of(plan->version)) %
+                               TURN_COUNT];
+
+        (void)pthread_mutex_lock(turn);
         if (!recall(previews, plan->version, &page->response->body)) {
             draw(page, plan);
         }
-        (void)pthread_mutex_unlock(&previews->drawing);
+        (void)pthread_mutex_unlock(turn);
     }
 }
 
@@ -177,7 +186,9 @@ struct web_previews *web_previews_new(void)
     struct web_previews *previews = calloc(1, sizeof(*previews));
 
     if (previews != NULL) {
-        (void)pthread_mutex_init(&previews->drawing, NULL);
+        for (size_t i = 0; i < TURN_COUNT; i++) {
+            (void)pthread_mutex_init(&previews->drawing[i], NULL);
+        }
         (void)pthread_mutex_init(&previews->lock, NULL);
     }
     return previews;
@@ -191,7 +202,9 @@ void web_previews_free(struct web_previews *previews)
     for (size_t i = 0; i < KEPT_MAX; i++) {
         assay_buffer_clear(&previews->list[i].png);
     }
-    (void)pthread_mutex_destroy(&previews->drawing);
+    for (size_t i = 0; i < TURN_COUNT; i++) {
+        (void)pthread_mutex_destroy(&previews->drawing[i]);
+    }
     (void)pthread_mutex_destroy(&previews->lock);
     free(previews);
 }

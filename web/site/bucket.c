@@ -250,9 +250,11 @@ enum assay_err web_bucket_open(struct web_bucket *bucket,
     uint8_t hash[ASSAY_HASH_SIZE];
     char text[2 * ASSAY_HASH_SIZE + 1];
 
-    *bucket = (struct web_bucket){
-        .target = {.type = &type, .thread_count = WEB_BUCKET_THREAD_COUNT},
-        .lock = PTHREAD_MUTEX_INITIALIZER};
+    *bucket =
+        (struct web_bucket){.target = {.type = &type,
+                                       .fd = -1,
+                                       .thread_count = WEB_BUCKET_THREAD_COUNT},
+                            .lock = PTHREAD_MUTEX_INITIALIZER};
     for (size_t i = 0; i < WEB_BUCKET_THREAD_COUNT; i++) {
         bucket->clients[i].address = address;
         bucket->clients[i].stop_fd = stop_fd;

@@ -2,6 +2,7 @@
 #include "crawl.h"
 
 #include "../html/messages.h"
+#include "../html/preview.h"
 #include "../room/visit.h"
 #include "answer.h"
 #include "links.h"
@@ -108,12 +109,16 @@ static bool is_file(const char *path, const struct web_response *response)
 static bool ask(const struct web_crawl *job, struct group *group,
                 struct finding *finding)
 {
-    const struct web_request request = {.method = "GET",
-                                        .path = finding->path->text,
-                                        .now_s = job->now_s,
-                                        .visit = &group->visit};
+    struct web_earlier_file earlier = job->earlier;
+    const struct web_request request = {
+        .method = "GET",
+        .path = finding->path->text,
+        .now_s = job->now_s,
+        .visit = &group->visit,
+        .earlier = earlier.folder >= 0 ? &earlier : NULL};
     struct store_patience patience = {.wait_ms = STORE_PATIENCE_ENDLESS};
 
+    earlier.name = finding->path->text + 1;
     (void)store_inputs_into(&group->inputs);
     (void)store_patience_use(&patience);
     /* Without a visit, the request begins its own, and reports the failure. */
@@ -226,11 +231,20 @@ static bool is_due(struct crawl *crawl, const struct web_path *path)
     return !path->is_current || (path->is_unchecked && may_check(crawl));
 }
 
+/* Drawing takes long, so each new picture is left to the next free thread. */
+static bool must_be_drawn(const struct crawl *crawl,
+                          const struct web_path *path)
+{
+    return web_previews_want(crawl->job->room->previews,
+                             strrchr(path->text, '/') + 1);
+}
+
 static void join(struct crawl *crawl, struct group *group,
                  struct web_path *path)
 {
     if (path != NULL && path->is_reached && !path->is_taken &&
-        group->count < GROUP_MAX && is_due(crawl, path)) {
+        group->count < GROUP_MAX && !must_be_drawn(crawl, path) &&
+        is_due(crawl, path)) {
         path->is_taken = true;
         group->findings[group->count++] = (struct finding){.path = path};
     }

@@ -6,6 +6,7 @@
 #ifndef ASSAY_WEB_SITE_CRAWL_H
 #define ASSAY_WEB_SITE_CRAWL_H
 
+#include "../api/whole_feed.h"
 #include "../request.h"
 #include "../room/room.h"
 #include "paths.h"
@@ -19,6 +20,7 @@ struct web_crawl {
     uint64_t now_s;
     size_t thread_count;
     uint64_t commits; /* Of the ledger, when the paths were marked. */
+    struct web_earlier_file earlier; /* Without a name. */
     web_crawl_fn take;
     void *context;
     bool is_cut; /* In and out: unchecked paths are left for later. */

@@ -21,6 +21,7 @@
 #define PARTIAL_NAME ".assay-partial"
 #define PARTIAL_SIZE (sizeof(PARTIAL_NAME) + 16)
 #define PARTIALS_MAX STORE_WORKERS_MAX
+#define PIECE_SIZE 32768
 
 /* Files that a run looks at to notice that somebody has changed the folder. */
 #define SAMPLE_COUNT 4096
@@ -76,7 +77,7 @@ static uint64_t stamp_of(int folder, const char *name)
 
 static uint64_t stamp_list(struct web_target *target)
 {
-    return stamp_of(((struct web_folder *)target)->fd, LIST_NAME);
+    return stamp_of(target->fd, LIST_NAME);
 }
 
 static bool is_as_left(struct web_target *target, const struct web_paths *paths)
@@ -89,8 +90,7 @@ static bool is_as_left(struct web_target *target, const struct web_paths *paths)
         const struct web_path *path = web_paths_at(paths, i);
 
         web_target_name_file(path, name);
-        if (path->is_file &&
-            stamp_of(((struct web_folder *)target)->fd, name) != path->stamp) {
+        if (path->is_file && stamp_of(target->fd, name) != path->stamp) {
             return false;
         }
     }
@@ -100,7 +100,7 @@ static bool is_as_left(struct web_target *target, const struct web_paths *paths)
 static enum assay_err load_file(struct web_target *target, const char *name,
                                 struct assay_buffer *content)
 {
-    return load(((struct web_folder *)target)->fd, name, content);
+    return load(target->fd, name, content);
 }
 
 /* What a run that was killed has left. */
@@ -132,9 +132,9 @@ static enum assay_err make(const char *path)
 static enum assay_err open_list(struct web_folder *folder)
 {
     system_files_close(folder->list_fd);
-    system_user_begin_writing(folder->fd);
+    system_user_begin_writing(folder->target.fd);
     folder->list_fd =
-        openat(folder->fd, LIST_NAME,
+        openat(folder->target.fd, LIST_NAME,
                O_WRONLY | O_CREAT | O_APPEND | O_NOFOLLOW | O_CLOEXEC, 0666);
     const enum assay_err err = checked(folder->list_fd);
 
@@ -237,17 +237,18 @@ static enum assay_err replace(struct web_folder *folder, char *name,
     char partial[PARTIAL_SIZE];
 
     name_partial(number, partial);
-    system_user_begin_writing(folder->fd);
-    enum assay_err err = make_parents(folder->fd, name);
+    system_user_begin_writing(folder->target.fd);
+    enum assay_err err = make_parents(folder->target.fd, name);
 
     if (err == ASSAY_OK) {
-        err = create(folder->fd, partial, content, twin);
+        err = create(folder->target.fd, partial, content, twin);
     }
     if (err == ASSAY_OK) {
-        err = checked(renameat(folder->fd, partial, folder->fd, name));
+        err = checked(
+            renameat(folder->target.fd, partial, folder->target.fd, name));
     }
     if (err != ASSAY_OK) {
-        unlinkat(folder->fd, partial, 0);
+        unlinkat(folder->target.fd, partial, 0);
     }
     system_user_end_writing();
     (void)pthread_mutex_lock(&folder->lock);
@@ -271,12 +272,21 @@ static bool has_stream(int folder, const struct web_path *path, uint64_t size)
 static bool has_content(int folder, const char *name,
                         const struct web_response *content)
 {
-    struct assay_buffer held = {0};
-    const bool is_same = load(folder, name, &held) == ASSAY_OK &&
-                         assay_bytes_equal(assay_buffer_bytes(&held),
-                                           assay_buffer_bytes(&content->body));
+    const struct assay_bytes body = assay_buffer_bytes(&content->body);
+    uint8_t piece[PIECE_SIZE];
+    struct stat info;
+    size_t len = 0;
+    int fd = -1;
+    bool is_same = system_files_open(folder, name, &fd, &info) == ASSAY_OK &&
+                   (uint64_t)info.st_size == body.len;
 
-    assay_buffer_clear(&held);
+    for (size_t at = 0; is_same && at < body.len; at += len) {
+        is_same =
+            system_files_read(fd, piece, sizeof(piece), &len) == ASSAY_OK &&
+            len > 0 && len <= body.len - at &&
+            memcmp(piece, body.data + at, len) == 0;
+    }
+    system_files_close(fd);
     return is_same;
 }
 
@@ -306,26 +316,26 @@ static enum assay_err write_file(struct web_folder *folder,
 {
     struct web_twin *twin =
         web_twins_take(&folder->twins, path, content->body.len);
-    const char *twin_name = name_twin(folder->fd, twin, content);
+    const char *twin_name = name_twin(folder->target.fd, twin, content);
     enum assay_err err = folder->target.is_new
-                             ? add(folder->fd, name, content, twin_name)
+                             ? add(folder->target.fd, name, content, twin_name)
                              : ASSAY_E_EXISTS;
 
     if (err != ASSAY_E_EXISTS) {
         path->is_written = true;
     } else if (content->file.is_open
-                   ? has_stream(folder->fd, path, content->file.size)
-                   : has_content(folder->fd, name, content)) {
+                   ? has_stream(folder->target.fd, path, content->file.size)
+                   : has_content(folder->target.fd, name, content)) {
         err = ASSAY_OK;
     } else {
         path->is_written = true;
         err = replace(folder, name, content, twin_name);
         /* The old file may have erased words, and its space may be enough. */
-        if (err == ASSAY_E_FULL && discard(folder->fd, name)) {
+        if (err == ASSAY_E_FULL && discard(folder->target.fd, name)) {
             err = replace(folder, name, content, twin_name);
         }
     }
-    path->stamp = stamp_of(folder->fd, name);
+    path->stamp = stamp_of(folder->target.fd, name);
     web_twins_give_back(twin, err == ASSAY_OK ? path : NULL);
     return err;
 }
@@ -352,7 +362,7 @@ static enum assay_err put(struct web_target *target, struct web_path *path,
 
     web_target_name_file(path, name);
     if (content == NULL) {
-        path->stamp = stamp_of(folder->fd, name);
+        path->stamp = stamp_of(folder->target.fd, name);
         return ASSAY_OK;
     }
     if (!path->is_listed) {
@@ -371,7 +381,7 @@ static enum assay_err put(struct web_target *target, struct web_path *path,
 /* Removes the folders that become empty, too. */
 static enum assay_err remove_file(struct web_target *target, char *name)
 {
-    const int folder = ((struct web_folder *)target)->fd;
+    const int folder = target->fd;
 
     system_user_begin_writing(folder);
     const enum assay_err err =
@@ -428,8 +438,7 @@ static enum assay_err read_list(struct web_target *target,
     }
     assay_buffer_clear(&list);
     if (err == ASSAY_OK && !target->is_new) {
-        err = web_unlisted_find(((struct web_folder *)target)->fd, paths,
-                                &is_damaged);
+        err = web_unlisted_find(target->fd, paths, &is_damaged);
     }
     if (err == ASSAY_OK && is_damaged) {
         err = write_list(target, paths);
@@ -446,32 +455,34 @@ enum assay_err web_folder_open(struct web_folder *folder, const char *name)
     struct stat info = {0};
     enum assay_err err = make(name);
 
-    *folder = (struct web_folder){
-        .target = {.type = &type, .thread_count = store_workers_count(0)},
-        .fd = -1,
-        .list_fd = -1,
-        .twins.lock = PTHREAD_MUTEX_INITIALIZER,
-        .lock = PTHREAD_MUTEX_INITIALIZER};
+    *folder =
+        (struct web_folder){.target = {.type = &type,
+                                       .fd = -1,
+                                       .thread_count = store_workers_count(0)},
+                            .list_fd = -1,
+                            .twins.lock = PTHREAD_MUTEX_INITIALIZER,
+                            .lock = PTHREAD_MUTEX_INITIALIZER};
     if (err != ASSAY_OK) {
         return err;
     }
-    folder->fd = open(name, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (folder->fd < 0) {
+    folder->target.fd = open(name, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (folder->target.fd < 0) {
         return errno == ENOTDIR ? ASSAY_E_EXISTS : system_files_err(errno);
     }
-    if (system_lock_try(folder->fd, SYSTEM_LOCK_EXCLUSIVE) == ASSAY_E_BUSY) {
+    if (system_lock_try(folder->target.fd, SYSTEM_LOCK_EXCLUSIVE) ==
+        ASSAY_E_BUSY) {
         return ASSAY_E_BUSY;
     }
-    (void)fstat(folder->fd, &info);
+    (void)fstat(folder->target.fd, &info);
     (void)snprintf(folder->target.name, WEB_TARGET_NAME_SIZE, "site-%jx-%jx",
                    (uintmax_t)info.st_dev, (uintmax_t)info.st_ino);
     folder->target.is_new = stamp_list(&folder->target) == 0;
-    err = folder->target.is_new ? check_empty(folder->fd) : ASSAY_OK;
+    err = folder->target.is_new ? check_empty(folder->target.fd) : ASSAY_OK;
     if (err != ASSAY_OK) {
         return err;
     }
-    system_user_begin_writing(folder->fd);
-    remove_partials(folder->fd);
+    system_user_begin_writing(folder->target.fd);
+    remove_partials(folder->target.fd);
     system_user_end_writing();
     return open_list(folder);
 }
@@ -480,5 +491,5 @@ void web_folder_close(struct web_folder *folder)
 {
     web_twins_clear(&folder->twins);
     system_files_close(folder->list_fd);
-    system_files_close(folder->fd);
+    system_files_close(folder->target.fd);
 }

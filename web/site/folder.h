@@ -16,7 +16,6 @@
 
 struct web_folder {
     struct web_target target;
-    int fd;
     int list_fd;
     struct web_twins twins;
     pthread_mutex_t lock; /* For the partials. */

@@ -13,6 +13,7 @@
 struct web_notes {
     /* The program, its options, and whatever else all files depend on. */
     uint8_t setting[ASSAY_HASH_SIZE];
+    uint64_t generation; /* New whenever earlier notes are not believed. */
     uint64_t list_stamp;
     uint64_t has_plain_previews; /* A package was missing. */
     struct store_checkpoint checkpoint;

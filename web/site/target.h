@@ -46,6 +46,7 @@ struct web_target_type {
 struct web_target {
     const struct web_target_type *type;
     char name[WEB_TARGET_NAME_SIZE]; /* Tells it from all others. */
+    int fd;                          /* Of a folder; else -1. */
     size_t thread_count;             /* That keep it busy. */
     bool is_new;                     /* It had no site. */
     size_t removed_count;

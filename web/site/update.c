@@ -119,6 +119,7 @@ static enum assay_err recall(struct run *run)
     }
     run->notes = (struct web_notes){.list_stamp = 0};
     memcpy(run->notes.setting, setting, sizeof(setting));
+    randombytes_buf(&run->notes.generation, sizeof(run->notes.generation));
     return target->type->read_list(target, &run->paths,
                                    has_notes && !has_same_list);
 }
@@ -346,6 +347,10 @@ enum assay_err web_update_run(struct web_update *update)
     web_paths_init(&run.paths);
     enum assay_err err = recall(&run);
 
+    run.crawl.earlier =
+        (struct web_earlier_file){.folder = run.target->fd,
+                                  .site = run.target->name,
+                                  .generation = run.notes.generation};
     if (err == ASSAY_OK) {
         err = find_changes(&run);
     }

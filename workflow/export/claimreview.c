@@ -216,6 +216,18 @@ static bool goes_out(const struct workflow_check *held)
     return held->check.is_verdict && workflow_check_is_current(held);
 }
 
+static enum assay_err add_element(struct store_view *view,
+                                  const struct export_selection *selection,
+                                  struct markup *markup, json_t *elements)
+{
+    const enum assay_err err = workflow_check_complete(view, &markup->held);
+
+    if (err == ASSAY_OK && export_selection_has(selection, &markup->held)) {
+        fmt_doc_add(&markup->doc, elements, element_of(markup));
+    }
+    return assay_allow_not_found(err);
+}
+
 static enum assay_err add_elements(struct store_view *view,
                                    const struct assay_id *team,
                                    struct export_feed_page *page,
@@ -233,12 +245,7 @@ static enum assay_err add_elements(struct store_view *view,
         if (page->limit != 0 && json_array_size(elements) == page->limit) {
             return ASSAY_OK;
         }
-        err = workflow_check_complete(view, &markup->held);
-        if (err == ASSAY_OK &&
-            export_selection_has(page->selection, &markup->held)) {
-            fmt_doc_add(&markup->doc, elements, element_of(markup));
-        }
-        err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+        err = add_element(view, page->selection, markup, elements);
     }
     page->next = 0;
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
@@ -298,7 +305,7 @@ enum assay_err export_datafeed(struct store_view *view,
                                const struct assay_id *team,
                                struct export_feed_page *page, json_t **feed_out)
 {
-    struct markup markup = {.address = {.room_url = page->room_url}};
+    struct markup markup = {.address = {NULL, NULL}};
     struct fmt_doc *doc = &markup.doc;
     enum assay_err err = store_team_profile(view, team, &markup.profile);
 
@@ -307,9 +314,37 @@ enum assay_err export_datafeed(struct store_view *view,
     }
     json_t *feed = document(doc, "DataFeed");
     json_t *elements = fmt_doc_list(doc);
-    err = add_elements(view, team, page, &markup, elements);
+
+    if (page != NULL) {
+        markup.address.room_url = page->room_url;
+        err = add_elements(view, team, page, &markup, elements);
+    }
     put(doc, feed, "name", markup.profile.name);
     fmt_doc_put(doc, feed, "publisher", desk_of(&markup));
     fmt_doc_put(doc, feed, "dataFeedElement", elements);
     return finish(&markup, err, feed, feed_out);
+}
+
+enum assay_err
+export_datafeed_elements(struct store_view *view,
+                         const struct export_feed_records *records,
+                         json_t **list_out)
+{
+    struct markup markup = {.address = {.room_url = records->room_url}};
+    json_t *elements = fmt_doc_list(&markup.doc);
+    enum assay_err err =
+        store_team_profile(view, records->team, &markup.profile);
+
+    for (size_t i = 0; err == ASSAY_OK && i < records->count; i++) {
+        err = store_view_by_lsn(view, records->lsns[i], &markup.held.row);
+        err = err == ASSAY_E_NOT_FOUND ? ASSAY_E_CORRUPT : err;
+        if (err == ASSAY_OK) {
+            err = workflow_check_read(view, &markup.held);
+        }
+        if (err == ASSAY_OK && goes_out(&markup.held)) {
+            err = add_element(view, NULL, &markup, elements);
+        }
+        err = assay_allow_not_found(err);
+    }
+    return finish(&markup, err, elements, list_out);
 }

@@ -42,12 +42,28 @@ struct export_feed_page {
     uint64_t next;  /* Out; 0 at the end. */
 };
 
-/* A team's verdicts, member by member, oldest first. ASSAY_E_NOT_FOUND if the
- * team is not held. */
+/* A team's verdicts, member by member, oldest first. Their list is the last
+ * member, and is empty without a page. ASSAY_E_NOT_FOUND if the team is not
+ * held. */
 ASSAY_MUST_CHECK
 enum assay_err export_datafeed(struct store_view *view,
                                const struct assay_id *team,
                                struct export_feed_page *page,
                                json_t **feed_out);
+
+/* Records that a team has in the view. */
+struct export_feed_records {
+    const struct assay_id *team;
+    const char *room_url; /* As above. */
+    const uint64_t *lsns;
+    size_t count;
+};
+
+/* The part of that list which comes from these records. */
+ASSAY_MUST_CHECK
+enum assay_err
+export_datafeed_elements(struct store_view *view,
+                         const struct export_feed_records *records,
+                         json_t **list_out);
 
 #endif
