@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * kept.h - the peers that a node stays connected with, and who gets a place
- * among them: first the operator's, then partners, then allies. neighbours.c
- * does the dialling.
+ * among them: first the operator's, then partners, then allies.
+ * neighbours_keep.c does the dialling.
  */
 #ifndef ASSAY_NODE_PEERS_KEPT_H
 #define ASSAY_NODE_PEERS_KEPT_H

@@ -2,7 +2,7 @@
 /*
  * neighbours.h - which nodes to connect with, and which may connect.
  *
- * membership.h chooses the neighbours. This file does what it asks for, and
+ * membership.h chooses the neighbours. This module does what it asks for, and
  * tells it what happens on links. It also keeps the operator's list of peers,
  * the nodes that the ledger's desks work with, and the limits for connections
  * from outside.
