@@ -49,6 +49,24 @@ static uint32_t step(uint32_t remainder, uint8_t value)
            sums[remainder >> REMAINDER_LOW_BITS];
 }
 
+/* Two steps. Their look-ups don't wait for each other, which halves the time.
+ */
+static uint32_t step_twice(uint32_t remainder, const uint8_t values[2])
+{
+    /* Each of step's sums after one more step. */
+    static const uint32_t sums[VALUE_COUNT] = {
+        0x00000000, 0x1fd7e966, 0x3d3f76cc, 0x22e89faa, 0x2afaccb8, 0x352d25de,
+        0x17c5ba74, 0x08125312, 0x07e1bd59, 0x1836543f, 0x3adecb95, 0x250922f3,
+        0x2d1b71e1, 0x32cc9887, 0x1024072d, 0x0ff3ee4b, 0x0d537a9b, 0x128493fd,
+        0x306c0c57, 0x2fbbe531, 0x27a9b623, 0x387e5f45, 0x1a96c0ef, 0x05412989,
+        0x0ab2c7c2, 0x15652ea4, 0x378db10e, 0x285a5868, 0x20480b7a, 0x3f9fe21c,
+        0x1d777db6, 0x02a094d0};
+
+    return step((remainder & REMAINDER_LOW_MASK) << VALUE_BITS ^ values[0],
+                values[1]) ^
+           sums[remainder >> REMAINDER_LOW_BITS];
+}
+
 /* The remainder of the prefix and the values behind it. */
 static uint32_t remainder_of(struct assay_bytes prefix, const uint8_t *values,
                              size_t count)
@@ -63,10 +81,10 @@ static uint32_t remainder_of(struct assay_bytes prefix, const uint8_t *values,
     for (size_t index = 0; index < prefix.len; index++) {
         remainder = step(remainder, lower(prefix.data[index]) & VALUE_MASK);
     }
-    for (size_t index = 0; index < count; index++) {
-        remainder = step(remainder, values[index]);
+    for (size_t index = 0; index + 1 < count; index += 2) {
+        remainder = step_twice(remainder, values + index);
     }
-    return remainder;
+    return count % 2 == 0 ? remainder : step(remainder, values[count - 1]);
 }
 
 /* How far from the end the one wrong value is that explains the difference

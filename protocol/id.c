@@ -131,6 +131,7 @@ void assay_id_format(enum assay_id_type type, const uint8_t *bytes,
 {
     uint8_t values[DATA_LEN];
 
+#pragma GCC unroll 64 /* Each shift becomes a constant. */
     for (size_t i = 0; i < DATA_LEN; i++) {
         const size_t at = i * CHAR_BITS / 8;
         const unsigned pair = (unsigned)bytes[at] << 8 |

@@ -36,12 +36,29 @@ static bool break_down(uint64_t time_s, struct tm *tm)
     return gmtime_r(&time, tm) != NULL;
 }
 
+static void put_two_digits(char *out, int number)
+{
+    out[0] = (char)('0' + number / 10);
+    out[1] = (char)('0' + number % 10);
+}
+
 bool fmt_time_rfc3339(uint64_t time_s, char *out)
 {
+    static const char form[] = "YYYY-MM-DDThh:mm:ssZ";
     struct tm tm;
 
-    return break_down(time_s, &tm) &&
-           strftime(out, FMT_TIME_MAX, "%Y-%m-%dT%H:%M:%SZ", &tm) > 0;
+    if (!break_down(time_s, &tm)) {
+        return false;
+    }
+    memcpy(out, form, sizeof(form));
+    put_two_digits(out, 19 + tm.tm_year / 100);
+    put_two_digits(out + 2, tm.tm_year % 100);
+    put_two_digits(out + 5, tm.tm_mon + 1);
+    put_two_digits(out + 8, tm.tm_mday);
+    put_two_digits(out + 11, tm.tm_hour);
+    put_two_digits(out + 14, tm.tm_min);
+    put_two_digits(out + 17, tm.tm_sec);
+    return true;
 }
 
 void fmt_time_words(uint64_t time_s, char *out)

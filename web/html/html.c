@@ -5,8 +5,6 @@
 #include "protocol/check.h"
 #include "value.h"
 
-#include <stdio.h>
-
 #define KEY_SIZE 64
 
 static const char *const placeholders[WEB_VALUE_MESSAGE + 1] = {
@@ -46,11 +44,16 @@ static struct assay_bytes pattern_of(const struct web_html *html,
         variant = category;
     }
     struct assay_bytes pattern = ASSAY_BYTES_NONE;
-    if (variant != NULL) {
-        char key[KEY_SIZE];
-        (void)snprintf(key, sizeof(key), "%.*s.%s", (int)message->bytes.len,
-                       (const char *)message->bytes.data, variant);
-        pattern = web_message_find(&html->language, assay_bytes_of(key));
+    const struct assay_bytes stem = message->bytes;
+    const struct assay_bytes ending = assay_bytes_of(variant);
+    if (variant != NULL && stem.len + ending.len < KEY_SIZE) {
+        uint8_t key[KEY_SIZE];
+        memcpy(key, stem.data, stem.len);
+        key[stem.len] = '.';
+        memcpy(key + stem.len + 1, ending.data, ending.len);
+        pattern = web_message_find(
+            &html->language,
+            (struct assay_bytes){key, stem.len + 1 + ending.len});
     }
     if (pattern.data == NULL) {
         pattern = web_message_find(&html->language, message->bytes);

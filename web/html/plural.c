@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "plural.h"
 
+#include "messages.h"
 #include "system/library.h"
 
 #include <pthread.h>
@@ -12,18 +13,27 @@
 /* ICU's names are macros that add its version. This expands them. */
 #define VERSIONED_NAME(name) SYSTEM_LIBRARY_NAME(name)
 
-void web_plural_category(const char *tag, uint64_t count,
-                         char category_out[WEB_PLURAL_SIZE])
+/* Asking ICU copies a language's rules, and pages ask for the same few counts.
+ */
+#define ANSWER_COUNT 256
+
+struct answer {
+    char tag[WEB_LANGUAGE_TAG_SIZE];
+    uint64_t count;
+    char category[WEB_PLURAL_SIZE]; /* Empty: there is no answer yet. */
+};
+
+/* False if ICU is missing or has failed. The caller has the lock. */
+static bool ask_icu(const char *tag, uint64_t count,
+                    char category_out[WEB_PLURAL_SIZE])
 {
     static const char *const names[] = {FUNCTIONS(VERSIONED_NAME) NULL};
-    static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
     static struct {
         FUNCTIONS(SYSTEM_LIBRARY_MEMBER)
     } icu;
     UChar category[WEB_PLURAL_SIZE] = u"other";
     UErrorCode status = U_ZERO_ERROR;
 
-    (void)pthread_mutex_lock(&lock);
     if (icu.uplrules_close != NULL ||
         system_library_load("libicui18n.so." U_ICU_VERSION_SHORT, names,
                             &icu)) {
@@ -33,8 +43,33 @@ void web_plural_category(const char *tag, uint64_t count,
                                   WEB_PLURAL_SIZE, &status);
         icu.uplrules_close(rules);
     }
-    (void)pthread_mutex_unlock(&lock);
     for (size_t i = 0; i < WEB_PLURAL_SIZE; i++) {
         category_out[i] = (char)category[i];
     }
+    return icu.uplrules_close != NULL && U_SUCCESS(status);
+}
+
+void web_plural_category(const char *tag, uint64_t count,
+                         char category_out[WEB_PLURAL_SIZE])
+{
+    static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
+    static struct answer answers[ANSWER_COUNT];
+    uint64_t hash = count;
+
+    for (const char *at = tag; *at != '\0'; at++) {
+        hash = hash * 31 + (uint8_t)*at;
+    }
+    struct answer *answer = &answers[hash % ANSWER_COUNT];
+
+    (void)pthread_mutex_lock(&lock);
+    if (answer->category[0] != '\0' && answer->count == count &&
+        strcmp(answer->tag, tag) == 0) {
+        memcpy(category_out, answer->category, WEB_PLURAL_SIZE);
+    } else if (ask_icu(tag, count, category_out) &&
+               strlen(tag) < sizeof(answer->tag)) {
+        answer->count = count;
+        memcpy(answer->tag, tag, strlen(tag) + 1);
+        memcpy(answer->category, category_out, WEB_PLURAL_SIZE);
+    }
+    (void)pthread_mutex_unlock(&lock);
 }

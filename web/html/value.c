@@ -20,23 +20,11 @@ static struct assay_bytes part(struct assay_bytes text, size_t from, size_t to)
     return (struct assay_bytes){text.data + from, to - from};
 }
 
-static const char *entity_of(uint32_t c)
-{
-    switch (c) {
-    case '&':
-        return "&amp;";
-    case '<':
-        return "&lt;";
-    case '>':
-        return "&gt;";
-    case '"':
-        return "&quot;";
-    case '\'':
-        return "&#39;";
-    default:
-        return NULL;
-    }
-}
+static const char *const entities[0x7f] = {['&'] = "&amp;",
+                                           ['<'] = "&lt;",
+                                           ['>'] = "&gt;",
+                                           ['"'] = "&quot;",
+                                           ['\''] = "&#39;"};
 
 /* What XML forbids, and what could make a text read as another. Joiners and
  * direction marks stay: Persian, Hindi and Hebrew need them. */
@@ -49,7 +37,7 @@ bool web_char_is_spelled_out(uint32_t c)
 
 static void write_char(struct web_html *html, uint32_t c)
 {
-    const char *entity = html->is_unescaped ? NULL : entity_of(c);
+    const char *entity = html->is_unescaped || c >= 0x7f ? NULL : entities[c];
     if (entity != NULL) {
         add(html, entity);
     } else if (web_char_is_spelled_out(c)) {
@@ -61,13 +49,18 @@ static void write_char(struct web_html *html, uint32_t c)
     }
 }
 
+/* Whether a byte is printable ASCII without an entity. */
+static bool is_plain(uint8_t byte)
+{
+    return byte >= ' ' && byte < 0x7f && entities[byte] == NULL;
+}
+
 static void write_text(struct web_html *html, struct assay_bytes text)
 {
     size_t at = 0;
     while (at < text.len) {
         size_t from = at;
-        while (at < text.len && text.data[at] >= ' ' && text.data[at] < 0x7f &&
-               entity_of(text.data[at]) == NULL) {
+        while (at < text.len && is_plain(text.data[at])) {
             at++;
         }
         assay_buffer_add(html->out, part(text, from, at));
