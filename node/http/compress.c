@@ -3,6 +3,7 @@
 
 #include "system/library.h"
 
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <zlib.h>
 #include <zstd.h>
@@ -14,8 +15,12 @@
 /* zlib's window of 32 KiB, with the frame of gzip. */
 #define GZIP_WINDOW (15 + 16)
 
+/* Contexts that are kept for the next answers; each has up to 600 KB. */
+#define SPARES_MAX 4
+
 #define ZLIB_MAP(X) X(deflateInit2_) X(deflate) X(deflateEnd)
-#define ZSTD_MAP(X) X(ZSTD_compress) X(ZSTD_isError)
+#define ZSTD_MAP(X)                                                            \
+    X(ZSTD_createCCtx) X(ZSTD_freeCCtx) X(ZSTD_compressCCtx) X(ZSTD_isError)
 
 struct node_compressors {
     struct {
@@ -24,11 +29,12 @@ struct node_compressors {
     struct {
         ZSTD_MAP(SYSTEM_LIBRARY_MEMBER)
     } zstd;
+    _Atomic(ZSTD_CCtx *) spares[SPARES_MAX];
     bool has_zlib;
     bool has_zstd;
 };
 
-static bool to_gzip(const struct node_compressors *with,
+static bool to_gzip(struct node_compressors *with,
                     const struct assay_buffer *body,
                     struct assay_buffer *packed)
 {
@@ -50,15 +56,28 @@ static bool to_gzip(const struct node_compressors *with,
     return is_done;
 }
 
-static bool to_zstd(const struct node_compressors *with,
+static bool to_zstd(struct node_compressors *with,
                     const struct assay_buffer *body,
                     struct assay_buffer *packed)
 {
     if (!with->has_zstd) {
         return false;
     }
-    packed->len = with->zstd.ZSTD_compress(packed->data, packed->cap,
-                                           body->data, body->len, ZSTD_LEVEL);
+    ZSTD_CCtx *context = NULL;
+
+    for (size_t i = 0; context == NULL && i < SPARES_MAX; i++) {
+        context = atomic_exchange(&with->spares[i], NULL);
+    }
+    context = context != NULL ? context : with->zstd.ZSTD_createCCtx();
+    if (context == NULL) {
+        return false;
+    }
+    packed->len = with->zstd.ZSTD_compressCCtx(
+        context, packed->data, packed->cap, body->data, body->len, ZSTD_LEVEL);
+    for (size_t i = 0; context != NULL && i < SPARES_MAX; i++) {
+        context = atomic_exchange(&with->spares[i], context);
+    }
+    (void)with->zstd.ZSTD_freeCCtx(context);
     return with->zstd.ZSTD_isError(packed->len) == 0;
 }
 
@@ -77,7 +96,16 @@ struct node_compressors *node_compressors_new(void)
     return loaded;
 }
 
-bool node_compress(const struct node_compressors *compressors,
+void node_compressors_free(struct node_compressors *compressors)
+{
+    for (size_t i = 0;
+         compressors != NULL && compressors->has_zstd && i < SPARES_MAX; i++) {
+        (void)compressors->zstd.ZSTD_freeCCtx(compressors->spares[i]);
+    }
+    free(compressors);
+}
+
+bool node_compress(struct node_compressors *compressors,
                    enum node_coding coding, struct assay_buffer *body)
 {
     if (coding == NODE_IDENTITY || body->len == 0) {

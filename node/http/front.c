@@ -257,6 +257,6 @@ void node_front_free(struct node_front *front)
         MHD_stop_daemon(front->daemon);
     }
     node_cache_sweep(&front->exchanges.cache, UINT64_MAX);
-    free(front->exchanges.compressors);
+    node_compressors_free(front->exchanges.compressors);
     free(front);
 }

@@ -247,7 +247,7 @@ static unsigned choose(const struct node_reply *reply, struct web_pairs headers,
 }
 
 struct node_reply *node_reply_new(struct web_response *response,
-                                  const struct node_compressors *compressors,
+                                  struct node_compressors *compressors,
                                   enum node_coding coding)
 {
     struct node_reply *reply = calloc(1, sizeof(*reply));

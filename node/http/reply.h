@@ -28,7 +28,7 @@ struct node_reply {
 /* Takes the response's body or file. A file can be sent only once. The caller
  * is the first holder. NULL: no memory. */
 struct node_reply *node_reply_new(struct web_response *response,
-                                  const struct node_compressors *compressors,
+                                  struct node_compressors *compressors,
                                   enum node_coding coding);
 
 /* Accepts NULL. */
