@@ -3,7 +3,6 @@
 #include "node.h"
 
 #include "config/environment.h"
-#include "formats/text/json_arena.h"
 #include "process/memory.h"
 #include "protocol/key.h"
 #include "store/guard.h"
@@ -80,7 +79,6 @@ int main(int argc, char **argv)
 
     size_pool();
     node_memory_keep_freed();
-    fmt_json_arena_install();
     (void)signal(SIGPIPE, SIG_IGN);
     if (!node_options_parse(argc, argv, &options)) {
         return NODE_EXIT_USAGE;

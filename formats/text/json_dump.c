@@ -126,8 +126,7 @@ static void put_value(const struct dump *dump, json_t *value, size_t depth)
     assay_buffer_add_byte(dump->out, json_is_object(value) ? '}' : ']');
 }
 
-void fmt_json_dump(json_t *value, enum fmt_json_style style,
-                   struct assay_buffer *out)
+static struct dump dump_of(enum fmt_json_style style, struct assay_buffer *out)
 {
     const uint64_t controls = BIT(' ') - 1;
     struct dump dump = {out,
@@ -137,6 +136,21 @@ void fmt_json_dump(json_t *value, enum fmt_json_style style,
     if (dump.is_indented) {
         dump.plain[0] &= ~(BIT('>') | BIT('&'));
     }
+    return dump;
+}
+
+void fmt_json_dump(json_t *value, enum fmt_json_style style,
+                   struct assay_buffer *out)
+{
+    const struct dump dump = dump_of(style, out);
+
     put_value(&dump, value, 0);
     assay_buffer_add_byte(out, '\n');
+}
+
+void fmt_json_dump_text(struct assay_bytes text, struct assay_buffer *out)
+{
+    const struct dump dump = dump_of(FMT_JSON_COMPACT, out);
+
+    put_string(&dump, (const char *)text.data, text.len);
 }

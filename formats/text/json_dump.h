@@ -19,4 +19,8 @@ enum fmt_json_style {
 void fmt_json_dump(json_t *value, enum fmt_json_style style,
                    struct assay_buffer *out);
 
+/* Adds one string in the compact style. Bytes that are not UTF-8 become
+ * U+FFFD. */
+void fmt_json_dump_text(struct assay_bytes text, struct assay_buffer *out);
+
 #endif

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "json_writer.h"
 
-#include "display.h"
+#include "json_stream.h"
 #include "protocol/check.h"
 #include "protocol/text.h"
 
@@ -123,9 +123,9 @@ void fmt_doc_add_text(struct fmt_doc *doc, json_t *list,
 void fmt_doc_put_number(struct fmt_doc *doc, json_t *object, const char *key,
                         uint64_t number)
 {
-    fmt_doc_put(
-        doc, object, key,
-        json_integer(number > INT64_MAX ? INT64_MAX : (json_int_t)number));
+    struct fmt_stream out = fmt_stream_into(doc, object);
+
+    fmt_stream_number(&out, key, number);
 }
 
 static void hex_name(const char *key, char out[NAME_MAX_LEN])
@@ -156,13 +156,9 @@ static json_t *hex_of(const uint8_t bytes[ASSAY_ID_SIZE])
 void fmt_doc_put_id(struct fmt_doc *doc, json_t *object, const char *key,
                     enum assay_id_type type, const uint8_t *bytes)
 {
-    char key_hex[NAME_MAX_LEN];
+    struct fmt_stream out = fmt_stream_into(doc, object);
 
-    hex_name(key, key_hex);
-    fmt_doc_put(doc, object, key,
-                bytes == NULL ? json_null() : id_text(type, bytes));
-    fmt_doc_put(doc, object, key_hex,
-                bytes == NULL ? json_null() : hex_of(bytes));
+    fmt_stream_id(&out, key, type, bytes);
 }
 
 void fmt_doc_put_ids(struct fmt_doc *doc, json_t *object, const char *key)
@@ -187,21 +183,17 @@ void fmt_doc_add_id(struct fmt_doc *doc, json_t *object, const char *key,
 void fmt_doc_put_hash(struct fmt_doc *doc, json_t *object, const char *key,
                       const uint8_t hash[ASSAY_HASH_SIZE])
 {
-    _Static_assert(ASSAY_HASH_SIZE == ASSAY_ID_SIZE, "an id is a hash");
+    struct fmt_stream out = fmt_stream_into(doc, object);
 
-    fmt_doc_put(doc, object, key, hex_of(hash));
+    fmt_stream_hash(&out, key, hash);
 }
 
 void fmt_doc_put_time(struct fmt_doc *doc, json_t *object, const char *key,
                       uint64_t time_s)
 {
-    char text[FMT_TIME_MAX];
+    struct fmt_stream out = fmt_stream_into(doc, object);
 
-    if (fmt_time_rfc3339(time_s, text)) {
-        fmt_doc_put_word(doc, object, key, text);
-    } else {
-        fmt_doc_put_number(doc, object, key, time_s);
-    }
+    fmt_stream_time(&out, key, time_s);
 }
 
 struct assay_bytes fmt_doc_text(const json_t *object, const char *key)

@@ -6,7 +6,6 @@
 #include "../problem.h"
 #include "../query.h"
 #include "../room/proof.h"
-#include "formats/text/json_arena.h"
 
 /* A chain has five kinds of lists, nested two deep. */
 #define AFTER_MAX 8
@@ -47,11 +46,8 @@ enum assay_err web_api_chain(struct web_call *call)
         web_call_refuse(call, "after",
                         "must be a number from a _next member of this chain");
     } else if (err == ASSAY_OK) {
-        struct system_arena arena;
-
-        fmt_json_arena_begin(&arena);
-        err = web_call_json(call, web_chain_json(&call->doc, chain), ASSAY_OK);
-        fmt_json_arena_end();
+        web_chain_dump(chain, &call->response->body);
+        err = web_call_bytes(call, "application/json", assay_bytes_of(""));
     }
     store_chain_free(chain);
     return err;

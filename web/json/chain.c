@@ -3,54 +3,125 @@
 
 #include "formats/fields/body_values.h"
 #include "formats/quote/cut.h"
+#include "protocol/check.h"
 #include "record.h"
 #include "store/fact_check/state.h"
 
 #define FORMAT "assay-chain/1"
 
-static void put_witnesses(struct fmt_doc *doc, json_t *object,
-                          const struct store_item *item)
+static const struct assay_id *id_at(const void *ids, size_t index)
 {
-    json_t *list = fmt_doc_list(doc);
+    return (const struct assay_id *)ids + index;
+}
 
-    for (size_t i = 0; i < item->witness_count; i++) {
-        fmt_doc_add(doc, list, web_witness_json(doc, &item->witnesses[i]));
+static const struct assay_id *resting_id_at(const void *origin, size_t index)
+{
+    return &((const struct store_origin *)origin)->resting[index]->item.id;
+}
+
+static void put_witness(struct fmt_stream *out, const char *key,
+                        const struct assay_witness *witness)
+{
+    fmt_stream_object(out, key);
+    fmt_stream_word(out, "state", assay_witness_state_name(witness->state));
+    fmt_stream_id(out, "team", ASSAY_ID_TEAM,
+                  witness->has_team ? witness->team.hash : NULL);
+    fmt_stream_text(out, "name", witness->name);
+    fmt_stream_id(out, "node", ASSAY_ID_NODE, witness->node.bytes);
+    fmt_stream_time(out, "time", witness->time_s);
+    fmt_stream_end(out);
+}
+
+static void put_standing(struct fmt_stream *out, const char *key,
+                         const struct assay_standing_result *standing)
+{
+    fmt_stream_object(out, key);
+    fmt_stream_word(out, "name", assay_standing_name(standing->standing));
+    fmt_stream_number(out, "current_count", standing->current_count);
+    fmt_stream_number(out, "team_count", standing->team_count);
+    fmt_stream_bool(out, "is_unsettled", standing->is_unsettled);
+    fmt_stream_end(out);
+}
+
+static void put_joint(struct fmt_stream *out, const char *key,
+                      const struct assay_joint *joint)
+{
+    fmt_stream_object(out, key);
+    fmt_stream_word(out, "name", assay_standing_name(joint->standing));
+    fmt_stream_number(out, "check_count", joint->check_count);
+    fmt_stream_number(out, "team_count", joint->team_count);
+    fmt_stream_number(out, "repeat_count", joint->repeat_count);
+    fmt_stream_number(out, "stale_count", joint->stale_count);
+    fmt_stream_object(out, "ratings");
+    for (int i = 1; i <= ASSAY_RATING_COUNT; i++) {
+        if (joint->ratings[i] > 0) {
+            fmt_stream_number(out, assay_rating_name((enum assay_rating)i),
+                              joint->ratings[i]);
+        }
     }
-    fmt_doc_put(doc, object, "witnesses", list);
-    fmt_doc_put_word(doc, object, "dating", assay_dating_name(item->dating));
+    fmt_stream_end(out);
+    fmt_stream_end(out);
+}
+
+static void put_doubt(struct fmt_stream *out, const char *key,
+                      const struct store_chain_source *source)
+{
+    if (source == NULL || source->doubt == STORE_DOUBT_NONE) {
+        fmt_stream_null(out, key);
+        return;
+    }
+    fmt_stream_object(out, key);
+    fmt_stream_id(out, "source", ASSAY_ID_SOURCE, source->item.id.hash);
+    fmt_stream_word(out, "cause", store_doubt_name(source->doubt));
+    fmt_stream_id(out, "by",
+                  source->doubt == STORE_DOUBT_QUOTE_GONE ? ASSAY_ID_CAPTURE
+                                                          : ASSAY_ID_RECORD,
+                  source->doubt_by.hash);
+    fmt_stream_end(out);
+}
+
+static void put_witnesses(struct fmt_stream *out, const struct store_item *item)
+{
+    fmt_stream_list(out, "witnesses");
+    for (size_t i = 0; i < item->witness_count; i++) {
+        put_witness(out, NULL, &item->witnesses[i]);
+    }
+    fmt_stream_end(out);
+    fmt_stream_word(out, "dating", assay_dating_name(item->dating));
 }
 
 /* The capture's record, with what its body says where that is held. */
-static json_t *archived_of(struct fmt_doc *doc, const struct store_place *place)
+static void put_archived(struct fmt_stream *out, const char *key,
+                         const struct store_place *place)
 {
     const struct assay_capture *about = &place->about;
-    json_t *object;
 
     if (place->capture == NULL) {
-        return json_null();
+        fmt_stream_null(out, key);
+        return;
     }
-    object = fmt_doc_object(doc);
-    fmt_doc_put(doc, object, "record", web_record_brief(doc, place->capture));
+    fmt_stream_object(out, key);
+    web_record_stream_brief(out, "record", place->capture);
     if (about->media_type.data == NULL) {
-        return object;
+        fmt_stream_end(out);
+        return;
     }
-    fmt_doc_put_text(doc, object, "title", about->title);
-    fmt_doc_put_text(doc, object, "author", about->author);
-    fmt_doc_put_text(doc, object, "published", about->published);
-    fmt_doc_put_text(doc, object, "url", about->url);
-    fmt_doc_put_text(doc, object, "media_type", about->media_type);
-    fmt_doc_put_number(doc, object, "size", about->size);
-    fmt_doc_put_hash(doc, object, "sha256", about->sha256);
+    fmt_stream_text(out, "title", about->title);
+    fmt_stream_text(out, "author", about->author);
+    fmt_stream_text(out, "published", about->published);
+    fmt_stream_text(out, "url", about->url);
+    fmt_stream_text(out, "media_type", about->media_type);
+    fmt_stream_number(out, "size", about->size);
+    fmt_stream_hash(out, "sha256", about->sha256);
     if (about->has_captured_at) {
-        fmt_doc_put_time(doc, object, "captured_at", about->captured_at_s);
+        fmt_stream_time(out, "captured_at", about->captured_at_s);
     } else {
-        fmt_doc_put_null(doc, object, "captured_at");
+        fmt_stream_null(out, "captured_at");
     }
-    fmt_doc_put_text(doc, object, "tool", about->tool);
-    fmt_doc_put_word(doc, object, "derived",
-                     assay_derived_name(about->derived));
-    put_witnesses(doc, object, place->capture);
-    return object;
+    fmt_stream_text(out, "tool", about->tool);
+    fmt_stream_word(out, "derived", assay_derived_name(about->derived));
+    put_witnesses(out, place->capture);
+    fmt_stream_end(out);
 }
 
 /* For programs: stable. */
@@ -81,53 +152,50 @@ static const char *place_name(enum store_place_state state)
     return "unknown";
 }
 
-static json_t *texts_of(struct fmt_doc *doc, const struct assay_bytes *texts,
-                        uint64_t count)
+static void put_texts(struct fmt_stream *out, const char *key,
+                      const struct assay_bytes *texts, uint64_t count)
 {
-    json_t *list = fmt_doc_list(doc);
-
+    fmt_stream_list(out, key);
     for (size_t i = 0; i < count; i++) {
-        fmt_doc_add_text(doc, list, texts[i]);
+        fmt_stream_text(out, NULL, texts[i]);
     }
-    return list;
+    fmt_stream_end(out);
 }
 
-static void put_field(struct fmt_doc *doc, json_t *object,
+static void put_field(struct fmt_stream *out,
                       const struct fmt_body_field *field, const void *body)
 {
     const struct fmt_body_value value = fmt_body_get(field, body);
     const char *name = field->name;
 
     if (field->type == FMT_BODY_CAPTURE) {
-        fmt_doc_put_id(doc, object, name, ASSAY_ID_CAPTURE, value.bytes.data);
+        fmt_stream_id(out, name, ASSAY_ID_CAPTURE, value.bytes.data);
     } else if (field->type == FMT_BODY_TEXTS) {
-        fmt_doc_put(doc, object, name,
-                    texts_of(doc, value.items, value.number));
+        put_texts(out, name, value.items, value.number);
     } else if (!value.is_given) {
-        fmt_doc_put_null(doc, object, name);
+        fmt_stream_null(out, name);
     } else if (field->type == FMT_BODY_HASH) {
-        fmt_doc_put_hash(doc, object, name, value.bytes.data);
+        fmt_stream_hash(out, name, value.bytes.data);
     } else if (field->type == FMT_BODY_NUMBER ||
                field->type == FMT_BODY_MOMENT) {
-        fmt_doc_put_number(doc, object, name, value.number);
+        fmt_stream_number(out, name, value.number);
     } else {
-        fmt_doc_put_text(doc, object, name, value.bytes);
+        fmt_stream_text(out, name, value.bytes);
     }
 }
 
 /* Leaves places to the caller, since a chain adds what was found there. */
-static void put_body(struct fmt_doc *doc, json_t *object,
+static void put_body(struct fmt_stream *out,
                      const struct fmt_body_field *fields, const void *body)
 {
     for (; fields->name != NULL; fields++) {
         if (fields->type != FMT_BODY_PLACE && fields->type != FMT_BODY_PLACES) {
-            put_field(doc, object, fields, body);
+            put_field(out, fields, body);
         }
     }
 }
 
-static void put_sight(struct fmt_doc *doc, json_t *object,
-                      const struct store_place *place)
+static void put_sight(struct fmt_stream *out, const struct store_place *place)
 {
     const char *found_in = NULL;
 
@@ -137,374 +205,328 @@ static void put_sight(struct fmt_doc *doc, json_t *object,
     } else if (place->pdf.is_found) {
         found_in = "pdf";
     }
-    fmt_doc_put_text(doc, object, "found_in", assay_bytes_of(found_in));
-    fmt_doc_put_bool(doc, object, "is_cut", fmt_edges_cut(place->edges));
-    fmt_doc_put_text(doc, object, "pdf_reader",
-                     assay_bytes_of(place->pdf.reader[0] != '\0'
-                                        ? place->pdf.reader
-                                        : NULL));
+    fmt_stream_text(out, "found_in", assay_bytes_of(found_in));
+    fmt_stream_bool(out, "is_cut", fmt_edges_cut(place->edges));
+    fmt_stream_text(out, "pdf_reader",
+                    assay_bytes_of(place->pdf.reader[0] != '\0'
+                                       ? place->pdf.reader
+                                       : NULL));
 }
 
-static json_t *place_of(struct fmt_doc *doc, const struct store_place *place)
+static void put_place(struct fmt_stream *out, const char *key,
+                      const struct store_place *place)
 {
-    json_t *object = fmt_doc_object(doc);
-
-    put_body(doc, object, fmt_place_fields, &place->place);
-    fmt_doc_put_word(doc, object, "state", place_name(place->state));
+    fmt_stream_object(out, key);
+    put_body(out, fmt_place_fields, &place->place);
+    fmt_stream_word(out, "state", place_name(place->state));
     if (place->state == STORE_PLACE_FOUND && place->place.exact.data != NULL) {
-        fmt_doc_put_number(doc, object, "quote_offset", place->quote_offset);
+        fmt_stream_number(out, "quote_offset", place->quote_offset);
     } else {
-        fmt_doc_put_null(doc, object, "quote_offset");
+        fmt_stream_null(out, "quote_offset");
     }
-    put_sight(doc, object, place);
-    fmt_doc_put(doc, object, "archived", archived_of(doc, place));
-    fmt_doc_put_id(doc, object, "picture", ASSAY_ID_CAPTURE,
-                   place->has_picture ? place->picture.hash : NULL);
-    return object;
+    put_sight(out, place);
+    put_archived(out, "archived", place);
+    fmt_stream_id(out, "picture", ASSAY_ID_CAPTURE,
+                  place->has_picture ? place->picture.hash : NULL);
+    fmt_stream_end(out);
 }
 
-static json_t *claim_of(struct fmt_doc *doc, const struct store_chain *chain)
+static void put_claim(struct fmt_stream *out, const char *key,
+                      const struct store_chain *chain)
 {
-    json_t *object = fmt_doc_object(doc);
-    json_t *places = fmt_doc_list(doc);
-
-    fmt_doc_put(doc, object, "record", web_record_brief(doc, &chain->item));
-    put_body(doc, object, fmt_claim_fields, &chain->claim);
+    fmt_stream_object(out, key);
+    web_record_stream_brief(out, "record", &chain->item);
+    put_body(out, fmt_claim_fields, &chain->claim);
+    fmt_stream_list(out, "places");
     for (size_t i = 0; i < chain->place_count; i++) {
-        fmt_doc_add(doc, places, place_of(doc, &chain->places[i]));
+        put_place(out, NULL, &chain->places[i]);
     }
-    fmt_doc_put(doc, object, "places", places);
-    return object;
+    fmt_stream_end(out);
+    fmt_stream_end(out);
 }
 
 /* What the page leaves out of a list: the members list_more and list_next. */
-static void put_more(struct fmt_doc *doc, json_t *object, const char *list,
+static void put_more(struct fmt_stream *out, const char *list,
                      const struct store_chain_more *more)
 {
     char name[32];
 
-    (void)snprintf(name, sizeof(name), "%s_more", list);
-    fmt_doc_put_number(doc, object, name, more->count);
-    (void)snprintf(name, sizeof(name), "%s_next", list);
+    ASSAY_CHECK(strlen(list) + sizeof("_more") <= sizeof(name));
+    char *suffix = stpcpy(name, list);
+
+    memcpy(suffix, "_more", sizeof("_more"));
+    fmt_stream_number(out, name, more->count);
+    memcpy(suffix, "_next", sizeof("_next"));
     if (more->next_lsn > 0) {
-        fmt_doc_put_number(doc, object, name, more->next_lsn);
+        fmt_stream_number(out, name, more->next_lsn);
     } else {
-        fmt_doc_put_null(doc, object, name);
+        fmt_stream_null(out, name);
     }
 }
 
-static json_t *reply_of(struct fmt_doc *doc, const struct store_reply *reply)
+static void put_reply(struct fmt_stream *out, const char *key,
+                      const struct store_reply *reply)
 {
-    json_t *object = fmt_doc_object(doc);
-
-    fmt_doc_put(doc, object, "record", web_record_brief(doc, &reply->item));
+    fmt_stream_object(out, key);
+    web_record_stream_brief(out, "record", &reply->item);
     if (reply->item.row->record.payload.kind == ASSAY_KIND_ENDORSE) {
-        fmt_doc_put_text(doc, object, "note", reply->text);
-        fmt_doc_put_bool(doc, object, "counts", reply->counts);
-        return object;
+        fmt_stream_text(out, "note", reply->text);
+        fmt_stream_bool(out, "counts", reply->counts);
+        fmt_stream_end(out);
+        return;
     }
-    fmt_doc_put_text(doc, object, "reason", reply->text);
-    fmt_doc_put_bool(doc, object, "is_accepted", reply->is_accepted);
-    json_t *cited = fmt_doc_list(doc);
+    fmt_stream_text(out, "reason", reply->text);
+    fmt_stream_bool(out, "is_accepted", reply->is_accepted);
+    fmt_stream_list(out, "cited");
     for (size_t i = 0; i < reply->cite_count; i++) {
-        fmt_doc_add(doc, cited, web_record_brief(doc, &reply->cites[i]));
+        web_record_stream_brief(out, NULL, &reply->cites[i]);
     }
-    fmt_doc_put(doc, object, "cited", cited);
-    return object;
+    fmt_stream_end(out);
+    fmt_stream_end(out);
 }
 
-static void put_replies(struct fmt_doc *doc, json_t *object, const char *name,
+static void put_replies(struct fmt_stream *out, const char *name,
                         const struct store_replies *replies)
 {
-    json_t *list = fmt_doc_list(doc);
-
+    fmt_stream_list(out, name);
     for (size_t i = 0; i < replies->count; i++) {
-        fmt_doc_add(doc, list, reply_of(doc, &replies->list[i]));
+        put_reply(out, NULL, &replies->list[i]);
     }
-    fmt_doc_put(doc, object, name, list);
-    put_more(doc, object, name, &replies->more);
+    fmt_stream_end(out);
+    put_more(out, name, &replies->more);
 }
 
-static void put_finding(struct fmt_doc *doc, json_t *object,
+static void put_finding(struct fmt_stream *out,
                         const struct store_chain_verdict *verdict)
 {
-    put_body(doc, object, fmt_verdict_fields, &verdict->verdict);
-    fmt_doc_put_bool(doc, object, "is_current", verdict->is_current);
-    fmt_doc_put_bool(doc, object, "is_accepted", verdict->is_accepted);
-    fmt_doc_put_bool(doc, object, "is_published", verdict->is_published);
-    fmt_doc_put_bool(doc, object, "is_superseded", verdict->is_superseded);
-    fmt_doc_put_id(doc, object, "superseded_by", ASSAY_ID_VERDICT,
-                   verdict->is_superseded ? verdict->superseded_by.hash : NULL);
-    fmt_doc_put_number(doc, object, "signoffs_needed",
-                       verdict->signoffs_needed);
-    fmt_doc_put_number(doc, object, "signoffs_count", verdict->signoffs_count);
+    put_body(out, fmt_verdict_fields, &verdict->verdict);
+    fmt_stream_bool(out, "is_current", verdict->is_current);
+    fmt_stream_bool(out, "is_accepted", verdict->is_accepted);
+    fmt_stream_bool(out, "is_published", verdict->is_published);
+    fmt_stream_bool(out, "is_superseded", verdict->is_superseded);
+    fmt_stream_id(out, "superseded_by", ASSAY_ID_VERDICT,
+                  verdict->is_superseded ? verdict->superseded_by.hash : NULL);
+    fmt_stream_number(out, "signoffs_needed", verdict->signoffs_needed);
+    fmt_stream_number(out, "signoffs_count", verdict->signoffs_count);
 }
 
-static json_t *verdict_of(struct fmt_doc *doc,
-                          const struct store_chain_verdict *verdict)
+static void put_verdict(struct fmt_stream *out, const char *key,
+                        const struct store_chain_verdict *verdict)
 {
-    json_t *object = fmt_doc_object(doc);
-
-    fmt_doc_put(doc, object, "record", web_record_brief(doc, &verdict->item));
-    put_finding(doc, object, verdict);
-    web_record_put_verdict(doc, object, &verdict->item);
-    fmt_doc_put_word(doc, object, "joint_part", assay_part_name(verdict->part));
-    fmt_doc_put(doc, object, "stale_source",
-                web_doubt_json(doc, verdict->stale_source));
-    fmt_doc_put_ids(doc, object, "cites");
-    for (size_t i = 0; i < verdict->cite_count; i++) {
-        fmt_doc_add_id(doc, object, "cites", ASSAY_ID_SOURCE,
-                       verdict->cites[i].hash);
-    }
-    put_replies(doc, object, "endorsements", &verdict->endorsements);
-    put_replies(doc, object, "challenges", &verdict->challenges);
-    put_witnesses(doc, object, &verdict->item);
-    fmt_doc_put_id(doc, object, "other_history", ASSAY_ID_VERDICT,
-                   verdict->other_history != NULL
-                       ? verdict->other_history->item.id.hash
-                       : NULL);
-    return object;
+    fmt_stream_object(out, key);
+    web_record_stream_brief(out, "record", &verdict->item);
+    put_finding(out, verdict);
+    web_record_stream_verdict(out, &verdict->item);
+    fmt_stream_word(out, "joint_part", assay_part_name(verdict->part));
+    put_doubt(out, "stale_source", verdict->stale_source);
+    fmt_stream_ids(out, "cites", ASSAY_ID_SOURCE, id_at, verdict->cites,
+                   verdict->cite_count);
+    put_replies(out, "endorsements", &verdict->endorsements);
+    put_replies(out, "challenges", &verdict->challenges);
+    put_witnesses(out, &verdict->item);
+    fmt_stream_id(out, "other_history", ASSAY_ID_VERDICT,
+                  verdict->other_history != NULL
+                      ? verdict->other_history->item.id.hash
+                      : NULL);
+    fmt_stream_end(out);
 }
 
-static json_t *traces_of(struct fmt_doc *doc, const struct store_trace *trace)
+static void put_traces(struct fmt_stream *out, const char *key,
+                       const struct store_trace *trace)
 {
-    json_t *list = fmt_doc_list(doc);
-
+    fmt_stream_list(out, key);
     for (; trace != NULL; trace = trace->next) {
-        json_t *object = fmt_doc_object(doc);
-
-        fmt_doc_put(doc, object, "record", web_record_brief(doc, &trace->item));
-        fmt_doc_put_id(doc, object, "source", ASSAY_ID_SOURCE,
-                       trace->basis->item.id.hash);
-        fmt_doc_put_text(doc, object, "note", trace->note);
-        fmt_doc_add(doc, list, object);
+        fmt_stream_object(out, NULL);
+        web_record_stream_brief(out, "record", &trace->item);
+        fmt_stream_id(out, "source", ASSAY_ID_SOURCE,
+                      trace->basis->item.id.hash);
+        fmt_stream_text(out, "note", trace->note);
+        fmt_stream_end(out);
     }
-    return list;
+    fmt_stream_end(out);
 }
 
-static json_t *source_of(struct fmt_doc *doc,
-                         const struct store_chain_source *source)
+static void put_source(struct fmt_stream *out, const char *key,
+                       const struct store_chain_source *source)
 {
-    json_t *object = fmt_doc_object(doc);
     bool can_read = source->source.stance != (enum assay_stance)0;
 
-    fmt_doc_put(doc, object, "record", web_record_brief(doc, &source->item));
-    put_body(doc, object, fmt_source_fields, &source->source);
-    fmt_doc_put(doc, object, "place",
-                can_read || source->place.capture != NULL
-                    ? place_of(doc, &source->place)
-                    : json_null());
-    fmt_doc_put_bool(doc, object, "is_cited", source->is_cited);
-    fmt_doc_put(doc, object, "traces", traces_of(doc, source->traces));
-    fmt_doc_put(doc, object, "doubt", web_doubt_json(doc, source));
-    put_replies(doc, object, "challenges", &source->challenges);
-    return object;
+    fmt_stream_object(out, key);
+    web_record_stream_brief(out, "record", &source->item);
+    put_body(out, fmt_source_fields, &source->source);
+    if (can_read || source->place.capture != NULL) {
+        put_place(out, "place", &source->place);
+    } else {
+        fmt_stream_null(out, "place");
+    }
+    fmt_stream_bool(out, "is_cited", source->is_cited);
+    put_traces(out, "traces", source->traces);
+    put_doubt(out, "doubt", source);
+    put_replies(out, "challenges", &source->challenges);
+    fmt_stream_end(out);
 }
 
-static json_t *link_of(struct fmt_doc *doc, const struct store_chain_link *link)
+static void put_link(struct fmt_stream *out, const char *key,
+                     const struct store_chain_link *link)
 {
-    json_t *object = fmt_doc_object(doc);
-
-    fmt_doc_put(doc, object, "record", web_record_brief(doc, &link->item));
-    fmt_doc_put_word(doc, object, "relation",
-                     assay_relation_name(link->relation));
-    fmt_doc_put_number(doc, object, "relation_number", link->relation);
-    fmt_doc_put_bool(doc, object, "is_outward", link->is_outward);
-    fmt_doc_put(doc, object, "other", web_record_brief(doc, &link->other));
-    fmt_doc_put_text(doc, object, "other_text", link->other_text);
-    fmt_doc_put_text(doc, object, "note", link->note);
-    return object;
+    fmt_stream_object(out, key);
+    web_record_stream_brief(out, "record", &link->item);
+    fmt_stream_word(out, "relation", assay_relation_name(link->relation));
+    fmt_stream_number(out, "relation_number", link->relation);
+    fmt_stream_bool(out, "is_outward", link->is_outward);
+    web_record_stream_brief(out, "other", &link->other);
+    fmt_stream_text(out, "other_text", link->other_text);
+    fmt_stream_text(out, "note", link->note);
+    fmt_stream_end(out);
 }
 
 /* What a chain has of its own claim and of each joined one. */
-static void put_evidence(struct fmt_doc *doc, json_t *document,
+static void put_evidence(struct fmt_stream *out,
                          const struct store_chain *chain)
 {
-    json_t *verdicts = fmt_doc_list(doc);
-    json_t *sources = fmt_doc_list(doc);
-
-    fmt_doc_put(doc, document, "claim", claim_of(doc, chain));
-    fmt_doc_put_id(doc, document, "replaced_by", ASSAY_ID_CLAIM,
-                   chain->is_replaced ? chain->replaced_by.hash : NULL);
-    fmt_doc_put_bool(doc, document, "is_outdated", chain->is_outdated);
-    fmt_doc_put(doc, document, "standing",
-                web_standing_json(doc, &chain->standing));
+    put_claim(out, "claim", chain);
+    fmt_stream_id(out, "replaced_by", ASSAY_ID_CLAIM,
+                  chain->is_replaced ? chain->replaced_by.hash : NULL);
+    fmt_stream_bool(out, "is_outdated", chain->is_outdated);
+    put_standing(out, "standing", &chain->standing);
+    fmt_stream_list(out, "verdicts");
     for (size_t i = 0; i < chain->verdict_count; i++) {
-        fmt_doc_add(doc, verdicts, verdict_of(doc, &chain->verdicts[i]));
+        put_verdict(out, NULL, &chain->verdicts[i]);
     }
+    fmt_stream_end(out);
+    put_more(out, "verdicts", &chain->verdict_more);
+    fmt_stream_list(out, "sources");
     for (size_t i = 0; i < chain->source_count; i++) {
-        fmt_doc_add(doc, sources, source_of(doc, &chain->sources[i]));
+        put_source(out, NULL, &chain->sources[i]);
     }
-    fmt_doc_put(doc, document, "verdicts", verdicts);
-    put_more(doc, document, "verdicts", &chain->verdict_more);
-    fmt_doc_put(doc, document, "sources", sources);
-    fmt_doc_put_number(doc, document, "sources_total", chain->source_total);
-    put_more(doc, document, "sources", &chain->source_more);
-    put_replies(doc, document, "challenges", &chain->challenges);
+    fmt_stream_end(out);
+    fmt_stream_number(out, "sources_total", chain->source_total);
+    put_more(out, "sources", &chain->source_more);
+    put_replies(out, "challenges", &chain->challenges);
 }
 
-static json_t *origin_of(struct fmt_doc *doc, const struct store_origin *origin)
+static void put_origin(struct fmt_stream *out, const char *key,
+                       const struct store_origin *origin)
 {
-    json_t *object = fmt_doc_object(doc);
-
-    fmt_doc_put_id(doc, object, "source", ASSAY_ID_SOURCE,
-                   origin->source->item.id.hash);
-    fmt_doc_put_ids(doc, object, "resting");
-    for (size_t i = 0; i < origin->resting_count; i++) {
-        fmt_doc_add_id(doc, object, "resting", ASSAY_ID_SOURCE,
-                       origin->resting[i]->item.id.hash);
-    }
-    return object;
+    fmt_stream_object(out, key);
+    fmt_stream_id(out, "source", ASSAY_ID_SOURCE, origin->source->item.id.hash);
+    fmt_stream_ids(out, "resting", ASSAY_ID_SOURCE, resting_id_at, origin,
+                   origin->resting_count);
+    fmt_stream_end(out);
 }
 
-static void put_origins(struct fmt_doc *doc, json_t *document,
-                        const struct store_chain *chain)
+static void put_origins(struct fmt_stream *out, const struct store_chain *chain)
 {
-    json_t *origins = fmt_doc_list(doc);
-    json_t *traced = fmt_doc_list(doc);
-
+    fmt_stream_list(out, "origins");
     for (size_t i = 0; i < chain->origin_count; i++) {
-        fmt_doc_add(doc, origins, origin_of(doc, &chain->origins[i]));
+        put_origin(out, NULL, &chain->origins[i]);
     }
+    fmt_stream_end(out);
+    fmt_stream_list(out, "traced_sources");
     for (size_t i = 0; i < chain->traced_count; i++) {
-        fmt_doc_add(doc, traced, source_of(doc, chain->traced[i]));
+        put_source(out, NULL, chain->traced[i]);
     }
-    fmt_doc_put(doc, document, "origins", origins);
-    fmt_doc_put(doc, document, "traced_sources", traced);
-    fmt_doc_put_bool(doc, document, "has_more_traces", chain->has_more_traces);
+    fmt_stream_end(out);
+    fmt_stream_bool(out, "has_more_traces", chain->has_more_traces);
 }
 
-static json_t *part_of(struct fmt_doc *doc, const struct store_chain *part)
+static void put_part(struct fmt_stream *out, const char *key,
+                     const struct store_chain *part)
 {
-    json_t *object = fmt_doc_object(doc);
-    json_t *verdicts = fmt_doc_list(doc);
-
+    fmt_stream_object(out, key);
+    put_claim(out, "claim", part);
+    fmt_stream_word(out, "check_state",
+                    store_state_name(store_state_of(part, part)));
+    put_joint(out, "joint_standing", store_state_joint(part));
+    fmt_stream_list(out, "verdicts");
     for (size_t at = 0; at <= part->joined_count; at++) {
         const struct store_chain *chain = store_chain_at(part, at);
 
         for (size_t i = 0; i < chain->verdict_count; i++) {
             if (store_state_shares_ratings(part, chain) &&
                 web_verdict_counts(&chain->verdicts[i])) {
-                fmt_doc_add(doc, verdicts,
-                            verdict_of(doc, &chain->verdicts[i]));
+                put_verdict(out, NULL, &chain->verdicts[i]);
             }
         }
     }
-    fmt_doc_put(doc, object, "claim", claim_of(doc, part));
-    fmt_doc_put_word(doc, object, "check_state",
-                     store_state_name(store_state_of(part, part)));
-    fmt_doc_put(doc, object, "joint_standing",
-                web_joint_json(doc, store_state_joint(part)));
-    fmt_doc_put(doc, object, "verdicts", verdicts);
-    return object;
+    fmt_stream_end(out);
+    fmt_stream_end(out);
 }
 
-static void put_parts(struct fmt_doc *doc, json_t *document,
-                      const struct store_chain *chain)
+static void put_parts(struct fmt_stream *out, const struct store_chain *chain)
 {
-    json_t *parts = fmt_doc_list(doc);
-
+    fmt_stream_list(out, "parts");
     for (size_t i = 0; i < chain->part_count; i++) {
-        fmt_doc_add(doc, parts, part_of(doc, chain->parts[i]));
+        put_part(out, NULL, chain->parts[i]);
     }
-    fmt_doc_put(doc, document, "parts", parts);
-    fmt_doc_put_bool(doc, document, "has_more_parts", chain->has_more_parts);
+    fmt_stream_end(out);
+    fmt_stream_bool(out, "has_more_parts", chain->has_more_parts);
 }
 
-static void put_lists(struct fmt_doc *doc, json_t *document,
+static void put_lists(struct fmt_stream *out, const struct store_chain *chain)
+{
+    fmt_stream_list(out, "links");
+    for (size_t i = 0; i < chain->link_count; i++) {
+        put_link(out, NULL, &chain->links[i]);
+    }
+    fmt_stream_end(out);
+    put_more(out, "links", &chain->link_more);
+    fmt_stream_list(out, "joined");
+    for (size_t i = 0; i < chain->joined_count; i++) {
+        fmt_stream_object(out, NULL);
+        put_evidence(out, &chain->joined[i]);
+        fmt_stream_end(out);
+    }
+    fmt_stream_end(out);
+    fmt_stream_ids(out, "missing", ASSAY_ID_RECORD, id_at, chain->missing,
+                   chain->missing_count);
+}
+
+static void put_chain(struct fmt_stream *out, const char *key,
                       const struct store_chain *chain)
 {
-    json_t *links = fmt_doc_list(doc);
-    json_t *joined = fmt_doc_list(doc);
-
-    for (size_t i = 0; i < chain->link_count; i++) {
-        fmt_doc_add(doc, links, link_of(doc, &chain->links[i]));
+    fmt_stream_object(out, key);
+    fmt_stream_word(out, "format", FORMAT);
+    if (chain->as_of_s == STORE_NOW) {
+        fmt_stream_null(out, "as_of");
+    } else {
+        fmt_stream_time(out, "as_of", chain->as_of_s);
     }
-    for (size_t i = 0; i < chain->joined_count; i++) {
-        json_t *object = fmt_doc_object(doc);
-
-        put_evidence(doc, object, &chain->joined[i]);
-        fmt_doc_add(doc, joined, object);
+    put_evidence(out, chain);
+    if (chain->has_too_many_joined) {
+        fmt_stream_null(out, "joint_standing");
+    } else {
+        put_joint(out, "joint_standing", &chain->joint);
     }
-    fmt_doc_put(doc, document, "links", links);
-    put_more(doc, document, "links", &chain->link_more);
-    fmt_doc_put(doc, document, "joined", joined);
-    fmt_doc_put_ids(doc, document, "missing");
-    for (size_t i = 0; i < chain->missing_count; i++) {
-        fmt_doc_add_id(doc, document, "missing", ASSAY_ID_RECORD,
-                       chain->missing[i].hash);
-    }
-}
-
-json_t *web_witness_json(struct fmt_doc *doc,
-                         const struct assay_witness *witness)
-{
-    json_t *object = fmt_doc_object(doc);
-
-    fmt_doc_put_word(doc, object, "state",
-                     assay_witness_state_name(witness->state));
-    fmt_doc_put_id(doc, object, "team", ASSAY_ID_TEAM,
-                   witness->has_team ? witness->team.hash : NULL);
-    fmt_doc_put_text(doc, object, "name", witness->name);
-    fmt_doc_put_id(doc, object, "node", ASSAY_ID_NODE, witness->node.bytes);
-    fmt_doc_put_time(doc, object, "time", witness->time_s);
-    return object;
+    fmt_stream_word(out, "check_state",
+                    store_state_name(store_state_of(chain, chain)));
+    put_lists(out, chain);
+    put_parts(out, chain);
+    put_origins(out, chain);
+    fmt_stream_end(out);
 }
 
 json_t *web_standing_json(struct fmt_doc *doc,
                           const struct assay_standing_result *standing)
 {
-    json_t *object = fmt_doc_object(doc);
+    struct fmt_stream out = {.doc = doc};
 
-    fmt_doc_put_word(doc, object, "name",
-                     assay_standing_name(standing->standing));
-    fmt_doc_put_number(doc, object, "current_count", standing->current_count);
-    fmt_doc_put_number(doc, object, "team_count", standing->team_count);
-    fmt_doc_put_bool(doc, object, "is_unsettled", standing->is_unsettled);
-    return object;
-}
-
-json_t *web_joint_json(struct fmt_doc *doc, const struct assay_joint *joint)
-{
-    json_t *object = fmt_doc_object(doc);
-    json_t *ratings = fmt_doc_object(doc);
-
-    fmt_doc_put_word(doc, object, "name", assay_standing_name(joint->standing));
-    fmt_doc_put_number(doc, object, "check_count", joint->check_count);
-    fmt_doc_put_number(doc, object, "team_count", joint->team_count);
-    fmt_doc_put_number(doc, object, "repeat_count", joint->repeat_count);
-    fmt_doc_put_number(doc, object, "stale_count", joint->stale_count);
-    for (int i = 1; i <= ASSAY_RATING_COUNT; i++) {
-        if (joint->ratings[i] > 0) {
-            fmt_doc_put_number(doc, ratings,
-                               assay_rating_name((enum assay_rating)i),
-                               joint->ratings[i]);
-        }
-    }
-    fmt_doc_put(doc, object, "ratings", ratings);
-    return object;
+    put_standing(&out, NULL, standing);
+    return out.tree;
 }
 
 json_t *web_chain_json(struct fmt_doc *doc, const struct store_chain *chain)
 {
-    json_t *document = fmt_doc_begin(doc, FORMAT);
+    struct fmt_stream out = {.doc = doc};
 
-    if (chain->as_of_s == STORE_NOW) {
-        fmt_doc_put_null(doc, document, "as_of");
-    } else {
-        fmt_doc_put_time(doc, document, "as_of", chain->as_of_s);
-    }
-    put_evidence(doc, document, chain);
-    fmt_doc_put(doc, document, "joint_standing",
-                chain->has_too_many_joined
-                    ? json_null()
-                    : web_joint_json(doc, &chain->joint));
-    fmt_doc_put_word(doc, document, "check_state",
-                     store_state_name(store_state_of(chain, chain)));
-    put_lists(doc, document, chain);
-    put_parts(doc, document, chain);
-    put_origins(doc, document, chain);
-    return document;
+    put_chain(&out, NULL, chain);
+    return out.tree;
+}
+
+void web_chain_dump(const struct store_chain *chain, struct assay_buffer *text)
+{
+    put_chain(&(struct fmt_stream){.text = text}, NULL, chain);
+    assay_buffer_add_byte(text, '\n');
 }
 
 enum assay_err web_chain_write(const struct store_chain *chain, FILE *out)
@@ -514,20 +536,28 @@ enum assay_err web_chain_write(const struct store_chain *chain, FILE *out)
     return fmt_doc_write(&doc, web_chain_json(&doc, chain), out);
 }
 
+json_t *web_joint_json(struct fmt_doc *doc, const struct assay_joint *joint)
+{
+    struct fmt_stream out = {.doc = doc};
+
+    put_joint(&out, NULL, joint);
+    return out.tree;
+}
+
+json_t *web_witness_json(struct fmt_doc *doc,
+                         const struct assay_witness *witness)
+{
+    struct fmt_stream out = {.doc = doc};
+
+    put_witness(&out, NULL, witness);
+    return out.tree;
+}
+
 json_t *web_doubt_json(struct fmt_doc *doc,
                        const struct store_chain_source *source)
 {
-    if (source == NULL || source->doubt == STORE_DOUBT_NONE) {
-        return json_null();
-    }
-    json_t *object = fmt_doc_object(doc);
+    struct fmt_stream out = {.doc = doc};
 
-    fmt_doc_put_id(doc, object, "source", ASSAY_ID_SOURCE,
-                   source->item.id.hash);
-    fmt_doc_put_word(doc, object, "cause", store_doubt_name(source->doubt));
-    fmt_doc_put_id(doc, object, "by",
-                   source->doubt == STORE_DOUBT_QUOTE_GONE ? ASSAY_ID_CAPTURE
-                                                           : ASSAY_ID_RECORD,
-                   source->doubt_by.hash);
-    return object;
+    put_doubt(&out, NULL, source);
+    return out.tree;
 }

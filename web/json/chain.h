@@ -7,6 +7,7 @@
 #define ASSAY_WEB_JSON_CHAIN_H
 
 #include "formats/text/json_writer.h"
+#include "protocol/buffer.h"
 #include "store/chain/chain.h"
 
 /* The object that says where a claim stands. */
@@ -15,6 +16,9 @@ json_t *web_standing_json(struct fmt_doc *doc,
 
 /* The document. */
 json_t *web_chain_json(struct fmt_doc *doc, const struct store_chain *chain);
+
+/* Adds the document as fmt_json_dump would in its compact style. */
+void web_chain_dump(const struct store_chain *chain, struct assay_buffer *text);
 
 /* Writes the document. ASSAY_E_NOMEM, ASSAY_E_IO. */
 ASSAY_MUST_CHECK

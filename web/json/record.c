@@ -14,67 +14,69 @@ static enum assay_id_type grant_type(const struct assay_authority *authority)
                : ASSAY_ID_RECORD;
 }
 
-static json_t *speaker_of(struct fmt_doc *doc, const struct store_item *item)
+static void put_speaker(struct fmt_stream *out, const char *key,
+                        const struct store_item *item)
 {
     const struct assay_authority *by = item->validity.authority;
-    json_t *object;
 
     if (by == NULL) {
-        return json_null();
+        fmt_stream_null(out, key);
+        return;
     }
-    object = fmt_doc_object(doc);
-    fmt_doc_put_id(doc, object, "team", ASSAY_ID_TEAM, by->team.hash);
-    fmt_doc_put_text(doc, object, "team_name", item->team_name);
-    fmt_doc_put_text(doc, object, "member_name", item->member_name);
-    fmt_doc_put_word(doc, object, "role", assay_role_name(by->role));
-    fmt_doc_put_bool(doc, object, "is_root", by->is_root);
-    fmt_doc_put_id(doc, object, "grant", grant_type(by), by->grant.hash);
-    fmt_doc_put_bool(doc, object, "has_root_fork", by->has_root_fork);
-    return object;
+    fmt_stream_object(out, key);
+    fmt_stream_id(out, "team", ASSAY_ID_TEAM, by->team.hash);
+    fmt_stream_text(out, "team_name", item->team_name);
+    fmt_stream_text(out, "member_name", item->member_name);
+    fmt_stream_word(out, "role", assay_role_name(by->role));
+    fmt_stream_bool(out, "is_root", by->is_root);
+    fmt_stream_id(out, "grant", grant_type(by), by->grant.hash);
+    fmt_stream_bool(out, "has_root_fork", by->has_root_fork);
+    fmt_stream_end(out);
 }
 
-static json_t *retraction_of(struct fmt_doc *doc, const struct store_item *item)
+static void put_retraction(struct fmt_stream *out, const char *key,
+                           const struct store_item *item)
 {
-    json_t *object;
-
     if (!item->is_retracted) {
-        return json_null();
+        fmt_stream_null(out, key);
+        return;
     }
-    object = fmt_doc_object(doc);
-    fmt_doc_put_id(doc, object, "by", ASSAY_ID_RECORD, item->retracted_by.hash);
-    fmt_doc_put_time(doc, object, "at", item->retracted_s);
-    fmt_doc_put_text(doc, object, "reason", item->retract_reason);
-    return object;
+    fmt_stream_object(out, key);
+    fmt_stream_id(out, "by", ASSAY_ID_RECORD, item->retracted_by.hash);
+    fmt_stream_time(out, "at", item->retracted_s);
+    fmt_stream_text(out, "reason", item->retract_reason);
+    fmt_stream_end(out);
 }
 
-static json_t *erasure_of(struct fmt_doc *doc, const struct store_item *item)
+static void put_erasure(struct fmt_stream *out, const char *key,
+                        const struct store_item *item)
 {
     const struct store_erasure *erasure = &item->erasure;
-    json_t *object;
 
     if (item->body != STORE_BODY_ERASED) {
-        return json_null();
+        fmt_stream_null(out, key);
+        return;
     }
-    object = fmt_doc_object(doc);
-    fmt_doc_put_id(doc, object, "by", ASSAY_ID_RECORD,
-                   erasure->has_by ? erasure->by.hash : NULL);
-    fmt_doc_put_time(doc, object, "at", erasure->at_s);
-    fmt_doc_put_text(doc, object, "reason", erasure->reason);
-    return object;
+    fmt_stream_object(out, key);
+    fmt_stream_id(out, "by", ASSAY_ID_RECORD,
+                  erasure->has_by ? erasure->by.hash : NULL);
+    fmt_stream_time(out, "at", erasure->at_s);
+    fmt_stream_text(out, "reason", erasure->reason);
+    fmt_stream_end(out);
 }
 
-static json_t *review_of(struct fmt_doc *doc, const struct assay_review *review)
+static void put_review(struct fmt_stream *out, const char *key,
+                       const struct assay_review *review)
 {
-    json_t *object;
-
     if (!review->is_open) {
-        return json_null();
+        fmt_stream_null(out, key);
+        return;
     }
-    object = fmt_doc_object(doc);
-    fmt_doc_put_id(doc, object, "by", ASSAY_ID_RECORD, review->mark.hash);
-    fmt_doc_put_time(doc, object, "at", review->time_s);
-    fmt_doc_put_text(doc, object, "reason", review->reason);
-    return object;
+    fmt_stream_object(out, key);
+    fmt_stream_id(out, "by", ASSAY_ID_RECORD, review->mark.hash);
+    fmt_stream_time(out, "at", review->time_s);
+    fmt_stream_text(out, "reason", review->reason);
+    fmt_stream_end(out);
 }
 
 /* For programs: stable. */
@@ -106,108 +108,114 @@ static const char *signature_name(enum store_signature_state state)
     return "bad";
 }
 
-static json_t *state_of(struct fmt_doc *doc, const struct store_item *item)
+static void put_state(struct fmt_stream *out, const char *key,
+                      const struct store_item *item)
 {
     const struct assay_validity_result *validity = &item->validity;
     bool is_cut = validity->state == ASSAY_CUT_BY_REVOKE ||
                   validity->state == ASSAY_CUT_BY_ROTATE;
-    json_t *state = fmt_doc_object(doc);
-
-    fmt_doc_put_bool(doc, state, "stands", validity->state == ASSAY_STANDS);
-    fmt_doc_put_word(doc, state, "validity",
-                     assay_validity_name(validity->state));
-    fmt_doc_put_id(doc, state, "cut_by", ASSAY_ID_RECORD,
-                   is_cut ? validity->cut_by.hash : NULL);
-    fmt_doc_put_word(doc, state, "signature", signature_name(item->signature));
-    fmt_doc_put_word(doc, state, "body", body_name(item->body));
-    fmt_doc_put_word(doc, state, "malformed_rule", item->malformed_rule);
-    fmt_doc_put(doc, state, "retraction", retraction_of(doc, item));
-    fmt_doc_put(doc, state, "erasure", erasure_of(doc, item));
-    fmt_doc_put(doc, state, "review", review_of(doc, &item->review));
-    fmt_doc_put_bool(doc, state, "is_log_forked", item->is_log_forked);
-    fmt_doc_put_bool(doc, state, "is_dated_ahead", item->is_dated_ahead);
-    fmt_doc_put_bool(doc, state, "is_waiting", item->is_waiting);
-    return state;
+    fmt_stream_object(out, key);
+    fmt_stream_bool(out, "stands", validity->state == ASSAY_STANDS);
+    fmt_stream_word(out, "validity", assay_validity_name(validity->state));
+    fmt_stream_id(out, "cut_by", ASSAY_ID_RECORD,
+                  is_cut ? validity->cut_by.hash : NULL);
+    fmt_stream_word(out, "signature", signature_name(item->signature));
+    fmt_stream_word(out, "body", body_name(item->body));
+    fmt_stream_word(out, "malformed_rule", item->malformed_rule);
+    put_retraction(out, "retraction", item);
+    put_erasure(out, "erasure", item);
+    put_review(out, "review", &item->review);
+    fmt_stream_bool(out, "is_log_forked", item->is_log_forked);
+    fmt_stream_bool(out, "is_dated_ahead", item->is_dated_ahead);
+    fmt_stream_bool(out, "is_waiting", item->is_waiting);
+    fmt_stream_end(out);
 }
 
 /* What the signed payload and this ledger say of a held record. */
-static void put_held(struct fmt_doc *doc, json_t *object,
-                     const struct store_item *item)
+static void put_held(struct fmt_stream *out, const struct store_item *item)
 {
     const struct store_row *row = item->row;
     const struct assay_payload *payload = &row->record.payload;
     const struct assay_id *log = assay_record_log(&row->record);
     bool begins_log = assay_id_equal(log, &item->id);
 
-    fmt_doc_put_word(doc, object, "kind", assay_kind_name(payload->kind));
-    fmt_doc_put_number(doc, object, "kind_number", payload->kind);
-    fmt_doc_put_time(doc, object, "time", payload->time_s);
-    fmt_doc_put_time(doc, object, "received", row->received_s);
-    fmt_doc_put_number(doc, object, "lsn", row->lsn);
-    fmt_doc_put_id(doc, object, "key", ASSAY_ID_KEY, row->record.key.bytes);
-    fmt_doc_put_id(doc, object, "log",
-                   begins_log ? assay_id_type_of_kind(payload->kind)
-                              : grant_type(item->validity.authority),
-                   log->hash);
-    fmt_doc_put_number(doc, object, "seq", payload->seq);
-    fmt_doc_put(doc, object, "speaker", speaker_of(doc, item));
-    fmt_doc_put(doc, object, "state", state_of(doc, item));
+    fmt_stream_word(out, "kind", assay_kind_name(payload->kind));
+    fmt_stream_number(out, "kind_number", payload->kind);
+    fmt_stream_time(out, "time", payload->time_s);
+    fmt_stream_time(out, "received", row->received_s);
+    fmt_stream_number(out, "lsn", row->lsn);
+    fmt_stream_id(out, "key", ASSAY_ID_KEY, row->record.key.bytes);
+    fmt_stream_id(out, "log",
+                  begins_log ? assay_id_type_of_kind(payload->kind)
+                             : grant_type(item->validity.authority),
+                  log->hash);
+    fmt_stream_number(out, "seq", payload->seq);
+    put_speaker(out, "speaker", item);
+    put_state(out, "state", item);
 }
 
-static void put_brief(struct fmt_doc *doc, json_t *object,
-                      const struct store_item *item)
+static void put_brief(struct fmt_stream *out, const struct store_item *item)
 {
     enum assay_id_type type = ASSAY_ID_RECORD;
 
     if (item->is_held) {
         type = assay_id_type_of_kind(item->row->record.payload.kind);
     }
-    fmt_doc_put_id(doc, object, "id", type, item->id.hash);
-    fmt_doc_put_bool(doc, object, "is_held", item->is_held);
+    fmt_stream_id(out, "id", type, item->id.hash);
+    fmt_stream_bool(out, "is_held", item->is_held);
     if (item->is_held) {
-        put_held(doc, object, item);
+        put_held(out, item);
     }
 }
 
-json_t *web_record_brief(struct fmt_doc *doc, const struct store_item *item)
+void web_record_stream_brief(struct fmt_stream *out, const char *key,
+                             const struct store_item *item)
 {
-    json_t *object = fmt_doc_object(doc);
-
-    put_brief(doc, object, item);
-    return object;
+    fmt_stream_object(out, key);
+    put_brief(out, item);
+    fmt_stream_end(out);
 }
 
-static json_t *basis_of(struct fmt_doc *doc, const struct store_item *item)
+static void put_basis(struct fmt_stream *out, const char *key,
+                      const struct store_item *item)
 {
     const struct assay_basis *basis = &item->basis;
     const bool is_held = basis->state != ASSAY_BASIS_UNKNOWN;
 
     if (basis->state == ASSAY_BASIS_NONE) {
-        return json_null();
+        fmt_stream_null(out, key);
+        return;
     }
-    json_t *object = fmt_doc_object(doc);
-    fmt_doc_put_id(doc, object, "id",
-                   is_held ? ASSAY_ID_VERDICT : ASSAY_ID_RECORD,
-                   basis->id.hash);
-    fmt_doc_put_id(doc, object, "team", ASSAY_ID_TEAM,
-                   is_held ? basis->team.hash : NULL);
-    fmt_doc_put_text(doc, object, "team_name", item->basis_team_name);
-    fmt_doc_put_word(doc, object, "state", assay_basis_name(basis->state));
-    fmt_doc_put_bool(doc, object, "is_repeat", basis->is_repeat);
-    fmt_doc_put_bool(doc, object, "is_stale", basis->is_stale);
-    return object;
+    fmt_stream_object(out, key);
+    fmt_stream_id(out, "id", is_held ? ASSAY_ID_VERDICT : ASSAY_ID_RECORD,
+                  basis->id.hash);
+    fmt_stream_id(out, "team", ASSAY_ID_TEAM,
+                  is_held ? basis->team.hash : NULL);
+    fmt_stream_text(out, "team_name", item->basis_team_name);
+    fmt_stream_word(out, "state", assay_basis_name(basis->state));
+    fmt_stream_bool(out, "is_repeat", basis->is_repeat);
+    fmt_stream_bool(out, "is_stale", basis->is_stale);
+    fmt_stream_end(out);
 }
 
-void web_record_put_verdict(struct fmt_doc *doc, json_t *object,
-                            const struct store_item *item)
+void web_record_stream_verdict(struct fmt_stream *out,
+                               const struct store_item *item)
 {
     if (item->publication.was_public) {
-        fmt_doc_put_time(doc, object, "public_since", item->publication.time_s);
+        fmt_stream_time(out, "public_since", item->publication.time_s);
     } else {
-        fmt_doc_put_null(doc, object, "public_since");
+        fmt_stream_null(out, "public_since");
     }
-    fmt_doc_put_text(doc, object, "word", item->word);
-    fmt_doc_put(doc, object, "rests_on", basis_of(doc, item));
+    fmt_stream_text(out, "word", item->word);
+    put_basis(out, "rests_on", item);
+}
+
+json_t *web_record_brief(struct fmt_doc *doc, const struct store_item *item)
+{
+    struct fmt_stream out = {.doc = doc};
+
+    web_record_stream_brief(&out, NULL, item);
+    return out.tree;
 }
 
 static enum assay_id_type type_of(struct store_view *view,
@@ -358,9 +366,10 @@ void web_record_put_whole(struct fmt_doc *doc, json_t *object,
                           const struct store_item *item)
 {
     const struct assay_record *record = &item->row->record;
+    struct fmt_stream out = fmt_stream_into(doc, object);
 
-    put_brief(doc, object, item);
-    web_record_put_verdict(doc, object, item);
+    put_brief(&out, item);
+    web_record_stream_verdict(&out, item);
     put_names(doc, object, view, &record->payload);
     fmt_doc_put_hash(doc, object, "body_hash", record->payload.body_hash);
     fmt_doc_put(doc, object, "grant",

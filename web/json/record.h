@@ -6,12 +6,14 @@
 #ifndef ASSAY_WEB_JSON_RECORD_H
 #define ASSAY_WEB_JSON_RECORD_H
 
-#include "formats/text/json_writer.h"
+#include "formats/text/json_stream.h"
 #include "store/chain/chain.h"
 
 /* A record in brief: what it is, who signed it, and what was found out about
  * it. Its id alone where it is not held. */
 json_t *web_record_brief(struct fmt_doc *doc, const struct store_item *item);
+void web_record_stream_brief(struct fmt_stream *out, const char *key,
+                             const struct store_item *item);
 
 /* Puts the members of a whole, held record into object: those of the brief
  * one, what it builds on, and what it says. */
@@ -20,8 +22,8 @@ void web_record_put_whole(struct fmt_doc *doc, json_t *object,
                           const struct store_item *item);
 
 /* Puts word and rests_on, which are null unless the record is a verdict. */
-void web_record_put_verdict(struct fmt_doc *doc, json_t *object,
-                            const struct store_item *item);
+void web_record_stream_verdict(struct fmt_stream *out,
+                               const struct store_item *item);
 
 /* Puts the id of a record with the prefix that it has, where it is held. */
 void web_record_put_id(struct fmt_doc *doc, json_t *object, const char *key,

@@ -1,11 +1,26 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "web/json/chain.h"
 
+#include "formats/text/json_dump.h"
 #include "sample_chain.h"
 #include "testing.h"
 
 #include <jansson.h>
 #include <stdlib.h>
+
+static void assert_text_equals_tree(const struct store_chain *chain,
+                                    json_t *tree)
+{
+    struct assay_buffer expected = {0};
+    struct assay_buffer text = {0};
+
+    fmt_json_dump(tree, FMT_JSON_COMPACT, &expected);
+    web_chain_dump(chain, &text);
+    assert_int_equal(text.len, expected.len);
+    assert_memory_equal(text.data, expected.data, text.len);
+    assay_buffer_clear(&expected);
+    assay_buffer_clear(&text);
+}
 
 static json_t *parse(const struct store_chain *chain)
 {
@@ -13,6 +28,7 @@ static json_t *parse(const struct store_chain *chain)
     json_t *document = json_loads(text, JSON_REJECT_DUPLICATES, NULL);
 
     assert_non_null(document);
+    assert_text_equals_tree(chain, document);
     free(text);
     return document;
 }
