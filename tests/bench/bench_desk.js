@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// For bench_night.py: prints the milliseconds that the desk's screens wait for.
+// For bench_night.py: reads names of the desk's screens, one in a line, and
+// prints the milliseconds that each waits for.
 //
-//   bench_desk.js ADDRESS KEY_FILE
+//   bench_desk.js ADDRESS KEY_FILE CLAIM
 import { createPrivateKey, createPublicKey, sign } from "node:crypto";
 import { readFileSync } from "node:fs";
+import { createInterface } from "node:readline";
 
 import { connect } from "../../web/assets/desk/core/index.js";
 
 const PKCS8 = Buffer.from("302e020100300506032b657004220420", "hex");
-const [address, file] = process.argv.slice(2);
+const [address, file, claim] = process.argv.slice(2);
 
 // A key file without a passphrase ends with the seed.
 const key = createPrivateKey({
@@ -29,19 +31,16 @@ const desk = await node.login(signer, grant);
 
 const screens = {
   Today: () => desk.overview({ wholeImports: true }),
+  inbox: () => desk.inbox(),
   "All work": () => desk.work({}),
   "All work, waiting": () => desk.work({ state: "waiting" }),
+  "All work, archive": () => desk.work({ until: 1.6e9 }),
+  "page of a check": () => desk.chain(claim),
   "news of other desks": () => desk.news(),
   matches: () => desk.matches(),
 };
-const figures = {};
-for (const [name, load] of Object.entries(screens)) {
-  const times = [];
-  for (let count = 0; count < 3; count++) {
-    const began = performance.now();
-    const isKnown = await load().then(() => true, () => false);
-    times.push(isKnown ? performance.now() - began : 0);
-  }
-  figures[name] = times.sort((a, b) => a - b)[1];
+for await (const name of createInterface({ input: process.stdin })) {
+  const began = performance.now();
+  const isKnown = await screens[name]().then(() => true, () => false);
+  console.log(isKnown ? performance.now() - began : 0);
 }
-console.log(JSON.stringify(figures));

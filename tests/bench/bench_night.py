@@ -28,6 +28,13 @@ import urllib.parse
 
 URL = "https://room.example/"
 WRITE_PAUSE_S = 0.2
+# The builds take turns after each figure of these steps, and the median counts.
+ALTERNATING_STEPS = "desk", "commands"
+ROUNDS = 15
+# No screen of the desk looks further back.
+DAY_CLAIMS = 200
+SCREENS = ("Today", "inbox", "All work", "All work, waiting", "All work, archive",
+           "page of a check", "news of other desks", "matches")
 LOAD = """
 local paths, count = {}, 0
 for line in io.lines("%s") do paths[#paths + 1] = line end
@@ -80,15 +87,18 @@ class Night:
         """Each build begins with its files in the system's cache."""
         subprocess.run(["cat", *self.ledger.glob("db/data*"), *self.ledger.glob("search/*.db")],
                        check=True, stdout=subprocess.DEVNULL)
-        return dict(getattr(self, step)())
+        yield from getattr(self, step)()
 
     def sentence(self):
         first, second = self.chance.choices(self.claims, k=2)
         return " ".join(first[:len(first) // 2] + second[len(second) // 2:])[:900]
 
-    def add_claim(self):
-        return self.run("--as", "d0", "claim", "add", "--text", self.sentence(),
+    def add_claim(self, text=None):
+        return self.run("--as", "d0", "claim", "add", f"--text={text or self.sentence()}",
                         "--url", f"https://post.example/{time.time()}")
+
+    def add_verdict(self, claim):
+        self.run("--as", "d0", "verdict", "add", claim, "--rating", "false", "--rationale", "No.")
 
     def import_archive(self, desk, count):
         chance, sheet = self.chance, self.folder / "sheet.csv"
@@ -145,26 +155,49 @@ class Night:
                 yield f"{path} not cached, ms", 1e3 * statistics.median(
                     seconds_of(get, address, f"{path}?{n}") for n in range(9))
 
+    def posts(self, count):
+        """The same for both builds, whatever the steps before have written."""
+        return [post[:300] for post in random.Random(3).sample(texts_in(self.options.posts), count)]
+
     def desk(self):
-        """A screen that the build lacks counts as 0."""
-        team = re.search(r"team1\w+", self.run("--json", "show", self.add_claim()))[0]
+        """The newest claims are real posts. Few have a match, which is that screen's
+        bad case. Each round follows a write. A screen that the build lacks counts as 0."""
+        posts = self.posts(DAY_CLAIMS + ROUNDS)
+        for post in posts[:DAY_CLAIMS]:
+            claim = self.add_claim(post)
+            self.add_verdict(claim)
+        team = re.search(r"team1\w+", self.run("--json", "show", claim))[0]
         with self.node() as (address, _):
             self.run("desk", "--team", team, "--no-browser")
-            done = subprocess.run(
-                ["node", pathlib.Path(__file__).with_name("bench_desk.js"), address,
-                 self.ledger / "keys/d0.key"], check=True, stdout=subprocess.PIPE)
-        for name, figure in json.loads(done.stdout).items():
-            yield f"the desk's {name}, ms", figure
+            with subprocess.Popen(
+                    ["node", pathlib.Path(__file__).with_name("bench_desk.js"), address,
+                     self.ledger / "keys/d0.key", claim],
+                    stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as app:
+
+                def load(screen):
+                    print(screen, file=app.stdin, flush=True)
+                    return float(app.stdout.readline())
+
+                yield "the desk's first matches, ms", load("matches")
+                for post in posts[DAY_CLAIMS:]:
+                    self.add_verdict(self.add_claim(post))
+                    for screen in SCREENS:
+                        yield f"the desk's {screen}, ms", load(screen)
 
     def commands(self):
-        yield "list waiting, ms", 1e3 * statistics.median(
-            seconds_of(self.run, "--as", "d0", "list", "waiting") for _ in range(3))
-        for name, words in (("a search", ("search", "photograph shows")),
-                            ("similar", ("similar", texts_in(self.options.posts)[3]))):
-            yield f"{name}, ms", 1e3 * statistics.median(
-                seconds_of(self.run, *words) for _ in range(9))
-        yield "add a claim, ms", 1e3 * statistics.median(
-            seconds_of(self.add_claim) for _ in range(9))
+        with self.node():
+            for post in self.posts(ROUNDS):
+                began = time.perf_counter()
+                claim = self.add_claim(post)
+                yield "add a claim, ms", 1e3 * (time.perf_counter() - began)
+                yield "add a verdict, ms", 1e3 * seconds_of(self.add_verdict, claim)
+                for name, *words in (("chain", "chain", claim), ("status", "status"),
+                                     ("list waiting", "--as", "d0", "list", "waiting"),
+                                     ("a search", "search", "photograph shows"),
+                                     ("similar", "similar", "--", post)):
+                    yield f"{name}, ms", 1e3 * seconds_of(self.run, *words)
+
+    def erase(self):
         claim = json.loads(self.run("--json", "search", "video"))["hits"][0]["id"]
         with self.writing() as times:
             erasing = seconds_of(self.run, "erase", claim, "--all", "--reason", "Asked")
@@ -180,7 +213,7 @@ class Night:
         claim = self.add_claim()
         os.sync()
         yield "site after one claim, s", seconds_of(self.run, *words)
-        self.run("--as", "d0", "verdict", "add", claim, "--rating", "false", "--rationale", "No.")
+        self.add_verdict(claim)
         yield "site after its verdict, s", seconds_of(self.run, *words)
 
     @contextlib.contextmanager
@@ -318,9 +351,21 @@ def figures_of(*loads):
     return [float(each) for each in lines[0]]
 
 
+def medians_of(step, nights):
+    """Each night's figures by their names."""
+    runs = [night.measure(step) for night in nights]
+    if step in ALTERNATING_STEPS:
+        runs = zip(*zip(*runs, strict=True))
+    for run in runs:
+        figures = {}
+        for name, figure in run:
+            figures.setdefault(name, []).append(figure)
+        yield {name: statistics.median(each) for name, each in figures.items()}
+
+
 def main():
-    steps = ["index", "lists", "desk", "commands", "site", "room", "pages", "sync",
-             "comeback", "archive"]
+    steps = ["index", "lists", "desk", "commands", "erase", "site", "room", "pages",
+             "sync", "comeback", "archive"]
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("old", type=pathlib.Path, help="the folder of an optimised build")
     parser.add_argument("new", type=pathlib.Path, help="the same")
@@ -345,7 +390,7 @@ def main():
             shutil.copytree(old.ledger, new.ledger)
         print(f"{f'{options.checks:,} checks':40} {'old':>10} {'new':>10} {'new/old':>8}")
         for step in options.steps:
-            before, after = (night.measure(step) for night in (old, new))
+            before, after = medians_of(step, (old, new))
             for name, figure in before.items():
                 print(f"{name:40} {figure:10.2f} {after[name]:10.2f} "
                       f"{after[name] / figure if figure else 0:8.3f}", flush=True)
