@@ -97,8 +97,8 @@ const struct node_job node_jobs[] = {
      .run = node_notices_run,
      .finish = node_notices_finish},
 
-    /* The first run is over before peers can ask for erased files. Writers wait
-     * during a wipe, and any followed team can erase: hence the factor. */
+    /* The first run is over before peers can ask for erased files. A wipe reads
+     * the whole file, and any followed team can erase: hence the factor. */
     {.name = "erasures",
      .interval_ms = 1000,
      .pause_factor = 20,

@@ -3,6 +3,8 @@
 
 #include "../process/clock.h"
 #include "store/erasure/tidy.h"
+#include "store/handle.h"
+#include "system/lock.h"
 #include "workflow/website/tidy.h"
 
 void node_tidy_run(struct node_job_run *run)
@@ -10,6 +12,10 @@ void node_tidy_run(struct node_job_run *run)
     struct node_tidy *tidy = run->state;
     const enum store_tidy_mode mode =
         tidy->has_tidied_all ? STORE_TIDY_DUE : STORE_TIDY_ALL;
+    const int folder = store_ledger_dir_fd(run->ledger);
+
+    /* Commands that have erased nothing then leave the work to the node. */
+    (void)system_lock_try(folder, SYSTEM_LOCK_SHARED);
     const enum assay_err store_err =
         store_tidy(run->ledger, mode, node_clock_wall_s());
     const enum assay_err websites_err = website_wipe(run->ledger);
@@ -18,6 +24,7 @@ void node_tidy_run(struct node_job_run *run)
                           ? "another program is reading the ledger"
                           : assay_err_phrase(err);
 
+    system_lock_release(folder);
     if (err == ASSAY_OK) {
         tidy->has_tidied_all = true;
     } else if (err != tidy->logged) {

@@ -10,8 +10,11 @@
 #include "../write/erase_aside.h"
 #include "../write/erase_list.h"
 #include "notes.h"
+#include "system/files.h"
+#include "system/lock.h"
 #include "wipe.h"
 
+#include <fcntl.h>
 #include <inttypes.h>
 #include <time.h>
 #include <unistd.h>
@@ -22,6 +25,10 @@
 /* Most readers end within milliseconds, and writers wait meanwhile. */
 #define READER_WAIT_NS 10000000
 #define READER_WAITS 25
+
+/* A further erasure voids a wipe's first pass. After so many, writers wait for
+ * the whole wipe, so that it ends. */
+#define FIRST_PASSES_MAX 3
 
 static enum assay_err take_some(struct store_batch *batch,
                                 const struct store_erasures *list, size_t *at)
@@ -172,7 +179,9 @@ static enum assay_err wait_for_readers(struct store_batch *batch)
     return ASSAY_E_BUSY;
 }
 
-static enum assay_err wipe(struct store_batch *batch)
+/* begun is NULL, or has had its first pass. */
+static enum assay_err wipe(struct store_batch *batch,
+                           struct store_wiping *begun)
 {
     struct store_erased_counts counts;
     int fd = -1;
@@ -190,7 +199,7 @@ static enum assay_err wipe(struct store_batch *batch)
         err = store_err_from_mdb(mdb_env_get_fd(batch->view.ledger->env, &fd));
     }
     if (err == ASSAY_OK) {
-        err = store_wipe(fd);
+        err = begun != NULL ? store_wipe_last_pass(begun) : store_wipe(fd);
     }
     counts.changed += counts.changed == 0 ? 1 : 0;
     counts.wiped = counts.changed;
@@ -213,40 +222,97 @@ static int file_to_wipe(struct store_view *view)
                : -1;
 }
 
-/* The copy is made before the batch, so that writers need not wait for it. */
-static enum assay_err save_and_wipe(struct store_ledger *ledger, uint64_t now_s)
+struct tidying {
+    struct store_ledger *ledger;
+    uint64_t now_s;
+    struct copy copy;
+    struct store_wiping *wiping;
+    struct store_batch *batch;
+};
+
+/* Opens the database anew first if the wipe will need that. */
+static enum assay_err begin_view(const struct tidying *tidying,
+                                 struct store_view **view_out)
 {
-    struct copy copy = {.changed = UINT64_MAX};
     struct store_batch *batch = NULL;
+    const enum assay_err err =
+        store_batch_begin_wiping(tidying->ledger, tidying->now_s, &batch);
+
+    store_batch_abort(batch);
+    return err == ASSAY_OK
+               ? store_view_begin(tidying->ledger, STORE_NOW, view_out)
+               : err;
+}
+
+/* Does nothing unless a wipe is due. The empty batch keeps writers out while
+ * the state is noted. The view protects that state even if it is a later one.
+ */
+static enum assay_err run_first_pass(struct tidying *tidying,
+                                     struct store_view *view)
+{
+    const int fd = file_to_wipe(view);
+    struct store_batch *batch = NULL;
+
+    if (fd < 0 ||
+        store_batch_try_wiping(view, tidying->now_s, &batch) != ASSAY_OK) {
+        return ASSAY_OK;
+    }
+    const enum assay_err err = store_wipe_new(fd, &tidying->wiping);
+
+    store_batch_abort(batch);
+    return err == ASSAY_OK ? store_wipe_first_pass(tidying->wiping) : err;
+}
+
+/* Does all that writers need not wait for, and tries to begin the batch. */
+static enum assay_err work_ahead(struct tidying *tidying)
+{
     struct store_view *view = NULL;
-    enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
-    const int fd = err == ASSAY_OK ? file_to_wipe(view) : -1;
+    enum assay_err err = begin_view(tidying, &view);
 
     if (err == ASSAY_OK) {
-        err = update_copy(view, &copy);
+        err = update_copy(view, &tidying->copy);
+    }
+    /* The list is saved even if the file can't be wiped. */
+    const enum assay_err wipe_err =
+        err == ASSAY_OK ? run_first_pass(tidying, view) : ASSAY_OK;
+
+    if (err != ASSAY_OK ||
+        store_batch_try_wiping(view, tidying->now_s, &tidying->batch) !=
+            ASSAY_OK) {
+        store_wipe_free(tidying->wiping);
+        tidying->wiping = NULL;
+        err = err == ASSAY_OK ? wipe_err : err;
     }
     store_view_end(view);
-    /* Without a view, which would hold up another program's wipe. */
-    if (fd >= 0) {
-        store_wipe_prepare(fd);
+    return err;
+}
+
+static enum assay_err save_and_wipe(struct store_ledger *ledger, uint64_t now_s)
+{
+    struct tidying tidying = {
+        .ledger = ledger, .now_s = now_s, .copy.changed = UINT64_MAX};
+    enum assay_err err = ASSAY_OK;
+
+    for (int i = 0; err == ASSAY_OK && tidying.batch == NULL; i++) {
+        err = i < FIRST_PASSES_MAX
+                  ? work_ahead(&tidying)
+                  : store_batch_begin_wiping(ledger, now_s, &tidying.batch);
     }
     if (err == ASSAY_OK) {
-        err = store_batch_begin_wiping(ledger, now_s, &batch);
+        err = store_erase_aside_sweep(tidying.batch);
     }
     if (err == ASSAY_OK) {
-        err = store_erase_aside_sweep(batch);
+        err = update_copy(&tidying.batch->view, &tidying.copy);
     }
     if (err == ASSAY_OK) {
-        err = update_copy(&batch->view, &copy);
+        err = store_erasures_save(&tidying.copy.list, ledger->dir_fd);
     }
+    store_erasures_clear(&tidying.copy.list);
     if (err == ASSAY_OK) {
-        err = store_erasures_save(&copy.list, ledger->dir_fd);
+        err = wipe(tidying.batch, tidying.wiping);
     }
-    store_erasures_clear(&copy.list);
-    if (err == ASSAY_OK) {
-        err = wipe(batch);
-    }
-    return store_batch_end(batch, err);
+    store_wipe_free(tidying.wiping);
+    return store_batch_end(tidying.batch, err);
 }
 
 enum assay_err store_tidy(struct store_ledger *ledger,
@@ -266,5 +332,20 @@ enum assay_err store_tidy(struct store_ledger *ledger,
     if (err == ASSAY_OK) {
         err = store_incoming_prune(ledger);
     }
-    return err == ASSAY_OK ? save_and_wipe(ledger, now_s) : err;
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    /* Programs take turns: the view of one would hold up the other's wipe. */
+    const int lock =
+        openat(ledger->dir_fd, STORE_PATH_DATA, O_RDONLY | O_CLOEXEC);
+    const bool has_waited =
+        system_lock_try(lock, SYSTEM_LOCK_EXCLUSIVE) == ASSAY_E_BUSY &&
+        system_lock_wait(lock, SYSTEM_LOCK_EXCLUSIVE) == ASSAY_OK;
+
+    if (!has_waited || store_tidy_is_due(ledger, mode, now_s)) {
+        err = save_and_wipe(ledger, now_s);
+    }
+    system_lock_release(lock);
+    system_files_close(lock);
+    return err;
 }

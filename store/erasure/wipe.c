@@ -17,20 +17,34 @@
 /* Linux may ignore what is asked for beyond this. */
 #define READ_AHEAD ((off_t)128 << 10)
 
-/* What is known of one page of the file. */
+/* A commit syncs the whole file, so the first pass leaves it at most this many
+ * pages. */
+#define UNSYNCED_MAX 256
+
+/* Numbers of free pages that are read at once. */
+#define NUMBERS_MAX 256
+
+/* What is known of one page of the file. The number 0 means no page. */
 struct page {
-    size_t next;   /* The page of a tree to read after this one; 0: none. */
-    uint16_t from; /* The unused bytes that are not all zeros. */
+    uint32_t next;    /* The page of a tree to read after this one. */
+    uint32_t child;   /* The first page that this one names. */
+    uint32_t sibling; /* The next page that its parent names. */
+    uint16_t from;    /* The unused bytes that are not all zeros. */
     uint16_t to;
-    bool is_seen;
+    bool is_seen;  /* In this pass. */
+    bool is_wiped; /* By the first pass, as part of the main tree. */
 };
 
-struct wiping {
+struct store_wiping {
     int fd;
+    enum assay_err err;
+    struct store_page_header header;
+    bool is_first_pass;
     size_t page_size;
     size_t page_count;
     size_t seen_count;
     size_t next;     /* The page of a tree to read next; 0: none. */
+    size_t parent;   /* The page that is being read. */
     bool lists_free; /* The tree is that of the free pages. */
     struct page *pages;
     uint8_t bytes[STORE_PAGE_SIZE_MAX]; /* Of the tree's page. */
@@ -38,19 +52,26 @@ struct wiping {
     uint8_t zeros[STORE_PAGE_SIZE_MAX];
 };
 
-static enum assay_err see(struct wiping *wiping, size_t number)
+static enum assay_err see(struct store_wiping *wiping, size_t number)
 {
     if (number < HEADER_PAGES || number >= wiping->page_count ||
         wiping->pages[number].is_seen) {
         return ASSAY_E_CORRUPT;
     }
-    wiping->pages[number].is_seen = true;
+    struct page *page = &wiping->pages[number];
+
+    if (wiping->is_first_pass && !wiping->lists_free) {
+        page->is_wiped = true;
+        page->sibling = wiping->pages[wiping->parent].child;
+        wiping->pages[wiping->parent].child = (uint32_t)number;
+    }
+    page->is_seen = true;
     wiping->seen_count++;
     return ASSAY_OK;
 }
 
 /* Adds a page to those that are still to be read. */
-static enum assay_err push(struct wiping *wiping, size_t number)
+static enum assay_err push(struct store_wiping *wiping, size_t number)
 {
     enum assay_err err;
 
@@ -59,13 +80,13 @@ static enum assay_err push(struct wiping *wiping, size_t number)
     }
     err = see(wiping, number);
     if (err == ASSAY_OK) {
-        wiping->pages[number].next = wiping->next;
+        wiping->pages[number].next = (uint32_t)wiping->next;
         wiping->next = number;
     }
     return err;
 }
 
-static void note_unused(struct wiping *wiping, struct page *page,
+static void note_unused(struct store_wiping *wiping, struct page *page,
                         const uint8_t *bytes, size_t from, size_t to)
 {
     if (from < to && memcmp(bytes + from, wiping->zeros, to - from) != 0) {
@@ -76,13 +97,16 @@ static void note_unused(struct wiping *wiping, struct page *page,
 
 /* A page that is unused from an offset of the file on. A free page may lie
  * behind the file's end. */
-static enum assay_err see_rest(struct wiping *wiping, size_t number, size_t at)
+static enum assay_err see_rest(struct store_wiping *wiping, size_t number,
+                               size_t at)
 {
     const size_t start = number * wiping->page_size;
     const size_t from = at > start ? at - start : 0;
     enum assay_err err = see(wiping, number);
 
-    if (err != ASSAY_OK || from >= wiping->page_size) {
+    /* During the first pass, a writer may take a free page at any time. */
+    if (err != ASSAY_OK || from >= wiping->page_size ||
+        (wiping->is_first_pass && wiping->lists_free)) {
         return err;
     }
     ssize_t got =
@@ -96,28 +120,32 @@ static enum assay_err see_rest(struct wiping *wiping, size_t number, size_t at)
 }
 
 /* A list of free pages, which begins with its length. */
-static enum assay_err see_free(struct wiping *wiping,
+static enum assay_err see_free(struct store_wiping *wiping,
                                const struct store_page_node *node, size_t at)
 {
     size_t count = 0;
-    size_t number = 0;
+    size_t numbers[NUMBERS_MAX];
     enum assay_err err = store_page_read(wiping->fd, &count, sizeof(count), at);
 
     if (err == ASSAY_OK && count >= node->low / sizeof(count)) {
         err = ASSAY_E_CORRUPT;
     }
-    for (size_t i = 1; i <= count && err == ASSAY_OK; i++) {
-        err = store_page_read(wiping->fd, &number, sizeof(number),
-                              at + i * sizeof(number));
-        if (err == ASSAY_OK) {
-            err = see_rest(wiping, number, 0);
+    for (size_t done = 0; done < count && err == ASSAY_OK;
+         done += NUMBERS_MAX) {
+        const size_t some =
+            count - done < NUMBERS_MAX ? count - done : NUMBERS_MAX;
+
+        err = store_page_read(wiping->fd, numbers, some * sizeof(count),
+                              at + (done + 1) * sizeof(count));
+        for (size_t i = 0; i < some && err == ASSAY_OK; i++) {
+            err = see_rest(wiping, numbers[i], 0);
         }
     }
     return err;
 }
 
 /* A value on pages of its own. They stay its own where it has shrunk. */
-static enum assay_err see_apart(struct wiping *wiping,
+static enum assay_err see_apart(struct store_wiping *wiping,
                                 const struct store_page_node *node,
                                 size_t first)
 {
@@ -139,7 +167,7 @@ static enum assay_err see_apart(struct wiping *wiping,
 }
 
 /* The value of a node in the page that was read; at is its offset there. */
-static enum assay_err see_value(struct wiping *wiping,
+static enum assay_err see_value(struct store_wiping *wiping,
                                 const struct store_page_head *head,
                                 const struct store_page_node *node, size_t at)
 {
@@ -163,7 +191,7 @@ static enum assay_err see_value(struct wiping *wiping,
 }
 
 /* Follows one node, and adds the bytes that it takes to *used. */
-static enum assay_err see_node(struct wiping *wiping,
+static enum assay_err see_node(struct store_wiping *wiping,
                                const struct store_page_head *head, size_t at,
                                size_t *used)
 {
@@ -189,7 +217,7 @@ static enum assay_err see_node(struct wiping *wiping,
 }
 
 /* What a page holds and what it says is unused must add up to its size. */
-static enum assay_err see_content(struct wiping *wiping,
+static enum assay_err see_content(struct store_wiping *wiping,
                                   const struct store_page_head *head)
 {
     const size_t count = (head->lower - HEAD) / sizeof(uint16_t);
@@ -214,31 +242,57 @@ static enum assay_err see_content(struct wiping *wiping,
     return ASSAY_OK;
 }
 
-static enum assay_err see_tree(struct wiping *wiping, size_t root)
+static enum assay_err read_page(struct store_wiping *wiping, size_t number)
+{
+    struct store_page_head head;
+    const enum assay_err err =
+        store_page_read(wiping->fd, wiping->bytes, wiping->page_size,
+                        number * wiping->page_size);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    wiping->parent = number;
+    memcpy(&head, wiping->bytes, HEAD);
+    return head.number == number && HEAD <= head.lower &&
+                   head.lower <= head.upper && head.upper <= wiping->page_size
+               ? see_content(wiping, &head)
+               : ASSAY_E_CORRUPT;
+}
+
+static enum assay_err recall_page(struct store_wiping *wiping, size_t number)
+{
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t child = wiping->pages[number].child;
+         child != 0 && err == ASSAY_OK; child = wiping->pages[child].sibling) {
+        err = push(wiping, child);
+    }
+    return err;
+}
+
+static enum assay_err see_tree(struct store_wiping *wiping, size_t root)
 {
     enum assay_err err = push(wiping, root);
 
     while (err == ASSAY_OK && wiping->next != 0) {
         const size_t number = wiping->next;
-        struct store_page_head head;
 
         wiping->next = wiping->pages[number].next;
-        err = store_page_read(wiping->fd, wiping->bytes, wiping->page_size,
-                              number * wiping->page_size);
-        memcpy(&head, wiping->bytes, HEAD);
-        if (err == ASSAY_OK) {
-            err = head.number == number && HEAD <= head.lower &&
-                          head.lower <= head.upper &&
-                          head.upper <= wiping->page_size
-                      ? see_content(wiping, &head)
-                      : ASSAY_E_CORRUPT;
-        }
+        err = !wiping->is_first_pass && wiping->pages[number].is_wiped
+                  ? recall_page(wiping, number)
+                  : read_page(wiping, number);
     }
     return err;
 }
 
+static enum assay_err sync_file(const struct store_wiping *wiping)
+{
+    return fdatasync(wiping->fd) == 0 ? ASSAY_OK : system_files_err(errno);
+}
+
 /* A commit that failed may have left pages behind the last one. */
-static enum assay_err zero_tail(const struct wiping *wiping)
+static enum assay_err zero_tail(const struct store_wiping *wiping)
 {
     struct stat file;
 
@@ -255,13 +309,18 @@ static enum assay_err zero_tail(const struct wiping *wiping)
             return system_files_err(put < 0 ? errno : EIO);
         }
     }
-    return fdatasync(wiping->fd) == 0 ? ASSAY_OK : system_files_err(errno);
+    return ASSAY_OK;
 }
 
-static enum assay_err write_zeros(const struct wiping *wiping)
+/* Leaves the pages ready for another pass. */
+static enum assay_err write_zeros(struct store_wiping *wiping)
 {
-    for (size_t number = 0; number < wiping->page_count; number++) {
-        const struct page *page = &wiping->pages[number];
+    size_t count = 0;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t number = 0; number < wiping->page_count && err == ASSAY_OK;
+         number++) {
+        struct page *page = &wiping->pages[number];
         const size_t len = (size_t)page->to - page->from;
         const size_t at = number * wiping->page_size + page->from;
         const ssize_t put =
@@ -270,60 +329,130 @@ static enum assay_err write_zeros(const struct wiping *wiping)
         if (put != (ssize_t)len) {
             return system_files_err(put < 0 ? errno : EIO);
         }
+        page->from = page->to = 0;
+        page->is_seen = false;
+        count += len > 0;
+        if (wiping->is_first_pass && count == UNSYNCED_MAX) {
+            count = 0;
+            err = sync_file(wiping);
+        }
     }
-    return zero_tail(wiping);
+    return err;
 }
 
-static enum assay_err wipe(struct wiping *wiping,
-                           const struct store_page_header *header)
+/* Takes the file's last state, and makes room for its new pages. */
+static enum assay_err read_header(struct store_wiping *wiping)
 {
-    enum assay_err err = see_tree(wiping, header->main.root);
+    struct store_page_header *header = &wiping->header;
+    const enum assay_err err = store_page_header_read(wiping->fd, header);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    const size_t count = header->last_page + 1;
+
+    if (!store_page_header_is_known(header) ||
+        header->free_pages.page_size > STORE_PAGE_SIZE_MAX ||
+        header->last_page >= UINT32_MAX || count < wiping->page_count) {
+        return ASSAY_E_CORRUPT;
+    }
+    struct page *pages = calloc(count, sizeof(*pages));
+
+    if (pages == NULL) {
+        return ASSAY_E_NOMEM;
+    }
+    if (wiping->pages != NULL) {
+        memcpy(pages, wiping->pages, wiping->page_count * sizeof(*pages));
+        free(wiping->pages);
+    }
+    wiping->pages = pages;
+    wiping->page_count = count;
+    wiping->page_size = header->free_pages.page_size;
+    return ASSAY_OK;
+}
+
+/* Has the system read the file in order, which a walk of the trees would not.
+ */
+static void read_ahead(const struct store_wiping *wiping)
+{
+    const off_t size = (off_t)(wiping->page_count * wiping->page_size);
+
+    for (off_t at = 0; at < size; at += READ_AHEAD) {
+        (void)posix_fadvise(wiping->fd, at, READ_AHEAD, POSIX_FADV_WILLNEED);
+    }
+}
+
+static enum assay_err run_pass(struct store_wiping *wiping)
+{
+    wiping->seen_count = 0;
+    wiping->lists_free = false;
+    enum assay_err err = see_tree(wiping, wiping->header.main.root);
 
     wiping->lists_free = true;
     if (err == ASSAY_OK) {
-        err = see_tree(wiping, header->free_pages.root);
+        err = see_tree(wiping, wiping->header.free_pages.root);
     }
     if (err == ASSAY_OK &&
         wiping->seen_count + HEADER_PAGES != wiping->page_count) {
         err = ASSAY_E_CORRUPT;
     }
-    return err == ASSAY_OK ? write_zeros(wiping) : err;
+    if (err == ASSAY_OK) {
+        err = write_zeros(wiping);
+    }
+    if (err == ASSAY_OK && !wiping->is_first_pass) {
+        err = zero_tail(wiping);
+    }
+    return err == ASSAY_OK ? sync_file(wiping) : err;
 }
 
 enum assay_err store_wipe(int fd)
 {
-    struct store_page_header header;
-    struct wiping *wiping = NULL;
-    enum assay_err err = store_page_header_read(fd, &header);
+    struct store_wiping *wiping = NULL;
+    enum assay_err err = store_wipe_new(fd, &wiping);
 
-    if (err != ASSAY_OK) {
-        return err;
+    if (err == ASSAY_OK) {
+        err = wiping->err == ASSAY_OK ? run_pass(wiping) : wiping->err;
     }
-    if (!store_page_header_is_known(&header) ||
-        header.free_pages.page_size > STORE_PAGE_SIZE_MAX) {
-        return ASSAY_E_CORRUPT;
-    }
-    wiping = calloc(1, sizeof(*wiping));
+    store_wipe_free(wiping);
+    return err;
+}
+
+enum assay_err store_wipe_new(int fd, struct store_wiping **wiping_out)
+{
+    struct store_wiping *wiping = calloc(1, sizeof(*wiping));
+
     if (wiping == NULL) {
         return ASSAY_E_NOMEM;
     }
     wiping->fd = fd;
-    wiping->page_size = header.free_pages.page_size;
-    wiping->page_count = header.last_page + 1;
-    wiping->pages = calloc(wiping->page_count, sizeof(*wiping->pages));
-    err = wiping->pages == NULL ? ASSAY_E_NOMEM : wipe(wiping, &header);
-    free(wiping->pages);
-    free(wiping);
-    return err;
+    wiping->err = read_header(wiping);
+    *wiping_out = wiping;
+    return ASSAY_OK;
 }
 
-void store_wipe_prepare(int fd)
+void store_wipe_free(struct store_wiping *wiping)
 {
-    struct stat file = {0};
-
-    (void)fstat(fd, &file);
-    for (off_t at = 0; at < file.st_size; at += READ_AHEAD) {
-        (void)posix_fadvise(fd, at, READ_AHEAD, POSIX_FADV_WILLNEED);
+    if (wiping != NULL) {
+        free(wiping->pages);
+        free(wiping);
     }
-    (void)fdatasync(fd);
+}
+
+enum assay_err store_wipe_first_pass(struct store_wiping *wiping)
+{
+    if (wiping->err == ASSAY_OK) {
+        read_ahead(wiping);
+        wiping->is_first_pass = true;
+        wiping->err = run_pass(wiping);
+        wiping->is_first_pass = false;
+    }
+    return wiping->err;
+}
+
+enum assay_err store_wipe_last_pass(struct store_wiping *wiping)
+{
+    const enum assay_err err =
+        wiping->err == ASSAY_OK ? read_header(wiping) : wiping->err;
+
+    return err == ASSAY_OK ? run_pass(wiping) : err;
 }

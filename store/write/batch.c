@@ -11,6 +11,8 @@
 #include "protocol/check.h"
 #include "protocol/rules/holding.h"
 
+enum purpose { WRITING, WIPING, WIPING_BESIDE_VIEW };
+
 static void free_batch(struct store_batch *batch)
 {
     assay_validity_free(batch->view.validity);
@@ -35,12 +37,15 @@ static bool has_notes(struct store_batch *batch, enum store_local_tag tag)
 /* LMDB uses the memory of pages that it has written again, without clearing it.
  * So a process that once wrote a body would put pieces of it back into a file
  * that was wiped, unless it opens the database again. */
-static enum assay_err begin_clean(struct store_view *view, bool will_wipe,
+static enum assay_err begin_clean(struct store_view *view, enum purpose purpose,
                                   MDB_txn **txn_out)
 {
     struct store_ledger *ledger = view->ledger;
     struct store_erased_counts counts;
-    enum assay_err err = store_ledger_begin(ledger, 0, txn_out);
+    enum assay_err err =
+        purpose == WIPING_BESIDE_VIEW
+            ? store_err_from_mdb(mdb_txn_begin(ledger->env, NULL, 0, txn_out))
+            : store_ledger_begin(ledger, 0, txn_out);
 
     while (err == ASSAY_OK) {
         view->txn = *txn_out;
@@ -52,12 +57,13 @@ static enum assay_err begin_clean(struct store_view *view, bool will_wipe,
             ledger->clean_of = counts.changed;
             break;
         }
-        if (!will_wipe && ledger->clean_of >= counts.wiped) {
+        if (purpose == WRITING && ledger->clean_of >= counts.wiped) {
             break;
         }
         mdb_txn_abort(*txn_out);
         *txn_out = NULL;
-        err = store_ledger_reopen(ledger);
+        err = purpose == WIPING_BESIDE_VIEW ? ASSAY_E_BUSY
+                                            : store_ledger_reopen(ledger);
         if (err == ASSAY_OK) {
             err = store_ledger_begin(ledger, 0, txn_out);
         }
@@ -66,13 +72,13 @@ static enum assay_err begin_clean(struct store_view *view, bool will_wipe,
 }
 
 static enum assay_err begin(struct store_ledger *ledger, uint64_t now_s,
-                            struct store_batch *batch, bool will_wipe)
+                            struct store_batch *batch, enum purpose purpose)
 {
     MDB_txn *txn = NULL;
     enum assay_err err = store_batch_logs_new(&batch->logs);
 
     if (err == ASSAY_OK) {
-        err = begin_clean(&batch->view, will_wipe, &txn);
+        err = begin_clean(&batch->view, purpose, &txn);
     }
     if (err == ASSAY_OK) {
         err = store_meta_get(ledger, txn, &batch->meta);
@@ -93,7 +99,8 @@ static enum assay_err begin(struct store_ledger *ledger, uint64_t now_s,
 }
 
 static enum assay_err new_batch(struct store_ledger *ledger, uint64_t now_s,
-                                bool will_wipe, struct store_batch **batch_out)
+                                enum purpose purpose,
+                                struct store_batch **batch_out)
 {
     struct store_batch *batch;
     enum assay_err err;
@@ -107,7 +114,7 @@ static enum assay_err new_batch(struct store_ledger *ledger, uint64_t now_s,
     }
     batch->view.ledger = ledger;
     ASSAY_CHECK(pthread_rwlock_rdlock(&ledger->map_lock) == 0);
-    err = begin(ledger, now_s, batch, will_wipe);
+    err = begin(ledger, now_s, batch, purpose);
     if (err != ASSAY_OK) {
         free_batch(batch);
         return err;
@@ -119,14 +126,20 @@ static enum assay_err new_batch(struct store_ledger *ledger, uint64_t now_s,
 enum assay_err store_batch_begin(struct store_ledger *ledger, uint64_t now_s,
                                  struct store_batch **batch_out)
 {
-    return new_batch(ledger, now_s, false, batch_out);
+    return new_batch(ledger, now_s, WRITING, batch_out);
 }
 
 enum assay_err store_batch_begin_wiping(struct store_ledger *ledger,
                                         uint64_t now_s,
                                         struct store_batch **batch_out)
 {
-    return new_batch(ledger, now_s, true, batch_out);
+    return new_batch(ledger, now_s, WIPING, batch_out);
+}
+
+enum assay_err store_batch_try_wiping(struct store_view *view, uint64_t now_s,
+                                      struct store_batch **batch_out)
+{
+    return new_batch(view->ledger, now_s, WIPING_BESIDE_VIEW, batch_out);
 }
 
 void store_batch_widen(struct store_batch *batch)

@@ -52,6 +52,12 @@ enum assay_err store_batch_begin_wiping(struct store_ledger *ledger,
                                         uint64_t now_s,
                                         struct store_batch **batch_out);
 
+/* The same for a thread that has a view open. It fails where the database would
+ * have to be opened or mapped anew, as after a further erasure. */
+ASSAY_MUST_CHECK
+enum assay_err store_batch_try_wiping(struct store_view *view, uint64_t now_s,
+                                      struct store_batch **batch_out);
+
 /* Offers a held record its body, whose hash the caller has checked. */
 ASSAY_MUST_CHECK
 enum assay_err store_batch_fill(struct store_batch *batch, uint64_t lsn,

@@ -5,6 +5,7 @@
 #include "store/keys/keyring.h"
 #include "store/page_form.h"
 #include "store/write/author.h"
+#include "store/write/batch_internal.h"
 #include "store/write/erase_list.h"
 
 #include "child.h"
@@ -14,6 +15,7 @@
 #include "test_ledger.h"
 #include "testing.h"
 
+#include <fcntl.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -156,6 +158,92 @@ static void a_wipe_leaves_no_trace_and_all_else(void **state)
         assert_false(has_trace());
     }
     test_ledger_check(&test);
+}
+
+/* Wipes in two passes, with a round of erasures between them. */
+static void wipe_beside_a_writer(void)
+{
+    struct store_wiping *wiping = NULL;
+    struct store_view *view = NULL;
+
+    assert_int_equal(store_view_begin(test.ledger, STORE_NOW, &view), ASSAY_OK);
+    assert_int_equal(store_wipe_new(database(), &wiping), ASSAY_OK);
+    play_round('k');
+    assert_int_equal(store_wipe_first_pass(wiping), ASSAY_OK);
+    play_round(SECRET);
+    store_view_end(view);
+    assert_int_equal(store_wipe_last_pass(wiping), ASSAY_OK);
+    store_wipe_free(wiping);
+}
+
+/* A counter of the bytes that this process has read or written. */
+static size_t io_count(const char *name)
+{
+    char text[512] = "";
+    const int fd = open("/proc/self/io", O_RDONLY | O_CLOEXEC);
+
+    if (fd < 0) {
+        skip();
+        return 0;
+    }
+    assert_true(read(fd, text, sizeof(text) - 1) > 0);
+    (void)close(fd);
+    return strtoul(strstr(text, name) + strlen(name), NULL, 10);
+}
+
+static void two_passes_leave_nothing_for_a_whole_wipe(void **state)
+{
+    (void)state;
+    play_round(SECRET);
+    for (int round = 0; round < 3; round++) {
+        wipe_beside_a_writer();
+        assert_false(has_trace());
+        const size_t written = io_count("wchar:");
+        assert_int_equal(store_wipe(database()), ASSAY_OK);
+        assert_int_equal(io_count("wchar:"), written);
+    }
+    test_ledger_check(&test);
+}
+
+static size_t read_by_last_pass(void)
+{
+    struct store_wiping *wiping = NULL;
+
+    assert_int_equal(store_wipe_new(database(), &wiping), ASSAY_OK);
+    assert_int_equal(store_wipe_first_pass(wiping), ASSAY_OK);
+    const size_t before = io_count("rchar:");
+    assert_int_equal(store_wipe_last_pass(wiping), ASSAY_OK);
+    store_wipe_free(wiping);
+    return io_count("rchar:") - before;
+}
+
+static void the_last_pass_reads_little(void **state)
+{
+    (void)state;
+    for (int round = 0; round < 2 * ROUNDS; round++) {
+        play_round('k');
+    }
+    const size_t before = io_count("rchar:");
+    assert_int_equal(store_wipe(database()), ASSAY_OK);
+    const size_t whole = io_count("rchar:") - before;
+    assert_in_range(read_by_last_pass(), 1, whole / 4);
+}
+
+static void a_further_erasure_voids_the_first_pass(void **state)
+{
+    struct store_batch *batch = NULL;
+    struct store_view *view = NULL;
+
+    (void)state;
+    assert_int_equal(store_view_begin(test.ledger, STORE_NOW, &view), ASSAY_OK);
+    put(say('k'));
+    assert_int_equal(store_batch_try_wiping(view, TEST_NOW_S, &batch),
+                     ASSAY_OK);
+    store_batch_abort(batch);
+    (void)put_and_erase();
+    assert_int_equal(store_batch_try_wiping(view, TEST_NOW_S, &batch),
+                     ASSAY_E_BUSY);
+    store_view_end(view);
 }
 
 /* Begins a second process; both have the ledger open. True in the child. */
@@ -367,6 +455,9 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(a_wipe_leaves_no_trace_and_all_else),
+        TEST(two_passes_leave_nothing_for_a_whole_wipe),
+        TEST(the_last_pass_reads_little),
+        TEST(a_further_erasure_voids_the_first_pass),
         TEST(a_writer_does_not_undo_the_wipe_of_another),
         TEST(a_reader_keeps_its_pages),
         TEST(a_damaged_file_is_not_wiped),
