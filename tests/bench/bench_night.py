@@ -223,12 +223,16 @@ class Night:
             address = f"127.0.0.1:{probe.getsockname()[1]}"
         config = self.folder / "config"
         config.write_text(f"[http]\nlisten = {address}\nrequests-per-second = 1000000\n")
+        ready = self.folder / "ready"
+        ready.unlink(missing_ok=True)
         with subprocess.Popen(
                 [self.build / "node/assayd", "--config", config, "--ledger", self.ledger,
                  "--listen", "127.0.0.1:0", "--allow", "open", "--ready-file",
-                 self.folder / "ready", *words], stderr=subprocess.DEVNULL) as node:
+                 ready, *words], stderr=subprocess.DEVNULL) as node:
             try:
                 time.sleep(3)
+                while node.poll() is None and not ready.exists():
+                    time.sleep(0.1)
                 yield address, node.pid
             finally:
                 node.terminate()
