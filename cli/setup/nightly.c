@@ -8,6 +8,7 @@
 #include "../service_user.h"
 #include "machine.h"
 #include "protocol/reading/ascii.h"
+#include "system/environment.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -51,23 +52,14 @@ enum cli_exit cli_nightly_check(const char *repository)
     return CLI_USAGE;
 }
 
-/* What restic needs to reach a storage service. */
 static bool is_for_restic(const char *variable)
 {
-    static const char *const beginnings[] = {
-        "AWS_",         "AZURE_",       "B2_",       "GOOGLE_",
-        "OS_",          "RCLONE_",      "ST_",       "RESTIC_REST_",
-        "HTTPS_PROXY=", "https_proxy=", "NO_PROXY=", "no_proxy="};
     const size_t name_len = strspn(
         variable,
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_");
 
-    for (size_t i = 0; i < sizeof(beginnings) / sizeof(beginnings[0]); i++) {
-        if (strncmp(variable, beginnings[i], strlen(beginnings[i])) == 0) {
-            return variable[name_len] == '=' && can_quote(variable);
-        }
-    }
-    return false;
+    return system_environment_is_for_storage(variable) &&
+           variable[name_len] == '=' && can_quote(variable);
 }
 
 static void add_variable(struct assay_buffer *text, struct assay_bytes name,

@@ -2,6 +2,7 @@
 
 #include "chromium.h"
 
+#include "system/environment.h"
 #include "system/process.h"
 #include "system/temporary.h"
 
@@ -57,28 +58,12 @@ static const char *const flags[] = {
 };
 enum { FLAG_COUNT = sizeof(flags) / sizeof(flags[0]) };
 
-/* The node's settings, the proxy, and the keys of backups and their storage. */
-static bool may_be_secret(const char *variable)
-{
-    static const char *const starts[] = {
-        "ASSAYD_", "ASSAY_PROXY=", "HTTPS_PROXY=", "https_proxy=",
-        "RESTIC_", "AWS_",         "AZURE_",       "B2_",
-        "GOOGLE_", "OS_",          "RCLONE_",      "ST_"};
-
-    for (size_t i = 0; i < sizeof(starts) / sizeof(starts[0]); i++) {
-        if (strncmp(variable, starts[i], strlen(starts[i])) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void drop_secrets(void)
 {
     char **kept = environ;
 
     for (char **at = environ; *at != NULL; at++) {
-        if (!may_be_secret(*at)) {
+        if (!system_environment_may_be_secret(*at)) {
             *kept++ = *at;
         }
     }
