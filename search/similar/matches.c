@@ -2,6 +2,7 @@
 #include "matches.h"
 
 #include "../query/filter.h"
+#include "../query/hits.h"
 #include "store/teams/trust.h"
 #include "system/array.h"
 
@@ -23,6 +24,7 @@
 struct search {
     struct store_view *view;
     const struct search_asker *asker;
+    struct search_match_outcome *outcome;
     struct search_match match;
 };
 
@@ -122,6 +124,66 @@ static enum assay_err try_query(struct search *search,
     return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
 }
 
+static enum assay_err try_words(struct search *search,
+                                const struct search_query *query)
+{
+    const struct search_match *match = &search->match;
+    struct search_match_outcome *outcome = search->outcome;
+    const enum assay_err err = try_query(search, query);
+
+    outcome->is_known = assay_allow_not_found(err) == ASSAY_OK &&
+                        match->hits != NULL &&
+                        !search_hits_are_partial(match->hits);
+    outcome->has_other = err == ASSAY_OK;
+    if (outcome->has_other) {
+        outcome->other = match->other->chain->item.id;
+        outcome->is_likely = match->other->is_likely;
+        outcome->closeness = match->other->closeness;
+    }
+    return err;
+}
+
+static enum assay_err describe(struct assay_bytes text, struct search_hit *hit)
+{
+    const struct assay_claim *claim = &hit->chain->claim;
+    struct search_stemmers stemmers = {0};
+    struct search_comparison found;
+
+    hit->snippet = (struct search_snippet){.field = SEARCH_FIELD_CLAIM,
+                                           .text = claim->text};
+    if (hit->closeness != SEARCH_CLOSE) {
+        return ASSAY_OK;
+    }
+    const enum assay_err err = search_difference_find(
+        &stemmers, claim->lang, text, claim->text, &found);
+
+    search_stemmers_clear(&stemmers);
+    return err == ASSAY_OK ? search_difference_show(&found, hit) : err;
+}
+
+/* Reads the outcome's claim as it is now. */
+static enum assay_err recall(struct search *search,
+                             const struct search_query *query)
+{
+    const struct search_match_outcome *outcome = search->outcome;
+    struct search_match *match = &search->match;
+    enum assay_err err = outcome->has_other
+                             ? search_hits_new(query, 1, &match->hits)
+                             : ASSAY_E_NOT_FOUND;
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    struct search_hit *hit = &match->hits->list[match->hits->count++];
+
+    match->hits->is_similar = true;
+    match->other = hit;
+    err = search_hit_read(search->view, search->asker, &outcome->other, hit);
+    hit->is_likely = outcome->is_likely;
+    hit->closeness = outcome->closeness;
+    return err == ASSAY_OK ? describe(query->words, hit) : err;
+}
+
 /* By the words; else by where the claim appeared, which works in any language.
  */
 static enum assay_err find_other(struct search *search)
@@ -136,7 +198,8 @@ static enum assay_err find_other(struct search *search)
         chain->is_replaced || chain->has_too_many_joined) {
         return ASSAY_E_NOT_FOUND;
     }
-    enum assay_err err = try_query(search, &query);
+    enum assay_err err = search->outcome->is_known ? recall(search, &query)
+                                                   : try_words(search, &query);
     query.words = ASSAY_BYTES_NONE;
     for (size_t i = 0;
          err == ASSAY_E_NOT_FOUND && i < chain->place_count && i < PLACES_MAX;
@@ -157,9 +220,20 @@ enum assay_err search_match_find(struct store_view *view,
                                  const struct assay_id *claim,
                                  struct search_match *match_out)
 {
+    struct search_match_outcome outcome = {.is_known = false};
+
+    return search_match_find_with(view, asker, claim, &outcome, match_out);
+}
+
+enum assay_err search_match_find_with(struct store_view *view,
+                                      const struct search_asker *asker,
+                                      const struct assay_id *claim,
+                                      struct search_match_outcome *outcome,
+                                      struct search_match *match_out)
+{
     const struct store_chain_options options = {
         .own_teams = asker->own_teams, .own_team_count = asker->own_team_count};
-    struct search search = {.view = view, .asker = asker};
+    struct search search = {.view = view, .asker = asker, .outcome = outcome};
     enum assay_err err = store_chain_walk(view, NULL, claim, &options,
                                           &search.match.claim.chain);
 

@@ -25,6 +25,26 @@ enum assay_err search_match_find(struct store_view *view,
                                  const struct search_asker *asker,
                                  const struct assay_id *claim,
                                  struct search_match *match_out);
+
+/* What the costly part, the search by words, has found. Begins as zeros. */
+struct search_match_outcome {
+    bool is_known; /* False while the same search may soon find more. */
+    bool has_other;
+    struct assay_id other;
+    bool is_likely;
+    enum search_closeness closeness;
+};
+
+/* As search_match_find, but a known outcome replaces the search by words, and
+ * an unknown one is filled in. From an outcome, a hit has no likeness or
+ * nearness. */
+ASSAY_MUST_CHECK
+enum assay_err search_match_find_with(struct store_view *view,
+                                      const struct search_asker *asker,
+                                      const struct assay_id *claim,
+                                      struct search_match_outcome *outcome,
+                                      struct search_match *match_out);
+
 void search_match_clear(struct search_match *match);
 
 #endif

@@ -156,6 +156,24 @@ await check("likely duplicates are asked about once", async () => {
   assert.equal((await ann.chain(ours)).joined[0].claim.record.id, theirs);
 });
 
+await check("an older draft becomes a match when it is published", async () => {
+  const text = "Seven ferries were sold for scrap without a public tender.";
+  const theirs = await inland.ann.claim({ text });
+  await inland.ann.publish(await inland.ann.claim({ text: "Owls nest here." }));
+  await until("their log", async () => (await ann.similar("Owls nest"))[0]);
+  const ours = await ann.claim({ text: `Minister: ${text}` });
+  assert.deepEqual(await ann.matches(), []);
+  await inland.ann.publish(theirs);
+  const pair = await until("a pair", async () => (await ann.matches())[0]);
+  assert.deepEqual([pair.ours.id, pair.theirs.id], [ours, theirs]);
+  assert.deepEqual(await ann.matches(), [pair]);
+
+  const apart = await ann.link(ours, "apart", theirs);
+  assert.deepEqual(await ann.matches(), []);
+  await ann.retract(apart, "A mistake.");
+  assert.equal((await ann.matches())[0].theirs.id, theirs);
+});
+
 await check("a reader's report reaches the desk", async () => {
   const body = new URLSearchParams({ team: harbor.team, text: "A typo." });
   const url = `${harbor.node.url}claim/${claim}/report/`;

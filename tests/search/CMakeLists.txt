@@ -6,6 +6,8 @@ assay_test(NAME search_ranking SOURCES test_ranking.c
   LIBS assay_search assay_test_ledgers)
 assay_test(NAME search_threads SOURCES test_threads.c
   LIBS assay_search assay_test_ledgers LABELS tsan TIMEOUT 240)
+assay_test(NAME match_cache SOURCES test_match_cache.c
+  LIBS assay_web assay_test_ledgers)
 foreach(name IN ITEMS finding index marks public)
   assay_script_test(NAME search_${name}
     COMMAND "${ASSAY_PYTHON3}" ${name}.py TIMEOUT 300)

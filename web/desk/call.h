@@ -30,6 +30,7 @@ struct web_desk {
     struct web_quotas *quotas;
     atomic_bool has_mail;
     struct web_inbox_cache *inboxes;
+    struct web_match_cache *matches;
     struct web_callers callers;
     struct web_transfers transfers;
     struct web_conversions *conversions;

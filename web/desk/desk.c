@@ -11,6 +11,7 @@
 #include "inbox_cache.h"
 #include "inbox_call.h"
 #include "invitations.h"
+#include "match_cache.h"
 #include "media.h"
 #include "media_convert.h"
 #include "media_upload.h"
@@ -273,14 +274,16 @@ enum assay_err web_desk_new(struct store_ledger *ledger,
     struct web_desk *desk = calloc(1, sizeof(*desk));
     uint8_t *secret = sodium_malloc(crypto_auth_KEYBYTES);
     struct web_inbox_cache *inboxes = web_inbox_cache_new();
+    struct web_match_cache *matches = web_match_cache_new();
     struct web_conversions *conversions = web_conversions_new();
     struct web_quotas *quotas = web_quotas_new(ledger);
 
-    if (desk == NULL || secret == NULL || inboxes == NULL ||
+    if (desk == NULL || secret == NULL || inboxes == NULL || matches == NULL ||
         conversions == NULL || quotas == NULL) {
         web_quotas_free(quotas);
         web_conversions_free(conversions);
         web_inbox_cache_free(inboxes);
+        web_match_cache_free(matches);
         sodium_free(secret);
         free(desk);
         return ASSAY_E_NOMEM;
@@ -291,6 +294,7 @@ enum assay_err web_desk_new(struct store_ledger *ledger,
     desk->secret = secret;
     desk->conversions = conversions;
     desk->inboxes = inboxes;
+    desk->matches = matches;
     desk->quotas = quotas;
     web_callers_init(&desk->callers);
     web_transfers_init(&desk->transfers);
@@ -329,6 +333,7 @@ void web_desk_free(struct web_desk *desk)
         web_callers_clear(&desk->callers);
         web_transfers_clear(&desk->transfers);
         web_inbox_cache_free(desk->inboxes);
+        web_match_cache_free(desk->matches);
         sodium_free(desk->secret);
         free(desk);
     }

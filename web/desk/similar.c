@@ -4,8 +4,11 @@
 #include "../json/hits.h"
 #include "captures.h"
 #include "entries.h"
+#include "match_cache.h"
+#include "protocol/hash.h"
 #include "protocol/reading/ascii.h"
 #include "run_assay.h"
+#include "search/model/model.h"
 #include "search/query/hits.h"
 #include "search/similar/matches.h"
 #include "store/lists.h"
@@ -79,12 +82,34 @@ static bool concerns_us(const struct web_desk_call *call,
     return is_ours;
 }
 
-static enum assay_err add_pair(struct web_desk_call *call,
-                               const struct assay_id *claim, json_t *list)
+static enum assay_err find_match(struct web_desk_call *call,
+                                 struct web_match_round *round,
+                                 const struct assay_id *claim,
+                                 struct search_match *match_out)
 {
     const struct search_asker asker = asker_of(call);
+    struct search_match_outcome outcome = web_match_round_find(round, claim);
+    const bool was_known = outcome.is_known;
+    struct store_inputs inputs = {.recent = {0}};
+
+    (void)store_inputs_into(&inputs);
+    const enum assay_err err =
+        search_match_find_with(call->view, &asker, claim, &outcome, match_out);
+
+    store_inputs_end(&inputs);
+    if (outcome.is_known && !was_known) {
+        web_match_round_keep(round, claim, outcome, &inputs);
+    }
+    assay_buffer_clear(&inputs.list);
+    return err;
+}
+
+static enum assay_err add_pair(struct web_desk_call *call,
+                               struct web_match_round *round,
+                               const struct assay_id *claim, json_t *list)
+{
     struct search_match match;
-    enum assay_err err = search_match_find(call->view, &asker, claim, &match);
+    enum assay_err err = find_match(call, round, claim, &match);
 
     if (err != ASSAY_OK) {
         return assay_allow_not_found(err);
@@ -104,8 +129,10 @@ static enum assay_err add_pair(struct web_desk_call *call,
 }
 
 /* Goes on backwards from a cursor, in all claims or in the team's. */
-static enum assay_err add_pairs(struct web_desk_call *call, enum store_list of,
-                                uint64_t *cursor, json_t *list)
+static enum assay_err add_pairs(struct web_desk_call *call,
+                                struct web_match_round *round,
+                                enum store_list of, uint64_t *cursor,
+                                json_t *list)
 {
     const struct store_list_query query = {.list = of,
                                            .kind = ASSAY_KIND_CLAIM,
@@ -119,10 +146,27 @@ static enum assay_err add_pairs(struct web_desk_call *call, enum store_list of,
          i++) {
         err = store_list_next(call->view, &query, cursor, &row);
         if (err == ASSAY_OK && web_entry_is_live(call, &row)) {
-            err = add_pair(call, &row.record.id, list);
+            err = add_pair(call, round, &row.record.id, list);
         }
     }
     return assay_allow_not_found(err);
+}
+
+static struct web_match_key match_key_of(const struct web_desk_call *call)
+{
+    const uint8_t has_model = search_model_is_on(call->desk->ledger);
+    struct web_match_key key = {.team = call->me.team};
+    struct assay_hasher hasher;
+
+    assay_hasher_init(&hasher);
+    assay_hasher_add(&hasher, (struct assay_bytes){&has_model, 1});
+    for (size_t i = 0; i < call->counted.count; i++) {
+        assay_hasher_add(
+            &hasher,
+            (struct assay_bytes){call->counted.ids[i].hash, ASSAY_ID_SIZE});
+    }
+    assay_hasher_end(&hasher, key.settings);
+    return key;
 }
 
 /* Whether an object's "id" names a record of this kind that the member may
@@ -258,9 +302,16 @@ enum assay_err web_desk_matches(struct web_desk_call *call)
 {
     json_t *list = web_desk_list(call, call->out, "pairs");
     uint64_t cursor = 0;
-    enum assay_err err = add_pairs(call, STORE_LIST_KIND, &cursor, list);
+    struct web_match_round round = {.cache = call->desk->matches,
+                                    .key = match_key_of(call)};
 
-    return err == ASSAY_OK
-               ? add_pairs(call, STORE_LIST_TEAM_CLAIMS, &cursor, list)
-               : err;
+    web_match_round_begin(&round, call->unmasked);
+    enum assay_err err =
+        add_pairs(call, &round, STORE_LIST_KIND, &cursor, list);
+
+    if (err == ASSAY_OK) {
+        err = add_pairs(call, &round, STORE_LIST_TEAM_CLAIMS, &cursor, list);
+    }
+    web_match_round_end(&round);
+    return err;
 }
