@@ -8,7 +8,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define RESTORED "restic-restored"
 #define HASH_SIZE crypto_generichash_BYTES_MIN
 
 struct memo_name {
@@ -34,37 +33,21 @@ static struct memo_name repository_memo(void)
     return name;
 }
 
-static void set(struct store_ledger *ledger, const char *name)
+void cli_backup_history_note_upload(struct store_ledger *ledger)
 {
-    store_memo_save(ledger, name, assay_bytes_of("1"));
+    store_memo_save(ledger, repository_memo().text, assay_bytes_of("1"));
 }
 
 /* Renews the memo, which must not expire while backups fail. */
-static bool is_set(struct store_ledger *ledger, const char *name)
+bool cli_backup_history_has_upload(struct store_ledger *ledger)
 {
     struct assay_buffer memo = {0};
-    const bool is_there = store_memo_load(ledger, name, &memo);
+    const bool is_there =
+        store_memo_load(ledger, repository_memo().text, &memo);
 
     assay_buffer_clear(&memo);
     if (is_there) {
-        set(ledger, name);
+        cli_backup_history_note_upload(ledger);
     }
     return is_there;
-}
-
-struct cli_backup_history cli_backup_history_read(struct store_ledger *ledger)
-{
-    return (struct cli_backup_history){is_set(ledger, repository_memo().text),
-                                       is_set(ledger, RESTORED)};
-}
-
-void cli_backup_history_note_restore(struct store_ledger *ledger)
-{
-    set(ledger, RESTORED);
-}
-
-void cli_backup_history_note_upload(struct store_ledger *ledger)
-{
-    set(ledger, repository_memo().text);
-    store_memo_remove(ledger, RESTORED);
 }

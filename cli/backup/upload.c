@@ -123,11 +123,21 @@ static bool is_recent(const struct cli_snapshot *snapshot)
     return snapshot->time_s + KEPT_S >= (uint64_t)time(NULL);
 }
 
+/* The repository has backups that this ledger doesn't remember. */
+static bool may_be_restored(const struct cli_restic *restic,
+                            const struct cli_upload *upload)
+{
+    struct cli_snapshot snapshot;
+
+    return !upload->knows_repository &&
+           cli_restic_snapshot(restic, 0, &snapshot);
+}
+
 /* A restore may have gone back too far. So for four weeks, the backups of the
  * restored state displace no others, which expire only by their age. */
 static bool expire(struct cli_restic *restic, const struct cli_upload *upload)
 {
-    bool keeps_all = upload->history.is_restored;
+    bool keeps_all = may_be_restored(restic, upload);
     struct cli_snapshot snapshot;
 
     for (size_t i = 0; !keeps_all && cli_restic_snapshot(restic, i, &snapshot);
@@ -196,7 +206,7 @@ static bool save(struct cli_restic *restic, const struct cli_upload *upload)
     if (upload->is_service) {
         words[count++] = STORE_SERVICE_SETTINGS;
     }
-    if (upload->history.is_restored) {
+    if (may_be_restored(restic, upload)) {
         words[count] = "--tag=" CLI_RESTIC_RESTORED;
     }
     (void)system_lock_wait_interruptibly(lock, SYSTEM_LOCK_SHARED);
@@ -273,7 +283,7 @@ bool cli_upload_open(struct cli_restic *restic, const struct cli_upload *upload)
     if (upload->is_service) {
         return false;
     }
-    if (upload->history.knows_repository) {
+    if (upload->knows_repository) {
         return refuse_missing(restic);
     }
     if (!cli_restic_run(restic, CLI_WORDS("init"))) {

@@ -7,7 +7,6 @@
 #ifndef ASSAY_CLI_BACKUP_UPLOAD_H
 #define ASSAY_CLI_BACKUP_UPLOAD_H
 
-#include "history.h"
 #include "restic.h"
 
 struct cli_upload {
@@ -16,7 +15,7 @@ struct cli_upload {
     /* The service's backup includes /etc/assay, and creates no repository,
      * since a missing one may be on a disk that is not mounted. */
     bool is_service;
-    struct cli_backup_history history;
+    bool knows_repository; /* See history.h. */
 };
 
 /* Makes a file with a new password, unless it exists, and gives it to restic.

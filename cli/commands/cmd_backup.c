@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "../backup/history.h"
 #include "../backup/upload.h"
 #include "../bucket.h"
 #include "../context.h"
@@ -189,9 +190,9 @@ static enum cli_exit send_to_restic(struct cli_context *context,
                                     const struct cli_args *args)
 {
     char ledger[PATH_MAX];
-    const struct cli_upload upload = {ledger, cli_args_positional(args, 0),
-                                      system_user_acts_for_root(),
-                                      cli_backup_history_read(context->ledger)};
+    const struct cli_upload upload = {
+        ledger, cli_args_positional(args, 0), system_user_acts_for_root(),
+        cli_backup_history_has_upload(context->ledger)};
     struct cli_restic restic = {.snapshots = NULL};
 
     (void)snprintf(ledger, sizeof(ledger), "%s",

@@ -9,7 +9,6 @@
 #include <unistd.h>
 
 #include "../backup/fetch.h"
-#include "../backup/history.h"
 #include "../backup/rehearsal.h"
 #include "../bucket.h"
 #include "../context.h"
@@ -51,7 +50,6 @@ static void tell_what_is_next(struct cli_context *context, const char *folder)
     cli_note("At its start, the node catches up with its peers and mirrors "
              "before it serves. To see whom it could not ask: assay status");
     if (cli_context_open(context, STORE_READ) == CLI_DONE) {
-        cli_backup_history_note_restore(context->ledger);
         cli_restored_tell_hours(context);
         cli_restored_tell_moves(context);
     }

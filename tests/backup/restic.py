@@ -129,6 +129,7 @@ def newer_backups_outlast_a_restore_for_four_weeks(folder, _start):
     check(f"backup of {day}T03:00:00Z" in desk.said and f"  {newer}\n" in desk.said, desk.said)
     same(desk.password.read_text(), password)
     same((desk.folder / "etc/backup.password").read_text(), password)
+    shutil.rmtree(desk.path / "cache", ignore_errors=True)
     back_up(desk)
     back_up(desk)
     check(newer.encode() in restic(desk, "snapshots", "--json"), "it was displaced")
