@@ -2,8 +2,10 @@
 #include "checkers.h"
 
 #include "protocol/check.h"
+#include "system/files.h"
 
 #include <stdlib.h>
+#include <sys/eventfd.h>
 #include <sys/resource.h>
 
 /* Beside another busy thread, a checker still gets a quarter of a core. */
@@ -14,7 +16,7 @@ static void check(struct node_checkers *checkers,
 {
     store_unit_check(checking->unit);
     checking->is_done = true;
-    ASSAY_CHECK(uv_async_send(checkers->done) == 0);
+    (void)eventfd_write(checkers->done_fd, 1);
 }
 
 /* NULL if the thread is to end. */
@@ -57,12 +59,14 @@ static size_t count_threads(void)
     return limit < cores ? limit : cores;
 }
 
-void node_checkers_init(struct node_checkers *checkers, uv_async_t *done)
+enum assay_err node_checkers_init(struct node_checkers *checkers)
 {
-    *checkers = (struct node_checkers){.done = done,
-                                       .thread_max = count_threads(),
-                                       .lock = PTHREAD_MUTEX_INITIALIZER};
+    *checkers = (struct node_checkers){
+        .done_fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK),
+        .thread_max = count_threads(),
+        .lock = PTHREAD_MUTEX_INITIALIZER};
     ASSAY_CHECK(uv_sem_init(&checkers->wake, 0) == 0);
+    return checkers->done_fd < 0 ? ASSAY_E_BUSY : ASSAY_OK;
 }
 
 void node_checkers_add(struct node_checkers *checkers,
@@ -93,5 +97,6 @@ void node_checkers_clear(struct node_checkers *checkers)
         uv_sem_post(&checkers->wake);
     }
     store_workers_join(checkers->threads, checkers->thread_count);
+    system_files_close(checkers->done_fd);
     uv_sem_destroy(&checkers->wake);
 }

@@ -25,7 +25,9 @@ struct node_checking {
 };
 
 struct node_checkers {
-    uv_async_t *done;
+    /* An eventfd that counts the units that are done. With a uv_async_t, the
+     * loop would spin until the checker that has woken it runs again. */
+    int done_fd;
     pthread_t threads[STORE_WORKERS_MAX];
     size_t thread_count;
     size_t thread_max;
@@ -35,8 +37,9 @@ struct node_checkers {
     struct node_checking *last;
 };
 
-/* done is sent after each unit, and must stay open until the clearing. */
-void node_checkers_init(struct node_checkers *checkers, uv_async_t *done);
+/* ASSAY_E_BUSY without a file descriptor. Clear it also then. */
+ASSAY_MUST_CHECK
+enum assay_err node_checkers_init(struct node_checkers *checkers);
 
 /* Borrows checking and the unit until is_done. */
 void node_checkers_add(struct node_checkers *checkers,

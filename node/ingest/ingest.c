@@ -5,12 +5,19 @@
 #include "protocol/check.h"
 
 #include <stdlib.h>
+#include <sys/eventfd.h>
 
 static void pump(struct node_ingest *ingest);
 
-static void on_checked(uv_async_t *handle)
+static void on_checked(uv_poll_t *handle, int status, int events)
 {
-    pump(handle->data);
+    struct node_ingest *ingest = handle->data;
+    eventfd_t count;
+
+    (void)status;
+    (void)events;
+    (void)eventfd_read(ingest->checkers.done_fd, &count);
+    pump(ingest);
 }
 
 /* Sends the chunk that is being filled to the checkers. */
@@ -243,16 +250,22 @@ enum assay_err node_ingest_new(uv_loop_t *loop, struct store_ledger *ledger,
         ingest->hooks.retry_ms = NODE_INGEST_RETRY_MS;
     }
     ingest->last = &ingest->first;
-    err = store_writer_init(&ingest->writer, ledger,
-                            NODE_INGEST_WAIT_SOURCE_MAX, &ingest->hooks.policy);
+    err = node_checkers_init(&ingest->checkers);
+    if (err == ASSAY_OK) {
+        err = store_writer_init(&ingest->writer, ledger,
+                                NODE_INGEST_WAIT_SOURCE_MAX,
+                                &ingest->hooks.policy);
+    }
     if (err != ASSAY_OK) {
+        node_checkers_clear(&ingest->checkers);
         free(ingest);
         return err;
     }
     ASSAY_CHECK(uv_idle_init(loop, &ingest->idle) == 0);
     ASSAY_CHECK(uv_timer_init(loop, &ingest->retry) == 0);
-    ASSAY_CHECK(uv_async_init(loop, &ingest->checked, on_checked) == 0);
-    node_checkers_init(&ingest->checkers, &ingest->checked);
+    ASSAY_CHECK(
+        uv_poll_init(loop, &ingest->checked, ingest->checkers.done_fd) == 0);
+    ASSAY_CHECK(uv_poll_start(&ingest->checked, UV_READABLE, on_checked) == 0);
     ingest->open_handles = 3;
     ingest->checked.data = ingest;
     ingest->idle.data = ingest;
@@ -289,8 +302,8 @@ void node_ingest_free(struct node_ingest *ingest)
                 ingest->filling == NULL && ingest->batch == NULL);
     store_writer_clear(&ingest->writer);
     free(ingest->forgotten);
-    node_checkers_clear(&ingest->checkers);
     uv_close((uv_handle_t *)&ingest->checked, on_close);
+    node_checkers_clear(&ingest->checkers);
     uv_close((uv_handle_t *)&ingest->idle, on_close);
     uv_close((uv_handle_t *)&ingest->retry, on_close);
 }

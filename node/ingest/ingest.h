@@ -66,7 +66,8 @@ struct node_ingest_counts {
     bool is_blocked;
 };
 
-/* The ledger, the loop and the contexts must outlive it. ASSAY_E_NOMEM. */
+/* The ledger, the loop and the contexts must outlive it. ASSAY_E_NOMEM,
+ * ASSAY_E_BUSY. */
 ASSAY_MUST_CHECK
 enum assay_err node_ingest_new(uv_loop_t *loop, struct store_ledger *ledger,
                                const struct node_ingest_hooks *hooks,

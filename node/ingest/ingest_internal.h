@@ -24,7 +24,7 @@ struct node_ingest {
     uv_idle_t idle;    /* Sends off what a turn of the loop gathered. */
     uv_timer_t retry;  /* Of a batch that failed. */
     uv_work_t writing; /* The writer's. */
-    uv_async_t checked;
+    uv_poll_t checked;
     struct node_checkers checkers;
     size_t open_handles;
     bool is_writing;
