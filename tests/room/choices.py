@@ -32,6 +32,25 @@ def only_the_name_in_use_shows(folder, start):
     room.shows(["Penname"], but_not=["Realname"])
 
 
+def a_removed_name_is_gone_from_the_next_answer(folder, start):
+    room = ReadingRoom(folder, start)
+    path = f"/api/v1/claims/{Check(room, 'a').claim}/chain.json"
+    removals = {
+        "Hidden": lambda byline: room.run("hide", byline),
+        "Downed": lambda byline: room.by("cyd", "takedown", byline, "--reason", "So."),
+        "Erased": lambda byline: room.run("erase", byline, "--reason", "So."),
+        "Revoked": lambda _: room.by("harbor", "team", "revoke", "ben", "--nothing-good")}
+    for name, remove in removals.items():
+        room.by("ben", "name", "set", name)
+        byline = max(room.json("log")["records"], key=lambda each: each["lsn"])["id"]
+        # The second answer is made of remembered names, and the third is new.
+        for query in "?1", "?2":
+            check(name.encode() in room.get(path + query)[1], f"{name} is missing")
+        remove(byline)
+        for query in "?2", f"?{name.lower()}":
+            check(name.encode() not in room.get(path + query)[1], f"{name} stays")
+
+
 def hiding_minds_other_versions(folder, start):
     room = ReadingRoom(folder, start)
     claim = Check(room, "a").claim
@@ -121,7 +140,8 @@ def a_whole_page_needs_a_release(folder, start):
 
 
 main([drafts_and_names_stay_inside, a_verdict_needs_its_approvals,
-      only_the_name_in_use_shows, hiding_minds_other_versions,
+      only_the_name_in_use_shows, a_removed_name_is_gone_from_the_next_answer,
+      hiding_minds_other_versions,
       a_hidden_claim_takes_everything_along,
       a_hidden_correction_revives_nothing,
       the_owner_chooses_whose_words_show,

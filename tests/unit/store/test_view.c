@@ -5,6 +5,8 @@
  */
 #include "store/view.h"
 
+#include "store/chain/names.h"
+#include "store/inputs.h"
 #include "store/internal.h"
 #include "store/lists.h"
 #include "store/log.h"
@@ -455,6 +457,121 @@ static void what_a_view_learnt_serves_until_a_write(void **state)
     store_view_end(view);
 }
 
+/* More than fit into a page of the index. */
+static void all_of_many_references_are_found(void **state)
+{
+    const size_t claim = history_claim(history, editor);
+    uint64_t count = 0;
+    (void)state;
+
+    for (size_t i = 0; i < 700; i++) {
+        (void)history_source(history, editor, claim);
+    }
+    put_at(100, root, history_challenge(history, editor, claim) + 1);
+    const struct assay_id *id = &history_item(history, claim)->id;
+    struct store_view *view = view_of(STORE_NOW);
+
+    assert_int_equal(
+        store_refs_count(view, id, ASSAY_KIND_SOURCE, 0, 999, &count),
+        ASSAY_OK);
+    assert_int_equal(count, 700);
+    assert_int_equal(
+        store_refs_count(view, id, ASSAY_KIND_CHALLENGE, 0, 999, &count),
+        ASSAY_OK);
+    assert_int_equal(count, 1);
+    store_view_end(view);
+}
+
+struct mask {
+    bool gives_bodies;
+    bool fails; /* With the first row that it is asked about. */
+    size_t row_count;
+};
+
+static bool picks(void *context, const struct store_row *row)
+{
+    struct mask *mask = context;
+
+    (void)row;
+    mask->row_count++;
+    return mask->gives_bodies && !mask->fails;
+}
+
+static void add_key(void *context, struct assay_buffer *key)
+{
+    const struct mask *mask = context;
+
+    assay_buffer_add_byte(key, mask->gives_bodies);
+    key->has_failed |= mask->fails && mask->row_count > 0;
+}
+
+static void a_mask_and_its_base_keep_their_own_rows(void **state)
+{
+    const struct store_filter none = {picks, &(struct mask){0}};
+    struct store_view *masked = NULL;
+    struct store_row row;
+    (void)state;
+
+    put_at(100, root, editor);
+    put_at(200, editor, editor + 1);
+    struct store_view *view = view_of(STORE_NOW);
+    assert_int_equal(store_view_mask(view, 150, none, &masked), ASSAY_OK);
+    for (int round = 0; round < 2; round++) {
+        assert_int_equal(store_view_by_lsn(masked, 1, &row), ASSAY_OK);
+        assert_null(row.record.body.data);
+        assert_int_equal(store_view_by_lsn(view, 1, &row), ASSAY_OK);
+        assert_non_null(row.record.body.data);
+        assert_false(is_in(masked, editor));
+        assert_true(is_in(view, editor));
+    }
+    store_view_end(masked);
+    store_view_end(view);
+}
+
+/* Whether a new view under the mask knows the team's name. Either way, it must
+ * note that it has read about the team. */
+static bool has_name(struct mask *mask)
+{
+    const struct assay_id *team = &history_item(history, root)->id;
+    const uint32_t input = store_input_of_id(team);
+    struct store_view *view = view_of(STORE_NOW);
+    struct store_view *masked = NULL;
+    struct store_inputs inputs = {0};
+    struct store_team_names names;
+
+    assert_int_equal(store_view_mask(view, STORE_NOW,
+                                     (struct store_filter){picks, mask},
+                                     &masked),
+                     ASSAY_OK);
+    store_view_share_names(masked, add_key);
+    (void)store_inputs_into(&inputs);
+    assert_int_equal(store_names_of_team(masked, team, &names), ASSAY_OK);
+    store_inputs_end(&inputs);
+    assert_int_equal(inputs.list.len, sizeof(input));
+    assert_memory_equal(inputs.list.data, &input, sizeof(input));
+    assay_buffer_clear(&inputs.list);
+    store_view_end(masked);
+    store_view_end(view);
+    return names.name.len > 0;
+}
+
+static void names_pass_to_the_same_mask_until_a_write(void **state)
+{
+    struct mask open = {.gives_bodies = true};
+    (void)state;
+
+    put_at(100, root, editor);
+    assert_false(has_name(&(struct mask){.gives_bodies = true, .fails = true}));
+    assert_true(has_name(&open));
+    assert_true(has_name(&open));
+    assert_int_equal(open.row_count, 1);
+    put_at(200, editor, editor + 1);
+    assert_true(has_name(&open));
+    assert_int_equal(open.row_count, 2);
+    assert_false(has_name(&(struct mask){.gives_bodies = false}));
+    assert_true(has_name(&open));
+}
+
 #define PROMISE(name)                                                          \
     cmocka_unit_test_setup_teardown(name, make_ledger, remove_ledger)
 
@@ -471,6 +588,9 @@ int main(void)
         PROMISE(a_clock_that_goes_back_is_not_followed),
         PROMISE(a_view_shows_the_moment_of_its_beginning),
         PROMISE(what_a_view_learnt_serves_until_a_write),
+        PROMISE(all_of_many_references_are_found),
+        PROMISE(a_mask_and_its_base_keep_their_own_rows),
+        PROMISE(names_pass_to_the_same_mask_until_a_write),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
