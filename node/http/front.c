@@ -16,6 +16,10 @@
 /* Connections that were cut, and that the library has not closed yet. */
 #define CLOSING_MAX 16
 
+/* The library takes three rounds from a reply to the next request. If it still
+ * has work then, new connections and timers get their turn first. */
+#define ROUNDS_MAX 3
+
 /* They mostly wait: for other servers, and for their turn to write. */
 #define DESK_WORKERS 8
 
@@ -225,11 +229,15 @@ void node_front_run(struct node_front *front)
     MHD_UNSIGNED_LONG_LONG wait_ms = 0;
 
     node_exchanges_dispatch(&front->exchanges, false);
-    (void)MHD_run(front->daemon);
-    node_exchanges_dispatch(&front->exchanges, false);
-    if (MHD_get_timeout(front->daemon, &wait_ms) == MHD_YES && wait_ms == 0) {
-        (void)uv_async_send(front->wake);
+    for (int round = 0; round < ROUNDS_MAX; round++) {
+        (void)MHD_run(front->daemon);
+        node_exchanges_dispatch(&front->exchanges, false);
+        if (MHD_get_timeout(front->daemon, &wait_ms) != MHD_YES ||
+            wait_ms > 0) {
+            return;
+        }
     }
+    (void)uv_async_send(front->wake);
 }
 
 void node_front_sweep(struct node_front *front)
