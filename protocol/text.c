@@ -134,6 +134,25 @@ static bool is_plain_word(const uint8_t *data)
             HIGH_BITS) == 0;
 }
 
+/* Where the printable ASCII from pos on ends. */
+static size_t skip_plain(struct assay_bytes text, size_t pos)
+{
+    const size_t word = sizeof(uint64_t);
+
+    while (text.len - pos >= word && is_plain_word(text.data + pos)) {
+        pos += word;
+    }
+    if (text.len - pos < word && text.len >= word &&
+        is_plain_word(text.data + text.len - word)) {
+        return text.len;
+    }
+    while (pos < text.len && text.data[pos] >= C0_END &&
+           text.data[pos] < DELETE) {
+        pos++;
+    }
+    return pos;
+}
+
 static bool is_letter(uint8_t byte)
 {
     return (byte >= 'a' && byte <= 'z') || (byte >= 'A' && byte <= 'Z');
@@ -145,7 +164,7 @@ static bool is_digit(uint8_t byte)
 }
 
 /* Whether text begins with a word in lower case, in whatever case. */
-static bool has_prefix(struct assay_bytes text, const char *word)
+static inline bool has_prefix(struct assay_bytes text, const char *word)
 {
     struct assay_bytes want = assay_bytes_of(word);
 
@@ -257,19 +276,8 @@ enum assay_err assay_text_check(struct assay_bytes text,
 {
     struct assay_fault fault = {0, NULL};
 
-    while (fault.offset < text.len) {
+    while ((fault.offset = skip_plain(text, fault.offset)) < text.len) {
         uint32_t code_point = 0;
-
-        if (text.len - fault.offset >= sizeof(uint64_t) &&
-            is_plain_word(text.data + fault.offset)) {
-            fault.offset += sizeof(uint64_t);
-            continue;
-        }
-        if (text.data[fault.offset] >= C0_END &&
-            text.data[fault.offset] < DELETE) {
-            fault.offset++;
-            continue;
-        }
         size_t len = decode(text, fault.offset, &code_point);
         /* RECORDS 1.2: "Text MUST be UTF-8 as RFC 3629 defines it, without
          * overlong forms and surrogates." */

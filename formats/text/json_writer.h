@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * json_writer.h - JSON documents in the one form that docs/engineers/json.md
- * defines: how an id, a time, a text look is decided here and nowhere else.
+ * defines: how an id, a time, a text look is decided here and in json_stream.h.
  *
  * Members stand in the order in which they are put, and what is not known is
  * null, never left out. What is written is ASCII: text beyond it is escaped, so

@@ -51,7 +51,8 @@ bool fmt_link_next(struct assay_bytes text, size_t *at,
                    struct assay_bytes *address_out)
 {
     for (size_t from = *at; from < text.len; from++) {
-        if ((assay_ascii_has(text, from, "http://") ||
+        if ((text.data[from] == 'h' || text.data[from] == 'H') &&
+            (assay_ascii_has(text, from, "http://") ||
              assay_ascii_has(text, from, "https://")) &&
             (from == 0 || !is_alphanumeric(text.data[from - 1]))) {
             *at = end_of_address(text, from);

@@ -123,10 +123,14 @@ static enum assay_err judge(struct assay_grant_entry *entry,
     return find_cut(entry, record, judgement_out);
 }
 
-static struct assay_grant_entry *recall(const struct assay_grants *grants,
+static struct assay_grant_entry *recall(struct assay_grants *grants,
                                         const struct assay_id *id)
 {
-    return (struct assay_grant_entry *)assay_id_table_find(grants->table, id);
+    if (grants->last == NULL || !assay_id_equal(&grants->last->entry.id, id)) {
+        grants->last =
+            (struct assay_grant_entry *)assay_id_table_find(grants->table, id);
+    }
+    return grants->last;
 }
 
 /* Takes the entry, also when this fails. */

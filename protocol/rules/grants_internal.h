@@ -21,7 +21,8 @@ struct assay_grant_entry; /* A grant and what is remembered of it. */
 struct assay_grants {
     const struct assay_log_view *view;
     struct assay_roots roots;
-    struct assay_id_entry *table; /* Entries by the grant's id. */
+    struct assay_id_entry *table;   /* Entries by the grant's id. */
+    struct assay_grant_entry *last; /* The next question is mostly the same. */
 };
 
 /* Whether one record stands, and what made it fall. */

@@ -370,24 +370,27 @@ static enum assay_err each_cited_by(struct graph *graph,
                                     cited_fn take)
 {
     struct store_chain_walk *walk = graph->walk;
-    struct store_row row = *verdict->item.row;
-    const struct assay_payload *payload = &row.record.payload;
+    const struct assay_record *record = &verdict->item.row->record;
+    struct store_row row;
     enum assay_err err = ASSAY_OK;
 
     for (size_t step = 0; err == ASSAY_OK && step <= ASSAY_BASIS_STEPS_MAX;
          step++) {
+        const struct assay_payload *payload = &record->payload;
+
         for (size_t i = 0; err == ASSAY_OK && i < payload->about_count; i++) {
             if (payload->about[i].relation == ASSAY_REL_CITES) {
                 err = take(graph, &payload->about[i].id, verdict);
             }
         }
         const struct assay_id *named =
-            assay_record_about(&row.record, ASSAY_REL_RESTS_ON);
+            assay_record_about(record, ASSAY_REL_RESTS_ON);
         if (err != ASSAY_OK || named == NULL) {
             break;
         }
         const struct assay_id basis = *named;
         err = store_view_by_id(walk->view, &basis, &row);
+        record = &row.record;
     }
     return assay_allow_not_found(err);
 }

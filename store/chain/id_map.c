@@ -3,7 +3,7 @@
 
 struct store_id_map_entry {
     struct store_id_map_entry *next;
-    const struct assay_id *id;
+    struct assay_id id;
     void *value;
 };
 
@@ -18,7 +18,7 @@ void *store_id_map_get(const struct store_id_map *map,
 {
     const struct store_id_map_entry *entry = map->buckets[bucket_of(id)];
 
-    while (entry != NULL && !assay_id_equal(entry->id, id)) {
+    while (entry != NULL && !assay_id_equal(&entry->id, id)) {
         entry = entry->next;
     }
     return entry == NULL ? NULL : entry->value;
@@ -37,7 +37,7 @@ void store_id_map_put(struct store_id_map *map, struct system_arena *arena,
     if (entry == NULL) {
         return;
     }
-    *entry = (struct store_id_map_entry){*bucket, id, value};
+    *entry = (struct store_id_map_entry){*bucket, *id, value};
     *bucket = entry;
     map->count++;
 }

@@ -27,7 +27,7 @@ struct store_id_map {
 void *store_id_map_get(const struct store_id_map *map,
                        const struct assay_id *id);
 
-/* Keeps value for an id that has none yet. The id must outlive the map. */
+/* Keeps value for an id that has none yet. */
 void store_id_map_put(struct store_id_map *map, struct system_arena *arena,
                       const struct assay_id *id, void *value);
 

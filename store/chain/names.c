@@ -17,7 +17,6 @@
 enum question { TEAM_NAME, TEAM, SPEAKER, QUESTION_COUNT };
 
 struct answer {
-    struct assay_id id;
     struct store_speaker speaker; /* As much of it as the question asks for. */
     size_t input_count;
     uint32_t inputs[];
@@ -144,11 +143,10 @@ static enum assay_err learn(struct store_view *view, enum question question,
             system_arena_take(&memo->arena, sizeof(*answer) + inputs.list.len);
     }
     if (answer != NULL) {
-        *answer = (struct answer){*id, *speaker, count};
+        *answer = (struct answer){*speaker, count};
         memcpy(answer->inputs, assay_buffer_bytes(&inputs.list).data,
                inputs.list.len);
-        store_id_map_put(&memo->answers[question], &memo->arena, &answer->id,
-                         answer);
+        store_id_map_put(&memo->answers[question], &memo->arena, id, answer);
     }
     assay_buffer_clear(&inputs.list);
     return err;
