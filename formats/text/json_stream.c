@@ -85,8 +85,11 @@ static void begin(struct fmt_stream *out, const char *key, bool is_list)
 
 static void make_hex_key(const char *key, char key_out[KEY_SIZE])
 {
-    ASSAY_CHECK(strlen(key) + sizeof("_hex") <= KEY_SIZE);
-    memcpy(stpcpy(key_out, key), "_hex", sizeof("_hex"));
+    const size_t len = strlen(key);
+
+    ASSAY_CHECK(len + sizeof("_hex") <= KEY_SIZE);
+    memcpy(key_out, key, len + 1);
+    memcpy(key_out + len, "_hex", sizeof("_hex"));
 }
 
 struct fmt_stream fmt_stream_into(struct fmt_doc *doc, json_t *object)

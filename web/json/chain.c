@@ -249,14 +249,14 @@ static void put_claim(struct fmt_stream *out, const char *key,
 static void put_more(struct fmt_stream *out, const char *list,
                      const struct store_chain_more *more)
 {
+    const size_t len = strlen(list);
     char name[32];
 
-    ASSAY_CHECK(strlen(list) + sizeof("_more") <= sizeof(name));
-    char *suffix = stpcpy(name, list);
-
-    memcpy(suffix, "_more", sizeof("_more"));
+    ASSAY_CHECK(len + sizeof("_more") <= sizeof(name));
+    memcpy(name, list, len + 1);
+    memcpy(name + len, "_more", sizeof("_more"));
     fmt_stream_number(out, name, more->count);
-    memcpy(suffix, "_next", sizeof("_next"));
+    memcpy(name + len, "_next", sizeof("_next"));
     if (more->next_lsn > 0) {
         fmt_stream_number(out, name, more->next_lsn);
     } else {
