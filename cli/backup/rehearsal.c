@@ -112,5 +112,9 @@ enum cli_exit cli_rehearsal_check(const char *folder)
                    "was made from: assay check");
         return CLI_NO;
     }
+    if (report.records == 0) {
+        cli_note("This backup has no desk and no checks. If the ledger has "
+                 "some by now, make a new backup.");
+    }
     return CLI_DONE;
 }

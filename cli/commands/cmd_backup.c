@@ -70,9 +70,9 @@ static void tell_of_all(struct store_ledger *ledger, const char *dir,
     cli_note("%s has the ledger with its keys, %" PRIu64
              " saved page%s and %" PRIu64
              " file%s of settings. It has drafts and secret keys, so keep it "
-             "private. To get it back: assay restore %s",
+             "private.",
              dir, report->pages, report->pages == 1 ? "" : "s",
-             report->settings, report->settings == 1 ? "" : "s", dir);
+             report->settings, report->settings == 1 ? "" : "s");
     if (report->has_bucket) {
         cli_bucket_tell_of_backup(ledger, report->unfetched_pages);
     }
@@ -162,6 +162,9 @@ static enum cli_exit back_up_all(struct cli_context *context,
         return report_failure(backup.dir, err, &report);
     }
     tell_of_all(ledger, backup.dir, &report);
+    if (!cli_args_has(args, "restic")) {
+        cli_note("To get it back: assay restore %s", backup.dir);
+    }
     return CLI_DONE;
 }
 

@@ -340,7 +340,9 @@ static enum cli_exit use_temporary(struct cli_context *context,
                    "with room for the backup.");
         return CLI_ENVIRONMENT;
     }
+    /* A ledger that is in the way of a restore may have another password. */
     const bool has_ledger =
+        cli_args_has(args, "rehearse") &&
         store_where(context->ledger_option, &ledger) == ASSAY_OK;
     const struct cli_fetch fetch = {
         .repository = cli_fetch_is_repository(from) ? from : NULL,

@@ -105,6 +105,9 @@ def a_day_is_chosen_and_only_that_node_goes_on(folder, _start):
     back_up(late)
 
     other = with_repository(new_desk(folder, "other"))
+    back_up(other, code=4)
+    check("another password" in other.said and "get it back" not in other.said, other.said)
+    other.refuses("already has a ledger", *restore, stdin=password)
     other.env["RESTIC_PASSWORD_FILE"] = str(desk.password)
     back_up(other, code=4)
     check("another node" in other.said, other.said)
@@ -151,6 +154,10 @@ def a_rehearsal_changes_nothing_and_finds_damage(folder, start):
     peer, address = listen()
     config = desk.configure("[network]", f"peers = {other.ready()['node'][0]}@{address}")
     other.end()
+    empty = new_ledger(folder, "empty")
+    empty.run("backup", "--all", f"{empty}-copy")
+    empty.run("restore", "--rehearse", f"{empty}-copy")
+    check("no desk and no checks" in empty.said, empty.said)
     desk.run("backup", "--all", "--restic", f"{desk}-copy", config)
 
     def everything():
