@@ -212,6 +212,8 @@ static enum assay_err find_other(struct search *search)
             err = try_query(search, &query);
         }
     }
+    search->outcome->is_unmatched =
+        search->outcome->is_known && err == ASSAY_E_NOT_FOUND;
     return err;
 }
 
@@ -234,6 +236,10 @@ enum assay_err search_match_find_with(struct store_view *view,
     const struct store_chain_options options = {
         .own_teams = asker->own_teams, .own_team_count = asker->own_team_count};
     struct search search = {.view = view, .asker = asker, .outcome = outcome};
+
+    if (outcome->is_unmatched) {
+        return ASSAY_E_NOT_FOUND;
+    }
     enum assay_err err = store_chain_walk(view, NULL, claim, &options,
                                           &search.match.claim.chain);
 

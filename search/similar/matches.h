@@ -28,7 +28,8 @@ enum assay_err search_match_find(struct store_view *view,
 
 /* What the costly part, the search by words, has found. Begins as zeros. */
 struct search_match_outcome {
-    bool is_known; /* False while the same search may soon find more. */
+    bool is_known;     /* False while the same search may soon find more. */
+    bool is_unmatched; /* Its addresses have found nothing either. */
     bool has_other;
     struct assay_id other;
     bool is_likely;

@@ -174,6 +174,17 @@ await check("an older draft becomes a match when it is published", async () => {
   assert.equal((await ann.matches())[0].theirs.id, theirs);
 });
 
+await check("a match by address stays when it is asked for again", async () => {
+  const places = [{ url: "https://posts.example/swans/17" }];
+  await ann.claim({ text: "Swans were banned from the park.", places });
+  const theirs = await inland.ann.claim({ text: "Kein Geflügel mehr", places });
+  await inland.ann.publish(theirs);
+  const find = async () =>
+    (await ann.matches()).find((pair) => pair.theirs.id === theirs);
+  const pair = await until("a pair", find);
+  assert.deepEqual(await find(), pair);
+});
+
 await check("a reader's report reaches the desk", async () => {
   const body = new URLSearchParams({ team: harbor.team, text: "A typo." });
   const url = `${harbor.node.url}claim/${claim}/report/`;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * match_cache.h - remembers which claim each claim's words have matched.
+ * match_cache.h - remembers what the search for each claim's match found.
  *
  * The app asks for matches after every write, which takes up to 200 searches.
  * A claim is matched only with older ones, so a search's outcome is kept until
