@@ -11,6 +11,7 @@ import csv
 import fcntl
 import http.client
 import json
+import mmap
 import os
 import pathlib
 import random
@@ -27,6 +28,7 @@ import time
 import urllib.parse
 
 URL = "https://room.example/"
+MAP_LOCKED = 0x2000
 WRITE_PAUSE_S = 0.2
 # The builds take turns after each figure of these steps, and the median counts.
 ALTERNATING_STEPS = "desk", "commands"
@@ -60,6 +62,13 @@ def seconds_of(work, *arguments):
     return time.perf_counter() - began
 
 
+def map_into_memory(path):
+    """Some virtual machines drop idle files from their cache, which only root can prevent."""
+    flags = mmap.MAP_SHARED | (MAP_LOCKED if os.geteuid() == 0 else mmap.MAP_POPULATE)
+    with path.open("rb") as file:
+        return mmap.mmap(file.fileno(), 0, flags, mmap.PROT_READ)
+
+
 class Night:
     """One build with its own ledger. Each step yields names and figures."""
 
@@ -85,9 +94,10 @@ class Night:
 
     def measure(self, step):
         """Each build begins with its files in the system's cache."""
-        subprocess.run(["cat", *self.ledger.glob("db/data*"), *self.ledger.glob("search/*.db")],
-                       check=True, stdout=subprocess.DEVNULL)
-        yield from getattr(self, step)()
+        with contextlib.ExitStack() as maps:
+            for path in *self.ledger.glob("db/data*"), *self.ledger.glob("search/*.db"):
+                maps.enter_context(map_into_memory(path))
+            yield from getattr(self, step)()
 
     def sentence(self):
         first, second = self.chance.choices(self.claims, k=2)
