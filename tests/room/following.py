@@ -220,7 +220,7 @@ def changes_to_an_archive(room, feed):
     yield "the import"
     Check(room, "new")
     yield "another member's check"
-    room.add_verdict(claims[0], "true", "Now.", "--supersedes", verdicts[0],
+    room.add_verdict(claims[-2], "true", "Now.", "--supersedes", verdicts[-2],
                      "--correction", "Misread.", by="cyd")
     yield "a correction"
     for at in 1, -1:
