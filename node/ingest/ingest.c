@@ -166,21 +166,28 @@ static void after_write(uv_work_t *work, int status)
     pump(ingest);
 }
 
-/* Makes a batch of the first chunks once all of them are checked: many small
- * batches would cost more than the wait. A batch that failed is kept. */
+/* Makes a batch of the checked chunks, up to the first unchecked one. Small
+ * batches cost more, so while records keep coming, each waits to be twice as
+ * large as the last. After a pause nothing waits, so that a forger is refused
+ * at once. A batch that failed is kept. */
 static void gather(struct node_ingest *ingest)
 {
     struct node_ingest_chunk **end = &ingest->first;
+    size_t count = 0;
 
     if (ingest->batch != NULL) {
         return;
     }
-    for (size_t count = 0; count < STORE_UNITS_BATCH && *end != NULL; count++) {
-        if (!(*end)->checking.is_done) {
-            return;
-        }
+    while (count < STORE_UNITS_BATCH && *end != NULL &&
+           (*end)->checking.is_done) {
         end = &(*end)->next;
+        count++;
     }
+    if (*end != NULL && count < STORE_UNITS_BATCH &&
+        count < 2 * ingest->gathered_count) {
+        return;
+    }
+    ingest->gathered_count = count;
     if (end != &ingest->first) {
         ingest->batch = ingest->first;
         ingest->first = *end;

@@ -36,7 +36,8 @@ struct node_ingest {
     struct node_ingest_chunk *first; /* Being checked, or checked; in order. */
     struct node_ingest_chunk **last;
     size_t chunk_count;
-    size_t queued; /* Records. */
+    size_t gathered_count; /* Chunks in the last batch; 0 after a pause. */
+    size_t queued;         /* Records. */
 
     /* Only the writer's thread uses these three while is_writing. */
     struct store_writer writer;

@@ -508,12 +508,12 @@ def records_nobody_follows_end(folder, start):
 
 def signatures_that_are_wrong_end(folder, start):
     scene = Scene(folder, start)
-    # So many that none is sent again before the first one is refused.
+    # None is sent twice: repeats could end the flood before the first refusal.
     record = some_records(lambda: forged(found_record()), count=2000)
     for _ in range(5):
         ends_flood(scene, "forged", neighbour,
                    lambda i: [hostile.GOSSIP, 0, 0, record(i)],
-                   [hostile.INVALID])
+                   [hostile.INVALID], count_max=2000)
         refused = scene.node.wait("record-refused")
         check("signature" in refused["reason"] and
               refused["node"].startswith("node1"), refused)
