@@ -224,6 +224,7 @@ static int file_to_wipe(struct store_view *view)
 
 struct tidying {
     struct store_ledger *ledger;
+    int lock; /* The database file, opened again; or -1. */
     uint64_t now_s;
     struct copy copy;
     struct store_wiping *wiping;
@@ -253,14 +254,16 @@ static enum assay_err run_first_pass(struct tidying *tidying,
     const int fd = file_to_wipe(view);
     struct store_batch *batch = NULL;
 
-    if (fd < 0 ||
+    if (fd < 0 || tidying->lock < 0 ||
         store_batch_try_wiping(view, tidying->now_s, &batch) != ASSAY_OK) {
         return ASSAY_OK;
     }
     const enum assay_err err = store_wipe_new(fd, &tidying->wiping);
 
     store_batch_abort(batch);
-    return err == ASSAY_OK ? store_wipe_first_pass(tidying->wiping) : err;
+    return err == ASSAY_OK
+               ? store_wipe_first_pass(tidying->wiping, tidying->lock)
+               : err;
 }
 
 /* Does all that writers need not wait for, and tries to begin the batch. */
@@ -287,10 +290,13 @@ static enum assay_err work_ahead(struct tidying *tidying)
     return err;
 }
 
-static enum assay_err save_and_wipe(struct store_ledger *ledger, uint64_t now_s)
+static enum assay_err save_and_wipe(int lock, struct store_ledger *ledger,
+                                    uint64_t now_s)
 {
-    struct tidying tidying = {
-        .ledger = ledger, .now_s = now_s, .copy.changed = UINT64_MAX};
+    struct tidying tidying = {.ledger = ledger,
+                              .lock = lock,
+                              .now_s = now_s,
+                              .copy.changed = UINT64_MAX};
     enum assay_err err = ASSAY_OK;
 
     for (int i = 0; err == ASSAY_OK && tidying.batch == NULL; i++) {
@@ -338,12 +344,15 @@ enum assay_err store_tidy(struct store_ledger *ledger,
     /* Programs take turns: the view of one would hold up the other's wipe. */
     const int lock =
         openat(ledger->dir_fd, STORE_PATH_DATA, O_RDONLY | O_CLOEXEC);
-    const bool has_waited =
-        system_lock_try(lock, SYSTEM_LOCK_EXCLUSIVE) == ASSAY_E_BUSY &&
-        system_lock_wait(lock, SYSTEM_LOCK_EXCLUSIVE) == ASSAY_OK;
+    const bool must_wait =
+        system_lock_try(lock, SYSTEM_LOCK_EXCLUSIVE) == ASSAY_E_BUSY;
 
-    if (!has_waited || store_tidy_is_due(ledger, mode, now_s)) {
-        err = save_and_wipe(ledger, now_s);
+    if (must_wait) {
+        err = system_lock_wait_interruptibly(lock, SYSTEM_LOCK_EXCLUSIVE);
+    }
+    if (err == ASSAY_OK &&
+        (!must_wait || store_tidy_is_due(ledger, mode, now_s))) {
+        err = save_and_wipe(lock, ledger, now_s);
     }
     system_lock_release(lock);
     system_files_close(lock);

@@ -31,8 +31,9 @@ bool store_tidy_is_due(struct store_ledger *ledger, enum store_tidy_mode mode,
  * there, deletes erased pages and what lay aside long enough, and wipes the
  * database file. Does nothing in a ledger that is open for reading.
  * ASSAY_E_BUSY where a reader of an older state keeps the file from being
- * wiped; all else is done then. The codes of a batch and of files. After any
- * failure the next call goes on.
+ * wiped; all else is done then. ASSAY_E_STOPPED if a signal ends the wait for
+ * another program's wipe. The codes of a batch and of files. After any failure
+ * the next call goes on.
  */
 ASSAY_MUST_CHECK
 enum assay_err store_tidy(struct store_ledger *ledger,

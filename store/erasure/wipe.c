@@ -37,6 +37,7 @@ struct page {
 
 struct store_wiping {
     int fd;
+    int sync_fd; /* For the first pass. */
     enum assay_err err;
     struct store_page_header header;
     bool is_first_pass;
@@ -288,7 +289,9 @@ static enum assay_err see_tree(struct store_wiping *wiping, size_t root)
 
 static enum assay_err sync_file(const struct store_wiping *wiping)
 {
-    return fdatasync(wiping->fd) == 0 ? ASSAY_OK : system_files_err(errno);
+    const int fd = wiping->is_first_pass ? wiping->sync_fd : wiping->fd;
+
+    return fdatasync(fd) == 0 ? ASSAY_OK : system_files_err(errno);
 }
 
 /* A commit that failed may have left pages behind the last one. */
@@ -438,10 +441,11 @@ void store_wipe_free(struct store_wiping *wiping)
     }
 }
 
-enum assay_err store_wipe_first_pass(struct store_wiping *wiping)
+enum assay_err store_wipe_first_pass(struct store_wiping *wiping, int sync_fd)
 {
     if (wiping->err == ASSAY_OK) {
         read_ahead(wiping);
+        wiping->sync_fd = sync_fd;
         wiping->is_first_pass = true;
         wiping->err = run_pass(wiping);
         wiping->is_first_pass = false;

@@ -32,9 +32,10 @@ void store_wipe_free(struct store_wiping *wiping);
 
 /* Others may write, but the caller must keep a view from before store_wipe_new
  * until it has locked them out for the last pass. That pass repeats any error.
- */
+ * sync_fd is the same file, opened again: Linux reports a failed write only
+ * once to each opening, and a commit in another thread must not miss it. */
 ASSAY_MUST_CHECK
-enum assay_err store_wipe_first_pass(struct store_wiping *wiping);
+enum assay_err store_wipe_first_pass(struct store_wiping *wiping, int sync_fd);
 
 /* As store_wipe, with the same result. */
 ASSAY_MUST_CHECK

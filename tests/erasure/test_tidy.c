@@ -12,11 +12,14 @@
 #include "protocol/check.h"
 #include "protocol/kinds/team.h"
 #include "store/internal.h"
+#include "system/lock.h"
 #include "test_ledger.h"
 #include "testing.h"
 
 #include <fcntl.h>
+#include <signal.h>
 #include <stdlib.h>
+#include <sys/time.h>
 #include <unistd.h>
 
 /* Bodies that must go are made of this byte; so many in a row are a trace. */
@@ -169,7 +172,7 @@ static void wipe_beside_a_writer(void)
     assert_int_equal(store_view_begin(test.ledger, STORE_NOW, &view), ASSAY_OK);
     assert_int_equal(store_wipe_new(database(), &wiping), ASSAY_OK);
     play_round('k');
-    assert_int_equal(store_wipe_first_pass(wiping), ASSAY_OK);
+    assert_int_equal(store_wipe_first_pass(wiping, database()), ASSAY_OK);
     play_round(SECRET);
     store_view_end(view);
     assert_int_equal(store_wipe_last_pass(wiping), ASSAY_OK);
@@ -210,7 +213,7 @@ static size_t read_by_last_pass(void)
     struct store_wiping *wiping = NULL;
 
     assert_int_equal(store_wipe_new(database(), &wiping), ASSAY_OK);
-    assert_int_equal(store_wipe_first_pass(wiping), ASSAY_OK);
+    assert_int_equal(store_wipe_first_pass(wiping, database()), ASSAY_OK);
     const size_t before = io_count("rchar:");
     assert_int_equal(store_wipe_last_pass(wiping), ASSAY_OK);
     store_wipe_free(wiping);
@@ -244,6 +247,69 @@ static void a_further_erasure_voids_the_first_pass(void **state)
     assert_int_equal(store_batch_try_wiping(view, TEST_NOW_S, &batch),
                      ASSAY_E_BUSY);
     store_view_end(view);
+}
+
+/* Syncs of LMDB's descriptor and of others, while a first pass has its view. */
+static bool counts_syncs;
+static size_t shared_syncs;
+static size_t own_syncs;
+
+static int find_reader(const char *line, void *context)
+{
+    const char *last = strrchr(line, ' ');
+
+    *(bool *)context |= last != NULL && last[1] >= '0' && last[1] <= '9';
+    return 0;
+}
+
+int fdatasync(int fildes)
+{
+    bool has_reader = false;
+
+    if (counts_syncs) {
+        (void)mdb_reader_list(test.ledger->env, find_reader, &has_reader);
+        shared_syncs += has_reader && fildes == database();
+        own_syncs += has_reader && fildes != database();
+    }
+    return fsync(fildes);
+}
+
+static void the_first_pass_takes_no_error_from_a_commit(void **state)
+{
+    (void)state;
+    (void)put_and_erase();
+    counts_syncs = true;
+    tidy(TEST_NOW_S);
+    counts_syncs = false;
+    assert_int_equal(shared_syncs, 0);
+    assert_true(own_syncs > 0);
+}
+
+static void on_alarm(int number)
+{
+    (void)number;
+}
+
+static void a_signal_ends_the_wait_for_another_wipe(void **state)
+{
+    const struct sigaction action = {.sa_handler = on_alarm};
+    const struct itimerval often = {{0, 20000}, {0, 20000}};
+    const struct itimerval never = {{0, 0}, {0, 0}};
+    const int lock = system_lock_open(test.ledger->dir_fd, STORE_PATH_DATA);
+
+    (void)state;
+    (void)put_and_erase();
+    assert_int_equal(system_lock_try(lock, SYSTEM_LOCK_EXCLUSIVE), ASSAY_OK);
+    assert_int_equal(sigaction(SIGALRM, &action, NULL), 0);
+    assert_int_equal(setitimer(ITIMER_REAL, &often, NULL), 0);
+    const enum assay_err err =
+        store_tidy(test.ledger, STORE_TIDY_DUE, TEST_NOW_S);
+
+    assert_int_equal(setitimer(ITIMER_REAL, &never, NULL), 0);
+    assert_int_equal(err, ASSAY_E_STOPPED);
+    (void)close(lock);
+    tidy(TEST_NOW_S);
+    assert_false(has_trace());
 }
 
 /* Begins a second process; both have the ledger open. True in the child. */
@@ -458,6 +524,8 @@ int main(void)
         TEST(two_passes_leave_nothing_for_a_whole_wipe),
         TEST(the_last_pass_reads_little),
         TEST(a_further_erasure_voids_the_first_pass),
+        TEST(the_first_pass_takes_no_error_from_a_commit),
+        TEST(a_signal_ends_the_wait_for_another_wipe),
         TEST(a_writer_does_not_undo_the_wipe_of_another),
         TEST(a_reader_keeps_its_pages),
         TEST(a_damaged_file_is_not_wiped),
