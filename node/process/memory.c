@@ -3,7 +3,7 @@
 
 #include <malloc.h>
 
-/* What one search needs in a ledger of a million claims. */
+/* More than a search needs in a ledger of a million claims. */
 #define KEPT_BYTES (16 << 20)
 
 void node_memory_keep_freed(void)
