@@ -70,6 +70,11 @@ static void put_check(struct cli_term *term, struct import_job *job,
     put_fact(term, job, "by ", texts[FMT_CHECK_DESK]);
     put_fact(term, job, "on ", fmt_url_site(texts[FMT_CHECK_URL]));
     cli_end(term);
+    if (entry->status == IMPORT_ROW_STATUS_WAITING &&
+        entry->row->unstruck != NULL && entry->remark != NULL) {
+        cli_put_text(term, CLI_WARN, assay_bytes_of(entry->remark), CLI_LINE);
+        cli_end(term);
+    }
     if (entry->earlier != NULL) {
         cli_put(term, CLI_WARN, "Until now ");
         put_finding(term, job, entry->earlier);

@@ -19,6 +19,13 @@ static const struct {
                               "their names. Are the claims and ratings read "
                               "correctly?",
                               NULL, "yes, import them so"},
+    [IMPORT_DOUBT_HIDDEN] =
+        {"Rows are hidden or filtered out in the workbook. Import them?", NULL,
+         "yes, import them like the others"},
+    [IMPORT_DOUBT_STRUCK] = {"Rows have words that are struck out in the "
+                             "workbook. Do these words still count?",
+                             NULL,
+                             "yes, import the struck-out words as plain text"},
     [IMPORT_DOUBT_HEADLINES] =
         {"The claims in ",
          " read like the headlines of debunks. The rating would then call "
@@ -58,14 +65,19 @@ static const struct {
          "yes, change them"},
 };
 
+static const char *const if_dropped[IMPORT_DOUBT_COUNT] = {
+    [IMPORT_DOUBT_STRUCK] =
+        "no, leave them out, and any row that loses its claim or rating",
+    [IMPORT_DOUBT_SPEAKERS] = "no, import the checks without a speaker",
+    [IMPORT_DOUBT_DATES] = "leave out the claim's date",
+};
+
 static const char *meaning_of(const struct import_question *question,
                               enum import_answer answer)
 {
     const char *const meanings[IMPORT_ANSWER_COUNT] = {
         [IMPORT_ANSWER_IMPORT] = texts[question->doubt].if_imported,
-        [IMPORT_ANSWER_DROP] = question->doubt == IMPORT_DOUBT_DATES
-                                   ? "leave out the claim's date"
-                                   : "no, import the checks without a speaker",
+        [IMPORT_ANSWER_DROP] = if_dropped[question->doubt],
         [IMPORT_ANSWER_SWAP] = "exchange the two dates",
         [IMPORT_ANSWER_EVIDENCE] = "no, import them as what other desks found",
         [IMPORT_ANSWER_ADD] = "no, they are further checks; the old ones stay",

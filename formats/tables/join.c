@@ -46,6 +46,18 @@ static void place_columns(struct fmt_table *table, const struct fmt_table *part,
     fmt_dictionary_clear(&free_columns);
 }
 
+static const char *const *copy_fields(struct fmt_table *table,
+                                      const char *const *texts)
+{
+    const char **copies =
+        texts != NULL ? fmt_table_spread(table, FMT_FIELD_COUNT) : NULL;
+
+    for (size_t i = 0; copies != NULL && i < FMT_FIELD_COUNT; i++) {
+        copies[i] = keep(table, texts[i]);
+    }
+    return copies;
+}
+
 /* Rows of one file share them. */
 static const char *const *copy_names(struct fmt_table *table,
                                      const struct fmt_table *part,
@@ -57,11 +69,7 @@ static const char *const *copy_names(struct fmt_table *table,
     if (from > part->rows && from[-1].names == from->names) {
         return table->rows[table->row_count - 1].names;
     }
-    const char **names = fmt_table_spread(table, FMT_FIELD_COUNT);
-    for (size_t i = 0; names != NULL && i < FMT_FIELD_COUNT; i++) {
-        names[i] = keep(table, from->names[i]);
-    }
-    return names;
+    return copy_fields(table, from->names);
 }
 
 static void copy_row(struct fmt_table *table, const struct fmt_table *part,
@@ -88,6 +96,7 @@ static void copy_row(struct fmt_table *table, const struct fmt_table *part,
         }
     }
     row.problem = keep(table, from->problem);
+    row.unstruck = copy_fields(table, from->unstruck);
     row.names = copy_names(table, part, from);
     row.links = keep(table, from->links);
     row.page_title = keep(table, from->page_title);

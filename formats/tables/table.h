@@ -35,6 +35,10 @@ struct fmt_row {
     /* Its columns were guessed and may be wrong: its file has no header, or the
      * rating was taken from a column of true and false. */
     bool is_guessed;
+    bool is_hidden; /* In its workbook. */
+    /* If words of its fields are struck out, the text of each field without
+     * them; else NULL. */
+    const char *const *unstruck;
     /* What its file calls the column of each field, or "". NULL for markup. */
     const char *const *names;
     /* Of a fetched page: the article's links to other sites, a line each, at

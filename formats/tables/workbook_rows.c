@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "workbook_rows.h"
 
+#include "../text/characters.h"
 #include "../url/split.h"
 #include "continued.h"
 #include "guess_columns.h"
 #include "header_row.h"
 #include "join.h"
+#include "merged_rows.h"
 #include "protocol/limits.h"
 #include "protocol/reading/ascii.h"
 
@@ -177,6 +179,80 @@ static void apply_to_rows(struct fmt_table *table, struct cursor *cursor,
     }
 }
 
+static const struct fmt_workbook_cell *
+cell_of_field(const struct fmt_table *table, const struct cursor *cursor,
+              enum fmt_field field)
+{
+    const size_t column = table->columns[field];
+
+    return column > 0 && column <= cursor->width ? cell_at(cursor, column - 1)
+                                                 : NULL;
+}
+
+static const char *unstruck_text(struct fmt_table *table, enum fmt_field field,
+                                 const struct fmt_workbook_cell *cell)
+{
+    const struct assay_bytes shown =
+        fmt_chars_trimmed(assay_bytes_of(cell->unstruck));
+    const struct fmt_workbook_cell rest = {
+        .text = fmt_table_keep(table, shown),
+        .links = shown.len > 0 ? cell->unstruck_links : NULL};
+    const char *text = text_for(table, field, &rest, false);
+
+    return text != NULL ? text : rest.text;
+}
+
+static const char *const *unstruck_fields(struct fmt_table *table,
+                                          const struct fmt_row *row,
+                                          const struct cursor *cursor)
+{
+    const char *texts[FMT_FIELD_COUNT];
+    bool has_struck = false;
+
+    for (enum fmt_field field = 0; field < FMT_FIELD_COUNT; field++) {
+        const struct fmt_workbook_cell *cell =
+            cell_of_field(table, cursor, field);
+        const bool is_struck = cell != NULL && cell->unstruck != NULL;
+
+        texts[field] = is_struck ? unstruck_text(table, field, cell)
+                                 : fmt_table_cell(table, row, field);
+        has_struck |= is_struck;
+    }
+    const char **kept =
+        has_struck ? fmt_table_spread(table, FMT_FIELD_COUNT) : NULL;
+    return kept != NULL ? memcpy(kept, texts, sizeof(texts)) : NULL;
+}
+
+/* Once the fields are known: notes what is hidden or struck out, and joins the
+ * rows of a merged claim. */
+static void finish_rows(struct fmt_table *table, struct cursor *cursor,
+                        size_t first)
+{
+    const struct fmt_workbook_cell *last_claim = NULL;
+    size_t count = 0;
+
+    rewind_to(cursor, first);
+    for (size_t i = 0;
+         table->err == ASSAY_OK && i < table->row_count && next_row(cursor);) {
+        if (table->rows[i].number != cursor->number) {
+            continue;
+        }
+        const struct fmt_workbook_cell *claim =
+            cell_of_field(table, cursor, FMT_FIELD_CLAIM);
+        struct fmt_row row = table->rows[i++];
+
+        row.is_hidden = cursor->sheet->cells[cursor->next - 1].is_row_hidden;
+        row.unstruck = unstruck_fields(table, &row, cursor);
+        if (claim == NULL || claim != last_claim ||
+            !fmt_merged_join(table, &table->rows[count - 1], &row)) {
+            table->rows[count++] = row;
+        }
+        last_claim = claim;
+    }
+    table->row_count = count;
+    table->row_memory.len = count * sizeof(*table->rows);
+}
+
 static struct fmt_header_search search_header(struct fmt_table *table,
                                               struct cursor *cursor,
                                               const struct fmt_map *map)
@@ -229,6 +305,7 @@ static void read_rows(struct fmt_table *table, struct cursor *cursor,
     apply_to_rows(table, cursor, first);
     fmt_guess_by_cells(map, table);
     apply_to_rows(table, cursor, first);
+    finish_rows(table, cursor, first);
 }
 
 static void read_sheet(struct fmt_table *table,

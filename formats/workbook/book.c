@@ -51,9 +51,10 @@ void fmt_book_add(struct fmt_book *book, struct fmt_workbook_cell cell)
     const size_t count = book->cells.len / sizeof(cell);
     const struct assay_bytes text = assay_bytes_of(cell.text);
     const size_t links_len = cell.links != NULL ? strlen(cell.links) : 0;
+    const size_t copies = cell.unstruck != NULL ? 2 : 1;
 
     /* Many cells may share one text, but each row gets its own copy. */
-    if (!fmt_package_spend(&book->package, text.len + links_len) ||
+    if (!fmt_package_spend(&book->package, copies * (text.len + links_len)) ||
         (fmt_chars_trimmed(text).len == 0 && links_len == 0 &&
          cell.type != FMT_WORKBOOK_UNCALCULATED)) {
         return;

@@ -1,18 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "book.h"
 
+#include "../container/xml.h"
+#include "ods_styles.h"
 #include "protocol/reading/ascii.h"
 #include "system/array.h"
-
-#include <jansson.h>
-
-/* About what jansson needs for a member, besides its key. */
-#define MEMBER_SIZE 160
+#include "unstruck.h"
 
 struct reader {
     struct fmt_book *book;
-    json_t *hidden_styles;
-    struct assay_buffer style; /* The name of the open one. */
+    struct fmt_ods_styles styles;
+    struct assay_buffer columns; /* A byte for each: 1 if it strikes out. */
     bool is_spreadsheet;
     bool is_in_sheet;
     size_t skipped_depth; /* Inside a comment, a drawing or a hidden sheet. */
@@ -20,6 +18,8 @@ struct reader {
     uint32_t row; /* The last one that is complete. */
     uint32_t row_repeats;
     size_t row_begin; /* The index of its first cell. */
+    bool is_row_hidden;
+    bool is_row_struck;
     bool is_in_cell;
     struct fmt_workbook_cell cell;
     uint32_t column;
@@ -30,6 +30,10 @@ struct reader {
     size_t paragraph_depth;
     struct assay_buffer text;
     struct assay_buffer links;
+    bool is_struck[FMT_XML_DEPTH_MAX]; /* By paragraph_depth; 0 is the cell. */
+    struct fmt_unstruck unstruck;
+    struct assay_buffer unstruck_links;
+    size_t link_len; /* Of the open link, until it is among those. */
 };
 
 static bool is(const char *name, const char *wanted)
@@ -68,26 +72,11 @@ static void start_manifest(void *context, const char *name,
     }
 }
 
-static void read_style(struct reader *reader, const char *name,
-                       const char **attributes)
+static bool strikes(const struct reader *reader, const char **attributes,
+                    const char *name, bool fallback)
 {
-    struct fmt_package *package = &reader->book->package;
-    struct assay_buffer *style = &reader->style;
-
-    if (is(name, "style")) {
-        style->len = 0;
-        fmt_book_gather(
-            reader->book, style,
-            assay_bytes_of(fmt_package_attribute(attributes, "name")));
-    } else if (is(name, "table-properties") &&
-               is(fmt_package_attribute(attributes, "display"), "false") &&
-               fmt_package_spend(package, MEMBER_SIZE + style->len) &&
-               json_object_setn_new_nocheck(
-                   reader->hidden_styles,
-                   (const char *)assay_buffer_bytes(style).data, style->len,
-                   json_true()) != 0) {
-        fmt_package_fail(package, ASSAY_E_NOMEM);
-    }
+    return fmt_ods_style_strikes(
+        &reader->styles, fmt_package_attribute(attributes, name), fallback);
 }
 
 static void start_sheet(struct reader *reader, const char **attributes)
@@ -98,10 +87,46 @@ static void start_sheet(struct reader *reader, const char **attributes)
     reader->is_in_sheet = true;
     reader->row = 0;
     sheet->name = kept(reader, attributes, "name");
-    sheet->is_hidden =
-        json_object_get(reader->hidden_styles,
-                        fmt_package_attribute(attributes, "style-name")) !=
-        NULL;
+    sheet->is_hidden = fmt_ods_style_hides(
+        &reader->styles, fmt_package_attribute(attributes, "style-name"));
+    reader->columns.len = 0;
+}
+
+static void start_column(struct reader *reader, const char **attributes)
+{
+    const bool is_struck =
+        strikes(reader, attributes, "default-cell-style-name", false);
+
+    for (uint32_t count = count_in(attributes, "number-columns-repeated");
+         count > 0 && reader->columns.len < FMT_WORKBOOK_COLUMNS_MAX; count--) {
+        assay_buffer_add_byte(&reader->columns, is_struck);
+    }
+    fmt_package_fail(&reader->book->package,
+                     assay_buffer_err(&reader->columns));
+}
+
+static void start_row(struct reader *reader, const char **attributes)
+{
+    const char *visibility = fmt_package_attribute(attributes, "visibility");
+
+    reader->row_repeats = count_in(attributes, "number-rows-repeated");
+    reader->row_begin = reader->book->cells.len / sizeof(reader->cell);
+    reader->column = 0;
+    reader->is_row_hidden =
+        is(visibility, "collapse") || is(visibility, "filter");
+    reader->is_row_struck =
+        strikes(reader, attributes, "default-cell-style-name", false);
+}
+
+/* A cell without a style has that of its row or column. */
+static bool is_cell_struck(const struct reader *reader, const char **attributes)
+{
+    if (fmt_package_attribute(attributes, "style-name")[0] != '\0') {
+        return strikes(reader, attributes, "style-name", false);
+    }
+    return reader->is_row_struck ||
+           assay_ascii_at(assay_buffer_bytes(&reader->columns),
+                          reader->column) == 1;
 }
 
 /* A number keeps the text that is shown, but a date and a truth value are the
@@ -116,7 +141,8 @@ static void start_cell(struct reader *reader, const char **attributes)
         .text = "",
         .links = fmt_book_formula_link(reader->book, assay_bytes_of(formula)),
         .row = reader->row + 1,
-        .last_row = reader->row + count_in(attributes, "number-rows-spanned")};
+        .last_row = reader->row + count_in(attributes, "number-rows-spanned"),
+        .is_row_hidden = reader->is_row_hidden};
     if (is(type, "date")) {
         const struct assay_bytes date =
             assay_bytes_of(fmt_package_attribute(attributes, "date-value"));
@@ -144,6 +170,9 @@ static void start_cell(struct reader *reader, const char **attributes)
     reader->paragraph_count = 0;
     reader->text.len = 0;
     reader->links.len = 0;
+    reader->unstruck_links.len = 0;
+    reader->is_struck[0] = is_cell_struck(reader, attributes);
+    fmt_unstruck_reset(&reader->unstruck);
 }
 
 static void end_cell(struct reader *reader)
@@ -163,6 +192,15 @@ static void end_cell(struct reader *reader)
     }
     if (reader->links.len > 0) {
         cell.links = fmt_book_keep(book, assay_buffer_bytes(&reader->links));
+    }
+    if (reader->unstruck.has_struck) {
+        cell.unstruck =
+            fmt_book_keep(book, assay_buffer_bytes(&reader->unstruck.text));
+        cell.unstruck_links = fmt_book_keep(
+            book,
+            assay_ascii_trim(assay_buffer_bytes(&reader->unstruck_links)));
+    } else if (shown.len == 0 && reader->is_struck[0]) {
+        cell.unstruck = "";
     }
     const bool is_filled = cell.text[0] != '\0' || cell.links != NULL ||
                            cell.type == FMT_WORKBOOK_UNCALCULATED;
@@ -197,15 +235,35 @@ static void end_row(struct reader *reader)
     reader->row = capped(reader->row + reader->row_repeats);
 }
 
+static void add_piece(struct reader *reader, struct assay_bytes piece)
+{
+    const struct assay_bytes links = assay_buffer_bytes(&reader->links);
+    const bool is_struck = reader->paragraph_depth > 0 &&
+                           reader->is_struck[reader->paragraph_depth];
+
+    fmt_book_gather(reader->book, &reader->text, piece);
+    fmt_unstruck_add(reader->book, &reader->unstruck, piece, is_struck);
+    if (!is_struck && reader->link_len > 0) {
+        fmt_book_gather(
+            reader->book, &reader->unstruck_links,
+            assay_ascii_slice(links, links.len - reader->link_len, links.len));
+        reader->link_len = 0;
+    }
+}
+
 static void add_text(struct reader *reader, const char *text)
 {
-    fmt_book_gather(reader->book, &reader->text, assay_bytes_of(text));
+    add_piece(reader, assay_bytes_of(text));
 }
 
 static void start_in_paragraph(struct reader *reader, const char *name,
                                const char **attributes)
 {
-    reader->paragraph_depth++;
+    const size_t outer = reader->paragraph_depth++;
+    const size_t links_len = reader->links.len;
+
+    reader->is_struck[outer + 1] =
+        strikes(reader, attributes, "style-name", reader->is_struck[outer]);
     if (is(name, "s")) {
         for (uint32_t count = count_in(attributes, "c");
              count > 0 && fmt_package_spend(&reader->book->package, 1);
@@ -222,6 +280,7 @@ static void start_in_paragraph(struct reader *reader, const char *name,
         fmt_book_gather(
             reader->book, &reader->links,
             assay_bytes_of(fmt_package_attribute(attributes, "href")));
+        reader->link_len = reader->links.len - links_len;
     }
 }
 
@@ -239,13 +298,13 @@ static void start_in_sheet(struct reader *reader, const char *name,
         start_in_paragraph(reader, name, attributes);
     } else if (reader->is_in_cell && (is(name, "p") || is(name, "h"))) {
         add_text(reader, reader->paragraph_count++ > 0 ? "\n" : "");
-        reader->paragraph_depth = 1;
+        start_in_paragraph(reader, name, attributes);
     } else if (reader->is_in_cell) {
         reader->skipped_depth = 1;
     } else if (is(name, "table-row")) {
-        reader->row_repeats = count_in(attributes, "number-rows-repeated");
-        reader->row_begin = reader->book->cells.len / sizeof(reader->cell);
-        reader->column = 0;
+        start_row(reader, attributes);
+    } else if (is(name, "table-column")) {
+        start_column(reader, attributes);
     } else if (is_cell) {
         start_cell(reader, attributes);
         /* Nobody sees what lies under a merged cell. */
@@ -262,7 +321,7 @@ static void start(void *context, const char *name, const char **attributes)
     } else if (is(name, "spreadsheet")) {
         reader->is_spreadsheet = true;
     } else if (!reader->is_spreadsheet) {
-        read_style(reader, name, attributes);
+        fmt_ods_styles_read(&reader->styles, name, attributes);
     } else if (is(name, "table")) {
         start_sheet(reader, attributes);
     } else if (is(name, "null-date")) {
@@ -280,6 +339,7 @@ static void end(void *context, const char *name)
         reader->skipped_depth--;
     } else if (reader->paragraph_depth > 0) {
         reader->paragraph_depth--;
+        reader->link_len = is(name, "a") ? 0 : reader->link_len;
     } else if (reader->is_in_cell) {
         end_cell(reader);
     } else if (reader->is_in_sheet && is(name, "table-row")) {
@@ -296,14 +356,17 @@ static void take_text(void *context, struct assay_bytes piece)
     struct reader *reader = context;
 
     if (reader->paragraph_depth > 0 && reader->skipped_depth == 0) {
-        fmt_book_gather(reader->book, &reader->text, piece);
+        add_piece(reader, piece);
     }
 }
 
 void fmt_ods_read(struct fmt_book *book)
 {
     static const char manifest[] = "META-INF/manifest.xml";
-    struct reader reader = {.book = book, .hidden_styles = json_object()};
+    struct reader reader = {.book = book,
+                            .styles = {&book->package, json_object(), NULL}};
+    const struct fmt_package_hooks style_hooks = {.start = fmt_ods_styles_read,
+                                                  .context = &reader.styles};
     const struct fmt_package_hooks hooks = {start, end, take_text, &reader};
     const struct fmt_package_hooks manifest_hooks = {.start = start_manifest,
                                                      .context = &book->package};
@@ -312,9 +375,14 @@ void fmt_ods_read(struct fmt_book *book)
     if (fmt_package_has(&book->package, manifest)) {
         fmt_package_read(&book->package, manifest, &manifest_hooks);
     }
+    if (fmt_package_has(&book->package, "styles.xml")) {
+        fmt_package_read(&book->package, "styles.xml", &style_hooks);
+    }
     fmt_package_read(&book->package, "content.xml", &hooks);
-    json_decref(reader.hidden_styles);
-    assay_buffer_clear(&reader.style);
+    json_decref(reader.styles.by_name);
+    assay_buffer_clear(&reader.columns);
+    assay_buffer_clear(&reader.unstruck.text);
+    assay_buffer_clear(&reader.unstruck_links);
     assay_buffer_clear(&reader.text);
     assay_buffer_clear(&reader.links);
 }

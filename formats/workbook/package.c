@@ -10,8 +10,8 @@
 #define GROWTH_MAX 100
 #define ALLOWANCE (32 * MIB)
 #define UNPACKED_MAX (1024 * MIB)
-/* Twice the largest CSV, for the cells' places. */
-#define KEPT_MAX (512 * MIB)
+/* Room for the 16 million cells of a table. */
+#define KEPT_MAX (896 * MIB)
 
 /* libzip holds the whole directory in memory; a sheet has a few files. */
 #define MEMBERS_MAX 65536

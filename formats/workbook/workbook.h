@@ -25,11 +25,15 @@ enum fmt_workbook_type {
 struct fmt_workbook_cell {
     const char *text;
     const char
-        *links;   /* The addresses behind the text, a line each; or NULL. */
-    uint32_t row; /* From 1. */
+        *links; /* The addresses behind the text, a line each; or NULL. */
+    /* If some or all of the text is struck out, the rest of it; else NULL. */
+    const char *unstruck;
+    const char *unstruck_links; /* Behind that rest; or NULL. */
+    uint32_t row;               /* From 1. */
     uint32_t last_row; /* Greater if the cell is merged with those below. */
     uint32_t column;   /* From 0. */
     enum fmt_workbook_type type;
+    bool is_row_hidden; /* By hand, by a filter, or in a closed group. */
 };
 
 /* Valid during the call that gets it. */

@@ -23,16 +23,17 @@ struct reader {
     struct fmt_book *book;
     struct assay_buffer sheets;
     struct assay_buffer strings;
-    struct assay_buffer date_lens;
+    struct assay_buffer styles;
     json_t *relations; /* Of the sheet. */
     struct place next;
     char type[sizeof("inlineStr")];
-    size_t style;
+    struct fmt_xlsx_style style;
     struct fmt_xlsx_text text;
     struct assay_buffer formula;
     bool has_formula;
     bool is_in_formula;
     bool is_in_cell;
+    bool is_row_hidden;
 };
 
 static bool is(const char *name, const char *wanted)
@@ -83,30 +84,47 @@ static void start_book(void *context, const char *name, const char **attributes)
     }
 }
 
+static void start_row(struct reader *reader, const char **attributes)
+{
+    const char *number = fmt_package_attribute(attributes, "r");
+
+    reader->next = (struct place){
+        number[0] != '\0' ? row_of(number) : reader->next.row + 1, 0};
+    reader->is_row_hidden =
+        strpbrk(fmt_package_attribute(attributes, "hidden"), "1t") != NULL ||
+        is(fmt_package_attribute(attributes, "ht"), "0");
+}
+
 static void start_cell(struct reader *reader, const char **attributes)
 {
     const char *name = fmt_package_attribute(attributes, "r");
+    const struct fmt_xlsx_style *styles = system_array_items(&reader->styles);
+    const size_t style =
+        strtoul(fmt_package_attribute(attributes, "s"), NULL, 10);
 
     if (name[0] != '\0') {
         reader->next = place_of(name);
     }
     (void)snprintf(reader->type, sizeof(reader->type), "%s",
                    fmt_package_attribute(attributes, "t"));
-    reader->style = strtoul(fmt_package_attribute(attributes, "s"), NULL, 10);
-    reader->text.raw.len = 0;
+    reader->style = style < reader->styles.len / sizeof(*styles)
+                        ? styles[style]
+                        : (struct fmt_xlsx_style){0, false};
     reader->formula.len = 0;
     reader->has_formula = false;
     reader->is_in_cell = true;
 }
 
-static const char *shared_text(struct reader *reader, const char *number)
+static struct fmt_xlsx_string shared_text(struct reader *reader,
+                                          const char *number)
 {
-    const char *const *strings = system_array_items(&reader->strings);
+    const struct fmt_xlsx_string *strings =
+        system_array_items(&reader->strings);
     const size_t index = strtoul(number, NULL, 10);
 
     if (index >= reader->strings.len / sizeof(*strings)) {
         fmt_package_refuse(&reader->book->package, FMT_PACKAGE_DAMAGED);
-        return "";
+        return (struct fmt_xlsx_string){.text = ""};
     }
     return strings[index];
 }
@@ -114,9 +132,7 @@ static const char *shared_text(struct reader *reader, const char *number)
 /* A spreadsheet shows 15 digits, and stores 17. */
 static void read_number(struct reader *reader, struct fmt_workbook_cell *cell)
 {
-    const size_t date_len = reader->style < reader->date_lens.len
-                                ? reader->date_lens.data[reader->style]
-                                : 0;
+    const size_t date_len = reader->style.date_len;
     char text[sizeof("-1.23456789012345e+308")];
 
     if (date_len > 0 &&
@@ -133,25 +149,31 @@ static void end_cell(struct reader *reader)
 {
     struct fmt_book *book = reader->book;
     const char *type = reader->type;
+    struct fmt_xlsx_string string = fmt_xlsx_text_take(book, &reader->text);
     struct fmt_workbook_cell cell = {
-        .text = fmt_xlsx_text_take(book, &reader->text),
+        .text = string.text,
         .links =
             fmt_book_formula_link(book, assay_buffer_bytes(&reader->formula)),
         .row = reader->next.row,
         .last_row = reader->next.row,
-        .column = reader->next.column++};
+        .column = reader->next.column++,
+        .is_row_hidden = reader->is_row_hidden};
 
     if (cell.text[0] == '\0') {
         if (reader->has_formula && !is(type, "str") && !is(type, "inlineStr")) {
             cell.type = FMT_WORKBOOK_UNCALCULATED;
         }
     } else if (is(type, "s")) {
-        cell.text = shared_text(reader, cell.text);
+        string = shared_text(reader, cell.text);
+        cell.text = string.text;
     } else if (is(type, "b")) {
         cell.text = strpbrk(cell.text, "1t") != NULL ? "TRUE" : "FALSE";
     } else if (is(type, "") || is(type, "n")) {
         read_number(reader, &cell);
     }
+    cell.unstruck =
+        reader->style.is_struck ? string.in_struck_cell : string.in_plain_cell;
+    cell.unstruck_links = cell.links;
     fmt_book_add(book, cell);
     reader->is_in_cell = false;
 }
@@ -177,6 +199,7 @@ static void read_link(struct reader *reader, const char **attributes)
     fmt_book_gather(book, url, assay_bytes_of(fragment));
     if (fmt_package_spend(&book->package, url->len)) {
         cell->links = fmt_book_keep(book, assay_buffer_bytes(url));
+        cell->unstruck_links = cell->links;
     }
 }
 
@@ -198,16 +221,13 @@ static void start_sheet(void *context, const char *name,
     struct reader *reader = context;
 
     if (reader->is_in_cell) {
-        fmt_xlsx_text_tag(&reader->text, name, true);
+        fmt_xlsx_text_start(&reader->text, name, attributes);
         reader->is_in_formula = is(name, "f");
         reader->has_formula |= reader->is_in_formula;
     } else if (is(name, "c")) {
         start_cell(reader, attributes);
     } else if (is(name, "row")) {
-        const char *number = fmt_package_attribute(attributes, "r");
-
-        reader->next = (struct place){
-            number[0] != '\0' ? row_of(number) : reader->next.row + 1, 0};
+        start_row(reader, attributes);
     } else if (is(name, "hyperlink")) {
         read_link(reader, attributes);
     } else if (is(name, "mergeCell")) {
@@ -219,7 +239,7 @@ static void end_sheet(void *context, const char *name)
 {
     struct reader *reader = context;
 
-    fmt_xlsx_text_tag(&reader->text, name, false);
+    fmt_xlsx_text_end(&reader->text, name);
     reader->is_in_formula = false;
     if (reader->is_in_cell && is(name, "c")) {
         end_cell(reader);
@@ -230,9 +250,8 @@ static void take_text(void *context, struct assay_bytes piece)
 {
     struct reader *reader = context;
 
-    if (reader->text.is_open) {
-        fmt_book_gather(reader->book, &reader->text.raw, piece);
-    } else if (reader->is_in_formula) {
+    fmt_xlsx_text_add(reader->book, &reader->text, piece);
+    if (reader->is_in_formula) {
         fmt_book_gather(reader->book, &reader->formula, piece);
     }
 }
@@ -269,7 +288,7 @@ static void read_sheets(struct reader *reader, const char *base)
         fmt_xlsx_strings(book, path, &reader->strings);
     }
     if (fmt_xlsx_target(relations, "/styles", base, path)) {
-        fmt_xlsx_styles(book, path, &reader->date_lens);
+        fmt_xlsx_styles(book, path, &reader->styles);
     }
     for (size_t i = 0; i < reader->sheets.len / sizeof(*sheets) &&
                        book->package.err == ASSAY_OK;
@@ -300,7 +319,7 @@ void fmt_xlsx_read(struct fmt_book *book)
     json_decref(relations);
     assay_buffer_clear(&reader.sheets);
     assay_buffer_clear(&reader.strings);
-    assay_buffer_clear(&reader.date_lens);
-    assay_buffer_clear(&reader.text.raw);
+    assay_buffer_clear(&reader.styles);
+    fmt_xlsx_text_clear(&reader.text);
     assay_buffer_clear(&reader.formula);
 }

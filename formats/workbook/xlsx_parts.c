@@ -21,6 +21,8 @@ struct part {
     json_t *names; /* Relationships, or number formats. */
     struct assay_buffer *out;
     struct fmt_xlsx_text text;
+    struct assay_buffer fonts; /* A byte for each: 1 if it strikes out. */
+    bool is_in_fonts;
     bool is_in_list;
 };
 
@@ -91,17 +93,17 @@ static void start_relation(void *context, const char *name,
 static void start_string(void *context, const char *name,
                          const char **attributes)
 {
-    (void)attributes;
-    fmt_xlsx_text_tag(&((struct part *)context)->text, name, true);
+    fmt_xlsx_text_start(&((struct part *)context)->text, name, attributes);
 }
 
 static void end_string(void *context, const char *name)
 {
     struct part *part = context;
 
-    fmt_xlsx_text_tag(&part->text, name, false);
+    fmt_xlsx_text_end(&part->text, name);
     if (strcmp(name, "si") == 0) {
-        const char *text = fmt_xlsx_text_take(part->book, &part->text);
+        const struct fmt_xlsx_string text =
+            fmt_xlsx_text_take(part->book, &part->text);
 
         if (fmt_package_spend(&part->book->package, sizeof(text))) {
             SYSTEM_ARRAY_ADD(part->out, text);
@@ -113,9 +115,7 @@ static void take_string(void *context, struct assay_bytes piece)
 {
     struct part *part = context;
 
-    if (part->text.is_open) {
-        fmt_book_gather(part->book, &part->text.raw, piece);
-    }
+    fmt_xlsx_text_add(part->book, &part->text, piece);
 }
 
 /* An "m" beside hours or seconds is a minute, so it proves nothing alone. */
@@ -156,31 +156,60 @@ static uint8_t date_len_of_id(unsigned long id)
                : 0;
 }
 
+static bool is_strike(const char *name, const char **attributes)
+{
+    return strcmp(name, "strike") == 0 &&
+           strpbrk(fmt_package_attribute(attributes, "val"), "0f") == NULL;
+}
+
+static void read_font(struct part *part, const char *name,
+                      const char **attributes)
+{
+    if (strcmp(name, "font") == 0 &&
+        fmt_package_spend(&part->book->package, 1)) {
+        assay_buffer_add_byte(&part->fonts, 0);
+    } else if (part->fonts.len > 0 && is_strike(name, attributes)) {
+        part->fonts.data[part->fonts.len - 1] = 1;
+    }
+}
+
 static void start_style(void *context, const char *name,
                         const char **attributes)
 {
     const char *id = fmt_package_attribute(attributes, "numFmtId");
     struct part *part = context;
 
-    if (strcmp(name, "numFmt") == 0) {
+    if (part->is_in_fonts) {
+        read_font(part, name, attributes);
+    } else if (strcmp(name, "fonts") == 0) {
+        part->is_in_fonts = true;
+    } else if (strcmp(name, "numFmt") == 0) {
         put(part, id,
             json_integer(date_len_of_code(assay_bytes_of(
                 fmt_package_attribute(attributes, "formatCode")))));
     } else if (strcmp(name, "cellXfs") == 0) {
         part->is_in_list = true;
     } else if (strcmp(name, "xf") == 0 && part->is_in_list &&
-               fmt_package_spend(&part->book->package, 1)) {
+               fmt_package_spend(&part->book->package,
+                                 sizeof(struct fmt_xlsx_style))) {
         const json_t *own = json_object_get(part->names, id);
+        const size_t font =
+            strtoul(fmt_package_attribute(attributes, "fontId"), NULL, 10);
+        const struct fmt_xlsx_style style = {
+            own != NULL ? (uint8_t)json_integer_value(own)
+                        : date_len_of_id(strtoul(id, NULL, 10)),
+            font < part->fonts.len && part->fonts.data[font] != 0};
 
-        assay_buffer_add_byte(
-            part->out, own != NULL ? (uint8_t)json_integer_value(own)
-                                   : date_len_of_id(strtoul(id, NULL, 10)));
+        SYSTEM_ARRAY_ADD(part->out, style);
     }
 }
 
 static void end_style(void *context, const char *name)
 {
-    ((struct part *)context)->is_in_list &= strcmp(name, "cellXfs") != 0;
+    struct part *part = context;
+
+    part->is_in_fonts &= strcmp(name, "fonts") != 0;
+    part->is_in_list &= strcmp(name, "cellXfs") != 0;
 }
 
 static int folder_len(const char *path)
@@ -190,20 +219,10 @@ static int folder_len(const char *path)
     return slash != NULL ? (int)(slash - path) + 1 : 0;
 }
 
-void fmt_xlsx_text_tag(struct fmt_xlsx_text *text, const char *name,
-                       bool is_start)
+static const char *keep_unescaped(struct fmt_book *book,
+                                  const struct assay_buffer *text)
 {
-    if (strcmp(name, "rPh") == 0) {
-        text->is_phonetic = is_start;
-    }
-    text->is_open = is_start && !text->is_phonetic &&
-                    (strcmp(name, "t") == 0 || strcmp(name, "v") == 0);
-}
-
-const char *fmt_xlsx_text_take(struct fmt_book *book,
-                               struct fmt_xlsx_text *text)
-{
-    const struct assay_bytes raw = assay_buffer_bytes(&text->raw);
+    const struct assay_bytes raw = assay_buffer_bytes(text);
     struct assay_buffer plain = {0};
     size_t done = 0;
 
@@ -223,8 +242,68 @@ const char *fmt_xlsx_text_take(struct fmt_book *book,
         fmt_book_keep(book, done > 0 ? assay_buffer_bytes(&plain) : raw);
     fmt_package_fail(&book->package, assay_buffer_err(&plain));
     assay_buffer_clear(&plain);
-    text->raw.len = 0;
     return kept;
+}
+
+static const char *take_unstruck(struct fmt_book *book,
+                                 struct fmt_unstruck *rest)
+{
+    const char *kept =
+        rest->has_struck ? keep_unescaped(book, &rest->text) : NULL;
+
+    fmt_unstruck_reset(rest);
+    return kept;
+}
+
+void fmt_xlsx_text_start(struct fmt_xlsx_text *text, const char *name,
+                         const char **attributes)
+{
+    text->is_phonetic |= strcmp(name, "rPh") == 0;
+    text->has_run_font |= strcmp(name, "rPr") == 0;
+    text->is_run_struck |= is_strike(name, attributes);
+    text->is_open = !text->is_phonetic &&
+                    (strcmp(name, "t") == 0 || strcmp(name, "v") == 0);
+}
+
+void fmt_xlsx_text_end(struct fmt_xlsx_text *text, const char *name)
+{
+    text->is_open = false;
+    text->is_phonetic &= strcmp(name, "rPh") != 0;
+    if (strcmp(name, "r") == 0) {
+        text->has_run_font = false;
+        text->is_run_struck = false;
+    }
+}
+
+void fmt_xlsx_text_add(struct fmt_book *book, struct fmt_xlsx_text *text,
+                       struct assay_bytes piece)
+{
+    if (text->is_open) {
+        fmt_book_gather(book, &text->raw, piece);
+        fmt_unstruck_add(book, &text->in_plain_cell, piece,
+                         text->is_run_struck);
+        fmt_unstruck_add(book, &text->in_struck_cell, piece,
+                         text->is_run_struck || !text->has_run_font);
+    }
+}
+
+struct fmt_xlsx_string fmt_xlsx_text_take(struct fmt_book *book,
+                                          struct fmt_xlsx_text *text)
+{
+    const struct fmt_xlsx_string string = {
+        keep_unescaped(book, &text->raw),
+        take_unstruck(book, &text->in_plain_cell),
+        take_unstruck(book, &text->in_struck_cell)};
+
+    text->raw.len = 0;
+    return string;
+}
+
+void fmt_xlsx_text_clear(struct fmt_xlsx_text *text)
+{
+    assay_buffer_clear(&text->raw);
+    assay_buffer_clear(&text->in_plain_cell.text);
+    assay_buffer_clear(&text->in_struck_cell.text);
 }
 
 json_t *fmt_xlsx_relations(struct fmt_book *book, const char *path)
@@ -275,17 +354,18 @@ void fmt_xlsx_strings(struct fmt_book *book, const char *path,
 
     fmt_package_read(&book->package, path, &hooks);
     fmt_package_fail(&book->package, assay_buffer_err(strings));
-    assay_buffer_clear(&part.text.raw);
+    fmt_xlsx_text_clear(&part.text);
 }
 
 void fmt_xlsx_styles(struct fmt_book *book, const char *path,
-                     struct assay_buffer *date_lens)
+                     struct assay_buffer *styles)
 {
-    struct part part = {.book = book, .names = json_object(), .out = date_lens};
+    struct part part = {.book = book, .names = json_object(), .out = styles};
     const struct fmt_package_hooks hooks = {start_style, end_style, NULL,
                                             &part};
 
     fmt_package_read(&book->package, path, &hooks);
-    fmt_package_fail(&book->package, assay_buffer_err(date_lens));
+    assay_buffer_clear_for(&part.fonts, styles);
+    fmt_package_fail(&book->package, assay_buffer_err(styles));
     json_decref(part.names);
 }

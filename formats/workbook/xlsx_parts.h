@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * xlsx_parts.h - the files of an .xlsx that its sheets refer to: relationships,
- * shared texts, and the formats that make a number a date (ECMA-376).
+ * shared texts, and the styles of cells (ECMA-376).
  */
 #ifndef ASSAY_FORMATS_WORKBOOK_XLSX_PARTS_H
 #define ASSAY_FORMATS_WORKBOOK_XLSX_PARTS_H
 
-#include "book.h"
+#include "unstruck.h"
 
 #include <jansson.h>
 
@@ -16,16 +16,38 @@
 /* A text that may have runs with their own fonts, and a reading aid. */
 struct fmt_xlsx_text {
     struct assay_buffer raw;
+    /* A run without a font has the cell's, which a shared text doesn't know. */
+    struct fmt_unstruck in_plain_cell;
+    struct fmt_unstruck in_struck_cell;
     bool is_open;
     bool is_phonetic;
+    bool has_run_font;
+    bool is_run_struck;
 };
 
-void fmt_xlsx_text_tag(struct fmt_xlsx_text *text, const char *name,
-                       bool is_start);
+struct fmt_xlsx_string {
+    const char *text;
+    /* What is not struck out, by the cell's font; NULL if that is all. */
+    const char *in_plain_cell;
+    const char *in_struck_cell;
+};
+
+struct fmt_xlsx_style {
+    uint8_t date_len; /* How much of "2025-10-09" it shows; 0 for no date. */
+    bool is_struck;
+};
+
+/* Each takes an event of the XML inside a cell or a shared text. */
+void fmt_xlsx_text_start(struct fmt_xlsx_text *text, const char *name,
+                         const char **attributes);
+void fmt_xlsx_text_end(struct fmt_xlsx_text *text, const char *name);
+void fmt_xlsx_text_add(struct fmt_book *book, struct fmt_xlsx_text *text,
+                       struct assay_bytes piece);
 
 /* Keeps the text without its escapes, and empties it. */
-const char *fmt_xlsx_text_take(struct fmt_book *book,
-                               struct fmt_xlsx_text *text);
+struct fmt_xlsx_string fmt_xlsx_text_take(struct fmt_book *book,
+                                          struct fmt_xlsx_text *text);
+void fmt_xlsx_text_clear(struct fmt_xlsx_text *text);
 
 /* The targets of a file's relationships: by their ids, and the first of each
  * type by "/" and the type's last word. NULL if there are none. */
@@ -35,13 +57,12 @@ json_t *fmt_xlsx_relations(struct fmt_book *book, const char *path);
 bool fmt_xlsx_target(const json_t *relations, const char *key, const char *base,
                      char path_out[FMT_XLSX_PATH_MAX]);
 
-/* Adds a pointer for each shared text. */
+/* Adds a struct fmt_xlsx_string for each shared text. */
 void fmt_xlsx_strings(struct fmt_book *book, const char *path,
                       struct assay_buffer *strings);
 
-/* Adds a byte for each style of cells: how much of "2025-10-09" it shows, or 0
- * if the style is not for dates. */
+/* Adds a struct fmt_xlsx_style for each style of cells. */
 void fmt_xlsx_styles(struct fmt_book *book, const char *path,
-                     struct assay_buffer *date_lens);
+                     struct assay_buffer *styles);
 
 #endif

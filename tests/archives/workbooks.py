@@ -3,12 +3,15 @@
 
 import datetime
 import io
+import re
 import zipfile
 
 import openpyxl
 from openpyxl.comments import Comment
+from openpyxl.styles import Font
 from openpyxl.utils.datetime import CALENDAR_MAC_1904
 
+from archives.doubts import answer, asks
 from archives.importing import (HEADER, desk_with_site, exported_rows, rejects,
                                 row, sheet, takes)
 from driver import main, same
@@ -50,6 +53,10 @@ def ods(tables, manifest=""):
     return zipped({
         "mimetype": "application/vnd.oasis.opendocument.spreadsheet",
         "META-INF/manifest.xml": f"<manifest>{manifest}</manifest>",
+        "styles.xml": '<styles><style name="Gone"><text-properties '
+        'text-line-through-style="solid"/></style><style name="x" '
+        'parent-style-name="Gone"/><style name="kept"><text-properties '
+        'text-line-through-style="none"/></style></styles>',
         "content.xml": '<office:document-content><style:style style:name="h">'
         '<style:table-properties table:display="false"/></style:style>'
         f"<office:spreadsheet>{tables}</office:spreadsheet>"
@@ -151,6 +158,105 @@ def an_ods_gives_the_same(folder, _):
     takes(desk, sheet([row(1)]), name="csv", unchanged=1)
 
 
+def with_runs(book):
+    """Saves it with the words between tildes struck out, and those between
+    carets in a plain font of their own."""
+    def run(text):
+        font = {"~": "<rPr><strike/></rPr>", "^": '<rPr><strike val="0"/></rPr>'}
+        return f"<r>{font.get(text[:1], '')}<t>{text.strip('~^')}</t></r>"
+
+    def runs(found):
+        return "".join(map(run, re.split("([~^].*?[~^])", found[1])))
+
+    with zipfile.ZipFile(io.BytesIO(saved(book))) as archive:
+        return zipped({name: re.sub("<t>([^<]*[~^][^<]*)</t>", runs,
+                                    archive.read(name).decode())
+                       for name in archive.namelist()})
+
+
+def an_answer_covers_only_the_hidden_rows_that_were_shown(folder, _):
+    desk = desk_with_site(folder)
+    book = workbook(row(1), row(2))
+    book.active.row_dimensions[3].hidden = True
+    first = takes(desk, saved(book), new=1, waiting=1)
+    same(asks(first), {"hidden": 1})
+    takes(desk, saved(book), answer(first, "import"), unchanged=1, new=1)
+    takes(desk, saved(book), unchanged=2)
+    book.active.append(list(row(3, Date="soon").values()))
+    book.active.row_dimensions[4].hidden = True
+    later = takes(desk, saved(book), answer(first, "import"),
+                  "--answer=hidden=import", unchanged=2, waiting=1)
+    takes(desk, saved(book), answer(later, "skip"), unchanged=1, skipped=2)
+
+
+def struck_words_wait_and_can_be_dropped(folder, _):
+    desk = desk_with_site(folder)
+    book = workbook(row(1, Notes="~Ask Al~"), row(2), row(3, Rating="~True~\nFalse"),
+                    row(4, Claim="It costs ~25~ 52 euros."),
+                    row(5, Speaker="Al ^Bo^", Sources="The port"))
+    book.active["H1"] = "Notes"
+    book.active["G6"].hyperlink = "https://wrong.example/"
+    for place in "A3", "E6", "G6":
+        book.active[place].font = Font(strike=True)
+    report = takes(desk, with_runs(book), new=1, waiting=4)
+    same(asks(report), {"struck": 4})
+    takes(desk, with_runs(book), answer(report, "skip"), unchanged=1, skipped=4)
+    drop = answer(report, "drop")
+    takes(desk, with_runs(book), drop, unchanged=1, new=3, skipped=1)
+    rating, claim, speaker = exported_rows(desk)[1:]
+    same([rating["word"], claim["claim"], speaker["speaker"], speaker["sources"]],
+         ["False", "It costs 52 euros.", "Bo", ""])
+    takes(desk, with_runs(book), drop, unchanged=4, skipped=1)
+    takes(desk, with_runs(book), unchanged=4, waiting=1)
+
+
+def a_later_answer_leaves_signed_struck_words_alone(folder, _):
+    desk = desk_with_site(folder)
+    rows = [row(n, Claim=f"Pier {n} is ~not~ open.") for n in (1, 2)]
+    one, both = with_runs(workbook(rows[0])), with_runs(workbook(*rows))
+    keep = answer(takes(desk, one, waiting=1), "import")
+    takes(desk, one, keep, new=1)
+    later = takes(desk, both, keep, unchanged=1, waiting=1)
+    takes(desk, both, answer(later, "drop"), unchanged=1, new=1)
+    takes(desk, both, answer(later, "import"), unchanged=2)
+    same(columns(desk, "claim"), [["Pier 1 is not open."], ["Pier 2 is open."]])
+
+
+def an_ods_hides_and_strikes_out_too(folder, _):
+    desk = desk_with_site(folder)
+    struck = '<text:span text:style-name="x">{}</text:span>'.format
+    link = '<text:a xlink:href="https://port.example/{}">{}</text:a>'.format
+    content = ods(table(
+        '<table-column number-columns-repeated="4"/>'
+        '<table-column default-cell-style-name="x"/>',
+        line(cell("Filtered"), cell("True")).replace(">", ' visibility="filter">', 1),
+        line(cell("Cancelled", 'style-name="x"'), cell("True")),
+        line(cell(f"It costs{struck(' 25 ')}52 euros."),
+             cell('True <span style-name="kept">False</span>', 'style-name="x"'),
+             cell(""), cell(""), cell("Al"), cell(""),
+             cell(f"{link(1, struck('old'))} {link(2, 'new')}"))))
+    report = takes(desk, content, "--own", waiting=3)
+    same(asks(report), {"hidden": 1, "struck": 2})
+    takes(desk, content, "--own", answer(report, "skip"),
+          f"--answer={report['questions'][1]['key']}=drop", new=1, skipped=2)
+    same(columns(desk, "claim", "word", "speaker", "sources"),
+         [["It costs 52 euros.", "False", "", "https://port.example/2"]])
+
+
+def a_merged_claim_is_one_check_with_all_its_sources(folder, _):
+    desk = desk_with_site(folder)
+    book = workbook(row(1), *(row(n, URL=None) for n in (2, 3, 4)), row(5))
+    book.active.merge_cells("A2:A6")
+    book.active.merge_cells("B2:B5")
+    book.active["G4"].font = Font(strike=True)
+    report = takes(desk, saved(book), "--dry-run", new=1, waiting=1)
+    takes(desk, saved(book), answer(report, "drop"), new=2)
+    same([cells["sources"].split()[:3] for cells in exported_rows(desk)][0],
+         [row(n)["Sources"] for n in (1, 2, 4)])
+    same(columns(desk, "rationale"), [["Only on Sundays."]] * 2)
+    takes(desk, saved(book), unchanged=2)
+
+
 def our_own_workbook_comes_back_whole(folder, _):
     desk, other = desk_with_site(folder), desk_with_site(folder, "other")
     sources = " ".join(f"https://a.example/{n}/{'x' * 900}" for n in range(40))
@@ -191,6 +297,11 @@ if __name__ == "__main__":
         dates_truth_values_and_formulas_are_read_as_shown,
         rich_text_and_saved_results_are_plain_text,
         an_ods_gives_the_same,
+        an_answer_covers_only_the_hidden_rows_that_were_shown,
+        struck_words_wait_and_can_be_dropped,
+        a_later_answer_leaves_signed_struck_words_alone,
+        an_ods_hides_and_strikes_out_too,
+        a_merged_claim_is_one_check_with_all_its_sources,
         our_own_workbook_comes_back_whole,
         what_is_no_workbook_is_refused_with_its_cause,
     ])

@@ -2,6 +2,7 @@
 //
 // An editor brings in the desk's spreadsheet, by the pages alone.
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 
 import { Person } from "./desk/person.js";
 import { create, startDesk, step } from "./desk/world.js";
@@ -13,6 +14,17 @@ The pier was sold;False;https://harbor.example/2;04/05/2024;Published;
 The harbour master took bribes;True;https://harbor.example/3;05/06/2024;Draft;
 ;False;https://harbor.example/4;06/07/2024;Published;
 `;
+
+const cells = (claim, rating) =>
+  `<table-cell><p>${claim}</p></table-cell><table-cell><p>${rating}</p></table-cell>`;
+const WORKBOOK = `<document>
+<style name="x"><text-properties text-line-through-style="solid"/></style>
+<spreadsheet><table><table-row>${cells("Claim", "Rating")}</table-row>
+<table-row visibility="collapse">${cells("The mayor owns a yacht", "True")}</table-row>
+<table-row>${cells("The bridge is closed", '<span style-name="x">True</span> False')}</table-row>
+</table></spreadsheet></document>`;
+const ZIP = `import sys, zipfile
+with zipfile.ZipFile(sys.stdout.buffer, "w") as book: book.writestr("content.xml", sys.argv[1])`;
 
 const [browser, desk] = await Promise.all([launch(), startDesk("Harbor Desk")]);
 const ann = await Person.arrive(browser, "Ann Lee");
@@ -97,6 +109,19 @@ await step("she takes that import back", async () => {
   assert.deepEqual([erase, all], [true, false]);
   await ann.sees("imported.taken-back");
   assert.match(exported(), /The pier was sold,False/);
+});
+
+await step("she leaves out a hidden row and a struck-out rating", async () => {
+  await drop("book.ods", execFileSync("python3", ["-c", ZIP, WORKBOOK]));
+  await ann.sees("import.doubt.hidden");
+  await ann.front.getByRole("radio", { name: ann.t("import.skip") }).first().click();
+  await ann.sees("import.count.skipped");
+  await ann.front.getByRole("radio", { name: ann.t("import.doubt.struck.drop") }).click();
+  await ann.press("import.own.yes");
+  await sign("import.publish.one");
+  await ann.sees("import.done.one");
+  assert.match(exported(), /The bridge is closed,False/);
+  assert.doesNotMatch(exported(), /yacht/);
 });
 
 await browser.close();

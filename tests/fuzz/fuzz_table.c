@@ -111,7 +111,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len)
     struct fmt_table *table = &job->table;
     fmt_table_read(table, (struct assay_bytes){data, data_len}, NULL,
                    &job->map);
-    import_entries_make(job, &profile);
+    import_entries_make(job, &profile,
+                        &(struct import_formatting){.is_trial = true});
     import_duplicates_settle(job);
     ASSAY_CHECK(table->err == ASSAY_OK || (table->err == ASSAY_E_MALFORMED &&
                                            table->remark.words[0] != '\0'));

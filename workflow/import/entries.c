@@ -75,6 +75,7 @@ static void make(const struct maker *maker, struct import_entry *entry)
 {
     struct import_job *job = maker->job;
     struct assay_bytes *claim = &entry->check.texts[FMT_CHECK_CLAIM];
+    const bool is_skipped = entry->status == IMPORT_ROW_STATUS_SKIPPED;
 
     if (entry->row->problem != NULL) {
         import_entry_refuse(entry, entry->row->problem);
@@ -101,6 +102,10 @@ static void make(const struct maker *maker, struct import_entry *entry)
     entry->check.is_verdict = import_own_is_said(job, maker->profile, entry);
     rate(maker, entry);
     import_article_ask(job, maker->profile, entry);
+    if (is_skipped) {
+        entry->status = IMPORT_ROW_STATUS_SKIPPED;
+        entry->remark = NULL;
+    }
 }
 
 static size_t len_of(const struct fmt_check_texts *texts)
@@ -114,7 +119,8 @@ static size_t len_of(const struct fmt_check_texts *texts)
 }
 
 void import_entries_make(struct import_job *job,
-                         const struct assay_profile *profile)
+                         const struct assay_profile *profile,
+                         const struct import_formatting *formatting)
 {
     struct fmt_table *table = &job->table;
     struct maker maker = {
@@ -129,8 +135,8 @@ void import_entries_make(struct import_job *job,
                    maker.team_words.has_failed ? ASSAY_E_NOMEM : ASSAY_OK);
     job->entries =
         fmt_table_alloc(table, table->row_count, sizeof(*job->entries));
+    import_formatting_ask(job, formatting);
     for (size_t i = 0; i < table->row_count && import_job_goes_on(job); i++) {
-        job->entries[i].row = &table->rows[i];
         make(&maker, &job->entries[i]);
         job->done_count = i;
     }

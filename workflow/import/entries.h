@@ -6,11 +6,12 @@
 #ifndef ASSAY_WORKFLOW_IMPORT_ENTRIES_H
 #define ASSAY_WORKFLOW_IMPORT_ENTRIES_H
 
-#include "job.h"
+#include "formatting.h"
 
 /* Makes the job's entries. profile is that of the team that signs. */
 void import_entries_make(struct import_job *job,
-                         const struct assay_profile *profile);
+                         const struct assay_profile *profile,
+                         const struct import_formatting *formatting);
 
 /* Refuses an entry that is to be written, if its records would lack something
  * or be too large. */

@@ -272,6 +272,7 @@ static void finish(struct import_job *job, struct store_view *view,
         import_article_add_links(job, entry);
     }
     import_questions_hold(job, entry);
+    import_formatting_note(job, entry);
     if (entry->status == IMPORT_ROW_STATUS_CHANGED &&
         import_known_read(job, view, entry->known)) {
         job->corrects_public |=
@@ -294,12 +295,13 @@ static void for_each(struct import_job *job, struct store_view *view,
     }
 }
 
-void import_plan_make(struct import_job *job, struct store_view *view)
+static void make(struct import_job *job, struct store_view *view,
+                 const struct import_formatting *formatting)
 {
     struct assay_profile profile = {.signoffs = 0};
 
     fmt_table_fail(&job->table, store_team_profile(view, &job->team, &profile));
-    import_entries_make(job, &profile);
+    import_entries_make(job, &profile, formatting);
     import_duplicates_settle(job);
     import_known_find(job, view);
     for_each(job, view, match_exactly);
@@ -309,4 +311,16 @@ void import_plan_make(struct import_job *job, struct store_view *view)
     import_rewrites_doubt_pairs(job, view);
     import_rewrites_doubt_number(job);
     for_each(job, view, finish);
+}
+
+void import_plan_make(struct import_job *job, struct store_view *view)
+{
+    struct import_formatting formatting = {
+        .is_trial = import_formatting_needs_trial(job)};
+
+    if (formatting.is_trial) {
+        make(job, view, &formatting);
+        import_formatting_end_trial(job, &formatting);
+    }
+    make(job, view, &formatting);
 }

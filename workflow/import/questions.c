@@ -14,6 +14,8 @@ static const struct {
     bool is_general; /* An answer without the detail holds for every detail. */
 } doubts[IMPORT_DOUBT_COUNT] = {
     [IMPORT_DOUBT_COLUMNS] = {"columns", TAKES(IMPORT), false},
+    [IMPORT_DOUBT_HIDDEN] = {"hidden", TAKES(IMPORT), false},
+    [IMPORT_DOUBT_STRUCK] = {"struck", TAKES(IMPORT) | TAKES(DROP), false},
     [IMPORT_DOUBT_HEADLINES] = {"headlines", TAKES(IMPORT), true},
     [IMPORT_DOUBT_SPEAKERS] = {"speakers", TAKES(IMPORT) | TAKES(DROP), false},
     [IMPORT_DOUBT_SITES] = {"sites", TAKES(IMPORT) | TAKES(EVIDENCE), true},
@@ -48,6 +50,21 @@ static const char *said_about(const struct import_job *job,
                    (said == NULL || strcmp(said, "?") == 0)
                ? general
                : said;
+}
+
+/* Whether the answer matters to a row that is not written. Nobody should have
+ * to correct a refused row that its author has hidden or struck out. */
+static bool decides_unwritten(const struct import_question *question,
+                              enum import_row_status status)
+{
+    if (question->answer == IMPORT_ANSWER_DROP) {
+        return question->doubt == IMPORT_DOUBT_STRUCK &&
+               status == IMPORT_ROW_STATUS_SKIPPED;
+    }
+    return question->answer == IMPORT_ANSWER_SKIP ||
+           (status == IMPORT_ROW_STATUS_REFUSED &&
+            (question->doubt == IMPORT_DOUBT_HIDDEN ||
+             question->doubt == IMPORT_DOUBT_STRUCK));
 }
 
 const char *import_doubt_name(enum import_doubt doubt)
@@ -151,7 +168,7 @@ enum import_answer import_question_ask(struct import_job *job,
                                        const struct import_question *question,
                                        struct import_entry *entry)
 {
-    entry->questions |= UINT32_C(1) << (question - job->questions);
+    entry->questions |= UINT64_C(1) << (question - job->questions);
     if (question->answer == IMPORT_ANSWER_SKIP) {
         entry->status = IMPORT_ROW_STATUS_SKIPPED;
         entry->remark = NULL;
@@ -162,12 +179,13 @@ enum import_answer import_question_ask(struct import_job *job,
 void import_questions_hold(struct import_job *job, struct import_entry *entry)
 {
     const bool is_written = import_entry_is_written(entry);
+    const enum import_row_status status = entry->status;
 
     for (size_t i = 0; i < job->question_count; i++) {
         struct import_question *question = &job->questions[i];
 
-        if ((entry->questions & UINT32_C(1) << i) == 0 ||
-            !(is_written || question->answer == IMPORT_ANSWER_SKIP)) {
+        if ((entry->questions & UINT64_C(1) << i) == 0 ||
+            !(is_written || decides_unwritten(question, status))) {
             continue;
         }
         if (question->count < IMPORT_EXAMPLES_MAX) {

@@ -8,13 +8,15 @@
 
 #include "formats/tables/table.h"
 
-/* As many as an entry has bits for. */
-#define IMPORT_QUESTIONS_MAX 32
+/* Leaves room for twenty statuses. An entry has a bit for each question. */
+#define IMPORT_QUESTIONS_MAX (IMPORT_DOUBT_COUNT + 21)
 /* Rows that a question shows. */
 #define IMPORT_EXAMPLES_MAX 3
 
 enum import_doubt {
     IMPORT_DOUBT_COLUMNS,   /* They were guessed by their cells. */
+    IMPORT_DOUBT_HIDDEN,    /* The workbook hides the rows. */
+    IMPORT_DOUBT_STRUCK,    /* Words in them are struck out. */
     IMPORT_DOUBT_HEADLINES, /* The claims read like debunking headlines. */
     IMPORT_DOUBT_SPEAKERS,  /* They seem to be the checkers. */
     IMPORT_DOUBT_SITES,     /* The checks may be other desks'. */
@@ -31,7 +33,7 @@ enum import_doubt {
 enum import_answer {
     IMPORT_ANSWER_OPEN,
     IMPORT_ANSWER_IMPORT,   /* The rows are right as they are. */
-    IMPORT_ANSWER_DROP,     /* Without the doubtful cell. */
+    IMPORT_ANSWER_DROP,     /* Without the doubtful cell or words. */
     IMPORT_ANSWER_SWAP,     /* With the two dates exchanged. */
     IMPORT_ANSWER_EVIDENCE, /* As other desks' checks. */
     IMPORT_ANSWER_ADD,      /* As new checks; the known ones stay. */
