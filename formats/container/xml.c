@@ -20,7 +20,7 @@
     X(XML_GetErrorCode) X(XML_Parse) X(XML_ParserCreate) X(XML_ParserFree) \
     X(XML_SetCharacterDataHandler) X(XML_SetDefaultHandlerExpand) \
     X(XML_SetElementHandler) X(XML_SetStartDoctypeDeclHandler) \
-    X(XML_SetUserData) X(XML_StopParser) X(XML_UseForeignDTD)
+    X(XML_SetUserData) X(XML_StopParser)
 /* clang-format on */
 
 struct fmt_xml {
@@ -156,10 +156,6 @@ static enum assay_err create_parser(struct fmt_xml *xml)
     xml->lib.XML_SetCharacterDataHandler(xml->parser, on_text);
     xml->lib.XML_SetDefaultHandlerExpand(xml->parser, on_other);
     xml->lib.XML_SetStartDoctypeDeclHandler(xml->parser, on_doctype);
-    if (xml->options.skips_unknown_entities) {
-        /* Expat then assumes a DTD that defines them, but loads none. */
-        (void)xml->lib.XML_UseForeignDTD(xml->parser, XML_TRUE);
-    }
     disable_deferral(xml->parser);
     return ASSAY_OK;
 }

@@ -20,7 +20,6 @@
 struct fmt_xml_options {
     size_t names_max; /* Different names of elements and attributes. */
     bool is_utf8;     /* Whatever the document declares. */
-    bool skips_unknown_entities; /* Such as HTML's "&nbsp;". */
     void *context;
     /* Attributes are names and values in turn, then NULL. */
     bool (*start)(void *context, const char *name, const char **attributes);

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "listing.h"
 
-#include "../container/xml.h"
 #include "../input/date.h"
 #include "../url/split.h"
 #include "protocol/limits.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/declaration.h"
+#include "repair.h"
 
 #include <stdio.h>
 
@@ -251,7 +251,8 @@ static bool on_end(void *context, const char *name)
     if (reader->depth-- == reader->entry_depth) {
         end_entry(reader);
     }
-    return reader->err == ASSAY_OK;
+    /* Servers print warnings behind the document, too. */
+    return reader->err == ASSAY_OK && reader->depth > 0;
 }
 
 static bool on_doctype(void *context, const char *name)
@@ -266,13 +267,12 @@ static enum assay_err read_xml(struct fmt_listing *listing,
     struct reader reader = {.listing = listing};
     const struct fmt_xml_options options = {.names_max = NAMES_MAX,
                                             .is_utf8 = true,
-                                            .skips_unknown_entities = true,
                                             .context = &reader,
                                             .start = on_start,
                                             .end = on_end,
                                             .text = on_text,
                                             .doctype = on_doctype};
-    const enum assay_err err = fmt_xml_read(&options, text);
+    const enum assay_err err = fmt_repair_read(&options, text);
 
     assay_buffer_clear(&reader.text);
     assay_buffer_clear(&reader.url);
@@ -336,8 +336,8 @@ static enum assay_err read_decoded(struct fmt_listing *listing,
     return err;
 }
 
-enum assay_err fmt_listing_read(struct fmt_listing *listing,
-                                struct assay_bytes bytes)
+static enum assay_err read_document(struct fmt_listing *listing,
+                                    struct assay_bytes bytes)
 {
     if (assay_ascii_has(bytes, 0, "\xff\xfe<") ||
         (assay_ascii_has(bytes, 0, "\xfe\xff") &&
@@ -354,4 +354,16 @@ enum assay_err fmt_listing_read(struct fmt_listing *listing,
     return bytes.len > 0 && has_only_addresses(bytes)
                ? read_lines(listing, bytes)
                : ASSAY_OK;
+}
+
+enum assay_err fmt_listing_read(struct fmt_listing *listing,
+                                struct assay_bytes bytes)
+{
+    const enum assay_err err = read_document(listing, bytes);
+
+    if (err != ASSAY_OK || listing->kind != FMT_LISTING_NONE) {
+        return err;
+    }
+    const struct assay_bytes rest = fmt_repair_skip_warnings(bytes);
+    return rest.len < bytes.len ? read_document(listing, rest) : ASSAY_OK;
 }

@@ -36,7 +36,8 @@ struct fmt_listing {
 
 /*
  * Gives each entry to take. Other documents leave kind at FMT_LISTING_NONE.
- * ASSAY_E_MALFORMED for damaged XML, after the entries before the damage.
+ * ASSAY_E_MALFORMED for damage that repair.h doesn't mend, after the entries
+ * before it.
  * ASSAY_E_LIMIT for XML that defines entities, or would take much memory.
  * ASSAY_E_NOMEM, ASSAY_E_LIBRARY, and what take returns.
  */

@@ -71,17 +71,16 @@ static void refuses_definitions_of_entities(void **state)
                      ASSAY_E_LIMIT);
 }
 
-static void skips_unknown_entities_on_request(void **state)
+static void knows_only_the_entities_of_xml(void **state)
 {
-    const char *document = "<a>x&nbsp;&amp;<!-- no -->y</a>";
-    struct fmt_xml_options lenient = strict;
+    const char *document = "<a>x&amp;<!-- no -->y</a>";
+    struct fmt_xml_options options = strict;
     struct assay_buffer text = {0};
     (void)state;
 
-    lenient.skips_unknown_entities = true;
-    lenient.context = &text;
-    assert_int_equal(read_text(document), ASSAY_E_MALFORMED);
-    assert_int_equal(fmt_xml_read(&lenient, assay_bytes_of(document)),
+    options.context = &text;
+    assert_int_equal(read_text("<a>&nbsp;</a>"), ASSAY_E_MALFORMED);
+    assert_int_equal(fmt_xml_read(&options, assay_bytes_of(document)),
                      ASSAY_OK);
     assert_true(
         assay_bytes_equal(assay_buffer_bytes(&text), assay_bytes_of("x&y")));
@@ -123,7 +122,7 @@ int main(void)
         cmocka_unit_test(refuses_what_is_cut_off),
         cmocka_unit_test(calls_no_hook_after_a_stop),
         cmocka_unit_test(refuses_definitions_of_entities),
-        cmocka_unit_test(skips_unknown_entities_on_request),
+        cmocka_unit_test(knows_only_the_entities_of_xml),
         cmocka_unit_test(limits_depth_and_names),
         cmocka_unit_test(limits_one_tag_but_not_the_document)};
 
