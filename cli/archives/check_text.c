@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "check_text.h"
 
+#include "formats/url/archives.h"
 #include "formats/url/split.h"
 #include "workflow/import/cells.h"
 
@@ -68,7 +69,7 @@ static void put_check(struct cli_term *term, struct import_job *job,
     put_fact(term, job, "checked ",
              assay_bytes_of(cli_checks_day(table, texts[FMT_CHECK_PUBLISHED])));
     put_fact(term, job, "by ", texts[FMT_CHECK_DESK]);
-    put_fact(term, job, "on ", fmt_url_site(texts[FMT_CHECK_URL]));
+    put_fact(term, job, "on ", fmt_url_publisher(texts[FMT_CHECK_URL]));
     cli_end(term);
     if (entry->status == IMPORT_ROW_STATUS_WAITING &&
         entry->row->unstruck != NULL && entry->remark != NULL) {

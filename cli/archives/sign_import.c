@@ -2,6 +2,7 @@
 #include "sign_import.h"
 
 #include "../terminal/progress.h"
+#include "formats/url/archives.h"
 #include "store/desk/stage.h"
 #include "workflow/import/cells.h"
 #include "workflow/import/identity.h"
@@ -12,6 +13,7 @@
  * "Viral video", and no one claim. */
 #define SHARERS_MAX 16
 
+#define UNNAMED_DESK "an unnamed desk"
 #define ARTICLE_NOTE "The desk's article."
 /* Its page, the server's answers, and the source that names them. */
 #define ARTICLE_RECORDS 3
@@ -302,9 +304,14 @@ static struct assay_id sign_report(const struct signing *signing)
     struct assay_bytes *texts = check.texts;
     struct assay_buffer note = {0};
 
-    if (texts[FMT_CHECK_DESK].len == 0) {
-        texts[FMT_CHECK_DESK] = import_cells_shorten(
-            table, fmt_url_site(texts[FMT_CHECK_URL]), ASSAY_NAME_MAX);
+    /* A changed check may inherit an archive's name from its old version. */
+    if (texts[FMT_CHECK_DESK].len == 0 ||
+        fmt_url_is_archive(texts[FMT_CHECK_DESK])) {
+        const struct assay_bytes site = fmt_url_publisher(texts[FMT_CHECK_URL]);
+
+        texts[FMT_CHECK_DESK] =
+            site.len > 0 ? import_cells_shorten(table, site, ASSAY_NAME_MAX)
+                         : assay_bytes_of(UNNAMED_DESK);
     }
     if (texts[FMT_CHECK_WORD].len == 0) {
         texts[FMT_CHECK_WORD] = assay_bytes_of(assay_rating_name(check.rating));

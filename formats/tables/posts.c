@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "posts.h"
 
+#include "../url/archives.h"
 #include "../url/compare.h"
 #include "protocol/reading/ascii.h"
 
 /* On these sites, every address with a path is a post or a copy. */
 static const char short_sites[] =
-    "youtu.be fb.watch vm.tiktok.com vt.tiktok.com redd.it archive.ph "
-    "archive.is archive.today archive.vn archive.fo archive.li archive.md "
-    "perma.cc ghostarchive.org";
+    "youtu.be fb.watch vm.tiktok.com vt.tiktok.com "
+    "redd.it " FMT_URL_ARCHIVE_TODAY " perma.cc ghostarchive.org";
 
 static const char networks[] =
     "facebook.com fb.com instagram.com threads.net threads.com twitter.com "

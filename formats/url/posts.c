@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "posts.h"
 
+#include "archives.h"
 #include "compare.h"
 #include "protocol/limits.h"
 #include "protocol/reading/ascii.h"
@@ -39,9 +40,6 @@ struct site {
 #define REDDIT ".reddit.com"
 #define HACKER_NEWS "news.ycombinator.com"
 #define VK "vk.com vk.ru vkontakte.ru"
-#define ARCHIVE_TODAY                                                          \
-    "archive.today archive.is archive.ph archive.fo archive.li archive.md "    \
-    "archive.vn"
 
 static const struct site sites[] = {
     {FACEBOOK " l.messenger.com",
@@ -54,8 +52,8 @@ static const struct site sites[] = {
     {YOUTUBE, "redirect?q=@", "$"},
     {VK " away.vk.com", "away.php?to=@", "$"},
     {"out.reddit.com", "...?url=@", "$"},
-    {ARCHIVE_TODAY, "@ */@ submit?url=@", "$"},
-    {ARCHIVE_TODAY, "$ wip/$", "archive.today/$"},
+    {FMT_URL_ARCHIVE_TODAY, "@ */@ submit?url=@", "$"},
+    {FMT_URL_ARCHIVE_TODAY, "$ wip/$", "archive.today/$"},
     {FACEBOOK, "share/p|v|r/$ share/$", "facebook.com/share/$"},
     {FACEBOOK,
      "photo|photo.php?fbid=# */photos|videos|posts/# */photos|videos|posts/*/# "

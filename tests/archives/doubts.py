@@ -107,6 +107,26 @@ def other_desks_checks_do_not_become_ours(folder, _):
     takes(desk, sheet(posts), name="posts", new=1, waiting=1)
 
 
+def an_archive_is_never_the_desk(folder, _):
+    desk = desk_with_site(folder)
+    desks = {
+        "web.archive.org/web/20240301120000/https://www.a.example/1": "a.example",
+        "web.archive.org/web/20240301120000id_/b.example:80/1": "b.example",
+        "archive.ph/2024.03.01-120000/https:/c.example/1": "c.example",
+        "webcitation.org/query?url=https%3A%2F%2Fd.example%2F1": "d.example",
+        "archive.is/2024/https://web.archive.org/web/2/http://e.example": "e.example",
+        "f.example/2024/https://other.example/": "f.example",
+        "archive.ph/Ab3": "an unnamed desk",
+        "archive.org/download/checks/ferry.pdf": "an unnamed desk"}
+    rows = [row(n, URL=f"https://{url}") for n, url in enumerate(desks)]
+    same(asks(takes(desk, sheet(rows[:3]), "--own", waiting=3)), {"sites": 3})
+    same(len(takes(desk, sheet(rows), new=8)["remarks"]), 2)
+    same([out["desk"] for out in exported_rows(desk)], list(desks.values()))
+    takes(desk, sheet([dict(rows[0], Desk="web.archive.org"),
+                       dict(rows[6], Desk="Hill Desk")], [*HEADER, "Desk"]),
+          unchanged=1, changed=1)
+
+
 def unfinished_rows_wait_each_for_its_status(folder, _):
     desk = desk_with_site(folder)
     states = ["Published", "Draft", "With legal", "", "Idea", "Draft"]
@@ -277,6 +297,7 @@ if __name__ == "__main__":
         headlines_wait_and_claims_do_not,
         checkers_are_not_named_as_speakers,
         other_desks_checks_do_not_become_ours,
+        an_archive_is_never_the_desk,
         unfinished_rows_wait_each_for_its_status,
         drafts_are_known_in_other_forms,
         impossible_dates_are_not_signed,

@@ -5,6 +5,7 @@
 #include "formats/tables/language.h"
 #include "formats/tables/list_cells.h"
 #include "formats/text/characters.h"
+#include "formats/url/archives.h"
 #include "formats/url/clean.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
@@ -368,6 +369,9 @@ void import_cells_read(struct import_job *job,
     if (!reader.is_exact &&
         assay_bytes_equal(texts[FMT_CHECK_SPEAKER], texts[FMT_CHECK_DESK])) {
         texts[FMT_CHECK_SPEAKER] = ASSAY_BYTES_NONE;
+    }
+    if (fmt_url_is_archive(texts[FMT_CHECK_DESK])) {
+        texts[FMT_CHECK_DESK] = ASSAY_BYTES_NONE;
     }
     entry->has_no_speaker = job->is_forced && rules->is_speaker_given &&
                             texts[FMT_CHECK_SPEAKER].len == 0;

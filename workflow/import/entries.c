@@ -4,6 +4,7 @@
 #include "articles.h"
 #include "cells.h"
 #include "doubts.h"
+#include "formats/url/archives.h"
 #include "identity.h"
 #include "own_checks.h"
 #include "rating_words.h"
@@ -180,5 +181,10 @@ void import_entries_check(struct import_job *job, struct import_entry *entry)
         import_entry_refuse(entry,
                             "The claim with its topics and appearances is "
                             "too long for a record. Remove some of them.");
+    } else if (!check->is_verdict && check->texts[FMT_CHECK_DESK].len == 0 &&
+               fmt_url_publisher(check->texts[FMT_CHECK_URL]).len == 0) {
+        import_entry_note(entry,
+                          "The archive's address doesn't say whose check this "
+                          "is. To name the desk, add a column Desk.");
     }
 }

@@ -2,6 +2,7 @@
 #include "own_checks.h"
 
 #include "cells.h"
+#include "formats/url/archives.h"
 #include "identity.h"
 #include "protocol/reading/ascii.h"
 
@@ -59,6 +60,15 @@ static bool has_own_address(const struct import_entry *entry)
            entry->check.texts[FMT_CHECK_URL].len > 0;
 }
 
+/* An archive counts as the site only if the address names no other. */
+static struct assay_bytes site_of(const struct import_entry *entry)
+{
+    const struct assay_bytes url = entry->check.texts[FMT_CHECK_URL];
+    const struct assay_bytes site = fmt_url_publisher(url);
+
+    return site.len > 0 ? site : fmt_url_site(url);
+}
+
 /* The desk of a verdict whose address doesn't tell whose it is; else none. */
 static struct assay_bytes desk_without_site(const struct import_entry *entry)
 {
@@ -66,8 +76,7 @@ static struct assay_bytes desk_without_site(const struct import_entry *entry)
 
     return entry->status == IMPORT_ROW_STATUS_NEW && entry->check.is_verdict &&
                    (texts[FMT_CHECK_URL].len == 0 ||
-                    assay_ascii_is(fmt_url_site(texts[FMT_CHECK_URL]),
-                                   "web.archive.org"))
+                    fmt_url_is_archive(texts[FMT_CHECK_URL]))
                ? texts[FMT_CHECK_DESK]
                : ASSAY_BYTES_NONE;
 }
@@ -141,8 +150,7 @@ static struct survey survey_of(struct import_job *job,
 
     for (size_t i = 0; i < job->table.row_count; i++) {
         const struct import_entry *entry = &job->entries[i];
-        const struct assay_bytes site =
-            fmt_url_site(entry->check.texts[FMT_CHECK_URL]);
+        const struct assay_bytes site = site_of(entry);
         const struct assay_bytes name = signature_of(job, is_byline, entry);
 
         if (!has_own_address(entry)) {
@@ -204,7 +212,7 @@ static const char *code_of_sites(struct import_job *job,
 
     for (size_t i = 0; i < group->count && job->table.err == ASSAY_OK; i++) {
         const struct assay_bytes *texts = group->entries[i]->check.texts;
-        const struct assay_bytes site = fmt_url_site(texts[FMT_CHECK_URL]);
+        const struct assay_bytes site = site_of(group->entries[i]);
         const struct assay_bytes desk = texts[FMT_CHECK_DESK];
         const struct assay_bytes both = assay_bytes_of(fmt_table_say(
             &job->table, "%.*s %.*s", (int)site.len,
@@ -235,7 +243,7 @@ static const char *list_sites(struct import_job *job,
     for (size_t i = 0, count = 0; i < group->count && count <= count_max; i++) {
         const struct assay_bytes *texts = group->entries[i]->check.texts;
         struct assay_bytes site = texts[FMT_CHECK_URL].len > 0
-                                      ? fmt_url_site(texts[FMT_CHECK_URL])
+                                      ? site_of(group->entries[i])
                                       : texts[FMT_CHECK_DESK];
 
         if (fmt_dictionary_find(&seen, site) == 0) {
