@@ -72,10 +72,17 @@ static struct assay_bytes read_cell(struct fmt_csv *csv, struct fmt_row *row)
 
 static void add_cell(struct fmt_csv *csv, struct fmt_row *row)
 {
-    const struct assay_bytes cell =
+    struct assay_bytes cell =
         fmt_formulas_unguard(read_cell(csv, row), &csv->unguarded);
     const char *kept = "";
 
+    if (csv->number == 1) {
+        csv->is_ours |=
+            assay_ascii_is(cell, fmt_columns[FMT_FIELD_RECORD].name) ||
+            assay_ascii_is(cell, fmt_columns[FMT_FIELD_REFUSAL].name);
+    } else if (csv->is_ours) {
+        cell = fmt_formulas_restore_addresses(cell, &csv->restored);
+    }
     csv->width++;
     if (fmt_chars_trimmed(cell).len > 0) {
         kept = fmt_table_keep(csv->table, cell);
@@ -103,6 +110,7 @@ bool fmt_csv_next(struct fmt_csv *csv, struct fmt_row *row_out)
     fmt_table_fail(table, assay_buffer_err(&csv->cell));
     fmt_table_fail(table, assay_buffer_err(&csv->cells));
     fmt_table_fail(table, assay_buffer_err(&csv->unguarded));
+    fmt_table_fail(table, assay_buffer_err(&csv->restored));
     row.cells = fmt_table_alloc(table, row.count, sizeof(*row.cells));
     if (table->err != ASSAY_OK) {
         return false;
@@ -117,6 +125,7 @@ void fmt_csv_clear(struct fmt_csv *csv)
     assay_buffer_clear(&csv->cells);
     assay_buffer_clear(&csv->cell);
     assay_buffer_clear(&csv->unguarded);
+    assay_buffer_clear(&csv->restored);
 }
 
 void fmt_csv_begin(struct assay_buffer *out)

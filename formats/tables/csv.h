@@ -19,6 +19,8 @@ struct fmt_csv {
     struct assay_buffer cells;
     struct assay_buffer cell;
     struct assay_buffer unguarded;
+    struct assay_buffer restored;
+    bool is_ours; /* Its header is that of an export, or of refused rows. */
 };
 
 /* Reads a row, without the empty cells at its end; false at the end of the

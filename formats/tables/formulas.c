@@ -2,12 +2,69 @@
 #include "formulas.h"
 
 #include "../text/characters.h"
+#include "../url/split.h"
 #include "protocol/reading/ascii.h"
 
 #define GUARD "\xe2\x81\xa0\xe2\x80\x8b"
 #define GUARD_LEN (sizeof(GUARD) - 1)
 #define SIGNS "=+-@"
 #define BREAKS ",;|\t\r\n"
+
+enum spelling { PLAIN, GUARDED, OWN_ESCAPE, SPELLING_COUNT };
+
+/* An escaped minus is the same to every server. The other signs have a meaning
+ * that an escape would take away, so their separator is escaped instead. */
+static const char *const pairs[][SPELLING_COUNT] = {
+    {",-", ",%2d", ",%2D"}, {";-", ";%2d", ";%2D"}, {"|-", "|%2d", "|%2D"},
+    {",+", "%2c+", "%2C+"}, {";+", "%3b+", "%3B+"}, {"|+", "%7c+", "%7C+"},
+    {",=", "%2c=", "%2C="}, {";=", "%3b=", "%3B="}, {"|=", "%7c=", "%7C="},
+    {",@", "%2c@", "%2C@"}, {";@", "%3b@", "%3B@"}, {"|@", "%7c@", "%7C@"},
+};
+
+/* The spellings of the pair that stands at pos in this one; or NULL. */
+static const char *const *pair_at(struct assay_bytes cell, size_t pos,
+                                  enum spelling spelling)
+{
+    for (size_t i = 0; i < sizeof(pairs) / sizeof(pairs[0]); i++) {
+        const char *pair = pairs[i][spelling];
+
+        if (cell.data[pos] == (uint8_t)pair[0] &&
+            assay_bytes_equal(assay_ascii_slice(cell, pos, pos + strlen(pair)),
+                              assay_bytes_of(pair))) {
+            return pairs[i];
+        }
+    }
+    return NULL;
+}
+
+static bool is_in_address(struct assay_bytes cell, size_t pos, bool was_inside)
+{
+    const uint8_t byte = cell.data[pos];
+
+    return was_inside
+               ? byte > ' ' && byte != '"'
+               : assay_ascii_lower(byte) == 'h' && fmt_url_begins(cell, pos);
+}
+
+/* Adds the cell with the pairs in its addresses in another spelling. */
+static void respell(struct assay_bytes cell, enum spelling from,
+                    enum spelling to, struct assay_buffer *out)
+{
+    bool is_inside = false;
+    size_t done = 0;
+
+    for (size_t pos = 0; pos < cell.len; pos++) {
+        is_inside = is_in_address(cell, pos, is_inside);
+        const char *const *pair = is_inside ? pair_at(cell, pos, from) : NULL;
+
+        if (pair != NULL) {
+            assay_buffer_add(out, assay_ascii_slice(cell, done, pos));
+            assay_buffer_add(out, assay_bytes_of(pair[to]));
+            done = pos + strlen(pair[from]);
+        }
+    }
+    assay_buffer_add(out, assay_ascii_slice(cell, done, cell.len));
+}
 
 static bool begins_as_formula(struct assay_bytes cell)
 {
@@ -43,7 +100,7 @@ static size_t next_piece(struct assay_bytes cell, size_t pos)
     return end < cell.len ? end + 1 : cell.len;
 }
 
-void fmt_formulas_guard(struct assay_bytes cell, struct assay_buffer *out)
+static void guard_pieces(struct assay_bytes cell, struct assay_buffer *out)
 {
     const bool has_apostrophe = begins_as_formula(cell);
 
@@ -59,6 +116,18 @@ void fmt_formulas_guard(struct assay_bytes cell, struct assay_buffer *out)
         assay_buffer_add(out, assay_ascii_slice(cell, pos, end));
         pos = end;
     }
+}
+
+void fmt_formulas_guard(struct assay_bytes cell, struct assay_buffer *out)
+{
+    struct assay_buffer escaped = {0};
+    struct assay_buffer own = {0};
+
+    respell(cell, GUARDED, OWN_ESCAPE, &own);
+    respell(assay_buffer_bytes(&own), PLAIN, GUARDED, &escaped);
+    guard_pieces(assay_buffer_bytes(&escaped), out);
+    assay_buffer_clear_for(&own, out);
+    assay_buffer_clear_for(&escaped, out);
 }
 
 struct assay_bytes fmt_formulas_unguard(struct assay_bytes cell,
@@ -81,4 +150,12 @@ struct assay_bytes fmt_formulas_unguard(struct assay_bytes cell,
     return assay_ascii_at(cell, 0) == '\'' && begins_as_formula(cell)
                ? assay_ascii_slice(cell, 1, cell.len)
                : cell;
+}
+
+struct assay_bytes fmt_formulas_restore_addresses(struct assay_bytes cell,
+                                                  struct assay_buffer *scratch)
+{
+    scratch->len = 0;
+    respell(cell, GUARDED, PLAIN, scratch);
+    return assay_buffer_bytes(scratch);
 }

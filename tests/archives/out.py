@@ -104,6 +104,27 @@ def no_separator_makes_a_formula(folder, _):
         same([cell for cell in cells if re.match(r'[\s"]*[-+=@]', cell)], [])
 
 
+def addresses_in_a_csv_work_and_come_back_the_same(folder, _):
+    desk = desk_with_site(folder)
+    url = "https://maps.example/York,+UK/@53.9,-1.08;=1,@2,,-3?q=a%2C+b,%2D"
+    guarded = "https://maps.example/York%2c+UK/@53.9,%2d1.08%3b=1%2c@2,,%2d3?q=a%2C+b,%2D"
+    reasons = f"See {url}|-4 and 1,-2,%2d."
+    takes(desk, sheet([row(1, Sources=url, Explanation=reasons)]), new=1)
+    same(exported_column(desk, "sources"), [guarded])
+    text = desk.run("export", "--csv")
+    same(re.findall(r'[,;|\n][\s"]*[-+=@]', text), [])
+    released = text.replace(guarded, re.sub("(?<=[,;])(?=[-+=@])", GUARD, url))
+    for name, content in ("new", text), ("old", released):
+        other = desk_with_site(folder, name)
+        takes(other, content, "--own", new=1)
+        same(other.json("show", newest(other, "verdict"))["body"]["rationale"], reasons)
+        takes(desk, content, unchanged=1)
+    takes(desk, sheet([row(2, Explanation=f"See {guarded}")]), new=1)
+    same(desk.json("show", newest(desk, "verdict"))["body"]["rationale"],
+         f"See {guarded}")
+    takes(desk, desk.run("export", "--csv"), unchanged=2)
+
+
 def apostrophes_of_older_files_are_read_as_before(folder, _):
     desk = desk_with_site(folder)
     takes(desk, sheet([row(1, Explanation="'=1;'=2\n'- 3\n- 4")]), new=1)
@@ -203,6 +224,7 @@ if __name__ == "__main__":
         a_feed_has_their_scale_and_our_words,
         a_check_made_by_hand_goes_out_whole,
         no_separator_makes_a_formula,
+        addresses_in_a_csv_work_and_come_back_the_same,
         apostrophes_of_older_files_are_read_as_before,
         a_workbook_has_only_texts,
         filters_are_those_of_search,

@@ -56,9 +56,21 @@ static void check_values(const struct fmt_check *check)
     }
 }
 
+/* Only the last letter of a percent-escape may come back as a capital. */
+static void check_is_same(struct assay_bytes read, struct assay_bytes cell)
+{
+    ASSAY_CHECK(read.len == cell.len);
+    for (size_t i = 0; i < cell.len; i++) {
+        ASSAY_CHECK(read.data[i] == cell.data[i] ||
+                    (i >= 2 && cell.data[i - 2] == '%' &&
+                     read.data[i] - 'A' == cell.data[i] - 'a'));
+    }
+}
+
 static void check_round_trip(struct fmt_table *table, struct assay_bytes cell)
 {
-    struct fmt_csv csv = {.table = table, .separator = ','};
+    struct fmt_csv csv = {
+        .table = table, .separator = ',', .number = 1, .is_ours = true};
     struct assay_buffer out = {0};
     struct fmt_row row;
 
@@ -66,7 +78,7 @@ static void check_round_trip(struct fmt_table *table, struct assay_bytes cell)
     csv.text = assay_buffer_bytes(&out);
     const bool is_read = fmt_csv_next(&csv, &row);
     ASSAY_CHECK(is_read && row.count == 1 && row.problem == NULL);
-    ASSAY_CHECK(assay_bytes_equal(assay_bytes_of(row.cells[0]), cell));
+    check_is_same(assay_bytes_of(row.cells[0]), cell);
     fmt_csv_clear(&csv);
     assay_buffer_clear(&out);
 }
