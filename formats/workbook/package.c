@@ -4,6 +4,8 @@
 #include "../container/unzip.h"
 #include "../container/xml.h"
 
+#include <stdio.h>
+
 #define MIB ((uint64_t)1 << 20)
 
 /* Real workbooks unpack to 5 to 50 times their size, and a bomb to 1,000. */
@@ -15,6 +17,9 @@
 
 /* libzip holds the whole directory in memory; a sheet has a few files. */
 #define MEMBERS_MAX 65536
+
+/* More than any name that the readers ask for. */
+#define NAME_SIZE 1024
 
 /* Of elements and attributes in one file. Real ones have a few hundred. */
 #define NAMES_MAX 4096
@@ -140,12 +145,23 @@ static enum assay_err read_bytes(void *context, uint64_t offset, uint8_t *out,
     return ASSAY_OK;
 }
 
-/* Ignores capitals, as Excel does. */
+/* Ignores capitals, as Excel does. Some programs on Windows write names with
+ * backslashes. */
 static bool find(const struct fmt_package *package, const char *name,
                  size_t *index_out)
 {
-    return package->err == ASSAY_OK &&
-           fmt_unzip_find(package->zip, name, index_out);
+    char other[NAME_SIZE];
+
+    if (package->err != ASSAY_OK) {
+        return false;
+    }
+    (void)snprintf(other, sizeof(other), "%s", name);
+    for (char *slash = strchr(other, '/'); slash != NULL;
+         slash = strchr(slash, '/')) {
+        *slash = '\\';
+    }
+    return fmt_unzip_find(package->zip, name, index_out) ||
+           fmt_unzip_find(package->zip, other, index_out);
 }
 
 void fmt_package_open(struct fmt_package *package, struct assay_bytes bytes,

@@ -257,6 +257,13 @@ def a_merged_claim_is_one_check_with_all_its_sources(folder, _):
     takes(desk, saved(book), unchanged=2)
 
 
+def names_in_the_zip_may_have_backslashes(folder, _):
+    with zipfile.ZipFile(io.BytesIO(saved(workbook(row(1))))) as archive:
+        members = {name.replace("/", "\\"): archive.read(name)
+                   for name in archive.namelist()}
+    takes(desk_with_site(folder), zipped(members), new=1)
+
+
 def our_own_workbook_comes_back_whole(folder, _):
     desk, other = desk_with_site(folder), desk_with_site(folder, "other")
     sources = " ".join(f"https://a.example/{n}/{'x' * 900}" for n in range(40))
@@ -302,6 +309,7 @@ if __name__ == "__main__":
         a_later_answer_leaves_signed_struck_words_alone,
         an_ods_hides_and_strikes_out_too,
         a_merged_claim_is_one_check_with_all_its_sources,
+        names_in_the_zip_may_have_backslashes,
         our_own_workbook_comes_back_whole,
         what_is_no_workbook_is_refused_with_its_cause,
     ])
