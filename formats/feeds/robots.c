@@ -28,20 +28,28 @@ static bool names_agent(struct line line, const char *agent)
            assay_ascii_is(fmt_url_cut(&line.value, "/ \t"), agent);
 }
 
+enum form { PATTERN, PATH, PATH_WITH_PLAIN_QUERY };
+
 /* Escapes are compared decoded, except those of reserved characters. A path's
- * own "*" and "$" get escaped, since a pattern can name them only so. */
+ * own "*" and "$" get escaped, since a pattern can name them only so. In a
+ * query, "/" and "?" are the same as their escapes (RFC 9309, 2.2.2). */
 static void add_plain(struct assay_buffer *out, struct assay_bytes text,
-                      bool is_pattern)
+                      enum form form)
 {
+    const bool is_pattern = form == PATTERN;
+    const size_t query =
+        form == PATH ? text.len : assay_ascii_until(text, 0, "?");
+
     for (size_t pos = 0; pos < text.len;) {
         const size_t begin = pos;
         const uint8_t byte = fmt_url_next_byte(text, &pos);
         const bool is_sign = (byte == '*' && !is_pattern) ||
                              (byte == '$' && (!is_pattern || pos < text.len));
+        const char *reserved = begin > query ? "#&=*$%" : "/?#&=*$%";
         char escape[sizeof("%00")];
 
         if (byte < ' ' || is_sign ||
-            (pos > begin + 1 && strchr("/?#&=*$%", byte) != NULL)) {
+            (pos > begin + 1 && strchr(reserved, byte) != NULL)) {
             (void)snprintf(escape, sizeof(escape), "%%%02X", byte);
             assay_buffer_add(out, assay_bytes_of(escape));
         } else {
@@ -89,7 +97,7 @@ static bool take_rule(struct fmt_robots *robots, struct line line, bool is_ours)
     }
     if (is_ours && line.value.len > 0) {
         assay_buffer_add_byte(&robots->rules, allows ? '+' : '-');
-        add_plain(&robots->rules, line.value, true);
+        add_plain(&robots->rules, line.value, PATTERN);
         assay_buffer_add_byte(&robots->rules, '\n');
     }
     return true;
@@ -156,23 +164,32 @@ bool fmt_robots_allow(const struct fmt_robots *robots, struct assay_bytes url)
     struct assay_bytes rules = assay_buffer_bytes(&robots->rules);
     struct assay_bytes rest = fmt_url_split(url).rest;
     struct assay_buffer path = {0};
+    struct assay_buffer plain = {0};
     size_t longest = 0;
     bool is_allowed = true;
 
     (void)fmt_url_skip(&rest, "/");
     assay_buffer_add_byte(&path, '/');
-    add_plain(&path, fmt_url_cut(&rest, "#"), false);
+    assay_buffer_add_byte(&plain, '/');
+    rest = fmt_url_cut(&rest, "#");
+    /* A "*" can lead into the query, where the pattern still has its escapes.
+     */
+    add_plain(&path, rest, PATH);
+    add_plain(&plain, rest, PATH_WITH_PLAIN_QUERY);
     while (rules.len > 0) {
         struct assay_bytes rule = assay_ascii_line(&rules);
         const bool allows = rule.data[0] == '+';
 
         rule = assay_ascii_slice(rule, 1, rule.len);
         if ((rule.len > longest || (rule.len == longest && allows)) &&
-            matches(rule, assay_buffer_bytes(&path))) {
+            (matches(rule, assay_buffer_bytes(&path)) ||
+             (plain.len != path.len &&
+              matches(rule, assay_buffer_bytes(&plain))))) {
             longest = rule.len;
             is_allowed = allows;
         }
     }
+    assay_buffer_clear_for(&plain, &path);
     is_allowed = is_allowed && !path.has_failed;
     assay_buffer_clear(&path);
     return is_allowed;

@@ -24,7 +24,8 @@ def the_loopback_needs_an_option(desk):
 def robots_txt_is_obeyed(desk):
     site = desk.follow(Site(0, "feed"))
     allowed = ["/a/open", "/b.pdf.html", "/tie", "/x/1"]
-    barred = ["/a/1", "/b.pdf", "/%C3%A4", "/q?id=1", "/~t"]
+    barred = ["/a/1", "/b.pdf", "/%C3%A4", "/q?id=1", "/~t",
+              "/r?u=https%3A%2F%2Fa", "/s?u=/a", "/t?u=%2Fz"]
     for path in allowed + barred:
         site.post(path)
     site.routes["/x/1"] = (302, {"Location": "/a/2"}, "")
@@ -32,6 +33,7 @@ def robots_txt_is_obeyed(desk):
         "\ufeffUser-agent: *\nDisallow: /\n\nUser-agent: other\n"
         "user-agent: Assay/1 # us\nDisallow: /a/\nAllow: /a/open\r\n"
         "Disallow: /*.pdf$\nDisallow: /ä\nDisallow: /tie\nAllow: /tie\n"
+        "Disallow: /r?u=https://a\nDisallow: /s?u=%2Fa\nDisallow: /*%2Fz\n"
         "Disallow:\nUser-agent: assayer\nDisallow: /b\n"
         "User-agent: assay\nDisallow: /*?id=\nDisallow: /%7et")
     desk.visit(problem="robots", new=3)
