@@ -262,6 +262,13 @@ def filler_and_sentences_are_read_as_people_mean_them(folder, _):
     check("speaker is left out" in report["remarks"][0]["text"], report)
 
 
+def html_in_a_claim_gets_a_note(folder, _):
+    claims = ["<p>Boats fly.</p>", "It is &amp;quot;free&amp;quot;.", "Q&A: 1 < 2"]
+    report = takes(desk_with_site(folder), [
+        review(row(n, Claim=claim)) for n, claim in enumerate(claims)], new=3)
+    same([each["row"] for each in report["remarks"] if "HTML" in each["text"]], [1, 2])
+
+
 def a_folder_accounts_for_each_file(folder, _):
     desk = desk_with_site(folder)
     os.makedirs(f"{folder}/in/2019")
@@ -306,6 +313,7 @@ if __name__ == "__main__":
         a_map_from_before_raises_no_question,
         a_person_at_the_terminal_is_asked_once,
         filler_and_sentences_are_read_as_people_mean_them,
+        html_in_a_claim_gets_a_note,
         a_folder_accounts_for_each_file,
         a_plan_needs_no_key,
     ])

@@ -7,6 +7,7 @@
 #include "formats/url/archives.h"
 #include "identity.h"
 #include "own_checks.h"
+#include "protocol/reading/ascii.h"
 #include "rating_words.h"
 #include "reasons.h"
 
@@ -109,6 +110,25 @@ static void make(const struct maker *maker, struct import_entry *entry)
     }
 }
 
+/* A claim's text is its key, also that of an erased one, so it stays as it is.
+ */
+static void note_html(struct import_entry *entry)
+{
+    static const char *const signs[] = {
+        "</", "<p>", "<br", "&quot;", "&amp;", "&nbsp;", "&lt;", "quo;", "&#"};
+    const struct assay_bytes claim = entry->check.texts[FMT_CHECK_CLAIM];
+    const size_t first = assay_ascii_until(claim, 0, "<&");
+
+    for (size_t i = 0; i < sizeof(signs) / sizeof(signs[0]); i++) {
+        if (assay_ascii_find(claim, first, signs[i]) < claim.len) {
+            import_entry_note(
+                entry,
+                "The claim has HTML, which readers will see as it is written. "
+                "Remove it from the file or the article's markup.");
+        }
+    }
+}
+
 static size_t len_of(const struct fmt_check_texts *texts)
 {
     size_t len = 0;
@@ -159,6 +179,9 @@ void import_entries_check(struct import_job *job, struct import_entry *entry)
 
     if (import_article_is_blank(entry)) {
         return;
+    }
+    if (!import_cells_are_exact(job, entry)) {
+        note_html(entry);
     }
     if (word.len == 0 && check->rating == 0) {
         import_entry_refuse(entry,
