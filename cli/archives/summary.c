@@ -5,6 +5,7 @@
 #include "../terminal/term.h"
 #include "check_text.h"
 #include "protocol/reading/ascii.h"
+#include "workflow/import/articles.h"
 #include "workflow/import/cells.h"
 
 /* What fits on one screen. */
@@ -330,6 +331,30 @@ void cli_summary_files(const struct cli_import *import)
     }
 }
 
+static void note_omitted_links(struct import_job *job)
+{
+    size_t count = 0;
+
+    if (!import_article_takes_link(job, assay_bytes_of("*"))) {
+        return;
+    }
+    for (size_t i = 0; i < job->table.row_count; i++) {
+        const struct import_entry *entry = &job->entries[i];
+        const size_t omitted = entry->row->omitted_link_count;
+
+        if (omitted > 0 && import_entry_is_written(entry) &&
+            entry->check.is_verdict && ++count <= REMARKS_MAX) {
+            cli_note("Only the first %d of the %zu links in %s become sources. "
+                     "The saved article has them all.",
+                     FMT_TABLE_LINKS_MAX, FMT_TABLE_LINKS_MAX + omitted,
+                     job->table.files[entry->row->file].name);
+        }
+    }
+    if (count > REMARKS_MAX) {
+        cli_note("Checks with too many links: %zu. --json lists them.", count);
+    }
+}
+
 bool cli_summary_refusals(const struct cli_import *import)
 {
     struct import_job *job = import->job;
@@ -339,6 +364,7 @@ bool cli_summary_refusals(const struct cli_import *import)
     size_t count = 0;
 
     cli_summary_files(import);
+    note_omitted_links(job);
     for (size_t i = 0; import->inputs.are_several && i < table->file_count;
          i++) {
         has_refused |=

@@ -140,6 +140,8 @@ static json_t *check_of(struct fmt_doc *doc, struct import_job *job,
                          &job->table, import_reasons_words(job, &entry->check),
                          EXCERPT_MAX));
     fmt_doc_put(doc, check, "links", links_of(doc, job, entry));
+    fmt_doc_put_number(doc, check, "omitted_links",
+                       entry->row->omitted_link_count);
     fmt_doc_put(doc, check, "earlier",
                 entry->earlier != NULL ? finding_of(doc, entry->earlier)
                                        : json_null());

@@ -1,296 +1,278 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A link in the article (page_outline.h) to another site is a source if it
+ * stands in running text, is an entry in a list of references, or shows a post.
+ * Offers and badges stand alone or have no words. A share button hands the
+ * article's address or title on.
+ */
 #include "page_links.h"
 
 #include "../url/clean.h"
 #include "../url/compare.h"
-#include "microdata.h"
+#include "page_outline.h"
 #include "posts.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/elements.h"
 #include "protocol/text.h"
+#include "system/array.h"
 
-/* Deeper elements count as part of the one around them. */
-#define DEPTH_MAX 128
+/* Bytes beside a block's links that make it running text. */
+#define RUNNING_LEN_MIN 20
 
-/* The body of the article is the element with the most text, times these. */
-enum { IN_PAGE = 1, IN_MAIN = 3, IN_ARTICLE = 9, IN_BODY = 27 };
+/* A shorter text is a label, such as "Subscribe now", and no title. */
+#define TITLE_LEN_MIN 20
 
-static const char body_classes[] =
-    "entry-content post-content article-content article-body article__body "
-    "article__content article-text articlebody post-body story-body "
-    "wp-block-post-content gh-content field--name-body ";
-
-static const char furniture_tags[] = "nav aside footer header template ";
-
-static const char furniture_roles[] =
-    "navigation banner contentinfo complementary ";
-
-/* A class or an id with one of these words between its hyphens. */
-static const char furniture_words[] =
-    "share shares sharing sharedaddy sharebar addtoany addthis related "
-    "relatedposts comment comments sidebar menu nav navbar navigation "
-    "breadcrumb breadcrumbs footer newsletter subscribe donate follow promo ad "
-    "ads advert advertisement bio byline cookie cookies ";
-
-/* These begin classes that only describe their element: "has-sidebar". */
-static const char descriptions[] = "has with no tag category content ";
-
-static const char share_paths[] =
-    "sharer sharer.php share.php sharearticle intent sharing dialog ";
-
-struct element {
-    struct assay_bytes tag;
-    size_t begin; /* Behind its start tag. */
-    size_t text_len;
-    size_t weight;
-    bool is_furniture; /* Or inside some. */
-};
-
-struct walk {
-    struct assay_html_tokenizer tokenizer;
-    struct element open[DEPTH_MAX];
-    size_t depth;
-    struct assay_buffer value;
-    struct assay_bytes body;
-    size_t body_score;
-};
+/* A title is known by its beginning, since the site's name may follow. */
+#define TITLE_LEN_MAX 30
 
 struct links {
     const struct fmt_page_facts *facts;
+    struct fmt_outline outline;
     struct assay_id keys[FMT_TABLE_LINKS_MAX];
     size_t count;
-    struct assay_buffer whole;
+    struct assay_buffer further_keys;
+    struct assay_buffer scratch;
     struct assay_buffer url;
     struct assay_buffer lines;
 };
 
-static bool is_listed(const char *list, struct assay_bytes word)
+static bool is_in_running_text(const struct fmt_outline_element *all,
+                               size_t link)
 {
-    for (struct assay_bytes rest = assay_bytes_of(list); rest.len > 0;) {
-        const struct assay_bytes listed = fmt_url_cut(&rest, " ");
+    const struct fmt_outline_element *block = &all[all[link].block];
 
-        if (listed.len == word.len && fmt_posts_is_within(word, listed)) {
-            return true;
-        }
-    }
-    return false;
+    return all[link].link_len > 0 && (block->own_len >= RUNNING_LEN_MIN ||
+                                      4 * block->own_len >= block->link_len);
 }
 
-static bool has_listed(const char *list, struct assay_bytes text,
-                       const char *separators)
+/* A paragraph of one link, which follows no heading and no such paragraph. */
+static bool stands_alone(const struct fmt_outline_element *all, size_t link)
 {
-    while (text.len > 0) {
-        if (is_listed(list, fmt_url_cut(&text, separators))) {
-            return true;
-        }
-    }
-    return false;
-}
+    const struct fmt_outline_element *block = &all[all[link].block];
 
-static struct assay_bytes attribute(struct walk *walk,
-                                    const struct assay_html_token *tag,
-                                    const char *name)
-{
-    walk->value.len = 0;
-    (void)assay_html_attribute(tag, name, &walk->value);
-    return assay_ascii_trim(assay_buffer_bytes(&walk->value));
-}
-
-static bool names_furniture(struct assay_bytes names)
-{
-    while (names.len > 0) {
-        const struct assay_bytes name = fmt_url_cut(&names, " \t\r\n");
-        struct assay_bytes rest = name;
-
-        if (!is_listed(descriptions, fmt_url_cut(&rest, "-_")) &&
-            has_listed(furniture_words, name, "-_")) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static bool is_furniture(struct walk *walk, const struct assay_html_token *tag)
-{
-    return is_listed(furniture_tags, tag->data) ||
-           is_listed(furniture_roles, attribute(walk, tag, "role")) ||
-           names_furniture(attribute(walk, tag, "class")) ||
-           names_furniture(attribute(walk, tag, "id"));
-}
-
-static size_t weight_of(struct walk *walk, const struct assay_html_token *tag)
-{
-    if (has_listed(body_classes, attribute(walk, tag, "class"), " \t\r\n") ||
-        has_listed(body_classes, attribute(walk, tag, "itemprop"), " ")) {
-        return IN_BODY;
-    }
-    if (assay_ascii_is(tag->data, "article")) {
-        return is_furniture(walk, tag) ? 0 : IN_ARTICLE;
-    }
-    if (assay_ascii_is(tag->data, "main") ||
-        assay_ascii_is(attribute(walk, tag, "role"), "main")) {
-        return IN_MAIN;
-    }
-    return assay_ascii_is(tag->data, "body") ? IN_PAGE : 0;
-}
-
-static void close_down_to(struct walk *walk, size_t depth)
-{
-    for (; walk->depth > depth; walk->depth--) {
-        const struct element *element = &walk->open[walk->depth - 1];
-        const size_t score = element->text_len * element->weight;
-
-        if (score > walk->body_score) {
-            walk->body_score = score;
-            walk->body = assay_ascii_slice(walk->tokenizer.source,
-                                           element->begin, walk->tokenizer.pos);
-        }
-        if (walk->depth > 1 && !element->is_furniture) {
-            walk->open[walk->depth - 2].text_len += element->text_len;
-        }
-    }
-}
-
-static void close_element(struct walk *walk, struct assay_bytes tag)
-{
-    for (size_t depth = walk->depth; depth > 1; depth--) {
-        const struct assay_bytes open = walk->open[depth - 1].tag;
-
-        if (open.len == tag.len && fmt_posts_is_within(open, tag)) {
-            close_down_to(walk, depth - 1);
-            return;
-        }
-    }
-}
-
-static void open_element(struct walk *walk, const struct assay_html_token *tag)
-{
-    const unsigned groups = assay_element_find(tag->data)->groups;
-    const struct element *outer = &walk->open[walk->depth - 1];
-
-    /* Paragraphs and list items need no end tag. */
-    if ((groups & (ASSAY_EL_PARAGRAPH | ASSAY_EL_ITEM)) != 0 &&
-        assay_bytes_equal(outer->tag, tag->data)) {
-        close_down_to(walk, walk->depth - 1);
-        outer--;
-    }
-    if ((groups & ASSAY_EL_VOID) != 0 || tag->is_self_closing ||
-        walk->depth == DEPTH_MAX) {
-        return;
-    }
-    walk->open[walk->depth++] = (struct element){
-        .tag = tag->data,
-        .begin = walk->tokenizer.pos,
-        .weight = weight_of(walk, tag),
-        .is_furniture = outer->is_furniture || ((groups & ASSAY_EL_PAGE) == 0 &&
-                                                is_furniture(walk, tag))};
-}
-
-static void begin_walk(struct walk *walk, struct assay_bytes source)
-{
-    walk->tokenizer = (struct assay_html_tokenizer){.source = source};
-    walk->open[0] = (struct element){.weight = IN_PAGE};
-    walk->depth = 1;
-}
-
-/* Follows the elements up to the next link; false at the end. */
-static bool next_link(struct walk *walk, struct assay_html_token *tag_out)
-{
-    while (fmt_microdata_token(&walk->tokenizer, tag_out)) {
-        if (tag_out->type == ASSAY_HTML_TEXT &&
-            tag_out->mode == ASSAY_HTML_DATA) {
-            walk->open[walk->depth - 1].text_len +=
-                assay_ascii_trim(tag_out->data).len;
-        } else if (tag_out->type == ASSAY_HTML_END_TAG) {
-            close_element(walk, tag_out->data);
-        } else if (tag_out->type == ASSAY_HTML_START_TAG) {
-            open_element(walk, tag_out);
-            if (assay_ascii_is(tag_out->data, "a")) {
-                return true;
-            }
-        }
-    }
-    close_down_to(walk, 0);
-    return false;
-}
-
-static bool has_bytes(struct assay_bytes text, struct assay_bytes part)
-{
-    for (size_t pos = 0; part.len > 0 && pos + part.len <= text.len; pos++) {
-        if (memcmp(text.data + pos, part.data, part.len) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static bool may_be_source(struct assay_bytes url, const char *page_url)
-{
-    const struct fmt_url parts = fmt_url_split(url);
-    const struct assay_bytes site = fmt_url_site(url);
-    struct assay_bytes own = fmt_url_site(assay_bytes_of(page_url));
-
-    if (parts.scheme.len == 0 || fmt_posts_is_within(site, own) ||
-        fmt_posts_is_within(own, site)) {
+    if ((block->groups & ASSAY_EL_PARAGRAPH) == 0 || block->own_len > 0 ||
+        block->link_len > all[link].link_len) {
         return false;
     }
-    /* A share button hands on the article's address. */
-    own = fmt_url_cut(&own, ":");
-    for (struct assay_bytes query = parts.query; query.len > 0;) {
-        const struct assay_bytes pair = fmt_url_cut(&query, "&");
-
-        if (!fmt_url_is_tracking(pair) && has_bytes(pair, own)) {
-            return false;
-        }
-    }
-    return !fmt_posts_is_network(url) ||
-           (fmt_posts_is_post(url) &&
-            !has_listed(share_paths, parts.path, "/"));
+    const struct fmt_outline_element *before =
+        &all[all[all[link].block - 1].block];
+    return before->parent != block->parent ||
+           (before->own_len >= RUNNING_LEN_MIN &&
+            (before->groups & ASSAY_EL_HEADING) == 0);
 }
 
-static void add_link(struct links *links, struct assay_bytes link)
+/* A paragraph, item or cell that has a title, or stands amid the text. */
+static bool is_reference(const struct fmt_outline_element *all, size_t link)
 {
-    links->whole.len = 0;
-    fmt_page_resolve(links->facts->base, link, &links->whole);
-    if (fmt_url_encode(assay_buffer_bytes(&links->whole), true, &links->url) !=
-        ASSAY_OK) {
-        return;
+    const unsigned entries = ASSAY_EL_PARAGRAPH | ASSAY_EL_ITEM |
+                             ASSAY_EL_DEFINITION | ASSAY_EL_CELL;
+    const unsigned lists =
+        entries | ASSAY_EL_LIST | ASSAY_EL_TABLE | ASSAY_EL_TABLE_PART;
+    size_t box = all[link].block;
+
+    if (all[link].link_len == 0 || (all[box].groups & entries) == 0) {
+        return false;
     }
-    const struct assay_bytes url = assay_buffer_bytes(&links->url);
-    const struct assay_id key = fmt_url_key(url, FMT_URL_CITATION);
-    for (size_t i = 0; i < links->count; i++) {
-        if (memcmp(&links->keys[i], &key, sizeof(key)) == 0) {
-            return;
+    while ((all[box].groups & lists) != 0) {
+        box = all[box].parent;
+    }
+    return all[link].link_len >= TITLE_LEN_MIN ||
+           (!stands_alone(all, link) && all[box].plain_len > all[box].link_len);
+}
+
+/* Only letters and digits are the same however a text was put in an address. */
+static const char *letters_of(struct assay_bytes text, char *out, size_t size)
+{
+    size_t len = 0;
+
+    for (size_t pos = 0; pos < text.len && len + 1 < size;) {
+        const int byte = assay_ascii_lower(fmt_url_next_byte(text, &pos));
+
+        if (byte > '~' || assay_ascii_is_letter(byte) ||
+            assay_ascii_hex(byte) >= 0) {
+            out[len++] = (char)byte;
         }
     }
-    if (assay_text_is_url(url) && may_be_source(url, links->facts->url)) {
-        assay_buffer_add(&links->lines,
-                         assay_bytes_of(links->count > 0 ? "\n" : ""));
-        assay_buffer_add(&links->lines, url);
-        links->keys[links->count++] = key;
+    out[len] = '\0';
+    return out;
+}
+
+static bool names_article(struct assay_bytes text,
+                          const struct fmt_page_facts *facts)
+{
+    const struct assay_bytes url = assay_bytes_of(facts->url);
+    char carried[ASSAY_URL_MAX + 1];
+    char own[ASSAY_URL_MAX + 1];
+
+    (void)letters_of(text, carried, sizeof(carried));
+    (void)letters_of(assay_bytes_of(facts->title), own, TITLE_LEN_MAX + 1);
+    if (strlen(own) >= TITLE_LEN_MIN && strstr(carried, own) != NULL) {
+        return true;
     }
+    /* Some sites add their name alone to every link, as the referrer. */
+    return strstr(carried, letters_of(fmt_url_site(url), own, sizeof(own))) !=
+               NULL &&
+           (strstr(carried, "http") != NULL ||
+            strstr(carried, letters_of(fmt_url_split(url).rest, own,
+                                       sizeof(own))) != NULL);
+}
+
+/* The address in a parameter, still encoded; or no bytes. */
+static struct assay_bytes carried_address(struct assay_bytes url)
+{
+    for (struct assay_bytes rest = fmt_url_split(url).query; rest.len > 0;) {
+        struct assay_bytes value = fmt_url_cut(&rest, "&");
+
+        (void)fmt_url_cut(&value, "=");
+        if (assay_ascii_has(value, 0, "http")) {
+            return value;
+        }
+    }
+    return ASSAY_BYTES_NONE;
+}
+
+static bool shares_article(struct assay_bytes url,
+                           const struct fmt_page_facts *facts)
+{
+    (void)fmt_url_cut(&url, "?#");
+    while (url.len > 0) {
+        const struct assay_bytes pair = fmt_url_cut(&url, "&");
+
+        if (!fmt_url_is_tracking(pair) && names_article(pair, facts)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool leads_away(struct assay_bytes url, const char *page_url)
+{
+    const struct assay_bytes site = fmt_url_site(url);
+    const struct assay_bytes own = fmt_url_site(assay_bytes_of(page_url));
+
+    return assay_text_is_url(url) && site.len > 0 &&
+           !fmt_posts_is_within(site, own) && !fmt_posts_is_within(own, site);
+}
+
+/* A post is known by its path, whatever page its parameters name. */
+static bool is_post(struct assay_bytes url)
+{
+    return fmt_posts_is_post(
+        carried_address(url).len > 0 ? fmt_url_cut(&url, "?") : url);
+}
+
+/* A network's own documents lie deeper than "/user/name". */
+static bool is_profile(struct assay_bytes url)
+{
+    struct assay_bytes path = fmt_url_split(url).path;
+
+    (void)fmt_url_cut(&path, "/");
+    (void)fmt_url_cut(&path, "/");
+    return path.len == 0 && fmt_posts_is_network(url);
+}
+
+static bool is_player(struct assay_bytes url)
+{
+    const struct assay_bytes path = fmt_url_split(url).path;
+
+    return assay_ascii_has(path, 0, "embed/") ||
+           assay_ascii_has(path, 0, "video/");
+}
+
+static bool is_source(const struct links *links,
+                      const struct fmt_outline_link *link,
+                      struct assay_bytes url)
+{
+    const struct fmt_outline_element *all = links->outline.elements;
+
+    if (!leads_away(url, links->facts->url)) {
+        return false;
+    }
+    if (is_post(url)) {
+        return assay_ascii_find(url, 0, "/share/") == url.len ||
+               carried_address(url).len == 0;
+    }
+    if (link->is_embed) {
+        return is_player(url);
+    }
+    if (is_profile(url) || shares_article(url, links->facts)) {
+        return false;
+    }
+    const bool shows_address =
+        all[link->element].link_len == link->end - link->begin;
+    /* A button may hand on a short address of the article. */
+    return shows_address || is_in_running_text(all, link->element) ||
+           (is_reference(all, link->element) && carried_address(url).len == 0);
+}
+
+/* A frame may name the post that it shows in a parameter. */
+static struct assay_bytes address_of(struct links *links,
+                                     const struct fmt_outline_link *link)
+{
+    const struct assay_bytes written = assay_ascii_slice(
+        assay_buffer_bytes(&links->outline.addresses), link->begin, link->end);
+    const struct assay_bytes inner =
+        link->is_embed ? carried_address(written) : ASSAY_BYTES_NONE;
+    struct assay_buffer *whole = &links->scratch;
+
+    whole->len = 0;
+    for (size_t pos = 0; pos < inner.len;) {
+        assay_buffer_add_byte(whole, fmt_url_next_byte(inner, &pos));
+    }
+    if (whole->len == 0 || !is_post(assay_buffer_bytes(whole))) {
+        whole->len = 0;
+        fmt_page_resolve(links->facts->base, written, whole);
+    }
+    return fmt_url_encode(assay_buffer_bytes(whole), true, &links->url) ==
+                   ASSAY_OK
+               ? assay_buffer_bytes(&links->url)
+               : assay_bytes_of("");
+}
+
+static void add_link(struct links *links, const struct fmt_outline_link *link)
+{
+    const struct assay_bytes url = address_of(links, link);
+
+    if (!is_source(links, link, url)) {
+        return;
+    }
+    const struct assay_id key = fmt_url_key(url, FMT_URL_CITATION);
+    if (system_array_has_id(links->keys, links->count, &key)) {
+        return;
+    }
+    if (links->count == FMT_TABLE_LINKS_MAX) {
+        SYSTEM_ARRAY_ADD(&links->further_keys, key);
+        return;
+    }
+    assay_buffer_add(&links->lines,
+                     assay_bytes_of(links->count > 0 ? "\n" : ""));
+    assay_buffer_add(&links->lines, url);
+    links->keys[links->count++] = key;
+}
+
+static int compare_keys(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(struct assay_id));
 }
 
 const char *fmt_page_links(struct fmt_table *table, struct assay_bytes page,
-                           const struct fmt_page_facts *facts)
+                           const struct fmt_page_facts *facts,
+                           size_t *omitted_count_out)
 {
-    struct walk walk = {.body = page};
     struct links links = {.facts = facts};
-    struct assay_html_token tag;
+    struct fmt_outline *outline = &links.outline;
 
-    begin_walk(&walk, page);
-    while (next_link(&walk, &tag)) {
-    }
-    begin_walk(&walk, walk.body);
-    while (links.count < FMT_TABLE_LINKS_MAX && next_link(&walk, &tag)) {
-        if (!walk.open[walk.depth - 1].is_furniture &&
-            !has_listed("sponsored author ", attribute(&walk, &tag, "rel"),
-                        " ")) {
-            add_link(&links, attribute(&walk, &tag, "href"));
+    fmt_table_fail(table, fmt_outline_read(outline, page));
+    for (size_t i = 0; i < outline->link_count && table->err == ASSAY_OK; i++) {
+        if (outline->elements[outline->links[i].element].is_of_article) {
+            add_link(&links, &outline->links[i]);
         }
     }
-    assay_buffer_clear_for(&walk.value, &links.lines);
-    assay_buffer_clear_for(&links.whole, &links.lines);
+    *omitted_count_out = system_array_unique(
+        &links.further_keys, sizeof(struct assay_id), compare_keys);
+    fmt_outline_clear(outline);
+    assay_buffer_clear_for(&links.further_keys, &links.lines);
+    assay_buffer_clear_for(&links.scratch, &links.lines);
     assay_buffer_clear_for(&links.url, &links.lines);
     fmt_table_fail(table, assay_buffer_err(&links.lines));
     const char *lines = fmt_table_keep(table, assay_buffer_bytes(&links.lines));

@@ -8,8 +8,10 @@
 
 #include "page_facts.h"
 
-/* A line for each, kept by the table; NULL if there are none. */
+/* A line for each, kept by the table; NULL if there are none. Those beyond
+ * FMT_TABLE_LINKS_MAX are only counted. */
 const char *fmt_page_links(struct fmt_table *table, struct assay_bytes page,
-                           const struct fmt_page_facts *facts);
+                           const struct fmt_page_facts *facts,
+                           size_t *omitted_count_out);
 
 #endif

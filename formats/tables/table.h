@@ -44,7 +44,8 @@ struct fmt_row {
     /* Of a fetched page: the article's links to other sites, a line each, at
      * most FMT_TABLE_LINKS_MAX; or NULL. */
     const char *links;
-    const char *page_title; /* Likewise; it is no part of the markup. */
+    const char *page_title;    /* Likewise; it is no part of the markup. */
+    size_t omitted_link_count; /* Those beyond the limit. */
 };
 
 /* One of several files, sheets of a workbook, or pages that were joined. */

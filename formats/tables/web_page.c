@@ -215,7 +215,8 @@ void fmt_page_read_fetched(struct fmt_table *table, struct assay_bytes page,
                            const char *url)
 {
     const struct fmt_page_facts facts = read_page(table, page, url);
-    const char *links = fmt_page_links(table, page, &facts);
+    size_t omitted_count = 0;
+    const char *links = fmt_page_links(table, page, &facts, &omitted_count);
 
     if (table->row_count == 0) {
         add_bare(table, &facts);
@@ -227,6 +228,7 @@ void fmt_page_read_fetched(struct fmt_table *table, struct assay_bytes page,
             is_about(table, assay_bytes_of(row->cells[FMT_FIELD_URL]),
                      &facts)) {
             row->links = shared(table, links);
+            row->omitted_link_count = omitted_count;
             row->page_title = shared(table, facts.title);
         }
     }

@@ -42,6 +42,13 @@ def rss(entries, more=""):
                     for url, at in entries) + "</channel></rss>")
 
 
+def page(claim, body="", head="<html>"):
+    """An article whose review has no address, date or language."""
+    markup = json.dumps({"@type": "ClaimReview", "claimReviewed": claim,
+                         "reviewRating": {"alternateName": "False"}})
+    return 200, HTML, f'{head}<script type="application/ld+json">{markup}</script>{body}'
+
+
 class Handler(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         site = self.server

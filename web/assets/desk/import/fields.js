@@ -198,7 +198,8 @@ export function dateField(editing) {
 }
 
 /** @type {(editing: Editing, check: Json) => unknown} */
-export function linkFields({ set }, { links, is_verdict: isVerdict }) {
+export function linkFields({ set }, check) {
+  const { links, is_verdict: isVerdict, omitted_links: omitted } = check;
   const boxes = links.map((/** @type {Json} */ { url, is_taken: checked }) => {
     const change = () => set([`link ${url}`, checked ? "skip" : "source"]);
     const box = {
@@ -211,7 +212,11 @@ export function linkFields({ set }, { links, is_verdict: isVerdict }) {
   });
   const count = links.filter((/** @type {Json} */ l) => l.is_taken).length;
   const summary = h("summary", "", t("import.links", { count }));
-  return isVerdict && boxes.length > 0 && h("details", "", summary, boxes);
+  if (!isVerdict || boxes.length === 0) return false;
+  return [
+    h("details", "", summary, boxes),
+    omitted > 0 && say("import.links-omitted", { count: omitted }),
+  ];
 }
 
 /** @type {(editing: Editing, check: Json) => HTMLElement} */

@@ -1,0 +1,85 @@
+# SPDX-License-Identifier: Apache-2.0
+"""What a check takes from its article beside the markup."""
+
+import urllib.parse
+
+from driver import main, same
+from website.sites import Site, page, with_follower
+
+CLAIM = "The ferry is free of charge for all of the people in the city."
+NOTICE = "https://port.example/notice"
+TEXT = f"<p>The port says in <a href={NOTICE}>a notice</a> that a ticket costs five euros.</p>" * 3
+IMPORT = "--own", "--allow-private"
+
+
+def proposed(desk, site, answer):
+    """The check of one article."""
+    path = f"/checks/{len(site.routes)}"
+    site.routes[path] = answer
+    return desk.json("import", site.url + path, *IMPORT, "--dry-run")["checks"][0]
+
+
+def links(desk, site, body):
+    head = "<title>No, the ferry has not become free of charge | Harbor</title>"
+    return [link["url"] for link in proposed(desk, site, page(CLAIM, body, head))["links"]]
+
+
+def the_text_decides_what_the_article_is(desk):
+    site = Site()
+    other = TEXT.replace("port.example", "spam.example")
+    comments = f"<div id=comments>{f'<article>{other}</article>' * 9}</div>"
+    for body in (f"<article class=quote-share><div>{TEXT}</div></article>{comments}",
+                 f"<div class=sidebar-left>{TEXT * 2}<div class=sidebar>{other}</div></div>",
+                 f"<article>{TEXT}</article><footer>{other * 2}</footer>",
+                 f"<main><div class=entry-content><p>See <a href={NOTICE}>this</a>.</div>"
+                 f"<div>{f'<p>{CLAIM}' * 9}</div></main>",
+                 f"<main class=comments-open><article>{TEXT}</article>{comments}</main>"):
+        same(links(desk, site, body), [NOTICE])
+
+
+def buttons_offers_and_badges_are_no_sources(desk):
+    site = Site()
+    own = urllib.parse.quote(site.url + "/checks/1", safe="")
+    same(links(desk, site, f"""<article>{TEXT}
+        <p>If you like this check, <a href="https://a.example/?u={own}">send it</a> or
+        <a href="https://b.example/?t=No,+the+ferry+has+not+become+free+of+charge">post it</a>.
+        <a href="https://guild.example/member"><img src=badge.png></a>
+        <ul><li><a href="https://c.example/?u=https%3A%2F%2Fs.example%2F1">Chat</a>
+        <li><a href="https://t.me/share/url?url=https://s.example/1">Telegram</a></ul>
+        <p><a href="https://pay.example/1">Subscribe</a></p>
+        <div><a href="https://pay.example/2">Get a whole year for ten euros</a></div>
+        <div><ul><li><a href="https://app.example/">Our app</a></ul></div>
+        <iframe src="https://ads.example/1"></iframe>"""), [NOTICE])
+
+
+def posts_and_references_are_sources(desk):
+    site = Site()
+    urls = ["https://x.com/bo/status/1", "https://www.facebook.com/bo/posts/2",
+            "https://www.youtube.com/embed/abc", "https://www.tiktok.com/@bo/video/3",
+            f"https://law.example/?from=127.0.0.1:{site.server_port}", "https://city.example/5",
+            "https://city.example/6", "https://city.example/7"]
+    same(links(desk, site, f"""<article>{TEXT}<div><a href="{urls[0]}"><img></a></div>
+        <iframe src="https://www.facebook.com/plugins/post.php?href={
+            urllib.parse.quote(urls[1], safe='')}"></iframe>
+        <iframe src="{urls[2]}"></iframe><blockquote cite="{urls[3]}"></blockquote>
+        <ul><li><a href="{urls[4]}">The law</a></ul>
+        <div><h2>Sources</h2><ol><li><a href="{urls[5]}">The city's budget for 2024</a></div>
+        <h2>More</h2><p><a href="{urls[6]}">Fares</a><p><a href="{urls[7]}">Routes</a>"""),
+         [NOTICE, *urls])
+
+
+def links_beyond_the_limit_are_counted(desk):
+    site = Site()
+    check = proposed(desk, site, page(CLAIM, "".join(
+        TEXT.replace("/notice", f"/{number}") for number in range(23))))
+    same((len(check["links"]), check["omitted_links"]), (20, 3))
+    desk.run("import", check["url"], *IMPORT, "--quiet")
+    assert "first 20 of the 23 links" in desk.said, desk.said
+
+
+main(with_follower([
+    the_text_decides_what_the_article_is,
+    buttons_offers_and_badges_are_no_sources,
+    posts_and_references_are_sources,
+    links_beyond_the_limit_are_counted,
+]))
