@@ -45,8 +45,9 @@ static enum cli_exit say_problem(const struct website_status *status,
                  "fetched now.");
     } else if (report->has_failed) {
         cli_report("%s%s", status->sentence, advice);
-        return problem == WEBSITE_UNREACHABLE || problem == WEBSITE_SLOW ||
-                       problem == WEBSITE_WAIT || problem == WEBSITE_HTTP_STATUS
+        return report->is_shut_out || problem == WEBSITE_UNREACHABLE ||
+                       problem == WEBSITE_SLOW || problem == WEBSITE_WAIT ||
+                       problem == WEBSITE_HTTP_STATUS
                    ? CLI_ENVIRONMENT
                    : CLI_REFUSED;
     } else if (problem != WEBSITE_FINE) {

@@ -97,6 +97,39 @@ def a_site_that_is_down_loses_nothing(desk):
     assert second["wait_until"] > first["wait_until"]
 
 
+def a_site_that_refuses_all_articles_fails_until_it_gives_them(desk):
+    agents = []
+
+    def firewall(request):
+        agents.append(request.headers["User-Agent"])
+        return 403, HTML, "Blocked"
+
+    for count, was_read in (1, False), (7, False), (3, True):
+        site = desk.follow(Site(count, "feed"))
+        if was_read:
+            desk.visit(new=count)
+        site.article = firewall
+        for _ in range(5):
+            report = desk.visit(code=4, problem="http-status", has_failed=True)
+            assert f'allow the user agent "{agents[-1]}"' in report["sentence"], report
+        same(report["read"], 1)
+        del site.article
+        desk.visit(pending=count, wait_until=None)
+    site.routes["/robots.txt"] = "User-agent: *\nDisallow: /checks/"
+    for _ in range(3):
+        desk.visit(code=4, problem="robots")
+    del site.routes["/robots.txt"]
+    desk.visit(has_failed=False)
+    desk.visit(read=3)
+
+
+def one_refused_article_is_no_failure(desk):
+    site = desk.follow(Site(2, "feed"))
+    site.routes["/checks/1"] = 403, HTML, "For members"
+    for problem in "http-status", "http-status", None:
+        desk.visit(problem=problem, has_failed=False, pending=1)
+
+
 def a_site_without_lists_is_explained(desk):
     desk.follow(Site(2))
     desk.visit(code=3, problem="no-articles")
@@ -212,6 +245,8 @@ main(with_follower([the_loopback_needs_an_option, robots_txt_is_obeyed,
                     another_host_gets_a_request_a_second,
                     a_crawl_delay_outlasts_the_visit, retry_after_outlasts_the_visit,
                     a_site_that_is_down_loses_nothing, a_site_without_lists_is_explained,
+                    a_site_that_refuses_all_articles_fails_until_it_gives_them,
+                    one_refused_article_is_no_failure,
                     loops_end, bombs_are_refused, a_change_of_all_articles_is_named,
                     a_running_visit_blocks_nobody, a_slow_site_ends_with_the_visit,
                     damaged_state_is_made_again]))

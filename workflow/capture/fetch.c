@@ -40,6 +40,11 @@ const char *capture_fetch_agent(void)
     return AGENT;
 }
 
+const char *capture_fetch_user_agent(void)
+{
+    return "Mozilla/5.0 (compatible; " AGENT ")";
+}
+
 const struct fmt_exchange *capture_visit_page(const struct capture_visit *visit)
 {
     ASSAY_CHECK(visit->count > 0);
@@ -137,7 +142,7 @@ static void perform(const struct client *client, struct transfer *transfer,
     struct fmt_exchange *exchange = transfer->exchange;
     struct system_http_request request = {
         .url = (const char *)exchange->url.data,
-        .agent = "Mozilla/5.0 (compatible; " AGENT ")",
+        .agent = capture_fetch_user_agent(),
         /* Some pages redirect to themselves until a cookie comes back. */
         .keeps_cookies = true,
         .proxy = SYSTEM_PROXY_OWN,

@@ -67,6 +67,9 @@ void capture_visit_clear(struct capture_visit *visit);
 /* How this program calls itself: "assay/0.1.0". */
 const char *capture_fetch_agent(void);
 
+/* The whole User-Agent field of its requests. */
+const char *capture_fetch_user_agent(void);
+
 /* Milliseconds on a clock that never jumps. */
 uint64_t capture_fetch_now_ms(void);
 

@@ -7,6 +7,7 @@
 #include "formats/url/compare.h"
 #include "protocol/hash.h"
 #include "protocol/reading/ascii.h"
+#include "refusals.h"
 
 /* How long an article without markup is proposed. */
 #define LATELY_S (14 * WEBSITE_DAY_S)
@@ -439,6 +440,7 @@ static void read_one(struct website_run *run, uint64_t id)
     }
     const enum website_outcome outcome =
         website_ask(run, &article.request, &answer);
+    website_refusals_count(run, outcome);
     run->report.read_count += outcome != WEBSITE_UNASKED;
     run->reread_count += outcome != WEBSITE_UNASKED && article.had_markup;
     if (outcome == WEBSITE_GOT) {
@@ -451,6 +453,25 @@ static void read_one(struct website_run *run, uint64_t id)
         mark_failed(run, &article);
     }
     website_answer_clear(&answer);
+}
+
+/* Tells a website that refuses all articles from one that refuses some. After
+ * a refusal it prefers an article that came last time, and else one that
+ * failed, even before its turn. */
+static void probe(struct website_run *run)
+{
+    if (run->served_count > 0 || run->has_probed || !website_goes_on(run)) {
+        return;
+    }
+    run->has_probed = true;
+    read_one(run, search_sql_value(SEARCH_SQL(
+                      run->sql,
+                      "SELECT id FROM articles WHERE visit > 0 AND visit < ?"
+                      " AND is_inside >= ? AND url NOT NULL"
+                      " AND (failures > 0 OR print > 0 AND NOT is_gone)"
+                      " ORDER BY (failures > 0) = ?, visit LIMIT 1",
+                      run->number, website_is_narrow(run->site),
+                      run->refused_count > 0)));
 }
 
 /* Reads at most count of the articles that a query chooses. */
@@ -470,6 +491,9 @@ static void read_some(struct website_run *run, const char *query, size_t count)
         search_sql_end(run->sql);
         for (size_t i = 0; i < found && website_goes_on(run); i++) {
             read_one(run, ids[i]);
+            if (run->refused_count > 0) {
+                probe(run);
+            }
         }
         count -= found;
     }
@@ -530,6 +554,7 @@ void website_articles_read(struct website_run *run)
               CHOOSE " AND visit > 0 AND had_markup = 0 AND due = 0"
                      " ORDER BY visit LIMIT ?4",
               AGAIN_BARE);
+    probe(run);
     read_some(run, fresh, SIZE_MAX);
     notice_many_changed(run);
     if (run->options->takes_archive) {

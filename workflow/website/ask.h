@@ -51,9 +51,13 @@ struct website_run {
     uint64_t deadline_ms;
     uint64_t asked_ms; /* When the last request ended; 0 before the first. */
     uint64_t next_ms;  /* By Crawl-delay. */
-    unsigned failure_count; /* In a row. */
-    size_t answer_count;    /* Good ones, without robots.txt. */
-    size_t reread_count;    /* Articles that had markup before. */
+    unsigned failure_count;         /* In a row. */
+    size_t answer_count;            /* Good ones, without robots.txt. */
+    size_t reread_count;            /* Articles that had markup before. */
+    size_t served_count;            /* Articles that the website gave, */
+    size_t refused_count;           /* and those that it kept back. */
+    struct website_trouble refusal; /* Of the last of these. */
+    bool has_probed;
     size_t origin_count;
     struct website_origin origins[WEBSITE_ORIGINS_MAX];
 };

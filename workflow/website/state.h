@@ -57,7 +57,8 @@ enum website_fact {
     WEBSITE_FACT_MANY_CHANGED,
     WEBSITE_FACT_FILE_PRINT, /* With its media type as the text. */
     WEBSITE_FACT_FILE_SETTLED,
-    WEBSITE_FACT_ERASURES
+    WEBSITE_FACT_ERASURES,
+    WEBSITE_FACT_REFUSAL /* The problem for which no article can be read. */
 };
 
 struct website {

@@ -4,6 +4,7 @@
 #include "articles.h"
 #include "home.h"
 #include "lists.h"
+#include "refusals.h"
 #include "tidy.h"
 
 #include <poll.h>
@@ -135,6 +136,10 @@ static bool visit_site(struct website_run *run)
     website_fact_set(site, WEBSITE_FACT_IS_STARVED,
                      !skips_lists && run->is_out_of_time &&
                          run->report.read_count == 0);
+    if (has_lists && website_refusals_judge(run)) {
+        run->report.is_shut_out = true;
+        return false;
+    }
     if (run->has_ended) {
         return run->shown.problem == WEBSITE_FULL ||
                run->shown.problem == WEBSITE_NO_ROOM;

@@ -63,8 +63,9 @@ struct website_options {
 
 /* Of one visit. Its problem is in the status. */
 struct website_report {
-    bool was_busy;   /* Another visit is running, so this one did nothing. */
-    bool has_failed; /* The problem kept it from learning what is new. */
+    bool was_busy;    /* Another visit is running, so this one did nothing. */
+    bool has_failed;  /* The problem kept it from learning what is new. */
+    bool is_shut_out; /* It failed because it gets lists, but no article. */
     size_t request_count;
     size_t read_count; /* Articles that were asked for. */
     size_t new_count;  /* Those that became pending, as new or as changed. */
