@@ -147,6 +147,9 @@ static void add_article(struct cli_inputs *inputs,
         part->published = keep(table, part->published);
     }
     input.saved = saved;
+    input.feed_date = fmt_table_keep(table, assay_bytes_of(article->feed_date));
+    input.feed_language =
+        fmt_table_keep(table, assay_bytes_of(article->feed_language));
     fmt_table_add_page(table, article->url, article->page, article->charset);
     note_input(inputs, input);
 }

@@ -19,7 +19,16 @@
 #define HASH_START UINT64_C(14695981039346656037)
 #define HASH_PRIME UINT64_C(1099511628211)
 
-enum field { NO_FIELD, LINK, GUID, PUBLISHED, MODIFIED, GENERATOR, COUNTER };
+enum field {
+    NO_FIELD,
+    LINK,
+    GUID,
+    PUBLISHED,
+    MODIFIED,
+    GENERATOR,
+    LANGUAGE,
+    COUNTER
+};
 
 static const struct {
     const char *name;
@@ -51,6 +60,8 @@ struct reader {
     struct assay_buffer text;
     struct assay_buffer url;
     struct assay_buffer guid;
+    struct assay_buffer date;
+    struct assay_buffer language;
     struct fmt_listed entry;
     uint64_t hash;
 };
@@ -133,12 +144,15 @@ static void begin_outside(struct reader *reader, const char *name,
         reader->entry = (struct fmt_listed){.url = NULL};
         reader->url.len = 0;
         reader->guid.len = 0;
+        reader->date.len = 0;
         reader->hash = HASH_START;
     } else if (is(relation, "next") || is(relation, "prev-archive")) {
         set_text(&reader->listing->next,
                  assay_bytes_of(attribute(attributes, "href")));
     } else if (is(name, "generator")) {
         reader->field = GENERATOR;
+    } else if (is(name, "language") || is(name, "dc:language")) {
+        reader->field = LANGUAGE;
     }
 }
 
@@ -181,6 +195,8 @@ static bool on_start(void *context, const char *name, const char **attributes)
     reader->text.len = 0;
     if (reader->depth == 1) {
         begin_root(reader, name);
+        set_text(&reader->language,
+                 assay_bytes_of(attribute(attributes, "xml:lang")));
         return reader->listing->kind != FMT_LISTING_NONE;
     }
     if (strncmp(name, reader->prefix, reader->prefix_len) == 0) {
@@ -221,6 +237,8 @@ static void end_entry(struct reader *reader)
     assay_buffer_add_byte(url, 0);
     reader->entry.url = (const char *)url->data;
     reader->entry.stamp = reader->hash;
+    reader->entry.date = assay_buffer_bytes(&reader->date);
+    reader->entry.language = assay_buffer_bytes(&reader->language);
     reader->err = assay_buffer_err(url);
     if (reader->err == ASSAY_OK) {
         reader->err =
@@ -241,8 +259,14 @@ static bool on_end(void *context, const char *name)
         set_text(&reader->guid, text);
     } else if (reader->field == PUBLISHED) {
         reader->entry.published_s = fmt_listing_time(text);
+        set_text(&reader->date, text);
     } else if (reader->field == MODIFIED) {
         reader->entry.modified_s = fmt_listing_time(text);
+        if (reader->date.len == 0) {
+            set_text(&reader->date, text);
+        }
+    } else if (reader->field == LANGUAGE) {
+        set_text(&reader->language, text);
     } else if (reader->field == GENERATOR) {
         reader->listing->is_wordpress =
             assay_ascii_find(text, 0, "wordpress") < text.len;
@@ -277,6 +301,8 @@ static enum assay_err read_xml(struct fmt_listing *listing,
     assay_buffer_clear(&reader.text);
     assay_buffer_clear(&reader.url);
     assay_buffer_clear(&reader.guid);
+    assay_buffer_clear(&reader.date);
+    assay_buffer_clear(&reader.language);
     if (err == ASSAY_E_MALFORMED && listing->kind == FMT_LISTING_NONE) {
         return ASSAY_OK;
     }

@@ -22,6 +22,9 @@ struct fmt_listed {
     uint64_t published_s; /* 0: not given. */
     uint64_t modified_s;  /* The same. */
     uint64_t stamp;       /* In a feed: a hash of the entry's text. */
+    /* As they are written, or empty. Lent during the call. */
+    struct assay_bytes date; /* Of publication, or else of the last change. */
+    struct assay_bytes language; /* Of the whole feed. */
 };
 
 /* Set the first two, and zeros for the rest. */

@@ -46,6 +46,9 @@ struct fmt_row {
     const char *links;
     const char *page_title;    /* Likewise; it is no part of the markup. */
     size_t omitted_link_count; /* Those beyond the limit. */
+    /* What the page says of itself, if the row is its review; or NULL. */
+    const char *page_date;
+    const char *page_language;
 };
 
 /* One of several files, sheets of a workbook, or pages that were joined. */

@@ -80,8 +80,13 @@ static void complete(struct fmt_table *table, struct fmt_row *row,
     }
     fmt_table_fail(table, assay_buffer_err(&whole));
     assay_buffer_clear(&whole);
-    if (row->cells[FMT_FIELD_PUBLISHED][0] == '\0' &&
-        is_about(table, assay_bytes_of(row->cells[FMT_FIELD_URL]), facts)) {
+    const bool is_own =
+        is_about(table, assay_bytes_of(row->cells[FMT_FIELD_URL]), facts);
+    if (is_own || table->row_count == 1) {
+        row->page_date = shared(table, facts->published);
+        row->page_language = shared(table, facts->language);
+    }
+    if (is_own && row->cells[FMT_FIELD_PUBLISHED][0] == '\0') {
         row->cells[FMT_FIELD_PUBLISHED] = shared(table, facts->published);
     }
 }
@@ -178,7 +183,8 @@ static void add_bare(struct fmt_table *table,
                                     fmt_table_spread(table, FMT_FIELD_COUNT),
                                 .count = table->header.count,
                                 .number = 1,
-                                .is_bare = true};
+                                .is_bare = true,
+                                .page_date = facts->published};
 
     if (row.cells != NULL) {
         row.cells[FMT_FIELD_URL] = facts->url;

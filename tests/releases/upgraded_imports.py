@@ -2,9 +2,11 @@
 """Today's programs go on with a website that a release followed, and know the
 sheets that it exported."""
 
+import shutil
+
 from archives.importing import FATES, exported_column, takes
 from driver import RELEASED, TODAY, main, new_desk, same
-from website.sites import Site
+from website.sites import Site, page
 
 
 def import_site(desk, site, **fates):
@@ -40,6 +42,19 @@ def a_website_brings_nothing_twice_and_keeps_what_was_pending(folder, _):
     desk.run("check", "--complete")
 
 
+def a_language_a_date_or_other_links_are_no_change(folder, _):
+    desk, site = new_desk(folder, programs=RELEASED), Site(2, "feed")
+    for path in site.posts:
+        site.routes[path] = page(
+            f"Ferry {path} is free.", "<article class=quote-share><p>The port has "
+            "<a href=https://port.example/>a list</a> of all its fares.", "<html lang=en>")
+    import_site(desk, site, new=2)
+    for desk.programs in TODAY, RELEASED, TODAY:
+        same(visit(desk, site), (0, 0, 0))
+    shutil.rmtree(desk.path / "websites")  # As after a restore.
+    import_site(desk, site, unchanged=2)
+
+
 def its_sheet_with_a_headline_is_unchanged(folder, _):
     desk = new_desk(folder, programs=RELEASED)
     forms = [("Only on *Sundays*.\n\nSee the fares.", "--headline", "Not quite"),
@@ -57,4 +72,5 @@ def its_sheet_with_a_headline_is_unchanged(folder, _):
 
 
 main([a_website_brings_nothing_twice_and_keeps_what_was_pending,
+      a_language_a_date_or_other_links_are_no_change,
       its_sheet_with_a_headline_is_unchanged])

@@ -3,6 +3,7 @@
 
 import urllib.parse
 
+from archives.importing import exported_rows
 from driver import main, same
 from website.sites import Site, page, with_follower
 
@@ -77,9 +78,30 @@ def links_beyond_the_limit_are_counted(desk):
     assert "first 20 of the 23 links" in desk.said, desk.said
 
 
+def date_and_language_come_from_the_page_or_the_feed(desk):
+    site = desk.follow(Site(), "/news")
+    dated = '<html lang=en-GB><meta property=article:published_time content="{}">'.format
+    heads = {"/page": dated("2018-03-04"), "/stray": dated("2018-03-05\\T10:00:00\\"),
+             "/broken": dated("{date}"), "/feed": "<html lang='{lang}'>"}
+    site.routes.update({path: page(f"{CLAIM} See {path}.", "", head)
+                        for path, head in heads.items()})
+    site.routes["/news"] = "<rss><channel><language>en-us</language>" + "".join(
+        f"<item><link>{site.url}{path}</link>"
+        "<pubDate>Tue, 02 Apr 2019 23:30:00 -0500</pubDate></item>"
+        for path in heads) + "</channel></rss>"
+    desk.run("import", desk.url, *IMPORT)
+    rows = exported_rows(desk)
+    same({row["url"].removeprefix(site.url): (row["published"], row["language"].lower())
+          for row in rows},
+         {"/page": ("2018-03-04", "en-gb"), "/stray": ("2018-03-05", "en-gb"),
+          "/broken": ("2019-04-02", "en-gb"), "/feed": ("2019-04-02", "en-us")})
+    same({row["claim-language"] for row in rows}, {""})
+
+
 main(with_follower([
     the_text_decides_what_the_article_is,
     buttons_offers_and_badges_are_no_sources,
     posts_and_references_are_sources,
     links_beyond_the_limit_are_counted,
+    date_and_language_come_from_the_page_or_the_feed,
 ]))

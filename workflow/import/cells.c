@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "cells.h"
 
+#include "formats/input/date.h"
 #include "formats/input/typed_value.h"
 #include "formats/tables/language.h"
 #include "formats/tables/list_cells.h"
@@ -196,13 +197,56 @@ static struct assay_bytes url_of(const struct reader *reader,
     return url;
 }
 
-static struct assay_bytes date_of(const struct reader *reader,
-                                  enum fmt_field field,
-                                  struct fmt_date_rule rule)
+static bool is_zero_day(const char *day)
 {
     static const char *const zeros[] = {
         "0001-01-01", "1899-12-30", "1899-12-31", "1900-01-01",
         "1904-01-01", "1970-01-01", NULL};
+
+    return is_one_of(assay_bytes_of(day), zeros);
+}
+
+/* Templates leave backslashes, quotes and more in a date. NULL for no day. */
+static const char *lenient_day(const struct reader *reader, const char *date)
+{
+    const struct fmt_date_rule rule = {reader->job->map.dates, false};
+    const struct assay_bytes text = assay_bytes_of(date);
+    const size_t day_len = strlen("2024-04-03");
+    char clean[SHOWN_MAX + 1] = "";
+    struct fmt_remark unused;
+
+    for (size_t pos = 0, len = 0; text.len <= SHOWN_MAX && pos < text.len;
+         pos++) {
+        if (text.data[pos] > '~' || assay_ascii_is_letter(text.data[pos]) ||
+            fmt_chars_is_one_of(text.data[pos], "0123456789 +,-./:")) {
+            clean[len++] = (char)text.data[pos];
+        }
+    }
+    if (assay_text_is_date(
+            assay_ascii_slice(assay_bytes_of(clean), 0, day_len))) {
+        clean[day_len] = '\0';
+    }
+    const char *day = clean[0] != '\0'
+                          ? fmt_dates_read(reader->table, clean, rule, &unused)
+                          : NULL;
+    return day != NULL && !is_zero_day(day) ? day : NULL;
+}
+
+/* The day of the row's page, or else of its entry in the feed; or NULL. */
+static const char *day_of_page(const struct reader *reader)
+{
+    const struct fmt_row *row = reader->entry->row;
+    const char *day = lenient_day(reader, row->page_date);
+
+    return day != NULL
+               ? day
+               : lenient_day(reader, reader->job->inputs[row->file].feed_date);
+}
+
+static struct assay_bytes date_of(const struct reader *reader,
+                                  enum fmt_field field,
+                                  struct fmt_date_rule rule)
+{
     const struct assay_bytes text = text_of(reader, field);
     struct fmt_remark reason;
 
@@ -211,10 +255,15 @@ static struct assay_bytes date_of(const struct reader *reader,
     }
     const char *day = fmt_dates_read(
         reader->table, fmt_table_keep(reader->table, text), rule, &reason);
+    if (day == NULL && field == FMT_FIELD_PUBLISHED &&
+        assay_bytes_equal(text,
+                          assay_bytes_of(reader->entry->row->page_date))) {
+        day = day_of_page(reader);
+    }
     if (day == NULL) {
         import_entry_refuse(reader->entry,
                             complaint(reader, "The date", text, reason.words));
-    } else if (is_one_of(assay_bytes_of(day), zeros)) {
+    } else if (is_zero_day(day)) {
         import_entry_note(
             reader->entry,
             complaint(reader, "The date", text,
@@ -224,21 +273,35 @@ static struct assay_bytes date_of(const struct reader *reader,
     return assay_bytes_of(day);
 }
 
-static struct assay_bytes language_of(const struct reader *reader,
-                                      enum fmt_field field)
+static struct assay_bytes language_tag(const struct reader *reader,
+                                       struct assay_bytes text)
 {
     const size_t code_len_max = 3;
-    const struct assay_bytes text = text_of(reader, field);
     struct fmt_remark unused;
 
-    if (text.len == 0 || (reader->is_exact && assay_text_is_lang(text))) {
-        return text;
+    if (text.len == 0 || assay_text_check(text, NULL) != ASSAY_OK) {
+        return ASSAY_BYTES_NONE;
     }
     const size_t known = fmt_dictionary_find(&reader->job->map.languages, text);
     const struct assay_bytes tag =
         known != 0 ? fmt_vocabulary_tag(known)
                    : convert(reader, text, FMT_TEXT_LANG, &unused);
     if (tag.len > 0 && assay_ascii_until(tag, 0, "-") <= code_len_max) {
+        return tag;
+    }
+    return ASSAY_BYTES_NONE;
+}
+
+static struct assay_bytes language_of(const struct reader *reader,
+                                      enum fmt_field field)
+{
+    const struct assay_bytes text = text_of(reader, field);
+
+    if (text.len == 0 || (reader->is_exact && assay_text_is_lang(text))) {
+        return text;
+    }
+    const struct assay_bytes tag = language_tag(reader, text);
+    if (tag.len > 0) {
         return tag;
     }
     import_entry_note(reader->entry,
@@ -376,6 +439,7 @@ void import_cells_read(struct import_job *job,
     entry->has_no_speaker = job->is_forced && rules->is_speaker_given &&
                             texts[FMT_CHECK_SPEAKER].len == 0;
     if (texts[FMT_CHECK_CLAIM_LANG].len == 0 && !reader.is_exact &&
+        !entry->row->is_bare &&
         fmt_language_fits(texts[FMT_CHECK_CLAIM], texts[FMT_CHECK_LANG])) {
         texts[FMT_CHECK_CLAIM_LANG] = texts[FMT_CHECK_LANG];
     }
@@ -389,6 +453,33 @@ void import_cells_read(struct import_job *job,
         entry->body = unless_filler(entry->body);
     }
     read_lists(&reader, &entry->check);
+}
+
+void import_cells_fill_from_page(struct import_job *job,
+                                 struct import_entry *entry)
+{
+    const struct reader reader = {
+        .job = job, .table = &job->table, .entry = entry};
+    const struct fmt_row *row = entry->row;
+    struct assay_bytes *texts = entry->check.texts;
+
+    if (row->page_date == NULL || !entry->check.is_verdict ||
+        import_cells_are_exact(job, entry)) {
+        return;
+    }
+    const char *day = day_of_page(&reader);
+    if (texts[FMT_CHECK_PUBLISHED].len == 0 && day != NULL &&
+        fmt_date_seconds(day) <= job->now_s) {
+        texts[FMT_CHECK_PUBLISHED] = assay_bytes_of(day);
+    }
+    if (texts[FMT_CHECK_LANG].len == 0) {
+        texts[FMT_CHECK_LANG] =
+            language_tag(&reader, assay_bytes_of(row->page_language));
+    }
+    if (texts[FMT_CHECK_LANG].len == 0) {
+        texts[FMT_CHECK_LANG] = language_tag(
+            &reader, assay_bytes_of(job->inputs[row->file].feed_language));
+    }
 }
 
 bool import_cells_are_exact(const struct import_job *job,

@@ -34,4 +34,10 @@ struct assay_bytes import_cells_shorten(struct fmt_table *table,
                                         struct assay_bytes text,
                                         size_t len_max);
 
+/* Gives a verdict the date and the language that it lacks, from its page or
+ * else its feed. Only for one that is written anyway, so that neither is a
+ * change. */
+void import_cells_fill_from_page(struct import_job *job,
+                                 struct import_entry *entry);
+
 #endif

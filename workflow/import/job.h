@@ -70,6 +70,8 @@ struct import_earlier {
 struct import_input {
     uint8_t origin[STORE_MARK_ORIGIN_SIZE];
     const struct capture_saved *saved; /* Of an article; else NULL. */
+    const char *feed_date;             /* What its feed says of it; or NULL. */
+    const char *feed_language;
 };
 
 struct import_entry {

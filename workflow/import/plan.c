@@ -2,6 +2,7 @@
 #include "plan.h"
 
 #include "articles.h"
+#include "cells.h"
 #include "change.h"
 #include "duplicate_rows.h"
 #include "entries.h"
@@ -171,8 +172,11 @@ static bool is_edit(struct import_job *job, const struct fmt_check *check,
 {
     const struct assay_bytes *texts = check->texts;
     const struct assay_bytes *held = job->held.check.texts;
-    const bool is_same_day = assay_bytes_equal(texts[FMT_CHECK_PUBLISHED],
-                                               held[FMT_CHECK_PUBLISHED]);
+    /* An article without a date was signed with that of its feed. */
+    const bool is_same_day =
+        (job->inputs[0].saved != NULL && texts[FMT_CHECK_PUBLISHED].len == 0) ||
+        assay_bytes_equal(texts[FMT_CHECK_PUBLISHED],
+                          held[FMT_CHECK_PUBLISHED]);
     const bool may_be_speaker =
         texts[FMT_CHECK_SPEAKER].len == 0 || held[FMT_CHECK_SPEAKER].len == 0 ||
         import_identity_same_text(job, texts[FMT_CHECK_SPEAKER],
@@ -270,6 +274,7 @@ static void finish(struct import_job *job, struct store_view *view,
 {
     if (import_entry_is_written(entry)) {
         import_article_add_links(job, entry);
+        import_cells_fill_from_page(job, entry);
     }
     import_questions_hold(job, entry);
     import_formatting_note(job, entry);

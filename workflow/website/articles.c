@@ -420,6 +420,12 @@ static void take_answer(struct website_run *run, struct article *article,
                   article)) {
             return;
         }
+        SEARCH_SQL_RUN(
+            run->sql,
+            "INSERT OR IGNORE INTO feed_entries"
+            " SELECT ?, date, language FROM feed_entries WHERE key = ?",
+            website_key(assay_bytes_of(answer->url)),
+            website_key(assay_bytes_of(old.request.url)));
         article->due = old.due;
         article->is_in_feed |= old.is_in_feed;
     }

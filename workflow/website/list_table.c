@@ -224,6 +224,23 @@ static void take_unknown(struct website_entries *entries, const char *url,
     entries->new_count++;
 }
 
+/* The first date stays, since a later one may be that of a change. */
+static void keep_feed_entry(struct search_sql *sql, uint64_t key,
+                            const struct fmt_listed *listed)
+{
+    struct search_statement *add =
+        SEARCH_SQL(sql,
+                   "INSERT OR IGNORE INTO feed_entries"
+                   " SELECT key, ?2, ?3 FROM articles WHERE key = ?1",
+                   key);
+
+    search_sql_bind(add, 2,
+                    assay_ascii_slice(listed->date, 0, WEBSITE_FEED_TEXT_SIZE));
+    search_sql_bind(
+        add, 3, assay_ascii_slice(listed->language, 0, WEBSITE_FEED_TEXT_SIZE));
+    (void)search_sql_next(add);
+}
+
 static void take_article(struct website_entries *entries,
                          const struct fmt_listed *listed)
 {
@@ -242,6 +259,9 @@ static void take_article(struct website_entries *entries,
         take_known(entries, url, key, listed);
     } else if (parts.path.len + parts.query.len > 0) {
         take_unknown(entries, url, key, listed);
+    }
+    if (entries->listing.kind == FMT_LISTING_FEED) {
+        keep_feed_entry(entries->run->sql, key, listed);
     }
 }
 

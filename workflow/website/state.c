@@ -49,6 +49,10 @@ static const char schema[] =
     "CREATE TABLE litter (id INTEGER PRIMARY KEY, hash, until_s);"
     "PRAGMA user_version = 1; COMMIT";
 
+/* Released versions ignore these tables, so the version stays. */
+static const char additions[] = "CREATE TABLE IF NOT EXISTS feed_entries (key "
+                                "INTEGER PRIMARY KEY, date, language)";
+
 static void delete_database(const struct website *site)
 {
     static const char *const names[] = {DATABASE, DATABASE "-wal",
@@ -85,6 +89,7 @@ static void open_database(struct website *site, const char *path)
     } else if (version != VERSION) {
         search_sql_damaged(sql);
     }
+    search_sql_script(sql, additions);
 }
 
 enum assay_err website_state_open(struct website *site, int parent,

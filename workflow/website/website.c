@@ -124,8 +124,9 @@ static bool step(struct website *site, struct website_cursor *cursor,
 {
     struct search_statement *row = SEARCH_SQL(
         &site->sql,
-        "SELECT url, document, warc, published_s, id, is_changed"
-        " FROM pages CROSS JOIN articles ON id = article WHERE version <= ?1"
+        "SELECT url, document, warc, published_s, id, is_changed, date,"
+        " language FROM pages CROSS JOIN articles ON id = article"
+        " LEFT JOIN feed_entries USING (key) WHERE version <= ?1"
         " AND (?3 = 0 OR (published_s, -id) < (?2, -?3))"
         " ORDER BY published_s DESC, id LIMIT 1",
         site->version, cursor->published_s, cursor->id);
@@ -143,6 +144,8 @@ static bool step(struct website *site, struct website_cursor *cursor,
         cursor->published_s = search_sql_number(row, 3);
         cursor->id = search_sql_number(row, 4);
         article->is_changed = search_sql_number(row, 5) != 0;
+        website_column(row, 6, article->feed_date, WEBSITE_FEED_TEXT_SIZE);
+        website_column(row, 7, article->feed_language, WEBSITE_FEED_TEXT_SIZE);
     }
     search_sql_end(&site->sql);
     return has_row && site->sql.err == ASSAY_OK;

@@ -25,6 +25,9 @@
 /* Room for two addresses and the words around them. */
 #define WEBSITE_SENTENCE_SIZE (2 * ASSAY_URL_MAX + 256)
 
+/* Room for a date or a language, as feeds write them. */
+#define WEBSITE_FEED_TEXT_SIZE 64
+
 /* What went wrong in a visit, and its word in JSON. */
 #define WEBSITE_PROBLEM_MAP(X)                                                 \
     X(WEBSITE_FINE, NULL)                                                      \
@@ -104,6 +107,8 @@ struct website_article {
     const struct assay_charset *charset; /* As the server names it; or NULL. */
     struct capture_saved saved; /* The document and its WARC file, unsigned. */
     bool is_changed;            /* It had other markup before. */
+    char feed_date[WEBSITE_FEED_TEXT_SIZE]; /* Or "". */
+    char feed_language[WEBSITE_FEED_TEXT_SIZE];
 };
 
 /* Opens the state, and makes it if there is none. ASSAY_E_MALFORMED if url is
