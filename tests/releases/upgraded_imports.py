@@ -6,7 +6,7 @@ import shutil
 
 from archives.importing import FATES, exported_column, takes
 from driver import RELEASED, TODAY, main, new_desk, same
-from website.sites import Site, page
+from website.sites import DAY, NOW, Site, page
 
 
 def import_site(desk, site, **fates):
@@ -55,6 +55,18 @@ def a_language_a_date_or_other_links_are_no_change(folder, _):
     import_site(desk, site, unchanged=2)
 
 
+def an_old_article_that_it_passed_over_is_offered(folder, _):
+    desk, site = new_desk(folder, programs=RELEASED), Site(0, "feed")
+    site.has_etags = True
+    site.post("/old", None, NOW - 90 * DAY)
+    words = "import", site.url, "--own", "--allow-private", "--archive"
+    desk.run(*words)
+    desk.programs = TODAY
+    same(desk.json(*words, code=5)["waiting"], 1)
+    for desk.programs in TODAY, RELEASED:
+        import_site(desk, site)
+
+
 def its_sheet_with_a_headline_is_unchanged(folder, _):
     desk = new_desk(folder, programs=RELEASED)
     forms = [("Only on *Sundays*.\n\nSee the fares.", "--headline", "Not quite"),
@@ -73,4 +85,5 @@ def its_sheet_with_a_headline_is_unchanged(folder, _):
 
 main([a_website_brings_nothing_twice_and_keeps_what_was_pending,
       a_language_a_date_or_other_links_are_no_change,
+      an_old_article_that_it_passed_over_is_offered,
       its_sheet_with_a_headline_is_unchanged])

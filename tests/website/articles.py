@@ -5,7 +5,7 @@ import urllib.parse
 
 from archives.importing import exported_rows
 from driver import main, same
-from website.sites import Site, page, with_follower
+from website.sites import DAY, NOW, Site, page, with_follower
 
 CLAIM = "The ferry is free of charge for all of the people in the city."
 NOTICE = "https://port.example/notice"
@@ -98,10 +98,27 @@ def date_and_language_come_from_the_page_or_the_feed(desk):
     same({row["claim-language"] for row in rows}, {""})
 
 
+def old_articles_without_markup_come_in_portions(desk):
+    site = desk.follow(Site(0, "feed", "dated"))
+    for number in range(103):
+        site.post(f"/{number}", None, NOW - (30 + number) * DAY)
+    site.post("/marked", at=NOW - 900 * DAY)
+    same(desk.json("import", desk.url, *IMPORT)["rows"], 0)
+    report = desk.json("import", desk.url, *IMPORT, "--archive", code=5)
+    same((report["new"], report["waiting"], report["website"]["unread"]), (1, 100, 3))
+    same(desk.json("import", desk.url, *IMPORT)["rows"], 0)
+    desk.visit("--archive", new=0, read=6, pending=100)
+    first = desk.settle()
+    desk.visit("--archive", new=3, unread=0)
+    same(len({*first, *desk.settle()}), 103)
+    desk.visit("--archive", read=6, pending=0)
+
+
 main(with_follower([
     the_text_decides_what_the_article_is,
     buttons_offers_and_badges_are_no_sources,
     posts_and_references_are_sources,
     links_beyond_the_limit_are_counted,
     date_and_language_come_from_the_page_or_the_feed,
+    old_articles_without_markup_come_in_portions,
 ]))

@@ -11,6 +11,8 @@ def a_large_archive_comes_in_portions(desk):
     site = desk.follow(Site())
     for number in range(100000):
         site.post(f"/checks/{number}", at=NOW - (200000 - number) * 600)
+    for number in range(99900, 99905):  # These give way to articles with markup.
+        site.posts[f"/checks/{number}"]["rating"] = None
     entries = site.newest("at")
     site.routes["/news"] = rss(entries[:10])
     site.routes["/"] = Site.LINKS["feed"]
@@ -24,7 +26,9 @@ def a_large_archive_comes_in_portions(desk):
     site.post("/today")
     site.routes["/news"] = rss([(site.url + "/today", NOW)])
     desk.visit("--archive", problem="full", new=1, pending=1000)
-    same(desk.pending()[:2], ["/today", "/checks/99999"])
+    pending = desk.pending()
+    same(pending[:2], ["/today", "/checks/99999"])
+    assert all(site.posts[path]["rating"] for path in pending)
     size = sum(path.stat().st_size for path in desk.files("."))
     assert size < 40 << 20, size
     peak = resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss

@@ -2,15 +2,13 @@
 #include "articles.h"
 
 #include "../capture/save.h"
+#include "backlog.h"
 #include "formats/feeds/listing.h"
 #include "formats/tables/detect_format.h"
 #include "formats/url/compare.h"
 #include "protocol/hash.h"
 #include "protocol/reading/ascii.h"
 #include "refusals.h"
-
-/* How long an article without markup is proposed. */
-#define LATELY_S (14 * WEBSITE_DAY_S)
 
 /* Many sites don't tell when an article has changed. So each visit reads some
  * again: those with markup, recent ones, and others, which may gain markup. */
@@ -60,6 +58,7 @@ struct keeping {
     const struct article *article;
     const struct website_answer *answer;
     const struct website_reading *reading;
+    bool is_old;
 };
 
 static void add_row(struct assay_hasher *hasher, const struct fmt_row *row)
@@ -263,11 +262,11 @@ static bool take_saved(void *context, const struct capture_saved *saved)
         " document_hash, document, warc_hash, warc)"
         " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
         article->id, parts[CAPTURE_DOCUMENT].size + parts[CAPTURE_WARC].size,
-        article->due == WEBSITE_DUE_OLD, is_changed,
-        keeping->reading->review_count == 0);
+        keeping->is_old, is_changed, keeping->reading->review_count == 0);
     bind_capture(add, 6, &parts[CAPTURE_DOCUMENT]);
     bind_capture(add, 8, &parts[CAPTURE_WARC]);
     (void)search_sql_next(add);
+    website_backlog_remove(run, article->id);
     mark_seen(keeping);
     search_sql_end(run->sql);
     run->report.changed_count += article->had_markup;
@@ -288,7 +287,7 @@ static void ignore_note(void *context, enum capture_note note,
  * again later. */
 static bool make_room(struct website_run *run)
 {
-    while (website_is_full(run->site)) {
+    while (!website_backlog_give_way(run)) {
         const uint64_t id = search_sql_value(search_sql_begin(
             run->sql,
             "SELECT article FROM pages WHERE is_old ORDER BY version DESC",
@@ -354,25 +353,49 @@ static void save(struct keeping *keeping)
     }
 }
 
-/* Whether an article without markup is worth an editor's look. */
-static bool is_news(struct website_run *run, const struct article *article,
-                    const struct website_reading *reading)
+static void pass_over(const struct keeping *keeping, bool is_for_later)
 {
-    const uint64_t published_s =
-        reading->published_s != 0 ? reading->published_s : article->published_s;
+    search_sql_script(keeping->run->sql, "BEGIN IMMEDIATE");
+    mark_seen(keeping);
+    if (is_for_later) {
+        website_backlog_add(keeping->run, keeping->article->id);
+    }
+    search_sql_end(keeping->run->sql);
+}
 
-    return run->form == WEBSITE_IS_ARTICLE ||
-           (article->due != WEBSITE_DUE_OLD &&
-            published_s + LATELY_S > run->now_s &&
-            (article->is_in_feed ||
-             website_fact(run->site, WEBSITE_FACT_HAS_OWN_FEED) == 0));
+/* Saves an article without markup if it is worth an editor's look now. */
+static void take_bare(struct keeping *keeping)
+{
+    struct website_run *run = keeping->run;
+    const struct article *article = keeping->article;
+    const uint64_t published_s = keeping->reading->published_s != 0
+                                     ? keeping->reading->published_s
+                                     : article->published_s;
+    bool is_offered = true;
+
+    if (run->form == WEBSITE_IS_ARTICLE) {
+        keeping->is_old = false;
+    } else if (keeping->is_old ||
+               published_s + WEBSITE_LATELY_S <= run->now_s) {
+        keeping->is_old = true;
+        is_offered = article->is_pending || website_backlog_room(run) > 0;
+    } else {
+        is_offered = article->is_in_feed ||
+                     website_fact(run->site, WEBSITE_FACT_HAS_OWN_FEED) == 0;
+    }
+    if (is_offered) {
+        save(keeping);
+    } else {
+        pass_over(keeping, keeping->is_old);
+    }
 }
 
 static void take_page(struct website_run *run, const struct article *article,
                       const struct website_answer *answer)
 {
     const struct website_reading reading = website_read_page(run, answer);
-    struct keeping keeping = {run, article, answer, &reading};
+    struct keeping keeping = {run, article, answer, &reading,
+                              article->due == WEBSITE_DUE_OLD};
 
     if (reading.print == 0) {
         (void)website_trouble(run, WEBSITE_MALFORMED,
@@ -380,13 +403,12 @@ static void take_page(struct website_run *run, const struct article *article,
         mark_failed(run, article);
     } else if (reading.review_count == 0 && article->had_markup) {
         mark_gone(run, article, false);
-    } else if (reading.print != article->print &&
-               (reading.review_count > 0 || is_news(run, article, &reading))) {
-        save(&keeping);
+    } else if (reading.print == article->print) {
+        pass_over(&keeping, false);
+    } else if (reading.review_count == 0) {
+        take_bare(&keeping);
     } else {
-        search_sql_script(run->sql, "BEGIN IMMEDIATE");
-        mark_seen(&keeping);
-        search_sql_end(run->sql);
+        save(&keeping);
     }
 }
 
@@ -440,7 +462,7 @@ static void read_one(struct website_run *run, uint64_t id)
     if (!load(run, id, &article)) {
         return;
     }
-    if (article.due == WEBSITE_DUE_OLD && website_is_full(run->site)) {
+    if (article.due == WEBSITE_DUE_OLD && !website_backlog_give_way(run)) {
         end_as_full(run);
         return;
     }
@@ -514,8 +536,9 @@ static void expire_bare(struct website_run *run)
            (id = search_sql_value(SEARCH_SQL(
                 run->sql,
                 "SELECT id FROM pages CROSS JOIN articles ON id = article"
-                " WHERE is_bare AND published_s + ? <= ?",
-                LATELY_S, run->now_s))) != 0) {
+                " WHERE is_bare AND NOT is_old AND published_s + ? <= ?",
+                WEBSITE_LATELY_S, run->now_s))) != 0) {
+        website_backlog_add(run, id);
         website_drop_page(run->site, id, run->now_s + WEBSITE_DAY_S);
     }
     if (search_sql_value(search_sql_begin(
@@ -544,7 +567,12 @@ void website_articles_read(struct website_run *run)
     static const char fresh[] =
         CHOOSE " AND due > 0 AND due >= 2"
                " ORDER BY failures, due DESC, published_s DESC LIMIT ?4";
+    static const char old[] = CHOOSE " AND due > 0 AND due = 1"
+                                     " ORDER BY published_s DESC LIMIT ?4";
 
+    if (run->form != WEBSITE_IS_ARTICLE) {
+        website_backlog_begin(run);
+    }
     expire_bare(run);
     read_some(run, fresh, FIRST_MAX);
     read_some(run,
@@ -564,9 +592,8 @@ void website_articles_read(struct website_run *run)
     read_some(run, fresh, SIZE_MAX);
     notice_many_changed(run);
     if (run->options->takes_archive) {
-        read_some(run,
-                  CHOOSE " AND due > 0 AND due = 1"
-                         " ORDER BY published_s DESC LIMIT ?4",
-                  SIZE_MAX);
+        read_some(run, old, SIZE_MAX);
+        website_backlog_make_due(run);
+        read_some(run, old, SIZE_MAX);
     }
 }

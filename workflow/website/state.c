@@ -50,8 +50,10 @@ static const char schema[] =
     "PRAGMA user_version = 1; COMMIT";
 
 /* Released versions ignore these tables, so the version stays. */
-static const char additions[] = "CREATE TABLE IF NOT EXISTS feed_entries (key "
-                                "INTEGER PRIMARY KEY, date, language)";
+static const char additions[] =
+    "CREATE TABLE IF NOT EXISTS backlog (article INTEGER PRIMARY KEY);"
+    "CREATE TABLE IF NOT EXISTS feed_entries (key "
+    "INTEGER PRIMARY KEY, date, language)";
 
 static void delete_database(const struct website *site)
 {

@@ -58,7 +58,8 @@ enum website_fact {
     WEBSITE_FACT_FILE_PRINT, /* With its media type as the text. */
     WEBSITE_FACT_FILE_SETTLED,
     WEBSITE_FACT_ERASURES,
-    WEBSITE_FACT_REFUSAL /* The problem for which no article can be read. */
+    WEBSITE_FACT_REFUSAL, /* The problem for which no article can be read. */
+    WEBSITE_FACT_HAS_BACKLOG
 };
 
 struct website {
@@ -69,6 +70,7 @@ struct website {
     int lock; /* Closing any descriptor of that file would unlock it. */
     struct search_sql sql;
     bool has_litter;
+    bool hides_backlog; /* After a visit without the archive. */
 
     /* What was handed out. */
     uint64_t version; /* The newest page when reading began; or 0. */

@@ -165,6 +165,8 @@ static void forget(struct website *site, struct store_view *view)
         &site->sql,
         "UPDATE articles SET url = NULL, etag = NULL, due = 0"
         " WHERE visit > 0 AND (print != 0 OR due = 0) AND key NOT IN held;"
+        "DELETE FROM backlog"
+        " WHERE article IN (SELECT id FROM articles WHERE url IS NULL);"
         "UPDATE articles SET print = 0, due = 2, etag = NULL,"
         " modified = NULL WHERE key IN held"
         " AND id IN (SELECT article FROM pages)");

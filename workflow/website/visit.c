@@ -194,6 +194,7 @@ enum assay_err website_visit(struct website *site,
     run->site = site;
     run->sql = &site->sql;
     run->options = options;
+    site->hides_backlog = !options->takes_archive;
     run->budget = options->budget;
     if (!system_http_load()) {
         run->err = ASSAY_E_LIBRARY;

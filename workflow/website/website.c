@@ -128,8 +128,9 @@ static bool step(struct website *site, struct website_cursor *cursor,
         " language FROM pages CROSS JOIN articles ON id = article"
         " LEFT JOIN feed_entries USING (key) WHERE version <= ?1"
         " AND (?3 = 0 OR (published_s, -id) < (?2, -?3))"
+        " AND NOT (?4 AND is_old AND is_bare)"
         " ORDER BY published_s DESC, id LIMIT 1",
-        site->version, cursor->published_s, cursor->id);
+        site->version, cursor->published_s, cursor->id, site->hides_backlog);
     const bool has_row = search_sql_next(row);
 
     for (int i = 0; has_row && i < 3; i++) {
@@ -239,14 +240,16 @@ static void count(struct website *site, struct website_status *status)
                                : WEBSITE_DUE_CHANGED;
     struct search_statement *row = SEARCH_SQL(
         &site->sql,
-        "SELECT count(*), total(due > 0 AND print = 0), total(is_gone),"
-        " (SELECT count(*) FROM pages), (SELECT total(is_changed) FROM pages),"
+        "SELECT count(*), total(due > 0 AND print = 0)"
+        "  + (SELECT count(*) FROM backlog), total(is_gone),"
+        " (SELECT count(*) FROM pages WHERE NOT (?4 AND is_old AND is_bare)),"
+        " (SELECT total(is_changed) FROM pages),"
         " total(due >= ?2 AND failures = 0)"
         "  + (SELECT count(*) FROM lists"
         "   WHERE due >= ?2 AND visit < ?3 AND NOT is_guess)"
         " FROM articles WHERE is_inside >= ?1",
-        website_is_narrow(site), least,
-        website_fact(site, WEBSITE_FACT_VISITS));
+        website_is_narrow(site), least, website_fact(site, WEBSITE_FACT_VISITS),
+        site->hides_backlog);
 
     if (search_sql_next(row)) {
         status->known_count = search_sql_number(row, 0);

@@ -127,7 +127,8 @@ const char *website_url(const struct website *site);
 
 /* Fetches what is new. Problems of the website go into the status, not the
  * result. After ASSAY_E_STOPPED, all that was read so far is kept. Have no view
- * or batch open. */
+ * or batch open. After a visit without the archive, old articles without markup
+ * are not pending until the site is opened again. */
 ASSAY_MUST_CHECK
 enum assay_err website_visit(struct website *site,
                              const struct website_options *options,
