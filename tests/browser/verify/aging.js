@@ -3,6 +3,9 @@
 // Honest pages that don't show all of the proof: cut ones, and older ones.
 import assert from "node:assert/strict";
 
+import {
+  marked, withoutThousandsSeparators,
+} from "../../../web/assets/verify/view/shown.js";
 import { check } from "../../driver/index.js";
 import { load } from "../pages/newsroom.js";
 import { checkAt, resultOf } from "./story.js";
@@ -25,6 +28,12 @@ export async function checkAging({ page, node, ledger, as, ids }) {
     await page.$eval(".all a", (link) => link.append("0"));
     await page.press("#check a", "Enter");
     assert.equal(await resultOf(page), "failed page");
+  });
+
+  await check("an id that ends like a grouped number stays whole", () => {
+    const more = (count) =>
+      marked("link /claim/claim1q7x204/?after=1000", `Show ${count} more`);
+    assert.equal(withoutThousandsSeparators(more("1,200")), more("1200"));
   });
 
   /** Opens a page, lets the desks go on, and only then checks the page. */

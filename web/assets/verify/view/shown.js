@@ -36,6 +36,13 @@ export const marked = (mark, text = "") => OPEN + mark + MIDDLE + text + CLOSE;
 export const unmarked = (line) =>
   line.replace(/\uFDD0.*?\uFDD1|\uFDD2/g, "");
 
+/**
+ * Turns "1,200" into "1200" in a line's words. The addresses in its marks stay.
+ * @param {string} line
+ */
+export const withoutThousandsSeparators = (line) =>
+  line.replace(/(\uFDD0.*?\uFDD1)|(?<=\d)\D(?=\d{3}\b)/g, "$1");
+
 /** A text that can't pass for a mark. @param {string} text */
 export const literal = (text) => text.replace(MARKS, "\uFFFD");
 

@@ -7,7 +7,9 @@ import { headlineOf } from "../../headline.js";
 import { formatId, idOf } from "../../id.js";
 import { profileOf, wordOf } from "../../rules/names.js";
 import { jointOf } from "../../rules/standing.js";
-import { literal, marked, tidy, unmarked } from "../shown.js";
+import {
+  literal, marked, tidy, unmarked, withoutThousandsSeparators,
+} from "../shown.js";
 import {
   dateWords, dayWords, findingSign, findingWords, harmless, ratingSign,
 } from "../words.js";
@@ -192,8 +194,7 @@ export class Page {
         ...this.joint.claims.map((claim) => this.roomLink(
           `claim/${idOf(claim)}/${query}`, this.say("more.show", { count }))),
       ]);
-      const bare = shown.replace(/(?<=\d)\D(?=\d{3}\b)/g, "");
-      return lines.map(tidy).includes(bare);
+      return lines.map(tidy).includes(withoutThousandsSeparators(shown));
     };
     const options = [{ lines: [isMore], gap: "unshown" }, { lines: [] }];
     return this.mayBeCut ? Array(times).fill({ options }) : [];
