@@ -8,6 +8,7 @@
 import * as day from "./desk/day.js";
 import * as keys from "./desk/keys.js";
 import { IS_FULL, NARROW, Person } from "./desk/person.js";
+import { redrawing } from "./desk/redrawing.js";
 import * as story from "./desk/story.js";
 import "./desk/texts.js";
 import { startDesk } from "./desk/world.js";
@@ -26,6 +27,7 @@ const world = {
 };
 
 await story.founding(world);
+await redrawing(world);
 await story.checking(world);
 await story.correcting(world);
 await story.losing(world);

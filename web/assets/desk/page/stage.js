@@ -13,6 +13,9 @@ let waitingCount = 0;
 // How long a screen waits for a slow part before it is shown without it.
 const SLOW_MS = 1500;
 
+// A browser can miss the end of a press, as when it opens a context menu.
+const PRESS_MAX_MS = 10_000;
+
 /** The earlier steps of the screen with this address. */
 let steps = { hash: "", screens: /** @type {Node[][]} */ ([]) };
 
@@ -125,6 +128,14 @@ function redraw(part, content) {
   else focusStart(byId("main"));
 }
 
+/** A control that is replaced between press and release gets no click. */
+async function pressEnded() {
+  const end = Date.now() + PRESS_MAX_MS;
+  while (document.querySelector(".live:active") && Date.now() < end) {
+    await new Promise((resolve) => setTimeout(resolve, 50));
+  }
+}
+
 /**
  * Loads the data of a screen. Each part() is drawn again when refresh() finds
  * other data. Forms stand outside of parts, so that typing is never disturbed.
@@ -148,6 +159,7 @@ export async function watch(load) {
   async function reload() {
     const mine = ++turn;
     const data = await load();
+    await pressEnded();
     if (mine === turn && JSON.stringify(data) !== JSON.stringify(live.data)) {
       live.data = data;
       redraws.forEach((each) => each());
