@@ -43,8 +43,8 @@ static void put_fact(struct cli_term *term, struct import_job *job,
     }
 }
 
-static void put_check(struct cli_term *term, struct import_job *job,
-                      const struct import_entry *entry)
+void cli_check_put(struct cli_term *term, struct import_job *job,
+                   const struct import_entry *entry)
 {
     const struct assay_bytes *texts = entry->check.texts;
     struct fmt_table *table = &job->table;
@@ -88,7 +88,7 @@ void cli_checks_put(struct cli_term *term, struct import_job *job,
 {
     for (size_t i = 0; i < count; i++) {
         cli_node_begin(term, i + 1 == count);
-        put_check(term, job, entries[i]);
+        cli_check_put(term, job, entries[i]);
         cli_node_end(term);
     }
 }

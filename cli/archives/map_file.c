@@ -7,6 +7,7 @@
 #include "formats/text/encoding.h"
 #include "protocol/kinds/ratings.h"
 #include "protocol/reading/ascii.h"
+#include "workflow/import/cells.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -16,6 +17,10 @@
 #define FILE_MIB 8
 /* Where ratings are sentences, each check has its own. */
 #define WORDS_MAX 500
+/* Rows of a question that get a line each. More follow as these are answered.
+ */
+#define ROWS_MAX 500
+#define CLAIM_LEN_MAX 300
 
 /* Maps without this line were kept before imports asked questions. */
 #define MARK "# assay-map/2"
@@ -75,6 +80,14 @@ static enum cli_exit check_answers(const struct fmt_map *map)
                        key);
             return CLI_USAGE;
         }
+        if (doubt != IMPORT_DOUBT_STATUS && !import_doubt_takes_always(doubt) &&
+            strstr(key, " " IMPORT_ALWAYS) != NULL) {
+            cli_report(
+                "the question \"%s\" doesn't take \"always\". To see how "
+                "to answer it, import with --dry-run.",
+                import_doubt_name(doubt));
+            return CLI_USAGE;
+        }
         if (!assay_ascii_is(word, "?") &&
             import_answer_of(doubt, word) == IMPORT_ANSWER_OPEN) {
             add_answers(&words, doubt);
@@ -88,22 +101,76 @@ static enum cli_exit check_answers(const struct fmt_map *map)
     return CLI_DONE;
 }
 
-/* Each gets a line to fill in, below the answers that it takes. */
-static void add_questions(struct cli_map_file *file,
-                          const struct import_job *job)
+static bool has_line(const struct import_job *job, const char *kind,
+                     const char *key)
 {
-    for (size_t i = 0; i < job->question_count; i++) {
-        const struct import_question *question = &job->questions[i];
-        const struct assay_bytes key = assay_bytes_of(question->key);
+    return fmt_map_said(&job->map, kind, assay_bytes_of(key)) != NULL;
+}
 
-        if (!import_question_is_open(question) ||
-            fmt_map_said(&job->map, "answer", key) != NULL) {
+static void add_on_one_line(struct assay_buffer *text, struct assay_bytes words)
+{
+    for (size_t i = 0; i < words.len; i++) {
+        assay_buffer_add_byte(text, words.data[i] < ' ' ? ' ' : words.data[i]);
+    }
+}
+
+/* Each open row gets a line to fill in, below the check as a comment. */
+static void add_rows(struct assay_buffer *text, struct import_job *job,
+                     const struct import_question *question)
+{
+    size_t count = 0;
+
+    for (const struct import_asked *row = question->rows;
+         row != NULL && count < ROWS_MAX; row = row->next) {
+        const struct assay_bytes *texts = row->entry->check.texts;
+        const char *key = import_asked_key(job, row);
+
+        count += row->answer == IMPORT_ANSWER_OPEN;
+        if (row->answer != IMPORT_ANSWER_OPEN || has_line(job, "answer", key)) {
             continue;
         }
-        assay_buffer_add(&file->text, assay_bytes_of("# Answer with one of:"));
-        add_answers(&file->text, question->doubt);
-        assay_buffer_add_byte(&file->text, '\n');
-        add_line(&file->text, "answer", key, assay_bytes_of("?"));
+        assay_buffer_add(text, assay_bytes_of("# "));
+        add_on_one_line(text, texts[FMT_CHECK_WORD]);
+        assay_buffer_add(text, assay_bytes_of(": \""));
+        add_on_one_line(text, import_cells_shorten(&job->table,
+                                                   texts[FMT_CHECK_CLAIM],
+                                                   CLAIM_LEN_MAX));
+        assay_buffer_add(text, assay_bytes_of("\" "));
+        add_on_one_line(text, texts[FMT_CHECK_URL]);
+        assay_buffer_add_byte(text, '\n');
+        add_line(text, "answer", assay_bytes_of(key), assay_bytes_of("?"));
+    }
+}
+
+/* An open one gets a line to fill in, below the answers that it takes. The list
+ * of a group's rows keeps its answer valid when the file has further rows. */
+static void add_question(struct assay_buffer *text, struct import_job *job,
+                         const struct import_question *question)
+{
+    const struct assay_bytes key = assay_bytes_of(question->key);
+    const char *said = fmt_map_said(&job->map, "answer", key);
+    const bool is_new = import_question_is_open(question) && said == NULL;
+    const bool is_group = question->codes != NULL;
+    const bool has_several = is_group && strchr(question->codes, ' ') != NULL;
+    const bool is_answered = said != NULL && strcmp(said, "?") != 0;
+
+    if (is_new) {
+        assay_buffer_add(
+            text, assay_bytes_of(has_several ? "# Answer for all rows here, or "
+                                               "for each below, with one of:"
+                                             : "# Answer with one of:"));
+        add_answers(text, question->doubt);
+        assay_buffer_add_byte(text, '\n');
+    }
+    if (is_new && (has_several || !is_group)) {
+        add_line(text, "answer", key, assay_bytes_of("?"));
+    }
+    if (has_several && !has_line(job, "rows", question->key) &&
+        (is_answered || (is_new && question->count <= ROWS_MAX))) {
+        add_line(text, "rows", key, assay_bytes_of(question->codes));
+    }
+    if (is_new && is_group) {
+        add_rows(text, job, question);
     }
 }
 
@@ -271,7 +338,7 @@ void cli_map_file_add(struct cli_map_file *file, const char *kind,
 }
 
 enum cli_exit cli_map_file_save(struct cli_map_file *file,
-                                const struct import_job *job,
+                                struct import_job *job,
                                 const struct import_tally *tally)
 {
     const struct fmt_table *table = &job->table;
@@ -302,7 +369,9 @@ enum cli_exit cli_map_file_save(struct cli_map_file *file,
                 assay_bytes_of(word->meaning != NULL ? word->meaning : "?"));
         }
     }
-    add_questions(file, job);
+    for (size_t i = 0; i < job->question_count; i++) {
+        add_question(&file->text, job, &job->questions[i]);
+    }
     return cli_map_file_write(file);
 }
 

@@ -28,7 +28,7 @@ void cli_map_file_add(struct cli_map_file *file, const char *kind,
 
 /* Adds the columns, words and questions that the map doesn't have yet. */
 enum cli_exit cli_map_file_save(struct cli_map_file *file,
-                                const struct import_job *job,
+                                struct import_job *job,
                                 const struct import_tally *tally);
 
 /* Writes it as it is, if it has grown. */

@@ -3,9 +3,12 @@
 
 #include "../report.h"
 #include "check_text.h"
+#include "formats/url/split.h"
 #include "protocol/kinds/ratings.h"
 #include "protocol/reading/ascii.h"
 #include "workflow/import/articles.h"
+
+#include <stdlib.h>
 
 #define LINE_SIZE 4096
 
@@ -86,18 +89,76 @@ static const char *meaning_of(const struct import_question *question,
     return meanings[answer];
 }
 
-static void put_question(struct cli_term *term, struct import_job *job,
-                         const struct import_question *question)
+static const struct import_asked *next_open(const struct import_asked *row)
 {
+    while (row != NULL && row->answer != IMPORT_ANSWER_OPEN) {
+        row = row->next;
+    }
+    return row;
+}
+
+/* The rows that have the same answer as the first, for the same reason. */
+static size_t count_like(const struct import_asked *first)
+{
+    size_t count = 0;
+
+    for (const struct import_asked *row = first; row != NULL; row = row->next) {
+        count +=
+            row->answer == first->answer && row->standing == first->standing;
+    }
+    return count;
+}
+
+/* Shows those rows, each of a group after its number or its code. */
+static void put_question(struct cli_term *term, struct import_job *job,
+                         const struct import_asked *first, bool is_numbered)
+{
+    const bool is_group = first->question->codes != NULL;
+    size_t count = count_like(first);
+    size_t number = 0;
+
     cli_gap_line(term);
-    cli_putf(term, CLI_WARN, "Question on %zu row%s: ", question->count,
-             question->count == 1 ? "" : "s");
+    cli_putf(term, CLI_WARN, "Question on %zu row%s: ", count,
+             count == 1 ? "" : "s");
     cli_put_text(term, CLI_PLAIN,
-                 assay_bytes_of(cli_question_text(job, question)), CLI_LINE);
+                 assay_bytes_of(cli_question_text(job, first->question)),
+                 CLI_LINE);
     cli_end(term);
-    cli_checks_put(term, job, question->examples,
-                   question->count < IMPORT_EXAMPLES_MAX ? question->count
-                                                         : IMPORT_EXAMPLES_MAX);
+    count =
+        is_group || count < IMPORT_EXAMPLES_MAX ? count : IMPORT_EXAMPLES_MAX;
+    for (const struct import_asked *row = first; row != NULL && number < count;
+         row = row->next) {
+        if (row->answer != first->answer || row->standing != first->standing) {
+            continue;
+        }
+        cli_node_begin(term, ++number == count);
+        if (is_group && is_numbered) {
+            cli_putf(term, CLI_BOLD, "%zu. ", number);
+        } else if (is_group) {
+            cli_putf(term, CLI_DIM, "%08x ", (unsigned)row->code);
+        }
+        cli_check_put(term, job, row->entry);
+        cli_node_end(term);
+    }
+}
+
+static void put_hints(struct cli_term *term,
+                      const struct import_question *question, bool as_options)
+{
+    if (question->codes != NULL && question->count > 1) {
+        cli_put(term, CLI_PLAIN,
+                as_options
+                    ? "To answer for one row, use the code before it."
+                    : "To answer for some rows, add their numbers: skip 2 5-7");
+        cli_end(term);
+    }
+    if (import_doubt_takes_always(question->doubt)) {
+        cli_putf(term, CLI_PLAIN,
+                 "To answer for all later rows too, unseen, %s",
+                 as_options ? "put \"always\" in place of the code."
+                            : "add \"always\": skip always");
+        cli_end(term);
+    }
 }
 
 static void put_answers(struct cli_term *term, struct import_job *job,
@@ -119,6 +180,7 @@ static void put_answers(struct cli_term *term, struct import_job *job,
         cli_putf(term, CLI_PLAIN, ": %s", meaning_of(question, answer));
         cli_end(term);
     }
+    put_hints(term, question, as_options);
 }
 
 /* No bytes for Enter alone, and at the end of the input. */
@@ -126,6 +188,73 @@ static struct assay_bytes read_line(const char *prompt, char line[LINE_SIZE])
 {
     (void)fputs(prompt, stderr);
     return assay_ascii_trim(assay_bytes_of(fgets(line, LINE_SIZE, stdin)));
+}
+
+/* Reads "2, 5-7" into an item for each row; NULL if that is no such list. */
+static bool *read_numbers(struct fmt_table *table, const char *text,
+                          size_t count)
+{
+    bool *is_chosen = fmt_table_alloc(table, count, sizeof(bool));
+
+    while (is_chosen != NULL && *text != '\0') {
+        char *end = NULL;
+        const size_t first = strtoul(text, &end, 10);
+        const size_t last = *end == '-' ? strtoul(end + 1, &end, 10) : first;
+
+        if (first == 0 || first > last || last > count) {
+            return NULL;
+        }
+        for (size_t number = first; number <= last; number++) {
+            is_chosen[number - 1] = true;
+        }
+        text = end + strspn(end, ", ");
+    }
+    return is_chosen;
+}
+
+static void add_answer(struct cli_import *import, const char *key,
+                       struct assay_bytes word)
+{
+    cli_map_file_add(&import->map_file, "answer", assay_bytes_of(key), word,
+                     &import->job->map);
+}
+
+/* Follows "skip", "skip 2 5-7" or "skip always"; false for anything else. */
+static bool follow_typed(struct cli_import *import,
+                         const struct import_question *question,
+                         struct assay_bytes typed)
+{
+    struct fmt_table *table = &import->job->table;
+    const struct assay_bytes word = fmt_url_cut(&typed, " ");
+    const struct assay_bytes rest = assay_ascii_trim(typed);
+
+    if (import_answer_of(question->doubt, word) == IMPORT_ANSWER_OPEN) {
+        return false;
+    }
+    if (rest.len == 0) {
+        add_answer(import, question->key, word);
+        return true;
+    }
+    if (assay_ascii_is(rest, IMPORT_ALWAYS) &&
+        import_doubt_takes_always(question->doubt)) {
+        add_answer(import,
+                   fmt_table_say(table, "%s " IMPORT_ALWAYS,
+                                 import_doubt_name(question->doubt)),
+                   word);
+        return true;
+    }
+    const bool *is_chosen =
+        read_numbers(table, fmt_table_keep(table, rest), question->count);
+    if (question->codes == NULL || is_chosen == NULL) {
+        return false;
+    }
+    for (const struct import_asked *row = next_open(question->rows);
+         row != NULL; row = next_open(row->next)) {
+        if (*is_chosen++) {
+            add_answer(import, import_asked_key(import->job, row), word);
+        }
+    }
+    return true;
 }
 
 static void ask_one(struct cli_import *import,
@@ -136,20 +265,18 @@ static void ask_one(struct cli_import *import,
     struct cli_term term;
 
     cli_term_open(&term, stderr, NULL);
-    put_question(&term, import->job, question);
+    put_question(&term, import->job, next_open(question->rows), true);
     put_answers(&term, import->job, question, false);
     cli_term_close(&term);
     typed = read_line(
         "Type one of these words, or Enter to let the rows wait: ", line);
-    while (typed.len > 0 &&
-           import_answer_of(question->doubt, typed) == IMPORT_ANSWER_OPEN) {
-        typed = read_line("Type a word from before the colons, such as skip: ",
-                          line);
-    }
-    if (typed.len > 0) {
-        cli_map_file_add(&import->map_file, "answer",
-                         assay_bytes_of(question->key), typed,
-                         &import->job->map);
+    while (typed.len > 0 && !follow_typed(import, question, typed)) {
+        typed = read_line(
+            question->codes != NULL
+                ? "Type a word such as skip, alone or with numbers from the "
+                  "list: "
+                : "Type a word from before the colons, such as skip: ",
+            line);
     }
 }
 
@@ -187,6 +314,20 @@ static void ask_articles(struct cli_import *import)
             ask_article(import, &job->entries[i]);
         }
     }
+}
+
+/* The first row that waits, or whose answer the person may not know of. */
+static const struct import_asked *
+first_to_tell(const struct import_question *question)
+{
+    const struct import_asked *row = question->rows;
+
+    while (row != NULL && row->answer != IMPORT_ANSWER_OPEN &&
+           row->standing != IMPORT_STANDING_CODELESS &&
+           row->standing != IMPORT_STANDING_OLD_MAP) {
+        row = row->next;
+    }
+    return row;
 }
 
 const char *cli_question_text(struct import_job *job,
@@ -245,17 +386,28 @@ void cli_questions_print(const struct cli_import *import)
     cli_term_open(&term, stderr, NULL);
     for (size_t i = 0; i < job->question_count; i++) {
         const struct import_question *question = &job->questions[i];
+        const struct import_asked *first = first_to_tell(question);
 
-        if (question->is_assumed && question->count > 0) {
-            put_question(&term, job, question);
+        if (first == NULL) {
+            continue;
+        }
+        put_question(&term, job, first, false);
+        if (first->standing == IMPORT_STANDING_CODELESS) {
+            cli_putf(&term, CLI_PLAIN,
+                     "Your answer \"%s\" has no code, so it covers these rows "
+                     "too. To be asked, remove it. To keep it without this "
+                     "note, use --answer \"%s " IMPORT_ALWAYS "=%s\"",
+                     import_answer_name(first->answer),
+                     import_doubt_name(question->doubt),
+                     import_answer_name(first->answer));
+            cli_end(&term);
+            continue;
+        }
+        if (first->standing == IMPORT_STANDING_OLD_MAP) {
             cli_put(&term, CLI_PLAIN,
                     "Your map is older than this question, so the answer is "
                     "taken to be import.");
             cli_end(&term);
-        } else if (import_question_is_open(question)) {
-            put_question(&term, job, question);
-        } else {
-            continue;
         }
         if (question->doubt == IMPORT_DOUBT_UNMARKED) {
             cli_put(

@@ -160,6 +160,39 @@ static json_t *checks_of(struct fmt_doc *doc, struct import_job *job,
     return list;
 }
 
+static const char *answer_or_null(enum import_answer answer)
+{
+    return answer != IMPORT_ANSWER_OPEN ? import_answer_name(answer) : NULL;
+}
+
+static void put_rows(struct fmt_doc *doc, json_t *object,
+                     struct import_job *job,
+                     const struct import_question *question)
+{
+    json_t *examples = fmt_doc_list(doc);
+    json_t *rows = fmt_doc_list(doc);
+
+    for (const struct import_asked *asked = question->rows; asked != NULL;
+         asked = asked->next) {
+        if (asked->answer == question->answer &&
+            json_array_size(examples) < IMPORT_EXAMPLES_MAX) {
+            fmt_doc_add(doc, examples, check_of(doc, job, asked->entry));
+        }
+        if (question->codes != NULL) {
+            json_t *row = fmt_doc_object(doc);
+
+            fmt_doc_put_word(doc, row, "key", import_asked_key(job, asked));
+            fmt_doc_put_word(doc, row, "answer", answer_or_null(asked->answer));
+            fmt_doc_put_bool(doc, row, "is_standing",
+                             asked->standing != IMPORT_STANDING_NONE);
+            fmt_doc_put(doc, row, "check", check_of(doc, job, asked->entry));
+            fmt_doc_add(doc, rows, row);
+        }
+    }
+    fmt_doc_put(doc, object, "checks", examples);
+    fmt_doc_put(doc, object, "rows", rows);
+}
+
 static json_t *question_of(struct fmt_doc *doc, struct import_job *job,
                            const struct import_question *question)
 {
@@ -178,16 +211,11 @@ static json_t *question_of(struct fmt_doc *doc, struct import_job *job,
     fmt_doc_put_word(doc, object, "subject", question->subject);
     fmt_doc_put_word(doc, object, "text", cli_question_text(job, question));
     fmt_doc_put(doc, object, "answers", answers);
-    fmt_doc_put_word(doc, object, "answer",
-                     question->answer != IMPORT_ANSWER_OPEN
-                         ? import_answer_name(question->answer)
-                         : NULL);
+    fmt_doc_put_word(doc, object, "answer", answer_or_null(question->answer));
     fmt_doc_put_number(doc, object, "count", question->count);
-    fmt_doc_put(doc, object, "checks",
-                checks_of(doc, job, question->examples,
-                          question->count < IMPORT_EXAMPLES_MAX
-                              ? question->count
-                              : IMPORT_EXAMPLES_MAX));
+    put_rows(doc, object, job, question);
+    fmt_doc_put_bool(doc, object, "takes_always",
+                     import_doubt_takes_always(question->doubt));
     return object;
 }
 

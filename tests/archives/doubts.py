@@ -63,6 +63,49 @@ def headlines_wait_and_claims_do_not(folder, _):
           "--column", "claim=Headline", name="c", waiting=1)
 
 
+def hoaxes(count):
+    return sheet(row(n, Claim=f"Hoax: {text}") for n, text in enumerate(CLAIMS[:count]))
+
+
+def answers_stay_with_their_rows(folder, _):
+    desk = desk_with_site(folder)
+    first = takes(desk, hoaxes(3), "--map=map", waiting=3)
+    keys = [each["key"] for each in first["questions"][0]["rows"]]
+    with open(f"{folder}/map", encoding="utf-8") as file:
+        lines = file.read().splitlines()
+    check(lines[lines.index(f"answer {keys[1]} = ?") - 1].startswith(
+        f'# False: "Hoax: {CLAIMS[1]}"'), lines)
+    later = takes(desk, hoaxes(4), "--map=map", f"--answer={keys[1]}=import",
+                  answer(first, "skip"), new=1, skipped=2, waiting=1)
+    same(asks(later), {"headlines": 1})
+    takes(desk, hoaxes(5), "--map=map", answer(later, "import"), new=1, unchanged=1,
+          skipped=2, waiting=1)
+    takes(desk, hoaxes(5), "--map=map", "--answer=headlines always=import", new=1,
+          unchanged=2, skipped=2)
+    takes(desk, hoaxes(5), "--map=map", answer(first, "import"), new=2, unchanged=3)
+    rejects(desk, "always", hoaxes(5), "--answer=changes always=import", code=2)
+
+
+def only_always_covers_rows_in_silence(folder, _):
+    desk = desk_with_site(folder)
+    done = try_import(desk, hoaxes(5), "--quiet", "--answer=headlines=skip")
+    check(done.returncode == 0 and all(text in done.stderr for text in CLAIMS), done)
+    done = try_import(desk, hoaxes(5), "--quiet", "--answer=headlines always=skip")
+    same((done.returncode, done.stderr), (0, ""))
+
+
+def a_person_at_the_terminal_answers_by_number(folder, _):
+    desk = desk_with_site(folder)
+    words = [ASSAY, "--ledger", f"{folder}/harbor", "import",
+             save_file(desk, hoaxes(4)), "--map", f"{folder}/map"]
+    code, seen = terminal.run(words, b"skip 2-5\nskip 1, 3-4\nimport\n")
+    check(code == 0 and "numbers from the list" in seen, seen)
+    same(exported_column(desk, "claim"), [f"Hoax: {CLAIMS[1]}"])
+    takes(desk, hoaxes(5), "--map=map", unchanged=1, skipped=3, waiting=1)
+    same(terminal.run(words, b"skip always\n")[0], 0)
+    takes(desk, sheet([row(9, Claim="Hoax: boats fly")]), "--map=map", skipped=1)
+
+
 def checkers_are_not_named_as_speakers(folder, _):
     desk = desk_with_site(folder)
     bylined = sheet([row(1, Page="https://harbor.example/staff/zoe-marsh/")],
@@ -302,6 +345,9 @@ if __name__ == "__main__":
     main([
         a_column_of_yes_and_no_is_no_rating_until_a_person_says_so,
         headlines_wait_and_claims_do_not,
+        answers_stay_with_their_rows,
+        only_always_covers_rows_in_silence,
+        a_person_at_the_terminal_answers_by_number,
         checkers_are_not_named_as_speakers,
         other_desks_checks_do_not_become_ours,
         an_archive_is_never_the_desk,

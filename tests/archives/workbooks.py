@@ -186,7 +186,7 @@ def an_answer_covers_only_the_hidden_rows_that_were_shown(folder, _):
     book.active.row_dimensions[4].hidden = True
     later = takes(desk, saved(book), answer(first, "import"),
                   "--answer=hidden=import", unchanged=2, waiting=1)
-    takes(desk, saved(book), answer(later, "skip"), unchanged=1, skipped=2)
+    takes(desk, saved(book), answer(later, "skip"), unchanged=2, skipped=1)
 
 
 def struck_words_wait_and_can_be_dropped(folder, _):

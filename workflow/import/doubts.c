@@ -43,18 +43,11 @@ static enum import_answer ask(const struct doubter *doubter,
 
 /* About single rows, so that the answer holds for no others. */
 static void ask_group(const struct doubter *doubter, enum import_doubt doubt,
-                      enum fmt_field field, const struct import_group *group)
+                      enum fmt_field field, struct import_group *group)
 {
-    const char *code = import_group_code(doubter->job, group);
-
-    for (size_t i = 0; group->entries != NULL && i < group->count; i++) {
-        struct import_entry *entry = group->entries[i];
-
-        (void)import_question_ask(
-            doubter->job,
-            import_question_get(doubter->job, doubt, code,
-                                name_of(doubter, entry, field)),
-            entry);
+    if (group->count > 0) {
+        group->column = name_of(doubter, group->entries[0], field);
+        (void)import_group_ask(doubter->job, doubt, group);
     }
 }
 
@@ -120,7 +113,6 @@ static void doubt_headlines(const struct doubter *doubter)
     struct import_group denials = import_group_for(doubter->job);
     size_t headline_count = 0;
     size_t denial_count = 0;
-    size_t kept = 0;
 
     for (size_t i = 0; i < doubter->count && import_job_goes_on(doubter->job);
          i++) {
@@ -139,18 +131,15 @@ static void doubt_headlines(const struct doubter *doubter)
     }
     const bool are_all = are_most_denials(doubter, denials.count);
     const bool is_column = are_all || denial_count * share > headline_count;
-    for (size_t i = 0; is_column && i < doubter->count; i++) {
-        doubter->entries[i]->is_headline |= are_all;
-        if (doubter->entries[i]->is_headline) {
-            (void)ask(doubter, IMPORT_DOUBT_HEADLINES, FMT_FIELD_CLAIM,
-                      doubter->entries[i]);
+    denials.count = 0;
+    for (size_t i = 0; denials.entries != NULL && i < doubter->count; i++) {
+        struct import_entry *entry = doubter->entries[i];
+
+        if (are_all || (is_column && entry->is_headline) ||
+            (!is_confirmed(entry) && reads_as_debunk(doubter, entry))) {
+            denials.entries[denials.count++] = entry;
         }
     }
-    for (size_t i = 0; i < denials.count; i++) {
-        denials.entries[kept] = denials.entries[i];
-        kept += !(is_column && denials.entries[i]->is_headline);
-    }
-    denials.count = kept;
     ask_group(doubter, IMPORT_DOUBT_HEADLINES, FMT_FIELD_CLAIM, &denials);
 }
 

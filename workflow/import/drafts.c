@@ -81,8 +81,7 @@ static void ask(struct import_job *job, struct assay_bytes mark,
         }
         others++;
     }
-    /* Headlines may raise two questions. */
-    if (others + IMPORT_DOUBT_COUNT + 1 > IMPORT_QUESTIONS_MAX) {
+    if (others + IMPORT_DOUBT_COUNT > IMPORT_QUESTIONS_MAX) {
         import_entry_refuse(entry, "The file has too many different statuses. "
                                    "Use one word for all published checks.");
         return;

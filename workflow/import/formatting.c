@@ -34,33 +34,31 @@ static uint32_t code_of(const struct fmt_table *table,
            (uint32_t)hash[2] << 8 | hash[3];
 }
 
-/* NULL if no row raises it. */
-static const struct import_question *question_of(struct import_job *job,
-                                                 enum import_doubt doubt)
+/* An item for each row that raises the doubt, in their order. */
+static struct import_asked *find_answers(struct import_job *job,
+                                         enum import_doubt doubt)
 {
     struct fmt_table *table = &job->table;
-    const char *column = NULL;
-    uint64_t sum = 0;
+    struct import_group group = import_group_for(job);
 
-    for (size_t i = 0; i < table->row_count; i++) {
+    group.codes = fmt_table_alloc(table, table->row_count, sizeof(uint32_t));
+    for (size_t i = 0; i < table->row_count && table->err == ASSAY_OK; i++) {
         const struct fmt_row *row = &table->rows[i];
         const bool raises = doubt == IMPORT_DOUBT_HIDDEN
                                 ? row->is_hidden
                                 : row->unstruck != NULL;
 
         if (raises) {
-            sum += code_of(table, row);
-            column = fmt_table_name(table, row, FMT_FIELD_CLAIM);
+            group.codes[group.count] = code_of(table, row);
+            group.entries[group.count++] = &job->entries[i];
+            group.column = fmt_table_name(table, row, FMT_FIELD_CLAIM);
         }
     }
-    if (column == NULL) {
-        return NULL;
+    struct import_asked *rows = import_group_find_answers(job, doubt, &group);
+    if (rows != NULL) {
+        rows[0].question->subject = "";
     }
-    struct import_question *question = import_question_get(
-        job, doubt, fmt_table_say(table, "%08x", (unsigned)(sum & UINT32_MAX)),
-        column);
-    question->subject = "";
-    return question;
+    return rows;
 }
 
 static bool loses(const struct fmt_table *table, const struct fmt_row *row,
@@ -98,20 +96,22 @@ static const struct fmt_row *without_struck(struct fmt_table *table,
     return copy;
 }
 
-static void ask_struck(struct import_job *job,
-                       const struct import_question *question,
-                       struct import_entry *entry, bool takes_other_reading)
+static void ask_struck(struct import_job *job, struct import_asked *asked,
+                       bool takes_other_reading)
 {
+    struct import_entry *entry = asked->entry;
     const bool keeps_words =
-        (question->answer == IMPORT_ANSWER_IMPORT) != takes_other_reading;
+        (asked->answer == IMPORT_ANSWER_IMPORT) != takes_other_reading;
     const bool has_no_rest = is_cancelled(&job->table, entry->row);
 
     if (!keeps_words && !has_no_rest) {
         entry->row = without_struck(&job->table, entry->row);
     }
-    if (!takes_other_reading &&
-        import_question_ask(job, question, entry) == IMPORT_ANSWER_DROP &&
-        has_no_rest) {
+    if (takes_other_reading) {
+        return;
+    }
+    import_asked_follow(asked);
+    if (asked->answer == IMPORT_ANSWER_DROP && has_no_rest) {
         entry->status = IMPORT_ROW_STATUS_SKIPPED;
     }
 }
@@ -129,21 +129,19 @@ bool import_formatting_needs_trial(const struct import_job *job)
 void import_formatting_ask(struct import_job *job,
                            const struct import_formatting *formatting)
 {
-    const struct import_question *hidden =
-        question_of(job, IMPORT_DOUBT_HIDDEN);
-    const struct import_question *struck =
-        question_of(job, IMPORT_DOUBT_STRUCK);
+    struct import_asked *hidden = find_answers(job, IMPORT_DOUBT_HIDDEN);
+    struct import_asked *struck = find_answers(job, IMPORT_DOUBT_STRUCK);
 
     for (size_t i = 0; i < job->table.row_count && job->table.err == ASSAY_OK;
          i++) {
         struct import_entry *entry = &job->entries[i];
 
         entry->row = &job->table.rows[i];
-        if (entry->row->is_hidden) {
-            (void)import_question_ask(job, hidden, entry);
+        if (hidden != NULL && entry->row->is_hidden) {
+            import_asked_follow(hidden++);
         }
         if (struck != NULL && entry->row->unstruck != NULL) {
-            ask_struck(job, struck, entry,
+            ask_struck(job, struck++,
                        formatting->is_trial ||
                            formatting->has_other_reading[i]);
         }

@@ -85,7 +85,7 @@ struct import_entry {
     bool is_headline;            /* The claim is the article's title. */
     bool has_no_speaker;         /* Not even the one of its earlier version. */
     struct assay_id keys[IMPORT_KEY_COUNT];
-    uint64_t questions; /* A bit for each of the job's that is about the row. */
+    struct import_asked *questions;
     enum import_row_status status;
     const char *remark; /* Why it is refused, or what was left out of it. */
     /* For a changed check: */

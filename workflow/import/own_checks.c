@@ -203,11 +203,12 @@ static bool is_doubtful(struct import_job *job,
                              fmt_url_site(texts[FMT_CHECK_URL]));
 }
 
-/* Stays the same while further rows come from the same sites and desks. */
-static const char *code_of_sites(struct import_job *job,
-                                 const struct import_group *group)
+/* Version 9f9045c asked under this code, which stays the same while further
+ * rows come from the same sites and desks. */
+static uint32_t code_of_sites(struct import_job *job,
+                              const struct import_group *group)
 {
-    struct import_group sites = import_group_for(job);
+    uint64_t sum = 0;
     struct fmt_dictionary seen = {.entries = NULL};
 
     for (size_t i = 0; i < group->count && job->table.err == ASSAY_OK; i++) {
@@ -218,19 +219,15 @@ static const char *code_of_sites(struct import_job *job,
             &job->table, "%.*s %.*s", (int)site.len,
             site.len > 0 ? (const char *)site.data : "", (int)desk.len,
             desk.len > 0 ? (const char *)desk.data : ""));
-        struct import_entry *stand_in =
-            fmt_dictionary_find(&seen, both) == 0
-                ? fmt_table_alloc(&job->table, 1, sizeof(*stand_in))
-                : NULL;
 
-        if (stand_in != NULL) {
+        if (fmt_dictionary_find(&seen, both) == 0) {
             fmt_dictionary_put(&seen, both, 1);
-            stand_in->check.texts[FMT_CHECK_DESK] = both;
-            sites.entries[sites.count++] = stand_in;
+            sum += import_entry_code(
+                &(struct import_entry){.check.texts[FMT_CHECK_DESK] = both});
         }
     }
     fmt_dictionary_clear(&seen);
-    return import_group_code(job, &sites);
+    return (uint32_t)sum;
 }
 
 static const char *list_sites(struct import_job *job,
@@ -283,18 +280,22 @@ void import_own_doubt(struct import_job *job,
             group.entries[group.count++] = &job->entries[i];
         }
     }
-    const char *code = code_of_sites(job, &group);
+    const uint32_t code = code_of_sites(job, &group);
+    group.former_codes =
+        fmt_table_alloc(&job->table, group.count, sizeof(code));
+    for (size_t i = 0; group.former_codes != NULL && i < group.count; i++) {
+        group.former_codes[i] = code;
+        group.column =
+            fmt_table_name(&job->table, group.entries[0]->row, FMT_FIELD_URL);
+    }
+    struct import_question *question =
+        import_group_ask(job, IMPORT_DOUBT_SITES, &group);
+    if (question != NULL) {
+        question->subject = list_sites(job, &group);
+    }
     for (size_t i = 0; i < group.count; i++) {
-        struct import_entry *entry = group.entries[i];
-        struct import_question *question = import_question_get(
-            job, IMPORT_DOUBT_SITES, code,
-            fmt_table_name(&job->table, entry->row, FMT_FIELD_URL));
-
-        question->subject =
-            i == 0 ? list_sites(job, &group) : question->subject;
-        if (import_question_ask(job, question, entry) ==
-            IMPORT_ANSWER_EVIDENCE) {
-            entry->check.is_verdict = false;
-        }
+        group.entries[i]->check.is_verdict =
+            import_answer_for(group.entries[i], IMPORT_DOUBT_SITES) !=
+            IMPORT_ANSWER_EVIDENCE;
     }
 }

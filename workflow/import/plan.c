@@ -276,7 +276,7 @@ static void finish(struct import_job *job, struct store_view *view,
         import_article_add_links(job, entry);
         import_cells_fill_from_page(job, entry);
     }
-    import_questions_hold(job, entry);
+    import_questions_hold(entry);
     import_formatting_note(job, entry);
     if (entry->status == IMPORT_ROW_STATUS_CHANGED &&
         import_known_read(job, view, entry->known)) {

@@ -1,17 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "questions.h"
 
+#include "formats/url/split.h"
 #include "identity.h"
 #include "protocol/check.h"
 #include "protocol/reading/ascii.h"
 
+#include <stdio.h>
+
+#define CODE_LEN 8
 #define TAKES(answer) (1U << IMPORT_ANSWER_##answer)
 
 /* Each takes skip, too. */
 static const struct {
     const char *name;
     unsigned answers;
-    bool is_general; /* An answer without the detail holds for every detail. */
+    bool takes_always;
 } doubts[IMPORT_DOUBT_COUNT] = {
     [IMPORT_DOUBT_COLUMNS] = {"columns", TAKES(IMPORT), false},
     [IMPORT_DOUBT_HIDDEN] = {"hidden", TAKES(IMPORT), false},
@@ -38,30 +42,176 @@ static bool was_seen(const struct import_job *job, const char *column)
                 0);
 }
 
-static const char *said_about(const struct import_job *job,
-                              const struct import_question *question)
+static const char *said_about(const struct import_job *job, const char *key)
 {
-    const char *said =
-        fmt_map_said(&job->map, "answer", assay_bytes_of(question->key));
-    const char *general = fmt_map_said(
-        &job->map, "answer", assay_bytes_of(doubts[question->doubt].name));
+    return fmt_map_said(&job->map, "answer", assay_bytes_of(key));
+}
 
-    return general != NULL && doubts[question->doubt].is_general &&
-                   (said == NULL || strcmp(said, "?") == 0)
-               ? general
-               : said;
+static enum import_answer answer_to(const struct import_job *job,
+                                    enum import_doubt doubt, const char *key)
+{
+    return import_answer_of(doubt, assay_bytes_of(said_about(job, key)));
+}
+
+static const char *key_of(struct import_job *job, enum import_doubt doubt,
+                          uint32_t code)
+{
+    return fmt_table_say(&job->table, "%s %08x", doubts[doubt].name,
+                         (unsigned)code);
+}
+
+static struct import_question *add_question(struct import_job *job,
+                                            enum import_doubt doubt,
+                                            const char *subject)
+{
+    ASSAY_CHECK(job->question_count < IMPORT_QUESTIONS_MAX);
+    struct import_question *question = &job->questions[job->question_count++];
+
+    *question =
+        (struct import_question){.doubt = doubt,
+                                 .detail = "",
+                                 .subject = subject != NULL ? subject : ""};
+    return question;
+}
+
+/* The answers to the groups that the map lists, by the codes of their rows. */
+static struct fmt_dictionary listed_answers(struct import_job *job,
+                                            enum import_doubt doubt)
+{
+    struct fmt_dictionary answers = {.entries = NULL};
+    const char *key = NULL;
+    json_t *value = NULL;
+
+    json_object_foreach(json_object_get(job->map.said, "rows"), key, value)
+    {
+        const enum import_answer answer = answer_to(job, doubt, key);
+        struct assay_bytes codes = assay_bytes_of(json_string_value(value));
+
+        if (import_doubt_of(assay_bytes_of(key)) != doubt) {
+            continue;
+        }
+        while (answer != IMPORT_ANSWER_OPEN && codes.len > 0) {
+            fmt_dictionary_put(&answers, fmt_url_cut(&codes, " "), answer);
+        }
+    }
+    fmt_table_fail(&job->table, answers.has_failed ? ASSAY_E_NOMEM : ASSAY_OK);
+    return answers;
+}
+
+/* Lets the question's key stand for the rows without an answer, if there are
+ * any, and returns the answer to that key. */
+static enum import_answer name_open_rows(struct import_job *job,
+                                         const struct import_asked *rows,
+                                         size_t count)
+{
+    struct import_question *question = rows[0].question;
+    char *codes = fmt_table_alloc(&job->table, count + 1, CODE_LEN + 1);
+    uint64_t sum = 0;
+    size_t len = 0;
+
+    for (size_t i = 0; codes != NULL && i < count; i++) {
+        if (rows[i].answer == IMPORT_ANSWER_OPEN) {
+            sum += rows[i].code;
+            (void)snprintf(codes + len, CODE_LEN + 2, " %08x",
+                           (unsigned)rows[i].code);
+            len += CODE_LEN + 1;
+        }
+    }
+    if (len > 0) {
+        question->key = key_of(job, question->doubt, (uint32_t)sum);
+        question->codes = codes + 1;
+    }
+    return answer_to(job, question->doubt, question->key);
+}
+
+static void fill(struct import_asked *row, enum import_answer answer,
+                 enum import_standing standing)
+{
+    if (row->answer == IMPORT_ANSWER_OPEN && answer != IMPORT_ANSWER_OPEN) {
+        row->answer = answer;
+        row->standing = standing;
+    }
+}
+
+/* Rules 1 to 4. */
+static void answer_known_rows(struct import_job *job,
+                              const struct import_group *group,
+                              struct import_asked *rows)
+{
+    const enum import_doubt doubt = rows[0].question->doubt;
+    const enum import_answer of_all = name_open_rows(job, rows, group->count);
+    struct fmt_dictionary listed = listed_answers(job, doubt);
+
+    for (size_t i = 0; i < group->count; i++) {
+        const char *key = key_of(job, doubt, rows[i].code);
+        struct assay_bytes code = assay_bytes_of(key);
+
+        (void)fmt_url_cut(&code, " ");
+        rows[i].answer = answer_to(job, doubt, key);
+        fill(&rows[i], of_all, IMPORT_STANDING_NONE);
+        fill(&rows[i], (enum import_answer)fmt_dictionary_find(&listed, code),
+             IMPORT_STANDING_NONE);
+        if (group->former_codes != NULL && group->former_codes[i] != 0) {
+            key = key_of(job, doubt, group->former_codes[i]);
+            fill(&rows[i], answer_to(job, doubt, key), IMPORT_STANDING_NONE);
+        }
+    }
+    fmt_dictionary_clear(&listed);
+}
+
+/* Rules 5 and 6. */
+static void answer_other_rows(struct import_job *job,
+                              const struct import_group *group,
+                              struct import_asked *rows)
+{
+    const enum import_doubt doubt = rows[0].question->doubt;
+    const char *name = doubts[doubt].name;
+    const char *always = fmt_table_say(&job->table, "%s " IMPORT_ALWAYS, name);
+    struct import_asked rest = {.answer =
+                                    name_open_rows(job, rows, group->count)};
+
+    if (doubts[doubt].takes_always) {
+        fill(&rest, answer_to(job, doubt, always), IMPORT_STANDING_ALWAYS);
+        fill(&rest, answer_to(job, doubt, name), IMPORT_STANDING_CODELESS);
+    }
+    if (was_seen(job, group->column) && said_about(job, name) == NULL &&
+        said_about(job, rows[0].question->key) == NULL) {
+        fill(&rest, IMPORT_ANSWER_IMPORT, IMPORT_STANDING_OLD_MAP);
+    }
+    for (size_t i = 0; i < group->count; i++) {
+        fill(&rows[i], rest.answer, rest.standing);
+    }
+}
+
+static void count_row(struct import_asked *asked)
+{
+    struct import_question *question = asked->question;
+
+    if (question->rows == NULL || asked->answer < question->answer) {
+        question->answer = asked->answer;
+        question->count = 0;
+    }
+    question->count += asked->answer == question->answer;
+    if (question->rows == NULL) {
+        question->rows = asked;
+    } else {
+        question->last_row->next = asked;
+    }
+    question->last_row = asked;
 }
 
 /* Whether the answer matters to a row that is not written. Nobody should have
  * to correct a refused row that its author has hidden or struck out. */
-static bool decides_unwritten(const struct import_question *question,
+static bool decides_unwritten(const struct import_asked *asked,
                               enum import_row_status status)
 {
-    if (question->answer == IMPORT_ANSWER_DROP) {
+    const struct import_question *question = asked->question;
+
+    if (asked->answer == IMPORT_ANSWER_DROP) {
         return question->doubt == IMPORT_DOUBT_STRUCK &&
                status == IMPORT_ROW_STATUS_SKIPPED;
     }
-    return question->answer == IMPORT_ANSWER_SKIP ||
+    return asked->answer == IMPORT_ANSWER_SKIP ||
            (status == IMPORT_ROW_STATUS_REFUSED &&
             (question->doubt == IMPORT_DOUBT_HIDDEN ||
              question->doubt == IMPORT_DOUBT_STRUCK));
@@ -83,6 +233,11 @@ const char *import_answer_name(enum import_answer answer)
 bool import_doubt_takes(enum import_doubt doubt, enum import_answer answer)
 {
     return ((doubts[doubt].answers | TAKES(SKIP)) & 1U << answer) != 0;
+}
+
+bool import_doubt_takes_always(enum import_doubt doubt)
+{
+    return doubts[doubt].takes_always;
 }
 
 enum import_doubt import_doubt_of(struct assay_bytes key)
@@ -123,76 +278,134 @@ struct import_question *import_question_get(struct import_job *job,
             return question;
         }
     }
-    ASSAY_CHECK(job->question_count < IMPORT_QUESTIONS_MAX);
-    job->question_count++;
-    *question = (struct import_question){
-        .doubt = doubt,
-        .detail = detail,
-        .key = fmt_table_say(&job->table, "%s%s%s", doubts[doubt].name,
-                             detail[0] != '\0' ? " " : "", detail),
-        .subject = doubt == IMPORT_DOUBT_STATUS ? detail
-                   : column != NULL             ? column
-                                                : ""};
-    const char *said = said_about(job, question);
-    question->is_assumed = said == NULL && was_seen(job, column);
-    question->answer = question->is_assumed
-                           ? IMPORT_ANSWER_IMPORT
-                           : import_answer_of(doubt, assay_bytes_of(said));
+    question = add_question(job, doubt,
+                            doubt == IMPORT_DOUBT_STATUS ? detail : column);
+    question->detail = detail;
+    question->key = fmt_table_say(&job->table, "%s%s%s", doubts[doubt].name,
+                                  detail[0] != '\0' ? " " : "", detail);
+    question->answer = answer_to(job, doubt, question->key);
+    if (said_about(job, question->key) == NULL && was_seen(job, column)) {
+        question->answer = IMPORT_ANSWER_IMPORT;
+        question->standing = IMPORT_STANDING_OLD_MAP;
+    }
     return question;
+}
+
+enum import_answer import_question_ask(struct import_job *job,
+                                       struct import_question *question,
+                                       struct import_entry *entry)
+{
+    struct import_asked *asked = entry->questions;
+
+    for (; asked != NULL; asked = asked->next_of_entry) {
+        if (asked->question == question) {
+            return question->answer;
+        }
+    }
+    asked = fmt_table_alloc(&job->table, 1, sizeof(*asked));
+    if (asked != NULL) {
+        *asked = (struct import_asked){.question = question,
+                                       .entry = entry,
+                                       .answer = question->answer,
+                                       .standing = question->standing};
+        import_asked_follow(asked);
+    }
+    return question->answer;
 }
 
 struct import_group import_group_for(struct import_job *job)
 {
     return (struct import_group){
-        (struct import_entry **)fmt_table_alloc(
-            &job->table, job->table.row_count, sizeof(struct import_entry *)),
-        0};
+        .entries = (struct import_entry **)fmt_table_alloc(
+            &job->table, job->table.row_count, sizeof(struct import_entry *))};
 }
 
-const char *import_group_code(struct import_job *job,
-                              const struct import_group *group)
+uint32_t import_entry_code(const struct import_entry *entry)
 {
-    uint32_t code = 0;
+    uint8_t hash[ASSAY_HASH_SIZE];
 
-    for (size_t i = 0; i < group->count; i++) {
-        uint8_t hash[ASSAY_HASH_SIZE];
+    import_identity_of_entry(entry, hash);
+    return (uint32_t)hash[0] << 24 | (uint32_t)hash[1] << 16 |
+           (uint32_t)hash[2] << 8 | hash[3];
+}
 
-        import_identity_of_entry(group->entries[i], hash);
-        code += (uint32_t)hash[0] << 24 | (uint32_t)hash[1] << 16 |
-                (uint32_t)hash[2] << 8 | hash[3];
+struct import_question *import_group_ask(struct import_job *job,
+                                         enum import_doubt doubt,
+                                         const struct import_group *group)
+{
+    struct import_asked *rows = import_group_find_answers(job, doubt, group);
+
+    for (size_t i = 0; rows != NULL && i < group->count; i++) {
+        import_asked_follow(&rows[i]);
     }
-    return fmt_table_say(&job->table, "%08x", (unsigned)code);
+    return rows != NULL ? rows[0].question : NULL;
 }
 
-enum import_answer import_question_ask(struct import_job *job,
-                                       const struct import_question *question,
-                                       struct import_entry *entry)
+struct import_asked *import_group_find_answers(struct import_job *job,
+                                               enum import_doubt doubt,
+                                               const struct import_group *group)
 {
-    entry->questions |= UINT64_C(1) << (question - job->questions);
-    if (question->answer == IMPORT_ANSWER_SKIP) {
+    if (group->count == 0) {
+        return NULL;
+    }
+    struct import_asked *rows =
+        fmt_table_alloc(&job->table, group->count, sizeof(*rows));
+    if (rows == NULL) {
+        return NULL;
+    }
+    struct import_question *question = add_question(job, doubt, group->column);
+    for (size_t i = 0; i < group->count; i++) {
+        rows[i].question = question;
+        rows[i].entry = group->entries[i];
+        rows[i].code = group->codes != NULL ? group->codes[i]
+                                            : import_entry_code(rows[i].entry);
+    }
+    answer_known_rows(job, group, rows);
+    answer_other_rows(job, group, rows);
+    return rows;
+}
+
+void import_asked_follow(struct import_asked *asked)
+{
+    struct import_entry *entry = asked->entry;
+
+    asked->next_of_entry = entry->questions;
+    entry->questions = asked;
+    if (asked->answer == IMPORT_ANSWER_SKIP) {
         entry->status = IMPORT_ROW_STATUS_SKIPPED;
         entry->remark = NULL;
     }
-    return question->answer;
 }
 
-void import_questions_hold(struct import_job *job, struct import_entry *entry)
+enum import_answer import_answer_for(const struct import_entry *entry,
+                                     enum import_doubt doubt)
+{
+    const struct import_asked *asked = entry->questions;
+
+    while (asked != NULL && asked->question->doubt != doubt) {
+        asked = asked->next_of_entry;
+    }
+    return asked != NULL ? asked->answer : IMPORT_ANSWER_OPEN;
+}
+
+const char *import_asked_key(struct import_job *job,
+                             const struct import_asked *asked)
+{
+    return key_of(job, asked->question->doubt, asked->code);
+}
+
+void import_questions_hold(struct import_entry *entry)
 {
     const bool is_written = import_entry_is_written(entry);
     const enum import_row_status status = entry->status;
 
-    for (size_t i = 0; i < job->question_count; i++) {
-        struct import_question *question = &job->questions[i];
-
-        if ((entry->questions & UINT64_C(1) << i) == 0 ||
-            !(is_written || decides_unwritten(question, status))) {
+    for (struct import_asked *asked = entry->questions; asked != NULL;
+         asked = asked->next_of_entry) {
+        if (!is_written && !decides_unwritten(asked, status)) {
             continue;
         }
-        if (question->count < IMPORT_EXAMPLES_MAX) {
-            question->examples[question->count] = entry;
-        }
-        question->count++;
-        if (question->answer == IMPORT_ANSWER_OPEN) {
+        count_row(asked);
+        if (asked->answer == IMPORT_ANSWER_OPEN) {
             entry->status = IMPORT_ROW_STATUS_WAITING;
         }
     }

@@ -2,16 +2,30 @@
 /*
  * questions.h - what an import asks a person, and the answers in its map
  * (docs/fact-checkers/importing.md, "Questions").
+ *
+ * A question is about a column or a status, and has one answer; or about a
+ * group of rows, and has an answer for each. A row's code is a hash of what it
+ * would sign, and a group's code is the sum of its rows' codes. A row takes the
+ * first answer that the map has for:
+ *
+ *   1. the row's own code;
+ *   2. the code of all rows that raise the doubt;
+ *   3. an earlier group, if the line "rows KEY = CODE ..." lists the row;
+ *   4. the code under which version 9f9045c asked about the row;
+ *   5. the code of the rows that are left, which is the open question's key;
+ *   6. "always" or no code at all, if the doubt takes a standing answer.
  */
 #ifndef ASSAY_WORKFLOW_IMPORT_QUESTIONS_H
 #define ASSAY_WORKFLOW_IMPORT_QUESTIONS_H
 
 #include "formats/tables/table.h"
 
-/* Leaves room for twenty statuses. An entry has a bit for each question. */
-#define IMPORT_QUESTIONS_MAX (IMPORT_DOUBT_COUNT + 21)
-/* Rows that a question shows. */
+/* Leaves room for twenty statuses. */
+#define IMPORT_QUESTIONS_MAX (IMPORT_DOUBT_COUNT + 20)
+/* Rows that stand for a whole column in a question. */
 #define IMPORT_EXAMPLES_MAX 3
+/* In place of a code: the answer also holds for later rows. */
+#define IMPORT_ALWAYS "always"
 
 enum import_doubt {
     IMPORT_DOUBT_COLUMNS,   /* They were guessed by their cells. */
@@ -44,21 +58,44 @@ enum import_answer {
 struct import_job;
 struct import_entry;
 
+/* Why a row has an answer that nobody gave for it. */
+enum import_standing {
+    IMPORT_STANDING_NONE,
+    IMPORT_STANDING_ALWAYS,
+    IMPORT_STANDING_CODELESS, /* It means always, but doesn't say so. */
+    IMPORT_STANDING_OLD_MAP   /* The map is older than the question. */
+};
+
+/* One question about one row. */
+struct import_asked {
+    struct import_question *question;
+    struct import_entry *entry;
+    uint32_t code;
+    enum import_answer answer;
+    enum import_standing standing;
+    struct import_asked *next_of_entry;
+    struct import_asked *next; /* Of the question's rows. */
+};
+
 struct import_question {
     enum import_doubt doubt;
     const char *detail;
     const char *key;     /* As in the map: "answer KEY = skip". */
     const char *subject; /* The column or the value in doubt; may be empty. */
-    enum import_answer answer;
-    bool is_assumed; /* The answer follows from a map of an earlier version. */
-    /* Once the plan is made, the rows that depend on the answer: */
-    size_t count;
-    const struct import_entry *examples[IMPORT_EXAMPLES_MAX];
+    /* Of a group: the codes of the rows that the key stands for. Else NULL. */
+    const char *codes;
+    enum import_standing standing; /* Unless it is about a group. */
+    /* Once the plan is made, the rows that depend on an answer: */
+    struct import_asked *rows;
+    struct import_asked *last_row;
+    enum import_answer answer; /* If theirs differ, the first of the enum. */
+    size_t count;              /* Of the rows with that answer. */
 };
 
 const char *import_doubt_name(enum import_doubt doubt);
 const char *import_answer_name(enum import_answer answer);
 bool import_doubt_takes(enum import_doubt doubt, enum import_answer answer);
+bool import_doubt_takes_always(enum import_doubt doubt);
 
 /* By a question's key; IMPORT_DOUBT_COUNT if there is no such doubt. */
 enum import_doubt import_doubt_of(struct assay_bytes key);
@@ -67,36 +104,59 @@ enum import_doubt import_doubt_of(struct assay_bytes key);
 enum import_answer import_answer_of(enum import_doubt doubt,
                                     struct assay_bytes word);
 
-/* Finds or makes the question, with its answer. detail, which may be NULL,
- * tells questions of one doubt apart. column is the one in doubt, or NULL. */
+/* Finds or makes a question about a column or a status. detail, which may be
+ * NULL, tells questions of one doubt apart. column is in doubt, or NULL. */
 struct import_question *import_question_get(struct import_job *job,
                                             enum import_doubt doubt,
                                             const char *detail,
                                             const char *column);
 
+/* Makes a row depend on such a question, and returns the answer. Skips the row
+ * if that is the answer; other answers are for the caller to follow. */
+enum import_answer import_question_ask(struct import_job *job,
+                                       struct import_question *question,
+                                       struct import_entry *entry);
+
 /* The rows that one question is about. */
 struct import_group {
     struct import_entry **entries;
     size_t count;
+    /* Optional: */
+    const char *column;     /* A map from before questions vouches for it. */
+    uint32_t *codes;        /* In place of those of import_entry_code. */
+    uint32_t *former_codes; /* For rule 4; 0 if a row has none. */
 };
 
 /* An empty one with room for all rows, unless the table has failed. */
 struct import_group import_group_for(struct import_job *job);
 
-/* A detail that stands for exactly these rows, in any order. */
-const char *import_group_code(struct import_job *job,
-                              const struct import_group *group);
+uint32_t import_entry_code(const struct import_entry *entry);
 
-/* Makes a row depend on a question, and returns the answer. Skips the row if
- * that is the answer; other answers are for the caller to follow. */
-enum import_answer import_question_ask(struct import_job *job,
-                                       const struct import_question *question,
-                                       struct import_entry *entry);
+/* Asks about each row, and skips those with that answer. Other answers are for
+ * the caller to follow. At most once for a doubt; NULL if there are no rows. */
+struct import_question *import_group_ask(struct import_job *job,
+                                         enum import_doubt doubt,
+                                         const struct import_group *group);
+
+/* The two halves of import_group_ask. The first gives an item for each row, or
+ * NULL if there are none or memory ran out. */
+struct import_asked *
+import_group_find_answers(struct import_job *job, enum import_doubt doubt,
+                          const struct import_group *group);
+void import_asked_follow(struct import_asked *asked);
+
+/* IMPORT_ANSWER_OPEN also if the row wasn't asked about. */
+enum import_answer import_answer_for(const struct import_entry *entry,
+                                     enum import_doubt doubt);
+
+/* The key that answers for this row of a group alone. The table keeps it. */
+const char *import_asked_key(struct import_job *job,
+                             const struct import_asked *asked);
 
 /* Counts a row that would be written or that an answer skips, and makes it wait
  * if an answer is open.
  */
-void import_questions_hold(struct import_job *job, struct import_entry *entry);
+void import_questions_hold(struct import_entry *entry);
 
 /* Whether rows wait for its answer. */
 bool import_question_is_open(const struct import_question *question);

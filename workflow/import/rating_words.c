@@ -22,7 +22,8 @@ static int compare(const void *first, const void *second)
 
 static const char *meaning_of(const struct import_entry *entry)
 {
-    if (entry->status == IMPORT_ROW_STATUS_SKIPPED && entry->questions == 0) {
+    if (entry->status == IMPORT_ROW_STATUS_SKIPPED &&
+        entry->questions == NULL) {
         return "skip";
     }
     return entry->check.rating != 0 ? assay_rating_name(entry->check.rating)

@@ -114,12 +114,12 @@ void import_rewrites_doubt_wordings(struct import_job *job,
     if (job->is_forced || (group.count <= 1 && suspect_count == 0)) {
         return;
     }
-    const struct import_question *question = import_question_get(
-        job, IMPORT_DOUBT_WORDING, import_group_code(job, &group), NULL);
+    (void)import_group_ask(job, IMPORT_DOUBT_WORDING, &group);
     for (size_t i = 0; i < group.count; i++) {
         struct import_entry *entry = group.entries[i];
 
-        if (import_question_ask(job, question, entry) == IMPORT_ANSWER_ADD) {
+        if (import_answer_for(entry, IMPORT_DOUBT_WORDING) ==
+            IMPORT_ANSWER_ADD) {
             entry->known = NULL;
             entry->earlier = NULL;
         }
@@ -142,11 +142,7 @@ void import_rewrites_doubt_pairs(struct import_job *job,
     if (job->is_forced || group.count < 2) {
         return;
     }
-    const struct import_question *question = import_question_get(
-        job, IMPORT_DOUBT_SHUFFLED, import_group_code(job, &group), NULL);
-    for (size_t i = 0; i < group.count; i++) {
-        (void)import_question_ask(job, question, group.entries[i]);
-    }
+    (void)import_group_ask(job, IMPORT_DOUBT_SHUFFLED, &group);
 }
 
 void import_rewrites_doubt_number(struct import_job *job)
@@ -169,11 +165,7 @@ void import_rewrites_doubt_number(struct import_job *job)
                            group.count <= REWRITES_MAX)) {
         return;
     }
-    const struct import_question *question = import_question_get(
-        job, IMPORT_DOUBT_CHANGES, import_group_code(job, &group), NULL);
-    for (size_t i = 0; i < group.count; i++) {
-        (void)import_question_ask(job, question, group.entries[i]);
-    }
+    (void)import_group_ask(job, IMPORT_DOUBT_CHANGES, &group);
 }
 
 void import_rewrites_keep_earlier(struct import_job *job,
