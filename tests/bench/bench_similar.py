@@ -22,6 +22,7 @@ import time
 import urllib.parse
 
 CLAIMS_IN_MANIFEST = 8000
+LEDGERS = "alone", "with-reviews"
 COMMON = set("a an and are as at be but by for if in into is it no not of on "
              "or s such t that the their then there these they this to was "
              "will with".split())
@@ -130,6 +131,16 @@ def measure(name, finder, questions):
     print(line, flush=True)
 
 
+def measure_with_model(assay, parts):
+    assay.run("model", "use")
+    try:
+        for path, questions in parts.items():
+            print(f"{pathlib.Path(path).name}: with the standard model")
+            measure("assay", assay, questions)
+    finally:
+        assay.run("model", "off")
+
+
 def padding(claims, total):
     """More claims, drawn from the words of the real ones."""
     chance = random.Random(1)
@@ -147,12 +158,16 @@ def main():
     parser.add_argument("qrels", nargs="+", help="TSV: query, 0, claim, 1")
     parser.add_argument("--pad", type=int, default=0, metavar="N",
                         help="fill the ledger up to N claims, to measure time")
+    parser.add_argument("--only", choices=LEDGERS, help="load the claims in this way only")
+    parser.add_argument("--model", action="store_true",
+                        help="ask again with the standard model; needs llama-server")
     args = parser.parse_args()
     claims = read_rows(args.claims)
     queries = {row[0]: row[1] for row in read_rows(args.queries)}
     parts = {path: read_questions(path, queries, claims) for path in args.qrels}
     claims += padding(claims, args.pad)
-    for with_reviews in (False, True):
+    for ledger in [args.only] if args.only else LEDGERS:
+        with_reviews = ledger == "with-reviews"
         plain = Plain(f"{row[1]} {slug_of(row[0]) if with_reviews else ''}"
                       for row in claims)
         with tempfile.TemporaryDirectory() as folder:
@@ -163,6 +178,8 @@ def main():
                       "with reviews' addresses" if with_reviews else "alone")
                 measure("plain BM25", plain, questions)
                 measure("assay", assay, questions)
+            if args.model:
+                measure_with_model(assay, parts)
 
 
 if __name__ == "__main__":
