@@ -138,6 +138,12 @@ void cli_tree_verdict(struct cli_tree *tree,
         cli_put_time(term, CLI_PLAIN, verdict->item.publication.time_s);
         cli_end(term);
     }
+    if (verdict->item.publication.is_moved) {
+        cli_put(term, CLI_DIM, "Only the address differs from ");
+        cli_tree_named(tree, ASSAY_ID_VERDICT,
+                       &verdict->item.publication.moved_from);
+        cli_end(term);
+    }
     write_basis(tree, &verdict->item);
     write_status(tree, verdict);
     cli_stale_words(term, verdict->stale_source, tree->id_chars);

@@ -191,16 +191,33 @@ static bool rewords(const struct pair *pair,
                                    &link->validity.authority->team);
 }
 
+/* The review of a mark's verdict, at the newest address of its article. */
+static struct assay_review review_in(const struct assay_proof *proof,
+                                     const struct assay_record *mark)
+{
+    const struct assay_review none = {.is_open = false};
+    struct assay_proof_item item;
+
+    if (!find_subject(proof, mark, &item)) {
+        return none;
+    }
+    struct assay_record verdict = *item.record;
+    const enum assay_err err = assay_review_follow_moves(
+        assay_proof_view(proof), assay_proof_validity(proof), &verdict);
+
+    return err == ASSAY_OK && find_item(proof, &verdict.id, &item) ? item.review
+                                                                   : none;
+}
+
 static bool reviews(const struct pair *pair, const struct assay_record *mark)
 {
+    const struct assay_review review = review_in(pair->merged, mark);
     struct assay_proof_item shown;
-    struct assay_proof_item verdict;
 
     return find_subject(pair->first, mark, &shown) &&
-           shown.record->body.data != NULL && !shown.review.is_open &&
-           find_subject(pair->merged, mark, &verdict) &&
-           verdict.review.is_open &&
-           assay_id_equal(&verdict.review.mark, &mark->id);
+           shown.record->body.data != NULL &&
+           !review_in(pair->first, mark).is_open && review.is_open &&
+           assay_id_equal(&review.mark, &mark->id);
 }
 
 static bool is_covered(const struct assay_wordings *wordings,
@@ -388,6 +405,17 @@ static bool is_buried(const struct pair *pair,
            is_same_team(verdict, &claim);
 }
 
+/* Whether the first proof only has an older address of the article. */
+static bool lacks_only_address(const struct pair *pair,
+                               const struct assay_proof_item *item)
+{
+    return assay_proof_find(pair->first, &item->record->id) == NULL &&
+           publication_of(pair->merged, item->record).is_moved &&
+           corrects(pair->first, item) &&
+           (!item->review.is_open ||
+            assay_proof_find(pair->first, &item->review.mark) != NULL);
+}
+
 static bool lacks_verdict(const struct pair *pair,
                           const struct assay_proof_item *item)
 {
@@ -396,7 +424,7 @@ static bool lacks_verdict(const struct pair *pair,
     return has_effect(pair->merged, &verdict->id) &&
            (!has_effect(pair->first, &verdict->id) ||
             adds_words(pair, verdict)) &&
-           !is_excused(pair, verdict) &&
+           !is_excused(pair, verdict) && !lacks_only_address(pair, item) &&
            (corrects(pair->first, item) || has_sibling(pair->first, item) ||
             is_buried(pair, item));
 }

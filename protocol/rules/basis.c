@@ -68,6 +68,10 @@ static enum assay_err step(struct descent *descent, struct assay_basis *basis)
                                        &descent->verdict);
     }
     if (err == ASSAY_OK) {
+        err = assay_review_follow_moves(descent->view, descent->validity,
+                                        &descent->verdict);
+    }
+    if (err == ASSAY_OK) {
         err = assay_validity_of(descent->validity, &descent->verdict, &result);
     }
     if (err != ASSAY_OK || result.authority == NULL) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "publication.h"
 
+#include "article.h"
 #include "holding.h"
 #include "retraction.h"
 #include "standing.h"
@@ -223,7 +224,7 @@ static enum assay_err date_by_originals(const struct rules *rules,
         if (err != ASSAY_OK || !earlier.was_public) {
             return assay_allow_not_found(err);
         }
-        if (step == 0) {
+        if (step == 0 && !publication->is_moved) {
             publication->is_copy = true;
             publication->blackout = retraction.id;
             publication->blackout_s = retraction.payload.time_s;
@@ -234,6 +235,37 @@ static enum assay_err date_by_originals(const struct rules *rules,
         copy = original;
     }
     return ASSAY_OK;
+}
+
+/* Goes back to the article's first address, and from there to the originals. */
+static enum assay_err date_by_versions(const struct rules *rules,
+                                       const struct assay_record *record,
+                                       struct assay_publication *publication)
+{
+    struct assay_record first = *record;
+    struct assay_publication earlier;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t step = 0; err == ASSAY_OK && step < ASSAY_ORIGINALS_MAX;
+         step++) {
+        err =
+            assay_publication_before_move(rules->view, rules->validity, &first);
+        if (err == ASSAY_OK && step == 0) {
+            publication->is_moved = true;
+            publication->moved_from = first.id;
+            publication->moved_by = publication->by;
+            publication->moved_s = publication->time_s;
+        }
+    }
+    err = assay_allow_not_found(err);
+    if (err == ASSAY_OK && publication->is_moved) {
+        err = date_alone(rules, &first, &earlier);
+        publication->time_s = earlier.time_s;
+        publication->by = earlier.by;
+        publication->origin = first.id;
+    }
+    return err == ASSAY_OK ? date_by_originals(rules, &first, publication)
+                           : err;
 }
 
 /* Of several copies, the one with the smallest id; ASSAY_E_NOT_FOUND. */
@@ -278,13 +310,41 @@ enum assay_err assay_publication_find(const struct assay_log_view *view,
     enum assay_err err = date_alone(&rules, record, &publication);
 
     if (err == ASSAY_OK && publication.was_public &&
-        assay_record_about(record, ASSAY_REL_EDITED_FROM) != NULL) {
-        err = date_by_originals(&rules, record, &publication);
+        (assay_record_about(record, ASSAY_REL_EDITED_FROM) != NULL ||
+         assay_record_about(record, ASSAY_REL_SUPERSEDES) != NULL)) {
+        err = date_by_versions(&rules, record, &publication);
     }
     if (err == ASSAY_OK) {
         *publication_out = publication;
     }
     return err;
+}
+
+enum assay_err assay_publication_before_move(const struct assay_log_view *view,
+                                             struct assay_validity *validity,
+                                             struct assay_record *verdict)
+{
+    const struct rules rules = {view, validity};
+    struct assay_publication now;
+    struct assay_publication then;
+    struct assay_record earlier;
+    enum assay_err err =
+        assay_article_moved_from(view, validity, verdict, &earlier);
+
+    if (err == ASSAY_OK) {
+        err = date_alone(&rules, verdict, &now);
+    }
+    if (err == ASSAY_OK) {
+        err = date_alone(&rules, &earlier, &then);
+    }
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (!now.was_public || !then.was_public) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    *verdict = earlier;
+    return ASSAY_OK;
 }
 
 enum assay_err assay_publication_follow(const struct assay_log_view *view,

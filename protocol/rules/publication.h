@@ -6,8 +6,9 @@
  * This is the one rule for the date of a check. It reads envelopes, so erasing
  * changes no date, and every node and proof gives the same. What was public
  * once keeps its date, whatever is retracted later. A blacked-out copy takes
- * the place of its original, and so has that one's date. Errors are the view's
- * and ASSAY_E_NOMEM.
+ * the place of its original, and so has that one's date. So does a verdict that
+ * only gives its article a new address, while both versions can be read
+ * (section 12.11). Errors are the view's and ASSAY_E_NOMEM.
  */
 #ifndef ASSAY_PROTOCOL_RULES_PUBLICATION_H
 #define ASSAY_PROTOCOL_RULES_PUBLICATION_H
@@ -28,10 +29,14 @@ struct assay_publication {
     bool has_release;
     struct assay_id release; /* The earliest publish record. */
     bool is_copy; /* A blacked-out copy of a record that was public. */
-    struct assay_id origin; /* Its first original; else the record itself. */
+    struct assay_id origin; /* The version whose date it has. */
     /* Of a copy: the retraction of its own original. */
     struct assay_id blackout;
     uint64_t blackout_s;
+    bool is_moved; /* It only gives the article a new address. If so: */
+    struct assay_id moved_from; /* The version before it. */
+    struct assay_id moved_by;   /* What by and time_s would otherwise be. */
+    uint64_t moved_s;
 };
 
 ASSAY_MUST_CHECK
@@ -40,6 +45,13 @@ assay_publication_find(const struct assay_log_view *view,
                        struct assay_validity *validity,
                        const struct assay_record *record,
                        struct assay_publication *publication_out);
+
+/* Replaces a verdict by its version at the article's previous address.
+ * ASSAY_E_NOT_FOUND unless it has moved. */
+ASSAY_MUST_CHECK
+enum assay_err assay_publication_before_move(const struct assay_log_view *view,
+                                             struct assay_validity *validity,
+                                             struct assay_record *verdict);
 
 /* Replaces a record by its newest blacked-out copy, if it has a public one. */
 ASSAY_MUST_CHECK

@@ -4,6 +4,7 @@
 #include "../kinds/team.h"
 #include "endorsement.h"
 #include "holding.h"
+#include "publication.h"
 #include "retraction.h"
 
 struct search {
@@ -98,6 +99,80 @@ static enum assay_err find_mark(struct search *search,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+/* RECORDS 12.11: "A mark on an earlier version counts for the moved verdict" */
+static enum assay_err find_earlier_marks(const struct search *of,
+                                         struct assay_review *review)
+{
+    struct assay_record version = *of->verdict;
+    struct search search = {.view = of->view,
+                            .validity = of->validity,
+                            .verdict = &version,
+                            .team = of->team};
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t step = 0; err == ASSAY_OK && step < ASSAY_ORIGINALS_MAX;
+         step++) {
+        err = assay_publication_before_move(of->view, of->validity, &version);
+        if (err == ASSAY_OK) {
+            err = find_mark(&search, review);
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
+/* Finds the next verdict that supersedes this one; NULL: on any claim. */
+static enum assay_err find_superseder(struct search *search,
+                                      const struct assay_id *claim)
+{
+    bool is_found = false;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK && !is_found) {
+        size_t count = 0;
+        bool defers = false;
+
+        err = find_next(search, ASSAY_KIND_VERDICT, ASSAY_REL_SUPERSEDES);
+        if (err == ASSAY_OK &&
+            (claim == NULL || assay_record_is_on(&search->found, claim))) {
+            err =
+                assay_endorsement_count(search->view, search->validity,
+                                        &search->found.id, search->by, &count);
+            if (err == ASSAY_OK) {
+                err = assay_holding_defers(search->view, search->validity,
+                                           &search->found, &defers);
+            }
+            is_found = count >= search->by->signoffs && !defers;
+        }
+    }
+    return err;
+}
+
+/* The version at the next address; of several, that with the smallest id.
+ * ASSAY_E_NOT_FOUND also if anything but moves supersedes the verdict. */
+static enum assay_err find_move(struct search *search,
+                                struct assay_id *next_out)
+{
+    bool is_found = false;
+    enum assay_err err;
+
+    search->cursor = 0;
+    while ((err = find_superseder(search, NULL)) == ASSAY_OK) {
+        const struct assay_id id = search->found.id;
+
+        err = assay_publication_before_move(search->view, search->validity,
+                                            &search->found);
+        if (err != ASSAY_OK) {
+            return err;
+        }
+        if (assay_id_equal(&search->found.id, &search->verdict->id) &&
+            (!is_found || assay_id_compare(&id, next_out) < 0)) {
+            *next_out = id;
+            is_found = true;
+        }
+    }
+    return is_found ? assay_allow_not_found(err) : err;
+}
+
 enum assay_err assay_review_find(const struct assay_log_view *view,
                                  struct assay_validity *validity,
                                  const struct assay_record *record,
@@ -116,6 +191,10 @@ enum assay_err assay_review_find(const struct assay_log_view *view,
                                 .team = &of->team};
 
         err = find_mark(&search, &review);
+        if (err == ASSAY_OK &&
+            assay_record_about(record, ASSAY_REL_SUPERSEDES) != NULL) {
+            err = find_earlier_marks(&search, &review);
+        }
     }
     /* RECORDS 9.5: "A verdict MUST be shown as under review while a mark
      * counts, unless the verdict is retracted or superseded." */
@@ -141,27 +220,36 @@ enum assay_err assay_review_is_superseded(const struct assay_log_view *view,
                             .validity = validity,
                             .verdict = verdict,
                             .team = &of->team};
-    bool is_superseded = false;
-    enum assay_err err = ASSAY_OK;
+    const enum assay_err err = find_superseder(&search, claim);
 
-    while (err == ASSAY_OK && !is_superseded) {
-        size_t count = 0;
-        bool defers = false;
-
-        err = find_next(&search, ASSAY_KIND_VERDICT, ASSAY_REL_SUPERSEDES);
-        if (err == ASSAY_OK &&
-            (claim == NULL || assay_record_is_on(&search.found, claim))) {
-            err = assay_endorsement_count(view, validity, &search.found.id,
-                                          search.by, &count);
-            err = err == ASSAY_OK ? assay_holding_defers(view, validity,
-                                                         &search.found, &defers)
-                                  : err;
-            is_superseded = count >= search.by->signoffs && !defers;
-        }
+    if (err == ASSAY_OK || err == ASSAY_E_NOT_FOUND) {
+        *is_superseded_out = err == ASSAY_OK;
     }
-    if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
+    return assay_allow_not_found(err);
+}
+
+enum assay_err assay_review_follow_moves(const struct assay_log_view *view,
+                                         struct assay_validity *validity,
+                                         struct assay_record *verdict)
+{
+    struct assay_validity_result of;
+    struct assay_id next;
+    enum assay_err err = assay_validity_of(validity, verdict, &of);
+
+    if (err != ASSAY_OK || of.authority == NULL) {
         return err;
     }
-    *is_superseded_out = is_superseded;
-    return ASSAY_OK;
+    struct search search = {.view = view,
+                            .validity = validity,
+                            .verdict = verdict,
+                            .team = &of.authority->team};
+
+    for (size_t step = 0; err == ASSAY_OK && step < ASSAY_ORIGINALS_MAX;
+         step++) {
+        err = find_move(&search, &next);
+        if (err == ASSAY_OK) {
+            err = view->load(view->context, &next, verdict);
+        }
+    }
+    return assay_allow_not_found(err);
 }

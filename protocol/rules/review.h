@@ -40,6 +40,13 @@ enum assay_err assay_review_is_superseded(const struct assay_log_view *view,
                                           const struct assay_id *claim,
                                           bool *is_superseded_out);
 
+/* Replaces a verdict by its version at the article's newest address. Stops at a
+ * version that the team has also changed. Errors as above. */
+ASSAY_MUST_CHECK
+enum assay_err assay_review_follow_moves(const struct assay_log_view *view,
+                                         struct assay_validity *validity,
+                                         struct assay_record *verdict);
+
 #ifdef __cplusplus
 }
 #endif

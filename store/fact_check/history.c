@@ -71,6 +71,55 @@ static bool replaces_public(const struct store_chain *whole,
     return false;
 }
 
+typedef bool (*relation_fn)(const struct store_chain_verdict *verdict,
+                            const struct store_chain_verdict *other);
+
+static bool has_moved_from(const struct store_chain_verdict *verdict,
+                           const struct store_chain_verdict *other)
+{
+    return verdict->item.publication.is_moved &&
+           assay_id_equal(&verdict->item.publication.moved_from,
+                          &other->item.id);
+}
+
+static bool has_moved_to(const struct store_chain_verdict *earlier,
+                         const struct store_chain_verdict *later)
+{
+    return !later->item.is_retracted && has_moved_from(later, earlier);
+}
+
+static bool is_changed_by(const struct store_chain_verdict *earlier,
+                          const struct store_chain_verdict *later)
+{
+    return !later->item.is_retracted && !later->item.publication.is_moved &&
+           assay_id_equal(&later->item.validity.authority->team,
+                          &earlier->item.validity.authority->team) &&
+           follows(&later->item, earlier);
+}
+
+/* Of the public verdicts in a relation to one, that with the smallest id. */
+static const struct store_chain_verdict *
+find_version(const struct store_chain *whole,
+             const struct store_chain_verdict *verdict, relation_fn relates)
+{
+    const struct store_chain_verdict *found = NULL;
+
+    for (size_t at = 0; at <= whole->joined_count; at++) {
+        const struct store_chain *chain = store_chain_at(whole, at);
+
+        for (size_t i = 0; i < chain->verdict_count; i++) {
+            const struct store_chain_verdict *other = &chain->verdicts[i];
+
+            if (is_public(other) && relates(verdict, other) &&
+                (found == NULL ||
+                 assay_id_compare(&other->item.id, &found->item.id) < 0)) {
+                found = other;
+            }
+        }
+    }
+    return found;
+}
+
 static bool says_same(const struct assay_verdict *a,
                       const struct assay_verdict *b)
 {
@@ -131,9 +180,14 @@ static void visit_verdict(const struct store_chain *whole,
     const struct store_item *item = &verdict->item;
     struct store_event event = store_history_of(whole, verdict);
 
-    /* The date that it keeps is the earlier verdict's event. */
-    if (event.kind == STORE_EVENT_PUBLISHED &&
-        replaces_public(whole, item, NULL)) {
+    if (store_history_moved_from(whole, verdict) != NULL) {
+        event = (struct store_event){.kind = STORE_EVENT_MOVED,
+                                     .of = item,
+                                     .record = item->publication.moved_by,
+                                     .time_s = item->publication.moved_s};
+    } else if (event.kind == STORE_EVENT_PUBLISHED &&
+               replaces_public(whole, item, NULL)) {
+        /* The date that it keeps is the earlier verdict's event. */
         event = publication(STORE_EVENT_PUBLISHED, item);
     }
     visit(context, &event);
@@ -234,16 +288,56 @@ static void notice(void *context, const struct store_event *event)
 
 const char *store_event_name(enum store_event_kind kind)
 {
-    static const char *const names[] = {
-        NULL,    "entered",   "published", "reworded", "withdrawn",  "changed",
-        "error", "new-facts", "retracted", "review",   "blacked-out"};
+    static const char *const names[] = {NULL,        "entered",  "published",
+                                        "moved",     "reworded", "withdrawn",
+                                        "changed",   "error",    "new-facts",
+                                        "retracted", "review",   "blacked-out"};
 
     return names[kind];
+}
+
+const struct store_chain_verdict *
+store_history_moved_from(const struct store_chain *whole,
+                         const struct store_chain_verdict *verdict)
+{
+    return verdict->item.publication.is_moved
+               ? find_version(whole, verdict, has_moved_from)
+               : NULL;
+}
+
+const struct store_chain_verdict *
+store_history_moved_to(const struct store_chain *whole,
+                       const struct store_chain_verdict *verdict)
+{
+    return verdict->is_superseded ? find_version(whole, verdict, has_moved_to)
+                                  : NULL;
+}
+
+const struct store_chain_verdict *
+store_history_unmoved(const struct store_chain *whole,
+                      const struct store_chain_verdict *verdict)
+{
+    const struct store_chain_verdict *earlier;
+
+    while ((earlier = store_history_moved_from(whole, verdict)) != NULL) {
+        verdict = earlier;
+    }
+    return verdict;
+}
+
+bool store_history_is_changed(const struct store_chain *whole,
+                              const struct store_chain_verdict *verdict)
+{
+    return verdict->is_superseded &&
+           (store_history_moved_to(whole, verdict) == NULL ||
+            find_version(whole, verdict, is_changed_by) != NULL);
 }
 
 struct store_event store_history_of(const struct store_chain *whole,
                                     const struct store_chain_verdict *verdict)
 {
+    verdict = store_history_unmoved(whole, verdict);
+
     const struct assay_record *record = &verdict->item.row->record;
     const struct assay_change *change = &verdict->verdict.change;
     const bool replaces =

@@ -12,6 +12,7 @@ enum store_event_kind {
     STORE_EVENT_NONE,
     STORE_EVENT_ENTERED,
     STORE_EVENT_PUBLISHED,
+    STORE_EVENT_MOVED, /* The article has a new address. */
     /* The rest change what readers were told. Of the claim: */
     STORE_EVENT_REWORDED,
     STORE_EVENT_WITHDRAWN,
@@ -38,7 +39,27 @@ struct store_event {
 /* "entered", "published", "reworded" and so on; NULL for none. */
 const char *store_event_name(enum store_event_kind kind);
 
-/* The publication of a verdict: a first one, or one that replaces another. */
+/* A verdict's version at the previous address of its article; or NULL. */
+const struct store_chain_verdict *
+store_history_moved_from(const struct store_chain *whole,
+                         const struct store_chain_verdict *verdict);
+
+/* Its version at the next address, unless that is taken back; or NULL. */
+const struct store_chain_verdict *
+store_history_moved_to(const struct store_chain *whole,
+                       const struct store_chain_verdict *verdict);
+
+/* Its version at the first address, which may be the verdict itself. */
+const struct store_chain_verdict *
+store_history_unmoved(const struct store_chain *whole,
+                      const struct store_chain_verdict *verdict);
+
+/* Whether a verdict is superseded by more than a new address. */
+bool store_history_is_changed(const struct store_chain *whole,
+                              const struct store_chain_verdict *verdict);
+
+/* The publication of a verdict: a first one, or one that replaces another. For
+ * a moved verdict, it is that at the first address. */
 struct store_event store_history_of(const struct store_chain *whole,
                                     const struct store_chain_verdict *verdict);
 

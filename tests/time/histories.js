@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// Pages and both verifiers agree on a check that was reworded, taken down or
-// blacked out.
+// Pages and both verifiers agree on a check that was reworded, moved, taken
+// down or blacked out.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import fs from "node:fs";
@@ -12,7 +12,10 @@ import { encode } from "../../web/assets/verify/cbor-write.js";
 import { formatId, idOf } from "../../web/assets/verify/id.js";
 import { secondOpinion } from "../../web/assets/verify/index.js";
 import { KIND, RELATION } from "../../web/assets/verify/kinds.js";
+import { readProof } from "../../web/assets/verify/proof.js";
 import { parseRecord } from "../../web/assets/verify/record.js";
+import { Rules } from "../../web/assets/verify/rules/counting.js";
+import { movedFrom } from "../../web/assets/verify/rules/publication.js";
 import { ask } from "../../web/assets/verify/view/opinion.js";
 import { launch, newPage, screenshot } from "../browser/harness.js";
 import { checkAt } from "../browser/verify/story.js";
@@ -236,6 +239,93 @@ await check("black-outs keep the date, the feed's id and what others said", asyn
   assert.doesNotMatch(await get("corrections/"), /the dam|not available/);
   assert.equal(await opinionOn(claim, proof), "black-out");
   assert.equal(await opinionOn(claim, await proofAt(harbor, claim)), "");
+});
+
+const at = (path, more) => ({ ...FALSE, 5: `https://far.example/${path}`, ...more });
+const isCorrected = (words) => harbor.ledger.attempt("search", words, "--corrected").stdout.includes(words);
+
+await check("a moved article is no correction, and loses nothing", async () => {
+  const on = sign("claim", { 1: "The mill has closed." });
+  const versions = [sign("verdict", at("a"), { on })];
+  const [claim, basis] = [textOf("claim", on), textOf("verdict", versions[0])];
+  function signNext(body) {
+    time += DAY;
+    versions.push(sign("verdict", body, { on, supersedes: [...versions] }));
+  }
+  harbor.run("verdict", "add", claim, "--rating", "false", "--rationale", "No.", "--rests-on", basis);
+  harbor.run("challenge", basis, "--reason", "Which mill?");
+  const [proof, feed] = [await proofAt(harbor, claim), await get("feed.atom")];
+  const card = await get(`card/${claim}/`);
+  assert.match(card, /7 January 2024/);
+  signNext(at("b"));
+  signNext(at("c"));
+  let text = await shows(claim, "False");
+  await screenshot(page, "time-moved");
+  assert.match(text, /repeated by one desk[^]*7 January 2024 ·[^]*Which mill[^]*Earlier address: \S+\/a/);
+  assert.equal(text.match(/Far gave its article a new address/g).length, 2);
+  assert.doesNotMatch(text, /[Cc]hanged\b[^.]*(January|retracted|verdict)|Replaced/);
+  assert.equal(await get(`card/${claim}/`), card);
+  const updated = (atom) => atom.match(/mill has closed[^]*?<published>([^]*?)<\/updated>/)[1];
+  assert.equal(updated(await get("feed.atom")), updated(feed));
+  assert.doesNotMatch(await get("corrections/"), /The mill/);
+  assert.equal(isCorrected("mill"), false);
+  assert.doesNotMatch(harbor.ledger.attempt("list", "stale").stdout, /verdict1/);
+  const markup = () => harbor.run("export", "--claimreview", textOf("verdict", versions.at(-1)));
+  assert.match(markup(), /"datePublished": ?"2024-01-07/);
+  assert.doesNotMatch(markup(), /dateModified|correction/);
+  assert.equal(await opinionOn(claim, proof), "");
+
+  sign("challenge", { 1: "New figures." }, { on: versions.at(-1), reviews: versions.at(-1) });
+  signNext(at("d"));
+  assert.match(await shows(claim, ""), /Under review since 9 January/);
+  assert.notEqual(await opinionOn(claim, proof), "");
+  assert.equal(await opinionOn(claim, await proofAt(harbor, claim)), "");
+
+  signNext(at("d", { 1: 1, 7: map({ 1: 1, 2: "We misread." }) }));
+  signNext(at("e", { 1: 1 }));
+  text = await shows(claim, "");
+  assert.match(text, /Corrected \(our error\) 11 January 2024\s+We misread[^]*has been changed or retracted/);
+  assert.doesNotMatch(text, /Under review/);
+  assert.match(await get(`card/${claim}/`), /Corrected[^]*11 January/);
+  assert.match(markup(), /"dateModified": ?"2024-01-11[^]*We misread/);
+  assert.equal(isCorrected("mill"), true);
+  assert.equal(await opinionOn(claim, proof), "correction");
+});
+
+await check("no change passes for a move", async () => {
+  const source = (on) => sign("source", { 1: "https://port.example/", 6: 3, 7: "The desk's article." }, { on });
+  const changes = {
+    rating: () => [{ 1: 5 }],
+    label: () => [{ 2: "Wrong" }],
+    reasons: () => [{ 4: "No!" }],
+    date: () => [{ 6: "2020-01-01" }],
+    cause: () => [{ 7: map({ 1: 1, 2: "Wrong link." }) }],
+    headline: () => [{ 8: "Not so" }],
+    source: (on) => [{}, { cites: source(on) }],
+    undoing: (on, first) =>
+      [{}, { supersedes: [first, sign("verdict", at("a", { 1: 1 }), { on, supersedes: first })] }],
+    comeback: (on, first) => sign("retract", { 1: "Wrong." }, { on: first }) && [],
+  };
+  for (const [name, change] of Object.entries(changes)) {
+    const on = sign("claim", { 1: `Only the ${name} differs.` });
+    const first = sign("verdict", at("a"), { on });
+    const [body, about] = change(on, first);
+    sign("verdict", at("b", body), { on, supersedes: first, ...about });
+    const rules = new Rules(readProof(await proofAt(harbor, textOf("claim", on))));
+    assert.deepEqual([...rules.proof.records.values()].filter((each) => movedFrom(rules, each)), [], name);
+    const { verdicts } = await chainAt(harbor, textOf("claim", on));
+    assert.deepEqual([verdicts[0].moved_from, isCorrected(name)], [null, true], name);
+  }
+});
+
+await check("a move whose first version is hidden counts as a change", async () => {
+  const on = sign("claim", { 1: "The kiln is cold." });
+  const first = sign("verdict", at("a"), { on });
+  time += DAY;
+  sign("verdict", at("b"), { on, supersedes: first });
+  harbor.run("hide", textOf("verdict", first));
+  assert.doesNotMatch(await shows(textOf("claim", on), "False"), /far.example\/a|new address/);
+  await until("the list", async () => (await get("checks/")).includes("The kiln"));
 });
 
 await check("a verdict has the day of its approval, and is retracted without it", async () => {

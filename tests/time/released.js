@@ -5,7 +5,9 @@ import assert from "node:assert/strict";
 import fs from "node:fs";
 import { join } from "node:path";
 
-import { check, newLedger, scratch, until } from "../driver/index.js";
+import { launch, newPage } from "../browser/harness.js";
+import { checkAt } from "../browser/verify/story.js";
+import { check, newHost, newLedger, scratch, until } from "../driver/index.js";
 import { bePartners, itemsOf, newDesk, proofAt, publish, receiptsOf, witnessed } from "./desks.js";
 
 const harbor = await newDesk("Harbor");
@@ -37,6 +39,35 @@ await check("they accept the proof of a hidden verdict", async () => {
   fs.writeFileSync(join(scratch, "new.proof"), withheld);
   assert.equal(old.json("verify", "new.proof").claims[0].standing.name, "none");
   assert.deepEqual((await verify(withheld)).problems, []);
+});
+
+await check("a released room's page with a moved article passes today's verifier", async () => {
+  if (!process.env.RELEASED_DIR.endsWith("9f9045c")) return; // Older pages have other lines.
+  const desk = newLedger("moving", { program: join(process.env.RELEASED_DIR, "assay") });
+  const team = desk.newTeam("Hill");
+  const claim = desk.run("claim", "add", "--text", "The mill has closed.");
+  for (const url of ["https://hill.example/a", "https://hill.example/b"]) {
+    desk.run("verdict", "add", claim, "--rating", "false", "--rationale", "No.", "--review-url", url);
+  }
+  desk.run("site", "then");
+  desk.run("export", "--all", "-o", "hill.assay");
+  const today = await newHost("today");
+  today.ledger.run("trust", "add", team);
+  today.ledger.run("import", "hill.assay");
+  fs.writeFileSync(join(scratch, "new.proof"), await proofAt(today, claim));
+  assert.equal(old.json("verify", "new.proof").claims[0].standing.name, "single");
+
+  const url = `${today.url}claim/${claim}/`;
+  const verdicts = /<div class=.verdicts.>[^]*<\/article>/;
+  const [then] = fs.readFileSync(join(scratch, `then/claim/${claim}/index.html`), "utf8").match(verdicts);
+  const body = (await (await fetch(url)).text()).replace(verdicts, then);
+  assert.match(body, /<b>Changed/);
+  const browser = await launch();
+  const page = await newPage(browser);
+  await page.route(url, (route) => route.fulfill({ contentType: "text/html", body }));
+  assert.equal(await checkAt(page, url), "passed");
+  await browser.close();
+  await today.node.stop();
 });
 
 await check("a released node gets the records, and nothing else", async () => {

@@ -56,7 +56,8 @@ static void note_event(void *context, const struct store_event *event)
     struct update *update = context;
     struct store_row row;
 
-    if (store_view_by_id(update->view, &event->record, &row) == ASSAY_OK) {
+    if (event->kind != STORE_EVENT_MOVED &&
+        store_view_by_id(update->view, &event->record, &row) == ASSAY_OK) {
         update->last_s = later(update->last_s, row.received_s);
     }
 }
@@ -262,10 +263,15 @@ static enum assay_err add_subject(struct feed *feed, struct store_row *row)
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-static bool is_change(const struct assay_record *record)
+static bool is_change(struct store_view *view, struct store_row *row)
 {
+    const struct assay_record *record = &row->record;
+    struct store_item item;
+
     if (record->payload.kind == ASSAY_KIND_VERDICT) {
-        return assay_record_about(record, ASSAY_REL_SUPERSEDES) != NULL;
+        return assay_record_about(record, ASSAY_REL_SUPERSEDES) != NULL &&
+               (store_item_fill(view, row, false, &item) != ASSAY_OK ||
+                !item.publication.is_moved);
     }
     return record->payload.kind == ASSAY_KIND_RETRACT ||
            assay_record_about(record, ASSAY_REL_REVIEWS) != NULL;
@@ -286,7 +292,7 @@ static enum assay_err add_changed(struct feed *feed, enum assay_kind kind)
     for (size_t i = 0;
          err == ASSAY_OK && i < CHANGES_MAX && feed->count < count_max; i++) {
         err = store_list_next(feed->visit->view, &query, &cursor, &row);
-        if (err == ASSAY_OK && is_change(&row.record)) {
+        if (err == ASSAY_OK && is_change(feed->visit->view, &row)) {
             err = add_subject(feed, &row);
         }
     }

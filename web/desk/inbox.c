@@ -142,16 +142,19 @@ enum assay_err web_inbox_add(struct web_inbox *inbox,
                              struct assay_bytes version)
 {
     const struct assay_bytes name = assay_bytes_of(kinds[item->kind].name);
+    const struct assay_id *id =
+        item->known_as != NULL ? item->known_as : &item->subject;
     struct web_inbox_item keyed = *item;
     uint8_t hash[ASSAY_HASH_SIZE];
     crypto_hash_sha256_state state;
 
     crypto_hash_sha256_init(&state);
     crypto_hash_sha256_update(&state, name.data, name.len);
-    crypto_hash_sha256_update(&state, item->subject.hash, ASSAY_ID_SIZE);
+    crypto_hash_sha256_update(&state, id->hash, ASSAY_ID_SIZE);
     crypto_hash_sha256_update(&state, version.data, version.len);
     crypto_hash_sha256_final(&state, hash);
     sodium_bin2hex(keyed.key, sizeof(keyed.key), hash, sizeof(keyed.key) / 2);
+    keyed.known_as = NULL;
     return SYSTEM_ARRAY_PUSH(inbox->items, inbox->count, &keyed);
 }
 

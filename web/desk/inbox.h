@@ -51,6 +51,8 @@ struct web_inbox_item {
     char key[WEB_INBOX_KEY_SIZE]; /* The same for as long as the item waits. */
     uint64_t order;               /* Higher is newer. */
     struct assay_id subject; /* A record; for a request, the key or team. */
+    /* For web_inbox_add: what the key is made of, if not of the subject. */
+    const struct assay_id *known_as;
     struct assay_id claim;
     char report[STORE_REPORT_NAME_SIZE];
     bool is_import;

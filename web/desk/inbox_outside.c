@@ -38,6 +38,7 @@ static enum assay_err add_contradiction(void *inbox,
     const struct web_inbox_item item = {.kind = WEB_INBOX_CONTRADICTION,
                                         .order = news->arrived_lsn,
                                         .subject = news->verdict,
+                                        .known_as = &news->unmoved,
                                         .claim = news->claim};
 
     return news->contradicts ? web_inbox_add(inbox, &item, ASSAY_BYTES_NONE)

@@ -4,6 +4,7 @@
 #include "entries.h"
 #include "protocol/rules/holding.h"
 #include "search/query/unsettled.h"
+#include "store/fact_check/history.h"
 #include "store/refs.h"
 #include "system/array.h"
 
@@ -125,11 +126,12 @@ static void find_ours(const struct web_desk_call *call,
     }
 }
 
-static void add_reading(struct news *news, const struct store_row *row,
+static void add_reading(struct news *news, const struct store_row *unmoved,
                         const struct reading *reading)
 {
     const struct store_chain_verdict *ours = reading->ours;
-    struct web_news item = {.verdict = row->record.id,
+    struct web_news item = {.verdict = reading->theirs->item.id,
+                            .unmoved = unmoved->record.id,
                             .claim = reading->claim->item.id,
                             .has_own = ours != NULL};
 
@@ -138,7 +140,7 @@ static void add_reading(struct news *news, const struct store_row *row,
         item.contradicts =
             differ(ours->item.rating, reading->theirs->item.rating);
     }
-    find_arrival(news->call->view, row, &item);
+    find_arrival(news->call->view, unmoved, &item);
     if (news->err == ASSAY_OK) {
         news->err = news->visit(news->context, &item);
     }
@@ -157,7 +159,9 @@ static void add_theirs(struct news *news, const struct assay_id *id,
         if (counts(reading.theirs) && row->record.body.data != NULL &&
             on != NULL && assay_id_equal(on, id) &&
             !web_desk_is_ours(news->call, &row->record)) {
-            add_reading(news, row, &reading);
+            add_reading(news,
+                        store_history_unmoved(claim, reading.theirs)->item.row,
+                        &reading);
         }
     }
 }

@@ -11,7 +11,8 @@ struct web_news {
     uint64_t arrived_lsn; /* Of the verdict, or of what published it. */
     uint64_t arrived_s;
     struct assay_id verdict;
-    struct assay_id claim; /* The desk's. */
+    struct assay_id unmoved; /* That verdict at its article's first address. */
+    struct assay_id claim;   /* The desk's. */
     bool contradicts;
     bool has_own;
     struct assay_id own; /* The desk's verdict. */

@@ -317,6 +317,10 @@ static void put_verdict(struct fmt_stream *out, const char *key,
     web_record_stream_brief(out, "record", &verdict->item);
     put_finding(out, verdict);
     web_record_stream_verdict(out, &verdict->item);
+    fmt_stream_id(out, "moved_from", ASSAY_ID_VERDICT,
+                  verdict->item.publication.is_moved
+                      ? verdict->item.publication.moved_from.hash
+                      : NULL);
     fmt_stream_word(out, "joint_part", assay_part_name(verdict->part));
     put_doubt(out, "stale_source", verdict->stale_source);
     fmt_stream_ids(out, "cites", ASSAY_ID_SOURCE, id_at, verdict->cites,

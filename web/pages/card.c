@@ -34,7 +34,8 @@ static void write_verdict(struct web_page *page,
     } else {
         WEB_HTML(html, "{}", web_event_day(&event));
     }
-    if (item->dating == ASSAY_DATING_LATE) {
+    if (item->dating == ASSAY_DATING_LATE ||
+        event.of->dating == ASSAY_DATING_LATE) {
         WEB_HTML(html, " · <b>{card.late}</b>");
     }
     WEB_HTML(html, "</small></li>\n");

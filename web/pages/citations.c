@@ -3,6 +3,7 @@
 
 #include "parts.h"
 #include "places.h"
+#include "protocol/rules/article.h"
 
 static void write_citation(struct web_page *page,
                            const struct store_chain_source *source)
@@ -53,6 +54,51 @@ static bool next_of_any_stance(struct web_source_walk *walk)
     return false;
 }
 
+static bool is_article_copy(const struct store_chain_source *source)
+{
+    return assay_article_is_copy(&source->source) &&
+           web_item_speaks(&source->item);
+}
+
+static bool is_later_of_team(const struct store_item *item,
+                             const struct store_item *than)
+{
+    const struct assay_payload *a = &item->row->record.payload;
+    const struct assay_payload *b = &than->row->record.payload;
+
+    return assay_id_equal(&item->validity.authority->team,
+                          &than->validity.authority->team) &&
+           (a->time_s > b->time_s ||
+            (a->time_s == b->time_s && a->seq > b->seq));
+}
+
+static const struct store_chain *check_of(const struct web_source_walk *walk)
+{
+    return store_chain_current(walk->whole,
+                               store_chain_at(walk->whole, walk->chain_index));
+}
+
+/* Each version of a check has its copy of the desk's article. Readers get the
+ * newest, and any that somebody has replied to. */
+static bool is_outdated_copy(const struct web_source_walk *walk)
+{
+    const struct store_chain_source *source = walk->source;
+    struct web_source_walk other = {.whole = walk->whole};
+
+    if (!is_article_copy(source) || source->challenges.count > 0 ||
+        source->traces != NULL) {
+        return false;
+    }
+    while (next_of_any_stance(&other)) {
+        if (is_article_copy(other.source) &&
+            is_later_of_team(&other.source->item, &source->item) &&
+            check_of(&other) == check_of(walk)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool web_source_next(struct web_source_walk *walk)
 {
     static const enum assay_stance stances[] = {
@@ -64,7 +110,7 @@ bool web_source_next(struct web_source_walk *walk)
                    (walk->citing == NULL ||
                     assay_record_names(walk->citing, ASSAY_REL_CITES,
                                        &walk->source->item.id)) &&
-                   !came_before(walk)) {
+                   !came_before(walk) && !is_outdated_copy(walk)) {
             return true;
         }
     }

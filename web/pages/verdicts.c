@@ -145,7 +145,7 @@ static void write_reasons(struct web_page *page,
         WEB_HTML(&page->html, "<div class='notice'><b>{}</b> <small>{}</small>",
                  web_word("change", store_event_name(change.kind)),
                  web_event_day(&change));
-        web_part_prose(page, verdict->change.what);
+        web_part_prose(page, change.text);
         WEB_HTML(&page->html, "</div>\n");
     }
     /* The leading verdict's headline is at the top of the page. */
@@ -167,24 +167,70 @@ static void write_reasons(struct web_page *page,
 }
 
 /* A desk must not get rid of an objection by blacking out a word. */
-static void write_objections(struct web_page *page,
-                             const struct web_verdict_walk *walk)
+static void write_objections_to(struct web_page *page,
+                                const struct store_chain *whole,
+                                const struct store_chain_verdict *verdict)
 {
-    const struct assay_publication *own = &walk->verdict->item.publication;
+    const struct assay_publication *own = &verdict->item.publication;
 
-    for (size_t at = 0; own->is_copy && at <= walk->whole->joined_count; at++) {
-        const struct store_chain *chain = store_chain_at(walk->whole, at);
+    for (size_t at = 0; own->is_copy && at <= whole->joined_count; at++) {
+        const struct store_chain *chain = store_chain_at(whole, at);
 
         for (size_t i = 0; i < chain->verdict_count; i++) {
             const struct store_chain_verdict *other = &chain->verdicts[i];
 
             if (other->item.is_blacked_out &&
                 assay_id_equal(&other->item.publication.origin, &own->origin)) {
-                web_objections_write(page, walk->whole, &other->challenges);
+                web_objections_write(page, whole, &other->challenges);
             }
         }
     }
-    web_objections_write(page, walk->whole, &walk->verdict->challenges);
+    web_objections_write(page, whole, &verdict->challenges);
+}
+
+/* Nor by moving its article. */
+static void write_objections(struct web_page *page,
+                             const struct web_verdict_walk *walk)
+{
+    const struct store_chain_verdict *version = walk->verdict;
+    const struct store_chain_verdict *later;
+
+    do {
+        write_objections_to(page, walk->whole, version);
+        later = version;
+        version = store_history_moved_from(walk->whole, later);
+    } while (version != NULL &&
+             store_history_moved_to(walk->whole, version) == later);
+}
+
+/* The reasons and objections stand at the newest address. */
+static void write_moved(struct web_page *page,
+                        const struct web_verdict_walk *walk,
+                        const struct store_chain_verdict *later)
+{
+    WEB_HTML(&page->html,
+             "<p class='small'><a href='#{}'>{verdict.moved}</a></p>"
+             "<p class='small'>{}</p>",
+             web_item_address(&later->item),
+             WEB_SAY("verdict.address",
+                     web_name(walk->verdict->verdict.review_url)));
+    write_endorsements(page, walk);
+}
+
+static void write_contents(struct web_page *page,
+                           const struct web_verdict_walk *walk)
+{
+    write_state(page, walk->verdict);
+    web_origins_write_stale(page, walk->verdict);
+    if (walk->chain->is_outdated) {
+        write_notice(page, web_word("verdict.earlier", NULL), ASSAY_BYTES_NONE);
+    }
+    if (walk->verdict->item.body == STORE_BODY_HELD) {
+        write_reasons(page, walk);
+    } else {
+        WEB_HTML(&page->html, "<p><i>{text.gone}</i></p>");
+    }
+    write_objections(page, walk);
 }
 
 static void write_verdict(struct web_page *page,
@@ -193,11 +239,14 @@ static void write_verdict(struct web_page *page,
     struct web_html *html = &page->html;
     const struct store_chain_verdict *verdict = walk->verdict;
     struct web_value id = web_item_address(&verdict->item);
+    const struct store_chain_verdict *later =
+        store_history_moved_to(walk->whole, verdict);
     bool has_words = verdict->item.body == STORE_BODY_HELD;
     WEB_HTML(html, "<article id='{}' data-record='{}'", id, id);
     if (!web_verdict_counts(verdict)) {
         WEB_HTML(html, " class='past{}'",
-                 web_string(verdict->is_superseded || verdict->item.is_retracted
+                 web_string(store_history_is_changed(walk->whole, verdict) ||
+                                    verdict->item.is_retracted
                                 ? " struck"
                                 : ""));
     }
@@ -211,17 +260,11 @@ static void write_verdict(struct web_page *page,
     write_byline(page, verdict);
     web_witnesses_write(page, &verdict->item);
     web_histories_write(page, verdict);
-    write_state(page, verdict);
-    web_origins_write_stale(page, verdict);
-    if (walk->chain->is_outdated) {
-        write_notice(page, web_word("verdict.earlier", NULL), ASSAY_BYTES_NONE);
-    }
-    if (has_words) {
-        write_reasons(page, walk);
+    if (later != NULL) {
+        write_moved(page, walk, later);
     } else {
-        WEB_HTML(html, "<p><i>{text.gone}</i></p>");
+        write_contents(page, walk);
     }
-    write_objections(page, walk);
     WEB_HTML(html, "</article>\n");
 }
 

@@ -8,7 +8,9 @@ import { named } from "./payload.js";
 import { blacksOut, subjectOf } from "./rules/counting.js";
 import { joinedClaims } from "./rules/joining.js";
 import { profileOf } from "./rules/names.js";
-import { originalOf, wasPublic } from "./rules/publication.js";
+import {
+  atNewestAddress, movedFrom, originalOf, wasPublic,
+} from "./rules/publication.js";
 import { isInForce, isTakenDown, wordingsOf } from "./rules/takedowns.js";
 
 /** @import { SignedRecord } from "./record.js" */
@@ -68,7 +70,8 @@ function rewords({ first, all, claims }, link) {
 function reviews({ first, all }, mark) {
   const shown = find(first, subjectOf(mark));
   return !!shown?.body && shown.kind === KIND.verdict &&
-    !first.isUnderReview(shown) && all.reviewOf(shown) === mark;
+    !first.isUnderReview(atNewestAddress(first, shown)) &&
+    all.reviewOf(atNewestAddress(all, find(all, shown.id) ?? shown)) === mark;
 }
 
 /** @type {(wordings: Set<string>, record: SignedRecord) => boolean} */
@@ -121,6 +124,13 @@ function isBuried(pair, verdict) {
     !!claim && pair.all.isSameTeam(verdict, claim);
 }
 
+/** @type {(pair: Pair, verdict: SignedRecord) => boolean} */
+function lacksOnlyAddress({ first, all }, verdict) {
+  const mark = all.reviewOf(verdict);
+  return !find(first, verdict.id) && !!movedFrom(all, verdict) &&
+    (!mark || !!find(first, mark.id));
+}
+
 /** @type {(pair: Pair, verdict: SignedRecord) => string | false} */
 function sortOfVerdict(pair, verdict) {
   const { first, all } = pair;
@@ -132,6 +142,7 @@ function sortOfVerdict(pair, verdict) {
   const corrects =
     named(verdict, RELATION.supersedes).some((id) => isOwn(find(first, id)));
   if (!hasEffect(all, verdict.id) || isExcused(pair, verdict, corrects) ||
+    (corrects && lacksOnlyAddress(pair, verdict)) ||
     (hasEffect(first, verdict.id) && !addsWords)) {
     return false;
   }

@@ -66,6 +66,14 @@ export async function loadCheck({ desk, overview }, wording) {
       source.newerCopy = await desk.record(source.doubt.by);
     }
   }
+  // Objections go with a verdict to its article's new address.
+  const byId = new Map(verdicts.map((each) => [each.record.id, each]));
+  for (const verdict of verdicts.filter(isPublic)) {
+    for (let at = byId.get(verdict.moved_from); at;) {
+      verdict.challenges = unique([...at.challenges, ...verdict.challenges]);
+      at = byId.get(at.moved_from);
+    }
+  }
   const published = ours.filter(isPublic);
   for (const { record } of own.map(({ claim }) => claim)) {
     if (record.state.erasure) dropUnsent(record.id);

@@ -8,6 +8,7 @@ import { named } from "../payload.js";
 import { extrasOf } from "../proof.js";
 import { asHex } from "../shapes.js";
 import { Authority } from "./authority.js";
+import { atAllAddresses } from "./publication.js";
 
 /** @import { Proof } from "../proof.js" */
 /** @import { SignedRecord } from "../record.js" */
@@ -27,9 +28,14 @@ export const blacksOut = (retraction) =>
 export class Rules extends Authority {
   #naming;
 
-  /** @param {Proof} proof */
-  constructor(proof) {
+  /**
+   * @param {Proof} proof
+   * @param {boolean} ignoresMoves Takes an article's new address for a change,
+   *   as older rooms do.
+   */
+  constructor(proof, ignoresMoves = false) {
     super(proof);
+    this.ignoresMoves = ignoresMoves;
     this.uncounted = new Set(extrasOf(proof, "uncounted").map(asHex));
     this.withheld = new Set(extrasOf(proof, "withheld").map(asHex));
     this.#naming = indexBy(proof.records.values(), ({ kind, auth, about }) =>
@@ -211,13 +217,14 @@ export class Rules extends Authority {
 
   /**
    * Of the marks that put a verdict under review, the one with the smallest id.
-   * @param {SignedRecord} verdict
+   * @type {(verdict: SignedRecord) => SignedRecord | undefined}
    */
   reviewOf(verdict) {
     const isOver = this.isRetracted(verdict) || this.isSuperseded(verdict);
-    return (isOver ? [] : this.#editorsReplies(verdict, KIND.challenge))
-      .sort(byId)
-      .find((mark) => named(mark, RELATION.reviews).includes(verdict.id));
+    return (isOver ? [] : atAllAddresses(this, verdict))
+      .flatMap((version) => this.#editorsReplies(version, KIND.challenge)
+        .filter((mark) => named(mark, RELATION.reviews).includes(version.id)))
+      .sort(byId)[0];
   }
 
   /** @param {SignedRecord} verdict */

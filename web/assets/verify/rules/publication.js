@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// Blacked-out copies, and when a record became public (records.md, 12.8 and
-// 12.9). As protocol/rules/publication.c.
+// Blacked-out copies, moved articles, and when a record became public
+// (records.md, 12.8, 12.9 and 12.11). As protocol/rules/publication.c.
 import { byId } from "../collections.js";
 import { KIND, RELATION } from "../kinds.js";
 import { named } from "../payload.js";
+import { atEarlierAddress } from "./article.js";
 
 /** @import { SignedRecord } from "../record.js" */
 /** @import { Rules } from "./counting.js" */
@@ -92,6 +93,45 @@ export const newestCopyOf = (rules, verdict) =>
 export const isSameButForBlackouts = (rules, a, b) =>
   firstOriginalOf(rules, a) === firstOriginalOf(rules, b);
 
+/**
+ * A verdict's version at the previous address of its article.
+ * @type {(rules: Rules, verdict: SignedRecord) => SignedRecord | undefined}
+ */
+export function movedFrom(rules, verdict) {
+  const earlier = !rules.ignoresMoves && atEarlierAddress(rules, verdict);
+  return earlier && wasPublic(rules, verdict) && wasPublic(rules, earlier)
+    ? earlier
+    : undefined;
+}
+
+/** @type {(rules: Rules, at: SignedRecord) => SignedRecord | undefined} */
+export const movedTo = (rules, verdict) => rules.correctionsOf(verdict)
+  .filter((later) => movedFrom(rules, later) === verdict).sort(byId)[0];
+
+/**
+ * A verdict and its versions at earlier addresses, the newest first.
+ * @type {(rules: Rules, verdict: SignedRecord) => SignedRecord[]}
+ */
+export function atAllAddresses(rules, verdict) {
+  const all = [verdict];
+  for (const version of all) {
+    const earlier = all.length <= ORIGINALS_MAX && movedFrom(rules, version);
+    if (earlier) all.push(earlier);
+  }
+  return all;
+}
+
+/**
+ * Whether new addresses supersede a verdict, and nothing else does.
+ * @type {(rules: Rules, verdict: SignedRecord) => boolean}
+ */
+export const hasOnlyMoved = (rules, verdict) => !!movedTo(rules, verdict) &&
+  rules.correctionsOf(verdict).every((later) => movedFrom(rules, later));
+
+/** @type {(rules: Rules, verdict: SignedRecord) => SignedRecord} */
+export const atNewestAddress = (rules, verdict) => follow(verdict, (at) =>
+  (hasOnlyMoved(rules, at) ? movedTo(rules, at) : undefined));
+
 /** @type {(rules: Rules, record: SignedRecord) => boolean} */
 function mayHaveWaited(rules, record) {
   const author = rules.authorOf(record);
@@ -109,7 +149,8 @@ export function publicTimeOf(rules, record) {
   if (!wasPublic(rules, record)) {
     return record.time;
   }
-  const first = firstOriginalOf(rules, record);
+  const unmoved = follow(record, (at) => movedFrom(rules, at));
+  const first = firstOriginalOf(rules, unmoved);
   const [release] =
     mayHaveWaited(rules, first) ? rules.releasesOf(first).sort(byTime) : [];
   const approved = approvalTime(rules, first) ?? 0;

@@ -4,7 +4,9 @@
 import { KIND, RELATION, SIDES } from "../kinds.js";
 import { named } from "../payload.js";
 import { joinedClaims } from "./joining.js";
-import { isSameButForBlackouts, newestCopyOf } from "./publication.js";
+import {
+  atNewestAddress, isSameButForBlackouts, newestCopyOf,
+} from "./publication.js";
 
 /** @import { SignedRecord } from "../record.js" */
 /** @import { Rules } from "./counting.js" */
@@ -45,7 +47,7 @@ function stepFrom(rules, verdict, rating) {
   if (record?.kind !== KIND.verdict || rules.isSameTeam(record, verdict)) {
     return undefined;
   }
-  const copy = newestCopyOf(rules, record);
+  const copy = atNewestAddress(rules, newestCopyOf(rules, record));
   const isRepeat = (rules.bodyOf(copy)?.rating ?? rating) === rating;
   const holds = rules.isUpheld(copy) && rules.correctionsOf(copy).length === 0;
   return { id, record, copy, isRepeat, holds };

@@ -7,7 +7,8 @@ import { idOf } from "../id.js";
 import { KIND, RELATION } from "../kinds.js";
 import { named } from "../payload.js";
 import { readProof } from "../proof.js";
-import { Rules } from "../rules/counting.js";
+import { Rules, subjectOf } from "../rules/counting.js";
+import { movedFrom } from "../rules/publication.js";
 import { expectedOn } from "./expected/claim.js";
 import { Page } from "./expected/page.js";
 import { match } from "./match.js";
@@ -95,23 +96,34 @@ function allowForCuts(differences, isLater) {
  */
 export function comparer(proof, quotes, setting) {
   const rules = new Rules(readProof(proof));
+  const moved =
+    [...rules.proof.records.values()].filter((each) => movedFrom(rules, each));
   const quotesOf = indexBy(quotes, ({ record }) => [record]);
   const expected = remembered((/** @type {string} */ choices) => {
-    const { count, ...whose } = JSON.parse(choices);
-    const then = count > 0 ? rulesWithout(rules, count) : rules;
+    const { count, ignoresMoves, ...whose } = JSON.parse(choices);
+    const state = count > 0 ? rulesWithout(rules, count) : rules;
+    const then = ignoresMoves ? new Rules(state.proof, true) : state;
     return expectedOn(new Page(then, { ...setting, ...whose, quotesOf }));
   });
   return (main, isLater = false) => {
     const shown = readPage(main);
     const { desk, lead } = main.querySelector("header")?.dataset ?? {};
     /** @param {number} count */
-    function compare(count) {
-      const items = expected(JSON.stringify({ count, desk, lead }));
-      return allowForCuts(match(items, shown), isLater);
+    function compare(count, ignoresMoves = false) {
+      const choices = JSON.stringify({ count, ignoresMoves, desk, lead });
+      return allowForCuts(match(expected(choices), shown), isLater);
     }
     const differences = compare(0);
     if (!fails(differences)) {
       return differences;
+    }
+    // An older room shows a new address as a change, which ends a review.
+    if (moved.length > 0 && !fails(compare(0, true))) {
+      const lacksReview = moved.some((each) => {
+        const mark = rules.reviewOf(each);
+        return mark && subjectOf(mark) !== each.id;
+      });
+      return lacksReview ? [gap("older")] : compare(0, true);
     }
     if (showsErased(rules, main)) {
       return [gap("erased")];

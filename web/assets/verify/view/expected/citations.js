@@ -5,11 +5,27 @@ import { mustBeShown, publishedVerdicts } from "../../headline.js";
 import { idOf } from "../../id.js";
 import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
+import { isArticleCopy } from "../../rules/article.js";
 import { link } from "./page.js";
 import { titleOf } from "./places.js";
 
 /** @import { SignedRecord } from "../../record.js" */
 /** @import { List, Page } from "./page.js" */
+
+/**
+ * The copies of a desk's article that have a newer one, and no objection.
+ * @type {(page: Page, sources: SignedRecord[]) => SignedRecord[]}
+ */
+function outdatedCopies(page, sources) {
+  const { rules } = page;
+  const copies =
+    sources.filter((each) => isArticleCopy(rules, each) && page.speaks(each));
+  return copies.filter((copy) =>
+    !rules.repliesTo(copy.id, KIND.challenge).some((c) => page.speaks(c)) &&
+    copies.some((other) => rules.isSameTeam(other, copy) &&
+      (other.time > copy.time ||
+        (other.time === copy.time && other.seq > copy.seq))));
+}
 
 /** @type {(page: Page) => Map<SignedRecord, {isOptional: boolean}>} */
 function findSources(page) {
@@ -22,7 +38,9 @@ function findSources(page) {
     ...claims.flatMap(({ id }) => rules.repliesTo(id, KIND.source)),
     ...citedBy(verdicts.filter((each) => mustBeShown(rules, each))),
   ]);
-  return new Map([...needed, ...citedBy(verdicts)]
+  const all = [...new Set([...needed, ...citedBy(verdicts)])];
+  outdatedCopies(page, all).forEach((copy) => needed.delete(copy));
+  return new Map(all
     .filter((each) => each.kind === KIND.source && rules.bodyOf(each))
     .map((source) => [source, { isOptional: !needed.has(source) }]));
 }

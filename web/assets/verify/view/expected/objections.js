@@ -5,7 +5,9 @@ import { idOf } from "../../id.js";
 import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
 import { joinedClaims } from "../../rules/joining.js";
-import { isSameButForBlackouts } from "../../rules/publication.js";
+import {
+  isSameButForBlackouts, movedFrom, movedTo,
+} from "../../rules/publication.js";
 import { successorsOf } from "../../rules/standing.js";
 import { citations } from "./citations.js";
 import { signed } from "./page.js";
@@ -40,15 +42,22 @@ function title(page, objection) {
 }
 
 /**
- * A claim in all its wordings, or a verdict with its blacked-out originals.
+ * A claim in all its wordings, or a verdict with its blacked-out originals and
+ * its versions at earlier addresses.
  * @type {(page: Page, record: SignedRecord) => SignedRecord[]}
  */
-function versionsOf({ rules, joint }, record) {
+function versionsOf(page, record) {
+  const { rules, joint } = page;
   if (record.kind === KIND.claim) {
     const joined = joinedClaims(rules, record);
     /** @param {SignedRecord} claim */
     const currentOf = (claim) => successorsOf(joined, claim).at(-1) ?? claim;
     return joint.claims.filter((each) => currentOf(each) === currentOf(record));
+  }
+  const earlier = movedFrom(rules, record);
+  if (earlier && rules.isPublished(earlier) &&
+    movedTo(rules, earlier) === record) {
+    return [record, ...versionsOf(page, earlier)];
   }
   if (named(record, RELATION.editedFrom).length === 0) {
     return [record];

@@ -10,7 +10,7 @@ import { subjectOf } from "../../rules/counting.js";
 import { memberName, wordOf } from "../../rules/names.js";
 import { surveyParts } from "../../rules/parts.js";
 import {
-  isSameButForBlackouts, publicTimeOf,
+  hasOnlyMoved, isSameButForBlackouts, movedFrom, movedTo, publicTimeOf,
 } from "../../rules/publication.js";
 import { basisOf } from "../../rules/standing.js";
 import { citations } from "./citations.js";
@@ -116,6 +116,10 @@ function change(page, verdict) {
   const ids = named(verdict, RELATION.supersedes);
   const words = say(`change.${cause ?? "changed"}`);
   const line = `${words} ${page.day(publicTimeOf(rules, verdict))}`;
+  const earlier = movedFrom(rules, verdict);
+  if (earlier && rules.isPublished(earlier)) {
+    return change(page, earlier);
+  }
   if (ids.length === 0) {
     return [];
   }
@@ -181,13 +185,35 @@ function contents(page, verdict) {
   ];
 }
 
+/** @type {Lines} */
+function belowByline(page, verdict) {
+  const { rules, say } = page;
+  const { rating, url } = rules.bodyOf(verdict) ?? {};
+  const later = movedTo(rules, verdict);
+  if (later) {
+    return [
+      link(`#${idOf(later)}`, say("verdict.moved")),
+      say("verdict.address", { name: signed(url) }),
+      endorsements(page, verdict),
+      ...page.more(),
+    ];
+  }
+  return [
+    ...state(page, verdict),
+    staleNotice(page, verdict),
+    page.joint.outdated.has(subjectOf(verdict) ?? "") && say("verdict.earlier"),
+    ...(rating ? contents(page, verdict) : [say("text.gone")]),
+    ...objections(page, verdict),
+  ];
+}
+
 /** @type {(page: Page, verdict: SignedRecord) => Part} */
 function partOf(page, verdict) {
-  const { rules, say } = page;
+  const { rules } = page;
   const rating = rules.bodyOf(verdict)?.rating;
-  const isOver = rules.isRetracted(verdict) || rules.isSuperseded(verdict);
+  const isOver = rules.isRetracted(verdict) ||
+    (rules.isSuperseded(verdict) && !hasOnlyMoved(rules, verdict));
   const isPast = !page.joint.verdicts.includes(verdict);
-  const isOutdated = page.joint.outdated.has(subjectOf(verdict) ?? "");
   return {
     id: idOf(verdict),
     look: join([isPast && "past", isOver && "struck"]),
@@ -197,11 +223,7 @@ function partOf(page, verdict) {
       byline(page, verdict),
       witnesses(page, verdict),
       histories(page, verdict),
-      ...state(page, verdict),
-      staleNotice(page, verdict),
-      isOutdated && say("verdict.earlier"),
-      ...(rating ? contents(page, verdict) : [say("text.gone")]),
-      ...objections(page, verdict),
+      ...belowByline(page, verdict),
     ],
   };
 }
