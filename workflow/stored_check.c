@@ -118,8 +118,8 @@ static enum assay_err read_claim(struct store_view *view,
         return ASSAY_E_NOT_FOUND;
     }
     take_claim(view, held);
-    held->is_withdrawn = (stage.is_dropped && !stage.is_replaced) ||
-                         held->item.is_retracted ||
+    held->is_claim_withdrawn = stage.is_dropped && !stage.is_replaced;
+    held->is_withdrawn = held->is_claim_withdrawn || held->item.is_retracted ||
                          held->item.validity.state != ASSAY_STANDS;
     err = store_gate_shows(view, STORE_ANYBODY, &row.record, &held->is_public);
     return err == ASSAY_OK && held->is_public

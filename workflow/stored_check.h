@@ -22,9 +22,10 @@ struct workflow_check {
     struct assay_id claim_id;
     struct assay_claim claim;
     bool is_withdrawn; /* It or its claim fell or was retracted. */
-    bool is_public;    /* Both are published, with all sign-offs. */
-    bool is_replaced;  /* By a verdict that has its sign-offs. */
-    bool has_newer;    /* The same, or by a draft. */
+    bool is_claim_withdrawn;
+    bool is_public;   /* Both are published, with all sign-offs. */
+    bool is_replaced; /* By a verdict that has its sign-offs. */
+    bool has_newer;   /* The same, or by a draft. */
     struct assay_bytes appearances[ASSAY_LIST_MAX];
     /* Of a check that was completed: its review, or else its last change. */
     enum store_event_kind notice;

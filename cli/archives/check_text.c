@@ -33,6 +33,33 @@ static void put_finding(struct cli_term *term, struct import_job *job,
     cli_put(term, CLI_PLAIN, "\"");
 }
 
+static void put_line(struct cli_term *term, const char *label,
+                     struct assay_bytes text)
+{
+    if (text.len > 0) {
+        cli_putf(term, CLI_WARN, "%s: ", label);
+        cli_put_text(term, CLI_PLAIN, text, CLI_LINE);
+        cli_end(term);
+    }
+}
+
+static void put_difference(struct cli_term *term, struct import_job *job,
+                           const struct import_difference *difference)
+{
+    put_line(term, "The markup names", difference->named_url);
+    put_line(term, "Moved from", difference->earlier_url);
+    put_line(term, "Note for readers", difference->note);
+    for (const struct import_loss *loss = difference->losses; loss != NULL;
+         loss = loss->next) {
+        put_line(term, fmt_table_say(&job->table, "Removed %s", loss->part),
+                 loss->text);
+    }
+    if (difference->kind == IMPORT_DIFFERENCE_WITHDRAWN) {
+        cli_put(term, CLI_WARN, "No longer on the website");
+        cli_end(term);
+    }
+}
+
 static void put_fact(struct cli_term *term, struct import_job *job,
                      const char *label, struct assay_bytes value)
 {
@@ -59,7 +86,7 @@ void cli_check_put(struct cli_term *term, struct import_job *job,
     }
     cli_dot(term);
     cli_put_text(term, CLI_DIM,
-                 assay_bytes_of(job->inputs[entry->row->file].saved != NULL
+                 assay_bytes_of(job->is_site
                                     ? table->files[entry->row->file].name
                                     : fmt_table_place(table, entry->row)),
                  CLI_LINE);
@@ -80,6 +107,9 @@ void cli_check_put(struct cli_term *term, struct import_job *job,
         cli_put(term, CLI_WARN, "Until now ");
         put_finding(term, job, entry->earlier);
         cli_end(term);
+    }
+    if (entry->difference != NULL) {
+        put_difference(term, job, entry->difference);
     }
 }
 

@@ -12,6 +12,7 @@
 #include "store/log.h"
 #include "store/view_rules.h"
 #include "summary.h"
+#include "workflow/import/articles.h"
 #include "workflow/import/cells.h"
 
 #include <stdlib.h>
@@ -244,6 +245,21 @@ static enum cli_exit perform(struct cli_import *import,
     return code;
 }
 
+/* Old articles without markup are only offered. */
+static bool needs_answer(const struct import_job *job)
+{
+    for (size_t i = 0; i < job->table.row_count; i++) {
+        const struct import_entry *entry = &job->entries[i];
+
+        if (entry->status == IMPORT_ROW_STATUS_WAITING &&
+            !(job->inputs[entry->row->file].is_backlog &&
+              import_article_is_blank(entry))) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static enum cli_exit tell(struct cli_import *import,
                           const struct cli_args *args)
 {
@@ -272,7 +288,7 @@ static enum cli_exit tell(struct cli_import *import,
     if (code != CLI_DONE || has_refused) {
         return code != CLI_DONE ? code : CLI_REFUSED;
     }
-    return counts[IMPORT_ROW_STATUS_WAITING] > 0 ? CLI_WAITING : CLI_DONE;
+    return needs_answer(import->job) ? CLI_WAITING : CLI_DONE;
 }
 
 bool cli_import_is_beyond_a_file(const struct cli_args *args)

@@ -110,6 +110,10 @@ static enum cli_exit take_back(struct cli_batch_signer *writer,
         cli_note("Records kept because later checks build on them: %zu.",
                  undo.kept_count);
     }
+    if (undo.has_withdrawals) {
+        cli_note("The checks that it withdrew stay withdrawn. They are "
+                 "proposed again once they are back on the website.");
+    }
     if (undo.later_count > 0) {
         cli_note("Later wordings and corrections that stay: %zu. An editor can "
                  "take them along with --all.",

@@ -27,12 +27,31 @@ static void check_limits(const struct cli_import *import)
     }
 }
 
+/* A withdrawal never waits as a draft. */
+static bool only_withdraws(const struct import_job *job)
+{
+    const size_t count = import_job_count(job, IMPORT_DIFFERENCE_WITHDRAWN);
+
+    return count > 0 && count == job->counts[IMPORT_ROW_STATUS_NEW] +
+                                     job->counts[IMPORT_ROW_STATUS_CHANGED];
+}
+
 static enum cli_exit plan(struct cli_import *import, struct store_view *view)
 {
     const struct cli_signer *signer = &import->signer;
     struct import_job *job = import->job;
     struct cli_watch watch;
 
+    if (job->is_site) {
+        const struct assay_authority *by = NULL;
+        const enum cli_exit code = cli_builder_signer(view, signer, &by);
+
+        if (code != CLI_DONE) {
+            return code;
+        }
+        job->signer = *by;
+        job->does_team_hold = signer->does_team_hold;
+    }
     import_job_reset(job);
     import->before_lsn = store_view_last_lsn(view);
     job->team = signer->team;
@@ -44,7 +63,7 @@ static enum cli_exit plan(struct cli_import *import, struct store_view *view)
     if (job->table.err == ASSAY_OK) {
         import->tally = import_tally_of(job);
         import->preview = import_preview_of(job);
-        import->waits = signer->does_team_hold ||
+        import->waits = (signer->does_team_hold && !only_withdraws(job)) ||
                         (signer->signoffs > 0 && job->verdict_count > 0);
         check_limits(import);
     }

@@ -5,9 +5,11 @@
 #include "../write/signer.h"
 #include "files.h"
 #include "formats/tables/detect_format.h"
+#include "formats/tables/join.h"
 #include "protocol/hash.h"
 #include "protocol/reading/ascii.h"
 #include "system/array.h"
+#include "workflow/import/signed_pages.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -120,11 +122,6 @@ static enum cli_exit add_found(struct cli_inputs *inputs, FTS *walk,
     return CLI_DONE;
 }
 
-static struct assay_bytes keep(struct fmt_table *table, struct assay_bytes text)
-{
-    return text.len > 0 ? assay_bytes_of(fmt_table_keep(table, text)) : text;
-}
-
 static void add_article(struct cli_inputs *inputs,
                         const struct website_article *article)
 {
@@ -139,19 +136,41 @@ static void add_article(struct cli_inputs *inputs,
     for (size_t i = 0; i < CAPTURE_PART_COUNT; i++) {
         struct assay_capture *part = &saved->parts[i];
 
-        part->url = keep(table, part->url);
-        part->media_type = keep(table, part->media_type);
-        part->tool = keep(table, part->tool);
-        part->title = keep(table, part->title);
-        part->author = keep(table, part->author);
-        part->published = keep(table, part->published);
+        part->url = import_job_keep(inputs->job, part->url);
+        part->media_type = import_job_keep(inputs->job, part->media_type);
+        part->tool = import_job_keep(inputs->job, part->tool);
+        part->title = import_job_keep(inputs->job, part->title);
+        part->author = import_job_keep(inputs->job, part->author);
+        part->published = import_job_keep(inputs->job, part->published);
     }
     input.saved = saved;
+    input.is_backlog = article->is_backlog;
     input.feed_date = fmt_table_keep(table, assay_bytes_of(article->feed_date));
     input.feed_language =
         fmt_table_keep(table, assay_bytes_of(article->feed_language));
     fmt_table_add_page(table, article->url, article->page, article->charset);
     note_input(inputs, input);
+}
+
+static void add_absence(void *context, const struct website_absence *found)
+{
+    struct cli_inputs *inputs = context;
+    struct import_job *job = inputs->job;
+    struct fmt_table *table = &job->table;
+    const struct import_absence absence = {
+        .url = fmt_table_keep(table, found->url),
+        .moved_to = fmt_table_keep(table, found->moved_to),
+        .is_gone = found->is_pending,
+        .is_settled = found->is_settled,
+        .file = table->file_count};
+
+    if (absence.is_gone) {
+        fmt_join_note(table, (struct fmt_table_file){.name = absence.url});
+    }
+    SYSTEM_ARRAY_ADD(&inputs->absences, absence);
+    fmt_table_fail(table, assay_buffer_err(&inputs->absences));
+    job->absences = system_array_items(&inputs->absences);
+    job->absence_count = inputs->absences.len / sizeof(absence);
 }
 
 static bool is_done(const struct import_job *job,
@@ -163,7 +182,8 @@ static bool is_done(const struct import_job *job,
     done |= 1U << IMPORT_ROW_STATUS_HERE | 1U << IMPORT_ROW_STATUS_REPEATED |
             1U << IMPORT_ROW_STATUS_KEPT_OUT;
     return (done & 1U << entry->status) != 0 ||
-           assay_ascii_is(assay_bytes_of(said), "skip");
+           (assay_ascii_is(assay_bytes_of(said), "skip") &&
+            !import_entry_is(entry, IMPORT_DIFFERENCE_WITHDRAWN));
 }
 
 /* A failure only makes the next import look at the article again. */
@@ -172,6 +192,50 @@ static void settle(const struct cli_inputs *inputs, const char *url)
     const enum assay_err err = website_settle(inputs->site, url);
 
     (void)err;
+}
+
+/* Whether the rows of a page, and those that stand for its checks, are done. */
+static bool is_page_done(const struct import_job *job,
+                         const struct import_page *page, unsigned done)
+{
+    const bool is_certain = page->absence == NULL || page->absence->is_gone;
+    bool are_done = is_certain || page->checks != NULL;
+
+    for (size_t i = 0; i < page->row_count; i++) {
+        are_done &= is_done(job, &job->entries[page->first_row + i], done);
+    }
+    for (const struct import_signed *check = page->checks; check != NULL;
+         check = check->next_on_page) {
+        are_done &= check->entry != NULL ? is_done(job, check->entry, done)
+                                         : is_certain;
+    }
+    return are_done;
+}
+
+static void settle_pages(const struct cli_inputs *inputs, unsigned done)
+{
+    struct import_job *job = inputs->job;
+
+    for (size_t i = 0; i < job->table.file_count; i++) {
+        const char *url = job->table.files[i].name;
+        const struct import_page *page =
+            import_page_at(job, assay_bytes_of(url));
+
+        if (page != NULL && page->row_count > 0 &&
+            is_page_done(job, page, done)) {
+            settle(inputs, url);
+        }
+    }
+    for (size_t i = 0; i < job->absence_count; i++) {
+        const char *url = job->absences[i].url;
+        const struct import_page *page =
+            import_page_at(job, assay_bytes_of(url));
+
+        if (page != NULL && page->absence != NULL &&
+            !page->absence->is_settled && is_page_done(job, page, done)) {
+            (void)!website_settle_absence(inputs->site, url);
+        }
+    }
 }
 
 void cli_inputs_add(struct cli_inputs *inputs, const char *name,
@@ -255,11 +319,14 @@ enum cli_exit cli_inputs_add_site(struct cli_inputs *inputs)
                ASSAY_OK) {
         add_article(inputs, &article);
     }
+    if (err == ASSAY_E_NOT_FOUND) {
+        err = website_each_absence(inputs->site, table->row_count == 0,
+                                   add_absence, inputs);
+    }
+    inputs->job->is_site = true;
     note_input(inputs, input_of(table, url));
     table->format = "website";
-    return err == ASSAY_OK || err == ASSAY_E_NOT_FOUND
-               ? CLI_DONE
-               : cli_report_err(url, err, NULL);
+    return err == ASSAY_OK ? CLI_DONE : cli_report_err(url, err, NULL);
 }
 
 void cli_inputs_settle(struct cli_inputs *inputs, unsigned done)
@@ -271,20 +338,14 @@ void cli_inputs_settle(struct cli_inputs *inputs, unsigned done)
     if (inputs->site == NULL || job->entries == NULL) {
         return;
     }
-    const bool is_file = job->inputs[0].saved == NULL;
-    for (size_t i = 0; i < table->row_count; i++) {
-        const size_t file = table->rows[i].file;
-
-        are_done &= is_done(job, &job->entries[i], done);
-        if (!is_file &&
-            (i + 1 == table->row_count || table->rows[i + 1].file != file)) {
-            if (are_done) {
-                settle(inputs, table->files[file].name);
-            }
-            are_done = true;
-        }
+    if (job->is_site) {
+        settle_pages(inputs, done);
+        return;
     }
-    if (is_file && are_done) {
+    for (size_t i = 0; i < table->row_count; i++) {
+        are_done &= is_done(job, &job->entries[i], done);
+    }
+    if (are_done) {
         settle(inputs, website_url(inputs->site));
     }
 }
@@ -293,4 +354,5 @@ void cli_inputs_clear(struct cli_inputs *inputs)
 {
     website_close(inputs->site);
     assay_buffer_clear(&inputs->list);
+    assay_buffer_clear(&inputs->absences);
 }

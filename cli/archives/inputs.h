@@ -20,6 +20,7 @@ struct cli_inputs {
     size_t ignored_count;     /* Files of other kinds in a folder. */
     struct website *site;     /* Owned; or NULL. */
     struct assay_buffer list; /* The job's inputs. */
+    struct assay_buffer absences;
 };
 
 /* Adds a file, which is known again by its identity; by its header if that is
@@ -34,7 +35,7 @@ enum cli_exit cli_inputs_add_fd(struct cli_inputs *inputs, const char *path,
 /* Adds one of several files, or the files in a folder and below it. */
 enum cli_exit cli_inputs_add_path(struct cli_inputs *inputs, const char *path);
 
-/* Adds the site's file, or its pending articles. */
+/* Adds the site's file, or its pending articles and its absences. */
 enum cli_exit cli_inputs_add_site(struct cli_inputs *inputs);
 
 /* Tells the site which articles need no more looking at: those that the ledger

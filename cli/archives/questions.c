@@ -66,6 +66,23 @@ static const struct {
     [IMPORT_DOUBT_CHANGES] =
         {"Many published checks would change at once. Is that meant?", NULL,
          "yes, change them"},
+    [IMPORT_DOUBT_ADDRESS] =
+        {"The markup of these articles names another page of the website. "
+         "Perhaps a post was cloned. Are they checks of their own?",
+         NULL, "yes, import each under the address of its article"},
+    [IMPORT_DOUBT_REMOVED] =
+        {"Articles no longer have a speaker or source that was signed from "
+         "them. Remove it from the checks? It stays in their history, unless "
+         "you then black it out: see \"assay help blackout\".",
+         NULL, "yes, remove it"},
+    [IMPORT_DOUBT_GONE] =
+        {"These checks are no longer on the website. Withdraw them? Readers "
+         "then see them marked as withdrawn.",
+         NULL, NULL},
+    [IMPORT_DOUBT_RESTORED] =
+        {"These checks were withdrawn because they had left the website, and "
+         "now they are back. Publish them again?",
+         NULL, "yes, sign them again"},
 };
 
 static const char *const if_dropped[IMPORT_DOUBT_COUNT] = {
@@ -84,7 +101,11 @@ static const char *meaning_of(const struct import_question *question,
         [IMPORT_ANSWER_SWAP] = "exchange the two dates",
         [IMPORT_ANSWER_EVIDENCE] = "no, import them as what other desks found",
         [IMPORT_ANSWER_ADD] = "no, they are further checks; the old ones stay",
-        [IMPORT_ANSWER_SKIP] = "leave these rows out"};
+        [IMPORT_ANSWER_WITHDRAW] = "yes, withdraw them",
+        [IMPORT_ANSWER_SKIP] = question->doubt == IMPORT_DOUBT_GONE ||
+                                       question->doubt == IMPORT_DOUBT_REMOVED
+                                   ? "no, keep the checks as they are"
+                                   : "leave these rows out"};
 
     return meanings[answer];
 }
@@ -426,7 +447,8 @@ void cli_questions_print(const struct cli_import *import)
     }
     cli_term_close(&term);
     if (waiting > 0) {
-        cli_note("%zu row%s. Import again with an answer, or correct the file.",
-                 waiting, waiting == 1 ? " waits" : "s wait");
+        cli_note("%zu row%s. Import again with an answer, or correct the %s.",
+                 waiting, waiting == 1 ? " waits" : "s wait",
+                 job->is_site ? "website" : "file");
     }
 }

@@ -3,18 +3,21 @@
 
 #include "../terminal/progress.h"
 #include "formats/url/archives.h"
+#include "protocol/rules/article.h"
 #include "store/desk/stage.h"
 #include "workflow/import/cells.h"
 #include "workflow/import/identity.h"
 #include "workflow/import/known_checks.h"
 #include "workflow/import/reasons.h"
+#include "workflow/import/withdrawals.h"
+#include "workflow/signed_article.h"
 
 /* Checks on one claim. A wording that more desks share is a phrase such as
  * "Viral video", and no one claim. */
 #define SHARERS_MAX 16
 
 #define UNNAMED_DESK "an unnamed desk"
-#define ARTICLE_NOTE "The desk's article."
+#define RESTORED_NOTE "The check is back on the desk's website."
 /* Its page, the server's answers, and the source that names them. */
 #define ARTICLE_RECORDS 3
 
@@ -62,6 +65,25 @@ static void mark(const struct signing *signing, const struct assay_id *key,
     cli_batch_mark(signing->writer, key, &value);
 }
 
+static const struct import_loss *losses_of(const struct import_entry *entry)
+{
+    return entry->difference != NULL ? entry->difference->losses : NULL;
+}
+
+/* A verdict from a website cites only the newest copy of its article. */
+static bool is_outdated(const struct signing *signing, struct store_view *view,
+                        const struct assay_id *source)
+{
+    for (const struct import_loss *loss = losses_of(signing->entry);
+         loss != NULL; loss = loss->next) {
+        if (loss->is_source && assay_id_equal(&loss->source, source)) {
+            return true;
+        }
+    }
+    return input_of(signing)->saved != NULL &&
+           workflow_article_in(view, source).has_copy;
+}
+
 static void inherit(struct signing *signing, struct store_view *view)
 {
     const struct workflow_check *held = &signing->job->held;
@@ -84,10 +106,11 @@ static void inherit(struct signing *signing, struct store_view *view)
         const bool is_basis = about->relation == ASSAY_REL_CITES ||
                               about->relation == ASSAY_REL_RESTS_ON;
 
-        if (is_basis &&
+        if (is_basis && !is_outdated(signing, view, &about->id) &&
             cli_batch_ok(signing->writer,
                          store_stage_find(view, &about->id, &row, &stage)) &&
-            !stage.is_dropped) {
+            (!stage.is_dropped ||
+             import_entry_is(signing->entry, IMPORT_DIFFERENCE_MOVED))) {
             name(signing, about->relation, &about->id);
         }
     }
@@ -245,7 +268,7 @@ static void add_article(struct signing *signing,
     struct cli_batch_signer *writer = signing->writer;
     struct assay_source source = {.place.has_capture = true,
                                   .stance = ASSAY_STANCE_CONTEXT,
-                                  .note = assay_bytes_of(ARTICLE_NOTE)};
+                                  .note = assay_bytes_of(ASSAY_ARTICLE_NOTE)};
 
     for (size_t part = CAPTURE_DOCUMENT; part <= CAPTURE_WARC; part++) {
         if (!saved->has[part]) {
@@ -266,15 +289,50 @@ static void add_article(struct signing *signing,
     name(signing, ASSAY_REL_CITES, &id);
 }
 
-static struct assay_id sign_verdict(const struct signing *signing)
+/* Readers take it for a move only if all but the address is the same. The texts
+ * are valid until the next write. */
+static struct assay_verdict moved_verdict(const struct signing *signing)
 {
     struct cli_batch_signer *writer = signing->writer;
     struct assay_verdict verdict = {.rating = 0};
+    struct store_row row;
 
-    fmt_check_to_body(&signing->entry->check, fmt_verdict_fields, &verdict);
+    if (writer->code == CLI_DONE &&
+        cli_batch_ok(writer, store_view_by_id(store_batch_view(writer->batch),
+                                              &signing->old, &row))) {
+        (void)cli_batch_ok(writer,
+                           assay_verdict_read(row.record.body, &verdict, NULL));
+    }
+    verdict.review_url = signing->entry->check.texts[FMT_CHECK_URL];
+    return verdict;
+}
+
+static struct assay_verdict verdict_of(const struct import_entry *entry)
+{
+    struct assay_verdict verdict = {.rating = 0};
+
+    fmt_check_to_body(&entry->check, fmt_verdict_fields, &verdict);
     if (verdict.rationale.len == 0) {
         verdict.rationale = assay_bytes_of(IMPORT_NO_RATIONALE);
     }
+    if (entry->difference != NULL && entry->difference->note.len > 0) {
+        verdict.change =
+            (struct assay_change){ASSAY_CAUSE_ERROR, entry->difference->note};
+    } else if (import_entry_is(entry, IMPORT_DIFFERENCE_RESTORED)) {
+        verdict.change = (struct assay_change){ASSAY_CAUSE_NEW_FACTS,
+                                               assay_bytes_of(RESTORED_NOTE)};
+    }
+    return verdict;
+}
+
+static struct assay_id sign_verdict(const struct signing *signing)
+{
+    struct cli_batch_signer *writer = signing->writer;
+    const struct assay_verdict verdict =
+        import_entry_is(signing->entry, IMPORT_DIFFERENCE_MOVED)
+            ? moved_verdict(signing)
+            : verdict_of(signing->entry);
+
     cli_builder_begin(&writer->builder, ASSAY_KIND_VERDICT);
     assay_verdict_write(&verdict, writer->builder.salt,
                         &writer->builder.writer);
@@ -327,6 +385,28 @@ static struct assay_id sign_report(const struct signing *signing)
     return id;
 }
 
+static void retract(struct cli_batch_signer *writer, const struct assay_id *id,
+                    const char *reason)
+{
+    cli_batch_note(writer, ASSAY_KIND_RETRACT, id, reason);
+    (void)cli_batch_sign(writer);
+}
+
+static void withdraw(struct import_job *job, struct cli_batch_signer *writer,
+                     struct import_entry *entry)
+{
+    struct store_view *view = store_batch_view(writer->batch);
+    struct assay_id ids[ASSAY_LIST_MAX + 1];
+
+    if (!import_known_read(job, view, entry->known)) {
+        return;
+    }
+    for (size_t i = import_withdrawals_list(job, view, ids) - 1; i > 0; i--) {
+        retract(writer, &ids[i], "A later verdict has replaced it.");
+    }
+    retract(writer, &ids[0], WORKFLOW_ARTICLE_GONE);
+}
+
 static void write_entry(struct import_job *job, struct cli_batch_signer *writer,
                         struct import_entry *entry)
 {
@@ -334,6 +414,10 @@ static void write_entry(struct import_job *job, struct cli_batch_signer *writer,
         .job = job, .writer = writer, .entry = entry, .claim = entry->claim};
     struct store_view *view = store_batch_view(writer->batch);
 
+    if (import_entry_is(entry, IMPORT_DIFFERENCE_WITHDRAWN)) {
+        withdraw(job, writer, entry);
+        return;
+    }
     if (entry->known != NULL && import_known_read(job, view, entry->known)) {
         inherit(&signing, view);
     }
@@ -352,9 +436,14 @@ static void write_entry(struct import_job *job, struct cli_batch_signer *writer,
     mark(&signing, &entry->keys[IMPORT_KEY_CHECK], &id);
     /* A source can't be superseded. */
     if (entry->known != NULL && !entry->known->is_verdict) {
-        cli_batch_note(writer, ASSAY_KIND_RETRACT, &signing.old,
-                       "Replaced by a newer version of this check.");
-        (void)cli_batch_sign(writer);
+        retract(writer, &signing.old,
+                "Replaced by a newer version of this check.");
+    }
+    for (const struct import_loss *loss = losses_of(entry); loss != NULL;
+         loss = loss->next) {
+        if (loss->is_source) {
+            retract(writer, &loss->source, WORKFLOW_ARTICLE_UNCITED);
+        }
     }
 }
 

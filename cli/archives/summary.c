@@ -74,8 +74,7 @@ static void put_files(struct printer *printer)
     struct cli_term *term = &printer->term;
     size_t count = 0;
 
-    for (size_t i = 0;
-         printer->job->inputs[0].saved == NULL && i < table->file_count; i++) {
+    for (size_t i = 0; !printer->job->is_site && i < table->file_count; i++) {
         if (table->files[i].row_count == 0 || ++count > COLUMNS_MAX) {
             continue;
         }
@@ -223,6 +222,27 @@ static void put_remarks(struct printer *printer)
     }
 }
 
+static void put_differences(struct printer *printer)
+{
+    static const char *const labels[] = {
+        [IMPORT_DIFFERENCE_MOVED] = "Moved to a new address",
+        [IMPORT_DIFFERENCE_CORRECTED] = "Corrected",
+        [IMPORT_DIFFERENCE_REMOVED] = "With a speaker or source removed",
+        [IMPORT_DIFFERENCE_WITHDRAWN] = "Withdrawn, which can't be taken back",
+        [IMPORT_DIFFERENCE_RESTORED] = "Back on the website"};
+
+    for (enum import_difference_kind kind = IMPORT_DIFFERENCE_MOVED;
+         kind <= IMPORT_DIFFERENCE_RESTORED; kind++) {
+        const size_t count = import_job_count(printer->job, kind);
+
+        if (count > 0) {
+            cli_putf(&printer->term, CLI_PLAIN, "%s: %zu.", labels[kind],
+                     count);
+            cli_end(&printer->term);
+        }
+    }
+}
+
 static void put_owners(struct printer *printer, size_t written)
 {
     const struct import_job *job = printer->job;
@@ -310,7 +330,10 @@ void cli_summary_print(const struct cli_import *import, bool is_dry)
         cli_end(&printer.term);
     }
     put_remarks(&printer);
-    put_owners(&printer, written);
+    put_differences(&printer);
+    put_owners(&printer,
+               written -
+                   import_job_count(import->job, IMPORT_DIFFERENCE_WITHDRAWN));
     cli_term_close(&printer.term);
     put_next_steps(import, written, is_dry);
 }

@@ -7,6 +7,7 @@
 #include "questions.h"
 #include "workflow/import/articles.h"
 #include "workflow/import/cells.h"
+#include "workflow/import/differences.h"
 #include "workflow/import/reasons.h"
 
 /* Bytes of a cell or a rationale that are enough to know it by. */
@@ -90,7 +91,8 @@ static json_t *links_of(struct fmt_doc *doc, const struct import_job *job,
     json_t *list = fmt_doc_list(doc);
     struct assay_bytes rest = assay_bytes_of(entry->row->links);
 
-    while (job->inputs[entry->row->file].saved != NULL && rest.len > 0) {
+    while (job->inputs[entry->row->file].saved != NULL &&
+           !import_entry_is(entry, IMPORT_DIFFERENCE_MOVED) && rest.len > 0) {
         const struct assay_bytes url = assay_ascii_line(&rest);
         json_t *link = fmt_doc_object(doc);
 
@@ -114,6 +116,33 @@ static json_t *finding_of(struct fmt_doc *doc,
     fmt_doc_put_text(doc, object, "word",
                      finding->word.len > 0 ? finding->word : ASSAY_BYTES_NONE);
     return object;
+}
+
+static void put_difference(struct fmt_doc *doc, json_t *check,
+                           const struct import_job *job,
+                           const struct import_entry *entry)
+{
+    static const struct import_difference none;
+    const struct import_difference *difference =
+        entry->difference != NULL ? entry->difference : &none;
+    json_t *removed = fmt_doc_list(doc);
+
+    for (const struct import_loss *loss = difference->losses; loss != NULL;
+         loss = loss->next) {
+        json_t *part = fmt_doc_object(doc);
+
+        fmt_doc_put_word(doc, part, "part", loss->part);
+        fmt_doc_put_text(doc, part, "text", loss->text);
+        fmt_doc_add(doc, removed, part);
+    }
+    fmt_doc_put_word(doc, check, "page",
+                     job->is_site ? job->table.files[entry->row->file].name
+                                  : NULL);
+    fmt_doc_put_word(doc, check, "difference", import_difference_name(entry));
+    fmt_doc_put_text(doc, check, "named_url", difference->named_url);
+    fmt_doc_put_text(doc, check, "earlier_url", difference->earlier_url);
+    fmt_doc_put_text(doc, check, "note", difference->note);
+    fmt_doc_put(doc, check, "removed", removed);
 }
 
 static json_t *check_of(struct fmt_doc *doc, struct import_job *job,
@@ -145,6 +174,7 @@ static json_t *check_of(struct fmt_doc *doc, struct import_job *job,
     fmt_doc_put(doc, check, "earlier",
                 entry->earlier != NULL ? finding_of(doc, entry->earlier)
                                        : json_null());
+    put_difference(doc, check, job, entry);
     return check;
 }
 

@@ -218,13 +218,37 @@ static void withdraw_later(struct cli_batch_signer *writer,
     store_lsn_set_clear(&later);
 }
 
+/* The version that replaced or dropped a source was signed just before the
+ * retractions. */
+static bool is_cause_upheld(struct cli_batch_signer *writer,
+                            const struct store_lsn_set *parts, size_t index)
+{
+    struct part newer;
+
+    while (++index < parts->count &&
+           read_part(writer, parts->list[index], &newer)) {
+        if (newer.row.record.payload.kind != ASSAY_KIND_RETRACT) {
+            return !newer.stage.is_dropped;
+        }
+    }
+    return false;
+}
+
+static bool withdraws_verdict(const struct part *retraction)
+{
+    struct store_row row;
+
+    return store_view_by_id(retraction->view, &retraction->on, &row) ==
+               ASSAY_OK &&
+           row.record.payload.kind == ASSAY_KIND_VERDICT;
+}
+
 void cli_undo_import(struct cli_batch_signer *writer,
                      const struct assay_id *import, struct cli_undo *undo)
 {
     struct store_lsn_set parts = {.count = 0};
     struct cli_progress progress;
     struct part part;
-    struct part newer;
 
     list_parts(writer, import, &parts);
     if (undo->takes_all || undo->erases) {
@@ -237,10 +261,9 @@ void cli_undo_import(struct cli_batch_signer *writer,
          i < parts.count && read_part(writer, parts.list[i], &part); i++) {
         if (part.row.record.payload.kind != ASSAY_KIND_RETRACT) {
             withdraw(writer, &part, undo);
-        } else if (i + 1 < parts.count &&
-                   read_part(writer, parts.list[i + 1], &newer) &&
-                   !newer.stage.is_dropped) {
-            /* The version that replaced the source was signed just before. */
+        } else if (withdraws_verdict(&part)) {
+            undo->has_withdrawals = true;
+        } else if (is_cause_upheld(writer, &parts, i)) {
             restore(writer, &part);
         }
         cli_progress_show(&progress, i, parts.count, "records");

@@ -14,6 +14,7 @@ struct cli_undo {
     bool erases;
     size_t withdrawn_count; /* Out. */
     size_t kept_count;      /* Out: records that later work builds on. */
+    bool has_withdrawals;   /* The import withdrew checks, which is final. */
 };
 
 /* Retracts the import and its records, so that the checks it replaced count

@@ -10,6 +10,14 @@
 
 #define SUBJECT "the state of the website"
 
+/* Addresses in a status. An import's plan has them all. */
+#define GONE_MAX 100
+
+struct gone_list {
+    struct fmt_doc *doc;
+    json_t *urls;
+};
+
 enum cli_exit cli_visit_open(struct cli_context *context,
                              const struct assay_id *team, const char *url,
                              struct website **site_out)
@@ -97,11 +105,20 @@ static void put_time(struct fmt_doc *doc, json_t *object, const char *key,
     }
 }
 
+static void add_gone(void *context, const struct website_absence *absence)
+{
+    const struct gone_list *gone = context;
+
+    if (json_array_size(gone->urls) < GONE_MAX) {
+        fmt_doc_add_text(gone->doc, gone->urls, absence->url);
+    }
+}
+
 enum assay_err cli_visit_put_status(struct fmt_doc *doc, json_t *object,
                                     struct website *site)
 {
     struct website_status status;
-    const enum assay_err err = website_status(site, &status);
+    enum assay_err err = website_status(site, &status);
 
     if (err != ASSAY_OK) {
         return err;
@@ -121,6 +138,9 @@ enum assay_err cli_visit_put_status(struct fmt_doc *doc, json_t *object,
     fmt_doc_put_number(doc, out, "changed", status.changed_count);
     fmt_doc_put_number(doc, out, "gone", status.gone_count);
     fmt_doc_put_bool(doc, out, "has_more", status.has_more);
+    struct gone_list gone = {doc, fmt_doc_list(doc)};
+    err = website_each_absence(site, true, add_gone, &gone);
+    fmt_doc_put(doc, out, "gone_urls", gone.urls);
     fmt_doc_put(doc, object, "website", out);
-    return ASSAY_OK;
+    return err;
 }

@@ -28,6 +28,13 @@ static enum assay_err print_json(struct website *site,
     return fmt_doc_write(&doc, out, stdout);
 }
 
+static void print_gone(void *context, const struct website_absence *absence)
+{
+    (void)context;
+    (void)printf("Gone:        %.*s\n", (int)absence->url.len,
+                 (const char *)absence->url.data);
+}
+
 static enum assay_err print_text(struct website *site,
                                  const struct website_report *report)
 {
@@ -49,7 +56,7 @@ static enum assay_err print_text(struct website *site,
                  report->read_count, report->new_count, report->changed_count,
                  status.known_count, status.unread_count, status.gone_count,
                  status.pending_count);
-    return ASSAY_OK;
+    return website_each_absence(site, true, print_gone, NULL);
 }
 
 static enum cli_exit find_desk(struct cli_context *context,

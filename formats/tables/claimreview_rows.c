@@ -245,6 +245,34 @@ static void fill_review(struct fmt_markup *markup, const json_t *review,
     }
 }
 
+/* Each is a text, or a CorrectionComment. */
+static const char *corrections_of(struct fmt_markup *markup,
+                                  const json_t *review)
+{
+    const json_t *all = json_object_get(review, "correction");
+    const bool was_unclear = markup->is_unclear;
+
+    markup->list.len = 0;
+    for (size_t i = 0; i < count_of(all); i++) {
+        const json_t *item = item_of(markup, all, i);
+        const json_t *inner = json_object_get(item, "text");
+
+        inner = inner != NULL ? inner : json_object_get(item, "description");
+        const struct assay_bytes text =
+            text_of(inner != NULL ? inner : item, FMT_FIELD_RATIONALE);
+        if (text.len > 0 && text.len < markup->budget) {
+            markup->budget -= text.len;
+            assay_buffer_add(&markup->list, text);
+            assay_buffer_add_byte(&markup->list, '\n');
+        }
+    }
+    markup->is_unclear = was_unclear;
+    return markup->list.len > 0
+               ? fmt_table_keep(markup->table,
+                                assay_buffer_bytes(&markup->list))
+               : NULL;
+}
+
 static bool take(void *context, const struct fmt_lenient_json_review *review)
 {
     struct fmt_markup *markup = context;
@@ -305,6 +333,7 @@ void fmt_markup_add(struct fmt_markup *markup,
                  row.cells);
         } else {
             fill_review(markup, review->object, row.cells);
+            row.corrections = corrections_of(markup, review->object);
         }
         if (review->is_broken) {
             row.problem = "The JSON of this review is broken. Check its "

@@ -102,6 +102,8 @@ static void copy_row(struct fmt_table *table, const struct fmt_table *part,
     row.page_title = keep(table, from->page_title);
     row.page_date = keep(table, from->page_date);
     row.page_language = keep(table, from->page_language);
+    row.page_url = keep(table, from->page_url);
+    row.corrections = keep(table, from->corrections);
     row.file = table->file_count + from->file;
     fmt_table_add(table, &row);
 }

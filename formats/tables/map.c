@@ -7,8 +7,8 @@
 
 #define KEY_SIZE 128
 
-static const char *const said_kinds[] = {"answer", "rows", "claim", "rating",
-                                         "link"};
+static const char *const said_kinds[] = {"answer", "rows", "claim",
+                                         "rating", "link", "note"};
 #define SAID_KIND_COUNT (sizeof(said_kinds) / sizeof(said_kinds[0]))
 
 static bool read_column(struct fmt_map *map, struct assay_bytes name,

@@ -51,7 +51,7 @@ bool fmt_map_read_line(struct fmt_map *map, struct assay_bytes line,
                        struct fmt_remark *remark);
 
 /* The value of the last line "KIND NAME = VALUE", where the kind is answer,
- * rows, claim, rating or link; NULL if there is none. */
+ * rows, claim, rating, link or note; NULL if there is none. */
 const char *fmt_map_said(const struct fmt_map *map, const char *kind,
                          struct assay_bytes name);
 

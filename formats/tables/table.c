@@ -134,6 +134,12 @@ void fmt_table_add(struct fmt_table *table, const struct fmt_row *row)
     table->row_count = table->row_memory.len / sizeof(*row);
 }
 
+void fmt_table_drop(struct fmt_table *table, size_t count)
+{
+    table->row_count -= count;
+    table->row_memory.len -= count * sizeof(*table->rows);
+}
+
 const char *fmt_table_cell(const struct fmt_table *table,
                            const struct fmt_row *row, enum fmt_field field)
 {

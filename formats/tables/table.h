@@ -49,6 +49,8 @@ struct fmt_row {
     /* What the page says of itself, if the row is its review; or NULL. */
     const char *page_date;
     const char *page_language;
+    const char *page_url;    /* Of a fetched page: its canonical address. */
+    const char *corrections; /* The review's notes, a line each; or NULL. */
 };
 
 /* One of several files, sheets of a workbook, or pages that were joined. */
@@ -112,6 +114,9 @@ size_t fmt_table_add_column(struct fmt_table *table, struct assay_bytes name);
 
 /* Adds a row whose cells and texts are the table's. */
 void fmt_table_add(struct fmt_table *table, const struct fmt_row *row);
+
+/* Removes the rows that were added last. */
+void fmt_table_drop(struct fmt_table *table, size_t count);
 
 /* Empty if the table or the row has no such cell. */
 const char *fmt_table_cell(const struct fmt_table *table,

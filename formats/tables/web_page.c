@@ -230,6 +230,7 @@ void fmt_page_read_fetched(struct fmt_table *table, struct assay_bytes page,
     for (size_t i = 0; i < table->row_count && table->err == ASSAY_OK; i++) {
         struct fmt_row *row = &table->rows[i];
 
+        row->page_url = shared(table, facts.url);
         if (table->row_count == 1 ||
             is_about(table, assay_bytes_of(row->cells[FMT_FIELD_URL]),
                      &facts)) {

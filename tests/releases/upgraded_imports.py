@@ -52,7 +52,7 @@ def a_language_a_date_or_other_links_are_no_change(folder, _):
     for desk.programs in TODAY, RELEASED, TODAY:
         same(visit(desk, site), (0, 0, 0))
     shutil.rmtree(desk.path / "websites")  # As after a restore.
-    import_site(desk, site, unchanged=2)
+    import_site(desk, site)
 
 
 def an_old_article_that_it_passed_over_is_offered(folder, _):
@@ -62,7 +62,7 @@ def an_old_article_that_it_passed_over_is_offered(folder, _):
     words = "import", site.url, "--own", "--allow-private", "--archive"
     desk.run(*words)
     desk.programs = TODAY
-    same(desk.json(*words, code=5)["waiting"], 1)
+    same(desk.json(*words)["waiting"], 1)
     for desk.programs in TODAY, RELEASED:
         import_site(desk, site)
 

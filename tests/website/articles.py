@@ -104,7 +104,7 @@ def old_articles_without_markup_come_in_portions(desk):
         site.post(f"/{number}", None, NOW - (30 + number) * DAY)
     site.post("/marked", at=NOW - 900 * DAY)
     same(desk.json("import", desk.url, *IMPORT)["rows"], 0)
-    report = desk.json("import", desk.url, *IMPORT, "--archive", code=5)
+    report = desk.json("import", desk.url, *IMPORT, "--archive")
     same((report["new"], report["waiting"], report["website"]["unread"]), (1, 100, 3))
     same(desk.json("import", desk.url, *IMPORT)["rows"], 0)
     desk.visit("--archive", new=0, read=6, pending=100)

@@ -50,8 +50,7 @@ static struct assay_bytes keep(struct import_job *job, struct assay_bytes text)
     char url[ASSAY_URL_MAX + 1];
 
     text = assay_text_is_url(text) ? fmt_url_without_user(text, url) : text;
-    return text.len > 0 ? assay_bytes_of(fmt_table_keep(&job->table, text))
-                        : ASSAY_BYTES_NONE;
+    return import_job_keep(job, text);
 }
 
 static void merge_list(struct import_job *job, struct fmt_check_texts *list,

@@ -154,8 +154,8 @@ void import_entries_make(struct import_job *job,
     }
     fmt_table_fail(table,
                    maker.team_words.has_failed ? ASSAY_E_NOMEM : ASSAY_OK);
-    job->entries =
-        fmt_table_alloc(table, table->row_count, sizeof(*job->entries));
+    job->entries = fmt_table_alloc(table, table->row_count + job->spare_count,
+                                   sizeof(*job->entries));
     import_formatting_ask(job, formatting);
     for (size_t i = 0; i < table->row_count && import_job_goes_on(job); i++) {
         make(&maker, &job->entries[i]);

@@ -290,6 +290,11 @@ void import_identity_of_entry(const struct import_entry *entry,
         add_text(&hasher, check->sources[i].url);
         add_text(&hasher, check->sources[i].note);
     }
+    for (const struct import_loss *loss =
+             entry->difference != NULL ? entry->difference->losses : NULL;
+         loss != NULL; loss = loss->next) {
+        add_text(&hasher, loss->text);
+    }
     add_byte(&hasher, (int)check->rating);
     add_byte(&hasher, check->is_verdict);
     assay_hasher_add(&hasher,

@@ -37,6 +37,9 @@ void import_job_reset(struct import_job *job)
     store_visibility_clear(&job->room);
     memset(job->counts, 0, sizeof(job->counts));
     memset(job->questions, 0, sizeof(job->questions));
+    fmt_table_drop(&job->table, job->withdrawal_count);
+    job->withdrawal_count = 0;
+    job->spare_count = 0;
     job->entries = NULL;
     job->question_count = 0;
     job->verdict_count = 0;
@@ -72,6 +75,38 @@ bool import_entry_is_written(const struct import_entry *entry)
 {
     return entry->status == IMPORT_ROW_STATUS_NEW ||
            entry->status == IMPORT_ROW_STATUS_CHANGED;
+}
+
+bool import_entry_is(const struct import_entry *entry,
+                     enum import_difference_kind kind)
+{
+    return entry->difference != NULL && entry->difference->kind == kind;
+}
+
+size_t import_job_count(const struct import_job *job,
+                        enum import_difference_kind kind)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; job->is_site && i < job->table.row_count; i++) {
+        count += import_entry_is_written(&job->entries[i]) &&
+                 import_entry_is(&job->entries[i], kind);
+    }
+    return count;
+}
+
+struct assay_bytes import_job_keep(struct import_job *job,
+                                   struct assay_bytes text)
+{
+    return text.len > 0 ? assay_bytes_of(fmt_table_keep(&job->table, text))
+                        : ASSAY_BYTES_NONE;
+}
+
+void import_entry_decide(struct import_entry *entry,
+                         enum import_row_status status, const char *remark)
+{
+    entry->status = status;
+    entry->remark = remark;
 }
 
 void import_entry_note(struct import_entry *entry, const char *remark)

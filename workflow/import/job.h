@@ -2,9 +2,10 @@
 /*
  * job.h - an import of fact checks under way. Its steps, in order:
  *
+ *   known_checks.h  finds the checks that the ledger has
  *   entries.h       makes a check of each row
  *   doubts.h        finds the rows that a person should look at
- *   known_checks.h  finds the checks that the ledger has
+ *   pairing.h       finds what was signed from each page of a website
  *   plan.h          decides what becomes of each row
  *
  * Whoever has the key then signs the plan.
@@ -72,6 +73,45 @@ struct import_input {
     const struct capture_saved *saved; /* Of an article; else NULL. */
     const char *feed_date;             /* What its feed says of it; or NULL. */
     const char *feed_language;
+    bool is_backlog; /* An old article without markup. */
+};
+
+/* An article that the website did not give when it was last asked. */
+struct import_absence {
+    const char *url;
+    const char *moved_to; /* Where it redirects to; or "". */
+    bool is_gone; /* That is certain, and nobody has decided on its checks. */
+    bool is_settled;
+    size_t file; /* Of one that is gone. */
+};
+
+enum import_difference_kind {
+    IMPORT_DIFFERENCE_NEW,
+    IMPORT_DIFFERENCE_MOVED,
+    IMPORT_DIFFERENCE_CORRECTED,
+    IMPORT_DIFFERENCE_REMOVED,
+    IMPORT_DIFFERENCE_WITHDRAWN,
+    IMPORT_DIFFERENCE_RESTORED
+};
+
+/* Something that was signed from a page, and is no longer in it. */
+struct import_loss {
+    struct import_loss *next;
+    const char *part; /* "speaker", "source" or "appearance" */
+    struct assay_bytes text;
+    bool is_source;
+    struct assay_id source;
+};
+
+/* How a review on a website differs from what was signed from its page. */
+struct import_difference {
+    enum import_difference_kind kind;
+    struct import_signed *pair;   /* Or NULL. */
+    bool is_pair_sure;            /* Also if the wording is another. */
+    struct assay_bytes named_url; /* Another page that the markup names. */
+    struct assay_bytes earlier_url;
+    struct assay_bytes note;
+    struct import_loss *losses;
 };
 
 struct import_entry {
@@ -88,6 +128,7 @@ struct import_entry {
     struct import_asked *questions;
     enum import_row_status status;
     const char *remark; /* Why it is refused, or what was left out of it. */
+    struct import_difference *difference; /* NULL for a row of a file. */
     /* For a changed check: */
     const struct import_known *known;
     struct assay_id claim; /* The known check's. */
@@ -115,7 +156,9 @@ struct import_slot {
     struct assay_id claim;
     size_t use_count;
     bool has_verdict;
-    unsigned removals; /* For a key of erasure_marks.h. */
+    unsigned removals;        /* For a key of erasure_marks.h. */
+    struct import_page *page; /* These two are signed_pages.c's. */
+    struct import_signed *worded;
 };
 
 struct import_job {
@@ -126,6 +169,13 @@ struct import_job {
     struct import_input *inputs; /* By the file of a row. */
     bool is_forced;
     bool is_upset; /* A website has changed many articles at once. */
+    bool is_site;  /* The rows are from articles. Then: */
+    const struct import_absence *absences;
+    size_t absence_count;
+    struct assay_authority signer;
+    bool does_team_hold;
+    size_t spare_count;      /* Entries beyond the rows, for withdrawals. */
+    size_t withdrawal_count; /* The last rows, which the plan has added. */
     struct import_entry *entries; /* One for each row. */
     size_t counts[IMPORT_ROW_STATUS_COUNT];
     struct import_question questions[IMPORT_QUESTIONS_MAX];
@@ -163,6 +213,21 @@ struct import_slot *import_job_slot(struct import_job *job,
 
 /* Whether an entry gets records. */
 bool import_entry_is_written(const struct import_entry *entry);
+
+/* False for a row of a file. */
+bool import_entry_is(const struct import_entry *entry,
+                     enum import_difference_kind kind);
+
+/* The rows of a kind that get records. */
+size_t import_job_count(const struct import_job *job,
+                        enum import_difference_kind kind);
+
+/* A copy that lives as long as the job; none for an empty text. */
+struct assay_bytes import_job_keep(struct import_job *job,
+                                   struct assay_bytes text);
+
+void import_entry_decide(struct import_entry *entry,
+                         enum import_row_status status, const char *remark);
 
 /* Keeps the first remark. */
 void import_entry_note(struct import_entry *entry, const char *remark);

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "known_checks.h"
 
+#include "../signed_article.h"
 #include "formats/url/clean.h"
 #include "identity.h"
 #include "removed_checks.h"
+#include "signed_pages.h"
 #include "store/desk/stage.h"
 #include "store/lists.h"
 #include "store/refs.h"
@@ -73,6 +75,9 @@ static void add_held(struct import_job *job, bool is_ours, bool is_reworded)
     if (is_ours) {
         known->removal = import_removed_note(job, known);
     }
+    if (job->is_site && is_ours && known->is_verdict && !held->has_newer) {
+        import_pages_add(job, known, &keys[IMPORT_KEY_WORDING]);
+    }
     const bool may_change = is_ours && known->is_live;
     for (size_t i = 0; i < (may_change && !is_reworded ? IMPORT_KEY_COUNT : 1);
          i++) {
@@ -127,6 +132,18 @@ static void find_of_team(struct import_job *job, struct store_view *view,
     }
 }
 
+/* A source that went because its article dropped it comes back with it. */
+static bool is_cited_again(struct import_job *job, struct store_view *view,
+                           const struct store_row *source)
+{
+    struct store_row row = *source;
+    struct store_item item;
+
+    return job->is_site &&
+           has_found(job, store_item_fill(view, &row, false, &item)) &&
+           workflow_article_has_dropped(&item);
+}
+
 static enum import_source_state state_of(struct import_job *job,
                                          struct store_view *view,
                                          const struct store_row *row,
@@ -142,7 +159,8 @@ static enum import_source_state state_of(struct import_job *job,
                                            : IMPORT_SOURCE_HELD;
     }
     const bool is_undone =
-        !row->is_erased && store_lsn_set_has(&job->undone, row->lsn);
+        !row->is_erased && (store_lsn_set_has(&job->undone, row->lsn) ||
+                            is_cited_again(job, view, row));
     const bool is_ours =
         stage.author != NULL && assay_id_equal(&stage.author->team, &job->team);
     return job->is_forced || is_undone || !is_ours ? IMPORT_SOURCE_NEW
@@ -268,7 +286,8 @@ static enum import_source_state source_on(struct import_job *job,
         if (has_found(job, store_import_find_mark(view, &key, &mark)) &&
             has_found(job, store_view_by_id(view, &mark.record, &row))) {
             *id_out = mark.record;
-            return state_of(job, view, &row, true);
+            state = state_of(job, view, &row, true);
+            break;
         }
     }
     while (state == IMPORT_SOURCE_NEW &&

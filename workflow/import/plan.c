@@ -1,134 +1,40 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "plan.h"
 
+#include "addresses.h"
 #include "articles.h"
 #include "cells.h"
-#include "change.h"
+#include "compare.h"
+#include "differences.h"
 #include "duplicate_rows.h"
 #include "entries.h"
 #include "identity.h"
 #include "known_checks.h"
-#include "reasons.h"
+#include "pairing.h"
 #include "removed_checks.h"
 #include "rewrites.h"
+#include "signed_pages.h"
 #include "store/teams/profile.h"
+#include "withdrawals.h"
 
 /* Checks of one page or one wording among which an edited row is looked for. */
 #define CANDIDATES_MAX 64
 
-static void set_status(struct import_entry *entry,
-                       enum import_row_status status, const char *remark)
+/* Other desks' checks have no saved page, so they are matched like rows. */
+static bool is_matched_by_page(const struct import_entry *entry)
 {
-    entry->status = status;
-    entry->remark = remark;
+    return entry->difference != NULL && entry->check.is_verdict;
 }
 
-static void keep_out(struct import_entry *entry)
-{
-    set_status(entry, IMPORT_ROW_STATUS_KEPT_OUT,
-               "The check was withdrawn, erased or corrected here, so this "
-               "version stays out. To import it anyway, with any words that "
-               "were blacked out, add --force.");
-}
-
-static bool is_earlier_version(struct import_job *job, struct store_view *view,
-                               const struct import_entry *entry)
-{
-    const struct import_known *known =
-        import_known_first(job, &entry->keys[IMPORT_KEY_CHECK]);
-
-    for (; known != NULL; known = known->next[IMPORT_KEY_CHECK]) {
-        if (known->is_ours && !known->is_live &&
-            import_known_read(job, view, known)) {
-            const struct import_change change =
-                import_change_of(job, view, entry, false);
-
-            if (!change.of_claim && !change.of_finding) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
-static const char *what_force_adds(const struct import_change *change)
-{
-    if (change->adds_detail) {
-        return "The check is here, but its claim has fewer details. To add "
-               "them, use --force.";
-    }
-    if (change->of_layout) {
-        return "The check is here with the same words, but not with this "
-               "headline or format. To change that, use --force.";
-    }
-    return NULL;
-}
-
-/* Whether the row has the corrected text, and the verdict only the old one. */
-static bool rates_new_text(const struct import_job *job,
-                           struct store_view *view,
-                           const struct import_entry *entry)
-{
-    const struct workflow_check *held = &job->held;
-    const struct assay_id *on =
-        assay_record_about(&held->row.record, ASSAY_REL_ON);
-    struct assay_claim rated;
-    struct store_row row;
-
-    return held->check.is_verdict && entry->check.is_verdict &&
-           assay_bytes_equal(entry->check.texts[FMT_CHECK_CLAIM],
-                             held->claim.text) &&
-           store_view_by_id(view, on, &row) == ASSAY_OK &&
-           assay_claim_read(row.record.body, &rated, NULL) == ASSAY_OK &&
-           !assay_bytes_equal(rated.text, held->claim.text);
-}
-
-/* Decides on a row that is a check of our team. */
 static void compare(struct import_job *job, struct store_view *view,
                     struct import_entry *entry,
                     const struct import_known *known)
 {
-    if (!import_known_read(job, view, known)) {
-        return;
+    if (import_known_read(job, view, known)) {
+        import_compare(job, view, entry, known,
+                       job->is_forced ||
+                           import_known_is_from_file(job, view, entry));
     }
-    const bool is_strict =
-        job->is_forced || import_known_is_from_file(job, view, entry);
-    const struct import_change change =
-        import_change_of(job, view, entry, is_strict);
-    const bool is_stale = import_reasons_have_stale_headline(job, entry);
-    const bool is_unrated =
-        known->is_reworded && rates_new_text(job, view, entry);
-    const bool is_same = !change.of_claim && !change.of_finding;
-
-    if (is_same && !is_unrated) {
-        set_status(entry, IMPORT_ROW_STATUS_HERE, what_force_adds(&change));
-    } else if (is_same && job->held.item.review.is_open) {
-        set_status(entry, IMPORT_ROW_STATUS_KEPT_OUT,
-                   "The verdict is under review. To keep it for the new text, "
-                   "end the review first.");
-    } else if (known->is_verdict && !entry->check.is_verdict) {
-        set_status(entry, IMPORT_ROW_STATUS_KEPT_OUT,
-                   "The check differs from your desk's verdict here. To change "
-                   "the verdict, add --own.");
-    } else if (!is_strict && is_earlier_version(job, view, entry)) {
-        keep_out(entry);
-        return;
-    } else if (is_stale && !job->is_forced) {
-        import_entry_refuse(
-            entry, "The rating and the rationale are new, but assay-headline "
-                   "is the old one. Change or empty that cell. If the headline "
-                   "still holds, use --force.");
-        return;
-    } else if (import_known_read(job, view, known)) {
-        entry->status = IMPORT_ROW_STATUS_CHANGED;
-        entry->known = known;
-        entry->claim = job->held.claim_id;
-        entry->keeps_claim = !change.of_claim && !change.adds_detail;
-        entry->has_other_speaker = change.of_speaker;
-        entry->rewrites = change.replaces && !job->held.item.is_waiting;
-        import_rewrites_keep_earlier(job, entry);
-    }
-    import_change_merge(job, entry);
 }
 
 /* A refused row, too, keeps its check from being taken for another row's. */
@@ -154,13 +60,14 @@ static void match_exactly(struct import_job *job, struct store_view *view,
     if (import_article_is_blank(entry)) {
         /* Somebody has typed the article's check already. */
         if (import_known_first(job, &entry->keys[IMPORT_KEY_ADDRESS]) != NULL) {
-            set_status(entry, IMPORT_ROW_STATUS_HERE, NULL);
+            import_entry_decide(entry, IMPORT_ROW_STATUS_HERE, NULL);
         }
     } else if (!job->is_forced && import_known_is_erased(job, view, entry)) {
-        keep_out(entry);
+        import_compare_keep_out(entry);
     } else if (is_signed && !entry->check.is_verdict) {
-        set_status(entry, IMPORT_ROW_STATUS_HERE, NULL);
-    } else if (ours != NULL) {
+        import_entry_decide(entry, IMPORT_ROW_STATUS_HERE, NULL);
+    } else if (ours != NULL &&
+               !(is_matched_by_page(entry) && ours->is_verdict)) {
         compare(job, view, entry, ours);
     }
 }
@@ -172,11 +79,8 @@ static bool is_edit(struct import_job *job, const struct fmt_check *check,
 {
     const struct assay_bytes *texts = check->texts;
     const struct assay_bytes *held = job->held.check.texts;
-    /* An article without a date was signed with that of its feed. */
-    const bool is_same_day =
-        (job->inputs[0].saved != NULL && texts[FMT_CHECK_PUBLISHED].len == 0) ||
-        assay_bytes_equal(texts[FMT_CHECK_PUBLISHED],
-                          held[FMT_CHECK_PUBLISHED]);
+    const bool is_same_day = assay_bytes_equal(texts[FMT_CHECK_PUBLISHED],
+                                               held[FMT_CHECK_PUBLISHED]);
     const bool may_be_speaker =
         texts[FMT_CHECK_SPEAKER].len == 0 || held[FMT_CHECK_SPEAKER].len == 0 ||
         import_identity_same_text(job, texts[FMT_CHECK_SPEAKER],
@@ -229,7 +133,7 @@ static void match_edited(struct import_job *job, struct store_view *view,
     struct import_known *known = NULL;
 
     if (entry->status != IMPORT_ROW_STATUS_NEW ||
-        import_article_is_blank(entry)) {
+        import_article_is_blank(entry) || is_matched_by_page(entry)) {
         return;
     }
     if (entry->check.texts[FMT_CHECK_URL].len > 0) {
@@ -256,10 +160,12 @@ static void decide(struct import_job *job, struct store_view *view,
 
     if (entry->status == IMPORT_ROW_STATUS_NEW && edited != NULL) {
         entry->known = NULL;
-        compare(job, view, entry, edited);
+        (is_matched_by_page(entry) ? import_difference_find
+                                   : compare)(job, view, entry, edited);
     } else if (entry->status == IMPORT_ROW_STATUS_NEW && earlier != NULL &&
-               earlier->is_ours && !job->is_forced) {
-        keep_out(entry);
+               earlier->is_ours && !job->is_forced &&
+               !import_pages_has_moved(job, entry, earlier)) {
+        import_compare_keep_out(entry);
     }
     if (import_entry_is_written(entry)) {
         import_removed_keep_out(job, entry);
@@ -272,20 +178,24 @@ static void decide(struct import_job *job, struct store_view *view,
 static void finish(struct import_job *job, struct store_view *view,
                    struct import_entry *entry)
 {
-    if (import_entry_is_written(entry)) {
+    const bool withdraws = import_entry_is(entry, IMPORT_DIFFERENCE_WITHDRAWN);
+
+    if (import_entry_is_written(entry) && !withdraws &&
+        !import_entry_is(entry, IMPORT_DIFFERENCE_MOVED)) {
         import_article_add_links(job, entry);
         import_cells_fill_from_page(job, entry);
     }
     import_questions_hold(entry);
     import_formatting_note(job, entry);
-    if (entry->status == IMPORT_ROW_STATUS_CHANGED &&
+    import_withdrawals_check_role(job, view, entry);
+    if (import_entry_is_written(entry) && entry->known != NULL && !withdraws &&
         import_known_read(job, view, entry->known)) {
         job->corrects_public |=
             entry->known->is_verdict && !job->held.item.is_waiting;
     }
     job->counts[entry->status]++;
     job->verdict_count +=
-        import_entry_is_written(entry) && entry->check.is_verdict;
+        import_entry_is_written(entry) && entry->check.is_verdict && !withdraws;
 }
 
 static void for_each(struct import_job *job, struct store_view *view,
@@ -306,15 +216,22 @@ static void make(struct import_job *job, struct store_view *view,
     struct assay_profile profile = {.signoffs = 0};
 
     fmt_table_fail(&job->table, store_team_profile(view, &job->team, &profile));
+    if (job->table.row_count > 0 || job->absence_count > 0) {
+        import_known_find(job, view);
+    }
+    import_pages_link(job);
     import_entries_make(job, &profile, formatting);
+    import_addresses_doubt(job, view);
     import_duplicates_settle(job);
-    import_known_find(job, view);
+    import_pairing_find(job, view);
     for_each(job, view, match_exactly);
     for_each(job, view, match_edited);
     import_rewrites_doubt_wordings(job, view);
     for_each(job, view, decide);
     import_rewrites_doubt_pairs(job, view);
     import_rewrites_doubt_number(job);
+    import_differences_doubt(job);
+    import_withdrawals_propose(job, view);
     for_each(job, view, finish);
 }
 

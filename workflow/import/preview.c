@@ -22,7 +22,7 @@ static void add_checks(struct import_job *job, bool are_changed,
         total += is_proposed(&job->entries[i]) &&
                  (job->entries[i].earlier != NULL) == are_changed;
     }
-    const size_t wanted = job->inputs[0].saved != NULL ? total : SAMPLES;
+    const size_t wanted = job->is_site ? total : SAMPLES;
     for (size_t i = 0, seen = 0; i < job->table.row_count; i++) {
         const struct import_entry *entry = &job->entries[i];
 
@@ -106,6 +106,20 @@ static void find_date(const struct import_job *job,
     }
 }
 
+/* A row's code leaves the note out, so that typing one undoes no answer. */
+static void add_difference(struct assay_hasher *hasher,
+                           const struct import_difference *difference)
+{
+    if (difference == NULL) {
+        return;
+    }
+    const uint8_t kind = (uint8_t)difference->kind;
+    assay_hasher_add(hasher, (struct assay_bytes){&kind, 1});
+    if (difference->note.len > 0) {
+        assay_hasher_add(hasher, difference->note);
+    }
+}
+
 static void make_digest(const struct import_job *job,
                         uint8_t digest_out[ASSAY_HASH_SIZE])
 {
@@ -117,6 +131,7 @@ static void make_digest(const struct import_job *job,
         if (import_entry_is_written(&job->entries[i])) {
             import_identity_of_entry(&job->entries[i], hash);
             assay_hasher_add(&hasher, (struct assay_bytes){hash, sizeof(hash)});
+            add_difference(&hasher, job->entries[i].difference);
         }
     }
     assay_hasher_end(&hasher, digest_out);

@@ -31,6 +31,10 @@ static const struct {
     [IMPORT_DOUBT_WORDING] = {"wording", TAKES(IMPORT) | TAKES(ADD), false},
     [IMPORT_DOUBT_SHUFFLED] = {"shuffled", TAKES(IMPORT), false},
     [IMPORT_DOUBT_CHANGES] = {"changes", TAKES(IMPORT), false},
+    [IMPORT_DOUBT_ADDRESS] = {"address", TAKES(IMPORT), true},
+    [IMPORT_DOUBT_REMOVED] = {"removed", TAKES(IMPORT), false},
+    [IMPORT_DOUBT_GONE] = {"gone", TAKES(WITHDRAW), false},
+    [IMPORT_DOUBT_RESTORED] = {"restored", TAKES(IMPORT), false},
 };
 
 /* Whoever kept such a map has seen how its columns are read. */
@@ -225,7 +229,7 @@ const char *import_doubt_name(enum import_doubt doubt)
 const char *import_answer_name(enum import_answer answer)
 {
     static const char *const names[IMPORT_ANSWER_COUNT] = {
-        "?", "import", "drop", "swap", "evidence", "add", "skip"};
+        "?", "import", "drop", "swap", "evidence", "add", "withdraw", "skip"};
 
     return names[answer];
 }

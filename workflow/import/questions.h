@@ -41,6 +41,10 @@ enum import_doubt {
     IMPORT_DOUBT_WORDING,   /* Other claims would replace known ones. */
     IMPORT_DOUBT_SHUFFLED,  /* Known claims have moved to other rows. */
     IMPORT_DOUBT_CHANGES,   /* Many published checks would change. */
+    IMPORT_DOUBT_ADDRESS,   /* An article's markup names another page. */
+    IMPORT_DOUBT_REMOVED,   /* It has lost a speaker, source or appearance. */
+    IMPORT_DOUBT_GONE,      /* A check is no longer on the website. */
+    IMPORT_DOUBT_RESTORED,  /* It was withdrawn for that, and is back. */
     IMPORT_DOUBT_COUNT
 };
 
@@ -51,6 +55,7 @@ enum import_answer {
     IMPORT_ANSWER_SWAP,     /* With the two dates exchanged. */
     IMPORT_ANSWER_EVIDENCE, /* As other desks' checks. */
     IMPORT_ANSWER_ADD,      /* As new checks; the known ones stay. */
+    IMPORT_ANSWER_WITHDRAW,
     IMPORT_ANSWER_SKIP,
     IMPORT_ANSWER_COUNT
 };

@@ -57,7 +57,8 @@ struct assay_bytes import_rating_word(const struct fmt_map *map,
 
 struct import_tally import_tally_of(struct import_job *job)
 {
-    const size_t count = job->entries != NULL ? job->table.row_count : 0;
+    const size_t count =
+        job->entries != NULL ? job->table.row_count - job->withdrawal_count : 0;
     struct import_tally tally = {
         fmt_table_alloc(&job->table, count, sizeof(*tally.words)), 0};
     struct fmt_dictionary seen = {.entries = NULL};

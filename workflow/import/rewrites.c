@@ -56,7 +56,12 @@ static bool is_suspect(struct import_job *job, struct store_view *view,
 
     import_rewrites_keep_earlier(job, entry);
     entry->is_unrelated = likeness == IMPORT_UNRELATED;
-    if (!import_known_is_from_file(job, view, entry)) {
+    const bool is_paired =
+        entry->difference != NULL && entry->difference->pair != NULL;
+    const bool is_sure = is_paired
+                             ? entry->difference->is_pair_sure
+                             : import_known_is_from_file(job, view, entry);
+    if (!is_sure) {
         return likeness != IMPORT_TYPO || is_rated_otherwise(entry);
     }
     return (!entry->is_unrelated &&
@@ -64,14 +69,14 @@ static bool is_suspect(struct import_job *job, struct store_view *view,
                  import_words_occur(words, IMPORT_WORDS_DENIAL, held) ||
              has_other_prefix(claim, held) || has_other_prefix(held, claim))) ||
            (is_of_another_check && likeness != IMPORT_TYPO) ||
-           (entry->is_unrelated && is_rated_otherwise(entry));
+           (entry->is_unrelated && (job->is_site || is_rated_otherwise(entry)));
 }
 
 static bool is_shuffled(struct import_job *job, struct store_view *view,
                         const struct import_entry *entry)
 {
     if (entry->status != IMPORT_ROW_STATUS_NEW || entry->is_wording_asked ||
-        !entry->check.is_verdict) {
+        !entry->check.is_verdict || job->is_site) {
         return false;
     }
     const struct import_known *same_claim =
@@ -110,7 +115,7 @@ void import_rewrites_doubt_wordings(struct import_job *job,
         }
     }
     import_words_clear(&words);
-    /* One claim that is written anew, under the same rating, is an edit. */
+    /* In a file, one claim written anew under the same rating is an edit. */
     if (job->is_forced || (group.count <= 1 && suspect_count == 0)) {
         return;
     }

@@ -385,6 +385,7 @@ static enum website_outcome judge(struct asking *asking,
     answer->url = (const char *)page->url.data;
     answer->head = assay_buffer_bytes(&page->head);
     const unsigned status = fmt_http_status(answer->head);
+    answer->is_deleted = status == HTTP_GONE;
     if (status == HTTP_NOT_MODIFIED &&
         (sent->etag[0] != '\0' || sent->modified[0] != '\0')) {
         return WEBSITE_SAME;

@@ -57,6 +57,12 @@ struct website_run {
     size_t served_count;            /* Articles that the website gave, */
     size_t refused_count;           /* and those that it kept back. */
     struct website_trouble refusal; /* Of the last of these. */
+    size_t marked_count;            /* Served ones with markup. */
+    size_t missing_count;           /* These four are absences.c's. */
+    size_t replaced_count;
+    uint64_t replaced_title;
+    bool have_titles_differed;
+    uint64_t new_claim; /* The print of the claim on a page just saved. */
     bool has_probed;
     size_t origin_count;
     struct website_origin origins[WEBSITE_ORIGINS_MAX];
@@ -92,6 +98,7 @@ struct website_answer {
     struct capture_visit visit;
     const char *url; /* After redirects. */
     struct assay_bytes head;
+    bool is_deleted;          /* 410 */
     struct assay_buffer body; /* Unpacked, also if it is a .gz file. */
     struct website_validators validators;
 };

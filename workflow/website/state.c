@@ -55,6 +55,19 @@ static const char additions[] =
     "CREATE TABLE IF NOT EXISTS feed_entries (key "
     "INTEGER PRIMARY KEY, date, language)";
 
+/* The same holds for these. */
+static const char signed_additions[] =
+    "BEGIN IMMEDIATE;"
+    "ALTER TABLE articles ADD is_signed" NUMBER ";"
+    "ALTER TABLE articles ADD extras" NUMBER ";"
+    "CREATE INDEX turn ON articles (visit) WHERE had_markup OR is_signed;"
+    "CREATE TABLE signed (lsn INTEGER PRIMARY KEY, article, claim);"
+    "CREATE INDEX signed_article ON signed (article);"
+    "CREATE INDEX signed_claim ON signed (claim);"
+    "CREATE TABLE absent (article INTEGER PRIMARY KEY, moved_to, sign, missed,"
+    " misses" NUMBER ", is_pending" NUMBER ", is_settled" NUMBER ");"
+    "CREATE INDEX unsettled ON absent (article) WHERE NOT is_settled; COMMIT";
+
 static void delete_database(const struct website *site)
 {
     static const char *const names[] = {DATABASE, DATABASE "-wal",
@@ -92,6 +105,11 @@ static void open_database(struct website *site, const char *path)
         search_sql_damaged(sql);
     }
     search_sql_script(sql, additions);
+    if (search_sql_value(search_sql_begin(
+            sql, "SELECT 1 FROM sqlite_schema WHERE name = 'signed'", NULL,
+            0)) == 0) {
+        search_sql_script(sql, signed_additions);
+    }
 }
 
 enum assay_err website_state_open(struct website *site, int parent,

@@ -2,6 +2,7 @@
 #include "tidy.h"
 
 #include "protocol/kinds/verdict.h"
+#include "signed_checks.h"
 #include "state.h"
 #include "store/captures/file.h"
 #include "store/contents.h"
@@ -164,13 +165,17 @@ static void forget(struct website *site, struct store_view *view)
     search_sql_script(
         &site->sql,
         "UPDATE articles SET url = NULL, etag = NULL, due = 0"
-        " WHERE visit > 0 AND (print != 0 OR due = 0) AND key NOT IN held;"
+        " WHERE (is_signed OR visit > 0 AND (print != 0 OR due = 0))"
+        " AND key NOT IN held;"
+        "DELETE FROM absent"
+        " WHERE article IN (SELECT id FROM articles WHERE url IS NULL);"
         "DELETE FROM backlog"
         " WHERE article IN (SELECT id FROM articles WHERE url IS NULL);"
         "UPDATE articles SET print = 0, due = 2, etag = NULL,"
         " modified = NULL WHERE key IN held"
         " AND id IN (SELECT article FROM pages)");
     drop_pages(site);
+    website_signed_forget(site);
     website_fact_set_text(site, WEBSITE_FACT_PROBLEM, assay_bytes_of(""));
     website_fact_set(site, WEBSITE_FACT_PROBLEM, WEBSITE_FINE);
     website_fact_set(site, WEBSITE_FACT_FILE_PRINT, 0);

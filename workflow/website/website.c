@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "website.h"
 
+#include "absences.h"
 #include "protocol/key.h"
 #include "protocol/text.h"
 #include "state.h"
@@ -125,7 +126,8 @@ static bool step(struct website *site, struct website_cursor *cursor,
     struct search_statement *row = SEARCH_SQL(
         &site->sql,
         "SELECT url, document, warc, published_s, id, is_changed, date,"
-        " language FROM pages CROSS JOIN articles ON id = article"
+        " language, is_old AND is_bare"
+        " FROM pages CROSS JOIN articles ON id = article"
         " LEFT JOIN feed_entries USING (key) WHERE version <= ?1"
         " AND (?3 = 0 OR (published_s, -id) < (?2, -?3))"
         " AND NOT (?4 AND is_old AND is_bare)"
@@ -145,6 +147,7 @@ static bool step(struct website *site, struct website_cursor *cursor,
         cursor->published_s = search_sql_number(row, 3);
         cursor->id = search_sql_number(row, 4);
         article->is_changed = search_sql_number(row, 5) != 0;
+        article->is_backlog = search_sql_number(row, 8) != 0;
         website_column(row, 6, article->feed_date, WEBSITE_FEED_TEXT_SIZE);
         website_column(row, 7, article->feed_language, WEBSITE_FEED_TEXT_SIZE);
     }
@@ -283,6 +286,7 @@ enum assay_err website_status(struct website *site,
     website_fact_text(site, WEBSITE_FACT_PROBLEM, status.sentence,
                       sizeof(status.sentence));
     count(site, &status);
+    status.pending_count += website_absences_pending(site);
     if (status.is_file) {
         status.pending_count = website_pending_version(site) != 0;
     }
@@ -312,11 +316,12 @@ uint64_t website_pending_version(struct website *site)
         return print != website_fact(site, WEBSITE_FACT_FILE_SETTLED) ? print
                                                                       : 0;
     }
-    return search_sql_value(search_sql_begin(
+    return search_sql_value(SEARCH_SQL(
         &site->sql,
-        "SELECT max(seq) FROM sqlite_sequence"
-        " WHERE name = 'pages' AND EXISTS (SELECT 1 FROM pages)",
-        NULL, 0));
+        "SELECT ? + (SELECT total(seq) FROM sqlite_sequence"
+        "  WHERE name = 'pages') WHERE ? OR EXISTS (SELECT 1 FROM pages)",
+        website_fact(site, WEBSITE_FACT_ABSENCES),
+        website_absences_pending(site)));
 }
 
 const char *website_problem_word(enum website_problem problem)

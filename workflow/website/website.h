@@ -88,7 +88,7 @@ struct website_status {
     char sentence[WEBSITE_SENTENCE_SIZE]; /* Whole sentences; or "". */
     size_t known_count;
     size_t unread_count;  /* Left for later visits. */
-    size_t pending_count; /* A file counts as one. */
+    size_t pending_count; /* With absences. A file counts as one. */
     size_t changed_count; /* Pending ones that had other markup before. */
     size_t gone_count;    /* They had markup, and lost it or are not found. */
     bool has_more;        /* Another visit has work to do at once. */
@@ -107,9 +107,22 @@ struct website_article {
     const struct assay_charset *charset; /* As the server names it; or NULL. */
     struct capture_saved saved; /* The document and its WARC file, unsigned. */
     bool is_changed;            /* It had other markup before. */
+    bool is_backlog;            /* It is old, and has no markup. */
     char feed_date[WEBSITE_FEED_TEXT_SIZE]; /* Or "". */
     char feed_language[WEBSITE_FEED_TEXT_SIZE];
 };
+
+/* An article that did not come when it was last asked for. */
+struct website_absence {
+    struct assay_bytes url;
+    struct assay_bytes moved_to; /* Where it redirects to; or empty. */
+    bool is_pending; /* It is gone, and its checks wait for a decision. */
+    bool is_settled;
+};
+
+/* Borrows the absence, and must not use the site. */
+typedef void (*website_absence_fn)(void *context,
+                                   const struct website_absence *absence);
 
 /* Opens the state, and makes it if there is none. ASSAY_E_MALFORMED if url is
  * not a web address. The ledger may be open for reading. */
@@ -153,6 +166,14 @@ enum assay_err website_next_pending(struct website *site,
  * since this one began to read. Accepts any address. */
 ASSAY_MUST_CHECK
 enum assay_err website_settle(struct website *site, const char *url);
+
+ASSAY_MUST_CHECK
+enum assay_err website_each_absence(struct website *site, bool only_pending,
+                                    website_absence_fn visit, void *context);
+
+/* The absence is not pending again, unless the article comes back first. */
+ASSAY_MUST_CHECK
+enum assay_err website_settle_absence(struct website *site, const char *url);
 
 ASSAY_MUST_CHECK
 enum assay_err website_status(struct website *site,

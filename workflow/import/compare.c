@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "compare.h"
+
+#include "known_checks.h"
+#include "reasons.h"
+#include "rewrites.h"
+
+static bool is_earlier_version(struct import_job *job, struct store_view *view,
+                               const struct import_entry *entry)
+{
+    const struct import_known *known =
+        import_known_first(job, &entry->keys[IMPORT_KEY_CHECK]);
+
+    for (; known != NULL; known = known->next[IMPORT_KEY_CHECK]) {
+        if (known->is_ours && !known->is_live &&
+            import_known_read(job, view, known)) {
+            const struct import_change change =
+                import_change_of(job, view, entry, false);
+
+            if (!change.of_claim && !change.of_finding) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static const char *what_force_adds(const struct import_change *change)
+{
+    if (change->adds_detail) {
+        return "The check is here, but its claim has fewer details. To add "
+               "them, use --force.";
+    }
+    if (change->of_layout) {
+        return "The check is here with the same words, but not with this "
+               "headline or format. To change that, use --force.";
+    }
+    return NULL;
+}
+
+/* Whether the row has the corrected text, and the verdict only the old one. */
+static bool rates_new_text(const struct import_job *job,
+                           struct store_view *view,
+                           const struct import_entry *entry)
+{
+    const struct workflow_check *held = &job->held;
+    const struct assay_id *on =
+        assay_record_about(&held->row.record, ASSAY_REL_ON);
+    struct assay_claim rated;
+    struct store_row row;
+
+    return held->check.is_verdict && entry->check.is_verdict &&
+           assay_bytes_equal(entry->check.texts[FMT_CHECK_CLAIM],
+                             held->claim.text) &&
+           store_view_by_id(view, on, &row) == ASSAY_OK &&
+           assay_claim_read(row.record.body, &rated, NULL) == ASSAY_OK &&
+           !assay_bytes_equal(rated.text, held->claim.text);
+}
+
+void import_compare_keep_out(struct import_entry *entry)
+{
+    import_entry_decide(
+        entry, IMPORT_ROW_STATUS_KEPT_OUT,
+        "The check was withdrawn, erased or corrected here, so this "
+        "version stays out. To import it anyway, with any words that "
+        "were blacked out, add --force.");
+}
+
+void import_compare_replace(struct import_job *job, struct import_entry *entry,
+                            const struct import_known *known,
+                            struct import_change change)
+{
+    entry->status = IMPORT_ROW_STATUS_CHANGED;
+    entry->known = known;
+    entry->claim = job->held.claim_id;
+    entry->keeps_claim = !change.of_claim && !change.adds_detail;
+    entry->has_other_speaker = change.of_speaker;
+    entry->rewrites = change.replaces && !job->held.item.is_waiting;
+    import_rewrites_keep_earlier(job, entry);
+}
+
+void import_compare(struct import_job *job, struct store_view *view,
+                    struct import_entry *entry,
+                    const struct import_known *known, bool is_strict)
+{
+    const struct import_change change =
+        import_change_of(job, view, entry, is_strict);
+    const bool is_stale = import_reasons_have_stale_headline(job, entry);
+    const bool is_unrated =
+        known->is_reworded && rates_new_text(job, view, entry);
+    const bool is_same = !change.of_claim && !change.of_finding;
+
+    if (is_same && !is_unrated) {
+        import_entry_decide(entry, IMPORT_ROW_STATUS_HERE,
+                            what_force_adds(&change));
+    } else if (is_same && job->held.item.review.is_open) {
+        import_entry_decide(
+            entry, IMPORT_ROW_STATUS_KEPT_OUT,
+            "The verdict is under review. To keep it for the new text, "
+            "end the review first.");
+    } else if (known->is_verdict && !entry->check.is_verdict) {
+        import_entry_decide(
+            entry, IMPORT_ROW_STATUS_KEPT_OUT,
+            "The check differs from your desk's verdict here. To change "
+            "the verdict, add --own.");
+    } else if (!is_strict && is_earlier_version(job, view, entry)) {
+        import_compare_keep_out(entry);
+        return;
+    } else if (is_stale && !job->is_forced) {
+        import_entry_refuse(
+            entry, "The rating and the rationale are new, but assay-headline "
+                   "is the old one. Change or empty that cell. If the headline "
+                   "still holds, use --force.");
+        return;
+    } else if (import_known_read(job, view, known)) {
+        import_compare_replace(job, entry, known, change);
+    }
+    import_change_merge(job, entry);
+}

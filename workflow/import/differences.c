@@ -1,0 +1,354 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "differences.h"
+
+#include "../signed_article.h"
+#include "articles.h"
+#include "cells.h"
+#include "compare.h"
+#include "identity.h"
+#include "known_checks.h"
+#include "losses.h"
+#include "protocol/reading/ascii.h"
+#include "protocol/text.h"
+#include "signed_pages.h"
+
+/* Leaves a verdict room for the longest rationale. */
+#define NOTE_MAX 4000
+
+static bool is_unchanged(const struct import_job *job,
+                         const struct import_entry *entry,
+                         const struct import_entry *review,
+                         enum fmt_field field)
+{
+    return review == NULL ||
+           strcmp(fmt_table_cell(&job->table, entry->row, field),
+                  fmt_table_cell(&job->table, review->row, field)) == 0;
+}
+
+static void keep_text(struct import_job *job, struct import_entry *entry,
+                      enum fmt_check_text text)
+{
+    entry->check.texts[text] =
+        import_job_keep(job, job->held.check.texts[text]);
+}
+
+/* A rating and its reasons belong together. */
+static void keep_finding(struct import_job *job, struct import_entry *entry)
+{
+    keep_text(job, entry, FMT_CHECK_WORD);
+    entry->check.rating = job->held.check.rating;
+    entry->is_rating_given = true;
+    entry->check.texts[FMT_CHECK_RATIONALE] = ASSAY_BYTES_NONE;
+    entry->title = ASSAY_BYTES_NONE;
+    entry->body = ASSAY_BYTES_NONE;
+}
+
+/* Without a review, nothing counts as changed. */
+static void keep_unchanged(struct import_job *job, struct import_entry *entry,
+                           const struct import_entry *review)
+{
+    static const enum fmt_field singles[] = {
+        FMT_FIELD_CLAIM, FMT_FIELD_SPEAKER, FMT_FIELD_SAID, FMT_FIELD_PUBLISHED,
+        FMT_FIELD_LANG};
+    static const enum fmt_field finding[] = {FMT_FIELD_CLAIM, FMT_FIELD_WORD,
+                                             FMT_FIELD_RATING, FMT_FIELD_TITLE,
+                                             FMT_FIELD_RATIONALE};
+    bool has_same_finding = true;
+
+    for (size_t i = 0; i < sizeof(singles) / sizeof(singles[0]); i++) {
+        if (is_unchanged(job, entry, review, singles[i]) &&
+            !(singles[i] == FMT_FIELD_SPEAKER && entry->has_no_speaker)) {
+            keep_text(job, entry, fmt_columns[singles[i]].text);
+        }
+    }
+    for (size_t i = 0; i < sizeof(finding) / sizeof(finding[0]); i++) {
+        has_same_finding &= is_unchanged(job, entry, review, finding[i]);
+    }
+    if (has_same_finding) {
+        keep_finding(job, entry);
+    }
+}
+
+/* The same for lists, once the row is sure to replace its pair. */
+static void keep_unchanged_lists(const struct import_job *job,
+                                 struct import_entry *entry,
+                                 const struct import_entry *review)
+{
+    if (is_unchanged(job, entry, review, FMT_FIELD_TOPICS)) {
+        entry->check.topics.count = 0;
+    }
+    if (is_unchanged(job, entry, review, FMT_FIELD_SOURCES)) {
+        entry->check.source_count = 0;
+    }
+    if (is_unchanged(job, entry, review, FMT_FIELD_APPEARANCES) &&
+        !entry->is_unrelated) {
+        entry->check.appearances.count = 0;
+    }
+}
+
+/* Whether a check from a sheet has only moved, as far as anyone can tell. */
+static bool is_moved_without_copy(struct import_job *job,
+                                  const struct import_entry *entry)
+{
+    const struct import_signed *pair = entry->difference->pair;
+
+    return !pair->has_copy && pair->page != NULL &&
+           pair->page->absence != NULL &&
+           entry->check.rating == job->held.check.rating &&
+           assay_id_equal(&pair->wording, &entry->keys[IMPORT_KEY_WORDING]);
+}
+
+/* Whether any version of the check in job->held has this note. */
+static bool was_noted(struct import_job *job, struct assay_bytes note)
+{
+    const struct assay_record *last = &job->held.row.record;
+    struct assay_verdict body;
+    struct store_row row;
+    size_t index = 0;
+    bool has_version = assay_verdict_read(last->body, &body, NULL) == ASSAY_OK;
+
+    while (has_version && !assay_bytes_equal(body.change.what, note)) {
+        has_version = workflow_article_next_version(job->room.view, last,
+                                                    &index, &row, &body);
+    }
+    return has_version;
+}
+
+/* Some desks write each note after the last, in one text. */
+static struct assay_bytes without_old_notes(struct assay_bytes line,
+                                            const char *old_notes)
+{
+    struct assay_bytes rest = assay_bytes_of(old_notes);
+    size_t len = 0;
+
+    while (rest.len > 0) {
+        const struct assay_bytes old = assay_ascii_line(&rest);
+
+        if (old.len > len &&
+            assay_bytes_equal(assay_ascii_slice(line, 0, old.len), old) &&
+            (line.len == old.len ||
+             (line.data[old.len] == ' ' && old.data[old.len - 1] == '.'))) {
+            len = old.len;
+        }
+    }
+    return assay_ascii_trim(assay_ascii_slice(line, len, line.len));
+}
+
+static struct assay_bytes as_note(struct import_job *job,
+                                  struct assay_bytes text)
+{
+    text = import_cells_shorten(&job->table, text, NOTE_MAX);
+    return text.len > 0 && assay_text_check(text, NULL) == ASSAY_OK
+               ? import_job_keep(job, text)
+               : ASSAY_BYTES_NONE;
+}
+
+static struct assay_bytes new_notes(struct import_job *job,
+                                    const struct import_entry *entry,
+                                    const struct import_entry *review)
+{
+    struct assay_bytes rest = assay_bytes_of(entry->row->corrections);
+    struct assay_buffer notes = {0};
+
+    while (rest.len > 0 && notes.len < NOTE_MAX) {
+        const struct assay_bytes line =
+            without_old_notes(assay_ascii_line(&rest),
+                              review != NULL ? review->row->corrections : "");
+
+        if (line.len > 0) {
+            assay_buffer_add(&notes, assay_bytes_of(notes.len > 0 ? "\n" : ""));
+            assay_buffer_add(&notes, line);
+        }
+    }
+    fmt_table_fail(&job->table, assay_buffer_err(&notes));
+    const struct assay_bytes note = as_note(job, assay_buffer_bytes(&notes));
+    assay_buffer_clear(&notes);
+    return note;
+}
+
+/* A line stays in the map, but explains only one correction. Readers have not
+ * yet had the note of a draft that is replaced. */
+static struct assay_bytes choose_note(struct import_job *job,
+                                      const struct import_entry *entry,
+                                      struct assay_bytes of_markup)
+{
+    const struct assay_bytes typed = as_note(
+        job, assay_bytes_of(fmt_map_said(&job->map, "note",
+                                         entry->check.texts[FMT_CHECK_URL])));
+    struct assay_verdict draft;
+
+    if (typed.len > 0 && !was_noted(job, typed)) {
+        return typed;
+    }
+    if (of_markup.len == 0 && job->held.item.is_waiting &&
+        assay_verdict_read(job->held.row.record.body, &draft, NULL) ==
+            ASSAY_OK) {
+        return import_job_keep(job, draft.change.what);
+    }
+    return of_markup;
+}
+
+/* Compares all but the address. */
+static void compare(struct import_job *job, struct store_view *view,
+                    struct import_entry *entry,
+                    const struct import_known *known)
+{
+    const struct import_signed *pair = entry->difference->pair;
+    const struct assay_bytes url = entry->check.texts[FMT_CHECK_URL];
+    const struct assay_bytes held = job->held.check.texts[FMT_CHECK_URL];
+
+    if (held.len > 0 && url.len > 0 && !fmt_url_is_same(url, held)) {
+        entry->difference->earlier_url = import_job_keep(job, held);
+    }
+    /* A correction by hand need not repeat the address. */
+    if (held.len > 0 || pair->has_copy) {
+        entry->check.texts[FMT_CHECK_URL] = ASSAY_BYTES_NONE;
+    }
+    import_compare(job, view, entry, known,
+                   job->is_forced ||
+                       (pair->review != NULL && !pair->is_revived));
+    entry->check.texts[FMT_CHECK_URL] = url;
+}
+
+/* IMPORT_DIFFERENCE_NEW if there is no difference. */
+static enum import_difference_kind kind_of(const struct import_entry *entry,
+                                           bool has_new_note)
+{
+    const struct import_difference *difference = entry->difference;
+
+    if (difference->pair->state == IMPORT_SIGNED_GONE) {
+        return IMPORT_DIFFERENCE_RESTORED;
+    }
+    if (difference->losses != NULL) {
+        return IMPORT_DIFFERENCE_REMOVED;
+    }
+    if (entry->status == IMPORT_ROW_STATUS_CHANGED || has_new_note) {
+        return IMPORT_DIFFERENCE_CORRECTED;
+    }
+    return difference->earlier_url.len > 0 ? IMPORT_DIFFERENCE_MOVED
+                                           : IMPORT_DIFFERENCE_NEW;
+}
+
+/* A move signs no new words, so it can only leave a doubt about the address. */
+static void drop_doubts_about_words(struct import_entry *entry)
+{
+    struct import_asked **link = &entry->questions;
+
+    while (*link != NULL) {
+        const enum import_doubt doubt = (*link)->question->doubt;
+
+        if (doubt == IMPORT_DOUBT_ADDRESS || doubt == IMPORT_DOUBT_SITES) {
+            link = &(*link)->next_of_entry;
+        } else {
+            *link = (*link)->next_of_entry;
+        }
+    }
+}
+
+static void ask(struct import_job *job, enum import_difference_kind kind,
+                enum import_doubt doubt)
+{
+    struct import_group group = import_group_for(job);
+
+    for (size_t i = 0; i < job->table.row_count && import_job_goes_on(job);
+         i++) {
+        struct import_entry *entry = &job->entries[i];
+
+        if (import_entry_is_written(entry) && import_entry_is(entry, kind)) {
+            group.entries[group.count++] = entry;
+        }
+    }
+    (void)import_group_ask(job, doubt, &group);
+}
+
+const char *import_difference_name(const struct import_entry *entry)
+{
+    static const char *const names[] = {"new",     "moved",     "corrected",
+                                        "removed", "withdrawn", "restored"};
+
+    if (entry->difference == NULL) {
+        return NULL;
+    }
+    return import_entry_is(entry, IMPORT_DIFFERENCE_NEW) &&
+                   entry->earlier != NULL
+               ? names[IMPORT_DIFFERENCE_CORRECTED]
+               : names[entry->difference->kind];
+}
+
+void import_difference_keep_edits(struct import_job *job,
+                                  struct import_entry *entry)
+{
+    const struct import_entry *review =
+        import_signed_review(job, entry->difference->pair);
+
+    if (import_article_is_blank(entry) || is_moved_without_copy(job, entry)) {
+        keep_unchanged(job, entry, NULL);
+        keep_unchanged_lists(job, entry, NULL);
+        drop_doubts_about_words(entry);
+    } else if (review != NULL && !job->is_forced) {
+        keep_unchanged(job, entry, review);
+    }
+    import_identity_keys(job, &entry->check, entry->keys);
+}
+
+void import_difference_find(struct import_job *job, struct store_view *view,
+                            struct import_entry *entry,
+                            const struct import_known *known)
+{
+    struct import_difference *difference = entry->difference;
+    const struct import_entry *review =
+        entry->row->is_bare ? NULL : difference->pair->review;
+    const struct assay_bytes note = new_notes(job, entry, review);
+    bool loses_places = false;
+
+    if (!import_known_read(job, view, known)) {
+        return;
+    }
+    if (review != NULL) {
+        loses_places = import_losses_find(job, entry, review);
+        keep_unchanged_lists(job, entry, review);
+    }
+    const struct fmt_check_texts places = entry->check.appearances;
+    compare(job, view, entry, known);
+    if (entry->status != IMPORT_ROW_STATUS_HERE &&
+        entry->status != IMPORT_ROW_STATUS_CHANGED) {
+        return;
+    }
+    difference->kind =
+        kind_of(entry, review != NULL && note.len > 0 && !was_noted(job, note));
+    if (entry->status == IMPORT_ROW_STATUS_HERE &&
+        difference->kind != IMPORT_DIFFERENCE_NEW) {
+        entry->remark = NULL;
+        import_compare_replace(job, entry, known,
+                               (struct import_change){.of_claim = false});
+        import_change_merge(job, entry);
+    }
+    if (loses_places) {
+        entry->check.appearances = places;
+        entry->keeps_claim = false;
+    }
+    import_identity_keys(job, &entry->check, entry->keys);
+    /* The other kinds have questions of their own. */
+    entry->rewrites &= difference->kind == IMPORT_DIFFERENCE_CORRECTED;
+    if (difference->kind == IMPORT_DIFFERENCE_MOVED) {
+        entry->earlier = NULL;
+        entry->check.source_count = 0;
+        drop_doubts_about_words(entry);
+        return;
+    }
+    difference->note = choose_note(job, entry, note);
+    if (difference->kind == IMPORT_DIFFERENCE_RESTORED) {
+        entry->status = IMPORT_ROW_STATUS_NEW;
+        entry->earlier = NULL;
+    }
+}
+
+void import_differences_doubt(struct import_job *job)
+{
+    if (job->is_site && !job->is_forced) {
+        ask(job, IMPORT_DIFFERENCE_REMOVED, IMPORT_DOUBT_REMOVED);
+    }
+    if (job->is_site) {
+        ask(job, IMPORT_DIFFERENCE_RESTORED, IMPORT_DOUBT_RESTORED);
+    }
+}

@@ -1,0 +1,345 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "signed_pages.h"
+
+#include "../signed_article.h"
+#include "cells.h"
+#include "identity.h"
+#include "store/log.h"
+#include "store/refs.h"
+
+/* Redirects that were seen on different visits can form a circle. */
+#define HOPS_MAX 8
+
+static bool has_found(struct import_job *job, enum assay_err err)
+{
+    fmt_table_fail(&job->table, assay_allow_not_found(err));
+    return err == ASSAY_OK;
+}
+
+/* The team's last version after a verdict, also if it is withdrawn, but not if
+ * its import was taken back. */
+static bool find_later(struct import_job *job, const struct assay_id *verdict,
+                       struct store_row *row_out)
+{
+    struct store_view *view = job->room.view;
+    struct store_log log;
+    struct store_row row;
+    uint64_t lsn = 0;
+    bool is_found = false;
+
+    while (has_found(
+        job, store_refs_next(view, verdict, ASSAY_KIND_VERDICT, &lsn, &row))) {
+        if (assay_record_names(&row.record, ASSAY_REL_SUPERSEDES, verdict) &&
+            !store_lsn_set_has(&job->undone, lsn) &&
+            has_found(job, store_log_find(view, assay_record_log(&row.record),
+                                          &log)) &&
+            assay_id_equal(&log.team, &job->team)) {
+            *row_out = row;
+            is_found = true;
+        }
+    }
+    return is_found;
+}
+
+static enum import_signed_state state_of(const struct workflow_check *held)
+{
+    if (!held->is_withdrawn) {
+        return IMPORT_SIGNED_LIVE;
+    }
+    return workflow_article_has_dropped(&held->item) &&
+                   !held->is_claim_withdrawn
+               ? IMPORT_SIGNED_GONE
+               : IMPORT_SIGNED_WITHDRAWN;
+}
+
+static size_t count_checks(const struct import_page *page)
+{
+    size_t count = 0;
+
+    for (const struct import_signed *check = page->checks; check != NULL;
+         check = check->next_on_page) {
+        count++;
+    }
+    return count;
+}
+
+static void follow_redirects(struct import_job *job, struct import_page *from)
+{
+    struct import_page *to = from;
+
+    for (size_t i = 0; i < HOPS_MAX && to != NULL && to->absence != NULL; i++) {
+        to = import_page_at(job, assay_bytes_of(to->absence->moved_to));
+    }
+    if (to != NULL) {
+        import_page_forward(from, to);
+    }
+}
+
+static bool is_on_claim(struct import_job *job,
+                        const struct assay_record *verdict,
+                        struct assay_bytes text)
+{
+    const struct assay_id *on = assay_record_about(verdict, ASSAY_REL_ON);
+    struct assay_claim claim;
+    struct store_row row;
+
+    return on != NULL &&
+           has_found(job, store_view_by_id(job->room.view, on, &row)) &&
+           row.record.body.data != NULL &&
+           assay_claim_read(row.record.body, &claim, NULL) == ASSAY_OK &&
+           import_identity_same_text(job, claim.text, text);
+}
+
+/* Gives a row of a copy the columns and the memory of the job's table. */
+static const struct fmt_row *adopt(struct fmt_table *table,
+                                   const struct fmt_table *copy,
+                                   const struct fmt_row *from)
+{
+    struct fmt_row *row = fmt_table_alloc(table, 1, sizeof(*row));
+    const char **cells = fmt_table_spread(table, table->header.count);
+
+    if (row == NULL || cells == NULL) {
+        return NULL;
+    }
+    for (enum fmt_field field = 0; field < FMT_FIELD_COUNT; field++) {
+        if (table->columns[field] != 0) {
+            cells[table->columns[field] - 1] = fmt_table_keep(
+                table, assay_bytes_of(fmt_table_cell(copy, from, field)));
+        }
+    }
+    *row = (struct fmt_row){
+        .cells = cells,
+        .count = table->header.count,
+        .links = fmt_table_keep(table, assay_bytes_of(from->links)),
+        .page_url = fmt_table_keep(table, assay_bytes_of(from->page_url)),
+        .corrections =
+            fmt_table_keep(table, assay_bytes_of(from->corrections))};
+    return row;
+}
+
+static void read_copy(struct import_job *job,
+                      const struct workflow_article *article,
+                      struct import_page *page)
+{
+    const struct import_cell_rules rules = import_cell_rules_of(job);
+    struct fmt_table copy;
+
+    memcpy(page->copy_hash, article->copy.sha256, ASSAY_HASH_SIZE);
+    page->review_count = 0;
+    fmt_table_init(&copy);
+    const size_t count = workflow_article_read(job->room.view, article, &copy)
+                             ? copy.row_count
+                             : 0;
+    page->reviews = fmt_table_alloc(&job->table, count, sizeof(*page->reviews));
+    for (size_t i = 0; page->reviews != NULL && i < count; i++) {
+        struct import_entry *review = &page->reviews[page->review_count];
+
+        review->row = adopt(&job->table, &copy, &copy.rows[i]);
+        if (review->row != NULL && !copy.rows[i].is_bare) {
+            import_cells_read(job, &rules, review);
+            import_identity_keys(job, &review->check, review->keys);
+            page->review_count++;
+        }
+    }
+    fmt_table_clear(&copy);
+}
+
+static const struct import_entry *find_review(struct import_job *job,
+                                              const struct import_signed *check)
+{
+    const struct import_page *page = check->page;
+    const struct import_entry *found = NULL;
+
+    for (size_t i = 0; i < page->review_count; i++) {
+        const struct assay_id *keys = page->reviews[i].keys;
+
+        if (assay_id_equal(&keys[IMPORT_KEY_WORDING], &check->wording) &&
+            (found == NULL ||
+             assay_id_equal(&keys[IMPORT_KEY_ADDRESS], &check->address))) {
+            found = &page->reviews[i];
+        }
+    }
+    for (size_t i = 0; found == NULL && i < page->review_count; i++) {
+        if (import_signed_had_claim(
+                job, check, page->reviews[i].check.texts[FMT_CHECK_CLAIM])) {
+            found = &page->reviews[i];
+        }
+    }
+    return found;
+}
+
+void import_pages_add(struct import_job *job, struct import_known *known,
+                      const struct assay_id *wording)
+{
+    const struct workflow_check *held = &job->held;
+    const struct assay_bytes url = held->check.texts[FMT_CHECK_URL];
+    const struct workflow_article article =
+        workflow_article_of(job->room.view, &held->row.record);
+    struct import_page *page = import_page_at(job, article.url);
+    struct store_row later;
+
+    if (known->is_reworded) {
+        if (page != NULL && page->checks != NULL) {
+            page->checks->reworded = known;
+            page->checks->new_wording = *wording;
+        }
+        return;
+    }
+    const bool has_later = find_later(job, &held->row.record.id, &later);
+    struct import_signed *check =
+        fmt_table_alloc(&job->table, 1, sizeof(*check));
+    struct import_slot *slot = import_job_slot(job, wording);
+    if (check == NULL || slot == NULL || (has_later && !known->is_live)) {
+        return;
+    }
+    *check =
+        (struct import_signed){.known = known,
+                               .wording = *wording,
+                               .address = fmt_url_key(url, FMT_URL_CITATION),
+                               .named = import_page_at(job, url),
+                               .page = page,
+                               .state = state_of(held),
+                               .has_copy = article.has_copy,
+                               .is_revived = has_later,
+                               .next_worded = slot->worded};
+    slot->worded = check;
+    if (page != NULL) {
+        check->next_on_page = page->checks;
+        page->checks = check;
+    }
+}
+
+void import_pages_link(struct import_job *job)
+{
+    for (size_t i = 0; job->is_site && i < job->table.row_count; i++) {
+        const struct fmt_row *row = &job->table.rows[i];
+        struct import_page *page = import_page_of(job, row);
+
+        if (page != NULL && page->row_count++ == 0) {
+            page->url = assay_bytes_of(job->table.files[row->file].name);
+            page->first_row = i;
+            job->spare_count += count_checks(page);
+        }
+    }
+    for (size_t i = 0; i < job->absence_count; i++) {
+        struct import_page *page =
+            import_page_at(job, assay_bytes_of(job->absences[i].url));
+
+        if (page != NULL && page->row_count == 0) {
+            page->absence = &job->absences[i];
+            job->spare_count += count_checks(page);
+        }
+    }
+    for (size_t i = 0; i < job->absence_count; i++) {
+        follow_redirects(
+            job, import_page_at(job, assay_bytes_of(job->absences[i].url)));
+    }
+}
+
+struct import_page *import_page_at(struct import_job *job,
+                                   struct assay_bytes url)
+{
+    if (url.len == 0) {
+        return NULL;
+    }
+    const struct assay_id key = fmt_url_key(url, FMT_URL_PAGE);
+    struct import_slot *slot = import_job_slot(job, &key);
+
+    if (slot != NULL && slot->page == NULL) {
+        slot->page = fmt_table_alloc(&job->table, 1, sizeof(*slot->page));
+        if (slot->page != NULL) {
+            slot->page->url = url;
+        }
+    }
+    return slot != NULL ? slot->page : NULL;
+}
+
+struct import_page *import_page_of(struct import_job *job,
+                                   const struct fmt_row *row)
+{
+    return import_page_at(job,
+                          assay_bytes_of(job->table.files[row->file].name));
+}
+
+void import_page_forward(struct import_page *from, struct import_page *to)
+{
+    if (from != to && to->row_count > 0 && to->moved_to == NULL &&
+        from->moved_to == NULL && from->next_former == NULL) {
+        from->moved_to = to;
+        from->next_former = to->next_former;
+        to->next_former = from;
+    }
+}
+
+struct import_signed *import_signed_first(const struct import_job *job,
+                                          const struct import_entry *entry)
+{
+    const struct import_slot *slot = (struct import_slot *)assay_id_table_find(
+        job->slots, &entry->keys[IMPORT_KEY_WORDING]);
+
+    return slot != NULL ? slot->worded : NULL;
+}
+
+bool import_signed_had_claim(struct import_job *job,
+                             const struct import_signed *check,
+                             struct assay_bytes claim)
+{
+    struct assay_verdict body;
+    struct store_row last;
+    struct store_row row;
+    size_t index = 0;
+
+    if (!has_found(
+            job, store_view_by_lsn(job->room.view, check->known->lsn, &last))) {
+        return false;
+    }
+    bool had = is_on_claim(job, &last.record, claim);
+    while (!had && workflow_article_next_version(job->room.view, &last.record,
+                                                 &index, &row, &body)) {
+        had = is_on_claim(job, &row.record, claim);
+    }
+    return had;
+}
+
+const struct import_entry *import_signed_review(struct import_job *job,
+                                                struct import_signed *check)
+{
+    struct store_row row;
+
+    if (check->is_copy_read || !check->has_copy || check->page == NULL ||
+        !has_found(
+            job, store_view_by_lsn(job->room.view, check->known->lsn, &row))) {
+        return check->review;
+    }
+    const struct workflow_article article =
+        workflow_article_of(job->room.view, &row.record);
+    if (memcmp(check->page->copy_hash, article.copy.sha256, ASSAY_HASH_SIZE) !=
+        0) {
+        read_copy(job, &article, check->page);
+    }
+    check->is_copy_read = true;
+    check->review = find_review(job, check);
+    return check->review;
+}
+
+bool import_pages_has_moved(struct import_job *job,
+                            const struct import_entry *entry,
+                            const struct import_known *earlier)
+{
+    struct store_item item;
+    struct store_row row;
+    struct store_row last;
+
+    if (!job->is_site ||
+        !has_found(job,
+                   store_view_by_lsn(job->room.view, earlier->lsn, &row)) ||
+        !find_later(job, &row.record.id, &last) ||
+        !has_found(job, store_item_fill(job->room.view, &last, false, &item)) ||
+        item.is_retracted) {
+        return false;
+    }
+    const struct workflow_article article =
+        workflow_article_of(job->room.view, &last.record);
+    return article.has_copy &&
+           import_page_at(job, article.url) != import_page_of(job, entry->row);
+}

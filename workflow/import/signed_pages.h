@@ -1,0 +1,91 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * signed_pages.h - the team's checks by the page that they were signed from
+ * (../signed_article.h), for the import of a website. The job's table has the
+ * memory and the errors, and its room has the view.
+ */
+#ifndef ASSAY_WORKFLOW_IMPORT_SIGNED_PAGES_H
+#define ASSAY_WORKFLOW_IMPORT_SIGNED_PAGES_H
+
+#include "job.h"
+
+enum import_signed_state {
+    IMPORT_SIGNED_LIVE,
+    IMPORT_SIGNED_GONE,     /* Withdrawn because it had left the website. */
+    IMPORT_SIGNED_WITHDRAWN /* By hand. */
+};
+
+/* The last version of a check. */
+struct import_signed {
+    struct import_known *known;
+    struct import_known *reworded; /* The same by a newer wording; or NULL. */
+    struct assay_id wording;
+    struct assay_id new_wording;
+    struct assay_id address;   /* The key of the verdict's own address. */
+    struct import_page *named; /* The page at that address; or NULL. */
+    struct import_page *page;  /* NULL if it has none. */
+    enum import_signed_state state;
+    bool has_copy;
+    bool is_revived; /* It counts since a later version was withdrawn. */
+    struct import_signed *next_on_page;
+    struct import_signed *next_worded;
+    struct import_entry *entry; /* The row that stands for it; or NULL. */
+    bool is_copy_read;
+    const struct import_entry *review;
+};
+
+struct import_page {
+    struct assay_bytes url; /* Lent by the view, unless it is fetched. */
+    struct import_signed *checks;
+    size_t first_row; /* If it was fetched. */
+    size_t row_count;
+    const struct import_absence *absence; /* Or NULL. */
+    struct import_page *moved_to; /* The fetched page that it leads to. */
+    /* From a fetched page on, the pages that lead to it. */
+    struct import_page *next_former;
+    /* The copy that was read last, since its checks often share one. */
+    uint8_t copy_hash[ASSAY_HASH_SIZE];
+    struct import_entry *reviews;
+    size_t review_count;
+};
+
+/* Notes the verdict in job->held, which no other replaces. */
+void import_pages_add(struct import_job *job, struct import_known *known,
+                      const struct assay_id *wording);
+
+/* After the last: notes which pages are fetched, absent or redirected, and sets
+ * job->spare_count. Does nothing for files. */
+void import_pages_link(struct import_job *job);
+
+/* Made if need be. NULL for no address, or if memory ran out. */
+struct import_page *import_page_at(struct import_job *job,
+                                   struct assay_bytes url);
+
+/* The page that a row was fetched from. */
+struct import_page *import_page_of(struct import_job *job,
+                                   const struct fmt_row *row);
+
+/* Notes that a page has become another address of a fetched one. */
+void import_page_forward(struct import_page *from, struct import_page *to);
+
+/* The first check with a row's wording; the others follow by next_worded. */
+struct import_signed *import_signed_first(const struct import_job *job,
+                                          const struct import_entry *entry);
+
+/* Whether any version of a check has this claim. */
+bool import_signed_had_claim(struct import_job *job,
+                             const struct import_signed *check,
+                             struct assay_bytes claim);
+
+/* The review that a check was signed from, as cells.h reads it in the saved
+ * copy. NULL without a readable copy that has markup. */
+const struct import_entry *import_signed_review(struct import_job *job,
+                                                struct import_signed *check);
+
+/* Whether an earlier version of a row was replaced from another page, so that
+ * it doesn't keep the row out. */
+bool import_pages_has_moved(struct import_job *job,
+                            const struct import_entry *entry,
+                            const struct import_known *earlier);
+
+#endif

@@ -1,0 +1,208 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "withdrawals.h"
+
+#include "../publish/reach.h"
+#include "../signed_article.h"
+#include "known_checks.h"
+#include "protocol/rules/holding.h"
+#include "signed_pages.h"
+#include "store/desk/stage.h"
+
+static bool has_no_row(const struct import_signed *check)
+{
+    return check->state == IMPORT_SIGNED_LIVE &&
+           check->known->removal != IMPORT_COVERED &&
+           (check->entry == NULL ||
+            import_answer_for(check->entry, IMPORT_DOUBT_WORDING) ==
+                IMPORT_ANSWER_ADD);
+}
+
+/* A draft by hand may name an article that is not out yet. */
+static void add_row(struct import_job *job, struct store_view *view,
+                    struct import_signed *check, size_t file)
+{
+    struct fmt_table *table = &job->table;
+    struct import_entry *entry = &job->entries[table->row_count];
+
+    if (!import_known_read(job, view, check->known) ||
+        !(job->held.is_public || check->has_copy)) {
+        return;
+    }
+    fmt_table_add(
+        table, &(struct fmt_row){.file = file,
+                                 .number = table->files[file].row_count + 1});
+    if (table->err != ASSAY_OK) {
+        return;
+    }
+    job->withdrawal_count++;
+    for (size_t i = 0; i < FMT_CHECK_TEXT_COUNT; i++) {
+        entry->check.texts[i] = import_job_keep(job, job->held.check.texts[i]);
+    }
+    entry->check.rating = job->held.check.rating;
+    entry->check.is_verdict = true;
+    entry->status = IMPORT_ROW_STATUS_CHANGED;
+    entry->known = check->known;
+    entry->difference->kind = IMPORT_DIFFERENCE_WITHDRAWN;
+    check->entry = entry;
+}
+
+/* A review that can't be read may be the missing one. */
+static bool is_read_whole(const struct import_job *job,
+                          const struct import_page *page)
+{
+    for (size_t i = page->first_row; i < page->first_row + page->row_count;
+         i++) {
+        const struct import_entry *entry = &job->entries[i];
+
+        if (job->table.rows[i].is_bare ||
+            (entry->status == IMPORT_ROW_STATUS_REFUSED &&
+             entry->difference->pair == NULL)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Released versions have signed teasers from the pages that showed them. */
+static bool was_own_review(struct import_job *job, struct import_signed *check)
+{
+    const struct import_entry *review = import_signed_review(job, check);
+
+    return review != NULL &&
+           (check->named == NULL || check->named == check->page ||
+            check->named ==
+                import_page_at(job, assay_bytes_of(review->row->page_url)));
+}
+
+static void add_page(struct import_job *job, struct store_view *view,
+                     const struct import_page *page, size_t file)
+{
+    for (struct import_signed *check = page->checks; check != NULL;
+         check = check->next_on_page) {
+        if (has_no_row(check) &&
+            (page->absence != NULL || was_own_review(job, check))) {
+            add_row(job, view, check, file);
+        }
+    }
+}
+
+static bool is_among(const struct assay_id *id, const struct assay_id *ids,
+                     size_t count)
+{
+    while (count > 0 && !assay_id_equal(id, &ids[count - 1])) {
+        count--;
+    }
+    return count > 0;
+}
+
+static bool may_retract(struct import_job *job, struct store_view *view,
+                        const struct assay_id *id)
+{
+    const struct assay_about on = {ASSAY_REL_ON, *id};
+    const struct publish_new_record retraction = {ASSAY_KIND_RETRACT, &on, 1,
+                                                  job->does_team_hold};
+    enum publish_reach reach = PUBLISH_REACH_NONE;
+    struct store_stage stage;
+    struct store_row row;
+    enum assay_err err = store_stage_find(view, id, &row, &stage);
+
+    if (err == ASSAY_OK && !assay_holding_may_release(&job->signer)) {
+        err = publish_reach_of(view, &retraction, &reach);
+    }
+    fmt_table_fail(&job->table, err);
+    return err == ASSAY_OK && reach == PUBLISH_REACH_NONE &&
+           stage.author != NULL &&
+           assay_validity_may_retract(&job->signer, &row.record, stage.author);
+}
+
+void import_withdrawals_propose(struct import_job *job, struct store_view *view)
+{
+    struct fmt_table *table = &job->table;
+    const size_t read_count = table->row_count;
+
+    if (!job->is_site) {
+        return;
+    }
+    for (size_t i = 0; i < read_count && import_job_goes_on(job); i++) {
+        const struct import_page *page = import_page_of(job, &table->rows[i]);
+
+        if (page != NULL && page->first_row == i && is_read_whole(job, page)) {
+            add_page(job, view, page, table->rows[i].file);
+        }
+    }
+    for (size_t i = 0; i < job->absence_count && import_job_goes_on(job); i++) {
+        const struct import_absence *absence = &job->absences[i];
+        const struct import_page *page =
+            import_page_at(job, assay_bytes_of(absence->url));
+
+        if (absence->is_gone && page != NULL && page->absence != NULL) {
+            add_page(job, view, page, absence->file);
+        }
+    }
+    struct import_group group = import_group_for(job);
+    for (size_t i = 0; i < table->row_count && table->err == ASSAY_OK; i++) {
+        job->entries[i].row = &table->rows[i]; /* The rows may have moved. */
+        if (i >= read_count) {
+            group.entries[group.count++] = &job->entries[i];
+        }
+    }
+    (void)import_group_ask(job, IMPORT_DOUBT_GONE, &group);
+}
+
+size_t import_withdrawals_list(struct import_job *job, struct store_view *view,
+                               struct assay_id ids_out[ASSAY_LIST_MAX + 1])
+{
+    struct assay_verdict body;
+    struct store_item item;
+    struct store_row newer;
+    struct store_row row;
+    size_t count = 1;
+
+    ids_out[0] = job->held.row.record.id;
+    /* Old verdicts name only the version before them. */
+    for (size_t i = 0;
+         i < count && store_view_by_id(view, &ids_out[i], &newer) == ASSAY_OK;
+         i++) {
+        size_t index = 0;
+
+        while (count <= ASSAY_LIST_MAX &&
+               workflow_article_next_version(view, &newer.record, &index, &row,
+                                             &body)) {
+            if (!is_among(&row.record.id, ids_out, count) &&
+                store_item_fill(view, &row, false, &item) == ASSAY_OK &&
+                !item.is_retracted && item.validity.state == ASSAY_STANDS &&
+                assay_id_equal(&item.validity.authority->team, &job->team)) {
+                ids_out[count++] = row.record.id;
+            }
+        }
+    }
+    return count;
+}
+
+void import_withdrawals_check_role(struct import_job *job,
+                                   struct store_view *view,
+                                   struct import_entry *entry)
+{
+    struct assay_id ids[ASSAY_LIST_MAX + 1];
+    size_t count = 0;
+    bool may = true;
+
+    if (entry->difference == NULL || !import_entry_is_written(entry)) {
+        return;
+    }
+    if (import_entry_is(entry, IMPORT_DIFFERENCE_WITHDRAWN) &&
+        import_known_read(job, view, entry->known)) {
+        count = import_withdrawals_list(job, view, ids);
+    }
+    for (size_t i = 0; i < count; i++) {
+        may &= may_retract(job, view, &ids[i]);
+    }
+    for (const struct import_loss *loss = entry->difference->losses;
+         loss != NULL; loss = loss->next) {
+        may &= !loss->is_source || may_retract(job, view, &loss->source);
+    }
+    if (!may) {
+        import_entry_refuse(entry, "Only an editor can withdraw this check or "
+                                   "its sources. Ask an editor to import it.");
+    }
+}

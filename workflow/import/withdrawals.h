@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * withdrawals.h - checks that are no longer on the website. Each gets a row at
+ * the end of the table, which waits for a person.
+ */
+#ifndef ASSAY_WORKFLOW_IMPORT_WITHDRAWALS_H
+#define ASSAY_WORKFLOW_IMPORT_WITHDRAWALS_H
+
+#include "job.h"
+
+/* After the other rows are decided. Does nothing for files. */
+void import_withdrawals_propose(struct import_job *job,
+                                struct store_view *view);
+
+/* The verdicts that go when the check in job->held is withdrawn: itself, and
+ * the earlier versions, which would else count again. Returns their number. */
+size_t import_withdrawals_list(struct import_job *job, struct store_view *view,
+                               struct assay_id ids_out[ASSAY_LIST_MAX + 1]);
+
+/* Refuses a row that would withdraw a record which the signer may not. */
+void import_withdrawals_check_role(struct import_job *job,
+                                   struct store_view *view,
+                                   struct import_entry *entry);
+
+#endif

@@ -1,0 +1,137 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "signed_article.h"
+
+#include "formats/tables/detect_format.h"
+#include "formats/url/compare.h"
+#include "protocol/reading/headers.h"
+#include "protocol/rules/article.h"
+#include "store/captures/captures.h"
+#include "store/handle.h"
+
+/* The newest copy so far. */
+struct choice {
+    struct workflow_article article;
+    uint64_t lsn;
+};
+
+static bool find(struct store_view *view, const struct assay_id *id,
+                 enum assay_kind kind, struct store_row *row_out)
+{
+    return store_view_by_id(view, id, row_out) == ASSAY_OK &&
+           row_out->record.payload.kind == kind &&
+           row_out->record.body.data != NULL;
+}
+
+/* Verdicts of released versions cite all earlier copies, too. */
+static void choose_cited(struct store_view *view,
+                         const struct assay_payload *verdict,
+                         struct choice *choice)
+{
+    struct store_row row;
+
+    for (size_t i = 0; i < verdict->about_count; i++) {
+        const struct assay_about *about = &verdict->about[i];
+
+        if (about->relation != ASSAY_REL_CITES) {
+            continue;
+        }
+        const struct workflow_article article =
+            workflow_article_in(view, &about->id);
+        if (article.has_copy &&
+            find(view, &about->id, ASSAY_KIND_SOURCE, &row) &&
+            row.lsn > choice->lsn) {
+            *choice = (struct choice){article, row.lsn};
+        }
+    }
+}
+
+struct workflow_article workflow_article_of(struct store_view *view,
+                                            const struct assay_record *verdict)
+{
+    struct choice choice = {.lsn = 0};
+    struct assay_verdict body;
+    struct store_row row;
+    size_t index = 0;
+
+    if (verdict->body.data == NULL ||
+        assay_verdict_read(verdict->body, &body, NULL) != ASSAY_OK) {
+        return choice.article;
+    }
+    const struct assay_bytes url = body.review_url;
+    choice.article.url = url;
+    choose_cited(view, &verdict->payload, &choice);
+    if (choice.article.has_copy) {
+        return choice.article;
+    }
+    while (workflow_article_next_version(view, verdict, &index, &row, &body)) {
+        if (url.len == 0 || fmt_url_is_same(url, body.review_url)) {
+            choose_cited(view, &row.record.payload, &choice);
+        }
+    }
+    return choice.article;
+}
+
+struct workflow_article workflow_article_in(struct store_view *view,
+                                            const struct assay_id *source)
+{
+    struct workflow_article article = {.has_copy = false};
+    struct assay_source body;
+    struct store_row row;
+
+    if (find(view, source, ASSAY_KIND_SOURCE, &row) &&
+        assay_source_read(row.record.body, &body, NULL) == ASSAY_OK &&
+        assay_article_is_copy(&body) &&
+        find(view, &body.place.capture, ASSAY_KIND_CAPTURE, &row) &&
+        assay_record_about(&row.record, ASSAY_REL_EDITED_FROM) == NULL &&
+        assay_capture_read(row.record.body, &article.copy, NULL) == ASSAY_OK) {
+        article.url = article.copy.url;
+        article.has_copy = article.url.len > 0;
+    }
+    return article;
+}
+
+bool workflow_article_next_version(struct store_view *view,
+                                   const struct assay_record *verdict,
+                                   size_t *index, struct store_row *row_out,
+                                   struct assay_verdict *body_out)
+{
+    while (*index < verdict->payload.about_count) {
+        const struct assay_about *about = &verdict->payload.about[(*index)++];
+
+        if (about->relation == ASSAY_REL_SUPERSEDES &&
+            find(view, &about->id, ASSAY_KIND_VERDICT, row_out) &&
+            assay_verdict_read(row_out->record.body, body_out, NULL) ==
+                ASSAY_OK) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool workflow_article_read(struct store_view *view,
+                           const struct workflow_article *article,
+                           struct fmt_table *table)
+{
+    struct assay_bytes page;
+
+    if (!article->has_copy ||
+        store_captures_read(store_view_ledger(view), article->copy.sha256,
+                            &page) != ASSAY_OK) {
+        return false;
+    }
+    const struct assay_bytes label =
+        assay_header_parameter(article->copy.media_type, "charset");
+    fmt_table_add_page(table, fmt_table_keep(table, article->url), page,
+                       label.len > 0 ? assay_charset_find(label) : NULL);
+    store_captures_release(page);
+    return table->err == ASSAY_OK;
+}
+
+bool workflow_article_has_dropped(const struct store_item *item)
+{
+    return item->is_retracted &&
+           (assay_bytes_equal(item->retract_reason,
+                              assay_bytes_of(WORKFLOW_ARTICLE_GONE)) ||
+            assay_bytes_equal(item->retract_reason,
+                              assay_bytes_of(WORKFLOW_ARTICLE_UNCITED)));
+}

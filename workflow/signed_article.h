@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * signed_article.h - the page of a desk's website that a verdict was signed
+ * from.
+ *
+ * The ledger is the only memory of this, so it survives a restore and a move. A
+ * verdict from a website cites a saved copy of its page, and a correction by
+ * hand has the copy of the version before it. Any other verdict belongs to the
+ * page at its own address.
+ */
+#ifndef ASSAY_WORKFLOW_SIGNED_ARTICLE_H
+#define ASSAY_WORKFLOW_SIGNED_ARTICLE_H
+
+#include "formats/tables/table.h"
+#include "protocol/kinds/capture.h"
+#include "store/chain/chain.h"
+
+/* Retractions are recognised by these reasons, so they must not change. */
+#define WORKFLOW_ARTICLE_GONE "The check is no longer on the desk's website."
+#define WORKFLOW_ARTICLE_UNCITED "The desk's article no longer cites it."
+
+/* Borrows from the view. */
+struct workflow_article {
+    struct assay_bytes url; /* None if the verdict has no page. */
+    bool has_copy;
+    struct assay_capture copy;
+};
+
+/* Records that can't be read count as missing. */
+struct workflow_article workflow_article_of(struct store_view *view,
+                                            const struct assay_record *verdict);
+
+/* The same from a source; without a copy if it is any other record. */
+struct workflow_article workflow_article_in(struct store_view *view,
+                                            const struct assay_id *source);
+
+/* Steps through the readable verdicts that one supersedes. Begin with 0. */
+bool workflow_article_next_version(struct store_view *view,
+                                   const struct assay_record *verdict,
+                                   size_t *index, struct store_row *row_out,
+                                   struct assay_verdict *body_out);
+
+/* Adds the rows of the copy, as today's reader finds them. False if its bytes
+ * can't be had. */
+bool workflow_article_read(struct store_view *view,
+                           const struct workflow_article *article,
+                           struct fmt_table *table);
+
+/* Whether a record was retracted for one of the reasons above. */
+bool workflow_article_has_dropped(const struct store_item *item);
+
+#endif
