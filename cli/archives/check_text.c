@@ -103,6 +103,11 @@ void cli_check_put(struct cli_term *term, struct import_job *job,
         cli_put_text(term, CLI_WARN, assay_bytes_of(entry->remark), CLI_LINE);
         cli_end(term);
     }
+    if (entry->likely_rating != 0 && entry->check.rating != 0) {
+        cli_put(term, CLI_WARN, "The rating in full: ");
+        put_short(term, job, texts[FMT_CHECK_WORD], ASSAY_NAME_MAX);
+        cli_end(term);
+    }
     if (entry->earlier != NULL) {
         cli_put(term, CLI_WARN, "Until now ");
         put_finding(term, job, entry->earlier);

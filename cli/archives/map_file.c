@@ -23,7 +23,9 @@
 #define CLAIM_LEN_MAX 300
 
 /* Maps without this line were kept before imports asked questions. */
-#define MARK "# assay-map/2"
+#define FIRST_MARK "# assay-map/2"
+/* Version 9f9045c wrote the first mark, and finds it in this one. */
+#define MARK FIRST_MARK ".1"
 
 static const char introduction[] = MARK
     "\n"
@@ -131,6 +133,11 @@ static void add_rows(struct assay_buffer *text, struct import_job *job,
         }
         assay_buffer_add(text, assay_bytes_of("# "));
         add_on_one_line(text, texts[FMT_CHECK_WORD]);
+        if (question->doubt == IMPORT_DOUBT_RATINGS) {
+            assay_buffer_add(text, assay_bytes_of(", read as "));
+            assay_buffer_add(text, assay_bytes_of(assay_rating_name(
+                                       row->entry->likely_rating)));
+        }
         assay_buffer_add(text, assay_bytes_of(": \""));
         add_on_one_line(text, import_cells_shorten(&job->table,
                                                    texts[FMT_CHECK_CLAIM],
@@ -210,7 +217,9 @@ static enum cli_exit follow_text(struct cli_map_file *file,
         }
     }
     rest = assay_bytes_of(text);
-    const bool lacks_mark = assay_ascii_find(rest, 0, MARK) == rest.len;
+    const bool lacks_mark = assay_ascii_find(rest, 0, FIRST_MARK) == rest.len;
+    map->is_from_9f9045c =
+        !lacks_mark && assay_ascii_find(rest, 0, MARK) == rest.len;
     map->is_from_before = lacks_mark && (map->columns.entries != NULL ||
                                          map->words.entries != NULL);
     if (lacks_mark && !map->is_from_before) {

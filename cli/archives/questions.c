@@ -42,6 +42,9 @@ static const struct {
     [IMPORT_DOUBT_SITES] =
         {"Checks at ", " may be other desks'. Sign them as your desk's own?",
          "yes, they are all ours"},
+    [IMPORT_DOUBT_RATINGS] = {"Ratings begin with a known word, but what "
+                              "follows may change it. Are they read correctly?",
+                              NULL, "yes, sign the ratings that are shown"},
     [IMPORT_DOUBT_STATUS] = {"Rows are marked ",
                              ", so they may be unfinished. Import them?",
                              "yes, they are finished"},
@@ -171,6 +174,12 @@ static void put_hints(struct cli_term *term,
                 as_options
                     ? "To answer for one row, use the code before it."
                     : "To answer for some rows, add their numbers: skip 2 5-7");
+        cli_end(term);
+    }
+    if (question->doubt == IMPORT_DOUBT_RATINGS) {
+        cli_put(
+            term, CLI_PLAIN,
+            "For another rating, import with --word \"RATING=WHOLE PHRASE\".");
         cli_end(term);
     }
     if (import_doubt_takes_always(question->doubt)) {
@@ -337,18 +346,39 @@ static void ask_articles(struct cli_import *import)
     }
 }
 
-/* The first row that waits, or whose answer the person may not know of. */
-static const struct import_asked *
-first_to_tell(const struct import_question *question)
+/* Shows the rows whose answer the person may not know of. */
+static void put_unseen(struct cli_term *term, struct import_job *job,
+                       const struct import_question *question)
 {
     const struct import_asked *row = question->rows;
 
-    while (row != NULL && row->answer != IMPORT_ANSWER_OPEN &&
-           row->standing != IMPORT_STANDING_CODELESS &&
+    while (row != NULL && row->standing != IMPORT_STANDING_CODELESS &&
            row->standing != IMPORT_STANDING_OLD_MAP) {
         row = row->next;
     }
-    return row;
+    if (row == NULL) {
+        return;
+    }
+    const char *answer = import_answer_name(row->answer);
+    put_question(term, job, row, false);
+    if (row->standing == IMPORT_STANDING_CODELESS) {
+        cli_putf(term, CLI_PLAIN,
+                 "Your answer \"%s\" has no code, so it covers these rows too. "
+                 "To be asked, remove it. To keep it without this note, use:",
+                 answer);
+        cli_end(term);
+        cli_putf(term, CLI_BOLD, "--answer \"%s " IMPORT_ALWAYS "=%s\"",
+                 import_doubt_name(question->doubt), answer);
+        cli_end(term);
+        return;
+    }
+    cli_put(term, CLI_PLAIN,
+            "Your map is older than this question, so the answer is taken to "
+            "be import.");
+    cli_end(term);
+    if (!import_question_is_open(question)) {
+        put_answers(term, job, question, true);
+    }
 }
 
 const char *cli_question_text(struct import_job *job,
@@ -407,29 +437,13 @@ void cli_questions_print(const struct cli_import *import)
     cli_term_open(&term, stderr, NULL);
     for (size_t i = 0; i < job->question_count; i++) {
         const struct import_question *question = &job->questions[i];
-        const struct import_asked *first = first_to_tell(question);
+        const struct import_asked *first = next_open(question->rows);
 
+        put_unseen(&term, job, question);
         if (first == NULL) {
             continue;
         }
         put_question(&term, job, first, false);
-        if (first->standing == IMPORT_STANDING_CODELESS) {
-            cli_putf(&term, CLI_PLAIN,
-                     "Your answer \"%s\" has no code, so it covers these rows "
-                     "too. To be asked, remove it. To keep it without this "
-                     "note, use --answer \"%s " IMPORT_ALWAYS "=%s\"",
-                     import_answer_name(first->answer),
-                     import_doubt_name(question->doubt),
-                     import_answer_name(first->answer));
-            cli_end(&term);
-            continue;
-        }
-        if (first->standing == IMPORT_STANDING_OLD_MAP) {
-            cli_put(&term, CLI_PLAIN,
-                    "Your map is older than this question, so the answer is "
-                    "taken to be import.");
-            cli_end(&term);
-        }
         if (question->doubt == IMPORT_DOUBT_UNMARKED) {
             cli_put(
                 &term, CLI_PLAIN,
@@ -438,10 +452,12 @@ void cli_questions_print(const struct cli_import *import)
             cli_end(&term);
         }
         put_answers(&term, job, question, true);
-        if (question->doubt == IMPORT_DOUBT_SITES && job->map.is_own) {
+        if (question->doubt == IMPORT_DOUBT_SITES) {
             cli_put(&term, CLI_PLAIN,
-                    "If only some are yours, use --own-site SITE in place of "
-                    "--own.");
+                    job->map.is_own ? "If only some are yours, use --own-site "
+                                      "SITE in place of --own."
+                                    : "To name a further address of yours, add "
+                                      "--own-site SITE.");
             cli_end(&term);
         }
     }

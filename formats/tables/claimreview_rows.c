@@ -2,6 +2,7 @@
 #include "claimreview_rows.h"
 
 #include "../fields/fact_check.h"
+#include "../url/split.h"
 #include "cell_kinds.h"
 #include "posts.h"
 #include "protocol/reading/ascii.h"
@@ -273,6 +274,34 @@ static const char *corrections_of(struct fmt_markup *markup,
                : NULL;
 }
 
+/* A name without a type or an address may be a person's. */
+static void fill_author(struct fmt_markup *markup, const json_t *review,
+                        struct fmt_row *row)
+{
+    static const char *const keys[] = {"author", "publisher"};
+    const bool was_unclear = markup->is_unclear;
+
+    for (size_t i = 0; i < 2 && row->author_name == NULL; i++) {
+        const json_t *author =
+            item_of(markup, json_object_get(review, keys[i]), 0);
+        const struct assay_bytes type =
+            text_of(json_object_get(author, "@type"), FMT_FIELD_DESK);
+        const struct assay_bytes name = text_of(author, FMT_FIELD_DESK);
+        const struct assay_bytes url = text_of(author, FMT_FIELD_URL);
+        const bool has_url =
+            fmt_url_begins(url, 0) && url.len <= ASSAY_NAME_MAX;
+
+        if (name.len <= ASSAY_NAME_MAX &&
+            (assay_ascii_find(type, 0, "organization") < type.len ||
+             (type.len == 0 && has_url))) {
+            row->author_name = fmt_table_keep(markup->table, name);
+            row->author_url =
+                has_url ? fmt_table_keep(markup->table, url) : NULL;
+        }
+    }
+    markup->is_unclear = was_unclear;
+}
+
 static bool take(void *context, const struct fmt_lenient_json_review *review)
 {
     struct fmt_markup *markup = context;
@@ -334,6 +363,7 @@ void fmt_markup_add(struct fmt_markup *markup,
         } else {
             fill_review(markup, review->object, row.cells);
             row.corrections = corrections_of(markup, review->object);
+            fill_author(markup, review->object, &row);
         }
         if (review->is_broken) {
             row.problem = "The JSON of this review is broken. Check its "

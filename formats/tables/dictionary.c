@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "dictionary.h"
 
-#include "protocol/limits.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 
@@ -10,7 +9,7 @@
 #include <uninorm.h>
 #include <unistr.h>
 
-#define KEY_MAX (2 * ASSAY_NAME_MAX)
+#define KEY_MAX (FMT_DICTIONARY_KEY_SIZE - 1)
 #define CHAR_LEN_MAX 4
 
 /* Latin and Greek accents, Arabic vowels, the Devanagari nukta and variation
@@ -46,7 +45,8 @@ static bool has_letter(struct assay_bytes phrase)
 }
 
 /* Without letters, signs are all that tells phrases apart: "-1", "?". */
-static void key_of(struct assay_bytes phrase, char key[KEY_MAX + 1])
+void fmt_dictionary_key(struct assay_bytes phrase,
+                        char key[FMT_DICTIONARY_KEY_SIZE])
 {
     const bool keeps_signs = !has_letter(phrase);
     size_t len = 0;
@@ -72,7 +72,7 @@ void fmt_dictionary_put(struct fmt_dictionary *dictionary,
     if (dictionary->entries == NULL) {
         dictionary->entries = json_object();
     }
-    key_of(phrase, key);
+    fmt_dictionary_key(phrase, key);
     dictionary->has_failed |=
         json_object_set_new_nocheck(dictionary->entries, key,
                                     json_integer((json_int_t)value)) != 0;
@@ -99,7 +99,7 @@ size_t fmt_dictionary_find(const struct fmt_dictionary *dictionary,
     if (dictionary->entries == NULL) {
         return 0;
     }
-    key_of(phrase, key);
+    fmt_dictionary_key(phrase, key);
     return (size_t)json_integer_value(
         json_object_get(dictionary->entries, key));
 }
@@ -110,11 +110,11 @@ bool fmt_dictionary_is_among(const char *phrases, struct assay_bytes phrase)
     char key[KEY_MAX + 1];
     char other[KEY_MAX + 1];
 
-    key_of(phrase, key);
+    fmt_dictionary_key(phrase, key);
     for (size_t pos = 0; pos < all.len;) {
         const size_t end = assay_ascii_until(all, pos, "|");
 
-        key_of(assay_ascii_slice(all, pos, end), other);
+        fmt_dictionary_key(assay_ascii_slice(all, pos, end), other);
         if (strcmp(key, other) == 0) {
             return true;
         }

@@ -7,14 +7,21 @@
 #define ASSAY_FORMATS_TABLES_DICTIONARY_H
 
 #include "protocol/bytes.h"
+#include "protocol/limits.h"
 
 #include <jansson.h>
+
+#define FMT_DICTIONARY_KEY_SIZE (2 * ASSAY_NAME_MAX + 1)
 
 /* Zeros are an empty one. */
 struct fmt_dictionary {
     json_t *entries;
     bool has_failed; /* Memory ran out. */
 };
+
+/* What is compared of a phrase: its first letters and digits, in one form. */
+void fmt_dictionary_key(struct assay_bytes phrase,
+                        char key[FMT_DICTIONARY_KEY_SIZE]);
 
 /* Adds or replaces a phrase. value is not 0. */
 void fmt_dictionary_put(struct fmt_dictionary *dictionary,

@@ -100,6 +100,9 @@ static void copy_row(struct fmt_table *table, const struct fmt_table *part,
     row.names = copy_names(table, part, from);
     row.links = keep(table, from->links);
     row.page_title = keep(table, from->page_title);
+    row.page_headlines = keep(table, from->page_headlines);
+    row.author_name = keep(table, from->author_name);
+    row.author_url = keep(table, from->author_url);
     row.page_date = keep(table, from->page_date);
     row.page_language = keep(table, from->page_language);
     row.page_url = keep(table, from->page_url);

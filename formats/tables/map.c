@@ -182,7 +182,11 @@ bool fmt_map_read_line(struct fmt_map *map, struct assay_bytes line,
         return read_word(map, name, value, remark);
     }
     if (assay_ascii_is(kind, "own")) {
-        return read_own(map, value, remark);
+        /* An address may have an equals sign. */
+        sign = assay_ascii_until(line, 0, "=");
+        return read_own(
+            map, fmt_chars_trimmed(assay_ascii_slice(line, sign + 1, line.len)),
+            remark);
     }
     return assay_ascii_is(kind, "dates")
                ? read_dates(map, value, remark)

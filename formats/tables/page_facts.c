@@ -15,6 +15,8 @@ enum fact {
     HEADLINE,
     SHARED_TITLE,
     TITLE,
+    HEADING,
+    SECOND_HEADING, /* The first h1 may be the site's name. */
     SHARED_DESCRIPTION,
     DESCRIPTION,
     ARTICLE_DATE,
@@ -118,6 +120,40 @@ static void read_time(struct reader *reader, const struct assay_html_token *tag)
         assay_bytes_of(reader->time), assay_buffer_bytes(value));
 }
 
+/* Reads ahead in a copy of the tokenizer. */
+static void read_heading(struct reader *reader,
+                         struct assay_html_tokenizer tokenizer)
+{
+    const size_t tokens_max = 32;
+    struct assay_html_token token;
+
+    reader->value.len = 0;
+    for (size_t i = 0;
+         i < tokens_max && fmt_microdata_token(&tokenizer, &token); i++) {
+        if (token.type == ASSAY_HTML_TEXT) {
+            assay_html_decode(token.data, token.mode, &reader->value);
+        } else if (assay_ascii_is(token.data, "h1")) {
+            break;
+        }
+    }
+    note(reader, reader->facts[HEADING] == NULL ? HEADING : SECOND_HEADING,
+         assay_buffer_bytes(&reader->value));
+}
+
+static const char *list_headlines(struct reader *reader)
+{
+    reader->value.len = 0;
+    for (size_t fact = HEADLINE; fact <= SECOND_HEADING; fact++) {
+        struct assay_bytes rest = assay_bytes_of(reader->facts[fact]);
+
+        while (rest.len > 0) {
+            assay_buffer_add(&reader->value, assay_ascii_line(&rest));
+            assay_buffer_add_byte(&reader->value, rest.len > 0 ? ' ' : '\n');
+        }
+    }
+    return fmt_table_keep(reader->table, assay_buffer_bytes(&reader->value));
+}
+
 static void read_tags(struct reader *reader, struct assay_bytes page)
 {
     struct assay_html_tokenizer tokenizer = {.source = page};
@@ -138,6 +174,8 @@ static void read_tags(struct reader *reader, struct assay_bytes page)
             note_attribute(reader, BASE, &token, "href");
         } else if (assay_ascii_is(name, "html")) {
             note_attribute(reader, LANGUAGE, &token, "lang");
+        } else if (assay_ascii_is(name, "h1")) {
+            read_heading(reader, tokenizer);
         } else if (assay_ascii_is(name, "time")) {
             read_time(reader, &token);
         } else if (assay_ascii_is(name, "title") &&
@@ -281,6 +319,7 @@ struct fmt_page_facts fmt_page_facts(struct fmt_table *table,
         .url = reader.url,
         .base = resolved(&reader, base, best(&reader, BASE, BASE)),
         .title = best(&reader, HEADLINE, TITLE),
+        .headlines = list_headlines(&reader),
         .description = best(&reader, SHARED_DESCRIPTION, DESCRIPTION),
         .published = best(&reader, ARTICLE_DATE, OTHER_DATE),
         .language = best(&reader, LANGUAGE, LANGUAGE)};

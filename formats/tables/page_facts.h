@@ -13,6 +13,7 @@ struct fmt_page_facts {
     const char *url;  /* The canonical address, or else the fetched one. */
     const char *base; /* For relative addresses. */
     const char *title;
+    const char *headlines; /* All its titles and its h1, a line each. */
     const char *description;
     const char *published;
     const char *language;

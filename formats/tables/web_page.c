@@ -83,6 +83,7 @@ static void complete(struct fmt_table *table, struct fmt_row *row,
     const bool is_own =
         is_about(table, assay_bytes_of(row->cells[FMT_FIELD_URL]), facts);
     if (is_own || table->row_count == 1) {
+        row->page_headlines = shared(table, facts->headlines);
         row->page_date = shared(table, facts->published);
         row->page_language = shared(table, facts->language);
     }

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What an import asks before it signs, and what the answers do."""
 
+import json
 import os
 import re
 import time
@@ -58,9 +59,77 @@ def headlines_wait_and_claims_do_not(folder, _):
     takes(desk, sheet(doubted), yes, name="d", unchanged=1, waiting=1)
     rumours = [row(n, Claim=text, Title=text) for n, text in
                enumerate(["Masks do not help", *CLAIMS], 40)]
-    takes(desk, sheet(rumours, header), name="b", new=6)
+    takes(desk, sheet(rumours, header), name="b", waiting=6)
     takes(desk, "Headline,Rating\nThe mayor did not resign,False\n", "--own",
           "--column", "claim=Headline", name="c", waiting=1)
+
+
+def one_row_shows_whether_its_claim_is_a_headline(folder, _):
+    desk = desk_with_site(folder)
+    claim = "The flood picture was made by an artist"
+    slug = "https://harbor.example/2024/" + claim.lower().replace(" ", "-")
+    for fate, cells in [
+        ("waiting", {"Title": f"Fact check: {claim.upper()} | Harbor"}),
+        ("waiting", {"Claim": f"{claim} in Oslo", "Title": f"{claim} ..."}),
+        ("waiting", {"URL": f"{slug}-17.html"}),
+        ("waiting", {"Claim": "It is false that boats fly."}),
+        ("waiting", {"Claim": "(Satire) Boats fly."}),
+        ("waiting", {"Claim": "The mayor did not resign", "Speaker": "Many users"}),
+        ("waiting", {"Claim": "The mayor did not resign.",
+                     "Title": "Mayor did not resign on Monday"}),
+        ("new", {"Title": claim, "Rating": "True"}),
+        ("new", {"Title": f"{claim}?"}),
+        ("new", {"Title": f"Posts wrongly say {claim}"}),
+        ("new", {"URL": slug.replace("was", "was-not")}),
+        ("new", {"Claim": "Masks do not work", "Speaker": "",
+                 "Title": "It is false that masks do not work"}),
+        ("new", {"Claim": "Tubarão visto no porto", "Speaker": ""}),
+    ]:
+        takes(desk, sheet([row(1, **{"Claim": claim, "Title": "", **cells})],
+                          [*HEADER, "Title"]), "--dry-run", **{fate: 1})
+    takes(desk, f'<!doctype html><h1>Harbor</h1><h1><a>{claim}</a></h1><script type='
+          f'"application/ld+json">{json.dumps(review(row(1, Claim=claim)))}</script>',
+          waiting=1)
+
+
+def a_rating_is_not_taken_from_its_first_word(folder, _):
+    desk = desk_with_site(folder)
+    likely = {"Verified: fake": "false", "True: the photo. False: the date": "mixed",
+              "False - updated to True": "false", "Confirmed: it is a deepfake.": "true",
+              "Correct. But the figure is from 2010.": "true"}
+    rows = [row(n, Rating=word) for n, word in enumerate(likely)]
+    for _ in range(2):
+        report = takes(desk, sheet(rows), "--map=map", waiting=5)
+    asked = report["questions"][0]["rows"]
+    same({each["check"]["word"]: each["check"]["rating"] for each in asked}, likely)
+    takes(desk, sheet([*rows, row(8, Rating="False. That is not true.")]), "--map=map",
+          f"--answer={asked[0]['key']}=import", "--word=true=False - updated to True",
+          new=3, waiting=3)
+    takes(desk, sheet([row(9, Rating="Verified: fake", URL="https://hill.example/")]), new=1)
+    same(exported_column(desk, "assay-rating"), ["false", "true", "false", ""])
+
+
+def sharing_a_host_makes_no_check_ours(folder, _):
+    desk = desk_with_site(folder)
+    for site, url, fate in [
+        ("blogs.example/harbor", "blogs.example/harbor/1", "new"),
+        ("blogs.example/harbor", "blogs.example/hill/1", "waiting"),
+        ("facebook.com", "facebook.com/hill/1", "waiting"),
+        ("facebook.com/profile.php?id=1", "facebook.com/profile.php?id=2", "waiting"),
+    ]:
+        takes(desk, sheet([row(1, URL=f"https://{url}")]), "--dry-run",
+              f"--own-site=https://{site}", **{fate: 1})
+
+
+def a_released_map_still_signs_rumours_that_are_titles(folder, _):
+    desk = desk_with_site(folder)
+    text = "Title,Rating\nBoats fly,False\nThe mayor did not resign,False\n"
+    for _ in range(2):
+        takes(desk, text, "--own", "--column=claim=Title", "--map=new", waiting=2)
+    save_file(desk, "# assay-map/2\nown = yes\ncolumn Title = claim\n", "map")
+    done = try_import(desk, text, "--map=map", "--quiet")
+    check(done.returncode == 5 and "Boats fly" in done.stderr, done)
+    same(exported_column(desk, "claim"), ["Boats fly"])
 
 
 def hoaxes(count):
@@ -116,6 +185,7 @@ def checkers_are_not_named_as_speakers(folder, _):
     rejects(desk, "no question", bylined, "--answer=spekers=drop", code=2)
     rows = [row(n) for n in range(6)]
     vague = sheet(rows, [name.replace("Speaker", "Who") for name in HEADER])
+    takes(desk, vague.replace("Who", "itemReviewed.author.name"), waiting=6)
     report = takes(desk, vague, waiting=6)
     done = desk.attempt("import", save_file(desk, sheet([row(9)]), "a.csv"),
                         save_file(desk, vague, "b.csv"), "--dry-run")
@@ -345,6 +415,10 @@ if __name__ == "__main__":
     main([
         a_column_of_yes_and_no_is_no_rating_until_a_person_says_so,
         headlines_wait_and_claims_do_not,
+        one_row_shows_whether_its_claim_is_a_headline,
+        a_rating_is_not_taken_from_its_first_word,
+        sharing_a_host_makes_no_check_ours,
+        a_released_map_still_signs_rumours_that_are_titles,
         answers_stay_with_their_rows,
         only_always_covers_rows_in_silence,
         a_person_at_the_terminal_answers_by_number,

@@ -206,9 +206,11 @@ def an_empty_line_in_a_rating_word_stays_out_of_the_rationale(folder, _):
 def real_archives_go_in_and_out(folder, _):
     desk = desk_with_site(folder)
     for name, words, fates in [
-        ("afpfactcheck.csv", ["--own", "--answer=dates=swap"], {"new": 49, "repeated": 5}),
-        ("fatabyyano.csv", ["--own"], {"waiting": 32}),
-        ("fatabyyano.csv", ["--own", "--answer=headlines=import"], {"new": 32}),
+        ("afpfactcheck.csv", ["--own", "--answer=dates=swap"],
+         {"new": 48, "repeated": 5, "waiting": 1}),
+        ("fatabyyano.csv", ["--own"], {"new": 1, "waiting": 31}),
+        ("fatabyyano.csv", ["--own", "--answer=headlines=import"],
+         {"new": 31, "unchanged": 1}),
         ("vishvasnews.csv", [], {"new": 103, "repeated": 19}),
         ("google-fact-check-api.json", [], {"new": 10}),
     ]:

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What a check takes from its article beside the markup."""
 
+import json
 import urllib.parse
 
 from archives.importing import exported_rows
@@ -114,7 +115,28 @@ def old_articles_without_markup_come_in_portions(desk):
     desk.visit("--archive", read=6, pending=0)
 
 
+def another_desks_review_in_our_article_is_asked_about(desk):
+    site = Site()
+    hill = {"@type": "Organization", "name": "Hill Desk"}
+    for number, (more, doubts) in enumerate([
+        ({"url": "https://hill.example/1"}, ["sites"]),
+        ({"author": hill}, ["sites"]),
+        ({"author": {"name": "Hill", "url": "https://hill.example/"}}, ["sites"]),
+        ({"author": {**hill, "url": site.url}}, []),
+        ({"author": {"@type": "Person", "name": "Jo", "url": "https://jo.example/"}}, []),
+    ]):
+        markup = json.dumps({"@type": "ClaimReview", "claimReviewed": CLAIM,
+                             "reviewRating": {"alternateName": "False"}, **more})
+        site.routes[f"/checks/{number}"] = (
+            f'<!doctype html><script type="application/ld+json">{markup}</script>')
+        for own in "--own", f"--own-site={site.url}":
+            done = desk.attempt("import", f"{site.url}/checks/{number}", own,
+                                "--allow-private", "--dry-run", "--json")
+            same([each["doubt"] for each in json.loads(done.stdout)["questions"]], doubts)
+
+
 main(with_follower([
+    another_desks_review_in_our_article_is_asked_about,
     the_text_decides_what_the_article_is,
     buttons_offers_and_badges_are_no_sources,
     posts_and_references_are_sources,

@@ -4,20 +4,20 @@
 #include "cells.h"
 #include "drafts.h"
 #include "formats/text/display.h"
+#include "headlines.h"
 #include "own_checks.h"
 #include "protocol/reading/ascii.h"
-#include "telltale_words.h"
+#include "rating_words.h"
 
 #include <time.h>
 
-#define SAMPLE_ROWS 200
 /* It is tomorrow somewhere. */
 #define DAY_S 86400
 
 struct doubter {
     struct import_job *job;
     struct fmt_table *table;
-    struct import_words words;
+    const struct import_words *words;
     /* The entries that may be in doubt. */
     struct import_entry **entries;
     size_t count;
@@ -41,16 +41,6 @@ static enum import_answer ask(const struct doubter *doubter,
         entry);
 }
 
-/* About single rows, so that the answer holds for no others. */
-static void ask_group(const struct doubter *doubter, enum import_doubt doubt,
-                      enum fmt_field field, struct import_group *group)
-{
-    if (group->count > 0) {
-        group->column = name_of(doubter, group->entries[0], field);
-        (void)import_group_ask(doubter->job, doubt, group);
-    }
-}
-
 static void doubt_columns(const struct doubter *doubter)
 {
     for (size_t i = 0; i < doubter->count; i++) {
@@ -62,85 +52,6 @@ static void doubt_columns(const struct doubter *doubter)
                                       doubter->entries[i]);
         }
     }
-}
-
-static bool is_confirmed(const struct import_entry *entry)
-{
-    return entry->check.rating != 0 &&
-           assay_rating_side(entry->check.rating) > 0;
-}
-
-/* A rating is about the rumour. Beside a debunk, it would say the opposite. */
-static bool reads_as_debunk(const struct doubter *doubter,
-                            const struct import_entry *entry)
-{
-    const struct import_words *words = &doubter->words;
-    const struct assay_bytes claim = entry->check.texts[FMT_CHECK_CLAIM];
-    const size_t opening = assay_ascii_until(claim, 0, ",:]");
-
-    return (opening < claim.len &&
-            (entry->check.texts[FMT_CHECK_SPEAKER].len == 0 ||
-             claim.data[opening] != ',') &&
-            import_words_have(words, IMPORT_WORDS_OPENING,
-                              assay_ascii_slice(claim, 0, opening))) ||
-           import_words_occur(words, IMPORT_WORDS_DEBUNKING, claim);
-}
-
-/* Rumours deny things, too, but not most of them. */
-static bool are_most_denials(const struct doubter *doubter, size_t plain_count)
-{
-    const size_t rows_min = 5;
-    size_t rated = 0;
-    size_t denying = 0;
-
-    for (size_t i = 0; i < doubter->count && i < SAMPLE_ROWS; i++) {
-        const struct fmt_check *check = &doubter->entries[i]->check;
-
-        if (check->rating != 0 && assay_rating_side(check->rating) < 0) {
-            rated++;
-            denying += import_words_occur(&doubter->words, IMPORT_WORDS_DENIAL,
-                                          check->texts[FMT_CHECK_CLAIM]);
-        }
-    }
-    return rated >= (plain_count > 1 ? 2 : rows_min) && 4 * denying > 3 * rated;
-}
-
-/* Where one headline in four is a denial, others are, too, in other words. With
- * fewer, the headlines repeat the rumours. */
-static void doubt_headlines(const struct doubter *doubter)
-{
-    const size_t share = 4;
-    struct import_group denials = import_group_for(doubter->job);
-    size_t headline_count = 0;
-    size_t denial_count = 0;
-
-    for (size_t i = 0; i < doubter->count && import_job_goes_on(doubter->job);
-         i++) {
-        struct import_entry *entry = doubter->entries[i];
-
-        if (is_confirmed(entry)) {
-            continue;
-        }
-        headline_count += entry->is_headline;
-        denial_count += entry->is_headline &&
-                        import_words_occur(&doubter->words, IMPORT_WORDS_DENIAL,
-                                           entry->check.texts[FMT_CHECK_CLAIM]);
-        if (reads_as_debunk(doubter, entry)) {
-            denials.entries[denials.count++] = entry;
-        }
-    }
-    const bool are_all = are_most_denials(doubter, denials.count);
-    const bool is_column = are_all || denial_count * share > headline_count;
-    denials.count = 0;
-    for (size_t i = 0; denials.entries != NULL && i < doubter->count; i++) {
-        struct import_entry *entry = doubter->entries[i];
-
-        if (are_all || (is_column && entry->is_headline) ||
-            (!is_confirmed(entry) && reads_as_debunk(doubter, entry))) {
-            denials.entries[denials.count++] = entry;
-        }
-    }
-    ask_group(doubter, IMPORT_DOUBT_HEADLINES, FMT_FIELD_CLAIM, &denials);
 }
 
 /* Whether a cell, or a part of a list or an address in it, is the name. */
@@ -174,12 +85,22 @@ static bool is_speaker_in_byline(const struct doubter *doubter,
     return is_found;
 }
 
+/* Whether a column's name is a path to a part of the claim in markup. */
+static bool is_of_claim_markup(struct assay_bytes name)
+{
+    return assay_ascii_find(name, 0, "creativework") < name.len ||
+           assay_ascii_find(name, 0, "itemreviewed") < name.len;
+}
+
+/* Scrapers and templates mix up the claim's author and the review's. */
 static bool is_vague(const struct doubter *doubter,
                      const struct import_entry *entry)
 {
-    return import_words_have(
-        &doubter->words, IMPORT_WORDS_VAGUE,
-        assay_bytes_of(name_of(doubter, entry, FMT_FIELD_SPEAKER)));
+    const struct assay_bytes name =
+        assay_bytes_of(name_of(doubter, entry, FMT_FIELD_SPEAKER));
+
+    return is_of_claim_markup(name) ||
+           import_words_have(doubter->words, IMPORT_WORDS_VAGUE, name);
 }
 
 static bool is_written_as_byline(struct assay_bytes name)
@@ -210,7 +131,7 @@ static struct speaker_counts count_speakers(const struct doubter *doubter,
             entry->check.texts[FMT_CHECK_SPEAKER];
 
         if (speaker.len == 0 ||
-            import_words_occur(&doubter->words, IMPORT_WORDS_ANONYMOUS,
+            import_words_occur(doubter->words, IMPORT_WORDS_ANONYMOUS,
                                speaker)) {
             continue;
         }
@@ -316,9 +237,10 @@ static void doubt_dates(const struct doubter *doubter)
         if (is_after(texts[FMT_CHECK_PUBLISHED], assay_bytes_of(day)) ||
             is_after(texts[FMT_CHECK_SAID], assay_bytes_of(day))) {
             future.entries[future.count++] = entry;
+            future.column = name_of(doubter, entry, FMT_FIELD_PUBLISHED);
         }
     }
-    ask_group(doubter, IMPORT_DOUBT_FUTURE, FMT_FIELD_PUBLISHED, &future);
+    (void)import_group_ask(doubter->job, IMPORT_DOUBT_FUTURE, &future);
 }
 
 /* The columns, but the speaker's, that name who wrote the check. */
@@ -333,25 +255,24 @@ static bool *find_bylines(const struct doubter *doubter)
 
         is_byline[i] =
             i + 1 != table->columns[FMT_FIELD_SPEAKER] &&
-            assay_ascii_find(name, 0, "creativework") == name.len &&
-            assay_ascii_find(name, 0, "itemreviewed") == name.len &&
-            import_words_occur(&doubter->words, IMPORT_WORDS_BYLINE, name);
+            !is_of_claim_markup(name) &&
+            import_words_occur(doubter->words, IMPORT_WORDS_BYLINE, name);
     }
     return is_byline;
 }
 
 void import_doubts_raise(struct import_job *job,
-                         const struct assay_profile *profile)
+                         const struct assay_profile *profile,
+                         const struct import_words *words)
 {
     struct fmt_table *table = &job->table;
     struct doubter doubter = {
         .job = job,
         .table = table,
+        .words = words,
         .entries = (struct import_entry **)fmt_table_alloc(
             table, table->row_count, sizeof(struct import_entry *))};
 
-    fmt_table_fail(table, import_words_init(&doubter.words) ? ASSAY_OK
-                                                            : ASSAY_E_NOMEM);
     const bool *is_byline = find_bylines(&doubter);
     for (size_t i = 0; i < table->row_count && table->err == ASSAY_OK; i++) {
         struct import_entry *entry = &job->entries[i];
@@ -362,12 +283,15 @@ void import_doubts_raise(struct import_job *job,
         }
     }
     if (table->err == ASSAY_OK) {
+        const struct import_group rows = {.entries = doubter.entries,
+                                          .count = doubter.count};
+
         doubt_columns(&doubter);
-        doubt_headlines(&doubter);
+        import_headlines_doubt(job, words, &rows);
         doubt_speakers(&doubter, is_byline);
-        import_own_doubt(job, profile, &doubter.words, is_byline);
-        import_drafts_doubt(job, &doubter.words);
+        import_own_doubt(job, profile, is_byline);
+        import_drafts_doubt(job, words);
+        import_ratings_doubt(job, &rows);
         doubt_dates(&doubter);
     }
-    import_words_clear(&doubter.words);
 }

@@ -8,9 +8,11 @@
 #define ASSAY_WORKFLOW_IMPORT_DOUBTS_H
 
 #include "job.h"
+#include "telltale_words.h"
 
 /* profile is that of the team that signs. */
 void import_doubts_raise(struct import_job *job,
-                         const struct assay_profile *profile);
+                         const struct assay_profile *profile,
+                         const struct import_words *words);
 
 #endif

@@ -4,7 +4,6 @@
 #include "cells.h"
 #include "formats/text/characters.h"
 #include "protocol/reading/ascii.h"
-#include "rating_words.h"
 
 #define MARK_LEN_MAX 40
 /* With more unknown values, a column is hardly about publishing. */
@@ -128,7 +127,7 @@ static void doubt_rating(struct import_job *job, struct import_entry *entry)
 
     if (entry->check.rating != 0 && word.len > 1 &&
         assay_ascii_until(word, 0, "?") < word.len &&
-        import_rating_word(&job->map, word).len == word.len) {
+        entry->rating_phrase.len == word.len) {
         ask(job, word, fmt_table_name(&job->table, entry->row, FMT_FIELD_WORD),
             entry);
     }

@@ -18,6 +18,7 @@ struct maker {
     struct import_job *job;
     const struct assay_profile *profile;
     struct fmt_dictionary team_words;
+    struct import_words words;
     struct import_cell_rules rules;
 };
 
@@ -46,14 +47,19 @@ static void take_stated_rating(struct import_job *job,
                             "other. Correct one of them.");
     }
     entry->check.rating = stated;
+    entry->likely_rating = 0;
     entry->is_rating_given = true;
 }
 
 static void rate(const struct maker *maker, struct import_entry *entry)
 {
     const struct fmt_map *map = &maker->job->map;
-    const struct assay_bytes word =
-        import_rating_word(map, entry->check.texts[FMT_CHECK_WORD]);
+
+    entry->rating_phrase = entry->check.texts[FMT_CHECK_WORD];
+    if (fmt_dictionary_find(&maker->team_words, entry->rating_phrase) == 0) {
+        import_rating_split(maker->job, &maker->words, entry);
+    }
+    const struct assay_bytes word = entry->rating_phrase;
     size_t rating = fmt_dictionary_find(
         &map->words, word.len > 0 ? word : assay_bytes_of(FMT_MAP_NO_WORD));
 
@@ -95,12 +101,6 @@ static void make(const struct maker *maker, struct import_entry *entry)
                           ASSAY_TEXT_MAX));
         *claim = ASSAY_BYTES_NONE;
     }
-    entry->is_headline =
-        !entry->row->is_bare &&
-        (fmt_map_usual_field(&job->map, fmt_table_name(&job->table, entry->row,
-                                                       FMT_FIELD_CLAIM)) ==
-             FMT_FIELD_TITLE ||
-         import_identity_same_text(job, *claim, entry->title));
     entry->check.is_verdict = import_own_is_said(job, maker->profile, entry);
     rate(maker, entry);
     import_article_ask(job, maker->profile, entry);
@@ -156,6 +156,8 @@ void import_entries_make(struct import_job *job,
                    maker.team_words.has_failed ? ASSAY_E_NOMEM : ASSAY_OK);
     job->entries = fmt_table_alloc(table, table->row_count + job->spare_count,
                                    sizeof(*job->entries));
+    fmt_table_fail(table,
+                   import_words_init(&maker.words) ? ASSAY_OK : ASSAY_E_NOMEM);
     import_formatting_ask(job, formatting);
     for (size_t i = 0; i < table->row_count && import_job_goes_on(job); i++) {
         make(&maker, &job->entries[i]);
@@ -163,7 +165,8 @@ void import_entries_make(struct import_job *job,
     }
     fmt_dictionary_clear(&maker.team_words);
     job->dates = maker.rules.published.order;
-    import_doubts_raise(job, profile);
+    import_doubts_raise(job, profile, &maker.words);
+    import_words_clear(&maker.words);
     for (size_t i = 0; i < table->row_count && import_job_goes_on(job); i++) {
         struct import_entry *entry = &job->entries[i];
 

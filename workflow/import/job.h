@@ -117,12 +117,13 @@ struct import_difference {
 struct import_entry {
     const struct fmt_row *row;
     struct fmt_check check;
+    struct assay_bytes rating_phrase; /* The word without an explanation. */
+    enum assay_rating likely_rating;  /* If a person must confirm it; else 0. */
     struct assay_bytes title;
     struct assay_bytes body;     /* The rationale without the title. */
     struct assay_bytes headline; /* From assay-headline. */
     bool states_headline;        /* Or that the verdict has none. */
     bool is_rating_given;        /* Not guessed from the word. */
-    bool is_headline;            /* The claim is the article's title. */
     bool has_no_speaker;         /* Not even the one of its earlier version. */
     struct assay_id keys[IMPORT_KEY_COUNT];
     struct import_asked *questions;

@@ -9,13 +9,47 @@
 /* How near an address is to those that the desk calls its own. */
 enum nearness { ELSEWHERE, ON_THE_HOST, INSIDE };
 
-/* What the rows that would be verdicts show together. */
+/* What shows that a file given with --own is a collection. No single row does.
+ */
 struct survey {
     size_t site_count;
-    bool has_desks; /* Another site, or part of ours, has another byline. */
-    bool has_inside;
+    bool has_desks;   /* Another site has another byline. */
     bool names_desks; /* Rows without a site name more than one. */
 };
+
+/* A site that many desks share. */
+static bool is_platform(struct assay_bytes url)
+{
+    static const char *const sites[] = {
+        "facebook.com", "m.facebook.com",  "instagram.com",
+        "twitter.com",  "x.com",           "t.me",
+        "youtube.com",  "tiktok.com",      "medium.com",
+        "linkedin.com", "vk.com",          "threads.net",
+        "bsky.app",     "sites.google.com"};
+    const struct assay_bytes site = fmt_url_site(url);
+
+    for (size_t i = 0; i < sizeof(sites) / sizeof(sites[0]); i++) {
+        if (assay_ascii_is(site, sites[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The value of "id", as in facebook.com/profile.php?id=7. */
+static struct assay_bytes account_of(struct assay_bytes url)
+{
+    struct assay_bytes query = fmt_url_split(url).query;
+
+    while (query.len > 0) {
+        struct assay_bytes pair = fmt_url_cut(&query, "&");
+
+        if (fmt_url_skip(&pair, "id=")) {
+            return pair;
+        }
+    }
+    return ASSAY_BYTES_NONE;
+}
 
 static enum nearness nearness_to(struct assay_bytes url, struct assay_bytes own)
 {
@@ -24,6 +58,11 @@ static enum nearness nearness_to(struct assay_bytes url, struct assay_bytes own)
 
     if (!fmt_url_is_same_site(url, own)) {
         return ELSEWHERE;
+    }
+    if (is_platform(url) &&
+        (folder.len == 0 ||
+         !assay_bytes_equal(account_of(url), account_of(own)))) {
+        return ON_THE_HOST;
     }
     folder.len -= folder.len > 0 && folder.data[folder.len - 1] == '/';
     for (size_t i = 0; i < folder.len; i++) {
@@ -40,9 +79,8 @@ static enum nearness nearness_to(struct assay_bytes url, struct assay_bytes own)
 
 static enum nearness nearness_of(const struct import_job *job,
                                  const struct assay_profile *profile,
-                                 const struct import_entry *entry)
+                                 struct assay_bytes url)
 {
-    const struct assay_bytes url = entry->check.texts[FMT_CHECK_URL];
     struct assay_bytes sites = assay_buffer_bytes(&job->map.own_sites);
     enum nearness best = nearness_to(url, profile->url);
 
@@ -138,9 +176,7 @@ static void refuse_collection(struct import_job *job)
 }
 
 /* One desk's checkers write on all its sites; those of two desks don't. */
-static struct survey survey_of(struct import_job *job,
-                               const struct assay_profile *profile,
-                               const bool *is_byline)
+static struct survey survey_of(struct import_job *job, const bool *is_byline)
 {
     struct fmt_dictionary sites = {.entries = NULL};
     struct fmt_dictionary site_of_name = {.entries = NULL};
@@ -156,7 +192,6 @@ static struct survey survey_of(struct import_job *job,
         if (!has_own_address(entry)) {
             continue;
         }
-        survey.has_inside |= nearness_of(job, profile, entry) == INSIDE;
         if (fmt_dictionary_find(&sites, site) == 0) {
             fmt_dictionary_put(&sites, site, ++survey.site_count);
         }
@@ -176,31 +211,109 @@ static struct survey survey_of(struct import_job *job,
     return survey;
 }
 
-static bool is_doubtful(struct import_job *job,
+/* The address of the fetched page that a row is from; else none. */
+static struct assay_bytes page_of(const struct import_job *job,
+                                  const struct import_entry *entry)
+{
+    const size_t file = entry->row->file;
+
+    return job->inputs[file].saved != NULL
+               ? assay_bytes_of(job->table.files[file].name)
+               : ASSAY_BYTES_NONE;
+}
+
+/* "Harbor Desk" is in "The Harbor Desk Ltd" and in "harbordesk.example". */
+static bool is_in(struct assay_bytes name, struct assay_bytes text)
+{
+    char part[FMT_DICTIONARY_KEY_SIZE];
+    char whole[FMT_DICTIONARY_KEY_SIZE];
+
+    fmt_dictionary_key(name, part);
+    fmt_dictionary_key(text, whole);
+    return strstr(whole, part) != NULL;
+}
+
+static bool is_our_name(const struct assay_profile *profile,
+                        struct assay_bytes name)
+{
+    return is_in(name, profile->name) || is_in(profile->name, name);
+}
+
+static bool leads_away(const struct import_job *job,
+                       const struct assay_profile *profile,
+                       const struct import_entry *entry, struct assay_bytes url)
+{
+    return url.len > 0 && nearness_of(job, profile, url) != INSIDE &&
+           !fmt_url_is_same_site(url, page_of(job, entry));
+}
+
+/* An article may carry the markup of a check that it only cites. */
+static bool is_embedded(struct import_job *job,
                         const struct assay_profile *profile,
-                        const struct import_words *words,
-                        const struct survey *survey,
                         const struct import_entry *entry)
 {
-    const size_t sites_of_one_desk = 2;
-    const struct assay_bytes *texts = entry->check.texts;
-    const bool is_named =
-        survey->names_desks && desk_without_site(entry).len > 0;
+    const struct assay_bytes page = page_of(job, entry);
+    const struct assay_bytes name = assay_bytes_of(entry->row->author_name);
+    const struct assay_bytes home = assay_bytes_of(entry->row->author_url);
 
-    if (!(has_own_address(entry) || is_named) ||
-        import_cells_are_exact(job, entry) ||
-        nearness_of(job, profile, entry) == INSIDE ||
-        import_identity_same_text(job, texts[FMT_CHECK_DESK], profile->name)) {
+    if (page.len == 0 || entry->row->is_bare || !has_own_address(entry)) {
         return false;
     }
-    if (job->map.is_own) {
-        return is_named ||
-               survey->site_count > (survey->has_desks ? 1 : sites_of_one_desk);
+    if (leads_away(job, profile, entry, entry->check.texts[FMT_CHECK_URL])) {
+        return true;
     }
-    return survey->has_inside ||
-           (survey->has_desks && texts[FMT_CHECK_DESK].len > 0) ||
-           import_words_have(words, IMPORT_WORDS_PLATFORM,
-                             fmt_url_site(texts[FMT_CHECK_URL]));
+    if (home.len > 0 && !is_platform(home)) {
+        return leads_away(job, profile, entry, home) &&
+               !import_identity_same_text(job, name, profile->name);
+    }
+    return !is_our_name(profile, name) && !is_in(name, fmt_url_site(page));
+}
+
+/* Whether a verdict has neither the desk's address nor its name. */
+static bool lacks_proof(struct import_job *job,
+                        const struct assay_profile *profile,
+                        const struct import_entry *entry)
+{
+    const struct assay_bytes *texts = entry->check.texts;
+
+    return (has_own_address(entry) || desk_without_site(entry).len > 0) &&
+           !import_cells_are_exact(job, entry) &&
+           nearness_of(job, profile, texts[FMT_CHECK_URL]) != INSIDE &&
+           !import_identity_same_text(job, texts[FMT_CHECK_DESK],
+                                      profile->name);
+}
+
+static bool is_of_collection(const struct survey *survey,
+                             const struct import_entry *entry)
+{
+    const size_t sites_of_one_desk = 2;
+
+    return (survey->names_desks && desk_without_site(entry).len > 0) ||
+           (has_own_address(entry) &&
+            survey->site_count > (survey->has_desks ? 1 : sites_of_one_desk));
+}
+
+/* Even --own doesn't cover a row on our host that names another desk. */
+static bool is_of_neighbour(const struct import_job *job,
+                            const struct assay_profile *profile,
+                            const struct import_entry *entry)
+{
+    const struct assay_bytes *texts = entry->check.texts;
+
+    return nearness_of(job, profile, texts[FMT_CHECK_URL]) == ON_THE_HOST &&
+           !is_our_name(profile, texts[FMT_CHECK_DESK]);
+}
+
+static bool has_row_inside(const struct import_job *job,
+                           const struct assay_profile *profile)
+{
+    for (size_t i = 0; i < job->table.row_count; i++) {
+        if (nearness_of(job, profile,
+                        job->entries[i].check.texts[FMT_CHECK_URL]) == INSIDE) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Version 9f9045c asked under this code, which stays the same while further
@@ -220,7 +333,8 @@ static uint32_t code_of_sites(struct import_job *job,
             site.len > 0 ? (const char *)site.data : "", (int)desk.len,
             desk.len > 0 ? (const char *)desk.data : ""));
 
-        if (fmt_dictionary_find(&seen, both) == 0) {
+        if (group->pasts[i] == IMPORT_PAST_IN_GROUP &&
+            fmt_dictionary_find(&seen, both) == 0) {
             fmt_dictionary_put(&seen, both, 1);
             sum += import_entry_code(
                 &(struct import_entry){.check.texts[FMT_CHECK_DESK] = both});
@@ -259,35 +373,55 @@ bool import_own_is_said(const struct import_job *job,
                         const struct assay_profile *profile,
                         const struct import_entry *entry)
 {
-    return (job->map.is_own || nearness_of(job, profile, entry) != ELSEWHERE) &&
+    const struct assay_bytes page = page_of(job, entry);
+
+    return (job->map.is_own ||
+            nearness_of(job, profile, entry->check.texts[FMT_CHECK_URL]) !=
+                ELSEWHERE ||
+            (page.len > 0 && nearness_of(job, profile, page) == INSIDE)) &&
            strcmp(fmt_table_cell(&job->table, entry->row, FMT_FIELD_RECORD),
                   "evidence") != 0;
 }
 
 void import_own_doubt(struct import_job *job,
                       const struct assay_profile *profile,
-                      const struct import_words *words, const bool *is_byline)
+                      const bool *is_byline)
 {
-    const struct survey survey = survey_of(job, profile, is_byline);
+    const struct survey survey = survey_of(job, is_byline);
     struct import_group group = import_group_for(job);
+    /* That version took the whole host for ours, unless the file showed more.
+     */
+    const bool took_host = job->map.is_from_9f9045c && !job->map.is_own &&
+                           !survey.has_desks && !has_row_inside(job, profile);
 
-    if (job->map.is_own) {
+    if (job->map.is_own && job->table.row_count > 0 &&
+        job->inputs[0].saved == NULL) {
         refuse_collection(job);
     }
+    group.pasts = fmt_table_alloc(&job->table, job->table.row_count,
+                                  sizeof(*group.pasts));
     for (size_t i = 0; i < job->table.row_count && import_job_goes_on(job);
          i++) {
-        if (is_doubtful(job, profile, words, &survey, &job->entries[i])) {
-            group.entries[group.count++] = &job->entries[i];
+        struct import_entry *entry = &job->entries[i];
+        const bool is_unproven = lacks_proof(job, profile, entry);
+
+        if (is_unproven &&
+            (!job->map.is_own || is_of_collection(&survey, entry))) {
+            group.pasts[group.count] =
+                took_host && !is_platform(entry->check.texts[FMT_CHECK_URL])
+                    ? IMPORT_PAST_UNASKED
+                    : IMPORT_PAST_IN_GROUP;
+        } else if (!is_embedded(job, profile, entry) &&
+                   !(is_unproven && is_of_neighbour(job, profile, entry))) {
+            continue;
+        }
+        group.entries[group.count++] = entry;
+        if (page_of(job, entry).len == 0) {
+            group.column =
+                fmt_table_name(&job->table, entry->row, FMT_FIELD_URL);
         }
     }
-    const uint32_t code = code_of_sites(job, &group);
-    group.former_codes =
-        fmt_table_alloc(&job->table, group.count, sizeof(code));
-    for (size_t i = 0; group.former_codes != NULL && i < group.count; i++) {
-        group.former_codes[i] = code;
-        group.column =
-            fmt_table_name(&job->table, group.entries[0]->row, FMT_FIELD_URL);
-    }
+    group.former_code = code_of_sites(job, &group);
     struct import_question *question =
         import_group_ask(job, IMPORT_DOUBT_SITES, &group);
     if (question != NULL) {

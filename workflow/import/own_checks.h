@@ -7,7 +7,6 @@
 #define ASSAY_WORKFLOW_IMPORT_OWN_CHECKS_H
 
 #include "job.h"
-#include "telltale_words.h"
 
 /* By the map and the team's site. */
 bool import_own_is_said(const struct import_job *job,
@@ -18,6 +17,6 @@ bool import_own_is_said(const struct import_job *job,
  * that says so itself. is_byline has an item for each column. */
 void import_own_doubt(struct import_job *job,
                       const struct assay_profile *profile,
-                      const struct import_words *words, const bool *is_byline);
+                      const bool *is_byline);
 
 #endif

@@ -23,6 +23,7 @@ static const struct {
     [IMPORT_DOUBT_HEADLINES] = {"headlines", TAKES(IMPORT), true},
     [IMPORT_DOUBT_SPEAKERS] = {"speakers", TAKES(IMPORT) | TAKES(DROP), false},
     [IMPORT_DOUBT_SITES] = {"sites", TAKES(IMPORT) | TAKES(EVIDENCE), true},
+    [IMPORT_DOUBT_RATINGS] = {"ratings", TAKES(IMPORT), true},
     [IMPORT_DOUBT_STATUS] = {"status", TAKES(IMPORT), false},
     [IMPORT_DOUBT_FUTURE] = {"future", TAKES(IMPORT), true},
     [IMPORT_DOUBT_DATES] = {"dates", TAKES(IMPORT) | TAKES(DROP) | TAKES(SWAP),
@@ -44,6 +45,16 @@ static bool was_seen(const struct import_job *job, const char *column)
            (job->table.separator == 0 ||
             fmt_dictionary_find(&job->map.columns, assay_bytes_of(column)) !=
                 0);
+}
+
+/* Likewise for rows of a sheet that the map's version didn't ask about. */
+static bool was_unasked(const struct import_job *job,
+                        const struct import_group *group, size_t index)
+{
+    return job->map.is_from_9f9045c && group->pasts != NULL &&
+           group->pasts[index] == IMPORT_PAST_UNASKED &&
+           fmt_dictionary_find(&job->map.columns,
+                               assay_bytes_of(group->column)) != 0;
 }
 
 static const char *said_about(const struct import_job *job, const char *key)
@@ -155,8 +166,8 @@ static void answer_known_rows(struct import_job *job,
         fill(&rows[i], of_all, IMPORT_STANDING_NONE);
         fill(&rows[i], (enum import_answer)fmt_dictionary_find(&listed, code),
              IMPORT_STANDING_NONE);
-        if (group->former_codes != NULL && group->former_codes[i] != 0) {
-            key = key_of(job, doubt, group->former_codes[i]);
+        if (group->pasts != NULL && group->pasts[i] == IMPORT_PAST_IN_GROUP) {
+            key = key_of(job, doubt, group->former_code);
             fill(&rows[i], answer_to(job, doubt, key), IMPORT_STANDING_NONE);
         }
     }
@@ -178,12 +189,13 @@ static void answer_other_rows(struct import_job *job,
         fill(&rest, answer_to(job, doubt, always), IMPORT_STANDING_ALWAYS);
         fill(&rest, answer_to(job, doubt, name), IMPORT_STANDING_CODELESS);
     }
-    if (was_seen(job, group->column) && said_about(job, name) == NULL &&
-        said_about(job, rows[0].question->key) == NULL) {
-        fill(&rest, IMPORT_ANSWER_IMPORT, IMPORT_STANDING_OLD_MAP);
-    }
     for (size_t i = 0; i < group->count; i++) {
         fill(&rows[i], rest.answer, rest.standing);
+        if ((was_seen(job, group->column) || was_unasked(job, group, i)) &&
+            said_about(job, name) == NULL &&
+            said_about(job, import_asked_key(job, &rows[i])) == NULL) {
+            fill(&rows[i], IMPORT_ANSWER_IMPORT, IMPORT_STANDING_OLD_MAP);
+        }
     }
 }
 

@@ -34,6 +34,7 @@ enum import_doubt {
     IMPORT_DOUBT_HEADLINES, /* The claims read like debunking headlines. */
     IMPORT_DOUBT_SPEAKERS,  /* They seem to be the checkers. */
     IMPORT_DOUBT_SITES,     /* The checks may be other desks'. */
+    IMPORT_DOUBT_RATINGS,   /* Their ratings only begin with a known phrase. */
     IMPORT_DOUBT_STATUS,    /* The rows seem unfinished. */
     IMPORT_DOUBT_FUTURE,    /* They are dated in the future. */
     IMPORT_DOUBT_DATES,     /* They are older than their claims. */
@@ -122,14 +123,22 @@ enum import_answer import_question_ask(struct import_job *job,
                                        struct import_question *question,
                                        struct import_entry *entry);
 
+/* What version 9f9045c did with a row. Its maps must keep working. */
+enum import_past {
+    IMPORT_PAST_NONE,
+    IMPORT_PAST_IN_GROUP, /* It asked under the group's former_code. */
+    IMPORT_PAST_UNASKED   /* It signed the row, which is likely to be right. */
+};
+
 /* The rows that one question is about. */
 struct import_group {
     struct import_entry **entries;
     size_t count;
     /* Optional: */
-    const char *column;     /* A map from before questions vouches for it. */
-    uint32_t *codes;        /* In place of those of import_entry_code. */
-    uint32_t *former_codes; /* For rule 4; 0 if a row has none. */
+    const char *column; /* A map from before questions vouches for it. */
+    uint32_t *codes;    /* In place of those of import_entry_code. */
+    enum import_past *pasts;
+    uint32_t former_code;
 };
 
 /* An empty one with room for all rows, unless the table has failed. */

@@ -6,11 +6,23 @@
 #define ASSAY_WORKFLOW_IMPORT_RATING_WORDS_H
 
 #include "job.h"
+#include "telltale_words.h"
 
-/* Of "Incorrect. Only children ride free.", the first word, if it is a known
- * rating and the whole is not. Else the whole. */
-struct assay_bytes import_rating_word(const struct fmt_map *map,
-                                      struct assay_bytes rating);
+/* A bit for each rating whose phrase occurs in the text. */
+unsigned import_ratings_in(const struct fmt_map *map, struct assay_bytes text);
+bool import_ratings_have_side(unsigned ratings, int side);
+
+/* For a rating that is unknown as a whole, but begins with a known phrase. If
+ * the rest only explains it, as in "Incorrect. Only children ride free.", that
+ * phrase becomes the entry's rating_phrase. Else the entry gets a
+ * likely_rating. */
+void import_rating_split(const struct import_job *job,
+                         const struct import_words *words,
+                         struct import_entry *entry);
+
+/* Asks about the verdicts among the rows that have only a likely rating. */
+void import_ratings_doubt(struct import_job *job,
+                          const struct import_group *rows);
 
 struct import_tally_word {
     struct assay_bytes word;

@@ -8,9 +8,6 @@
 
 #include <unictype.h>
 
-/* A headline is shorter. */
-#define TEXT_MAX 400
-
 /* Values in a list. */
 enum { PHRASE = 1, BEGINNING };
 
@@ -44,13 +41,17 @@ static const char *const lists[IMPORT_WORDS_COUNT] = {
         "no|fact check|false|fake|hoax|debunked|misleading|nein|Faktencheck|"
         "falsch|non|faux|não|falso|bulo|nee|nie|hayır|cek fakta|hoaks|нет|ні|"
         "фейк|όχι|फैक्ट चेक",
+    [IMPORT_WORDS_ANNOUNCING] =
+        "verified|verificado|vérifié|confirmed|comprovado|fato|사실",
+    [IMPORT_WORDS_CONTRAST] =
+        "but|however|although|though|except|only|until|aber|nur|mais|pero|mas|"
+        "ma|maar|ale|ama|tapi|но|але|لكن|लेकिन|但",
     [IMPORT_WORDS_BYLINE] =
         "author|authors|byline|checker|factchecker|checked by|written by|"
         "writer|journalist|reporter|editor|reviewer|researcher|Autor|Autorin|"
         "Verfasser|Redakteur|auteur|journaliste|autora|periodista|jornalista|"
         "autore|yazar|penulis|автор|الكاتب|लेखक|作者",
-    [IMPORT_WORDS_VAGUE] =
-        "who|wer|qui|quién|quem|chi|kto|creativeWork_author_name",
+    [IMPORT_WORDS_VAGUE] = "who|wer|qui|quién|quem|chi|kto",
     [IMPORT_WORDS_ANONYMOUS] =
         "social|media|multiple|various|several|many|unknown|anonymous|viral|"
         "user|users|post|posts|page|Facebook|FB|Twitter|X|WhatsApp|Instagram|"
@@ -80,10 +81,6 @@ static const char *const lists[IMPORT_WORDS_COUNT] = {
         "embargo|embargoed|rejected|Entwurf|Entwürfe|in Arbeit|brouillon|"
         "brouillons|en cours|borrador|borradores|pendientes|rascunho|rascunhos|"
         "bozze|taslaklar|черновики|مسودات|草稿|下書き",
-    [IMPORT_WORDS_PLATFORM] =
-        "facebook.com|m.facebook.com|instagram.com|twitter.com|x.com|t.me|"
-        "youtube.com|tiktok.com|medium.com|linkedin.com|vk.com|threads.net|"
-        "bsky.app|sites.google.com",
 };
 
 static bool is_in_word(uint32_t c)
@@ -93,8 +90,7 @@ static bool is_in_word(uint32_t c)
                c, UC_CATEGORY_MASK_L | UC_CATEGORY_MASK_M | UC_CATEGORY_MASK_N);
 }
 
-/* The end of the next word. Where a script has no spaces, a letter is one. */
-static size_t word_end(struct assay_bytes text, size_t pos)
+size_t import_word_end(struct assay_bytes text, size_t pos)
 {
     bool has_begun = false;
 
@@ -115,8 +111,8 @@ static size_t word_end(struct assay_bytes text, size_t pos)
 
 static void put_phrase(struct fmt_dictionary *list, struct assay_bytes phrase)
 {
-    for (size_t end = word_end(phrase, 0); end < phrase.len;
-         end = word_end(phrase, end)) {
+    for (size_t end = import_word_end(phrase, 0); end < phrase.len;
+         end = import_word_end(phrase, end)) {
         const struct assay_bytes beginning = assay_ascii_slice(phrase, 0, end);
 
         if (fmt_dictionary_find(list, beginning) == 0) {
@@ -154,21 +150,53 @@ bool import_words_have(const struct import_words *words,
     return fmt_dictionary_find(&words->lists[list], text) == PHRASE;
 }
 
-bool import_words_occur(const struct import_words *words,
-                        enum import_word_list list, struct assay_bytes text)
+size_t import_words_count(const struct import_words *words,
+                          enum import_word_list list, struct assay_bytes text)
 {
-    for (size_t begin = 0; begin < text.len && begin < TEXT_MAX;
-         begin = word_end(text, begin)) {
+    size_t count = 0;
+
+    for (size_t begin = 0; begin < text.len && begin < IMPORT_WORDS_TEXT_MAX;
+         begin = import_word_end(text, begin)) {
         size_t found = BEGINNING;
 
         for (size_t end = begin; found == BEGINNING && end < text.len;) {
-            end = word_end(text, end);
+            end = import_word_end(text, end);
             found = fmt_dictionary_find(&words->lists[list],
                                         assay_ascii_slice(text, begin, end));
         }
-        if (found == PHRASE) {
-            return true;
-        }
+        count += found == PHRASE;
+    }
+    return count;
+}
+
+bool import_words_occur(const struct import_words *words,
+                        enum import_word_list list, struct assay_bytes text)
+{
+    return import_words_count(words, list, text) > 0;
+}
+
+bool import_phrase_occurs(struct assay_bytes phrase, struct assay_bytes text)
+{
+    char wanted[FMT_DICTIONARY_KEY_SIZE];
+    char found[FMT_DICTIONARY_KEY_SIZE];
+
+    fmt_dictionary_key(phrase, wanted);
+    fmt_dictionary_key(text, found);
+    if (wanted[0] == '\0' || strstr(found, wanted) == NULL) {
+        return false;
+    }
+    for (size_t begin = 0; begin < text.len && begin < IMPORT_WORDS_TEXT_MAX;
+         begin = import_word_end(text, begin)) {
+        size_t end = begin;
+
+        do {
+            end = import_word_end(text, end);
+            fmt_dictionary_key(assay_ascii_slice(text, begin, end), found);
+            if (strcmp(found, wanted) == 0) {
+                return true;
+            }
+        } while (end < text.len && end < IMPORT_WORDS_TEXT_MAX &&
+                 strncmp(found, wanted, strlen(found)) == 0);
     }
     return false;
 }

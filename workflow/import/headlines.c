@@ -1,0 +1,372 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "headlines.h"
+
+#include "formats/url/compare.h"
+#include "protocol/reading/ascii.h"
+#include "rating_words.h"
+
+#include <unistr.h>
+
+/* Characters; desks write shorter headlines. */
+#define HEADLINE_MAX 160
+/* Bytes of letters. A shorter beginning may be the same by chance. */
+#define BEGINNING_MIN 30
+/* Labels, the headline and the site's name. */
+#define PARTS_MAX 8
+#define SAMPLE_ROWS 200
+
+struct judge {
+    struct import_job *job;
+    const struct import_words *words;
+    const struct import_entry *entry;
+    struct assay_bytes claim;
+    char letters[FMT_DICTIONARY_KEY_SIZE]; /* Of the claim. */
+    size_t denial_count;
+};
+
+typedef bool title_test_fn(const struct judge *judge, struct assay_bytes title);
+
+/* Where the first of the signs stands; or the end. */
+static size_t find_any(struct assay_bytes text, size_t pos,
+                       const char *const *signs)
+{
+    for (; *signs != NULL; signs++) {
+        text.len = assay_ascii_find(text, pos, *signs);
+    }
+    return text.len;
+}
+
+static bool has_any(struct assay_bytes text, const char *const *signs)
+{
+    return find_any(text, 0, signs) < text.len;
+}
+
+static bool is_confirmed(const struct import_entry *entry)
+{
+    return entry->check.rating != 0 &&
+           assay_rating_side(entry->check.rating) > 0;
+}
+
+static bool is_short(struct assay_bytes text)
+{
+    return text.len > 0 && u8_mbsnlen(text.data, text.len) <= HEADLINE_MAX;
+}
+
+/* In Portuguese, "no" means "in the". */
+static size_t count_denials(const struct judge *judge, struct assay_bytes text)
+{
+    static const char *const letters[] = {"ã",    "õ",   "ç", "ê",
+                                          " em ", " é ", NULL};
+    size_t count = import_words_count(judge->words, IMPORT_WORDS_DENIAL, text);
+    size_t pos = assay_ascii_find(text, 0, " no ");
+
+    if (pos < text.len &&
+        (assay_ascii_has(judge->entry->check.texts[FMT_CHECK_LANG], 0, "pt") ||
+         has_any(judge->claim, letters) ||
+         has_any(judge->entry->title, letters))) {
+        for (; count > 0 && pos < text.len; count--) {
+            pos = assay_ascii_find(text, pos + 1, " no ");
+        }
+    }
+    return count;
+}
+
+static bool has_title_that(const struct judge *judge, title_test_fn *test)
+{
+    struct assay_bytes rest = assay_bytes_of(judge->entry->row->page_headlines);
+    bool is_found =
+        judge->entry->title.len > 0 && test(judge, judge->entry->title);
+
+    while (!is_found && rest.len > 0) {
+        is_found = test(judge, assay_ascii_line(&rest));
+    }
+    return is_found;
+}
+
+static bool begins_claim(const struct judge *judge, const char *letters)
+{
+    const size_t len = strlen(letters);
+
+    return len >= BEGINNING_MIN && strncmp(letters, judge->letters, len) == 0;
+}
+
+/* A title that asks whether the claim is so is not the claim. */
+static bool spells_claim(const struct judge *judge, struct assay_bytes text)
+{
+    static const char *const questions[] = {"?", "？", "؟", NULL};
+    static const char *const cuts[] = {"...", "…", NULL};
+    char letters[FMT_DICTIONARY_KEY_SIZE];
+
+    fmt_dictionary_key(text, letters);
+    return (strcmp(letters, judge->letters) == 0 ||
+            (begins_claim(judge, letters) && has_any(text, cuts))) &&
+           (!has_any(text, questions) || has_any(judge->claim, questions));
+}
+
+/* With or without labels and the site's name: "Fact check: CLAIM | Desk". */
+static bool is_claim(const struct judge *judge, struct assay_bytes title)
+{
+    static const char *const signs[] = {":",   "|",  "]",  "(",  ")",
+                                        " - ", "–",  "—",  "·",  "•",
+                                        " » ", "：", "｜", "】", NULL};
+    size_t ends[PARTS_MAX + 1] = {0};
+
+    for (size_t last = 1; last <= PARTS_MAX && ends[last - 1] < title.len;
+         last++) {
+        ends[last] = last < PARTS_MAX
+                         ? find_any(title, ends[last - 1] + 1, signs)
+                         : title.len;
+        for (size_t first = 0; first < last; first++) {
+            if (spells_claim(
+                    judge, assay_ascii_slice(title, ends[first], ends[last]))) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* A slug may have a label in front and a number behind, or be cut off. */
+static bool is_slug_of_claim(const struct judge *judge, struct assay_bytes step)
+{
+    const size_t len_min = 15;
+    uint8_t slug[FMT_DICTIONARY_KEY_SIZE];
+    char letters[FMT_DICTIONARY_KEY_SIZE];
+    size_t len = 0;
+
+    step.len = assay_ascii_until(step, 0, ".");
+    (void)fmt_url_skip(&step, "fact-check");
+    for (size_t pos = 0; pos < step.len && len < sizeof(slug);) {
+        slug[len++] = fmt_url_next_byte(step, &pos);
+    }
+    const uint8_t *fault = len > 0 ? u8_check(slug, len) : NULL;
+    fmt_dictionary_key((struct assay_bytes){slug, fault != NULL
+                                                      ? (size_t)(fault - slug)
+                                                      : len},
+                       letters);
+    const char *found = strstr(letters, judge->letters);
+    const char *rest = found != NULL ? found + strlen(judge->letters) : "";
+    return begins_claim(judge, letters) ||
+           (found != NULL && strlen(judge->letters) >= len_min &&
+            found <= letters + strspn(letters, "0123456789") &&
+            rest[strspn(rest, "0123456789")] == '\0');
+}
+
+/* The address only stands in for a missing title. */
+static bool is_headline(const struct judge *judge)
+{
+    const struct import_entry *entry = judge->entry;
+    const char *column =
+        fmt_table_name(&judge->job->table, entry->row, FMT_FIELD_CLAIM);
+    struct assay_bytes path =
+        fmt_url_split(entry->check.texts[FMT_CHECK_URL]).path;
+    bool is_found =
+        fmt_map_usual_field(&judge->job->map, column) == FMT_FIELD_TITLE ||
+        has_title_that(judge, is_claim);
+
+    while (!is_found && entry->title.len == 0 && path.len > 0) {
+        is_found = is_slug_of_claim(judge, fmt_url_cut(&path, "/"));
+    }
+    return is_found;
+}
+
+static bool reads_as_debunk(const struct judge *judge)
+{
+    const struct assay_bytes claim = judge->claim;
+    const size_t opening = assay_ascii_until(claim, 0, ",:]");
+
+    return (opening < claim.len &&
+            (judge->entry->check.texts[FMT_CHECK_SPEAKER].len == 0 ||
+             claim.data[opening] != ',') &&
+            import_words_have(judge->words, IMPORT_WORDS_OPENING,
+                              assay_ascii_slice(claim, 0, opening))) ||
+           import_words_occur(judge->words, IMPORT_WORDS_DEBUNKING, claim);
+}
+
+/* A rating as its label, or the row's own rating word. */
+static bool has_verdict(const struct judge *judge)
+{
+    static const char *const signs[] = {":",   "]",  ")",  "|", "!",
+                                        " - ", "：", "】", NULL};
+    const struct assay_bytes claim = judge->claim;
+    const size_t label = fmt_dictionary_find(
+        &judge->job->map.usual_words,
+        assay_ascii_slice(claim, 0, find_any(claim, 0, signs)));
+
+    return (label != 0 && assay_rating_side((enum assay_rating)label) <= 0) ||
+           import_phrase_occurs(judge->entry->rating_phrase, claim);
+}
+
+static bool denies_more(const struct judge *judge, struct assay_bytes title)
+{
+    return count_denials(judge, title) > judge->denial_count;
+}
+
+/* The percentage of a text's words that the other has, too. */
+static size_t share_in(struct assay_bytes text, struct assay_bytes other)
+{
+    size_t count = 0;
+    size_t shared = 0;
+
+    for (size_t pos = 0; pos < text.len && pos < IMPORT_WORDS_TEXT_MAX;
+         count++) {
+        const size_t end = import_word_end(text, pos);
+
+        shared +=
+            import_phrase_occurs(assay_ascii_slice(text, pos, end), other);
+        pos = end;
+    }
+    return count > 0 ? 100 * shared / count : 0;
+}
+
+/* The title may also have a label and the site's name. */
+static bool says_the_same(const struct judge *judge, struct assay_bytes title)
+{
+    return share_in(judge->claim, title) >= 66 &&
+           share_in(title, judge->claim) >= 50;
+}
+
+/* The dots of "Dr. Lee" and "U.S. Army" end no sentence. */
+static bool has_full_stop(struct assay_bytes text)
+{
+    const size_t small_min = 4;
+    size_t small_count = 0;
+
+    for (size_t i = 0; i + 1 < text.len; i++) {
+        if (small_count >= small_min && assay_ascii_has(text, i, ". ")) {
+            return true;
+        }
+        small_count = text.data[i] >= 'a' ? small_count + 1 : 0;
+    }
+    return text.data[text.len - 1] == '.';
+}
+
+/* One short sentence without a full stop, which is no outcry and no quote. */
+static bool has_form_of_headline(struct assay_bytes claim)
+{
+    static const char *const outcries[] = {"!", "...", "…", "#", NULL};
+    static const char *const quotes[] = {"\"", "“", "„", "«", "「", NULL};
+
+    if (!is_short(claim) || has_full_stop(claim)) {
+        return false;
+    }
+    return !has_any(claim, outcries) &&
+           (find_any(claim, 0, quotes) > 0 ||
+            assay_ascii_is_letter(claim.data[claim.len - 1]));
+}
+
+/* Templates put "social media" beside any text, so that counts only if the
+ * headline is known to be another. A sheet with a column of speakers and
+ * without articles lists what was said. */
+static bool is_somebodys_words(const struct judge *judge)
+{
+    const struct import_entry *entry = judge->entry;
+    const struct assay_bytes *texts = entry->check.texts;
+
+    if (texts[FMT_CHECK_SPEAKER].len > 0) {
+        return entry->title.len > 0 ||
+               !import_words_occur(judge->words, IMPORT_WORDS_ANONYMOUS,
+                                   texts[FMT_CHECK_SPEAKER]);
+    }
+    return texts[FMT_CHECK_URL].len == 0 && entry->row->names != NULL &&
+           entry->row->names[FMT_FIELD_SPEAKER][0] != '\0';
+}
+
+/* A title that denies the denial shows that the denial is the rumour. */
+static bool denies_like_a_finding(const struct judge *judge)
+{
+    const bool may_be_headline =
+        has_form_of_headline(judge->claim) && !is_somebodys_words(judge);
+
+    if (judge->denial_count == 0) {
+        return may_be_headline &&
+               import_ratings_have_side(
+                   import_ratings_in(&judge->job->map, judge->claim), -1);
+    }
+    return (may_be_headline || has_title_that(judge, says_the_same)) &&
+           !has_title_that(judge, denies_more);
+}
+
+static void turn_to(struct judge *judge, const struct import_entry *entry)
+{
+    judge->entry = entry;
+    judge->claim = entry->check.texts[FMT_CHECK_CLAIM];
+    judge->denial_count = count_denials(judge, judge->claim);
+    fmt_dictionary_key(judge->claim, judge->letters);
+}
+
+/* Rumours deny things, too, but not most of them. */
+static bool are_most_denials(struct judge *judge,
+                             const struct import_group *rows)
+{
+    const size_t rows_min = 5;
+    size_t rated = 0;
+    size_t denying = 0;
+
+    for (size_t i = 0; i < rows->count && i < SAMPLE_ROWS; i++) {
+        if (!is_confirmed(rows->entries[i])) {
+            turn_to(judge, rows->entries[i]);
+            rated++;
+            denying += judge->denial_count > 0;
+        }
+    }
+    return rated >= rows_min && 4 * denying > 3 * rated;
+}
+
+/* A person has typed the claim of an article without markup. */
+static bool is_doubtful(const struct judge *judge)
+{
+    if (judge->entry->row->is_bare) {
+        return judge->denial_count > 0 && has_title_that(judge, is_claim);
+    }
+    return is_headline(judge) || has_verdict(judge) ||
+           denies_like_a_finding(judge);
+}
+
+/* An answer without a code has always left out true headlines, too. */
+static bool is_skipped_with_column(const struct judge *judge)
+{
+    const char *said =
+        fmt_map_said(&judge->job->map, "answer",
+                     assay_bytes_of(import_doubt_name(IMPORT_DOUBT_HEADLINES)));
+
+    return assay_ascii_is(assay_bytes_of(said), "skip") &&
+           !judge->entry->row->is_bare && is_headline(judge);
+}
+
+void import_headlines_doubt(struct import_job *job,
+                            const struct import_words *words,
+                            const struct import_group *rows)
+{
+    struct judge judge = {.job = job, .words = words};
+    struct import_group group = import_group_for(job);
+    const bool are_all = are_most_denials(&judge, rows);
+    uint64_t former_sum = 0;
+
+    group.pasts =
+        fmt_table_alloc(&job->table, rows->count, sizeof(*group.pasts));
+    for (size_t i = 0; i < rows->count && import_job_goes_on(job); i++) {
+        struct import_entry *entry = rows->entries[i];
+
+        turn_to(&judge, entry);
+        const bool is_true = is_confirmed(entry);
+        const bool is_debunk = !is_true && reads_as_debunk(&judge);
+        const bool is_asked = is_true
+                                  ? is_skipped_with_column(&judge)
+                                  : is_debunk || are_all || is_doubtful(&judge);
+        if (!is_asked) {
+            continue;
+        }
+        if (is_debunk) {
+            group.pasts[group.count] = IMPORT_PAST_IN_GROUP;
+            former_sum += import_entry_code(entry);
+        } else if (!are_all && !has_verdict(&judge) &&
+                   (judge.denial_count == 0 || !is_headline(&judge))) {
+            group.pasts[group.count] = IMPORT_PAST_UNASKED;
+        }
+        group.entries[group.count++] = entry;
+        group.column = fmt_table_name(&job->table, entry->row, FMT_FIELD_CLAIM);
+    }
+    group.former_code = (uint32_t)former_sum;
+    (void)import_group_ask(job, IMPORT_DOUBT_HEADLINES, &group);
+}

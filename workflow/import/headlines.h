@@ -1,0 +1,28 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * headlines.h - claims that may be the desk's finding. A rating is about the
+ * rumour, so beside "The mayor did not resign" it would say the opposite.
+ *
+ * No list of words tells a finding from a rumour. So a row that isn't rated
+ * true is asked about if its claim
+ *
+ *   - is the article's headline, in whatever language;
+ *   - has a verdict in it: "Hoax: ...", "It is false that ..."; or
+ *   - denies something, and either says what the headline says, or has the form
+ *     of a headline and nothing that shows it to be somebody's words.
+ *
+ * Each row decides for itself. Other rows never clear it, but a file of nearly
+ * nothing but denials puts all its rows in doubt.
+ */
+#ifndef ASSAY_WORKFLOW_IMPORT_HEADLINES_H
+#define ASSAY_WORKFLOW_IMPORT_HEADLINES_H
+
+#include "job.h"
+#include "telltale_words.h"
+
+/* Asks about those of the rows. */
+void import_headlines_doubt(struct import_job *job,
+                            const struct import_words *words,
+                            const struct import_group *rows);
+
+#endif
