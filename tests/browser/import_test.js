@@ -124,5 +124,45 @@ await step("she leaves out a hidden row and a struck-out rating", async () => {
   assert.doesNotMatch(exported(), /yacht/);
 });
 
+const DOUBTFUL = `Claim,Rating
+Life jackets do not work,False
+The mayor did not resign,False
+Buses never run at night,False
+Old video shared as the flood of today,Misleading
+The lighthouse burned down.,Verified: fake
+Rents fell.,False
+Boats fly.,False
+`;
+const box = (name) => page.getByRole("checkbox", { name });
+const radio = (name) => page.getByRole("radio", { name, exact: true }).first();
+
+await step("she ticks off the rumours among the headlines", async () => {
+  await drop("doubtful.csv", DOUBTFUL);
+  await ann.press("import.own.yes");
+  await ann.sees("import.full-rating", { word: "Verified: fake" });
+  await box("Life jackets").click();
+  await box("Buses never").click();
+  await ann.sees("import.for-rest", { count: 2 });
+  await radio(ann.t("import.skip")).click();
+  await ann.sees("import.count.skipped");
+  await ann.look("import-ticks");
+  await radio(ann.t("import.doubt.ratings.import")).click();
+  await sign("import.publish", 5);
+  await ann.sees("import.done", { count: 5 });
+  assert.match(exported(), /Life jackets[^]*Buses never[^]*fake,.*,false,verdict/);
+  assert.doesNotMatch(exported(), /resign|Old video/);
+});
+
+await step("a later headline is asked about, until she says always", async () => {
+  await drop("doubtful.csv", `${DOUBTFUL}The dam did not burst,False\n`);
+  await ann.sees("import.for-rest.one");
+  await page.getByText(ann.t("import.always")).click();
+  await radio(ann.t("import.always.answer", { text: ann.t("import.skip") })).click();
+  await ann.sees("import.nothing");
+  await ann.look("import-always");
+  await radio(ann.t("import.always.ask")).click();
+  await ann.sees("import.for-rest.one");
+});
+
 await browser.close();
 await desk.node.stop();

@@ -11,7 +11,7 @@ import {
   textarea,
   worded,
 } from "../page/controls.js";
-import { acts, h, list, said } from "../page/dom.js";
+import { acts, h, said } from "../page/dom.js";
 import { form } from "../page/form.js";
 import { day, say, section, t } from "../page/words.js";
 import { excerpt } from "../show/finding.js";
@@ -23,6 +23,9 @@ import { proposal } from "./proposal.js";
  * @property {Json} plan
  * @property {(key: string) => string | undefined} get
  * @property {(...lines: [string, string][]) => Promise<void>} set Plans again.
+ * @property {(question: Json, rows: Json[], answer: string) => Promise<void>}
+ *   answer Likewise, for some rows of a question.
+ * @property {Map<string, string>} standing The answer for later rows, by doubt.
  */
 
 const FIELDS = [
@@ -59,12 +62,12 @@ function menu({ set }, key, label, value, options) {
 }
 
 /**
- * @type {(editing: Editing, key: string, value: string | undefined,
- *   options: [string, string][]) => HTMLElement[]}
+ * @type {(key: string, value: string | undefined, options: [string, string][],
+ *   choose: (value: string) => unknown) => HTMLElement[]}
  */
-const radios = ({ set }, key, value, options) =>
+export const radios = (key, value, options, choose) =>
   options.map(([each, text]) => {
-    const change = () => set([key, each]);
+    const change = () => choose(each);
     const checked = each === value;
     const radio = {
       type: "radio",
@@ -80,35 +83,11 @@ const radios = ({ set }, key, value, options) =>
 export function ownField(editing) {
   const options = worded("import.own", ["yes", "no"]);
   const legend = h("legend", "", t("import.own"));
-  const answers = radios(editing, "own", editing.get("own"), options);
+  const answers = radios("own", editing.get("own"), options, (value) =>
+    editing.set(["own", value]),
+  );
   return h("fieldset", "", legend, answers);
 }
-
-/** @type {(editing: Editing, question: Json) => HTMLElement} */
-function questionField(editing, { key, doubt, subject, count, ...question }) {
-  /** @type {[string, string][]} */
-  const options = question.answers.map((/** @type {string} */ answer) => [
-    answer,
-    t(answer === "skip" ? "import.skip" : `import.doubt.${doubt}.${answer}`),
-  ]);
-  return h(
-    "fieldset",
-    question.answer ? "question" : "question open",
-    h("legend", "", t(`import.doubt.${doubt}`, { subject })),
-    say("import.affected", { count }),
-    list("claims", question.checks.map(proposal)),
-    radios(editing, `answer ${key}`, question.answer, options),
-  );
-}
-
-/** @param {Editing} editing */
-export const questionFields = (editing) =>
-  section(
-    "import.questions",
-    editing.plan.questions
-      .filter((/** @type {Json} */ { doubt }) => doubt !== "unmarked")
-      .map((/** @type {Json} */ each) => questionField(editing, each)),
-  );
 
 /** @type {(key: string, heads: string[], rows: unknown[][]) => unknown} */
 const table = (key, heads, rows) =>

@@ -4,6 +4,9 @@
 // (importing.md). The desk keeps them in a note, for the next import. Those
 // about single articles stay in this browser, since a note would outlive the
 // erasure of their check.
+//
+// The rows that got one answer are a group with that answer as its name:
+// "rows headlines skip = CODE CODE" and "answer headlines skip = skip".
 import { ignoring } from "../core/error.js";
 import { dropUnsent, keepUnsent, unsent } from "../page/local.js";
 import { notesOf } from "../session.js";
@@ -11,8 +14,11 @@ import { notesOf } from "../session.js";
 /** @typedef {import("../page/dom.js").Json} Json */
 
 // These are about one set of rows, and about one article.
-const PASSING = /^answer (wording|shuffled|changes) /;
+const PASSING = /^(answer|rows) ((wording|shuffled|changes) |\w+ withdraw$)/;
 const OF_ARTICLE = /^(?:claim|rating|link) (http.*)/;
+const STANDING = /^answer (headlines|ratings|sites|future)(?: always)?$/;
+// The codes of rows that fit into a note beside the other lines.
+const CODES_MAX = 800;
 
 /** @param {string} text */
 const oneLine = (text) => text.replace(/[\r\n]+/g, " ");
@@ -56,14 +62,65 @@ export class ImportMap {
     if (value) this.values.set(line, oneLine(value));
   }
 
+  /** @type {(question: Json, rows: Json[], answer: string) => void} */
+  moveRows({ doubt, answers }, rows, answer) {
+    const codes = new Set(rows.map(({ key }) => key.split(" ")[1]));
+    rows.forEach(({ key }) => this.set(`answer ${key}`, ""));
+    for (const each of answers) {
+      const name = `${doubt} ${each}`;
+      const old = this.get(`rows ${name}`)?.split(" ") ?? [];
+      const kept = old.filter((code) => !codes.has(code));
+      const all = each === answer ? [...codes, ...kept] : kept;
+      this.set(`rows ${name}`, all.join(" "));
+      this.set(`answer ${name}`, all.length > 0 ? each : "");
+    }
+  }
+
+  /** @type {(question: Json, rows: Json[], answer: string) => void} */
+  answer(question, rows, answer) {
+    const whole = `answer ${question.key}`;
+    const before = this.get(whole);
+    // A line for the whole question would overrule the groups.
+    if (before) {
+      const covered = question.rows.filter(
+        (/** @type {Json} */ row) => (row.answer ?? before) === before,
+      );
+      this.moveRows(question, covered, before);
+      this.set(whole, "");
+    }
+    if (rows.length > CODES_MAX) this.set(whole, answer);
+    else this.moveRows(question, rows, answer);
+  }
+
+  /** The answer for later rows, by doubt. */
+  standing() {
+    const answers = new Map();
+    for (const [key, value] of this.values) {
+      const [, doubt] = STANDING.exec(key) ?? [];
+      if (doubt) answers.set(doubt, value);
+    }
+    return answers;
+  }
+
   lines() {
     return [...this.values].map(([key, value]) => `${key} = ${value}`);
   }
 
+  /** Imported rows give way first, since they raise no question once signed. */
   lasting() {
-    return [...this.values].filter(
+    const lines = [...this.values].filter(
       ([key]) => !PASSING.test(key) && !OF_ARTICLE.test(key),
     );
+    /** @param {string[]} line */
+    const rank = ([key]) => Number(key.endsWith(" import"));
+    const groups = lines.filter(([key]) => key.startsWith("rows "));
+    let room = CODES_MAX;
+    for (const line of groups.sort((a, b) => rank(a) - rank(b))) {
+      const codes = line[1].split(" ").slice(0, room);
+      line[1] = codes.join(" ");
+      room -= codes.length;
+    }
+    return lines.filter(([, value]) => value);
   }
 
   /** @param {Json[]} checks Keeps the lines about their articles only. */

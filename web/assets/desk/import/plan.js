@@ -12,6 +12,7 @@ import * as fields from "./fields.js";
 import { ImportMap } from "./map.js";
 import { withProgress } from "./progress.js";
 import { proposal } from "./proposal.js";
+import { questionFields } from "./questions.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../core/importing.js").Import} Import */
@@ -169,6 +170,8 @@ export class Planner {
     /** @type {Json} */
     this.plan = {};
     this.turn = 0;
+    /** @type {Promise<unknown>} */
+    this.loading = Promise.resolve();
     this.isBusy = false;
     this.element = h("div", "plan");
     this.status = h("div", "status");
@@ -183,6 +186,11 @@ export class Planner {
         lines.forEach(([key, value]) => this.map.set(key, value));
         return this.update();
       },
+      answer: (question, rows, answer) => {
+        this.map.answer(question, rows, answer);
+        return this.update();
+      },
+      standing: this.map.standing(),
     };
   }
 
@@ -227,7 +235,12 @@ export class Planner {
   async load(watch) {
     const mine = ++this.turn;
     this.isBusy = true;
-    const plan = await this.session.desk.planImport(this.request(), watch);
+    // Of the ticks that come while the node plans, only the last needs a plan.
+    await Promise.allSettled([this.loading]);
+    if (mine !== this.turn) return;
+    const loading = this.session.desk.planImport(this.request(), watch);
+    this.loading = loading;
+    const plan = await loading;
     if (mine !== this.turn) return;
     [this.plan, this.isBusy] = [plan, false];
     this.map.narrowTo(plan.checks);
@@ -240,7 +253,7 @@ export class Planner {
     fill(this.status);
     try {
       await this.load();
-      if (this.source.url) await this.map.keep();
+      if (this.source.url && !this.isBusy) await this.map.keep();
     } catch (error) {
       this.showError(error);
     }
@@ -344,7 +357,7 @@ export function wholePlan(planner) {
     plan.words.some((/** @type {Json} */ { rating }) => !rating) &&
       plan.refused > 0 &&
       notice("import.words.open"),
-    fields.questionFields(editing),
+    questionFields(editing),
     section("import.checks", writtenIn(plan) > 0 && proposed(editing)),
     unmarked(editing),
   ];

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The questions of a plan. One about single rows shows them all, each with a
+// box, and its radio buttons answer for the rest at once.
+import { folded } from "../page/controls.js";
+import { h, list } from "../page/dom.js";
+import { say, section, t } from "../page/words.js";
+import { radios } from "./fields.js";
+import { proposal } from "./proposal.js";
+
+/** @typedef {import("../page/dom.js").Json} Json */
+/** @typedef {import("./fields.js").Editing} Editing */
+
+/** @type {(doubt: string, answer: string) => string} */
+const meaning = (doubt, answer) =>
+  t(answer === "skip" ? "import.skip" : `import.doubt.${doubt}.${answer}`);
+
+/** @type {(doubt: string, answers: string[]) => [string, string][]} */
+const optionsOf = (doubt, answers) =>
+  answers.map((answer) => [answer, meaning(doubt, answer)]);
+
+/** @type {(doubt: string, check: Json) => unknown} */
+const shown = (doubt, check) =>
+  doubt === "ratings"
+    ? [
+        proposal({ ...check, word: null }),
+        h("small", "", t("import.full-rating", { word: check.word })),
+      ]
+    : proposal(check);
+
+/** @type {(editing: Editing, question: Json, row: Json) => HTMLElement} */
+function rowField(editing, question, row) {
+  const { doubt, answers } = question;
+  const [yes] = answers.filter((/** @type {string} */ it) => it !== "skip");
+  const change = () =>
+    editing.answer(question, [row], box.checked ? yes : "skip");
+  const checked = row.answer === yes;
+  const box = h("input", { type: "checkbox", name: row.key, checked, change });
+  const state =
+    row.answer === "skip"
+      ? t("import.left-out")
+      : row.answer && !checked && meaning(doubt, row.answer);
+  return h(
+    "label",
+    "tick",
+    box,
+    h("div", "", shown(doubt, row.check), state && h("mark", "", state)),
+  );
+}
+
+/** @type {(editing: Editing, question: Json) => unknown} */
+function rowFields(editing, question) {
+  /** @type {Json[]} */
+  const rows = question.rows;
+  const { doubt } = question;
+  const open = rows.filter(({ answer }) => !answer);
+  const rest = open.length > 0 ? open : rows;
+  const answers = radios(
+    `answer ${doubt}`,
+    question.count === rows.length ? question.answer : undefined,
+    optionsOf(doubt, question.answers),
+    (answer) => editing.answer(question, rest, answer),
+  );
+  if (rows.length === 1) {
+    const one = list("claims", [shown(doubt, rows[0].check)]);
+    return [say("import.affected", { count: 1 }), one, answers];
+  }
+  const key = rest.length < rows.length ? "import.for-rest" : "import.for-all";
+  return [
+    say("import.tick"),
+    list(
+      "claims",
+      rows.map((row) => rowField(editing, question, row)),
+    ),
+    say(key, { count: rest.length }),
+    answers,
+  ];
+}
+
+/** @type {(editing: Editing, question: Json) => unknown} */
+const columnAnswers = ({ set }, { key, doubt, count, ...question }) => [
+  say("import.affected", { count }),
+  list("claims", question.checks.map(proposal)),
+  radios(
+    `answer ${key}`,
+    question.answer,
+    optionsOf(doubt, question.answers),
+    (answer) => set([`answer ${key}`, answer]),
+  ),
+];
+
+/** @type {(editing: Editing, doubt: string, answers: string[]) => unknown} */
+function alwaysField({ standing, set }, doubt, answers) {
+  const key = `answer ${doubt} always`;
+  /** @type {[string, string][]} */
+  const options = optionsOf(doubt, answers).map(([answer, text]) => [
+    answer,
+    t("import.always.answer", { text }),
+  ]);
+  const field = folded(
+    "import.always",
+    radios(
+      key,
+      standing.get(doubt) ?? "",
+      [["", t("import.always.ask")], ...options],
+      (answer) => set([`answer ${doubt}`, ""], [key, answer]),
+    ),
+  );
+  field.toggleAttribute("open", standing.has(doubt));
+  return field;
+}
+
+/** @type {(question: Json, ...fields: unknown[]) => HTMLElement} */
+const frame = ({ doubt, subject, answer }, ...fields) =>
+  h(
+    "fieldset",
+    answer ? "question" : "question open",
+    h("legend", "", t(`import.doubt.${doubt}`, { subject })),
+    fields,
+  );
+
+/** @type {(editing: Editing, question: Json) => HTMLElement} */
+const questionField = (editing, question) =>
+  frame(
+    question,
+    (question.rows.length > 0 ? rowFields : columnAnswers)(editing, question),
+    question.takes_always &&
+      alwaysField(editing, question.doubt, question.answers),
+  );
+
+/**
+ * An "always" can be taken back also while it covers no row.
+ * @param {Editing} editing
+ */
+export function questionFields(editing) {
+  /** @type {Json[]} */
+  const questions = editing.plan.questions;
+  const idle = [...editing.standing]
+    .filter(([name]) => !questions.some(({ doubt }) => doubt === name))
+    .map(([doubt, answer]) =>
+      frame(
+        { doubt, subject: "…", answer },
+        say("import.always.idle"),
+        alwaysField(editing, doubt, [answer]),
+      ),
+    );
+  return section("import.questions", [
+    ...questions
+      .filter(({ doubt }) => doubt !== "unmarked")
+      .map((each) => questionField(editing, each)),
+    ...idle,
+  ]);
+}
