@@ -304,7 +304,8 @@ static bool are_most_denials(struct judge *judge,
     size_t denying = 0;
 
     for (size_t i = 0; i < rows->count && i < SAMPLE_ROWS; i++) {
-        if (!is_confirmed(rows->entries[i])) {
+        if (!is_confirmed(rows->entries[i]) &&
+            !rows->entries[i]->row->is_bare) {
             turn_to(judge, rows->entries[i]);
             rated++;
             denying += judge->denial_count > 0;
@@ -354,7 +355,7 @@ void import_headlines_doubt(struct import_job *job,
         const bool is_asked = is_true
                                   ? is_skipped_with_column(&judge)
                                   : is_debunk || are_all || is_doubtful(&judge);
-        if (!is_asked) {
+        if (!is_asked || judge.claim.len == 0) {
             continue;
         }
         if (is_debunk) {

@@ -32,8 +32,11 @@ const shown = (doubt, check) =>
 function rowField(editing, question, row) {
   const { doubt, answers } = question;
   const [yes] = answers.filter((/** @type {string} */ it) => it !== "skip");
-  const change = () =>
-    editing.answer(question, [row], box.checked ? yes : "skip");
+  function change() {
+    // The rest may be answered before the next plan has come.
+    row.answer = box.checked ? yes : "skip";
+    return editing.answer(question, [row], row.answer);
+  }
   const checked = row.answer === yes;
   const box = h("input", { type: "checkbox", name: row.key, checked, change });
   const state =
@@ -53,26 +56,27 @@ function rowFields(editing, question) {
   /** @type {Json[]} */
   const rows = question.rows;
   const { doubt } = question;
-  const open = rows.filter(({ answer }) => !answer);
-  const rest = open.length > 0 ? open : rows;
+  const rest = () =>
+    question.answer ? rows : rows.filter(({ answer }) => !answer);
   const answers = radios(
     `answer ${doubt}`,
     question.count === rows.length ? question.answer : undefined,
     optionsOf(doubt, question.answers),
-    (answer) => editing.answer(question, rest, answer),
+    (answer) => editing.answer(question, rest(), answer),
   );
   if (rows.length === 1) {
     const one = list("claims", [shown(doubt, rows[0].check)]);
     return [say("import.affected", { count: 1 }), one, answers];
   }
-  const key = rest.length < rows.length ? "import.for-rest" : "import.for-all";
+  const count = rest().length;
+  const key = count < rows.length ? "import.for-rest" : "import.for-all";
   return [
     say("import.tick"),
     list(
       "claims",
       rows.map((row) => rowField(editing, question, row)),
     ),
-    say(key, { count: rest.length }),
+    say(key, { count }),
     answers,
   ];
 }
