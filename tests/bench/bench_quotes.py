@@ -9,6 +9,7 @@ and selects all of it. Of its sentences, a seeded sample goes to "assay claim ad
 So does a sample of those that are only in comments and scripts.
 """
 import collections
+import contextlib
 import html
 import http.server
 import json
@@ -48,7 +49,9 @@ class Pages(http.server.BaseHTTPRequestHandler):
                          "default-src 'none'; style-src 'unsafe-inline'"
                          if self.path == "/page" else "frame-src 'self'")
         self.end_headers()
-        self.wfile.write(self.server.page if self.path == "/page" else SELECT)
+        # Chromium may have left before it has its icon.
+        with contextlib.suppress(ConnectionError):
+            self.wfile.write(self.server.page if self.path == "/page" else SELECT)
 
     def log_message(self, *_):
         pass
