@@ -36,8 +36,8 @@ enum cli_exit cli_bucket_report(struct cli_bucket *bucket, enum assay_err err)
         cli_note(session->clients->status == 403
                      ? "Check " BUCKET_KEY_VARIABLE ", " BUCKET_SECRET_VARIABLE
                        " and " BUCKET_REGION_VARIABLE ", and the key's rights."
-                     : "This has cost no file. When that is mended, run the "
-                       "command again.");
+                     : "No file is lost. Fix the problem, then run the command "
+                       "again.");
     } else if (err == ASSAY_E_CORRUPT || err == ASSAY_E_BUSY) {
         cli_report("%s.", bucket_session_why(session, err));
     } else if (err != ASSAY_OK) {
@@ -110,7 +110,7 @@ bool cli_bucket_tell_missed(struct store_ledger *ledger)
 
     if (has_missed) {
         cli_note("Saved files could not be fetched from the bucket (%s). For a "
-                 "whole result, run the command again later.",
+                 "complete result, run the command again later.",
                  why);
     }
     return has_missed;
@@ -157,9 +157,9 @@ void cli_bucket_recover(struct cli_context *context)
     const char *folder = store_ledger_dir(context->ledger);
 
     if (err == ASSAY_OK) {
-        cli_note("More saved files are in %s. This ledger only reads there. If "
-                 "it replaces the old one, run: assay --ledger %s files move "
-                 "--take-over",
+        cli_note("More saved files are in %s. This ledger uses that bucket "
+                 "read-only. If it replaces the old one, run: assay --ledger "
+                 "%s files move --take-over",
                  session.settings.address.url, folder);
     } else if (err != ASSAY_E_NOT_FOUND) {
         cli_note("Saved files that only the bucket has count as missing for "

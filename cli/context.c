@@ -115,8 +115,8 @@ enum cli_exit cli_context_open(struct cli_context *context,
         code = report_open(folder, err, &fault);
     } else if (mode == STORE_WRITE &&
                store_mirror_role(context->ledger) != STORE_NO_MIRROR) {
-        cli_report("%s is a mirror, which only copies its first node. Run the "
-                   "command there.",
+        cli_report("%s is a mirror, which only copies another node. Run the "
+                   "command on that node.",
                    folder);
         store_ledger_close(context->ledger);
         context->ledger = NULL;

@@ -69,7 +69,7 @@ void cli_restored_wait(const struct cli_context *context)
          waited_s++) {
         if (waited_s == 0) {
             cli_note("Waiting for the node to catch up after its restore. To "
-                     "end that: assay resume");
+                     "stop waiting: assay resume");
         }
         (void)sleep(1);
     }
@@ -81,8 +81,8 @@ void cli_restored_warn(const struct cli_context *context)
 
     if (view != NULL && store_restored_state(view) == STORE_BEHIND) {
         cli_note("This ledger is from a backup, and may still have what was "
-                 "taken back since. Its node catches up when it runs. If "
-                 "nothing is missing: assay resume");
+                 "retracted, taken down or erased since. Its node catches up "
+                 "when it runs. If nothing is missing: assay resume");
     }
     store_view_end(view);
 }
@@ -106,9 +106,10 @@ void cli_restored_tell_hours(const struct cli_context *context)
             continue;
         }
         if (count++ == 0) {
-            cli_note("These set hours may have been cancelled since, so "
-                     "nothing goes out at them. To confirm one, an editor "
-                     "cancels it and sets it anew. See: assay list waiting");
+            cli_note(
+                "These scheduled publications may have been cancelled after "
+                "the backup, so nothing goes out at them. To confirm one, an "
+                "editor cancels it and sets it anew. See: assay list waiting");
         }
         fmt_time_words(schedule.at_s, when);
         fmt_id_short(ASSAY_ID_RECORD, schedule.id.hash, 0, id);
@@ -128,10 +129,10 @@ void cli_restored_tell_moves(const struct cli_context *context)
         if (store_move_find(view, &team, &move) == ASSAY_OK &&
             move.is_restored) {
             fmt_id_short(ASSAY_ID_TEAM, team.hash, 0, id);
-            cli_note(
-                "The move of %s may have been stopped since, so it is on hold. "
-                "An editor stops it in the desk app, and can then begin again.",
-                id);
+            cli_note("The move of %s may have been stopped after the backup, "
+                     "so it is on hold. Ask an editor to stop it in the desk "
+                     "app. The move can then be started again.",
+                     id);
         }
     }
     store_view_end(view);
@@ -182,10 +183,10 @@ void cli_restored_tell_takedowns(const struct cli_context *context,
         (void)fprintf(stderr, "  %s\n", id);
     }
     if (view != NULL && lacks_retraction(view, list)) {
-        cli_note(
-            "A list has no records, so it brings no copy of "
-            "what was blacked out. If you have the newer ledger, run assay "
-            "export --all --captures there, and import that file here.");
+        cli_note("A list of erasures removes the original texts, but doesn't "
+                 "contain the blacked-out copies that replace them. If you "
+                 "have the newer ledger, run assay export --all --captures "
+                 "there, and import that file here.");
     }
     store_view_end(view);
 }

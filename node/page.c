@@ -11,19 +11,20 @@ static const struct {
     {"http-listening, http-failed, http-stopped",
      "The reading room is served at an address, could not answer a request, or "
      "did not open again after a reload."},
-    {"desk-in-subfolder", "The room's address has a folder, so other pages of "
-                          "that site can use members' keys."},
+    {"desk-in-subfolder", "The room's address is in a subfolder of a site, so "
+                          "other pages of that site can use members' keys."},
     {"index-failed", "The search index could not be updated."},
     {"model-failed",
-     "The sentence model gives no vectors. Words still answer."},
+     "The sentence model gives no vectors. Search falls back to keywords."},
     {"ready, reloaded, stopping, stopped",
      "The node is ready, has read its configuration again, is stopping, or has "
      "stopped."},
     {"listening, listen-skipped",
      "The node accepts peers at this address, or skipped a default address "
      "that this machine does not have."},
-    {"new-node-key", "The node has made a key. An older one gets drafts until "
-                     "assay desk remove."},
+    {"new-node-key",
+     "The node has created a new key. If it was a desk node, its old key still "
+     "has access to drafts until you run assay desk remove."},
     {"files-limited", "The system's limit on open files allows fewer "
                       "connections than the configuration."},
     {"peer-open, peer-closed",
@@ -66,27 +67,32 @@ static const struct {
     {"clock-jumped", "The machine's clock was set forward or back by this many "
                      "seconds. Records are marked with the new time, but never "
                      "with an earlier time than the record before."},
-    {"desk-not-in-step",
-     "What another node of a desk has decided, or a step of a move, could not "
-     "be stored. The node tries again."},
-    {"mirror-in-step", "This mirror has all that the first node's room shows."},
+    {"desk-not-in-step", "A decision from another desk node (such as hiding a "
+                         "record), or a step of a desk's move to another "
+                         "server, could not be stored. The node tries again."},
+    {"mirror-in-step",
+     "This mirror is up to date with the node that it copies."},
     {"mirror-behind", "This mirror has not been in step for ten seconds, so "
                       "its health address fails."},
     {"mirror-not-served",
      "What a mirror asks for can't be read from the ledger."},
-    {"mirror-starts-over", "The first node no longer has records that this "
-                           "mirror has, so it copies everything anew."},
-    {"mirror-not-recovered", "What a mirror gives back after a restore can't "
-                             "be read or stored. It is asked again."},
+    {"mirror-starts-over",
+     "The node that this mirror copies has lost records that the mirror has, "
+     "so the mirror copies everything anew."},
+    {"mirror-not-recovered",
+     "After a restore, this node could not read or store the data that it "
+     "recovers from a mirror. It asks the mirror again."},
     {"restore-catching-up, restore-resumed",
-     "The ledger was restored, so the node asks the others first; it now "
-     "serves."},
+     "The ledger was restored, so the node catches up with its peers and "
+     "mirrors before it serves pages. Then: it serves pages again."},
     {"restore-asked, restore-not-asked",
-     "The restored node has learnt what another node knows, or could not."},
+     "The restored node has caught up with another node. Or: it could not "
+     "reach that node."},
     {"desk-has-moved",
      "The restored node has learnt that a desk has moved away."},
-    {"former-host-told", "The server from which a desk came was restored, and "
-                         "lets this node connect again."},
+    {"former-host-told",
+     "A desk's previous server was restored from a backup. It has been told of "
+     "the desk's move, and lets this node connect again."},
     {"erasure-unfinished", "Erased text is no longer sent, but is still on the "
                            "disk. The node tries again."},
     {"backed-up, backup-failed", "The daily backup of [backup] was made, or "
@@ -96,8 +102,8 @@ static const struct {
     {"notice-failed", "A desk's mail or webhook was not delivered."},
     {"visit-failed", "A desk's website could not be visited, because the "
                      "program assay did not run or did not end."},
-    {"published, publish-failed", "A check was published at its set hour, or "
-                                  "that failed and is tried again."},
+    {"published, publish-failed", "A scheduled publication was carried out, or "
+                                  "it failed and the node tries again."},
     {"ledger-not-writable, ledger-writable",
      "The ledger cannot be written, usually because the disk is full; the node "
      "waits and tries again. Then: it can be written again."},

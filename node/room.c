@@ -53,8 +53,9 @@ static void answer_health(const struct node *node,
                           struct web_response *response)
 {
     if (node_peers_is_behind(node->peers)) {
-        web_problem(response, 503,
-                    "This mirror is not in step with the first node.");
+        web_problem(
+            response, 503,
+            "This mirror is not up to date with the server that it copies.");
     } else {
         response->status = 200;
         response->media_type = "text/plain; charset=utf-8";
@@ -90,8 +91,8 @@ static void answer(void *context, const struct web_room *room,
     } else if (node->room.is_mirror && is_for_first_node(request)) {
         web_problem(
             response, 421,
-            "This server is a mirror, and can only be read. Its operator "
-            "must send such requests to the first node.");
+            "This server is a mirror, and can only be read. Its operator must "
+            "send such requests to the server that it copies.");
     } else if (node_peers_is_starting(node->peers)) {
         /* It would show verdicts without their corrections, or what was taken
          * down while it was away. */

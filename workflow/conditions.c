@@ -45,11 +45,11 @@ static const struct {
         {{"backup-old", "There is no backup from the last day.",
           "Check the nightly backup, and run it now. See: assay help backup"},
          38 * HOUR_S},
-    [WORKFLOW_NODE_CLONED] = {{"node-cloned",
-                               "Another node seems to use this node's key.",
-                               "Stop the copy, such as a restored backup. If "
-                               "it is not yours, replace the node's key."},
-                              5 * MINUTE_S},
+    [WORKFLOW_NODE_CLONED] =
+        {{"node-cloned", "Another node seems to use this node's key.",
+          "Stop the other node, which may be running from a restored backup. "
+          "If it is not yours, replace the node's key."},
+         5 * MINUTE_S},
     [WORKFLOW_CERTIFICATE] =
         {{"certificate", "The web server's certificate needs attention.",
           "Renew it, and give it to the web server: assay host setup DOMAIN"},

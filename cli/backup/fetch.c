@@ -116,7 +116,7 @@ enum cli_exit cli_fetch_backup(const struct cli_fetch *fetch,
         return cli_restic_end(&restic, false);
     }
     if (!choose(&restic, fetch->day, &snapshot)) {
-        cli_report("no backup fits %s. Give one of these to --day:",
+        cli_report("no backup matches %s. Give one of these to --day:",
                    fetch->day);
         list_since(&restic, 0);
         (void)cli_restic_end(&restic, true);

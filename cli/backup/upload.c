@@ -172,7 +172,7 @@ static void expire_local(const struct cli_upload *upload)
              cli_restic_run(&local, CLI_WORDS("forget", PRUNED, snapshot.id)));
     }
     if (cli_restic_end(&local, is_done) == CLI_ENVIRONMENT) {
-        cli_note("That concerns only the old backups in " CLI_RESTIC_LOCAL
+        cli_note("This error affects only the old backups in " CLI_RESTIC_LOCAL
                  ". They may have erased text, so delete them when you can.");
     }
 }

@@ -77,9 +77,8 @@ static enum cli_exit join_all(struct cli_link *link,
                  waiting, waiting == 1 ? "desk has" : "desks have");
     }
     if (code == CLI_DONE && link->context->team_option == NULL) {
-        cli_note(
-            "This ledger has joined. A desk that comes later asks with one "
-            "click, under Partners in the desk app.");
+        cli_note("This ledger has joined. A desk that is added to it later can "
+                 "ask to be admitted under Partners in the desk app.");
     } else if (code == CLI_DONE && waiting == 0) {
         cli_note("The desk is a member.");
     }
@@ -90,8 +89,8 @@ static enum cli_exit join(struct cli_link *link,
                           const struct assay_buffer *desks)
 {
     if (link->link.contact.proved.alliance.data == NULL) {
-        cli_report("this desk keeps no alliance. Ask for the link of the desk "
-                   "that does, or use: assay partner add LINK");
+        cli_report("this desk is not an alliance's keeper. Ask for the "
+                   "keeper's link, or use: assay partner add LINK");
         return cli_link_refuse(link, "no-alliance");
     }
     const enum cli_exit code =
@@ -233,10 +232,10 @@ const struct cli_command cli_cmd_alliance_leave = {
     .positional_min = 1,
     .positional_max = 1,
     .options = no_options,
-    .details =
-        "All desks of this ledger leave, or that of --team. The members' "
-        "records stay. A desk whose editor has a key here signs that it "
-        "leaves: that is public, and outlasts a restore.",
+    .details = "All desks of this ledger leave the alliance, or only the one "
+               "that --team names. The members' records stay. If an editor's "
+               "key is here, the command signs a public record that the desk "
+               "has left, so restoring a backup doesn't undo it.",
     .example = "assay alliance leave \"Coast Alliance\"",
     .run = run_leave,
 };

@@ -83,10 +83,9 @@ static void tell_of_all(struct store_ledger *ledger, const char *dir,
     }
     if (store_files_count_missing(ledger, &missing) == ASSAY_OK &&
         missing.own > 0) {
-        cli_note(
-            "Saved pages of its own desks are missing in the ledger: %" PRIu64
-            ". See: assay check",
-            missing.own);
+        cli_note("Saved pages of this ledger's desks that are missing: %" PRIu64
+                 ". See: assay check",
+                 missing.own);
     }
 }
 
@@ -296,7 +295,7 @@ static enum cli_exit run(struct cli_context *context,
     if (failure != NULL) {
         store_last_backup_note(context->ledger, way_of(args), failure,
                                context->now_s);
-        cli_note("The node reports this until the next whole backup.");
+        cli_note("The node reports this failure until the next whole backup.");
         return CLI_DONE;
     }
     if (cli_args_has(args, "restic")) {
@@ -314,8 +313,8 @@ static const struct cli_option options[] = {
      "with --all: then encrypt the folder into $RESTIC_REPOSITORY", false,
      false},
     {"failed", "TEXT",
-     "make no backup, but tell the node why a later step of yours has failed",
-     false, false},
+     "make no backup, but tell the node why your backup script failed", false,
+     false},
     {0},
 };
 

@@ -59,7 +59,7 @@ static enum cli_exit run(struct cli_context *context,
         cli_print_id(ASSAY_ID_CLAIM, blackout.claim.hash);
         cli_erasing_warn(context);
         cli_note("Ledgers that still sync with yours erase the old texts. Your "
-                 "team's own keep them aside, unseen, for seven days.");
+                 "team's own ledgers keep a hidden copy for seven days.");
         cli_note(
             "Assay can't reach former partners, backups, or copies outside "
             "Assay. If you serve static files, run assay site again.");
@@ -72,8 +72,7 @@ static enum cli_exit run(struct cli_context *context,
 static const struct cli_option options[] = {
     {"words", "WORDS", "a name, a number or other words to remove", false,
      true},
-    {"file", "CAPTURE", "a picture or recording that has them, too", false,
-     true},
+    {"file", "CAPTURE", "also remove this picture or recording", false, true},
     CLI_EFFECT_OPTIONS,
     {0}};
 
@@ -86,13 +85,13 @@ const struct cli_command cli_cmd_blackout = {
     .positional_max = 1,
     .options = options,
     .details =
-        "The words become a bar in all wordings, quotes, sources, reasons and "
-        "saved pages. Earlier verdicts and pictures that have them are erased. "
-        "Capitals and punctuation don't matter, but only whole words are "
-        "found. The check keeps its rating, its date and its links.\n\nAn "
-        "editor can do this at any time, and other members in their own "
-        "drafts. It can't be undone. The command lists what it can't reach, "
-        "and prints the id of the current wording.",
+        "A black bar replaces the words in all wordings, quotes, sources, "
+        "reasons and saved pages. Earlier verdicts and pictures that have them "
+        "are erased. Capitals and punctuation don't matter, but only whole "
+        "words are found. The check keeps its rating, its date and its "
+        "links.\n\nAn editor can do this at any time, and other members in "
+        "their own drafts. It can't be undone. The command lists where the "
+        "words may remain, and prints the id of the current wording.",
     .example = "assay blackout claim1qqqqqqqq --words \"Ann Lee\" --dry-run",
     .run = run,
 };

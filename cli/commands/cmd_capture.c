@@ -292,23 +292,21 @@ const struct cli_command cli_cmd_capture = {
     .positional_min = 0,
     .positional_max = 1,
     .options = options,
-    .details = "Prints the id of the copy, to cite it with. Saving the same "
-               "file again takes no extra space. FILE can be - for standard "
-               "input, and can have at most 64 MiB; video and sound, 2 GiB.\n\n"
-               "A page is fetched from its web address, and kept with a WARC "
-               "file of the server's answers, headers and redirects. Without "
-               "--allow-private only public addresses are fetched from. "
-               "Use --browser for a page whose text is made by scripts. "
-               "$ASSAY_CHROMIUM can name the browser.\n\n"
-               "Of a thread, the further posts are fetched, too. The export of "
-               "a chat stays in your desk.\n\n"
-               "--warc and --wacz save every page of a web archive, or the "
-               "page that --url names, and print one id for each. Damaged "
-               "parts are named and skipped.\n\n"
-               "--open prints the path of a temporary copy, and shows the copy "
-               "if there is a desktop.\n\n"
-               "--unsigned needs no key. For each new page it prints a line "
-               "with the bodies of its captures, as CBOR in hexadecimal. A "
-               "node uses it for members who sign in their browser.",
+    .details =
+        "Prints the id of the copy, to cite it with. Saving the same file "
+        "again takes no extra space. FILE can be - for standard input, and can "
+        "have at most 64 MiB; video and sound, 2 GiB.\n\nA page is fetched "
+        "from its web address, and kept with a WARC file of the server's "
+        "answers, headers and redirects. Without --allow-private only public "
+        "addresses are fetched from. Use --browser for a page whose text is "
+        "made by scripts. $ASSAY_CHROMIUM can name the browser.\n\nIf the page "
+        "is a thread, its other posts are fetched, too. The export of a chat "
+        "stays in your desk.\n\n--warc and --wacz save every page of a web "
+        "archive, or the page that --url names, and print one id for each. "
+        "Damaged parts are named and skipped.\n\n--open prints the path of a "
+        "temporary copy, and shows the copy if there is a "
+        "desktop.\n\n--unsigned needs no key. For each new page it prints a "
+        "line with the bodies of its captures, as CBOR in hexadecimal. A node "
+        "uses it for members who sign in their browser.",
     .example = "assay capture page.html --url https://example.org/page",
     .run = run};

@@ -295,17 +295,16 @@ const struct cli_command cli_cmd_chain = {
     .positional_min = 1,
     .positional_max = CLI_ARGS_MAX,
     .options = options,
-    .details =
-        "Shows the claim and where it was said, each team's verdicts "
-        "with their sign-offs and sources, and what was replaced, "
-        "withdrawn, objected to or is missing here. Every signature and "
-        "quote is checked.\n\n" CLI_RESOLVE_HELP "\n\nFor a claim's page "
-        "at any room, you need no ledger. The proof is fetched and "
-        "shown as by assay verify, also with --json. With --dot, "
-        "--as-of, --limit or --after, your ledger answers instead."
-        "\n\nLong lists are cut. The last line of such "
-        "a list gives a number for --after, which shows the rest. For "
-        "several lists, give --after several times.",
+    .details = "Shows the claim and where it was said, each team's verdicts "
+               "with their sign-offs and sources, and what was replaced, "
+               "withdrawn, objected to or is missing here. Every signature and "
+               "quote is checked.\n\n" CLI_RESOLVE_HELP
+               "\n\nFor a claim's page at any room, you need no ledger. The "
+               "proof is fetched and shown as by assay verify, also with "
+               "--json. With --dot, --as-of, --limit or --after, the command "
+               "reads your own ledger instead.\n\nLong lists are cut. The last "
+               "line of such a list gives a number for --after, which shows "
+               "the rest. For several lists, give --after several times.",
     .example = "assay chain claim1qxy...",
     .run = run,
 };

@@ -348,8 +348,8 @@ static const struct cli_option options[] = {
     {"repair", NULL, "copy what is undamaged to a new database", false, false},
     {"from", "NODE@HOST:PORT",
      "with --repair: fetch lost records from this node", false, false},
-    {"reset-times", NULL, "with --repair: set future times of arrival to now",
-     false, false},
+    {"reset-times", NULL,
+     "with --repair: reset arrival times that are in the future", false, false},
     CLI_CLIENT_OPTION,
     {0},
 };

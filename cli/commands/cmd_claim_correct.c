@@ -445,14 +445,13 @@ const struct cli_command cli_cmd_claim_correct = {
     .positional_max = 1,
     .options = options,
     .details =
-        "Adds a claim that takes the old one's place, and prints its "
-        "id. Both stay visible, and a rating stands only beside the "
-        "text that it was given for. After a new --text, sign the same "
-        "verdict again with: assay verdict add NEW. A draft's old words "
-        "are never published. If the meaning changes, add a separate claim "
-        "instead.\n\nWhat you leave out stays as it was. A new place "
-        "replaces all old places, unless you say --add-place. --topic "
-        "replaces all old topics.",
+        "Adds a claim that takes the old one's place, and prints its id. Both "
+        "stay visible, and a rating is shown only beside the text that it was "
+        "given for. After a new --text, sign the same verdict again with: "
+        "assay verdict add NEW. A draft's old words are never published. If "
+        "the meaning changes, add a separate claim instead.\n\nWhat you leave "
+        "out stays as it was. A new place replaces all old places, unless you "
+        "say --add-place. --topic replaces all old topics.",
     .example = "assay claim correct claim1qqqqqqqq --speaker \"B. Person\" "
                "--note \"We named the wrong speaker.\"",
     .run = run};

@@ -94,11 +94,11 @@ static enum cli_exit take(struct cli_context *context, const char *path,
         return code;
     }
     cli_print_id(ASSAY_ID_TEAM, restore->desk.hash);
-    cli_note(
-        "The desk is restored, and this ledger hosts it. A keeper gets back in "
-        "with the recovery file, under \"I lost my laptop\" in the desk app.");
-    cli_note("What the desk took back after the file was made is missing until "
-             "a peer sends it.");
+    cli_note("The desk is restored, and this ledger hosts it. A root key "
+             "holder can sign in again with the recovery file, under \"I lost "
+             "my laptop\" in the desk app.");
+    cli_note("Retractions and takedowns made after the file was written don't "
+             "apply here until a peer sends them.");
     cli_restored_tell_hours(context);
     if (missing > 0) {
         cli_note("Saved pages of the desk that were not in the file: %" PRIu64

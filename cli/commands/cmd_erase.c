@@ -18,7 +18,7 @@ static const struct cli_option options[] = {
     {"reason", "TEXT",
      "the reason (- reads standard input; without it, an editor opens)", false,
      false},
-    {"all", NULL, "also the records that belong to it", false, false},
+    {"all", NULL, "also erase the records that belong to it", false, false},
     {"undo", NULL, "lift your erasure, so that the text can come back", false,
      false},
     CLI_EFFECT_OPTIONS,
@@ -133,11 +133,10 @@ static void tell_of_nodes(struct cli_context *context,
         store_view_validity(view, &validity) == ASSAY_OK &&
         assay_desk_next(store_view_logs(view), validity,
                         &item.validity.authority->team, &node) == ASSAY_OK) {
-        cli_note(
-            "If this ledger's node is one of the desk's, the others follow "
-            "when they meet it, and keep the text aside for seven days. For "
-            "other ledgers, and nodes with 0.1.0, "
-            "see: assay help erasures export");
+        cli_note("If this ledger's node is a desk node, the other desk nodes "
+                 "erase the text when they next connect, and keep a hidden "
+                 "copy for seven days. For other ledgers, and nodes with "
+                 "0.1.0, see: assay help erasures export");
     }
     store_view_end(view);
 }
@@ -146,9 +145,9 @@ static void tell(struct cli_context *context, const struct cli_targets *targets,
                  bool is_undo)
 {
     if (is_undo) {
-        cli_note(
-            "The text can come back now, from a file or a node that has "
-            "it, unless a retraction erases it. What was kept aside is back.");
+        cli_note("The text can come back now, from a file or a node that has "
+                 "it, unless a retraction erases it. If this ledger still had "
+                 "a hidden copy, the text is restored already.");
         return;
     }
     tell_of_bytes(context, targets);
@@ -198,14 +197,15 @@ const struct cli_command cli_cmd_erase = {
     .positional_min = 1,
     .positional_max = 1,
     .options = options,
-    .details = "For a court order or a privacy request. The signature stays "
-               "and can still be checked, and your reason is kept. The saved "
-               "copies of a page are deleted too, unless another capture uses "
-               "them. The text stays away until you use --undo. Later wordings "
-               "of a claim are hidden, and imports keep its article out.\n\nIf "
-               "an editor of the record's desk has added this node, the desk's "
-               "other nodes erase the text, too, but keep it aside for seven "
-               "days. Other ledgers keep it. For your own, see assay "
-               "erasures; to ask all, use assay retract --erase.",
+    .details =
+        "For a court order or a privacy request. The signature stays and can "
+        "still be checked, and your reason is kept. The saved copies of a page "
+        "are deleted too, unless another capture uses them. This ledger won't "
+        "accept the text again until you use --undo. Later wordings of a claim "
+        "are hidden, and later imports skip its article.\n\nIf an editor of "
+        "the record's desk has added this node, the desk's other nodes erase "
+        "the text, too, but keep a hidden copy for seven days. Other ledgers "
+        "keep it. To erase it in your other ledgers, see assay erasures. To "
+        "ask all ledgers to erase it, use assay retract --erase.",
     .example = "assay erase claim1qqqqqqqq --reason \"Court order 12/34\"",
     .run = run};

@@ -268,9 +268,9 @@ const struct cli_command cli_cmd_erasures_import = {
     .positional_max = 1,
     .options = no_options,
     .details = "FILE is a list from assay erasures export, a backup, or a "
-               "ledger's folder. The list also holds for records that arrive "
-               "later, and hides what was hidden there. A list is not signed: "
-               "import only your own.",
+               "ledger's folder. The list also applies to records that arrive "
+               "later, and hides what the other ledger had hidden. A list is "
+               "not signed: import only your own.",
     .example = "assay erasures import erasures.list",
     .run = run_import,
 };

@@ -128,11 +128,11 @@ static enum cli_exit report_abandoned(struct cli_bucket *bucket,
                    ". They now count as missing. See: assay check",
                    session->lost_count);
     }
-    cli_note("The bucket is forgotten, so erasures no longer reach it. Make a "
-             "new backup now. If "
-             "the bucket works again, this brings its files back: assay files "
-             "move %s --take-over",
-             session->settings.address.url);
+    cli_note(
+        "This ledger no longer uses the bucket, so files that you erase are "
+        "not deleted there. Make a new backup now. If the bucket works again, "
+        "this brings its files back: assay files move %s --take-over",
+        session->settings.address.url);
     return session->lost_count > 0 ? CLI_NO : CLI_DONE;
 }
 
@@ -244,16 +244,17 @@ static enum cli_exit run(struct cli_context *context,
 }
 
 static const struct cli_option options[] = {
-    {"cache", "SIZE",
-     "how much of the bucket to keep on the disk (at first: 2G)", false, false},
-    {"backup", "yes|no", "whether whole backups fetch the files (at first: no)",
+    {"cache", "SIZE", "size of the bucket's cache on the disk (initially 2G)",
      false, false},
+    {"backup", "yes|no",
+     "include the bucket's files in whole backups (initially no)", false,
+     false},
     {"encrypt", NULL, "encrypt the files that version 0.2.0 has moved", false,
      false},
     {"abandon", NULL, "with " DISK ": forget a bucket that is gone for good",
      false, false},
-    {"take-over", NULL, "after a restore: upload and delete, too", false,
-     false},
+    {"take-over", NULL, "after a restore: let this ledger write to the bucket",
+     false, false},
     {0},
 };
 

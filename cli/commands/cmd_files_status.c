@@ -237,8 +237,9 @@ const struct cli_command cli_cmd_files_status = {
     .summary = "Show where the saved files are, and how much each team has.",
     .arguments = "",
     .options = options,
-    .details = "It doesn't ask the bucket; assay check does. The quota is that "
-               "of the node that ran last: quota-per-team in assayd.conf(5).",
+    .details = "The command doesn't contact the bucket; assay check does. It "
+               "shows the quota that was set when the node last ran: "
+               "quota-per-team in assayd.conf(5).",
     .example = "assay files status",
     .run = run,
 };

@@ -255,8 +255,8 @@ static enum cli_exit run(struct cli_context *context,
 }
 
 static const struct cli_option options[] = {
-    {"reason", "WORDS", "a note for you and a hosted desk, not readers", false,
-     false},
+    {"reason", "WORDS", "a note that only you and the hosted desk can read",
+     false, false},
     {"all", NULL, "a claim in all its wordings", false, false},
     {"undo", NULL, "show the record again", false, false},
     {0}};
@@ -269,14 +269,13 @@ const struct cli_command cli_cmd_hide = {
     .positional_min = 1,
     .positional_max = 1,
     .options = options,
-    .details =
-        "The record leaves pages, feeds, search, cards, the API and "
-        "static files, with everything that is said about it. A claim takes "
-        "the wordings along that are published later. If an editor of its desk "
-        "has added this node, the desk's other nodes hide it, too. "
-        "It stays in the ledger, and peers still get it. To delete its "
-        "text, use assay erase. For a signed decision that partners follow, "
-        "use assay takedown.",
+    .details = "The record leaves pages, feeds, search, cards, the API and "
+               "static files, with everything that is said about it. Hiding a "
+               "claim also hides wordings of it that are published later. If "
+               "an editor of its desk has added this node, the desk's other "
+               "nodes hide it, too. It stays in the ledger, and peers still "
+               "get it. To delete its text, use assay erase. For a signed "
+               "decision that partners follow, use assay takedown.",
     .example = "assay hide claim1qqqqqqqq --reason 'names a minor'",
     .run = run,
 };

@@ -217,8 +217,8 @@ static enum cli_exit remove_desk(struct cli_context *context,
         err = store_move_remove(batch, team);
     }
     if (err == ASSAY_OK && store_hosted_has(store_batch_view(batch), team)) {
-        cli_report("the node's configuration names this desk. Take it out of "
-                   "write in [http] first, and reload.");
+        cli_report("the node's configuration names this desk. Remove it from "
+                   "the setting write in [http] first, and reload.");
         return CLI_REFUSED;
     }
     return cli_context_err(context, err);

@@ -166,9 +166,9 @@ static enum cli_exit ask(const struct adoption *adoption, struct cli_link *link,
 static enum cli_exit take_again(const struct adoption *adoption,
                                 const struct cli_link *link)
 {
-    cli_note(
-        "The desk has moved here before, but this ledger lacks it. The old "
-        "server has all from before the move, and what was published since.");
+    cli_note("The desk has moved here before, but this ledger lacks it. The "
+             "old server still has everything from before the move, but only "
+             "published work from after it.");
     const enum cli_exit code =
         cli_confirm_asks(link->args) ? cli_confirm_ask() : CLI_DONE;
 
@@ -207,13 +207,14 @@ static const char *trouble_of(const struct standing *standing,
                               unsigned looks)
 {
     if (source->reason == STORE_PEER_NOT_RUNNING) {
-        return "This server's node is not running. The move goes on when it "
-               "does.";
+        return "This server's node is not running. The move continues when the "
+               "node starts.";
     }
     if (source->reason == STORE_PEER_CONNECTED) {
         return standing->counts.records > 0 && looks >= STALL_LOOKS
-                   ? "Nothing has come for a minute. Check the free space and "
-                     "[captures] here, and run assay check on the old server."
+                   ? "No data has arrived for a minute. Check this server's "
+                     "free disk space and its [captures] settings, and run "
+                     "assay check on the old server."
                    : NULL;
     }
     return looks < AWAY_LOOKS || (source->reason == STORE_PEER_REFUSED &&

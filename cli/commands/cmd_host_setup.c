@@ -314,8 +314,8 @@ static enum cli_exit run(struct cli_context *context,
 
 static const struct cli_option options[] = {
     {"desks", "N",
-     "how many desks the server is to have (default: 1); each that is missing "
-     "gets a link",
+     "how many desks the server is to have (default: 1); prints a setup link "
+     "for each new one",
      false, false},
     {"cert", "FILE",
      "a certificate with its chain, in place of one from Let's Encrypt", false,
@@ -330,11 +330,12 @@ static const struct cli_option options[] = {
      "--all",
      false, false},
     CLI_FETCH_DAY_OPTION,
-    {"proxy", "PROXY", "an HTTP proxy for the way out, as " SYSTEM_PROXY_FORM,
-     false, false},
+    {"proxy", "PROXY",
+     "an HTTP proxy for outgoing connections, as " SYSTEM_PROXY_FORM, false,
+     false},
     {"former", "NAME",
-     "also answer to this earlier host name; that of the last setup is kept "
-     "anyway",
+     "also answer to this earlier host name; the last setup's name is kept "
+     "automatically",
      false, false},
     {"drop", "NAME", "stop answering to this former host name", false, false},
     {"print", "SERVER", "with nginx: only print the site for that web server",

@@ -193,19 +193,19 @@ static const struct cli_option options[] = {
      false},
     {"own", NULL, "the checks are your desk's: sign them as its verdicts",
      false, false},
-    {"own-site", "SITE", "the same, only for checks on this site", false, true},
+    {"own-site", "SITE", "like --own, but only for checks on this site", false,
+     true},
     {"map", "FILE",
-     "keep columns, words and answers in a file that you can edit", false,
+     "save your choices for the import in a file that you can edit", false,
      false},
     {"column", "FIELD=NAME", "name a column, as in claim=Rumour", false, true},
-    {"word", "RATING=WORD", "say what a word means, as in false=Humbug", false,
-     true},
+    {"word", "RATING=WORD", "say which rating a word means, as in false=Humbug",
+     false, true},
     {"dates", "ORDER", "read 3/4/2024 as day-first or month-first", false,
      false},
     {"answer", "QUESTION=WORD", "answer a question, as in speakers=drop", false,
      true},
-    {"archive", NULL, "of a website, also fetch the old articles", false,
-     false},
+    {"archive", NULL, "also fetch a website's old articles", false, false},
     {"allow-private", NULL, "also fetch from addresses that are not public",
      false, false},
     {"encoding", "NAME", "the file's encoding, such as windows-1251", false,
@@ -314,22 +314,21 @@ const struct cli_command cli_cmd_import = {
         "are url (of the article), published, desk, speaker, said (when), "
         "appearances (where), title, rationale, sources, topics, language and "
         "status. "
-        "A rating is " ASSAY_RATING_NAMES ". In place of a field or rating, "
-        "skip leaves a column or rows out.\n\n"
-        "Checks on the site in your team's profile, or all with --own, become "
-        "your verdicts, dated as published. Others become evidence of what "
-        "another desk found.\n\n"
-        "Rows that could reverse a finding, name the wrong person or desk, "
-        "publish a draft or rewrite many checks raise a question. Without an "
-        "answer they wait, and the exit code is 5. An answer with a code "
-        "covers only the rows that were shown.\n\n"
-        "You can import a file again at any time: new checks are added, and "
-        "changed ones replace the old. Refused rows don't stop the rest; the "
-        "exit code is then 3. The command prints the id of the import, which "
-        "\"assay endorse\" approves and \"assay retract\" takes back as a "
-        "whole.\n\n"
-        "Exported records keep their signatures, and each is checked first. If "
-        "there is no ledger yet, one is created from them.",
+        "A rating is " ASSAY_RATING_NAMES
+        ". To leave out a column, or the rows with a certain rating word, give "
+        "skip as the field or rating.\n\nChecks on the site in your team's "
+        "profile, or all with --own, become your verdicts, dated as published. "
+        "Others become evidence of what another desk found.\n\nThe command "
+        "asks before it imports rows that could reverse a finding, name the "
+        "wrong person or desk, publish a draft or rewrite many checks. Until "
+        "you answer, those rows are not imported, and the exit code is 5. An "
+        "answer with a code covers only the rows that were shown.\n\nYou can "
+        "import a file again at any time: new checks are added, and changed "
+        "ones replace the old. Refused rows don't stop the rest; the exit code "
+        "is then 3. The command prints the id of the import, which \"assay "
+        "endorse\" approves and \"assay retract\" takes back as a "
+        "whole.\n\nExported records keep their signatures, and each is checked "
+        "first. If there is no ledger yet, one is created from them.",
     .example = "assay import checks.csv --own --map checks.map --dry-run",
     .run = run,
 };

@@ -129,7 +129,7 @@ static enum cli_exit choose(struct cli_context *context,
             cli_report("the address or --name is too long.");
             return CLI_USAGE;
         }
-        cli_note("That server gets the text of all claims and questions, "
+        cli_note("That server gets the text of all claims and search queries, "
                  "drafts too.");
         return CLI_DONE;
     }
@@ -208,8 +208,8 @@ static enum cli_exit use(struct cli_context *context,
         code = try_out(&model, &before);
     }
     if (code == CLI_DONE) {
-        cli_note("The model is on. It now reads the claims, the newest first. "
-                 "Searches work meanwhile.");
+        cli_note("The model is on. It now indexes the claims, the newest "
+                 "first. Searches work meanwhile.");
         code = cli_vectors_make(context, &model);
     }
     if (code == CLI_DONE) {
@@ -257,7 +257,8 @@ static enum cli_exit print_status(const struct cli_context *context,
                  answers ? "The model answers" : "The model does not answer",
                  counts->made, counts->all);
     if (answers && counts->made < counts->all) {
-        cli_note("A running node does the rest; so does: assay model use");
+        cli_note("A running node indexes the remaining claims. Without a node, "
+                 "run: assay model use");
     }
     return CLI_DONE;
 }
@@ -326,10 +327,10 @@ const struct cli_command cli_cmd_model_use = {
     .options = use_options,
     .details =
         "Downloads the standard sentence model from Hugging Face, or takes it "
-        "from a FOLDER. Then checks and converts it, turns it on, and has it "
-        "read all claims. After Ctrl-C, a running node or the same command "
-        "does the rest. If a model is on already, it stays.\n\n"
-        "Assay runs the model on this machine with llama-server, which gets no "
+        "from a FOLDER. Then checks and converts it, turns it on, and indexes "
+        "all claims with it. After Ctrl-C, a running node or the same command "
+        "finishes the indexing. If a model is on already, it stays.\n\nAssay "
+        "runs the model on this machine with llama-server, which gets no "
         "network and none of your files. FILE is another model in the GGUF "
         "format. URL is the /v1/embeddings address of a server of your own, "
         "which then gets drafts, too.",
@@ -340,7 +341,7 @@ const struct cli_command cli_cmd_model_use = {
 const struct cli_command cli_cmd_model_status = {
     .name = "model",
     .sub = "status",
-    .summary = "Show whether the model answers, and how far it has read.",
+    .summary = "Show whether the model works, and how many claims are indexed.",
     .arguments = "",
     .options = no_options,
     .example = "assay model status",

@@ -241,7 +241,8 @@ static enum cli_exit run_remove(struct cli_context *context,
             "here.",
             entry.sort == STORE_PARTNER
                 ? "The partnership has ended. That desk keeps your published "
-                  "checks, and may not hear of what you take back later."
+                  "checks, and may not receive your later retractions and "
+                  "takedowns."
                 : "The desk's request is declined.");
     }
     return code;
@@ -312,10 +313,10 @@ const struct cli_command cli_cmd_partner_remove = {
     .positional_min = 1,
     .positional_max = 1,
     .options = no_options,
-    .details = "If an editor's key is here, the end is signed: it is public "
-               "then, and outlasts a restore. The desk's records stay in this "
-               "ledger. To delete them: assay "
-               "trust remove NAME --drop",
+    .details = "If an editor's key is here, the command signs a public record "
+               "that the partnership has ended, so restoring a backup doesn't "
+               "undo it. The desk's records stay in this ledger. To delete "
+               "them: assay trust remove NAME --drop",
     .example = "assay partner remove \"Inland Desk\"",
     .run = run_remove,
 };

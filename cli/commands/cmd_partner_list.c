@@ -113,7 +113,8 @@ static void print_request(struct cli_term *term, const json_t *request,
     cli_put(term, CLI_PLAIN,
             is(request, "for", "partner")
                 ? "To be partners: assay partner accept NAME"
-                : "To join the alliance. A keeper admits it in the desk app.");
+                : "Asks to join the alliance. A root key holder can admit it "
+                  "in the desk app.");
     cli_end(term);
     cli_node_end(term);
 }
@@ -249,9 +250,10 @@ const struct cli_command cli_cmd_partner_list = {
     .summary = "List partners, alliances and requests.",
     .arguments = "",
     .options = options,
-    .details = "For each desk of this ledger, the list has its own link, and "
-               "whether each other desk's node is connected. If not, it says "
-               "why, and when that node was last heard.",
+    .details =
+        "For each desk of this ledger, the list shows the desk's link, and "
+        "whether the node of each partner or alliance member is connected. If "
+        "not, it says why, and when that node was last heard.",
     .example = "assay partner list",
     .run = run,
 };

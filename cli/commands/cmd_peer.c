@@ -200,12 +200,12 @@ const struct cli_command cli_cmd_peer_remove = {
     .positional_min = 1,
     .positional_max = 1,
     .options = options,
-    .details = "A room that the ledger reads, and a node that was added "
-               "without an address, are forgotten for good.\n\nOtherwise this "
-               "lasts until assay peer add names the peer again, or until "
-               "the node reads a configuration that names it. To stop the peer "
-               "from connecting here, remove it from allow in the "
-               "configuration; see assayd.conf(5).",
+    .details = "The removal is permanent for a reading room that this ledger "
+               "syncs from, and for a node that was added without an "
+               "address.\n\nOtherwise this lasts until assay peer add names "
+               "the peer again, or until the node reads a configuration that "
+               "names it. To stop the peer from connecting here, remove it "
+               "from allow in the configuration; see assayd.conf(5).",
     .example = "assay peer remove node1qxy...",
     .run = run_remove,
 };

@@ -164,8 +164,8 @@ static const struct cli_option options[] = {
     {"html", NULL, "write a web page that checks itself", false, false},
     {"folder", NULL, "write a folder for a court, with the saved files", false,
      false},
-    {"url", "URL", "your reading room, where the page asks for news", false,
-     false},
+    {"url", "URL", "your reading room, where the page checks for updates",
+     false, false},
     {"title", "TITLE", "the name at the top of the page", false, false},
     {"lang", "TAG",
      "the language of the page: en (the default), ar, de, es, fr, pt or one "

@@ -65,8 +65,8 @@ static enum cli_exit find_subject(struct store_view *view, const char *text,
         return CLI_REFUSED;
     }
     if (row.record.payload.kind == ASSAY_KIND_SCHEDULE) {
-        cli_report("%s is a schedule. To publish its check earlier, cancel it "
-                   "first: assay retract %s",
+        cli_report("%s is a scheduled publication. To publish its check "
+                   "earlier, cancel it first: assay retract %s",
                    text, text);
         return CLI_REFUSED;
     }
@@ -163,9 +163,9 @@ const struct cli_command cli_cmd_publish = {
         "sign-off. A claim or verdict goes out with its sources, saved pages "
         "and approvals. Withdrawn and replaced drafts stay in the desk. "
         "Publishing can't be undone.\n\nWith --at, the command prints the id "
-        "of a schedule; \"assay retract\" cancels it. A desk node has to run "
-        "at that hour.\n\nWith the id of an import, the command publishes all "
-        "its checks.",
+        "of the scheduled publication; \"assay retract\" cancels it. A desk "
+        "node must be running at that time.\n\nWith the id of an import, the "
+        "command publishes all its checks.",
     .example = "assay publish claim1qqqqqqqq",
     .run = run,
 };

@@ -48,7 +48,8 @@ static void tell_what_is_next(struct cli_context *context, const char *folder)
                    path);
     }
     cli_note("At its start, the node catches up with its peers and mirrors "
-             "before it serves. To see whom it could not ask: assay status");
+             "before it serves pages. To see which of them it could not reach: "
+             "assay status");
     if (cli_context_open(context, STORE_READ) == CLI_DONE) {
         cli_restored_tell_hours(context);
         cli_restored_tell_moves(context);
@@ -148,8 +149,8 @@ static enum cli_exit report_failure(const struct store_whole_restore *restore,
                    "changed. To restore to another folder, use --ledger DIR.",
                    restore->dir);
     } else if (err == ASSAY_E_NOT_FOUND && path[0] == '\0') {
-        cli_report("%s has no file manifest, so it is not a whole backup. Name "
-                   "a folder from assay backup --all.",
+        cli_report("%s has no file named manifest, so it is not a whole "
+                   "backup. Name a folder from assay backup --all.",
                    backup);
     } else if (err == ASSAY_E_CORRUPT) {
         cli_report("the backup is damaged: %s/%s is missing, cut or changed. "
@@ -455,19 +456,18 @@ const struct cli_command cli_cmd_restore = {
     .positional_max = 1,
     .options = options,
     .details =
-        "PATH is a folder from assay backup --all, a restic repository, "
-        "or a file from assay backup. Every file of a folder is checked first. "
-        "After a "
-        "failure there is no ledger, and you can try again.\n\nA backup "
-        "still has the texts that were erased or hidden after it was "
-        "made. They are erased and hidden again if you give --erasures. "
-        "A restore into the old ledger's folder erases them, too.\n\nThe node "
-        "then catches up with its peers and mirrors before it serves. Set "
-        "hours from the backup wait for an editor.\n\n"
-        "A rehearsal is safe beside the running node. Without PATH, it tests "
-        "$RESTIC_REPOSITORY or the server's nightly backup. A repository's "
-        "password is asked for, unless $RESTIC_PASSWORD_FILE or the ledger has "
-        "it.",
+        "PATH is a folder from assay backup --all, a restic repository, or a "
+        "file from assay backup. Every file of a folder is checked first. "
+        "After a failure there is no ledger, and you can try again.\n\nA "
+        "backup still has the texts that were erased or hidden after it was "
+        "made. They are erased and hidden again if you give --erasures. A "
+        "restore into the old ledger's folder erases them, too.\n\nThe node "
+        "then catches up with its peers and mirrors before it serves pages. "
+        "Scheduled publications from the backup are on hold until an editor "
+        "schedules them again.\n\nA rehearsal is safe beside the running node. "
+        "Without PATH, it tests $RESTIC_REPOSITORY or the server's nightly "
+        "backup. A repository's password is asked for, unless "
+        "$RESTIC_PASSWORD_FILE or the ledger has it.",
     .example = "assay --ledger new restore ledger.mdb",
     .run = run,
 };

@@ -19,14 +19,15 @@ static enum cli_exit run(struct cli_context *context,
     }
     if (store_restored_state(store_batch_view(batch)) != STORE_BEHIND) {
         store_batch_abort(batch);
-        cli_note("This ledger is not waiting. Nothing was changed.");
+        cli_note("This ledger is not waiting to catch up after a restore. "
+                 "Nothing was changed.");
         return CLI_DONE;
     }
     code = cli_context_batch_end(
         context, batch, cli_context_err(context, store_restored_resume(batch)));
     if (code == CLI_DONE) {
-        cli_note("The ledger is served as it is. Peers and mirrors are still "
-                 "asked when they connect.");
+        cli_note("The node no longer waits before it serves this ledger. It "
+                 "still catches up with peers and mirrors when they connect.");
     }
     return code;
 }
@@ -38,11 +39,13 @@ const struct cli_command cli_cmd_resume = {
     .summary = "Serve a restored ledger without waiting for peers.",
     .arguments = "",
     .options = options,
-    .details = "After assay restore, the node first asks its peers and mirrors "
-               "what was taken back since the backup, and commands that "
-               "publish warn. That ends by itself. Use this command if the "
-               "node must not wait, or if no node runs for this ledger. Set "
-               "hours from the backup still wait for an editor.",
+    .details =
+        "After assay restore, the node first asks its peers and mirrors what "
+        "was retracted, taken down or erased since the backup. Meanwhile it "
+        "serves no pages, and commands that publish print a warning. The wait "
+        "ends automatically. Use this command if the node must not wait, or if "
+        "no node runs for this ledger. Scheduled publications from the backup "
+        "stay on hold until an editor schedules them again.",
     .example = "assay resume",
     .run = run,
 };

@@ -286,7 +286,7 @@ static void tell(struct cli_context *context, const char *text,
         cli_erasing_warn(context);
     }
     if (withdrawal->erases && is_aside) {
-        cli_note("Your team's own ledgers keep the text aside, unseen, for "
+        cli_note("Your team's own ledgers keep a hidden copy of the text for "
                  "seven days, in case a stolen key erased it. To delete it "
                  "here now: assay erase %s%s",
                  text, withdrawal->takes_all ? " --all" : "");

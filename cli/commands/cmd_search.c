@@ -14,8 +14,9 @@ static const struct cli_option options[] = {
     {"sort", "best|newest|spread|speaker", "the order (default: best)", false,
      false},
     {"limit", "N", "hits per page (default: 20)", false, false},
-    {"after", "CURSOR", "show the next page; the last line of a page gives it",
-     false, false},
+    {"after", "CURSOR",
+     "show the next page; the last line of a page gives the value", false,
+     false},
     {"reindex", NULL, "make the index again first", false, false},
     {0},
 };

@@ -61,8 +61,8 @@ static void note_unread(const struct cli_args *args, struct assay_bytes text)
                  "assay similar - <%s",
                  first);
     } else if (search_text_is_long(text)) {
-        cli_note(
-            "For a long text with its checks in place, run: assay thread FILE");
+        cli_note("To see which sentences of a long text have been checked, "
+                 "run: assay thread FILE");
     }
 }
 
@@ -160,19 +160,16 @@ const struct cli_command cli_cmd_similar = {
     .details =
         "Paste a sentence or a whole post (- reads standard input), or give "
         "the id of a claim. The five most similar claims are shown, with what "
-        "desks found. "
-        "The first is called likely if it stands well above the rest. Words "
-        "that differ are marked, and weak hits are set apart.\n\n"
-        "A web address, also in a post, finds the claims that are known for "
-        "it, or else those "
-        "that are like the title in it. Nothing is fetched.\n\n"
-        "A picture (JPEG, PNG, GIF, WebP, HEIC or AVIF), as a file or a "
-        "capture, finds the "
-        "claims with a saved copy of it, even if it was cropped, scaled, "
-        "mirrored or compressed again. With Tesseract installed, the claims "
-        "that are like its text follow.\n\n"
-        "With a model, claims in other words and languages are found, too. "
-        "See: assay help model use",
+        "desks found. The first is called likely if it stands well above the "
+        "rest. Words that differ are marked, and weak matches are listed "
+        "separately.\n\nA web address, also in a post, finds the claims that "
+        "are known for it, or else those that are like the title in it. "
+        "Nothing is fetched.\n\nA picture (JPEG, PNG, GIF, WebP, HEIC or "
+        "AVIF), as a file or a capture, finds the claims with a saved copy of "
+        "it, even if it was cropped, scaled, mirrored or compressed again. "
+        "With Tesseract installed, claims that resemble the text in the "
+        "picture are listed, too.\n\nWith a model, claims in other words and "
+        "languages are found, too. See: assay help model use",
     .example = "assay similar \"Controls will take effect in November\"",
     .run = run,
 };

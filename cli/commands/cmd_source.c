@@ -14,7 +14,7 @@ static const struct cli_option options[] = {
     {"quote", "TEXT", "the exact words there that matter", false, false},
     {"prefix", "TEXT", "the words just before the quote", false, false},
     {"suffix", "TEXT", "the words just after the quote", false, false},
-    {"in-source", NULL, "quote the page's source, which readers don't see",
+    {"in-source", NULL, "quote the page's source code, which readers don't see",
      false, false},
     CLI_PLACE_DETAIL_OPTIONS,
     CLI_SAVE_OPTIONS,

@@ -138,11 +138,12 @@ static void print_catching_up(const struct assay_control_status *status)
 
     if (found.is_behind) {
         (void)printf("  The node is catching up after a restore, and serves "
-                     "nothing yet.\n  To end that: assay resume\n");
+                     "nothing yet.\n  To stop waiting: assay resume\n");
     }
     if (found.has_asked_nobody) {
-        (void)printf("  Nobody was asked after the restore, so what was taken "
-                     "back since the\n  backup may be public again.\n");
+        (void)printf("  The node caught up with no peer or mirror after the "
+                     "restore, so what was\n  retracted, taken down or erased "
+                     "since the backup may be public again.\n");
     }
     if (found.differences.len > 0) {
         (void)printf(
@@ -151,7 +152,7 @@ static void print_catching_up(const struct assay_control_status *status)
     }
     if (found.not_asked.len > 0) {
         (void)printf(
-            "  Since its restore, the node has learnt nothing from:\n");
+            "  Since its restore, the node could not catch up with:\n");
     }
     for (size_t i = 0; i < found.not_asked.len / sizeof(*nodes); i++) {
         fmt_id_short(ASSAY_ID_NODE, nodes[i].key.bytes, 0, id);

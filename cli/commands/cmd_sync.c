@@ -195,9 +195,9 @@ const struct cli_command cli_cmd_sync = {
     .positional_max = 1,
     .options = options,
     .details =
-        "To read a room, give its address. The first time, this offers to "
-        "trust the room's teams, remembers the room, and creates a ledger if "
-        "there is none. Any other node is named as NODE@HOST:PORT or "
+        "To sync from a reading room, give its address. The first time, this "
+        "offers to trust the room's teams, remembers the room, and creates a "
+        "ledger if there is none. Any other node is named as NODE@HOST:PORT or "
         "NODE@https://HOST/.\n\nIf a node is running for this ledger, the node "
         "does the work; without an address, it syncs with all its peers. If no "
         "node is running, leaving out the address syncs with the remembered "

@@ -38,9 +38,9 @@ static enum cli_exit aim_down(struct request *request, struct store_view *view)
         err = store_wordings_public(view, &item.id, &request->id);
     }
     if (err == ASSAY_E_NOT_FOUND) {
-        cli_report("%s is a draft, so nothing was taken down. If an hour is "
-                   "set for it, it will still go out then. To discard it and "
-                   "its hour: assay retract %s --all",
+        cli_report("%s is a draft, so nothing was taken down. If it is "
+                   "scheduled, it will still be published. To discard it and "
+                   "cancel the scheduled publication: assay retract %s --all",
                    request->text, request->text);
         return CLI_REFUSED;
     }
@@ -251,12 +251,11 @@ const struct cli_command cli_cmd_takedown = {
     .details =
         "An editor signs a takedown. With a claim, it covers the whole check: "
         "all wordings, also later ones, and everything that is said about "
-        "them. Imports then keep the check's article out. With another record, "
-        "it covers that record and the replies to it.\n\nYour desk's records "
+        "them. Later imports skip the check's article. With another record, it "
+        "covers that record and the replies to it.\n\nYour desk's records "
         "leave every reading room that receives the takedown; another desk's "
         "leave only yours. It is not sent to former partners. Anybody can see "
-        "that there is a takedown, but the "
-        "reason stays in your desk. Ledgers keep the text. To remove it, use "
-        "assay retract --erase.",
+        "that there is a takedown, but the reason stays in your desk. Ledgers "
+        "keep the text. To remove it, use assay retract --erase.",
     .example = "assay takedown claim1qqqqqqqq --reason \"It names a minor.\"",
     .run = run};

@@ -294,12 +294,13 @@ const struct cli_command cli_cmd_team_revoke = {
     .positional_min = 1,
     .positional_max = 1,
     .options = options,
-    .details = "The key can no longer sign for the team. To end only one of "
-               "its roles, give the id of that member record. Records up to "
-               "the last good one stay valid; all later ones become invalid, "
-               "whatever date they carry. What one command wrote stays "
-               "together, and so does a set hour with its check. This cannot "
-               "be undone; --dry-run shows which checks would change.",
+    .details =
+        "The key can no longer sign for the team. To end only one of its "
+        "roles, give the id of that member record. Records up to the last good "
+        "one stay valid; all later ones become invalid, whatever date they "
+        "carry. Records that one command wrote stay valid together, and so do "
+        "a scheduled publication and its check. This cannot be undone; "
+        "--dry-run shows which checks would change.",
     .example = "assay team revoke ben --last verdict1qxyz9k2m",
     .run = run,
 };

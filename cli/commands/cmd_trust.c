@@ -203,9 +203,9 @@ static enum assay_err remove_trust(struct store_batch *batch,
     const enum assay_err err = store_trust_remove(batch, team);
 
     if (was_hosted && !store_hosted_has(store_batch_view(batch), team)) {
-        cli_note(
-            "The desk was created with a setup code, so this also ends its "
-            "hosting. To host it without counting it: assay host open TEAM");
+        cli_note("The desk was created with a setup code, so this also ends "
+                 "its hosting. To host it without counting its verdicts: assay "
+                 "host open TEAM");
     }
     return err;
 }

@@ -461,8 +461,9 @@ static enum cli_exit aim_same(struct cli_statement *statement)
         return ask_for_rating();
     }
     if (said->latest_count > 1) {
-        cli_report("your team has several verdicts or drafts on earlier "
-                   "wordings. Write the one that holds, with --rating.");
+        cli_report(
+            "your team has several verdicts or drafts on earlier wordings. "
+            "Give the verdict that should apply now, with --rating.");
         return CLI_USAGE;
     }
     return cli_same_verdict_copy(statement, &said->latest);

@@ -17,7 +17,8 @@ static enum cli_exit issue(struct cli_context *context,
         err = store_access_issue_host_code(batch, codes[i]);
     }
     if (err == ASSAY_E_LIMIT) {
-        cli_report("too many links are unused. They expire after a week.");
+        cli_report(
+            "there are too many unused setup links. They expire after a week.");
         return CLI_REFUSED;
     }
     return cli_context_err(context, err);

@@ -25,9 +25,10 @@ static const struct {
     [PARTNERS_NOT_A_LINK] = {"not-a-link", CLI_USAGE,
                              "is not a web address. Ask the other desk for its "
                              "link, which its desk app shows under Partners."},
-    [PARTNERS_NO_TLS] = {"no-tls", CLI_REFUSED,
-                         "is not reached by https, so anybody on the way could "
-                         "answer. Ask for a link that begins with https://."},
+    [PARTNERS_NO_TLS] =
+        {"no-tls", CLI_REFUSED,
+         "doesn't use https, so somebody else could pose as that desk. Ask for "
+         "a link that begins with https://."},
     [PARTNERS_DESK_APP] = {"desk-app", CLI_REFUSED,
                            "is the desk app, not a desk's link. Ask for the "
                            "link that the app shows under Partners."},
@@ -48,8 +49,8 @@ static const struct {
                           "assay desk add"},
     [PARTNERS_FORGED] =
         {"forged", CLI_REFUSED,
-         "answers for a desk without that desk's signature. "
-         "Don't use the link, and tell whoever gave it to you."},
+         "claims to belong to a desk, but lacks that desk's signature. Don't "
+         "use the link, and tell whoever gave it to you."},
     [PARTNERS_BUSY] = {"busy", CLI_ENVIRONMENT,
                        "is busy or out of order. Try again in a few minutes."},
     [PARTNERS_REFUSED] = {"refused", CLI_REFUSED,

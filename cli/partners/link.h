@@ -16,9 +16,9 @@
      "accept a link in your own network, also without TLS", false, false}
 #define CLI_LINK_ASK_OPTIONS \
     CLI_LINK_OPTION, \
-    {"once", NULL, "with --allow-private: not for the node's later calls", \
+    {"once", NULL, "with --allow-private: allow it for this command only", \
      false, false}, \
-    {"expect", "TEAM", "go on only if the link leads to this whole id", \
+    {"expect", "TEAM", "continue only if the link's team has this full id", \
      false, false}, \
     {"yes", NULL, "don't ask on a terminal", false, false}
 /* clang-format on */

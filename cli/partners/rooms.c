@@ -98,8 +98,8 @@ static enum cli_exit check_node_is_free(const struct cli_context *context,
             other[0] != '\0' &&
             !assay_bytes_equal(fmt_url_site(assay_bytes_of(other)), site)) {
             cli_report("that room names the same node as %s, which this ledger "
-                       "reads already. To use the new address instead, first "
-                       "run: assay peer remove %s",
+                       "already syncs from. To use the new address instead, "
+                       "first run: assay peer remove %s",
                        other, other);
             code = CLI_REFUSED;
         }

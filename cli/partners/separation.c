@@ -145,7 +145,7 @@ enum cli_exit cli_separation_retract(struct cli_context *context,
     }
     if (!may_sign || !unlock_editor(context, &tie->desk, &signer)) {
         cli_report("an editor has signed the end of this %s, and no editor's "
-                   "key is at hand to take that back. An editor can, under "
+                   "key is at hand to undo that. An editor can undo it under "
                    "Partners in the desk app.",
                    tie->sort == STORE_ALLIANCE ? "membership" : "partnership");
         return CLI_REFUSED;

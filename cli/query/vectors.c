@@ -89,10 +89,10 @@ enum cli_exit cli_vectors_make(struct cli_context *context,
     cli_watch_end(&watch);
     cli_interrupt_release();
     if (embedding.err == ASSAY_E_STOPPED) {
-        cli_note(
-            "Stopped at %" PRIu64 " of %" PRIu64
-            " claims. A running node does the rest; so does: assay model use",
-            counts.made, counts.all);
+        cli_note("Stopped at %" PRIu64 " of %" PRIu64
+                 " claims. A running node indexes the remaining claims. "
+                 "Without a node, run: assay model use",
+                 counts.made, counts.all);
     }
     return err != ASSAY_OK ? report_index(context, err)
                            : cli_vectors_report(model, embedding.err);

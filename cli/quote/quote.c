@@ -60,8 +60,8 @@ static enum cli_exit take_match(const struct cli_quotable *page,
                                 struct assay_buffer *words)
 {
     if (!make_unique(page->text->original, &match)) {
-        cli_report("%s: the page repeats this passage with all that is around "
-                   "it. Choose its first or last place.",
+        cli_report("%s: the page has this passage several times, with the same "
+                   "text around it. Choose its first or last occurrence.",
                    quoter->where);
         return CLI_REFUSED;
     }
@@ -111,10 +111,11 @@ static enum cli_exit refuse(const struct cli_quotable *page,
     if (assay_quote_find(page->saved.page.bytes, typed, false).count == 0) {
         return cli_advice_not_in_text(quoter, page->text, typed);
     }
-    cli_report("%s: these words are only in the page's source, such as a "
-               "comment or a script, where readers don't see them. Quote what "
-               "the page shows, or add %s to sign them as words of the source.",
-               quoter->where, option);
+    cli_report(
+        "%s: these words are only in the page's source, such as a comment or a "
+        "script, where readers don't see them. Quote what the page shows, or "
+        "add %s to sign them as a quote from the source code.",
+        quoter->where, option);
     cli_note("If a script shows them, save the page with: assay capture "
              "--browser URL");
     return CLI_REFUSED;

@@ -133,9 +133,9 @@ const char *cli_basis_trouble(const struct assay_basis *basis)
     if (basis->state == ASSAY_BASIS_WITHDRAWN) {
         return "the verdict that it rests on was withdrawn";
     }
-    return basis->is_stale
-               ? "the check that it goes back to was replaced or withdrawn"
-               : NULL;
+    return basis->is_stale ? "the check that it indirectly rests on was "
+                             "replaced or withdrawn"
+                           : NULL;
 }
 
 void cli_check_words(struct cli_term *term,

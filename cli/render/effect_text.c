@@ -18,9 +18,10 @@ struct group {
 static const struct group changes[] = {
     {"words-return", "Warning: this would undo a black-out of these records:",
      "Warning: this has undone a black-out of these records:",
-     "Their words return within seven days of the black-out; later, their text "
-     "is lost. If the black-out was right, keep it among the good records, or "
-     "repeat it: assay blackout"},
+     "If the black-out is less than seven days old, the blacked-out words "
+     "reappear. If it is older, these records are left without text. If the "
+     "black-out was right, choose a --last that keeps it valid, or repeat it: "
+     "assay blackout"},
     {"published",
      "Readers and partners would get these records, for good:", NULL, NULL},
     {"withdrawn", "These records would be withdrawn:",
@@ -62,9 +63,9 @@ static const struct group reasons[] = {
     {"draft", "These drafts would stay in the desk:",
      "These drafts stay in the desk:", NULL},
     {"unread",
-     "These files would stay. Look at them, since no program reads them "
+     "These files would stay. Look at them, since Assay can't search them "
      "reliably:",
-     "These files stay. Look at them, since no program reads them reliably:",
+     "These files stay. Look at them, since Assay can't search them reliably:",
      "If one has the words: assay blackout CLAIM --file CAPTURE"},
     {"original",
      "These private originals have the words, and would stay in the desk:",

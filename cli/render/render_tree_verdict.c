@@ -66,7 +66,7 @@ static void write_status(struct cli_tree *tree,
         cli_put(term, CLI_PLAIN,
                 verdict->part == ASSAY_PART_STALE
                     ? "not counted overall"
-                    : "its team has judged the corrected wording");
+                    : "its team has a verdict on the corrected wording");
     }
     cli_end(term);
 }

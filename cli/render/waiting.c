@@ -15,18 +15,20 @@ static void put_schedule(struct cli_term *term,
     fmt_time_words(schedule->at_s, when);
     fmt_id_short(ASSAY_ID_RECORD, schedule->id.hash, 0, id);
     if (schedule->state == STORE_SCHEDULE_SET) {
-        cli_putf(term, CLI_PLAIN, "waits for its hour, %s, and a running node",
+        cli_putf(term, CLI_PLAIN,
+                 "is scheduled, and waits for its hour, %s; a desk node must "
+                 "be running then",
                  when);
     } else if (schedule->is_restored) {
         cli_putf(term, CLI_WARN,
-                 "won't go out at %s: the hour is from a backup, and may have "
-                 "been cancelled since. To confirm it, an editor cancels it "
-                 "and sets it anew",
+                 "won't go out at %s: this scheduled publication is from a "
+                 "backup, and may have been cancelled since. To confirm it, an "
+                 "editor cancels it and schedules it again",
                  when);
     } else {
         cli_putf(term, CLI_WARN,
                  "won't go out at %s: a part was withdrawn or replaced, or its "
-                 "author's key has ended",
+                 "author's key is no longer valid",
                  when);
     }
     cli_end(term);
@@ -171,8 +173,8 @@ enum assay_err cli_waiting_list(struct cli_page *page,
             return err;
         }
     }
-    page->if_empty = "Nothing waits in this ledger. Colleagues' drafts reach "
-                     "it only if it is a desk node. See: assay desk list";
+    page->if_empty = "There are no drafts in this ledger. Colleagues' drafts "
+                     "reach it only if it is a desk node. See: assay desk list";
     return web_waiting_each(page->view, team, WEB_WAITING_IMPORTS, put_entry,
                             &(struct listing){page, mixing.is_mixed});
 }

@@ -197,8 +197,9 @@ void cli_former_names_finish(const struct cli_former_names *names,
                  names->list[i]);
     }
     if (names->left[0] != '\0' && strcmp(names->left, names->dropped) != 0) {
-        cli_note("Members fetch their keys at https://%s/desk/. An editor of "
-                 "each desk then announces the new address in the desk app.",
+        cli_note("Members need to save their key files at the old address, "
+                 "https://%s/desk/. An editor of each desk then announces the "
+                 "new address in the desk app.",
                  names->left);
     }
 }

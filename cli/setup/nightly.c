@@ -25,8 +25,8 @@
 #define NO_SETTINGS "the settings can't be restored"
 
 #define PUT_ASIDE                                                              \
-    "To make room for the backup: systemctl stop assayd && "                   \
-    "mv " STORE_SERVICE_LEDGER " " STORE_SERVICE_LEDGER ".old"
+    "To restore the backup, first move this ledger away: systemctl stop "      \
+    "assayd && mv " STORE_SERVICE_LEDGER " " STORE_SERVICE_LEDGER ".old"
 
 /* For a person to read a warning. A question would stop a script. */
 #define WARNING_S 15
@@ -333,10 +333,10 @@ static enum cli_exit put_back(const char *assay, const char *copy,
 
 static void warn_of_trial(void)
 {
-    cli_note("This machine takes the old server's place: it calls partners "
-             "with that server's key, and writes to its backups. That harms a "
-             "server that still runs. To only test a backup: assay restore "
-             "--rehearse PATH");
+    cli_note("This machine takes the old server's place: it connects to "
+             "partners with that server's key, and writes to its backups. That "
+             "harms a server that still runs. To only test a backup: assay "
+             "restore --rehearse PATH");
     if (isatty(STDERR_FILENO) == 1) {
         cli_note("The restore begins in %d seconds. To stop: Ctrl-C",
                  WARNING_S);

@@ -142,8 +142,8 @@ static bool passes_soon(struct probe *probe, bool has_caddy)
 
         if (time(NULL) < end_s + CATCHING_UP_S && is_catching_up(probe)) {
             if (!has_told) {
-                cli_note("Waiting for the node to catch up. To end that: assay "
-                         "resume");
+                cli_note("Waiting for the node to catch up. To stop waiting: "
+                         "assay resume");
             }
             has_told = true;
         } else if (time(NULL) >= end_s || (code != TIMEOUT && !has_caddy) ||

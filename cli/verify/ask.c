@@ -211,7 +211,7 @@ static void write_omission(const struct assay_omission *omission,
 
     cli_verify_mark(term, CLI_STEP_BAD);
     if (omission->sort == ASSAY_OMITS_TAKEDOWN) {
-        cli_put(term, CLI_BAD, "The file does not heed a takedown by ");
+        cli_put(term, CLI_BAD, "The file ignores a takedown by ");
     } else {
         cli_putf(term, CLI_BAD, "The file lacks a %s by ",
                  assay_omission_name(omission->sort));
@@ -243,10 +243,11 @@ static void write_withheld(const struct assay_buffer *withheld,
                                          : "! A verdict by ");
         cli_put_text(term, CLI_WARN, all[i].item.team_name, CLI_LINE);
         cli_put(term, CLI_WARN, " was taken down. ");
-        cli_put(term, CLI_PLAIN,
-                all[i].is_signed
-                    ? "That desk has signed the takedown."
-                    : "That is only the word of whoever made the file.");
+        cli_put(
+            term, CLI_PLAIN,
+            all[i].is_signed
+                ? "That desk has signed the takedown."
+                : "The file says so, but has no signed takedown to prove it.");
         cli_end(term);
     }
 }
@@ -317,7 +318,8 @@ void cli_opinion_write(const struct cli_opinion *opinion,
                 "the file lacks.");
     } else {
         cli_put(term, CLI_PLAIN,
-                "Its room left that out, or the file is older.");
+                "Either the room that made the file left that out, or it was "
+                "signed after the file was made.");
     }
     cli_end(term);
 }

@@ -100,7 +100,7 @@ void cli_cover_tell_takedown(const struct cli_context *context,
             "%s is taken down, so readers don't see it. See: assay room list",
             text);
     } else if (cover.is_stale_copy) {
-        cli_note("Readers don't see %s: it comes from a black-out, and another "
+        cli_note("Readers don't see %s: it is a blacked-out copy, and another "
                  "node changed the original meanwhile. If that was a second "
                  "black-out, black out the words of both again.",
                  text);
@@ -218,10 +218,9 @@ bool cli_cover_warn_if_local(const struct cli_context *context,
 
     store_view_end(view);
     if (is_local) {
-        cli_note(
-            "This stays in this ledger: the desk's other nodes follow only a "
-            "node that an editor has added. Ask an editor to do it for the "
-            "whole desk.");
+        cli_note("This change applies only to this ledger: the desk's other "
+                 "nodes accept such changes only from a node that an editor "
+                 "has added. Ask an editor to do it for the whole desk.");
     }
     return is_local;
 }

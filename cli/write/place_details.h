@@ -10,7 +10,7 @@
 
 /* clang-format off */
 #define CLI_PLACE_DETAIL_OPTIONS \
-    {"page", "N", "the page of the document; a quote finds it by itself", \
+    {"page", "N", "the page of the document (default: where the quote is)", \
      false, false}, \
     {"moment", "MOMENT", "where in the video or recording, such as 1:23", \
      false, false}, \

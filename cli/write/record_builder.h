@@ -95,7 +95,7 @@ enum cli_exit cli_builder_signer(struct store_view *view,
      false, false}, \
     {"prefix", "TEXT", "the words just before the quote", false, false}, \
     {"suffix", "TEXT", "the words just after the quote", false, false}, \
-    {"in-source", NULL, "quote the page's source, which readers don't see", \
+    {"in-source", NULL, "quote the page's source code, which readers don't see", \
      false, false}
 /* clang-format on */
 

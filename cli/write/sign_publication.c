@@ -49,10 +49,10 @@ static enum cli_exit refuse(const struct publish_plan *plan)
                    "retract %s",
                    when, id);
     } else if (plan->reason == PUBLISH_NEEDS_SIGNOFF) {
-        cli_report("the verdict needs %zu more sign-off%s, so nothing was "
-                   "saved. The last sign-off publishes it, or sets the hour. "
-                   "See: assay help endorse",
-                   lacking, lacking == 1 ? "" : "s");
+        cli_report(
+            "the verdict needs %zu more sign-off%s, so nothing was saved. The "
+            "last sign-off publishes or schedules it. See: assay help endorse",
+            lacking, lacking == 1 ? "" : "s");
     } else if (plan->reason == PUBLISH_NOT_ALLOWED) {
         cli_report(
             "your work needs a sign-off, so you can't publish. Ask an editor.");
@@ -106,7 +106,7 @@ static enum cli_exit schedule(const struct cli_context *context,
     }
     if (err == ASSAY_E_LIMIT) {
         cli_report("the check has too many records for --at (%zu). Publish it "
-                   "without --at when the hour has come.",
+                   "without --at when it is due.",
                    context->publishing.released_count);
         return CLI_REFUSED;
     }

@@ -7,12 +7,12 @@
 #define MEMBER(tag, name)                                                      \
     offsetof(struct tag, name), sizeof(((struct tag *)NULL)->name)
 
-static const char only_address[] = "Of a place, the format has only the "
-                                   "address. The rest needs the saved file.";
-static const char from_page[] =
-    "It can't be stated. Loading finds it from the quote and the saved page.";
-static const char no_history[] =
-    "Only the current verdict goes out, so an import has none to correct.";
+static const char only_address[] =
+    "This format stores only a place's address. The rest needs the saved file.";
+static const char from_page[] = "You can't set this field. assay load computes "
+                                "it from the quote and the saved page.";
+static const char no_history[] = "Only the current verdict is exported, so an "
+                                 "import has no earlier verdict to correct.";
 static const char bare_citation[] = "A citation is only an address.";
 static const char only_verdicts[] =
     "A desk marks up its own verdicts, not the checks of others.";
@@ -104,9 +104,8 @@ const struct fmt_body_field fmt_verdict_fields[] = {
      .member = {MEMBER(assay_verdict, headline)},
      .manifest.name = "headline",
      .sheet.column = &fmt_columns[FMT_FIELD_HEADLINE],
-     .claimreview =
-         {"name",
-          "It comes back as the first paragraph, like any article's title."}},
+     .claimreview = {"name", "On import it becomes the first paragraph of the "
+                             "reasons, like any article's title."}},
     {.name = "rationale",
      .type = FMT_BODY_TEXT,
      .form = FMT_TEXT_LONG,

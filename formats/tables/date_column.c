@@ -100,10 +100,11 @@ static bool put_in_order(char text[TEXT_MAX], struct fmt_date_rule rule,
     }
     if (own != FMT_DATES_UNKNOWN && rule.order != FMT_DATES_UNKNOWN &&
         own != rule.order) {
-        return fmt_remark_set(remark,
-                              "has its %s first, unlike its column. Write it "
-                              "with the year first, as in 2025-10-09.",
-                              own == FMT_DATES_DAY ? "day" : "month");
+        return fmt_remark_set(
+            remark,
+            "has its %s first, unlike the other dates in its column. Write it "
+            "with the year first, as in 2025-10-09.",
+            own == FMT_DATES_DAY ? "day" : "month");
     }
     if (numbers.has_short_year) {
         values[2] += values[2] < FIRST_SHORT_YEAR ? 2000 : 1900;

@@ -53,13 +53,10 @@ static const struct node_config_key keys[] = {
      "and has no other peers. Its ledger must be empty at first.",
      false, AT(mirror_of), 0, 0, NULL},
     {"network", "open-at-room", NODE_CONFIG_WORD, "no | yes", "no",
-     "Whether allow = open also lets any node connect at the room's address, "
-     "which a firewall in front of the port above doesn't cover.",
+     "Whether allow = open also lets any node connect at the room's address. A firewall on the port for peers doesn't block those connections.",
      true, AT(is_open_at_room), 0, 0, yes_words},
     {"network", "private-links", NODE_CONFIG_WORD, "no | yes", "no",
-     "Whether partners, allies and webhooks may have addresses on this machine "
-     "or in a private network. With yes, any editor can make the node call "
-     "those.",
+     "Whether partners, allies and webhooks may have addresses on this machine or in a private network. With yes, any editor can make the node connect to such addresses.",
      false, AT(allows_private), 0, 0, yes_words},
     {"network", "active-view", NODE_CONFIG_NUMBER, "N", "8",
      "The most neighbours to have besides the peers above (1 to 48). The node "
@@ -78,11 +75,7 @@ static const struct node_config_key keys[] = {
      "Seconds that a new peer has to prove its key.",
      true, AT(handshake_s), 1, 300, NULL},
     {"network", "proxy", NODE_CONFIG_PROXY, "URL", "",
-     "An HTTP proxy for the way out, as http://USER:PASSWORD@HOST:PORT. It is "
-     "used to reach nodes at the address of their room, a bucket and a "
-     "time-stamp authority, and to fetch pages and links for the desk, except "
-     "for the hosts in $no_proxy. Default: $ASSAY_PROXY; for nodes, else "
-     "$https_proxy.",
+     "An HTTP proxy for outgoing connections, as http://USER:PASSWORD@HOST:PORT. It is used to reach nodes at the address of their room, a bucket and a time-stamp authority, and to fetch pages and links for the desk, except for the hosts in $no_proxy. Default: $ASSAY_PROXY. If that is not set, connections to nodes use $https_proxy.",
      false, AT(proxy), 0, 0, NULL},
 
     {"policy", "accept", NODE_CONFIG_ACCEPT, "trusted | vouched:N | open",
@@ -97,8 +90,7 @@ static const struct node_config_key keys[] = {
      "trusted nor vouched for.",
      true, AT(team_quota), 1, 100000000, NULL},
     {"policy", "named-quota", NODE_CONFIG_NUMBER, "N", "10000",
-     "The most records a day to keep of teams that are not followed, because "
-     "other records refer to them. The rest is fetched on later days.",
+     "The most records a day to keep from teams that the node doesn't follow. It keeps such records when others refer to them. The rest is fetched on later days.",
      true, AT(named_quota), 0, 100000000, NULL},
     {"policy", "follow", NODE_CONFIG_TEAMS, "TEAM...", "",
      "Teams whose records to keep, although their verdicts do not count here.",
@@ -111,13 +103,10 @@ static const struct node_config_key keys[] = {
      "The largest saved page to fetch. K, M, G and T are steps of 1024.",
      true, AT(capture_size_max), 1, ASSAY_NUMBER_MAX, NULL},
     {"captures", "media-max", NODE_CONFIG_SIZE, "BYTES", "2G",
-     "The largest video or sound to fetch, and the largest above 64M to take from a member's browser. If you set size-max but not this key, size-max holds for them, too.",
+     "The largest video or sound to fetch from peers. It also limits members' uploads that are larger than 64M. If you set size-max but not this key, size-max holds for them, too.",
      true, AT(media_size_max), 1, ASSAY_MEDIA_MAX, NULL},
     {"captures", "quota", NODE_CONFIG_SIZE, "BYTES", "10G",
-     "The most disk space for saved pages. When it is used up, no more are "
-     "fetched; existing ones stay. Large video and sound leave a tenth of it "
-     "to other files, also when a member uploads them. Files in a bucket don't "
-     "count.",
+     "The most disk space for saved pages. When it is used up, no more are fetched; existing ones stay. Large video and sound files can't use the last tenth of this space, even when a member uploads them. Files in a bucket don't count.",
      true, AT(captures_quota), 0, ASSAY_NUMBER_MAX, NULL},
     {"captures", "quota-per-team", NODE_CONFIG_SIZE, "BYTES", "0",
      "The same for the saved pages of each team, on the disk and in a bucket "
@@ -134,8 +123,7 @@ static const struct node_config_key keys[] = {
      "records, none is signed.",
      false, AT(receipt_s), 1, 3600, NULL},
     {"receipts", "authority", NODE_CONFIG_SERVICE, "URL", "",
-     "A time-stamp authority (RFC 3161). It is asked a sixth as often, "
-     "and gets only a hash. If empty, none is contacted.",
+     "A time-stamp authority (RFC 3161). The node asks it for a time-stamp at most once in six receipt intervals, and sends only a hash. If empty, none is contacted.",
      false, AT(authority), 0, 0, NULL},
     {"receipts", "authority-ca", NODE_CONFIG_PATH, "FILE", "",
      "The certificates, in PEM, of the authority or of its issuers. Default: "
@@ -172,13 +160,10 @@ static const struct node_config_key keys[] = {
      true, AT(backup.uses_restic), 0, 0, yes_words},
 
     {"alarms", "heartbeat", NODE_CONFIG_SERVICE, "URL", "",
-     "An address that the node requests every five minutes, unless it has a "
-     "lasting condition (see assay status). A monitoring service there can "
-     "raise the alarm when the requests stop.",
+     "An address that the node requests every five minutes, unless it has a persistent problem (see assay status). A monitoring service there can raise the alarm when the requests stop.",
      false, AT(heartbeat), 0, 0, NULL},
     {"alarms", "certificate", NODE_CONFIG_LISTEN, "HOST:PORT...", "",
-     "Where the web server has the TLS certificate for the room's url, such as "
-     "127.0.0.1:443. The node then reports a certificate that ends soon.",
+     "Where the web server has the TLS certificate for the room's url, such as 127.0.0.1:443. The node then reports a certificate that expires soon.",
      false, AT(certificates), 0, 0, NULL},
     {"alarms", "ignore", NODE_CONFIG_CONDITIONS, "NAME...", "",
      "Conditions that are not reported, such as backup-old if you back up in "
@@ -210,8 +195,7 @@ static const struct node_config_key keys[] = {
      "the machine's own IP addresses.",
      true, AT(http.hosts), 0, 0, NULL},
     {"http", "former-names", NODE_CONFIG_HOSTS, "NAME...", "",
-     "Host names that this server had before the one in url. There it "
-     "redirects readers, accepts peers, and lets members take their keys along.",
+     "Host names that this server had before the one in url. Under those names, the node redirects readers, accepts peers, and lets members save their key files for the new address.",
      true, AT(http.former_names), 0, 0, NULL},
     {"http", "proxies", NODE_CONFIG_NETWORKS, "ADDRESS[/BITS]...",
      "127.0.0.1 ::1",

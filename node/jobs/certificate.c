@@ -119,7 +119,8 @@ static bool find_fault(const struct node_job_run *run,
     if (!fetch(run, server, &validity)) {
         node_endpoint_format(server, at);
         (void)snprintf(detail_out, WORKFLOW_DETAIL_SIZE,
-                       "%s gives none. Is the web server running?", at);
+                       "%s sent no certificate. Is the web server running?",
+                       at);
         return true;
     }
     const uint64_t part_s = (validity.until_s - validity.from_s) / WARNING_PART;

@@ -92,7 +92,7 @@ static const char *advice_for(unsigned status)
 {
     switch (status) {
     case 407:
-        return ": it needs a user and password, or other ones";
+        return ": it needs a valid user name and password";
     case 426:
         return ": it has to pass on the headers Upgrade and Connection";
     case 502:

@@ -101,8 +101,10 @@ static void describe(size_t kind, char name_out[NAME_SIZE],
     for (char *at = strchr(name_out, '-'); at != NULL; at = strchr(at, '-')) {
         *at = '_';
     }
-    (void)snprintf(help_out, HELP_SIZE, "1, or 2 when it is lasting: %s %s",
-                   words->problem, words->advice);
+    (void)snprintf(
+        help_out, HELP_SIZE,
+        "1 while this problem exists, 2 once it is persistent: %s %s",
+        words->problem, words->advice);
 }
 
 static void print_conditions(FILE *out,

@@ -53,8 +53,8 @@ extern "C" {
 
 /* The same where the two nodes follow different teams. */
 #define ASSAY_CONTROL_SHARES_NO_TEAM                                           \
-    "A peer has no team in common with you, so no records pass. To follow "    \
-    "one of its teams: assay trust add TEAM"
+    "A peer has no team in common with you, so no records are exchanged. To "  \
+    "follow one of its teams: assay trust add TEAM"
 
 /* Sockets that a status lists. */
 #define ASSAY_CONTROL_LISTEN_MAX 64

@@ -154,10 +154,12 @@ enum assay_err store_restored_next(struct store_view *view,
 const char *store_restored_reason(enum store_asking asking)
 {
     if (asking == STORE_CALLER_REFUSED) {
-        return "it was refused, but may be a newer partner";
+        return "this node refused its connection, but it may have become a "
+               "partner after the backup";
     }
     if (asking == STORE_MIRROR_TOO_OLD) {
-        return "this mirror is too old to give anything back";
+        return "this mirror runs an older Assay, so nothing can be recovered "
+               "from it";
     }
     return asking == STORE_NOT_REACHED ? "it has not answered" : NULL;
 }

@@ -30,7 +30,7 @@ async function admitAll() {
 
 await check("a desk without an alliance can't be joined", async () => {
   const { status, stderr } = joins(south);
-  assert.deepEqual([status, /keeps no alliance/.test(stderr)], [3, true]);
+  assert.deepEqual([status, /is not an alliance's keeper/.test(stderr)], [3, true]);
   await refuses("forbidden", harbor.ann.nameAlliance(newKey(), "Coast"));
   await refuses("no-alliance", harbor.ann.admitDesks(harbor.root, []));
 });

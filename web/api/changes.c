@@ -89,8 +89,9 @@ static bool read_place(struct web_call *call, struct place *place_out)
                         (const char *)text.data, text.len, NULL, &len,
                         NULL) != 0 ||
          len != sizeof(*place_out))) {
-        web_call_refuse(call, "takedowns",
-                        "must be 0, or takedowns_next of the page before");
+        web_call_refuse(
+            call, "takedowns",
+            "must be 0, or the value of takedowns_next from the previous page");
     }
     return text.data != NULL;
 }

@@ -44,7 +44,7 @@ enum assay_err web_api_chain(struct web_call *call)
 
     if (err == ASSAY_OK && chain->after_unknown != 0) {
         web_call_refuse(call, "after",
-                        "must be a number from a _next member of this chain");
+                        "must be a number from a _next field of this chain");
     } else if (err == ASSAY_OK) {
         web_chain_dump(chain, &call->response->body);
         err = web_call_bytes(call, "application/json", assay_bytes_of(""));

@@ -62,7 +62,8 @@ enum assay_err web_api_claims(struct web_call *call)
 
     if (err == ASSAY_E_MALFORMED) {
         web_call_refuse(call, "after",
-                        "must be the next of a page with the same parameters");
+                        "must be the value of the field next from a page with "
+                        "the same parameters");
     } else if (err == ASSAY_E_LIMIT) {
         web_call_refuse(call, "The search", "is too long. Use fewer words");
     } else if (err == ASSAY_OK) {

@@ -19,9 +19,10 @@ static struct fmt_thread_file file_of(struct web_call *call)
                                    .url = web_call_text(call, "url")};
 
     if (file.bytes.len == 0) {
-        web_call_refuse(call, "The text",
-                        "must be the body of a POST request. The room opens no "
-                        "address; for the checks of one, use claims?url=");
+        web_call_refuse(
+            call, "The text",
+            "must be the body of a POST request. The room doesn't fetch web "
+            "addresses. To find the checks for an address, use claims?url=");
     } else if (!assay_reading_has_text(file.media_type)) {
         file.media_type = assay_bytes_of(fmt_media_type("", file.bytes));
     }

@@ -140,8 +140,8 @@ static const char *why_no_browser(const struct web_desk_call *call)
 
     while (store_hosted_next(call->unmasked, &team) == ASSAY_OK) {
         if (!assay_id_equal(&team, &call->me.team)) {
-            return "The node has the drafts of other desks, too, so it runs no "
-                   "browser.";
+            return "This node doesn't save pages with a browser, because it "
+                   "also holds other desks' drafts.";
         }
     }
     if (capture_chromium_find(&job, path) != CAPTURE_OK) {

@@ -346,8 +346,9 @@ const struct assay_key *web_desk_node(const struct web_desk *desk)
 
 static enum assay_err refuse_former_name(struct web_desk_call *call)
 {
-    web_desk_put_problem(call, WEB_MOVED,
-                         "This server has a new address. Go on there.");
+    web_desk_put_problem(
+        call, WEB_MOVED,
+        "This server has a new address. Continue your work there.");
     fmt_doc_put_word(&call->doc, call->out, "room", call->room->url);
     return ASSAY_E_ACCESS;
 }

@@ -262,11 +262,12 @@ enum assay_err web_move_check(struct web_desk_call *call,
     if (!store_moves_lead_on(call->view, &hosting)) {
         return web_desk_refuse(
             call, WEB_FORBIDDEN,
-            "Your desk's move no longer counts. The operator can open the desk "
-            "here again with: assay host open TEAM");
+            "The signed record of your desk's move is no longer valid. The "
+            "operator can open the desk here again with: assay host open TEAM");
     }
-    web_desk_put_problem(call, WEB_MOVED,
-                         "Your desk has moved to another server. Go on there.");
+    web_desk_put_problem(
+        call, WEB_MOVED,
+        "Your desk has moved to another server. Continue your work there.");
     fmt_doc_put_text(&call->doc, call->out, "room", hosting.address);
     return ASSAY_E_ACCESS;
 }

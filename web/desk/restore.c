@@ -91,10 +91,10 @@ static enum assay_err check_origin(struct web_desk_call *call,
 
     store_teams_clear(&others);
     if (err == ASSAY_OK && is_shared && !restore->is_from_inside) {
-        return web_desk_refuse(
-            call, WEB_NOT_FROM_INSIDE,
-            "The file has nothing that only the desk could know. The operator "
-            "can restore it with: assay desk restore FILE");
+        return web_desk_refuse(call, WEB_NOT_FROM_INSIDE,
+                               "The server can't confirm that this file comes "
+                               "from the desk itself. The operator can restore "
+                               "it with: assay desk restore FILE");
     }
     return err;
 }

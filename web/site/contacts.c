@@ -141,7 +141,8 @@ static enum assay_err take_request(const struct web_room *room,
     json_decref(said);
     if (err == ASSAY_E_MALFORMED || err == ASSAY_E_AUTH) {
         web_problem(response, 400,
-                    "This is no request, or its contact proves nothing.");
+                    "The request is malformed, or the sending desk's signed "
+                    "contact details can't be verified.");
         return ASSAY_OK;
     }
     if (err == ASSAY_E_BUSY) {

@@ -81,8 +81,9 @@ static enum assay_err claim(struct bucket_session *session, bool is_first,
     }
     if (!may_be_new) {
         return bucket_fail(
-            client, "the ledger has its files in another bucket. Copy "
-                    "all objects here, or first run: assay files move disk");
+            client,
+            "the ledger has its files in another bucket. Copy all its objects "
+            "to the new bucket, or first run: assay files move disk");
     }
     *is_new_out = true;
     return bucket_owner_write(session);
@@ -106,8 +107,8 @@ static enum assay_err check_copied(struct bucket_session *session)
 
     return err == ASSAY_OK && session->damaged.len > 0
                ? bucket_fail(session->clients,
-                             "objects that were not copied here yet: %zu. Stop "
-                             "the node, and copy them",
+                             "objects that were not copied to the new bucket "
+                             "yet: %zu. Stop the node, and copy them",
                              session->damaged.len / ASSAY_HASH_SIZE)
                : err;
 }

@@ -116,7 +116,8 @@ static const char *sentence_for(enum capture_reason reason)
         return TOO_SLOW;
     }
     if (reason == CAPTURE_PRIVATE_ADDRESS) {
-        return "Further posts are at a private address, which was not asked.";
+        return "Further posts are at a private address, so they were not "
+               "fetched.";
     }
     return reason == CAPTURE_PAGE_TOO_LARGE
                ? TOO_LARGE
