@@ -49,8 +49,8 @@ struct fmt_row {
     /* What the page says of itself, if the row is its review; or NULL. */
     const char *page_date;
     const char *page_language;
-    const char *page_url;    /* Of a fetched page: its canonical address. */
-    const char *corrections; /* The review's notes, a line each; or NULL. */
+    const char *page_url;       /* Of a fetched page: its canonical address. */
+    const char *corrections;    /* The review's notes, a line each; or NULL. */
     const char *page_headlines; /* A line each. */
     /* Of markup: the organisation that it names as its author; or NULL. */
     const char *author_name;
