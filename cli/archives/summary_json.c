@@ -13,6 +13,8 @@
 /* Bytes of a cell or a rationale that are enough to know it by. */
 #define EXCERPT_MAX 300
 #define EXAMPLE_ROWS 100
+/* Of one question. A node takes a plan of at most 16 MiB. */
+#define ASKED_ROWS_MAX 2000
 
 static const char *const status_names[IMPORT_ROW_STATUS_COUNT] = {
     "new",      "changed", "unchanged", "repeated",
@@ -195,10 +197,25 @@ static const char *answer_or_null(enum import_answer answer)
     return answer != IMPORT_ANSWER_OPEN ? import_answer_name(answer) : NULL;
 }
 
+static size_t count_rows(const struct import_question *question)
+{
+    size_t count = 0;
+
+    for (const struct import_asked *asked = question->rows; asked != NULL;
+         asked = asked->next) {
+        count++;
+    }
+    return question->codes != NULL ? count : 0;
+}
+
+/* If there are too many, answered rows give way to open ones. */
 static void put_rows(struct fmt_doc *doc, json_t *object,
                      struct import_job *job,
                      const struct import_question *question)
 {
+    const size_t count = count_rows(question);
+    const bool takes_answered =
+        count <= ASKED_ROWS_MAX || !import_question_is_open(question);
     json_t *examples = fmt_doc_list(doc);
     json_t *rows = fmt_doc_list(doc);
 
@@ -208,7 +225,8 @@ static void put_rows(struct fmt_doc *doc, json_t *object,
             json_array_size(examples) < IMPORT_EXAMPLES_MAX) {
             fmt_doc_add(doc, examples, check_of(doc, job, asked->entry));
         }
-        if (question->codes != NULL) {
+        if (count > 0 && json_array_size(rows) < ASKED_ROWS_MAX &&
+            (takes_answered || asked->answer == IMPORT_ANSWER_OPEN)) {
             json_t *row = fmt_doc_object(doc);
 
             fmt_doc_put_word(doc, row, "key", import_asked_key(job, asked));
@@ -220,7 +238,9 @@ static void put_rows(struct fmt_doc *doc, json_t *object,
         }
     }
     fmt_doc_put(doc, object, "checks", examples);
+    const size_t omitted = count - json_array_size(rows);
     fmt_doc_put(doc, object, "rows", rows);
+    fmt_doc_put_number(doc, object, "omitted_rows", omitted);
 }
 
 static json_t *question_of(struct fmt_doc *doc, struct import_job *job,

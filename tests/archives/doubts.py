@@ -155,6 +155,17 @@ def answers_stay_with_their_rows(folder, _):
     rejects(desk, "always", hoaxes(5), "--answer=changes always=import", code=2)
 
 
+def a_plan_lists_many_open_rows_in_portions(folder, _):
+    desk = desk_with_site(folder)
+    text = "Claim,Rating\n" + "".join(f"Hoax: {n} boats,False\n" for n in range(2002))
+    first = takes(desk, text, "--own", waiting=2002)["questions"][0]
+    same((len(first["rows"]), first["omitted_rows"]), (2000, 2))
+    codes = " ".join(each["key"].split()[1] for each in first["rows"])
+    save_file(desk, f"rows headlines seen = {codes}\nanswer headlines seen = skip\n", "map")
+    report = takes(desk, text, "--own", "--map=map", skipped=2000, waiting=2)
+    same([each["answer"] for each in report["questions"][0]["rows"]], [None, None])
+
+
 def only_always_covers_rows_in_silence(folder, _):
     desk = desk_with_site(folder)
     done = try_import(desk, hoaxes(5), "--quiet", "--answer=headlines=skip")
@@ -420,6 +431,7 @@ if __name__ == "__main__":
         sharing_a_host_makes_no_check_ours,
         a_released_map_still_signs_rumours_that_are_titles,
         answers_stay_with_their_rows,
+        a_plan_lists_many_open_rows_in_portions,
         only_always_covers_rows_in_silence,
         a_person_at_the_terminal_answers_by_number,
         checkers_are_not_named_as_speakers,

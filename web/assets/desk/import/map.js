@@ -16,7 +16,8 @@ import { notesOf } from "../session.js";
 // These are about one set of rows, and about one article.
 const PASSING = /^(answer|rows) ((wording|shuffled|changes) |\w+ withdraw$)/;
 const OF_ARTICLE = /^(?:claim|rating|link) (http.*)/;
-const STANDING = /^answer (headlines|ratings|sites|future)(?: always)?$/;
+const STANDING =
+  /^answer (headlines|ratings|sites|future|address)(?: always)?$/;
 // The codes of rows that fit into a note beside the other lines.
 const CODES_MAX = 800;
 
@@ -88,7 +89,8 @@ export class ImportMap {
       this.moveRows(question, covered, before);
       this.set(whole, "");
     }
-    if (rows.length > CODES_MAX) this.set(whole, answer);
+    const isWhole = rows.length > CODES_MAX && question.omitted_rows === 0;
+    if (isWhole) this.set(whole, answer);
     else this.moveRows(question, rows, answer);
   }
 

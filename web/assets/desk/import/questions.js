@@ -55,12 +55,12 @@ function rowField(editing, question, row) {
 function rowFields(editing, question) {
   /** @type {Json[]} */
   const rows = question.rows;
-  const { doubt } = question;
+  const { doubt, omitted_rows: more } = question;
   const rest = () =>
     question.answer ? rows : rows.filter(({ answer }) => !answer);
   const answers = radios(
     `answer ${doubt}`,
-    question.count === rows.length ? question.answer : undefined,
+    question.count === rows.length + more ? question.answer : undefined,
     optionsOf(doubt, question.answers),
     (answer) => editing.answer(question, rest(), answer),
   );
@@ -76,6 +76,7 @@ function rowFields(editing, question) {
       "claims",
       rows.map((row) => rowField(editing, question, row)),
     ),
+    more > 0 && say("import.more", { more }),
     say(key, { count }),
     answers,
   ];
