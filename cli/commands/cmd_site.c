@@ -95,6 +95,19 @@ static enum cli_exit report(const struct site *site, enum assay_err err)
     return CLI_DONE;
 }
 
+/* The ledger counts a commit a moment before views show it. */
+static uint64_t visible_commits(struct store_ledger *ledger)
+{
+    struct store_view *view = NULL;
+    uint64_t commits = 0;
+
+    if (store_view_begin(ledger, STORE_NOW, &view) == ASSAY_OK) {
+        commits = store_view_commits(view);
+    }
+    store_view_end(view);
+    return commits;
+}
+
 /* False after Ctrl-C. */
 static bool wait_for_change(struct store_ledger *ledger, uint64_t commits,
                             int max_ms)
@@ -165,7 +178,7 @@ static enum cli_exit follow(struct site *site, uint64_t commits)
                            err == ASSAY_OK ? FOLLOW_FILES_MS : RETRY_MS)) {
         const enum assay_err last = err;
 
-        commits = store_ledger_commits(ledger);
+        commits = visible_commits(ledger);
         update->now_s = (uint64_t)time(NULL);
         err = write_once(site);
         if (err != ASSAY_OK && err != ASSAY_E_REMOTE) {
@@ -194,7 +207,7 @@ static bool is_in_private_bucket(struct store_ledger *ledger,
 static enum cli_exit write_site(struct site *site, bool follows)
 {
     struct store_ledger *ledger = site->update.room->ledger;
-    const uint64_t commits = store_ledger_commits(ledger);
+    const uint64_t commits = visible_commits(ledger);
 
     if (site->is_bucket && is_in_private_bucket(ledger, &site->address)) {
         cli_report("that bucket has the ledger's saved files, and must stay "

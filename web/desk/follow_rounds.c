@@ -62,15 +62,16 @@ static enum assay_err add_desk(const struct web_rounds *old,
 
 static void read_notes(struct web_rounds *rounds)
 {
-    const uint64_t commits = store_ledger_commits(rounds->ledger);
     struct web_rounds list = {.count = 0};
     struct store_view *view = NULL;
     struct assay_id team = {{0}};
 
-    if (commits == rounds->commits) {
+    if (store_ledger_commits(rounds->ledger) == rounds->commits) {
         return;
     }
     enum assay_err err = store_view_begin(rounds->ledger, STORE_NOW, &view);
+    const uint64_t commits = err == ASSAY_OK ? store_view_commits(view) : 0;
+
     while (err == ASSAY_OK &&
            (err = store_hosted_next(view, &team)) == ASSAY_OK) {
         if (is_open(view, &team)) {

@@ -130,12 +130,12 @@ static enum assay_err find_changes(struct run *run)
     struct store_view *view = NULL;
     const uint64_t last_lsn = run->notes.checkpoint.last_lsn;
 
-    run->crawl.commits = store_ledger_commits(ledger);
     run->changes.inputs.len = 0;
     run->changes.is_all = false;
     enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
 
     if (err == ASSAY_OK) {
+        run->crawl.commits = store_view_commits(view);
         err = store_changes_since(view, &run->notes.checkpoint, RECORDS_MAX,
                                   &run->changes);
     }
