@@ -173,6 +173,16 @@ static void add_absence(void *context, const struct website_absence *found)
     job->absence_count = inputs->absences.len / sizeof(absence);
 }
 
+/* The desk keeps its check as it is, so no signature will follow. */
+static bool is_declined(const struct import_entry *entry)
+{
+    return import_answer_for(entry, IMPORT_DOUBT_GONE) == IMPORT_ANSWER_SKIP ||
+           import_answer_for(entry, IMPORT_DOUBT_REMOVED) ==
+               IMPORT_ANSWER_SKIP ||
+           import_answer_for(entry, IMPORT_DOUBT_RESTORED) ==
+               IMPORT_ANSWER_SKIP;
+}
+
 static bool is_done(const struct import_job *job,
                     const struct import_entry *entry, unsigned done)
 {
@@ -181,7 +191,7 @@ static bool is_done(const struct import_job *job,
 
     done |= 1U << IMPORT_ROW_STATUS_HERE | 1U << IMPORT_ROW_STATUS_REPEATED |
             1U << IMPORT_ROW_STATUS_KEPT_OUT;
-    return (done & 1U << entry->status) != 0 ||
+    return (done & 1U << entry->status) != 0 || is_declined(entry) ||
            (assay_ascii_is(assay_bytes_of(said), "skip") &&
             !import_entry_is(entry, IMPORT_DIFFERENCE_WITHDRAWN));
 }

@@ -26,6 +26,7 @@ import { proposal } from "./proposal.js";
  * @property {(question: Json, rows: Json[], answer: string) => Promise<void>}
  *   answer Likewise, for some rows of a question.
  * @property {Map<string, string>} standing The answer for later rows, by doubt.
+ * @property {(key: string, note: string) => void} type Sets a note for readers.
  */
 
 const FIELDS = [

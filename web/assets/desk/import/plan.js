@@ -8,6 +8,7 @@ import { go } from "../page/stage.js";
 import { explain, say, section, t } from "../page/words.js";
 import { ensureRecovery } from "../people/recovery.js";
 import { membersOf } from "../session.js";
+import * as articles from "./articles.js";
 import * as fields from "./fields.js";
 import { ImportMap } from "./map.js";
 import { withProgress } from "./progress.js";
@@ -34,6 +35,19 @@ const FILES_MAX = 12;
 
 /** @param {Json} plan */
 const writtenIn = (plan) => plan.new + plan.changed;
+
+/**
+ * A message about the checks that are signed, and one about the withdrawn.
+ * @type {(plan: Json, key: string, withdrawalKey: string) => string[]}
+ */
+function withWithdrawals(plan, key, withdrawalKey) {
+  const withdrawn = articles.withdrawalsIn(plan);
+  const count = writtenIn(plan) - withdrawn;
+  return [
+    ...(count > 0 ? [t(key, { count })] : []),
+    ...(withdrawn > 0 ? [t(withdrawalKey, { count: withdrawn })] : []),
+  ];
+}
 
 /** @param {Json} plan */
 const counts = (plan) =>
@@ -133,9 +147,11 @@ export function proposed(editing) {
   const isSite = plan.website && !plan.website.is_file;
   const checks = checksOf(editing, ({ outcome }) => outcome !== "waiting");
   const more = writtenIn(plan) - checks.length;
-  const rows = checks.map((check) => [
+  const plain = checks.filter((check) => !articles.needsDecision(check));
+  const rows = plain.map((check) => [
     proposal(check),
-    isSite && fields.linkFields(editing, check),
+    articles.noteField(editing, check),
+    isSite && check.difference !== "moved" && fields.linkFields(editing, check),
     isSite && acts(fields.leaveOutButton(editing, check)),
   ]);
   return [list("claims", rows), more > 0 && say("import.more", { more })];
@@ -172,6 +188,7 @@ export class Planner {
     this.turn = 0;
     /** @type {Promise<unknown>} */
     this.loading = Promise.resolve();
+    this.hasNotes = false;
     this.isBusy = false;
     this.element = h("div", "plan");
     this.status = h("div", "status");
@@ -191,6 +208,12 @@ export class Planner {
         return this.update();
       },
       standing: this.map.standing(),
+      // A new plan would redraw the field while the member is typing.
+      type: (key, note) => {
+        this.map.set(key, note);
+        this.map.narrowTo(this.plan.checks);
+        this.hasNotes = true;
+      },
     };
   }
 
@@ -260,6 +283,16 @@ export class Planner {
     this.element.ariaBusy = null;
   }
 
+  /** The plan with the typed notes, unless it differs in more than these. */
+  async agreed() {
+    if (!this.hasNotes) return this.plan;
+    const plan = await this.session.desk.planImport(this.request());
+    /** @param {Json} it */
+    const butForNotes = (it) => JSON.stringify([writtenIn(it), it.checks],
+      (key, value) => (key === "note" ? null : value));
+    return butForNotes(plan) === butForNotes(this.plan) ? plan : this.plan;
+  }
+
   /** @param {boolean} [publish] */
   async sign(publish) {
     const { desk } = this.session;
@@ -271,11 +304,12 @@ export class Planner {
     try {
       const done = await withProgress(this.status, async (watch) => {
         await this.map.keep();
-        return desk.signImport(this.request(publish), this.plan, watch);
+        const agreed = await this.agreed();
+        return desk.signImport(this.request(publish), agreed, watch);
       });
       const key = done.is_waiting ? "import.done.waiting" : "import.done";
       const route = this.source.url ? "today" : `imported=${done.import}`;
-      go(route, t(key, { count: writtenIn(done) }));
+      go(route, withWithdrawals(done, key, "import.done.withdrawn").join(" "));
     } catch (/** @type {any} */ error) {
       this.isBusy = false;
       this.redraw();
@@ -290,7 +324,8 @@ export class Planner {
     const count = writtenIn(plan);
     const key = plan.is_waiting ? "import.submit" : "import.publish";
     const sign = button(key, () => this.sign(), primary());
-    sign.textContent = t(key, { count });
+    sign.textContent =
+      withWithdrawals(plan, key, "import.withdraw").join(" · ");
     const mayWait =
       !plan.is_waiting && this.session.overview.holds && plan.changed === 0;
     const { me, team } = this.session.overview;
@@ -324,7 +359,7 @@ function forceField(planner) {
 
 /** @param {Json} plan A row without an address is refused as another desk's. */
 const mayBeOthers = (plan) =>
-  writtenIn(plan) > plan.verdicts ||
+  writtenIn(plan) > plan.verdicts + articles.withdrawalsIn(plan) ||
   (plan.verdicts === 0 && plan.refused > 0) ||
   plan.checks.some((/** @type {Json} */ check) => !check.is_verdict);
 
@@ -358,6 +393,7 @@ export function wholePlan(planner) {
       plan.refused > 0 &&
       notice("import.words.open"),
     questionFields(editing),
+    section("website.decisions", articles.decisionFields(planner)),
     section("import.checks", writtenIn(plan) > 0 && proposed(editing)),
     unmarked(editing),
   ];

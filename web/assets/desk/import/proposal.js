@@ -18,14 +18,35 @@ const findingOf = ({ rating, word, claim }) => [
 export const siteLink = (url) =>
   url && URL.canParse(url) && outsideLink(url, new URL(url).host);
 
+/** @type {(key: string, content: unknown) => HTMLElement} */
+const line = (key, content) => h("div", "earlier", t(key), " ", content);
+
+/** @param {Json} check What differs from the signed one. */
+function differences(check) {
+  const { difference, earlier, earlier_url: oldUrl, url, removed = [] } = check;
+  const isOtherFinding = earlier &&
+    ["claim", "rating", "word"].some((key) => earlier[key] !== check[key]);
+  return [
+    (difference ? isOtherFinding : earlier) &&
+      line("import.earlier", findingOf(earlier)),
+    oldUrl && line("website.address.old", said(oldUrl)),
+    oldUrl && line("website.address.new", said(url)),
+    difference === "withdrawn" && line("website.address.old", said(url)),
+    check.named_url && line("website.address.page", said(check.page)),
+    check.named_url && line("website.address.named", said(check.named_url)),
+    removed.map((/** @type {Json} */ { part, text }) =>
+      line(`website.removed.${part}`, said(text))),
+  ];
+}
+
 /** @param {Json} check */
 export function proposal(check) {
   const { earlier, url, speaker, rationale } = check;
+  const kind = check.difference ?? (earlier && "corrected");
   return [
-    earlier && h("mark", "", t("import.correction")),
+    kind && check.claim && h("mark", kind, t(`import.difference.${kind}`)),
     check.claim && h("div", "proposal", findingOf(check)),
-    earlier &&
-      h("div", "earlier", t("import.earlier"), " ", findingOf(earlier)),
+    differences(check),
     rationale && h("p", { dir: "auto" }, said(rationale)),
     byline(
       speaker && t("import.said-by", { name: speaker }),

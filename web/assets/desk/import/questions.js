@@ -5,6 +5,7 @@
 import { folded } from "../page/controls.js";
 import { h, list } from "../page/dom.js";
 import { say, section, t } from "../page/words.js";
+import { isAboutArticles } from "./articles.js";
 import { radios } from "./fields.js";
 import { proposal } from "./proposal.js";
 
@@ -151,7 +152,7 @@ export function questionFields(editing) {
     );
   return section("import.questions", [
     ...questions
-      .filter(({ doubt }) => doubt !== "unmarked")
+      .filter((each) => each.doubt !== "unmarked" && !isAboutArticles(each))
       .map((each) => questionField(editing, each)),
     ...idle,
   ]);

@@ -18,6 +18,7 @@ import { form } from "../page/form.js";
 import { go } from "../page/stage.js";
 import { explain, problem, say, section, t, when } from "../page/words.js";
 import { notesOf } from "../session.js";
+import { decisionFields, decisionsOf, isAboutArticles } from "./articles.js";
 import { ImportMap } from "./map.js";
 import { Planner, needsOwner, proposed, wholePlan } from "./plan.js";
 
@@ -151,9 +152,11 @@ function morning(note, planner) {
   const { plan } = planner;
   const ready = plan.new + plan.changed;
   const hasChecks = ready > 0 && !needsOwner(planner.editing);
-  const count = plan.waiting + plan.refused + (hasChecks ? 0 : ready);
+  const decisions = decisionsOf(plan);
+  const count = plan.waiting + plan.refused + (hasChecks ? 0 : ready) -
+    decisions.filter(({ answer }) => !answer).length;
   const isOverruled = plan.questions.some(
-    (/** @type {Json} */ { answer }) => answer === "import",
+    (/** @type {Json} */ it) => it.answer === "import" && !isAboutArticles(it),
   );
   const href = `#website=${note.id}`;
   return section(
@@ -162,7 +165,9 @@ function morning(note, planner) {
     hasChecks &&
       isOverruled &&
       h("p", "notice", link("website.answered", href)),
-    hasChecks && [proposed(planner.editing), planner.signing()],
+    hasChecks && proposed(planner.editing),
+    decisionFields(planner),
+    hasChecks ? planner.signing() : decisions.length > 0 && planner.status,
     count > 0
       ? h("p", "", h("a", { href }, t("website.open", { count })))
       : plan.lacks && h("p", "", link("website.columns", href)),
