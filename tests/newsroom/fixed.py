@@ -50,6 +50,12 @@ GUARDS = {
 }
 
 RARE = {
+    "only an editor withdraws the check of an article that is gone": """
+        post_article, partner_judges, move_article, pull_article checker, pull_article archivist node,
+        pull_article neighbour, move, move_article, pull_article editor node""",
+    "a new address brings no removed check back": """
+        post_article, take_down, repost_article, show_again, hide, repost_article, unhide,
+        drop, repost_article""",
     "a source rests on another": """
         add, source, source, approve, trace checker, trace checker raw, trace editor desk, drop 20""",
     "a retracted check is hidden in all wordings":

@@ -50,6 +50,7 @@ class Check:
         self.wordings = [wording]
         self.name = name  # Of a private person, in the wordings and sources.
         self.video = None  # The capture whose still readers get.
+        self.article = None  # On the website from which it was signed.
         self.sources = []
         self.verdicts = []  # Harbor's published ones, the oldest first.
         self.pending = None  # Harbor's newest draft.

@@ -11,7 +11,7 @@ from newsroom.turn import ACTIONS
 from newsroom.world import help_text
 
 MODULES = ("writing", "importing", "taking_back", "membership", "operating", "witnesses",
-           "vectors")
+           "vectors", "following")
 
 COMMANDS_WITHOUT_MODEL = {
     "It only reads a ledger, for somebody who has its folder anyway.":
