@@ -36,6 +36,9 @@ set(ASSAY_EXTRA_TESTS
   archives_doubts
   archives_out
   website_visits
+  website_differences
+  website_memory
+  website_outages
 
   # These take long.
   alliance_hosting

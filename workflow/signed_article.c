@@ -8,12 +8,6 @@
 #include "store/captures/captures.h"
 #include "store/handle.h"
 
-/* The newest copy so far. */
-struct choice {
-    struct workflow_article article;
-    uint64_t lsn;
-};
-
 static bool find(struct store_view *view, const struct assay_id *id,
                  enum assay_kind kind, struct store_row *row_out)
 {
@@ -25,10 +19,8 @@ static bool find(struct store_view *view, const struct assay_id *id,
 /* Verdicts of released versions cite all earlier copies, too. */
 static void choose_cited(struct store_view *view,
                          const struct assay_payload *verdict,
-                         struct choice *choice)
+                         struct workflow_article *newest)
 {
-    struct store_row row;
-
     for (size_t i = 0; i < verdict->about_count; i++) {
         const struct assay_about *about = &verdict->about[i];
 
@@ -37,10 +29,8 @@ static void choose_cited(struct store_view *view,
         }
         const struct workflow_article article =
             workflow_article_in(view, &about->id);
-        if (article.has_copy &&
-            find(view, &about->id, ASSAY_KIND_SOURCE, &row) &&
-            row.lsn > choice->lsn) {
-            *choice = (struct choice){article, row.lsn};
+        if (article.source_lsn > newest->source_lsn) {
+            *newest = article;
         }
     }
 }
@@ -48,27 +38,27 @@ static void choose_cited(struct store_view *view,
 struct workflow_article workflow_article_of(struct store_view *view,
                                             const struct assay_record *verdict)
 {
-    struct choice choice = {.lsn = 0};
+    struct workflow_article article = {.has_copy = false};
     struct assay_verdict body;
     struct store_row row;
     size_t index = 0;
 
     if (verdict->body.data == NULL ||
         assay_verdict_read(verdict->body, &body, NULL) != ASSAY_OK) {
-        return choice.article;
+        return article;
     }
     const struct assay_bytes url = body.review_url;
-    choice.article.url = url;
-    choose_cited(view, &verdict->payload, &choice);
-    if (choice.article.has_copy) {
-        return choice.article;
+    article.url = url;
+    choose_cited(view, &verdict->payload, &article);
+    if (article.has_copy) {
+        return article;
     }
     while (workflow_article_next_version(view, verdict, &index, &row, &body)) {
         if (url.len == 0 || fmt_url_is_same(url, body.review_url)) {
-            choose_cited(view, &row.record.payload, &choice);
+            choose_cited(view, &row.record.payload, &article);
         }
     }
-    return choice.article;
+    return article;
 }
 
 struct workflow_article workflow_article_in(struct store_view *view,
@@ -76,16 +66,19 @@ struct workflow_article workflow_article_in(struct store_view *view,
 {
     struct workflow_article article = {.has_copy = false};
     struct assay_source body;
+    struct store_row cited;
     struct store_row row;
 
-    if (find(view, source, ASSAY_KIND_SOURCE, &row) &&
-        assay_source_read(row.record.body, &body, NULL) == ASSAY_OK &&
+    if (find(view, source, ASSAY_KIND_SOURCE, &cited) &&
+        assay_source_read(cited.record.body, &body, NULL) == ASSAY_OK &&
         assay_article_is_copy(&body) &&
         find(view, &body.place.capture, ASSAY_KIND_CAPTURE, &row) &&
         assay_record_about(&row.record, ASSAY_REL_EDITED_FROM) == NULL &&
-        assay_capture_read(row.record.body, &article.copy, NULL) == ASSAY_OK) {
+        assay_capture_read(row.record.body, &article.copy, NULL) == ASSAY_OK &&
+        article.copy.url.len > 0) {
         article.url = article.copy.url;
-        article.has_copy = article.url.len > 0;
+        article.has_copy = true;
+        article.source_lsn = cited.lsn;
     }
     return article;
 }
@@ -132,6 +125,8 @@ bool workflow_article_has_dropped(const struct store_item *item)
     return item->is_retracted &&
            (assay_bytes_equal(item->retract_reason,
                               assay_bytes_of(WORKFLOW_ARTICLE_GONE)) ||
+            assay_bytes_equal(item->retract_reason,
+                              assay_bytes_of(WORKFLOW_ARTICLE_GONE_EARLIER)) ||
             assay_bytes_equal(item->retract_reason,
                               assay_bytes_of(WORKFLOW_ARTICLE_UNCITED)));
 }

@@ -17,6 +17,8 @@
 
 /* Retractions are recognised by these reasons, so they must not change. */
 #define WORKFLOW_ARTICLE_GONE "The check is no longer on the desk's website."
+#define WORKFLOW_ARTICLE_GONE_EARLIER                                          \
+    "This is an earlier version of a check that has left the desk's website."
 #define WORKFLOW_ARTICLE_UNCITED "The desk's article no longer cites it."
 
 /* Borrows from the view. */
@@ -24,6 +26,7 @@ struct workflow_article {
     struct assay_bytes url; /* None if the verdict has no page. */
     bool has_copy;
     struct assay_capture copy;
+    uint64_t source_lsn; /* Of the source with the copy; or 0. */
 };
 
 /* Records that can't be read count as missing. */

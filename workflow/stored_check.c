@@ -2,7 +2,9 @@
 #include "stored_check.h"
 
 #include "protocol/reading/ascii.h"
+#include "protocol/rules/article.h"
 #include "protocol/rules/review.h"
+#include "signed_article.h"
 #include "store/desk/gate.h"
 #include "store/desk/stage.h"
 #include "store/fact_check/date.h"
@@ -168,6 +170,16 @@ static enum assay_err weigh_verdict(struct store_view *view,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+/* Whether a source is a copy of the article that an earlier version has saved.
+ */
+static bool is_older_copy(struct store_view *view, const struct store_row *row,
+                          const struct assay_source *source,
+                          const struct workflow_check *held)
+{
+    return held->check.is_verdict && assay_article_is_copy(source) &&
+           row->lsn < workflow_article_of(view, &held->row.record).source_lsn;
+}
+
 static enum assay_err add_source(struct store_view *view, struct store_row *row,
                                  struct workflow_check *held)
 {
@@ -179,7 +191,8 @@ static enum assay_err add_source(struct store_view *view, struct store_row *row,
 
     if (err != ASSAY_OK || row->record.body.data == NULL ||
         assay_source_read(row->record.body, &source, NULL) != ASSAY_OK ||
-        (source.check.desk.data != NULL && !is_cited)) {
+        (!is_cited && (source.check.desk.data != NULL ||
+                       is_older_copy(view, row, &source, held)))) {
         return err;
     }
     const struct fmt_check_source found = {

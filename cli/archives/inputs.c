@@ -322,7 +322,7 @@ enum cli_exit cli_inputs_add_site(struct cli_inputs *inputs)
         cli_inputs_add(inputs, url, bytes, url);
         return CLI_DONE;
     }
-    enum assay_err err = website_status(inputs->site, &status);
+    enum assay_err err = website_brief_status(inputs->site, &status);
     inputs->job->is_upset = err == ASSAY_OK && status.has_many_changed;
     while (err == ASSAY_OK && table->err == ASSAY_OK &&
            (err = website_next_pending(inputs->site, &cursor, &article)) ==

@@ -89,7 +89,7 @@ enum cli_exit cli_visit_run(struct cli_context *context, struct website *site,
     if (err == ASSAY_OK) {
         /* What can't be removed now is tried again after the next visit. */
         (void)!website_prune(context->ledger, context->now_s);
-        err = website_status(site, &status);
+        err = website_brief_status(site, &status);
     }
     return err == ASSAY_OK ? say_problem(&status, &report)
                            : cli_report_err(SUBJECT, err, NULL);

@@ -55,6 +55,26 @@ def a_language_a_date_or_other_links_are_no_change(folder, _):
     import_site(desk, site)
 
 
+def its_checks_are_compared_with_their_articles(folder, _):
+    desk, site = new_desk(folder, programs=RELEASED), Site(4, "feed")
+    import_site(desk, site, new=4)
+    site.post("/checks/0", "True")
+    del site.posts["/checks/1"]
+    import_site(desk, site, changed=1)
+
+    desk.programs = TODAY
+    import_site(desk, site)
+    site.post("/checks/0", "False")
+    words = "import", site.url, "--own", "--allow-private"
+    plan = desk.json(*words, code=5)
+    same([check["difference"] for check in plan["checks"]], ["corrected", "withdrawn"])
+    desk.run(*words, "--answer", plan["questions"][0]["key"] + "=withdraw")
+    for desk.programs in RELEASED, TODAY:
+        import_site(desk, site)
+        same(exported_column(desk, "word"), ["False"] * 3)
+        desk.run("check", "--complete")
+
+
 def an_old_article_that_it_passed_over_is_offered(folder, _):
     desk, site = new_desk(folder, programs=RELEASED), Site(0, "feed")
     site.has_etags = True
@@ -85,5 +105,6 @@ def its_sheet_with_a_headline_is_unchanged(folder, _):
 
 main([a_website_brings_nothing_twice_and_keeps_what_was_pending,
       a_language_a_date_or_other_links_are_no_change,
+      its_checks_are_compared_with_their_articles,
       an_old_article_that_it_passed_over_is_offered,
       its_sheet_with_a_headline_is_unchanged])

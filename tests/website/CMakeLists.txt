@@ -9,6 +9,9 @@ assay_script_test(NAME website_visits COMMAND ${python} visits.py)
 assay_script_test(NAME website_faults COMMAND ${python} faults.py)
 assay_script_test(NAME website_signing COMMAND ${python} signing.py)
 assay_script_test(NAME website_articles COMMAND ${python} articles.py)
+assay_script_test(NAME website_differences COMMAND ${python} differences.py)
+assay_script_test(NAME website_outages COMMAND ${python} outages.py)
+assay_script_test(NAME website_memory COMMAND ${python} memory.py)
 assay_script_test(NAME website_large LABELS slow extra
   COMMAND ${python} large.py)
 assay_script_test(NAME website_desk LABELS slow

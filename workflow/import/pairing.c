@@ -35,31 +35,53 @@ struct search {
     enum rule rule;
 };
 
+static bool may_be_same_speaker(const struct search *search,
+                                const struct import_signed *check)
+{
+    return import_known_read(search->job, search->view, check->known) &&
+           !import_change_of(search->job, search->view, search->entry, false)
+                .of_speaker;
+}
+
+/* A rumour that is checked again, with another result, is another check. */
+static bool is_same_check(const struct search *search,
+                          struct import_signed *check)
+{
+    const struct import_entry *review =
+        import_signed_review(search->job, check);
+    const struct fmt_check *now = &search->entry->check;
+
+    return may_be_same_speaker(search, check) &&
+           (search->job->held.check.rating == now->rating ||
+            (review != NULL &&
+             assay_bytes_equal(review->check.texts[FMT_CHECK_WORD],
+                               now->texts[FMT_CHECK_WORD])));
+}
+
 /* Whether a check of another page, or of none, is this page's now. */
 static bool has_come_here(const struct search *search,
-                          const struct import_signed *check, bool has_address)
+                          struct import_signed *check, bool has_address)
 {
     const struct import_page *from = check->page;
 
+    if (!search->entry->check.is_verdict ||
+        search->entry->status == IMPORT_ROW_STATUS_SKIPPED) {
+        return false;
+    }
     if (from == NULL) {
-        if (check->state != IMPORT_SIGNED_LIVE ||
-            !import_known_read(search->job, search->view, check->known)) {
-            return false;
-        }
-        return !import_change_of(search->job, search->view, search->entry,
-                                 false)
-                    .of_speaker;
+        return check->state == IMPORT_SIGNED_LIVE &&
+               may_be_same_speaker(search, check);
     }
     if (has_address && (!check->has_copy || check->named == search->page ||
                         !fmt_url_is_same_site(from->url, search->page->url))) {
         return true;
     }
     return check->state == IMPORT_SIGNED_GONE ||
-           (check->state == IMPORT_SIGNED_LIVE && from->absence != NULL);
+           (from->absence != NULL && is_same_check(search, check));
 }
 
 static bool fits_as_worded(const struct search *search,
-                           const struct import_signed *check)
+                           struct import_signed *check)
 {
     const bool has_address = assay_id_equal(
         &check->address, &search->entry->keys[IMPORT_KEY_ADDRESS]);
@@ -126,6 +148,12 @@ static bool fits_reworded(const struct search *search,
     if (search->rule == OTHER_VERSION) {
         return has_new_wording(search, check) ||
                import_signed_had_claim(job, check, claim);
+    }
+    /* Bars have changed the claim, and the copy is erased. The row stays out.
+     */
+    if (search->rule == ONLY_ONE &&
+        check->known->removal == IMPORT_BLACKED_OUT) {
+        return true;
     }
     if (search->rule != CLOSE_WORDING &&
         (!check->has_copy || check->state == IMPORT_SIGNED_WITHDRAWN)) {

@@ -10,7 +10,11 @@
 /* Whether one and the same page stands in for all articles with markup. */
 static bool is_walled(const struct website_run *run)
 {
-    return run->marked_count == 0 && run->replaced_count > 1 &&
+    /* After refusals, a visit may try only one article. */
+    const size_t least =
+        website_fact(run->site, WEBSITE_FACT_REFUSAL) != WEBSITE_FINE ? 1 : 2;
+
+    return run->marked_count == 0 && run->replaced_count >= least &&
            !run->have_titles_differed;
 }
 
@@ -92,17 +96,21 @@ static void update_pending(struct website_run *run)
     }
 }
 
+/* Whether an article should have come with its markup. */
+static bool is_expected(struct website_run *run, uint64_t article)
+{
+    return search_sql_value(SEARCH_SQL(
+               run->sql,
+               "SELECT 1 FROM articles LEFT JOIN absent ON id = article"
+               " WHERE id = ? AND visit < ? AND ifnull(misses, 0) < 2"
+               " AND (had_markup OR is_signed AND print = 0)",
+               article, run->number)) != 0;
+}
+
 void website_absences_note(struct website_run *run, uint64_t article,
                            const struct website_miss *miss)
 {
-    const bool is_news =
-        miss->moved_to == 0 &&
-        search_sql_value(SEARCH_SQL(
-            run->sql,
-            "SELECT 1 FROM articles LEFT JOIN absent ON id = article WHERE id "
-            "= ?"
-            " AND (had_markup OR is_signed) AND ifnull(misses, 0) < 2",
-            article)) != 0;
+    const bool is_news = miss->moved_to == 0 && is_expected(run, article);
 
     if (is_news && miss->sign == WEBSITE_OTHER_PAGE) {
         run->have_titles_differed |=
@@ -118,7 +126,8 @@ void website_absences_note(struct website_run *run, uint64_t article,
     SEARCH_SQL_RUN(run->sql,
                    "INSERT INTO absent (article, moved_to, sign, missed)"
                    " SELECT id, ?2, ?3, ?4 FROM articles"
-                   " WHERE id = ?1 AND (had_markup OR is_signed)"
+                   " WHERE id = ?1 AND (had_markup"
+                   "  OR id IN (SELECT article FROM signed))"
                    " ON CONFLICT DO UPDATE SET sign = ?3, missed = ?4",
                    article, miss->moved_to, miss->sign, run->number);
 }

@@ -4,6 +4,9 @@
 #include "articles.h"
 #include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
+#include "system/array.h"
+
+#include <stdlib.h>
 
 /* Sitemaps of each day for five years. */
 #define LISTS_MAX 2000
@@ -262,7 +265,56 @@ static void take_article(struct website_entries *entries,
     }
     if (entries->listing.kind == FMT_LISTING_FEED) {
         keep_feed_entry(entries->run->sql, key, listed);
+    } else if (entries->listing.kind == FMT_LISTING_SITEMAP) {
+        SYSTEM_ARRAY_ADD(&entries->keys, key);
     }
+}
+
+static int compare_keys(const void *a, const void *b)
+{
+    return memcmp(a, b, sizeof(uint64_t));
+}
+
+/* An article that has left a sitemap may have been pulled, so it doesn't wait
+ * for its turn. */
+static void notice_unlisted(struct website_entries *entries)
+{
+    struct search_sql *sql = entries->run->sql;
+    struct assay_buffer *keys = &entries->keys;
+    const size_t size = sizeof(uint64_t);
+    struct assay_buffer before = {0};
+    size_t count = 0;
+    struct search_statement *row = SEARCH_SQL(
+        sql, "SELECT keys FROM listed WHERE list = ?", entries->list->id);
+
+    while (search_sql_next(row)) {
+        assay_buffer_add(&before, search_sql_bytes(row, 0));
+    }
+    if (assay_bytes_equal(assay_buffer_bytes(&before),
+                          assay_buffer_bytes(keys))) {
+        assay_buffer_clear(&before);
+        return;
+    }
+    row = SEARCH_SQL(sql, "INSERT OR REPLACE INTO listed VALUES (?, ?)",
+                     entries->list->id);
+    search_sql_bind(row, 2, assay_buffer_bytes(keys));
+    (void)search_sql_next(row);
+    qsort(keys->data, keys->len / size, size, compare_keys);
+    for (size_t at = 0; at + size <= before.len && count < BELIEVED_MAX;
+         at += size) {
+        uint64_t key;
+
+        memcpy(&key, before.data + at, size);
+        if (bsearch(&key, keys->data, keys->len / size, size, compare_keys) ==
+            NULL) {
+            count += search_sql_value(SEARCH_SQL(
+                sql,
+                "UPDATE articles SET due = 2 WHERE key = ? AND due = 0"
+                " AND (had_markup OR is_signed) AND url NOT NULL RETURNING 1",
+                key));
+        }
+    }
+    assay_buffer_clear_for(&before, keys);
 }
 
 static enum assay_err take(void *context, const struct fmt_listed *listed)
@@ -326,5 +378,10 @@ void website_entries_end(struct website_entries *entries)
         "UPDATE articles SET retry_s = 0, due = iif(url IS NULL, 0,"
         " iif(?, 2, visit = 0)) WHERE due > 0 AND due = " MAYBE_CHANGED,
         is_believed);
+    if (entries->keys.len > 0) {
+        notice_unlisted(entries);
+    }
+    (void)search_sql_ok(run->sql, assay_buffer_err(&entries->keys));
+    assay_buffer_clear(&entries->keys);
     search_sql_end(run->sql);
 }

@@ -50,7 +50,8 @@ struct website_entries {
     struct website_list *list;
     const char *base;
     struct fmt_listing listing;
-    uint64_t last_id; /* Of the articles that were known. */
+    struct assay_buffer keys; /* Of a sitemap's articles. */
+    uint64_t last_id;         /* Of the articles that were known. */
     uint64_t new_after_s;
     size_t count; /* All that the list has. */
     size_t new_count;

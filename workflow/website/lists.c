@@ -46,6 +46,12 @@ static void make_due(struct website_run *run)
         "  OR NOT EXISTS (SELECT 1 FROM articles UNION ALL"
         "   SELECT 1 FROM lists WHERE due > 1 AND tried_s = 0))",
         run->now_s, run->form == WEBSITE_IS_FILE);
+    /* If all lists were lost at once, the website was probably down. */
+    search_sql_script(
+        run->sql, "UPDATE lists SET due = 3 WHERE is_late AND kind IN (1, 3, 4)"
+                  " AND depth = 0 AND NOT EXISTS"
+                  " (SELECT 1 FROM lists WHERE works AND kind IN (1, 3, 4) AND "
+                  "depth = 0)");
     SEARCH_SQL_RUN(run->sql,
                    "UPDATE lists SET due = 3 WHERE id IN (SELECT id FROM lists"
                    " WHERE kind = 4 AND due = 0 AND depth > 0"
@@ -386,6 +392,7 @@ static void mark_failed(struct website_run *run,
     SEARCH_SQL_RUN(
         run->sql,
         "UPDATE lists SET visit = ?2, tried_s = ?3, due = iif(?4, due, 0),"
+        " is_late = is_late OR (works AND ?5),"
         " works = works AND NOT ?5 WHERE id = ?1",
         list->id, run->number, run->now_s, is_fault && !list->is_guess,
         is_missing && !list->is_given);

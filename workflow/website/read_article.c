@@ -396,13 +396,36 @@ static struct website_signed checks_of(const struct keeping *keeping)
 {
     const struct article *article = keeping->article;
 
-    if (!article->is_signed ||
+    if (!(article->is_signed || article->is_absent) ||
         (article->print == keeping->reading->print &&
          article->extras == keeping->reading->extras && !article->is_absent &&
          !is_redirected(article, keeping->answer))) {
         return (struct website_signed){.check_count = 0};
     }
     return website_signed_of(keeping->run, article->id, keeping->reading);
+}
+
+/* Whether another page has come in the article's place: a notice that it is not
+ * found, a login form, or the front page. */
+static bool is_replaced(const struct keeping *keeping,
+                        const struct website_signed *checks)
+{
+    const struct article *article = keeping->article;
+    const bool has_left = is_redirected(article, keeping->answer);
+
+    if (!is_page(keeping->answer)) {
+        return article->had_markup || has_left || !article->is_signed;
+    }
+    return keeping->reading->review_count == 0 &&
+           (article->had_markup ||
+            (has_left && checks->copy_count > 0 && !checks->has_same_title));
+}
+
+static void mark_replaced(const struct keeping *keeping)
+{
+    mark_gone(keeping->run, keeping->article,
+              (struct website_miss){.sign = WEBSITE_OTHER_PAGE,
+                                    .title = keeping->reading->title});
 }
 
 /* After a redirect, the page counts under its new address. */
@@ -417,6 +440,11 @@ static void take_moved(const struct keeping *from,
     struct keeping keeping = *from;
 
     mark_gone(run, old, (struct website_miss){.moved_to = id});
+    if (checks->has_moved) {
+        SEARCH_SQL_RUN(run->sql,
+                       "UPDATE articles SET is_signed = 0 WHERE id = ?",
+                       old->id);
+    }
     if (!load(run, id, &article)) {
         return;
     }
@@ -434,24 +462,13 @@ static void take_moved(const struct keeping *from,
         return;
     }
     const struct website_signed own = checks_of(&keeping);
+    article.had_markup |= own.had_markup;
     keeping.is_old &= article.visit == 0;
-    take_page(&keeping, &own);
-}
-
-/* Whether another page has come in the article's place: a notice that it is not
- * found, a login form, or the front page. */
-static bool is_replaced(const struct keeping *keeping,
-                        const struct website_signed *checks)
-{
-    const struct article *article = keeping->article;
-    const bool has_left = is_redirected(article, keeping->answer);
-
-    if (!is_page(keeping->answer)) {
-        return article->had_markup || has_left || !article->is_signed;
+    if (is_replaced(&keeping, &own)) {
+        mark_replaced(&keeping);
+    } else {
+        take_page(&keeping, &own);
     }
-    return keeping->reading->review_count == 0 &&
-           (article->had_markup ||
-            (has_left && checks->copy_count > 0 && !checks->has_same_title));
 }
 
 /* Returns what the answer amounts to. */
@@ -484,9 +501,7 @@ static enum website_outcome take_answer(struct website_run *run,
     const struct website_signed checks = checks_of(&keeping);
     article->had_markup |= checks.had_markup;
     if (is_replaced(&keeping, &checks)) {
-        mark_gone(run, article,
-                  (struct website_miss){.sign = WEBSITE_OTHER_PAGE,
-                                        .title = reading.title});
+        mark_replaced(&keeping);
         return WEBSITE_MISSING;
     }
     run->marked_count += reading.review_count > 0;

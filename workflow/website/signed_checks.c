@@ -247,6 +247,7 @@ struct website_signed website_signed_of(struct website_run *run,
     }
     close_reader(&reader);
     found.has_moved &= found.check_count == 0;
+    found.was_withdrawn &= found.check_count == 0;
     return found;
 }
 

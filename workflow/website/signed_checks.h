@@ -19,7 +19,7 @@ void website_signed_forget(struct website *site);
 struct website_signed {
     size_t check_count; /* Neither withdrawn nor replaced. */
     bool may_withdraw;  /* One of them would be asked about if the page went. */
-    bool was_withdrawn; /* Another was withdrawn because it had gone. */
+    bool was_withdrawn; /* All were withdrawn because it had gone. */
     bool has_moved;     /* All were replaced by checks of other pages. */
     /* Of those with a saved copy, compared with today's page: */
     size_t copy_count;

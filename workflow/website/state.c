@@ -52,6 +52,7 @@ static const char schema[] =
 /* Released versions ignore these tables, so the version stays. */
 static const char additions[] =
     "CREATE TABLE IF NOT EXISTS backlog (article INTEGER PRIMARY KEY);"
+    "CREATE TABLE IF NOT EXISTS listed (list INTEGER PRIMARY KEY, keys);"
     "CREATE TABLE IF NOT EXISTS feed_entries (key "
     "INTEGER PRIMARY KEY, date, language)";
 

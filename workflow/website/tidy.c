@@ -165,7 +165,8 @@ static void forget(struct website *site, struct store_view *view)
     search_sql_script(
         &site->sql,
         "UPDATE articles SET url = NULL, etag = NULL, due = 0"
-        " WHERE (is_signed OR visit > 0 AND (print != 0 OR due = 0))"
+        " WHERE (id IN (SELECT article FROM signed)"
+        "  OR visit > 0 AND (print != 0 OR due = 0))"
         " AND key NOT IN held;"
         "DELETE FROM absent"
         " WHERE article IN (SELECT id FROM articles WHERE url IS NULL);"

@@ -139,7 +139,8 @@ static bool visit_site(struct website_run *run)
     website_fact_set(site, WEBSITE_FACT_IS_STARVED,
                      !skips_lists && run->is_out_of_time &&
                          run->report.read_count == 0);
-    if (has_lists && website_refusals_judge(run)) {
+    if ((has_lists || run->answer_count > before) &&
+        website_refusals_judge(run)) {
         run->report.is_shut_out = true;
         return false;
     }
@@ -147,7 +148,7 @@ static bool visit_site(struct website_run *run)
         return run->shown.problem == WEBSITE_FULL ||
                run->shown.problem == WEBSITE_NO_ROOM;
     }
-    return has_lists || run->answer_count > before ||
+    return has_lists || run->served_count > 0 ||
            run->shown.problem == WEBSITE_FINE;
 }
 

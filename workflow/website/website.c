@@ -243,25 +243,21 @@ static void count(struct website *site, struct website_status *status)
                                : WEBSITE_DUE_CHANGED;
     struct search_statement *row = SEARCH_SQL(
         &site->sql,
-        "SELECT count(*), total(due > 0 AND print = 0)"
-        "  + (SELECT count(*) FROM backlog), total(is_gone),"
-        " (SELECT count(*) FROM pages WHERE NOT (?4 AND is_old AND is_bare)),"
+        "SELECT (SELECT count(*) FROM pages"
+        "  WHERE NOT (?4 AND is_old AND is_bare)),"
         " (SELECT total(is_changed) FROM pages),"
-        " total(due >= ?2 AND failures = 0)"
-        "  + (SELECT count(*) FROM lists"
-        "   WHERE due >= ?2 AND visit < ?3 AND NOT is_guess)"
-        " FROM articles WHERE is_inside >= ?1",
+        " EXISTS (SELECT 1 FROM articles WHERE due >= ?2 AND due > 0"
+        "  AND failures = 0 AND is_inside >= ?1)"
+        " OR EXISTS (SELECT 1 FROM lists"
+        "  WHERE due >= ?2 AND visit < ?3 AND NOT is_guess)",
         website_is_narrow(site), least, website_fact(site, WEBSITE_FACT_VISITS),
         site->hides_backlog);
 
     if (search_sql_next(row)) {
-        status->known_count = search_sql_number(row, 0);
-        status->unread_count = search_sql_number(row, 1);
-        status->gone_count = search_sql_number(row, 2);
-        status->pending_count = search_sql_number(row, 3);
-        status->changed_count = search_sql_number(row, 4);
+        status->pending_count = search_sql_number(row, 0);
+        status->changed_count = search_sql_number(row, 1);
         status->has_more = !is_full && status->problem != WEBSITE_NO_ROOM &&
-                           search_sql_number(row, 5) > 0;
+                           search_sql_number(row, 2) > 0;
     }
     search_sql_end(&site->sql);
     if (status->problem == WEBSITE_FULL && !is_full) {
@@ -270,8 +266,8 @@ static void count(struct website *site, struct website_status *status)
     }
 }
 
-enum assay_err website_status(struct website *site,
-                              struct website_status *status_out)
+enum assay_err website_brief_status(struct website *site,
+                                    struct website_status *status_out)
 {
     const uint64_t problem = website_fact(site, WEBSITE_FACT_PROBLEM);
     struct website_status status = {
@@ -305,6 +301,28 @@ enum assay_err website_status(struct website *site,
     if (site->sql.err == ASSAY_OK) {
         *status_out = status;
     }
+    return site->sql.err;
+}
+
+enum assay_err website_status(struct website *site,
+                              struct website_status *status_out)
+{
+    struct website_status status;
+    const enum assay_err err = website_brief_status(site, &status);
+    struct search_statement *row =
+        SEARCH_SQL(&site->sql,
+                   "SELECT count(*), total(due > 0 AND print = 0)"
+                   "  + (SELECT count(*) FROM backlog), total(is_gone)"
+                   " FROM articles WHERE is_inside >= ?",
+                   website_is_narrow(site));
+
+    if (err == ASSAY_OK && search_sql_next(row)) {
+        status.known_count = search_sql_number(row, 0);
+        status.unread_count = search_sql_number(row, 1);
+        status.gone_count = search_sql_number(row, 2);
+        *status_out = status;
+    }
+    search_sql_end(&site->sql);
     return site->sql.err;
 }
 

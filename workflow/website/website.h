@@ -175,6 +175,12 @@ enum assay_err website_each_absence(struct website *site, bool only_pending,
 ASSAY_MUST_CHECK
 enum assay_err website_settle_absence(struct website *site, const char *url);
 
+/* Leaves the counts of known, unread and gone articles at 0, since they take a
+ * pass over all articles. */
+ASSAY_MUST_CHECK
+enum assay_err website_brief_status(struct website *site,
+                                    struct website_status *status_out);
+
 ASSAY_MUST_CHECK
 enum assay_err website_status(struct website *site,
                               struct website_status *status_out);

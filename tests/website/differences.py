@@ -1,0 +1,172 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Each difference between an article and what was signed from it."""
+
+from driver import main, same
+from website.newsdesk import BRIBES, BRIDGE, FERRY, WATER, review, with_newsdesk
+
+ONE, TWO, THREE = (f"https://port.example/{number}" for number in (1, 2, 3))
+
+
+def a_move_is_signed_and_is_no_correction(desk):
+    desk.site.has_etags = True
+    desk.rests()
+    for old, new, status in ("/bridge", "/b", 301), ("/b", "/c", 404), ("/c", "/bridge", 301):
+        desk.rename(old, new, status)
+        same(desk.signs("moved")["checks"][0]["earlier_url"], desk.site.url + old)
+        desk.rests()
+        same(desk.public(), {BRIDGE: new, FERRY: "/ferry"})
+    same(desk.public("assay-notice")[BRIDGE], "")
+    same(desk.public("sources")[BRIDGE].count("The desk's article."), 1)
+
+
+def a_move_is_found_before_the_old_page_has_its_turn(desk):
+    for number in range(60):
+        desk.site.post(f"/{number}", at=1000 + number)
+    desk.signs(*["new"] * 60, words=["--archive"])
+    for number in range(60):
+        desk.put(f"/new/{number}", review(f"Ferry /{number} is free of charge.",
+                                          datePublished="1970-01-01"))
+        desk.pull(f"/{number}", (301 if number % 2 else 404, {"Location": f"/new/{number}"}, ""))
+    desk.signs(*["moved"] * 60)
+    desk.rests()
+    # This one has just had its turn, but it leaves the sitemap.
+    desk.pull(next(path for path in desk.site.asked if path.startswith("/new/")))
+    desk.asks("gone", "withdrawn")
+
+
+def a_new_canonical_address_is_a_move(desk):
+    for path in "/bridge", "/b":
+        desk.put(path, review(BRIDGE), head=f'<link rel=canonical href="{desk.site.url}/b">')
+    desk.signs("moved")
+    desk.rests()
+    same(desk.public()[BRIDGE], "/b")
+
+
+def a_clone_never_replaces_a_check(desk):
+    old = desk.site.url + "/bridge"
+    desk.put("/water", review(WATER, url=old), head=f'<link rel=canonical href="{old}">')
+    desk.put("/bribes", review(BRIBES, url=desk.url))
+    desk.put("/teaser", review(BRIDGE, url=old))
+    desk.answer(desk.asks("address", "new", "new"), "import")
+    desk.put("/water", review(WATER, "True", url=old))
+    desk.signs("corrected")
+    same(desk.public(), {BRIDGE: "/bridge", FERRY: "/ferry", WATER: "/water", BRIBES: "/bribes"})
+    desk.put("/twin", review(FERRY))
+    desk.signs("new")
+    desk.pull("/bribes")
+    desk.put("/again", review(BRIBES, "True"))
+    desk.asks("gone", "new", "withdrawn")
+
+
+def a_correction_has_the_desks_new_note(desk):
+    def note(word, correction):
+        desk.put("/bridge", review(BRIDGE, word, correction=correction))
+        return desk.signs("corrected")["checks"][0]["note"]
+
+    same(note("True", []), None)
+    same(note("True", "We misread."), "We misread.")
+    both = ["We misread.", {"@type": "CorrectionComment", "text": "Twice."}]
+    same(note("False", both), "Twice.")
+    with open(desk.folder / "site.map", "a") as file:
+        file.write(f"note {desk.site.url}/bridge = Typed.\n")
+    same((note("True", both), note("False", both)), ("Typed.", None))
+    assert "Twice." in desk.run("chain", desk.claim(BRIDGE))
+
+
+def only_what_came_from_the_page_is_removed(desk):
+    post = "https://forum.example/1"
+    desk.put("/water", review(WATER, speaker="Bob Sample", seen=[post], citation=ONE), links=[TWO])
+    desk.signs("new")
+    desk.run("source", "add", desk.claim(WATER), "--stance", "refutes", "--url",
+             "https://lab.example/")
+    desk.put("/water", review(WATER, citation=THREE), links=[TWO])
+    question = desk.asks("removed", "removed")
+    same([(each["part"], each["text"]) for each in question["checks"][0]["removed"]],
+         [("speaker", "Bob Sample"), ("source", ONE), ("appearance", post)])
+    desk.answer(question, "import")
+    same((desk.public("speaker")[WATER], desk.public("appearances")[WATER]), ("", ""))
+    desk.put("/water", review(WATER, citation=THREE), head=f'<nav><a href="{TWO}">Port</a></nav>')
+    desk.rests()
+    desk.put("/water", review(WATER, citation=[ONE, THREE]))
+    desk.answer(desk.asks("removed", "removed"), "import")
+    sources = desk.public("sources")[WATER]
+    same([url in sources for url in (ONE, TWO, THREE, "lab.example")], [True, False, True, True])
+
+
+def a_pulled_article_is_withdrawn_and_restored_only_by_a_person(desk):
+    desk.put("/bridge", review(BRIDGE, "True"))
+    desk.signs("corrected")
+    for _ in range(2):
+        desk.pull("/bridge")
+        desk.visit(pending=1, gone_urls=[desk.site.url + "/bridge"])
+        assert "/bridge" in desk.run("imports", "visit", desk.url, "--allow-private")
+        with open(desk.folder / "site.map", "a") as file:
+            file.write("answer gone = withdraw\n")
+        desk.answer(desk.asks("gone", "withdrawn", words=["--force"]), "withdraw")
+        desk.rests()
+        same(desk.public(), {FERRY: "/ferry"})
+        desk.put("/bridge", review(BRIDGE, "True"))
+        desk.answer(desk.asks("restored", "restored"), "import")
+        same(desk.public("word"), {BRIDGE: "True", FERRY: "False"})
+
+
+def a_proposal_ends_if_the_page_returns_or_the_check_is_kept(desk):
+    desk.pull("/bridge")
+    desk.asks("gone", "withdrawn")
+    desk.put("/bridge", review(BRIDGE))
+    desk.visit(pending=0)
+    desk.pull("/bridge")
+    desk.answer(desk.asks("gone", "withdrawn"), "skip")
+    (desk.folder / "site.map").unlink()
+    desk.rests()
+    assert BRIDGE in desk.public()
+
+
+def each_claim_of_a_page_has_its_own_fate(desk):
+    better = WATER.replace("poisoned", "poisonous")
+    desk.put("/all", review(WATER), review(BRIBES))
+    desk.signs("new", "new")
+    desk.rename("/all", "/week")
+    desk.signs("moved", "moved")
+    desk.put("/week", review("Gulls may vote."), review(better))
+    desk.asks("gone", "new", "corrected", "withdrawn")
+    desk.answer(desk.asks("gone", "withdrawn"), "withdraw")
+    same(set(desk.public()), {BRIDGE, FERRY, better, "Gulls may vote."})
+    desk.put("/week", review(BRIBES), review("Gulls may vote."), review(better))
+    desk.asks("restored", "restored")
+
+
+def another_claim_on_the_same_page_is_asked_about(desk):
+    desk.put("/bridge", review(WATER))
+    desk.answer(desk.asks("wording", "corrected"), "add", code=5)
+    desk.answer(desk.asks("gone", "withdrawn"), "withdraw")
+    same(desk.public(), {WATER: "/bridge", FERRY: "/ferry"})
+
+
+def a_typed_check_follows_its_article(desk):
+    desk.put("/bare")
+    url = desk.site.url + "/bare"
+    desk.write("site.map", f"# assay-map/2\nclaim {url} = {WATER}\nrating {url} = false\n")
+    desk.signs("new")
+    desk.rename("/bare", "/plain")
+    desk.signs("moved")
+    desk.pull("/plain")
+    desk.answer(desk.asks("gone", "withdrawn"), "withdraw")
+    desk.put("/plain")
+    desk.answer(desk.asks("restored", "restored"), "import")
+    same(desk.public()[WATER], "/plain")
+
+
+main(with_newsdesk([
+    a_move_is_signed_and_is_no_correction,
+    a_move_is_found_before_the_old_page_has_its_turn,
+    a_new_canonical_address_is_a_move,
+    a_clone_never_replaces_a_check,
+    a_correction_has_the_desks_new_note,
+    only_what_came_from_the_page_is_removed,
+    a_pulled_article_is_withdrawn_and_restored_only_by_a_person,
+    a_proposal_ends_if_the_page_returns_or_the_check_is_kept,
+    each_claim_of_a_page_has_its_own_fate,
+    another_claim_on_the_same_page_is_asked_about,
+    a_typed_check_follows_its_article,
+]))

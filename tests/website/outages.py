@@ -1,0 +1,79 @@
+# SPDX-License-Identifier: Apache-2.0
+"""An outage is no withdrawal."""
+
+from driver import main, same
+from website.newsdesk import BRIDGE, WATER, review, with_newsdesk
+from website.sites import DAY, HTML, Site
+
+CHALLENGE = 200, HTML, "<html><title>Just a moment...</title>"
+FOREIGN = 200, HTML, "<html><title>Huoltokatko</title>"
+NOT_FOUND = 404, HTML, "<html>Not found"
+
+
+def redirect(path):
+    return 302, {"Location": path}, ""
+
+
+def a_page_that_is_missed_twice_is_gone(desk):
+    desk.site.routes["/login"] = 200, HTML, "<html><title>Sign in</title>"
+    desk.rename("/bridge", "/b")
+    desk.signs("moved")
+    for answer in (NOT_FOUND, (200, *NOT_FOUND[1:]), redirect("/"), redirect("/login"),
+                   redirect("/ferry")):
+        desk.pull("/b", answer)
+        desk.signs()
+        same(desk.asks("gone", "withdrawn")["checks"][0]["claim"], BRIDGE)
+        desk.put("/b", review(BRIDGE))
+        desk.rests()
+
+
+def a_page_that_is_refused_is_not_gone(desk):
+    cut = 200, HTML, desk.site.routes["/bridge"][2][:130]
+    for week, answer in enumerate([(500, HTML, ""), (403, HTML, ""), CHALLENGE, cut,
+                                   redirect("/bridge")]):
+        desk.pull("/bridge", answer)
+        for day in 0, 8:
+            desk.clock.set((16 * week + day) * DAY)
+            assert desk.signs()["website"]["problem"]
+
+
+def nothing_is_gone_while_no_article_comes(desk):
+    routes = desk.site.routes
+    routes["/closed"] = FOREIGN
+    before = dict(routes)
+
+    def without_markup(request):
+        return 200, HTML, f"<html><title>{request.path}</title>"
+
+    for answer, code in ((NOT_FOUND, 0), (without_markup, 0), (CHALLENGE, 4), (FOREIGN, 4),
+                         (redirect("/closed"), 4), ((503, HTML, ""), 4)):
+        routes.update({"/bridge": answer, "/ferry": answer})
+        for _ in range(3):
+            report = desk.visit(code=code, problem="http-status", pending=0)
+        assert code == 0 or (report["gone"] == 0 and "user agent" in report["sentence"]), report
+        routes.update(before)
+        desk.visit(pending=0, gone=0)
+    for answer in NOT_FOUND, (410, HTML, ""), CHALLENGE, FOREIGN:
+        routes.update(dict.fromkeys(before, answer))
+        for _ in range(2):
+            done = desk.attempt(*desk.words())
+            assert done.returncode in (3, 4), (answer, done)
+            same(desk.programs.document(done.stdout)["website"]["pending"], 0)
+    routes.update(before)
+    desk.put("/water", review(WATER))
+    desk.signs("new")
+    desk.rests()
+
+
+def a_challenge_at_the_first_visit_is_a_refusal(desk):
+    site = desk.follow(Site(3, "feed"))
+    site.routes.update(dict.fromkeys(site.posts, CHALLENGE))
+    desk.visit(code=4, problem="http-status", pending=0)
+
+
+main(with_newsdesk([
+    a_page_that_is_missed_twice_is_gone,
+    a_page_that_is_refused_is_not_gone,
+    nothing_is_gone_while_no_article_comes,
+    a_challenge_at_the_first_visit_is_a_refusal,
+]))
