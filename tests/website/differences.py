@@ -54,7 +54,7 @@ def a_clone_never_replaces_a_check(desk):
     desk.put("/twin", review(FERRY))
     desk.signs("new")
     desk.pull("/bribes")
-    desk.put("/again", review(BRIBES, "True"))
+    desk.put("/again", review(BRIBES, "True", datePublished="2025-06-02"))
     desk.asks("gone", "new", "withdrawn")
 
 

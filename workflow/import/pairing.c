@@ -43,16 +43,21 @@ static bool may_be_same_speaker(const struct search *search,
                 .of_speaker;
 }
 
-/* A rumour that is checked again, with another result, is another check. */
+/* A rumour that is checked again on another day, with another result, is
+ * another check. */
 static bool is_same_check(const struct search *search,
                           struct import_signed *check)
 {
     const struct import_entry *review =
         import_signed_review(search->job, check);
     const struct fmt_check *now = &search->entry->check;
+    const struct fmt_check *then = &search->job->held.check;
+    const struct assay_bytes date = now->texts[FMT_CHECK_PUBLISHED];
 
     return may_be_same_speaker(search, check) &&
-           (search->job->held.check.rating == now->rating ||
+           (then->rating == now->rating ||
+            (date.len > 0 &&
+             assay_bytes_equal(date, then->texts[FMT_CHECK_PUBLISHED])) ||
             (review != NULL &&
              assay_bytes_equal(review->check.texts[FMT_CHECK_WORD],
                                now->texts[FMT_CHECK_WORD])));
