@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // An article in WordPress becomes a check with one click, and its correction
-// comes back into another article.
+// comes back into another article. Then a desk follows the site from cron.
 import assert from "node:assert/strict";
 
 import { counts, newDesk, newServer } from "../alliance/servers.js";
 import { Person } from "../browser/desk/person.js";
 import { create, step } from "../browser/desk/world.js";
 import { launch, newPage } from "../browser/harness.js";
-import { allowFetching, getJson, until } from "../driver/index.js";
+import { Clock, allowFetching, getJson, newLedger, until } from "../driver/index.js";
 import { pasted, startWordPress } from "./wordpress.js";
 
 const CLAIM = "The new ferry is free.";
@@ -125,6 +125,58 @@ await step("for an article without markup she types the claim", async () => {
   assert.doesNotMatch(notes, /warm/);
   const csv = north.ledger.run("--team", harbor.id, "export", "--csv");
   assert.match(csv, /It is warm\..*\/summer\//);
+});
+
+await step("from cron, the ledger follows a clone, a slug, a correction and the trash", async () => {
+  const clock = new Clock();
+  const desk = newLedger("cron", { env: clock.env });
+  desk.newTeam("Harbor Desk");
+  function cron(...words) {
+    clock.advance(3600);
+    const { status, stdout } = desk.attempt(
+      "import", site.url, "--own", "--allow-private", "--json", "--answer=unmarked=skip", ...words);
+    return { status, checks: [], ...JSON.parse(stdout || "{}") };
+  }
+  const differences = ({ checks }) => checks.map((it) => `${it.difference} ${it.outcome}`).join();
+  const answer = ({ questions }, word) =>
+    cron(`--answer=${questions.find((it) => !it.answer).key}=${word}`);
+  const addresses = () => desk.run("export", "--csv").split("\n")
+    .flatMap((row) => row.match(/http:[^,]*\/(bridge[^/]*)\//)?.[1] ?? []).sort().join();
+  const corrected = () => desk.attempt("search", "--corrected").stdout;
+
+  const post = { title: "Bridge", content: "We looked.", claim: "The bridge is closed.", rating: "False" };
+  const bridge = await site.publish(post);
+  assert.equal(differences(cron()), "new new,new new");
+  const clone = await site.publish({ ...post, claim: "The tunnel is closed." });
+  assert.equal(differences(cron()), "new new");
+  await site.change(bridge, { slug: "bridge-open" });
+  assert.equal(differences(cron()), "moved changed");
+  assert.equal(addresses(), "bridge-2,bridge-open");
+  assert.doesNotMatch(corrected(), /closed/);
+
+  await site.change(bridge, { rating: "True", correction: "We misread the notice." });
+  assert.equal(differences(cron()), "corrected changed");
+  assert.match(corrected(), /The bridge/);
+  assert.doesNotMatch(corrected(), /The tunnel/);
+  assert.match(desk.run("export", "--feed", "Harbor Desk"), /We misread the notice/);
+
+  site.setMaintenance(true);
+  assert.deepEqual([cron().status, cron().status], [4, 4]);
+  site.setMaintenance(false);
+  assert.equal(cron().status, 0);
+
+  await site.trash(clone);
+  cron();
+  const gone = cron();
+  assert.deepEqual([gone.status, differences(gone)], [5, "withdrawn waiting"]);
+  assert.equal(addresses(), "bridge-2,bridge-open");
+  answer(gone, "withdraw");
+  assert.equal(addresses(), "bridge-open");
+  await site.untrash(clone);
+  const back = cron();
+  assert.equal(differences(back), "restored waiting");
+  answer(back, "import");
+  assert.equal(addresses(), "bridge-2,bridge-open");
 });
 
 await browser.close();

@@ -47,13 +47,14 @@ function startDatabase(folder, socket) {
 }
 
 /** An article in the fields of WordPress. What is undefined stays as it is. */
-function fieldsOf({ title, content, status, date, claim, rating, speaker }) {
+function fieldsOf({ title, slug, content, status, date, claim, rating, speaker, correction }) {
   return {
     post_title: title,
+    post_name: slug,
     post_content: content,
     post_status: status,
     post_date: date,
-    meta_input: { claim, rating, speaker },
+    meta_input: { claim, rating, speaker, correction },
   };
 }
 
@@ -71,16 +72,19 @@ ${url}
  *
  *   await publish(article)             gives { id, url }
  *   await change({ id }, article)      sets only the members that are given
+ *   await trash({ id }), untrash({ id })
+ *   setMaintenance(isOn)               as during an update
  *
- * An article has title and content (HTML), and may have status ("draft") and
- * date ("2024-05-01 08:00:00"). With claim, rating and perhaps speaker, its
- * page has ClaimReview.
+ * An article has title and content (HTML), and may have slug, status ("draft")
+ * and date ("2024-05-01 08:00:00"). With claim, rating and perhaps speaker and
+ * correction, its page has ClaimReview.
  */
 export async function startWordPress(name = "Harbor Desk") {
   const folder = fs.mkdtempSync(join(scratch, "wp-"));
   const env = {
     WORDPRESS_CONFIG: join(HERE, "config.php"),
     WORDPRESS_SOCKET: join(folder, "socket"),
+    WORDPRESS_MAINTENANCE: join(folder, "maintenance"),
   };
   const serving = ["-q", "-S", "127.0.0.1:0", join(HERE, "router.php")];
   const [[address]] = await Promise.all([
@@ -99,5 +103,10 @@ export async function startWordPress(name = "Harbor Desk") {
     url: `${address}/`,
     publish: (article) => save(fieldsOf({ status: "publish", ...article })),
     change: ({ id }, article) => save({ ID: id, ...fieldsOf(article) }),
+    trash: ({ id }) => save({ ID: id, post_status: "trash" }),
+    untrash: ({ id }) => save({ ID: id, post_status: "publish" }),
+    setMaintenance: (isOn) => (isOn
+      ? fs.writeFileSync(env.WORDPRESS_MAINTENANCE, "")
+      : fs.rmSync(env.WORDPRESS_MAINTENANCE)),
   };
 }

@@ -1,7 +1,7 @@
 <?php
 // SPDX-License-Identifier: Apache-2.0
 //
-// Prints ClaimReview from an article's fields claim, rating and speaker.
+// Prints ClaimReview from an article's fields claim, rating, speaker and correction.
 add_action('wp_head', function () {
     $field = fn ($name) => get_post_meta(get_queried_object_id(), $name, true);
     if (!is_single() || !$field('claim')) {
@@ -25,6 +25,9 @@ add_action('wp_head', function () {
             '@type' => 'Claim',
             'author' => ['@type' => 'Person', 'name' => $field('speaker')],
         ];
+    }
+    if ($field('correction')) {
+        $review['correction'] = $field('correction');
     }
     echo '<script type="application/ld+json">', json_encode($review, JSON_HEX_TAG), "</script>\n";
 });
