@@ -16,6 +16,7 @@ assay_script_test(NAME website_large LABELS slow extra
   COMMAND ${python} large.py)
 assay_script_test(NAME website_desk LABELS slow
   COMMAND sh ../browser/run.sh desk.js)
+assay_script_test(NAME website_year LABELS slow extra COMMAND ${python} year.py)
 assay_script_test(NAME website_proposals LABELS slow extra
   COMMAND sh ../browser/run.sh proposals.js)
 assay_test(NAME website_sheet SOURCES test_sheet.c LIBS assay_workflow)
