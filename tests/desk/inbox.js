@@ -112,7 +112,8 @@ await check("a reader's report names its check, and the check shows it", async (
 
 await check("only a published contradiction counts, until an editor closes it", async () => {
   const { claim, verdict } = await published("The harbour is dry.");
-  const theirs = await ida.verdict({ claim, rating: "true", rationale: "It is." });
+  const said = { claim, rating: "true", rationale: "It is.", url: "https://inland.example/a" };
+  const theirs = await ida.verdict(said);
   assert.equal((await ann.inbox()).count, 0);
   await ida.publish(theirs.id);
   const item = await has(ann, "contradiction");
@@ -120,6 +121,11 @@ await check("only a published contradiction counts, until an editor closes it", 
   await ida.markDone(item);
   await has(ann, "contradiction");
   await ann.markDone(item);
+  await has(ann);
+
+  // A new address of their article does not bring it back.
+  await ida.verdict({ ...said, url: "https://inland.example/b", publish: true });
+  assert.ok((await ann.chain(claim)).verdicts.some((each) => each.moved_from === theirs.id));
   await has(ann);
 
   const objection = await ida.challenge(verdict, "Look again.");
