@@ -58,6 +58,7 @@ void fmt_ods_styles_read(void *context, const char *name,
         set(styles, attributes, "display");
     } else if (strcmp(name, "text-properties") == 0) {
         set(styles, attributes, "text-line-through-style");
+        set(styles, attributes, "text-line-through-type");
     }
 }
 
@@ -74,6 +75,10 @@ bool fmt_ods_style_strikes(const struct fmt_ods_styles *styles,
     for (size_t i = 0; name != NULL && i < PARENTS_MAX; i++) {
         const char *line = get(styles, name, "text-line-through-style");
 
+        /* For a part of a cell, LibreOffice writes only the type. */
+        if (line == NULL) {
+            line = get(styles, name, "text-line-through-type");
+        }
         if (line != NULL) {
             return strcmp(line, "none") != 0;
         }

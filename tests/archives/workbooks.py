@@ -56,7 +56,7 @@ def ods(tables, manifest=""):
         "styles.xml": '<styles><style name="Gone"><text-properties '
         'text-line-through-style="solid"/></style><style name="x" '
         'parent-style-name="Gone"/><style name="kept"><text-properties '
-        'text-line-through-style="none"/></style></styles>',
+        'text-line-through-type="none"/></style></styles>',
         "content.xml": '<office:document-content><style:style style:name="h">'
         '<style:table-properties table:display="false"/></style:style>'
         f"<office:spreadsheet>{tables}</office:spreadsheet>"
