@@ -68,10 +68,20 @@ def one_row_shows_whether_its_claim_is_a_headline(folder, _):
     desk = desk_with_site(folder)
     claim = "The flood picture was made by an artist"
     slug = "https://harbor.example/2024/" + claim.lower().replace(" ", "-")
+    abridged = slug.replace("the-", "desk-the-").replace("-an-", "-")
+    labelled = "https://harbor.example/looked-boats"
     for fate, cells in [
         ("waiting", {"Title": f"Fact check: {claim.upper()} | Harbor"}),
         ("waiting", {"Claim": f"{claim} in Oslo", "Title": f"{claim} ..."}),
         ("waiting", {"URL": f"{slug}-17.html"}),
+        ("waiting", {"URL": abridged, "Speaker": ""}),
+        ("waiting", {"Claim": "#Looked: Boats float", "URL": labelled, "Speaker": ""}),
+        ("waiting", {"Claim": "जांच: नावें तैरती हैं", "Speaker": "",
+                     "URL": labelled.replace("looked", "fact-check")}),
+        ("new", {"Claim": "Mayor: Boats fly", "URL": labelled, "Speaker": ""}),
+        ("new", {"URL": abridged}),
+        ("new", {"URL": abridged.replace("desk", "false"), "Speaker": ""}),
+        ("new", {"URL": abridged.replace("desk", "no"), "Speaker": ""}),
         ("waiting", {"Claim": "It is false that boats fly."}),
         ("waiting", {"Claim": "(Satire) Boats fly."}),
         ("waiting", {"Claim": "The mayor did not resign", "Speaker": "Many users"}),
@@ -153,6 +163,26 @@ def answers_stay_with_their_rows(folder, _):
           unchanged=2, skipped=2)
     takes(desk, hoaxes(5), "--map=map", answer(first, "import"), new=2, unchanged=3)
     rejects(desk, "always", hoaxes(5), "--answer=changes always=import", code=2)
+
+
+def a_skip_holds_when_the_file_no_longer_raises_the_doubt(folder, _):
+    desk = desk_with_site(folder)
+    denials = [row(n, Claim=f"Dam {n} did not burst.") for n in range(5)]
+    abroad = [row(n, URL=f"https://desk{n}.example/1") for n in range(3)]
+    for rows in denials, abroad:
+        first = takes(desk, sheet(rows), "--own", "--map=map", waiting=len(rows))
+        key = first["questions"][0]["rows"][0]["key"]
+        takes(desk, sheet(rows[:1]), "--own", f"--answer={key}=skip", skipped=1)
+        takes(desk, sheet(rows[:2]), "--map=map", answer(first, "skip"), skipped=2)
+
+
+def a_question_shows_the_skipped_drafts_that_it_covers(folder, _):
+    desk = desk_with_site(folder)
+    text = "Claim,Rating,Status\nHoax: boats fly,False,Published\nHoax: rents fell,False,Draft\n"
+    words = ["--own", "--answer=status Draft=skip"]
+    rows = takes(desk, text, *words, waiting=1, skipped=1)["questions"][0]["rows"]
+    same([each["check"]["claim"] for each in rows], ["Hoax: boats fly", "Hoax: rents fell"])
+    takes(desk, text, *words, f"--answer={rows[0]['key']}=import", new=1, skipped=1)
 
 
 def a_plan_lists_many_open_rows_in_portions(folder, _):
@@ -431,6 +461,8 @@ if __name__ == "__main__":
         sharing_a_host_makes_no_check_ours,
         a_released_map_still_signs_rumours_that_are_titles,
         answers_stay_with_their_rows,
+        a_skip_holds_when_the_file_no_longer_raises_the_doubt,
+        a_question_shows_the_skipped_drafts_that_it_covers,
         a_plan_lists_many_open_rows_in_portions,
         only_always_covers_rows_in_silence,
         a_person_at_the_terminal_answers_by_number,

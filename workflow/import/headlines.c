@@ -14,6 +14,7 @@
 /* Labels, the headline and the site's name. */
 #define PARTS_MAX 8
 #define SAMPLE_ROWS 200
+#define SLUG_LABEL "fact-check"
 
 struct judge {
     struct import_job *job;
@@ -126,30 +127,148 @@ static bool is_claim(const struct judge *judge, struct assay_bytes title)
     return false;
 }
 
-/* A slug may have a label in front and a number behind, or be cut off. */
-static bool is_slug_of_claim(const struct judge *judge, struct assay_bytes step)
+static bool denies_more(const struct judge *judge, struct assay_bytes title)
+{
+    return count_denials(judge, title) > judge->denial_count;
+}
+
+/* The dots of "Dr. Lee" and "U.S. Army" end no sentence. */
+static bool has_full_stop(struct assay_bytes text)
+{
+    const size_t small_min = 4;
+    size_t small_count = 0;
+
+    for (size_t i = 0; i + 1 < text.len; i++) {
+        if (small_count >= small_min && assay_ascii_has(text, i, ". ")) {
+            return true;
+        }
+        small_count = text.data[i] >= 'a' ? small_count + 1 : 0;
+    }
+    return text.data[text.len - 1] == '.';
+}
+
+static bool is_quote(struct assay_bytes text)
+{
+    static const char *const quotes[] = {"\"", "“", "„", "«", "「", NULL};
+
+    return find_any(text, 0, quotes) == 0;
+}
+
+/* One short sentence without a full stop, which is no outcry and no quote. */
+static bool has_form_of_headline(struct assay_bytes claim)
+{
+    static const char *const outcries[] = {"!", "...", "…", "#", NULL};
+
+    if (!is_short(claim) || has_full_stop(claim)) {
+        return false;
+    }
+    return !has_any(claim, outcries) &&
+           (!is_quote(claim) ||
+            assay_ascii_is_letter(claim.data[claim.len - 1]));
+}
+
+/* Templates put "social media" beside any text, so that counts only if the
+ * headline is known to be another. A sheet with a column of speakers and
+ * without articles lists what was said. */
+static bool is_somebodys_words(const struct judge *judge)
+{
+    const struct import_entry *entry = judge->entry;
+    const struct assay_bytes *texts = entry->check.texts;
+
+    if (texts[FMT_CHECK_SPEAKER].len > 0) {
+        return entry->title.len > 0 ||
+               !import_words_occur(judge->words, IMPORT_WORDS_ANONYMOUS,
+                                   texts[FMT_CHECK_SPEAKER]);
+    }
+    return texts[FMT_CHECK_URL].len == 0 && entry->row->names != NULL &&
+           entry->row->names[FMT_FIELD_SPEAKER][0] != '\0';
+}
+
+/* A slug may have numbers around it, or be cut off. */
+static bool is_claim_as_slug(const struct judge *judge, struct assay_bytes slug)
 {
     const size_t len_min = 15;
-    uint8_t slug[FMT_DICTIONARY_KEY_SIZE];
     char letters[FMT_DICTIONARY_KEY_SIZE];
-    size_t len = 0;
 
-    step.len = assay_ascii_until(step, 0, ".");
-    (void)fmt_url_skip(&step, "fact-check");
-    for (size_t pos = 0; pos < step.len && len < sizeof(slug);) {
-        slug[len++] = fmt_url_next_byte(step, &pos);
-    }
-    const uint8_t *fault = len > 0 ? u8_check(slug, len) : NULL;
-    fmt_dictionary_key((struct assay_bytes){slug, fault != NULL
-                                                      ? (size_t)(fault - slug)
-                                                      : len},
-                       letters);
+    fmt_dictionary_key(slug, letters);
     const char *found = strstr(letters, judge->letters);
     const char *rest = found != NULL ? found + strlen(judge->letters) : "";
     return begins_claim(judge, letters) ||
            (found != NULL && strlen(judge->letters) >= len_min &&
             found <= letters + strspn(letters, "0123456789") &&
             rest[strspn(rest, "0123456789")] == '\0');
+}
+
+/* Websites drop small words from a slug, or put a section in front. So this is
+ * most of the claim, in its order, with at most one further word, which doesn't
+ * turn it into a finding. */
+static bool abridges_claim(const struct judge *judge, struct assay_bytes slug)
+{
+    const char *rest = judge->letters;
+    size_t shared_len = 0;
+    size_t further_count = 0;
+
+    for (size_t pos = 0; pos < slug.len && further_count <= 1;) {
+        const size_t end = import_word_end(slug, pos);
+        char word[FMT_DICTIONARY_KEY_SIZE];
+
+        fmt_dictionary_key(assay_ascii_slice(slug, pos, end), word);
+        const char *found = strstr(rest, word);
+        if (found != NULL) {
+            rest = found + strlen(word);
+            shared_len += strlen(word);
+        }
+        further_count += found == NULL;
+        pos = end;
+    }
+    return further_count <= 1 && shared_len >= BEGINNING_MIN &&
+           3 * shared_len >= 2 * strlen(judge->letters) &&
+           !denies_more(judge, slug) &&
+           (import_ratings_in(&judge->job->map, slug) &
+            ~import_ratings_in(&judge->job->map, judge->claim)) == 0;
+}
+
+/* "Checked: ..." at "/checked-ferry" has the label of the desk's articles. One
+ * in another script is spelt in English there. */
+static bool shares_label(const struct judge *judge, struct assay_bytes slug)
+{
+    const size_t chars_max = 24;
+    const struct assay_bytes label = assay_ascii_slice(
+        judge->claim, 0, assay_ascii_find(judge->claim, 0, ": "));
+    char wanted[FMT_DICTIONARY_KEY_SIZE];
+    char letters[FMT_DICTIONARY_KEY_SIZE];
+
+    if (label.len == 0 || label.len == judge->claim.len ||
+        u8_mbsnlen(label.data, label.len) > chars_max ||
+        is_quote(assay_ascii_slice(judge->claim, label.len + strlen(": "),
+                                   judge->claim.len))) {
+        return false;
+    }
+    fmt_dictionary_key(label, wanted);
+    fmt_dictionary_key(slug, letters);
+    return (wanted[0] != '\0' &&
+            strncmp(letters, wanted, strlen(wanted)) == 0) ||
+           ((uint8_t)wanted[0] >= 0x80 &&
+            assay_ascii_has(slug, 0, SLUG_LABEL "-"));
+}
+
+/* A likeness counts only if nothing shows the claim to be somebody's words. */
+static bool is_slug_of_claim(const struct judge *judge, struct assay_bytes step)
+{
+    uint8_t bytes[FMT_DICTIONARY_KEY_SIZE];
+    struct assay_bytes whole = {bytes, 0};
+
+    step.len = assay_ascii_until(step, 0, ".");
+    for (size_t pos = 0; pos < step.len && whole.len < sizeof(bytes);) {
+        bytes[whole.len++] = fmt_url_next_byte(step, &pos);
+    }
+    const uint8_t *fault = whole.len > 0 ? u8_check(bytes, whole.len) : NULL;
+    whole.len = fault != NULL ? (size_t)(fault - bytes) : whole.len;
+    struct assay_bytes slug = whole;
+    (void)fmt_url_skip(&slug, SLUG_LABEL);
+    return is_claim_as_slug(judge, slug) ||
+           ((abridges_claim(judge, slug) || shares_label(judge, whole)) &&
+            !has_full_stop(judge->claim) && !is_somebodys_words(judge));
 }
 
 /* The address only stands in for a missing title. */
@@ -197,11 +316,6 @@ static bool has_verdict(const struct judge *judge)
            import_phrase_occurs(judge->entry->rating_phrase, claim);
 }
 
-static bool denies_more(const struct judge *judge, struct assay_bytes title)
-{
-    return count_denials(judge, title) > judge->denial_count;
-}
-
 /* The percentage of a text's words that the other has, too. */
 static size_t share_in(struct assay_bytes text, struct assay_bytes other)
 {
@@ -224,52 +338,6 @@ static bool says_the_same(const struct judge *judge, struct assay_bytes title)
 {
     return share_in(judge->claim, title) >= 66 &&
            share_in(title, judge->claim) >= 50;
-}
-
-/* The dots of "Dr. Lee" and "U.S. Army" end no sentence. */
-static bool has_full_stop(struct assay_bytes text)
-{
-    const size_t small_min = 4;
-    size_t small_count = 0;
-
-    for (size_t i = 0; i + 1 < text.len; i++) {
-        if (small_count >= small_min && assay_ascii_has(text, i, ". ")) {
-            return true;
-        }
-        small_count = text.data[i] >= 'a' ? small_count + 1 : 0;
-    }
-    return text.data[text.len - 1] == '.';
-}
-
-/* One short sentence without a full stop, which is no outcry and no quote. */
-static bool has_form_of_headline(struct assay_bytes claim)
-{
-    static const char *const outcries[] = {"!", "...", "…", "#", NULL};
-    static const char *const quotes[] = {"\"", "“", "„", "«", "「", NULL};
-
-    if (!is_short(claim) || has_full_stop(claim)) {
-        return false;
-    }
-    return !has_any(claim, outcries) &&
-           (find_any(claim, 0, quotes) > 0 ||
-            assay_ascii_is_letter(claim.data[claim.len - 1]));
-}
-
-/* Templates put "social media" beside any text, so that counts only if the
- * headline is known to be another. A sheet with a column of speakers and
- * without articles lists what was said. */
-static bool is_somebodys_words(const struct judge *judge)
-{
-    const struct import_entry *entry = judge->entry;
-    const struct assay_bytes *texts = entry->check.texts;
-
-    if (texts[FMT_CHECK_SPEAKER].len > 0) {
-        return entry->title.len > 0 ||
-               !import_words_occur(judge->words, IMPORT_WORDS_ANONYMOUS,
-                                   texts[FMT_CHECK_SPEAKER]);
-    }
-    return texts[FMT_CHECK_URL].len == 0 && entry->row->names != NULL &&
-           entry->row->names[FMT_FIELD_SPEAKER][0] != '\0';
 }
 
 /* A title that denies the denial shows that the denial is the rumour. */
@@ -342,6 +410,8 @@ void import_headlines_doubt(struct import_job *job,
     struct judge judge = {.job = job, .words = words};
     struct import_group group = import_group_for(job);
     const bool are_all = are_most_denials(&judge, rows);
+    struct fmt_dictionary answers =
+        import_row_answers(job, IMPORT_DOUBT_HEADLINES);
     uint64_t former_sum = 0;
 
     group.pasts =
@@ -352,9 +422,10 @@ void import_headlines_doubt(struct import_job *job,
         turn_to(&judge, entry);
         const bool is_true = is_confirmed(entry);
         const bool is_debunk = !is_true && reads_as_debunk(&judge);
-        const bool is_asked = is_true
-                                  ? is_skipped_with_column(&judge)
-                                  : is_debunk || are_all || is_doubtful(&judge);
+        const bool is_asked =
+            is_true ? is_skipped_with_column(&judge)
+                    : is_debunk || are_all || is_doubtful(&judge) ||
+                          import_row_is_declined(&answers, entry);
         if (!is_asked || judge.claim.len == 0) {
             continue;
         }
@@ -368,6 +439,7 @@ void import_headlines_doubt(struct import_job *job,
         group.entries[group.count++] = entry;
         group.column = fmt_table_name(&job->table, entry->row, FMT_FIELD_CLAIM);
     }
+    fmt_dictionary_clear(&answers);
     group.former_code = (uint32_t)former_sum;
     (void)import_group_ask(job, IMPORT_DOUBT_HEADLINES, &group);
 }

@@ -389,6 +389,7 @@ void import_own_doubt(struct import_job *job,
 {
     const struct survey survey = survey_of(job, is_byline);
     struct import_group group = import_group_for(job);
+    struct fmt_dictionary answers = import_row_answers(job, IMPORT_DOUBT_SITES);
     /* That version took the whole host for ours, unless the file showed more.
      */
     const bool took_host = job->map.is_from_9f9045c && !job->map.is_own &&
@@ -406,7 +407,8 @@ void import_own_doubt(struct import_job *job,
         const bool is_unproven = lacks_proof(job, profile, entry);
 
         if (is_unproven &&
-            (!job->map.is_own || is_of_collection(&survey, entry))) {
+            (!job->map.is_own || is_of_collection(&survey, entry) ||
+             import_row_is_declined(&answers, entry))) {
             group.pasts[group.count] =
                 took_host && !is_platform(entry->check.texts[FMT_CHECK_URL])
                     ? IMPORT_PAST_UNASKED
@@ -421,6 +423,7 @@ void import_own_doubt(struct import_job *job,
                 fmt_table_name(&job->table, entry->row, FMT_FIELD_URL);
         }
     }
+    fmt_dictionary_clear(&answers);
     group.former_code = code_of_sites(job, &group);
     struct import_question *question =
         import_group_ask(job, IMPORT_DOUBT_SITES, &group);

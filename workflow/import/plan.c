@@ -233,6 +233,7 @@ static void make(struct import_job *job, struct store_view *view,
     import_differences_doubt(job);
     import_withdrawals_propose(job, view);
     for_each(job, view, finish);
+    import_questions_show_skipped(job);
 }
 
 void import_plan_make(struct import_job *job, struct store_view *view)

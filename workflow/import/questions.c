@@ -393,6 +393,42 @@ void import_asked_follow(struct import_asked *asked)
     }
 }
 
+struct fmt_dictionary import_row_answers(struct import_job *job,
+                                         enum import_doubt doubt)
+{
+    struct fmt_dictionary answers = listed_answers(job, doubt);
+    const char *key = NULL;
+    json_t *value = NULL;
+
+    json_object_foreach(json_object_get(job->map.said, "answer"), key, value)
+    {
+        const enum import_answer answer =
+            import_answer_of(doubt, assay_bytes_of(json_string_value(value)));
+        struct assay_bytes code = assay_bytes_of(key);
+
+        if (import_doubt_of(fmt_url_cut(&code, " ")) == doubt &&
+            code.len == CODE_LEN && answer != IMPORT_ANSWER_OPEN) {
+            fmt_dictionary_put(&answers, code, answer);
+        }
+    }
+    fmt_table_fail(&job->table, answers.has_failed ? ASSAY_E_NOMEM : ASSAY_OK);
+    return answers;
+}
+
+bool import_row_is_declined(const struct fmt_dictionary *answers,
+                            const struct import_entry *entry)
+{
+    char code[CODE_LEN + 1];
+
+    if (answers->entries == NULL) {
+        return false;
+    }
+    (void)snprintf(code, sizeof(code), "%08x",
+                   (unsigned)import_entry_code(entry));
+    return fmt_dictionary_find(answers, assay_bytes_of(code)) >
+           IMPORT_ANSWER_IMPORT;
+}
+
 enum import_answer import_answer_for(const struct import_entry *entry,
                                      enum import_doubt doubt)
 {
@@ -423,6 +459,24 @@ void import_questions_hold(struct import_entry *entry)
         count_row(asked);
         if (asked->answer == IMPORT_ANSWER_OPEN) {
             entry->status = IMPORT_ROW_STATUS_WAITING;
+        }
+    }
+}
+
+void import_questions_show_skipped(struct import_job *job)
+{
+    for (size_t i = 0; i < job->table.row_count && import_job_goes_on(job);
+         i++) {
+        const struct import_entry *entry = &job->entries[i];
+
+        for (struct import_asked *asked = entry->questions; asked != NULL;
+             asked = asked->next_of_entry) {
+            if (entry->status == IMPORT_ROW_STATUS_SKIPPED &&
+                asked->answer == IMPORT_ANSWER_OPEN &&
+                asked->question->codes != NULL &&
+                import_question_is_open(asked->question)) {
+                count_row(asked);
+            }
         }
     }
 }

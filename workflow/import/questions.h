@@ -159,6 +159,15 @@ import_group_find_answers(struct import_job *job, enum import_doubt doubt,
                           const struct import_group *group);
 void import_asked_follow(struct import_asked *asked);
 
+/* The map's answers by the codes of single rows. The caller clears it. */
+struct fmt_dictionary import_row_answers(struct import_job *job,
+                                         enum import_doubt doubt);
+
+/* Whether the row has one of those, other than import. A doubt that depends on
+ * the rest of the file must keep such a row, or the answer would be lost. */
+bool import_row_is_declined(const struct fmt_dictionary *answers,
+                            const struct import_entry *entry);
+
 /* IMPORT_ANSWER_OPEN also if the row wasn't asked about. */
 enum import_answer import_answer_for(const struct import_entry *entry,
                                      enum import_doubt doubt);
@@ -171,6 +180,10 @@ const char *import_asked_key(struct import_job *job,
  * if an answer is open.
  */
 void import_questions_hold(struct import_entry *entry);
+
+/* Once all rows are held: an open question also shows those of its group that
+ * another answer skips, since its key would cover them when they come back. */
+void import_questions_show_skipped(struct import_job *job);
 
 /* Whether rows wait for its answer. */
 bool import_question_is_open(const struct import_question *question);
