@@ -18,7 +18,7 @@ The harbour master took bribes;True;https://harbor.example/3;05/06/2024;Draft;
 const cells = (claim, rating) =>
   `<table-cell><p>${claim}</p></table-cell><table-cell><p>${rating}</p></table-cell>`;
 const WORKBOOK = `<document>
-<style name="x"><text-properties text-line-through-style="solid"/></style>
+<style name="x"><text-properties text-line-through-type="single"/></style>
 <spreadsheet><table><table-row>${cells("Claim", "Rating")}</table-row>
 <table-row visibility="collapse">${cells("The mayor owns a yacht", "True")}</table-row>
 <table-row>${cells("The bridge is closed", '<span style-name="x">True</span> False')}</table-row>
@@ -162,6 +162,25 @@ await step("a later headline is asked about, until she says always", async () =>
   await ann.look("import-always");
   await radio(ann.t("import.always.ask")).click();
   await ann.sees("import.for-rest.one");
+});
+
+await step("always doesn't outlast the skips that the app forgets", async () => {
+  const rows = Array.from({ length: 801 }, (_, n) => `Hoax: ${n} boats,False\n`);
+  const sheet = `Claim,Rating\nFerries swim.,True\n${rows.join("")}`;
+  const answer = (name, value) =>
+    page.locator(`[name="answer ${name}"][value=${value}]`).click();
+  await drop("many.csv", sheet);
+  await ann.press("import.own.yes");
+  await page.locator(".plan:not([aria-busy])").waitFor();
+  await answer("headlines", "skip");
+  await ann.sees("import.count.skipped");
+  await page.getByText(ann.t("import.always")).click();
+  await answer("headlines always", "import");
+  await page.locator(".plan:not([aria-busy])").waitFor();
+  await sign("import.publish.one");
+  await ann.sees("import.done.one");
+  await drop("many.csv", `${sheet}Hoax: cars fly,False\n`);
+  await ann.sees("import.for-rest", { count: 2 });
 });
 
 await browser.close();

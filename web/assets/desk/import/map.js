@@ -77,11 +77,10 @@ export class ImportMap {
     }
   }
 
-  /** @type {(question: Json, rows: Json[], answer: string) => void} */
-  answer(question, rows, answer) {
+  /** @param {Json} question An answer to all its rows becomes one to each. */
+  spellOut(question) {
     const whole = `answer ${question.key}`;
     const before = this.get(whole);
-    // A line for the whole question would overrule the groups.
     if (before) {
       const covered = question.rows.filter(
         (/** @type {Json} */ row) => (row.answer ?? before) === before,
@@ -89,9 +88,27 @@ export class ImportMap {
       this.moveRows(question, covered, before);
       this.set(whole, "");
     }
-    const isWhole = rows.length > CODES_MAX && question.omitted_rows === 0;
-    if (isWhole) this.set(whole, answer);
+  }
+
+  /** @type {(question: Json, rows: Json[], answer: string) => void} */
+  answer(question, rows, answer) {
+    // A line for the whole question would overrule the groups.
+    this.spellOut(question);
+    const isWhole =
+      rows.length > CODES_MAX &&
+      question.omitted_rows === 0 &&
+      !this.importsAlways(question);
+    if (isWhole) this.set(`answer ${question.key}`, answer);
     else this.moveRows(question, rows, answer);
+  }
+
+  /**
+   * Such a question needs an answer for each row. One for the whole would lapse
+   * with the next new row, and the rows that it left out would be imported.
+   * @param {Json} question
+   */
+  importsAlways({ doubt }) {
+    return this.standing().get(doubt) === "import";
   }
 
   /** The answer for later rows, by doubt. */
@@ -108,7 +125,10 @@ export class ImportMap {
     return [...this.values].map(([key, value]) => `${key} = ${value}`);
   }
 
-  /** Imported rows give way first, since they raise no question once signed. */
+  /**
+   * Imported rows give way first, since they raise no question once signed.
+   * If others do, so does an "always" that would import them.
+   */
   lasting() {
     const lines = [...this.values].filter(
       ([key]) => !PASSING.test(key) && !OF_ARTICLE.test(key),
@@ -116,13 +136,19 @@ export class ImportMap {
     /** @param {string[]} line */
     const rank = ([key]) => Number(key.endsWith(" import"));
     const groups = lines.filter(([key]) => key.startsWith("rows "));
+    const forgotten = new Set();
     let room = CODES_MAX;
     for (const line of groups.sort((a, b) => rank(a) - rank(b))) {
-      const codes = line[1].split(" ").slice(0, room);
+      const [, doubt, answer] = line[0].split(" ");
+      const all = line[1].split(" ");
+      const codes = all.slice(0, room);
+      if (all.length > room && answer !== "import") forgotten.add(doubt);
       line[1] = codes.join(" ");
       room -= codes.length;
     }
-    return lines.filter(([, value]) => value);
+    return lines.filter(([key, value]) =>
+      value === "import" ? !forgotten.has(STANDING.exec(key)?.[1]) : value,
+    );
   }
 
   /** @param {Json[]} checks Keeps the lines about their articles only. */

@@ -201,6 +201,9 @@ export class Planner {
       get: (key) => this.map.get(key),
       set: (...lines) => {
         lines.forEach(([key, value]) => this.map.set(key, value));
+        for (const question of this.plan.questions ?? []) {
+          if (this.map.importsAlways(question)) this.map.spellOut(question);
+        }
         return this.update();
       },
       answer: (question, rows, answer) => {
