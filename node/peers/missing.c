@@ -72,8 +72,8 @@ static bool next_named(const struct node_policy *policy,
     return false;
 }
 
-/* PROTOCOL 5.1: "A body that is null is one that the sender does not hold;
- * others may." */
+/* PROTOCOL 5.1: "A null body means that the sender does not hold the body;
+ * other nodes may." */
 static void fetch_bodies(struct store_view *view,
                          const struct node_given *given,
                          struct assay_session *session,

@@ -452,8 +452,8 @@ static void take_gossip(const struct node_records *records,
         }
         return;
     }
-    /* PROTOCOL 6.1: "From other peers, a side ignores them, and they cost
-     * points (3.5)." */
+    /* PROTOCOL 6.1: "A side ignores these messages from a peer that is not its
+     * neighbour, and they cost points (3.5)." */
     if (link->state != NODE_LINK_NEIGHBOUR) {
         judgement.fate = ASSAY_FATE_UNWANTED;
     }

@@ -155,9 +155,9 @@ static enum assay_channel_event take_handshake(struct assay_channel *channel,
     const char *rule = NULL;
     size_t len = 0;
 
-    /* PROTOCOL 1.2: "A side MUST refuse a message that comes before it has
-     * sent the one that is answered by it." Nobody can make such a message,
-     * but the caller may have forgotten to pull. */
+    /* PROTOCOL 1.2: "A side MUST refuse a handshake message that arrives before
+     * the side has sent the preceding one." Nobody can make such a message, but
+     * the caller may have forgotten to pull. */
     if (channel->out_len > 0) {
         return fail(channel, ASSAY_E_MALFORMED, "the answer came too early");
     }

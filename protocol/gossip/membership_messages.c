@@ -129,7 +129,8 @@ static void on_accept(struct assay_membership_run *run, struct assay_link *link)
     if (link->state == ASSAY_LINK_ACTIVE) {
         return;
     }
-    /* PROTOCOL 6.1: "A side MUST NOT accept what it was not asked." */
+    /* PROTOCOL 6.1: "A side MUST NOT send accept unless the peer has asked to
+     * be its neighbour." */
     if (link->state != ASSAY_LINK_ASKED) {
         misbehaved(run, link);
         return;

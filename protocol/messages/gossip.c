@@ -32,7 +32,7 @@ enum assay_err assay_gossip_read(struct assay_message *message,
     struct assay_cbor_reader *reader = &message->reader;
 
     assay_message_need(message, 3);
-    /* PROTOCOL 6.3: "A way beyond 65,535 MUST be taken for 65,535." */
+    /* PROTOCOL 6.3: "A way above 65,535 MUST be treated as 65,535." */
     uint64_t way_ms = assay_cbor_read_uint(reader);
     gossip.way_ms =
         way_ms > ASSAY_WAY_MAX_MS ? ASSAY_WAY_MAX_MS : (uint16_t)way_ms;

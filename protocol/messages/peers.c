@@ -110,7 +110,7 @@ static uint32_t read_small(struct assay_cbor_reader *reader, uint32_t max)
     return (uint32_t)value;
 }
 
-/* PROTOCOL 6.2: "A receiver MUST take a walk beyond 6 for 6." Another version
+/* PROTOCOL 6.2: "A receiver MUST treat a walk above 6 as 6." Another version
  * may prefer longer ones. */
 static uint32_t read_walk(struct assay_cbor_reader *reader, uint32_t max)
 {

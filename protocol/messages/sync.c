@@ -181,7 +181,8 @@ static void check_heads(struct assay_cbor_reader *reader,
         assay_cbor_fail(reader, ASSAY_E_MALFORMED,
                         "points are ids, and the heads are among them");
     }
-    /* PROTOCOL 4.6: "last-seq and head-count MUST both be 0 or both above;" */
+    /* PROTOCOL 4.6: "last-seq and head-count MUST both be 0 or both be above
+     * 0;" */
     if ((heads->head_count == 0) != (heads->last_seq == 0)) {
         assay_cbor_fail(reader, ASSAY_E_MALFORMED,
                         "there is a last seq exactly where there are heads");

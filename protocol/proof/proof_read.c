@@ -229,8 +229,8 @@ static bool read_item(struct assay_cbor_reader *reader,
     if (assay_bytes_equal(word, assay_bytes_of(ASSAY_PROOF_PATH))) {
         read_path(reader, set);
     } else {
-        /* RECORDS 10.1: "An item that begins with another text MUST be passed
-         * over." */
+        /* RECORDS 10.1: "An item that begins with any other text string (later
+         * above) MUST be ignored." */
         (void)assay_cbor_skip(reader);
     }
     return true;

@@ -5,8 +5,8 @@
 #define STRIDE 8
 
 /*
- * RECORDS 3.2: "The reach of n is found in the row 1, 4, 13, 40, ..., where
- * each number is three times the one before and 1 more."
+ * RECORDS 3.2: "The reach of n is found in the sequence 1, 4, 13, 40, ...,
+ * where each number is three times the one before and 1 more."
  */
 static uint64_t reach_of(uint64_t n)
 {
@@ -15,13 +15,13 @@ static uint64_t reach_of(uint64_t n)
     while (3 * size + 1 <= n) {
         size = 3 * size + 1;
     }
-    /* RECORDS 3.2: "If n itself is in the row, its reach is n less the number
-     * before it in the row." */
+    /* RECORDS 3.2: "If n itself is in the sequence, its reach is n minus the
+     * number before it in the sequence." */
     if (size == n) {
         return n - (n - 1) / 3;
     }
-    /* RECORDS 3.2: "Otherwise divide n by the largest number of the row that
-     * is not above n. Divide what remains in the same way until nothing
+    /* RECORDS 3.2: "Otherwise divide n by the largest number of the sequence
+     * that is not above n. Divide what remains in the same way until nothing
      * remains; the last divisor is the reach." */
     while (n % size != 0) {
         n %= size;

@@ -80,8 +80,8 @@ static enum assay_err find_cut(struct assay_grant_entry *entry,
         if (err != ASSAY_OK) {
             return err;
         }
-        /* RECORDS 8.4: "Of several such revoke records each MUST let it
-         * stand." */
+        /* RECORDS 8.4: "If there are several such revoke records, the record
+         * MUST pass this test for each of them in order to stand." */
         if (!lets && (cut_by == NULL || memcmp(ending->by.hash, cut_by->hash,
                                                ASSAY_ID_SIZE) < 0)) {
             cut_by = &ending->by;
@@ -109,8 +109,8 @@ static enum assay_err judge(struct assay_grant_entry *entry,
         *judgement_out = (struct assay_judgement){.state = ASSAY_OUT_OF_PLACE};
         return ASSAY_OK;
     }
-    /* RECORDS 8.3: "A root grant that is not reached so MUST NOT be in
-     * force, nor what is said under it count." */
+    /* RECORDS 8.3: "A root grant outside this chain MUST NOT be in force, nor
+     * may the records signed under it count." */
     if (authority->state != ASSAY_STANDS) {
         *judgement_out = (struct assay_judgement){
             .state = authority->state == ASSAY_ROOT_NOT_IN_FORCE

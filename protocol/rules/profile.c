@@ -29,8 +29,9 @@ struct search {
     struct assay_profile profile;
 };
 
-/* RECORDS 6.1: "Profiles follow each other by root log, in the order of
- * rotations, then by seq, then by id." Moves *origin on if place is behind it.
+/* RECORDS 6.1: "Profiles are applied in order: first by root log, in the order
+ * of rotations, then by seq, then by id." Moves *origin on if place is behind
+ * it.
  */
 static bool follows(const struct place *place, struct place *origin)
 {

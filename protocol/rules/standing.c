@@ -177,7 +177,7 @@ static struct assay_signoff *find_signed(struct assay_signoff *signoffs,
 
 /* RECORDS 9.3: "A sign-off MUST be a standing endorsement that is not
  * retracted, by an editor of the verdict's team who is not the verdict's
- * author; of one person it counts once." */
+ * author; each person counts once." */
 static bool is_signoff(const struct assay_signoff *signoff,
                        const struct assay_authority *author)
 {

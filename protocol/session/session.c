@@ -483,9 +483,9 @@ static void take_off(struct assay_session *session, size_t count, size_t len)
 
 void assay_session_waive_penalties(struct assay_session *session)
 {
-    /* PROTOCOL 3.5: "Where a side follows other teams than before, records that
-     * it has no use for cost nothing until it has told so (4.2), but for 10
-     * minutes at most." */
+    /* PROTOCOL 3.5: "After a side has changed which teams it follows, it
+     * charges no points for unwanted records until it has told the peer of the
+     * change (4.2). This grace period lasts 10 minutes at most." */
     if (!assay_reconcile_is_agreed(session->reconcile) &&
         session->now_ms < session->follow_ms + ASSAY_SYNC_FOLLOW_MS) {
         session->waived_count = session->unjudged_count;

@@ -92,8 +92,8 @@ static struct session_job *add_numbered(struct session_call *call,
 
     for (size_t index = 0; index < ASSAY_SYNC_JOBS_MAX; index++) {
         job = &session->jobs[index];
-        /* PROTOCOL 5.4: "A request's number MUST be 1 or above, and none that a
-         * request of the same side has which is still open." */
+        /* PROTOCOL 5.4: "A request's number MUST be 1 or above, and differ from
+         * the numbers of the same side's open requests." */
         if (job->kind != JOB_NONE && job->request == number) {
             assay_session_end(call, ASSAY_CLOSE_ORDER,
                               "a request reuses the number of an open one");

@@ -87,7 +87,7 @@ static void end_exchange(struct session_call *call,
     if (session->is_dialler && session->is_broken &&
         stats.round_count == session->exchange_rounds) {
         /* It was put off, so whoever waits for it goes on waiting. PROTOCOL
-         * 4.10: "A leader that was put off asks again 60 seconds later" */
+         * 4.10: "The leader then tries again after 60 seconds" */
         session->exchange_ms = session->now_ms + ASSAY_SYNC_EXCHANGE_MS;
         return;
     }
@@ -183,7 +183,8 @@ void assay_session_on_sync(struct session_call *call,
         if (!is_peers_fault(err)) {
             assay_session_fail(call, err);
         } else if (assay_reconcile_is_out_of_turn(session->reconcile)) {
-            /* PROTOCOL 4: "A side MUST close with order when one has not." */
+            /* PROTOCOL 4: "A side MUST close with order when a message is out
+             * of place." */
             assay_session_end(call, ASSAY_CLOSE_ORDER,
                               "a message of the comparison came out of turn");
         } else {
@@ -211,7 +212,7 @@ void assay_session_on_compare(struct session_call *call,
         assay_session_refuse(call, err, &fault);
         return;
     }
-    /* PROTOCOL 3.6: "A side that did not dial MUST ignore it." */
+    /* PROTOCOL 3.6: "A side that did not dial MUST ignore a compare." */
     if (session->is_dialler) {
         assay_session_sync(session);
     }
@@ -342,8 +343,8 @@ struct assay_bytes assay_session_say_sync_records(struct session_call *call,
 }
 
 /* Whether it is the peer's turn, and it takes too long. PROTOCOL 4: "A side
- * MUST close with timeout when it is the other's turn and neither has said
- * anything of an exchange that runs for 120 seconds." */
+ * MUST close with timeout when it is the other's turn in a running exchange,
+ * and neither side has sent a message of that exchange for 120 seconds." */
 static uint64_t turn_deadline(const struct assay_session *session)
 {
     if (!session->is_exchanging || session->may_speak ||

@@ -59,8 +59,8 @@ enum assay_err store_gate_row(struct store_view *view,
     return err;
 }
 
-/* RECORDS 12.1: "Captured bytes MUST be sent only where the body of a capture
- * of them may be sent." */
+/* RECORDS 12.1: "Captured bytes MUST be sent only to those who may get the body
+ * of a capture record for these bytes." */
 bool store_gate_shows_page(struct store_ledger *ledger,
                            const struct store_audience *audience,
                            const uint8_t sha256[ASSAY_HASH_SIZE])

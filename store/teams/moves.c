@@ -98,8 +98,9 @@ bool store_moves_is_latest(struct store_view *view, const struct assay_id *team,
            !is_superseded(view, team, record);
 }
 
-/* RECORDS 15.3: "Of a team's moves in force that none of these supersedes, the
- * one with the largest id MUST be taken as current." */
+/* RECORDS 15.3: "Of a team's moves that are in force and not superseded by
+ * another of its moves in force, the one with the largest id MUST be taken as
+ * current." */
 enum assay_err store_moves_current(struct store_view *view,
                                    const struct assay_id *team,
                                    struct store_signed_move *move_out)

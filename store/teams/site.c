@@ -71,9 +71,9 @@ static bool is_later(const struct assay_record *record,
     return memcmp(record->id.hash, other->id.hash, ASSAY_ID_SIZE) > 0;
 }
 
-/* RECORDS 15.4: "Of the site records that count and that none of these
- * supersedes, the one with the latest time, then the largest id, MUST give the
- * site." */
+/* RECORDS 15.4: "Of the site records that count and are not superseded by
+ * another that counts, the one with the latest time, then the largest id, MUST
+ * give the site." */
 static enum assay_err take_current(const struct search *search,
                                    struct store_site *site)
 {
