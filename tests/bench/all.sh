@@ -62,7 +62,7 @@ speed()
     measure bench_night.py "$build" "$build" "$claims" "$posts" --desks 1 \
         --checks 2500 --new-checks 25000 --steps index site
     measure bench_night.py "$build" "$build" "$claims" "$posts" \
-        --checks 250000 --new-checks 1000000 \
+        --checks 250000 --new-checks 1000000 --keep "$data/ledgers" \
         --steps index lists desk commands room erase comeback
 }
 
