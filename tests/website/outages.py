@@ -2,7 +2,7 @@
 """An outage is no withdrawal."""
 
 from driver import main, same
-from website.newsdesk import BRIDGE, WATER, review, with_newsdesk
+from website.newsdesk import BRIDGE, FERRY, WATER, review, with_newsdesk
 from website.sites import DAY, HTML, Site
 
 CHALLENGE = 200, HTML, "<html><title>Just a moment...</title>"
@@ -37,6 +37,44 @@ def a_page_that_is_refused_is_not_gone(desk):
             assert desk.signs()["website"]["problem"]
 
 
+def a_page_that_times_out_is_not_gone(desk):
+    def stall(request):
+        desk.clock.skip(31)
+        request.rfile.read()  # Until the visit hangs up.
+        return ""
+
+    desk.pull("/bridge", stall)
+    for _ in range(2):
+        desk.visit(problem="slow", pending=0, gone=0)
+
+
+def a_small_desk_can_pull_all_its_articles(desk):
+    soft = 200, *NOT_FOUND[1:]
+    for answer in NOT_FOUND, soft:
+        desk.put("/bridge", review(BRIDGE))
+        desk.put("/ferry", review(FERRY))
+        desk.rests()
+        desk.pull("/bridge", answer)
+        desk.pull("/ferry", answer)
+        desk.signs()
+        question = desk.asks("gone", "withdrawn", "withdrawn")
+    desk.answer(question, "withdraw")
+    desk.put("/water", review(WATER))
+    desk.signs("new")
+    desk.pull("/water", soft)
+    desk.signs()
+    desk.answer(desk.asks("gone", "withdrawn"), "withdraw")
+    desk.rests()
+
+
+def two_pages_can_give_the_same_notice(desk):
+    desk.put("/water", review(WATER))
+    for path in "/bridge", "/ferry":
+        desk.site.routes[path] = 200, *NOT_FOUND[1:]
+    desk.signs("new")
+    desk.asks("gone", "withdrawn", "withdrawn")
+
+
 def nothing_is_gone_while_no_article_comes(desk):
     routes = desk.site.routes
     routes["/closed"] = FOREIGN
@@ -45,7 +83,13 @@ def nothing_is_gone_while_no_article_comes(desk):
     def without_markup(request):
         return 200, HTML, f"<html><title>{request.path}</title>"
 
-    for answer, code in ((NOT_FOUND, 0), (without_markup, 0), (CHALLENGE, 4), (FOREIGN, 4),
+    routes.update({"/bridge": NOT_FOUND, "/ferry": NOT_FOUND})
+    for _ in range(3):
+        assert "not found" in desk.visit(code=4, problem="http-status", pending=0)["sentence"]
+    desk.cron(code=4)
+    routes.update(before)
+    desk.rests()
+    for answer, code in ((without_markup, 0), (CHALLENGE, 4), (FOREIGN, 4),
                          (redirect("/closed"), 4), ((503, HTML, ""), 4)):
         routes.update({"/bridge": answer, "/ferry": answer})
         for _ in range(3):
@@ -65,15 +109,20 @@ def nothing_is_gone_while_no_article_comes(desk):
     desk.rests()
 
 
-def a_challenge_at_the_first_visit_is_a_refusal(desk):
-    site = desk.follow(Site(3, "feed"))
-    site.routes.update(dict.fromkeys(site.posts, CHALLENGE))
-    desk.visit(code=4, problem="http-status", pending=0)
+def a_first_visit_without_an_article_fails(desk):
+    for answer in CHALLENGE, NOT_FOUND:
+        site = desk.follow(Site(3, "feed"))
+        site.routes.update(dict.fromkeys(site.posts, answer))
+        for _ in range(2):
+            desk.visit(code=4, problem="http-status", pending=0)
 
 
 main(with_newsdesk([
     a_page_that_is_missed_twice_is_gone,
     a_page_that_is_refused_is_not_gone,
+    a_page_that_times_out_is_not_gone,
+    a_small_desk_can_pull_all_its_articles,
+    two_pages_can_give_the_same_notice,
     nothing_is_gone_while_no_article_comes,
-    a_challenge_at_the_first_visit_is_a_refusal,
+    a_first_visit_without_an_article_fails,
 ]))

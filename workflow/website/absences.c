@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "absences.h"
 
+#include "list_table.h"
 #include "signed_checks.h"
 
 /* More articles than this don't lose their markup at once on purpose, if they
  * are most of those that a visit reads. */
 #define REPLACED_MAX 2
+
+#define ALL_SIGNS (~0U)
 
 /* Whether one and the same page stands in for all articles with markup. */
 static bool is_walled(const struct website_run *run)
@@ -31,6 +34,44 @@ static void count_as_refused(struct website_run *run)
         "UPDATE articles SET is_gone = 0 WHERE visit = ? AND is_gone"
         " AND id NOT IN (SELECT article FROM absent WHERE misses > 0)",
         run->number);
+}
+
+/* A small desk can pull all its articles, so that none is left to show that the
+ * website works. Then its lists have dropped them, too. */
+static bool has_pulled_all(struct website_run *run)
+{
+    const size_t count = run->missing_count + run->replaced_count;
+    bool are_unlisted = true;
+    uint64_t key = 0;
+
+    if (count == 0 || count > REPLACED_MAX ||
+        run->marked_count + run->refused_count > 0 ||
+        search_sql_value(search_sql_begin(
+            run->sql, "SELECT 1 FROM articles WHERE had_markup AND NOT is_gone",
+            NULL, 0)) != 0) {
+        return false;
+    }
+    for (size_t i = 0;
+         are_unlisted &&
+         (key = search_sql_value(SEARCH_SQL(
+              run->sql,
+              "SELECT key FROM absent CROSS JOIN articles ON id = article"
+              " WHERE misses < 2 ORDER BY id LIMIT 1 OFFSET ?",
+              i))) != 0;
+         i++) {
+        are_unlisted = i < REPLACED_MAX && website_is_unlisted(run, key);
+    }
+    return are_unlisted;
+}
+
+/* A dead link must not keep a small desk from answering its proposals. */
+static bool finds_no_article(struct website_run *run, unsigned signs)
+{
+    const size_t least = run->is_out_of_time ? 2 : 1;
+
+    return (signs & 1U << WEBSITE_NOT_FOUND) == 0 && !run->has_ended &&
+           run->form != WEBSITE_IS_ARTICLE &&
+           run->not_found_count >= least + website_absences_pending(run->site);
 }
 
 /* A bit for each sign that this visit can believe. */
@@ -112,6 +153,11 @@ void website_absences_note(struct website_run *run, uint64_t article,
 {
     const bool is_news = miss->moved_to == 0 && is_expected(run, article);
 
+    run->not_found_count +=
+        miss->sign == WEBSITE_NOT_FOUND && miss->moved_to == 0 &&
+        search_sql_value(SEARCH_SQL(
+            run->sql, "SELECT misses FROM absent WHERE article = ?", article)) <
+            2;
     if (is_news && miss->sign == WEBSITE_OTHER_PAGE) {
         run->have_titles_differed |=
             run->replaced_count > 0 && run->replaced_title != miss->title;
@@ -132,13 +178,15 @@ void website_absences_note(struct website_run *run, uint64_t article,
                    article, miss->moved_to, miss->sign, run->number);
 }
 
-void website_absences_judge(struct website_run *run, bool has_lists)
+bool website_absences_judge(struct website_run *run, bool has_lists)
 {
     search_sql_script(run->sql, "BEGIN IMMEDIATE");
-    if (is_walled(run)) {
+    const bool is_emptied = has_lists && has_pulled_all(run);
+    if (!is_emptied && is_walled(run)) {
         count_as_refused(run);
     }
-    const unsigned signs = believed_signs(run, has_lists);
+    const unsigned signs =
+        is_emptied ? ALL_SIGNS : believed_signs(run, has_lists);
     SEARCH_SQL_RUN(run->sql,
                    "UPDATE absent SET misses = misses + iif(sign = 1, 2, 1)"
                    " WHERE missed = ? AND misses < 2 AND NOT is_settled AND (? "
@@ -147,6 +195,15 @@ void website_absences_judge(struct website_run *run, bool has_lists)
     explain_doubt(run, signs);
     update_pending(run);
     search_sql_end(run->sql);
+    if (!has_lists || !finds_no_article(run, signs)) {
+        return true;
+    }
+    (void)website_trouble(run, WEBSITE_HTTP_STATUS,
+                          "No article can be read: the server says that they "
+                          "are not found. Signed checks stay. Ask the "
+                          "website's owner to check the articles' addresses.");
+    run->shown = run->last;
+    return false;
 }
 
 size_t website_absences_pending(struct website *site)

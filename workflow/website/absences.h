@@ -4,8 +4,9 @@
  *
  * A signed article that doesn't come gets a row in the table absent, and loses
  * it when it comes again. At its end, a visit counts its misses, but only if
- * the website has served other articles. After two misses, or one with 410, the
- * absence is pending until an import settles it. For this subfolder only.
+ * the website has served other articles, or no longer lists its last few. After
+ * two misses, or one with 410, the absence is pending until an import settles
+ * it. For this subfolder only.
  */
 #ifndef ASSAY_WORKFLOW_WEBSITE_ABSENCES_H
 #define ASSAY_WORKFLOW_WEBSITE_ABSENCES_H
@@ -29,8 +30,9 @@ struct website_miss {
 void website_absences_note(struct website_run *run, uint64_t article,
                            const struct website_miss *miss);
 
-/* After the articles are read, and before the refusals are judged. */
-void website_absences_judge(struct website_run *run, bool has_lists);
+/* After the articles are read, and before the refusals are judged. False if the
+ * visit has failed, since it found no article. */
+bool website_absences_judge(struct website_run *run, bool has_lists);
 
 size_t website_absences_pending(struct website *site);
 

@@ -58,7 +58,8 @@ struct website_run {
     size_t refused_count;           /* and those that it kept back. */
     struct website_trouble refusal; /* Of the last of these. */
     size_t marked_count;            /* Served ones with markup. */
-    size_t missing_count;           /* These four are absences.c's. */
+    size_t missing_count;           /* These five are absences.c's. */
+    size_t not_found_count;
     size_t replaced_count;
     uint64_t replaced_title;
     bool have_titles_differed;

@@ -244,6 +244,14 @@ static void keep_feed_entry(struct search_sql *sql, uint64_t key,
     (void)search_sql_next(add);
 }
 
+/* A feed's later pages are not read again, so they would stay out of date. */
+static bool keeps_keys(const struct website_entries *entries)
+{
+    return entries->listing.kind == FMT_LISTING_SITEMAP ||
+           (entries->listing.kind == FMT_LISTING_FEED &&
+            entries->list->kind != WEBSITE_FEED_PAGE);
+}
+
 static void take_article(struct website_entries *entries,
                          const struct fmt_listed *listed)
 {
@@ -265,7 +273,8 @@ static void take_article(struct website_entries *entries,
     }
     if (entries->listing.kind == FMT_LISTING_FEED) {
         keep_feed_entry(entries->run->sql, key, listed);
-    } else if (entries->listing.kind == FMT_LISTING_SITEMAP) {
+    }
+    if (keeps_keys(entries)) {
         SYSTEM_ARRAY_ADD(&entries->keys, key);
     }
 }
@@ -277,28 +286,12 @@ static int compare_keys(const void *a, const void *b)
 
 /* An article that has left a sitemap may have been pulled, so it doesn't wait
  * for its turn. */
-static void notice_unlisted(struct website_entries *entries)
+static void notice_unlisted(struct search_sql *sql, struct assay_bytes before,
+                            struct assay_buffer *keys)
 {
-    struct search_sql *sql = entries->run->sql;
-    struct assay_buffer *keys = &entries->keys;
     const size_t size = sizeof(uint64_t);
-    struct assay_buffer before = {0};
     size_t count = 0;
-    struct search_statement *row = SEARCH_SQL(
-        sql, "SELECT keys FROM listed WHERE list = ?", entries->list->id);
 
-    while (search_sql_next(row)) {
-        assay_buffer_add(&before, search_sql_bytes(row, 0));
-    }
-    if (assay_bytes_equal(assay_buffer_bytes(&before),
-                          assay_buffer_bytes(keys))) {
-        assay_buffer_clear(&before);
-        return;
-    }
-    row = SEARCH_SQL(sql, "INSERT OR REPLACE INTO listed VALUES (?, ?)",
-                     entries->list->id);
-    search_sql_bind(row, 2, assay_buffer_bytes(keys));
-    (void)search_sql_next(row);
     qsort(keys->data, keys->len / size, size, compare_keys);
     for (size_t at = 0; at + size <= before.len && count < BELIEVED_MAX;
          at += size) {
@@ -312,6 +305,29 @@ static void notice_unlisted(struct website_entries *entries)
                 "UPDATE articles SET due = 2 WHERE key = ? AND due = 0"
                 " AND (had_markup OR is_signed) AND url NOT NULL RETURNING 1",
                 key));
+        }
+    }
+}
+
+static void keep_keys(struct website_entries *entries)
+{
+    struct search_sql *sql = entries->run->sql;
+    struct assay_buffer *keys = &entries->keys;
+    struct assay_buffer before = {0};
+    struct search_statement *row = SEARCH_SQL(
+        sql, "SELECT keys FROM listed WHERE list = ?", entries->list->id);
+
+    while (search_sql_next(row)) {
+        assay_buffer_add(&before, search_sql_bytes(row, 0));
+    }
+    if (keys->len == 0 || !assay_bytes_equal(assay_buffer_bytes(&before),
+                                             assay_buffer_bytes(keys))) {
+        row = SEARCH_SQL(sql, "INSERT OR REPLACE INTO listed VALUES (?, ?)",
+                         entries->list->id);
+        search_sql_bind(row, 2, assay_buffer_bytes(keys));
+        (void)search_sql_next(row);
+        if (keys->len > 0 && entries->listing.kind == FMT_LISTING_SITEMAP) {
+            notice_unlisted(sql, assay_buffer_bytes(&before), keys);
         }
     }
     assay_buffer_clear_for(&before, keys);
@@ -378,10 +394,23 @@ void website_entries_end(struct website_entries *entries)
         "UPDATE articles SET retry_s = 0, due = iif(url IS NULL, 0,"
         " iif(?, 2, visit = 0)) WHERE due > 0 AND due = " MAYBE_CHANGED,
         is_believed);
-    if (entries->keys.len > 0) {
-        notice_unlisted(entries);
+    if (keeps_keys(entries)) {
+        keep_keys(entries);
     }
     (void)search_sql_ok(run->sql, assay_buffer_err(&entries->keys));
     assay_buffer_clear(&entries->keys);
     search_sql_end(run->sql);
+}
+
+bool website_is_unlisted(struct website_run *run, uint64_t key)
+{
+    struct search_statement *row = search_sql_begin(
+        run->sql,
+        "SELECT count(*) > 0 AND NOT total(instr(CAST(keys AS BLOB),"
+        " CAST(? AS BLOB))) FROM listed",
+        NULL, 0);
+
+    search_sql_bind(row, 1,
+                    (struct assay_bytes){(const uint8_t *)&key, sizeof(key)});
+    return search_sql_value(row) != 0;
 }

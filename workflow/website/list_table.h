@@ -50,7 +50,7 @@ struct website_entries {
     struct website_list *list;
     const char *base;
     struct fmt_listing listing;
-    struct assay_buffer keys; /* Of a sitemap's articles. */
+    struct assay_buffer keys; /* Of a sitemap's or feed's articles. */
     uint64_t last_id;         /* Of the articles that were known. */
     uint64_t new_after_s;
     size_t count; /* All that the list has. */
@@ -64,5 +64,9 @@ struct website_entries {
 /* In between, give the listing to a reader. */
 void website_entries_begin(struct website_entries *entries);
 void website_entries_end(struct website_entries *entries);
+
+/* Whether no sitemap or feed named the article with this key when it was last
+ * read. False for a website that has neither. */
+bool website_is_unlisted(struct website_run *run, uint64_t key);
 
 #endif

@@ -106,7 +106,7 @@ static bool visit_article(struct website_run *run)
 
     (void)website_articles_add(run, run->site->url, 0);
     website_articles_read(run);
-    website_absences_judge(run, true);
+    (void)website_absences_judge(run, true);
     if (run->answer_count == before) {
         website_show_trouble(run);
     }
@@ -135,12 +135,17 @@ static bool visit_site(struct website_run *run)
     }
     const size_t before = run->answer_count;
     website_articles_read(run);
-    website_absences_judge(run, has_lists && !skips_lists);
+    const bool has_articles =
+        website_absences_judge(run, has_lists && !skips_lists);
     website_fact_set(site, WEBSITE_FACT_IS_STARVED,
                      !skips_lists && run->is_out_of_time &&
                          run->report.read_count == 0);
     if ((has_lists || run->answer_count > before) &&
         website_refusals_judge(run)) {
+        run->report.is_shut_out = true;
+        return false;
+    }
+    if (!has_articles) {
         run->report.is_shut_out = true;
         return false;
     }
