@@ -80,7 +80,8 @@ static const struct {
          NULL, "yes, remove it"},
     [IMPORT_DOUBT_GONE] =
         {"These checks are no longer on the website. Withdraw them? Readers "
-         "then see them marked as withdrawn.",
+         "then still see each claim, with its verdict marked as withdrawn. To "
+         "keep both from readers, see \"assay help takedown\".",
          NULL, NULL},
     [IMPORT_DOUBT_RESTORED] =
         {"These checks were withdrawn because they had left the website, and "
@@ -107,7 +108,7 @@ static const char *meaning_of(const struct import_question *question,
         [IMPORT_ANSWER_WITHDRAW] = "yes, withdraw them",
         [IMPORT_ANSWER_SKIP] = question->doubt == IMPORT_DOUBT_GONE ||
                                        question->doubt == IMPORT_DOUBT_REMOVED
-                                   ? "no, keep the checks as they are"
+                                   ? "no, keep what was signed"
                                    : "leave these rows out"};
 
     return meanings[answer];
