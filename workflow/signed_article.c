@@ -101,6 +101,26 @@ bool workflow_article_next_version(struct store_view *view,
     return false;
 }
 
+bool workflow_article_step_back(struct store_view *view,
+                                struct store_row *verdict)
+{
+    struct store_row newest = {.lsn = 0};
+    struct assay_verdict body;
+    struct store_row row;
+    size_t index = 0;
+
+    while (workflow_article_next_version(view, &verdict->record, &index, &row,
+                                         &body)) {
+        if (row.lsn > newest.lsn) {
+            newest = row;
+        }
+    }
+    if (newest.lsn != 0) {
+        *verdict = newest;
+    }
+    return newest.lsn != 0;
+}
+
 bool workflow_article_read(struct store_view *view,
                            const struct workflow_article *article,
                            struct fmt_table *table)

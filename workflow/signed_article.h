@@ -21,6 +21,10 @@
     "This is an earlier version of a check that has left the desk's website."
 #define WORKFLOW_ARTICLE_UNCITED "The desk's article no longer cites it."
 
+/* The versions of a check whose copies are searched for what a page has lost.
+ */
+#define WORKFLOW_ARTICLE_VERSIONS_MAX 32
+
 /* Borrows from the view. */
 struct workflow_article {
     struct assay_bytes url; /* None if the verdict has no page. */
@@ -42,6 +46,10 @@ bool workflow_article_next_version(struct store_view *view,
                                    const struct assay_record *verdict,
                                    size_t *index, struct store_row *row_out,
                                    struct assay_verdict *body_out);
+
+/* Replaces a verdict by the version just before it. False if there is none. */
+bool workflow_article_step_back(struct store_view *view,
+                                struct store_row *verdict);
 
 /* Adds the rows of the copy, as today's reader finds them. False if its bytes
  * can't be had. */

@@ -251,6 +251,9 @@ static bool needs_answer(const struct import_job *job)
     for (size_t i = 0; i < job->table.row_count; i++) {
         const struct import_entry *entry = &job->entries[i];
 
+        if (import_entry_defers_removal(entry)) {
+            return true;
+        }
         if (entry->status == IMPORT_ROW_STATUS_WAITING &&
             !(job->inputs[entry->row->file].is_backlog &&
               import_article_is_blank(entry))) {

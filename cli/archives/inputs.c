@@ -191,7 +191,9 @@ static bool is_done(const struct import_job *job,
 
     done |= 1U << IMPORT_ROW_STATUS_HERE | 1U << IMPORT_ROW_STATUS_REPEATED |
             1U << IMPORT_ROW_STATUS_KEPT_OUT;
-    return (done & 1U << entry->status) != 0 || is_declined(entry) ||
+    return ((done & 1U << entry->status) != 0 &&
+            !import_entry_defers_removal(entry)) ||
+           is_declined(entry) ||
            (assay_ascii_is(assay_bytes_of(said), "skip") &&
             !import_entry_is(entry, IMPORT_DIFFERENCE_WITHDRAWN));
 }

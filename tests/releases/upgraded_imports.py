@@ -6,6 +6,7 @@ import shutil
 
 from archives.importing import FATES, exported_column, takes
 from driver import RELEASED, TODAY, main, new_desk, same
+from website.newsdesk import BRIDGE, FERRY, Newsdesk, review
 from website.sites import DAY, NOW, Site, page
 
 
@@ -75,6 +76,23 @@ def its_checks_are_compared_with_their_articles(folder, _):
         desk.run("check", "--complete")
 
 
+def a_removal_that_it_passed_over_is_proposed(folder, _):
+    desk = Newsdesk(folder)
+    desk.programs, desk.site.has_etags = RELEASED, True
+    desk.put("/bridge", review(BRIDGE, speaker="Bob Sample"))
+    desk.put("/ferry", review(FERRY, speaker="Eve Sample", citation="https://port.example/"))
+    desk.cron()
+    desk.put("/bridge", review(BRIDGE))
+    desk.put("/ferry", review(FERRY, "True"))
+    desk.cron()
+
+    desk.programs = TODAY
+    desk.answer(desk.asks("removed", "removed", "removed"), "import")
+    same(desk.public("speaker"), {BRIDGE: "", FERRY: ""})
+    assert "port.example" not in desk.public("sources")[FERRY]
+    desk.rests()
+
+
 def an_old_article_that_it_passed_over_is_offered(folder, _):
     desk, site = new_desk(folder, programs=RELEASED), Site(0, "feed")
     site.has_etags = True
@@ -106,5 +124,6 @@ def its_sheet_with_a_headline_is_unchanged(folder, _):
 main([a_website_brings_nothing_twice_and_keeps_what_was_pending,
       a_language_a_date_or_other_links_are_no_change,
       its_checks_are_compared_with_their_articles,
+      a_removal_that_it_passed_over_is_proposed,
       an_old_article_that_it_passed_over_is_offered,
       its_sheet_with_a_headline_is_unchanged])

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Each difference between an article and what was signed from it."""
 
+import shutil
+
 from driver import main, same
 from website.newsdesk import BRIBES, BRIDGE, FERRY, WATER, review, with_newsdesk
 
@@ -80,7 +82,7 @@ def only_what_came_from_the_page_is_removed(desk):
     desk.run("source", "add", desk.claim(WATER), "--stance", "refutes", "--url",
              "https://lab.example/")
     desk.put("/water", review(WATER, citation=THREE), links=[TWO])
-    question = desk.asks("removed", "removed")
+    question = desk.asks("removed", "corrected")
     same([(each["part"], each["text"]) for each in question["checks"][0]["removed"]],
          [("speaker", "Bob Sample"), ("source", ONE), ("appearance", post)])
     desk.answer(question, "import")
@@ -88,9 +90,57 @@ def only_what_came_from_the_page_is_removed(desk):
     desk.put("/water", review(WATER, citation=THREE), head=f'<nav><a href="{TWO}">Port</a></nav>')
     desk.rests()
     desk.put("/water", review(WATER, citation=[ONE, THREE]))
-    desk.answer(desk.asks("removed", "removed"), "import")
+    desk.answer(desk.asks("removed", "corrected"), "import")
     sources = desk.public("sources")[WATER]
     same([url in sources for url in (ONE, TWO, THREE, "lab.example")], [True, False, True, True])
+
+
+def a_correction_does_not_wait_for_a_removal(desk):
+    better = WATER.replace("poisoned", "poisonous")
+    desk.put("/water", review(WATER, speaker="Bob Sample", citation=ONE), links=[TWO])
+    desk.signs("new")
+    desk.put("/water", review(WATER, speaker="Eve Sample", citation=ONE), links=[TWO])
+    desk.signs("corrected")
+    for word in "True", "False":
+        desk.put("/water", review(better, word))
+        desk.asks("removed", "corrected")
+        same((desk.public("word")[better], desk.public("speaker")[better]), (word, "Eve Sample"))
+    desk.rename("/water", "/w")
+    question = desk.asks("removed", "moved")
+    same([each["text"] for each in question["checks"][0]["removed"]], ["Eve Sample", ONE, TWO])
+    shutil.rmtree(desk.path / "websites")
+    same(desk.asks("removed", "removed")["key"], question["key"])
+    desk.answer(question, "import")
+    same((desk.public("speaker")[better], "port.ex" in desk.public("sources")[better]), ("", False))
+    desk.rests()
+
+
+def a_removal_can_be_decided_together_with_a_correction(desk):
+    for path, claim, answer, speaker in ("/w", WATER, "skip", "Bob"), ("/b", BRIBES, "import", ""):
+        desk.put(path, review(claim, speaker="Bob"))
+        desk.signs("new")
+        desk.put(path, review(claim, "True"))
+        desk.answer(desk.asks("removed", "corrected", words=["--dry-run"]), answer)
+        same((desk.public("word")[claim], desk.public("speaker")[claim]), ("True", speaker))
+        desk.rests()
+    desk.run("claim", "correct", desk.claim(BRIBES), "--speaker", "Bob", "--note", "It was him.")
+    desk.put("/b", review(BRIBES))
+    desk.signs("corrected")
+    same(desk.public("speaker")[BRIBES], "Bob")
+
+
+def a_removal_does_not_hide_that_many_ratings_change(desk):
+    claims = {"/w": WATER, "/b": BRIBES, "/g": "Gulls may vote."}
+    for path, claim in claims.items():
+        desk.put(path, review(claim, citation=ONE))
+    desk.signs(*["new"] * 3)
+    for path, claim in claims.items():
+        desk.put(path, review(claim, "True"))
+    questions = {each["doubt"]: each for each in desk.signs(*["corrected"] * 3, code=5)["questions"]}
+    desk.answer(questions["removed"], "import", code=5)
+    same(desk.public("word")[WATER], "False")
+    desk.answer(questions["changes"], "import")
+    same(desk.public("word")[WATER], "True")
 
 
 def a_pulled_article_is_withdrawn_and_restored_only_by_a_person(desk):
@@ -112,7 +162,7 @@ def a_pulled_article_is_withdrawn_and_restored_only_by_a_person(desk):
 
 def a_proposal_ends_if_the_page_returns_or_the_check_is_kept(desk):
     desk.pull("/bridge")
-    desk.asks("gone", "withdrawn")
+    assert "assay help takedown" in desk.asks("gone", "withdrawn")["text"]
     desk.put("/bridge", review(BRIDGE))
     desk.visit(pending=0)
     desk.pull("/bridge")
@@ -164,6 +214,9 @@ main(with_newsdesk([
     a_clone_never_replaces_a_check,
     a_correction_has_the_desks_new_note,
     only_what_came_from_the_page_is_removed,
+    a_correction_does_not_wait_for_a_removal,
+    a_removal_can_be_decided_together_with_a_correction,
+    a_removal_does_not_hide_that_many_ratings_change,
     a_pulled_article_is_withdrawn_and_restored_only_by_a_person,
     a_proposal_ends_if_the_page_returns_or_the_check_is_kept,
     each_claim_of_a_page_has_its_own_fate,

@@ -106,6 +106,23 @@ def a_checker_makes_drafts_and_withdraws_only_those(desk):
     assert BRIDGE in desk.public()
 
 
+def a_checker_signs_the_correction_and_leaves_the_removal(desk):
+    link = "https://port.example/"
+    desk.put("/water", review(WATER), links=[link])
+    desk.signs("new")
+    desk.run("team", "profile", "--hold", "yes")
+    desk.add_member("cyd", "checker", "--signoffs", "1", by="ann")
+    desk.options = ["--as", "cyd"]
+    desk.put("/water", review(WATER, "True"))
+    plan = desk.signs("corrected", words=["--force"], code=5)
+    assert "Only an editor" in str(plan)
+    desk.by("ann", "endorse", plan["import"])
+    same(desk.public("word")[WATER], "True")
+    desk.options = ["--as", "ann", "--publish"]
+    desk.answer(desk.asks("removed", "removed"), "import")
+    assert link not in desk.public("sources")[WATER]
+
+
 def a_draft_that_moves_is_published_whole(desk):
     desk.run("team", "profile", "--hold", "yes")
     desk.put("/water", review(WATER), links=["https://port.example/"])
@@ -200,6 +217,7 @@ main(with_newsdesk([
     a_correction_by_hand_outlives_other_changes,
     a_check_from_a_sheet_is_watched_but_not_rewritten,
     a_checker_makes_drafts_and_withdraws_only_those,
+    a_checker_signs_the_correction_and_leaves_the_removal,
     a_draft_that_moves_is_published_whole,
     an_import_that_is_taken_back_stays_so,
     what_people_have_removed_stays_out,

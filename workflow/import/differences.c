@@ -10,7 +10,9 @@
 #include "losses.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
+#include "rewrites.h"
 #include "signed_pages.h"
+#include "withdrawals.h"
 
 /* Leaves a verdict room for the longest rationale. */
 #define NOTE_MAX 4000
@@ -219,14 +221,17 @@ static enum import_difference_kind kind_of(const struct import_entry *entry,
     if (difference->pair->state == IMPORT_SIGNED_GONE) {
         return IMPORT_DIFFERENCE_RESTORED;
     }
-    if (difference->losses != NULL) {
+    if (difference->losses != NULL && entry->is_unrelated) {
         return IMPORT_DIFFERENCE_REMOVED;
     }
     if (entry->status == IMPORT_ROW_STATUS_CHANGED || has_new_note) {
         return IMPORT_DIFFERENCE_CORRECTED;
     }
-    return difference->earlier_url.len > 0 ? IMPORT_DIFFERENCE_MOVED
-                                           : IMPORT_DIFFERENCE_NEW;
+    if (difference->earlier_url.len > 0) {
+        return IMPORT_DIFFERENCE_MOVED;
+    }
+    return difference->losses != NULL ? IMPORT_DIFFERENCE_REMOVED
+                                      : IMPORT_DIFFERENCE_NEW;
 }
 
 /* A move signs no new words, so it can only leave a doubt about the address. */
@@ -245,8 +250,90 @@ static void drop_doubts_about_words(struct import_entry *entry)
     }
 }
 
-static void ask(struct import_job *job, enum import_difference_kind kind,
-                enum import_doubt doubt)
+/* Makes a correction or a move remove what the page has lost, too. */
+static void add_removal(struct import_job *job, struct import_entry *entry)
+{
+    if (import_entry_is(entry, IMPORT_DIFFERENCE_MOVED) &&
+        import_known_read(job, job->room.view, entry->known)) {
+        import_rewrites_keep_earlier(job, entry);
+        entry->difference->note = choose_note(job, entry, ASSAY_BYTES_NONE);
+    }
+    entry->difference->kind = IMPORT_DIFFERENCE_REMOVED;
+    import_losses_apply(job, entry);
+}
+
+/* Moves a row's losses to a proposal of their own. NULL if memory ran out. */
+static struct import_entry *split_removal(struct import_job *job,
+                                          struct import_entry *entry)
+{
+    struct import_entry *removal =
+        fmt_table_alloc(&job->table, 1, sizeof(*removal));
+    struct import_difference *difference =
+        fmt_table_alloc(&job->table, 1, sizeof(*difference));
+
+    if (removal == NULL || difference == NULL) {
+        return NULL;
+    }
+    *difference = *entry->difference;
+    *removal = *entry;
+    removal->difference = difference;
+    removal->questions = NULL;
+    add_removal(job, removal);
+    entry->difference->losses = NULL;
+    entry->difference->removal = removal;
+    return removal;
+}
+
+/* An accepted removal is signed in one version with the rest of its row. */
+static void settle_removal(struct import_job *job, struct import_entry *entry)
+{
+    struct import_entry *removal = entry->difference->removal;
+
+    import_questions_hold(removal);
+    import_withdrawals_check_role(job, job->room.view, removal);
+    if (import_entry_is_written(removal)) {
+        struct import_asked *questions = entry->questions;
+
+        *entry = *removal;
+        entry->questions = questions;
+    } else if (removal->status == IMPORT_ROW_STATUS_REFUSED) {
+        import_entry_note(entry, removal->remark);
+    }
+    job->counts[IMPORT_ROW_STATUS_WAITING] +=
+        import_entry_defers_removal(entry);
+}
+
+static void ask_removed(struct import_job *job)
+{
+    const size_t count = job->table.row_count;
+    struct import_group group = import_group_for(job);
+    uint32_t *codes = fmt_table_alloc(&job->table, count, sizeof(*codes));
+
+    for (size_t i = 0; i < count && import_job_goes_on(job); i++) {
+        struct import_entry *entry = &job->entries[i];
+
+        if (import_entry_is_written(entry) &&
+            entry->difference->losses != NULL &&
+            !import_entry_is(entry, IMPORT_DIFFERENCE_RESTORED)) {
+            codes[group.count] = import_losses_code(entry);
+            group.entries[group.count++] =
+                import_entry_is(entry, IMPORT_DIFFERENCE_REMOVED)
+                    ? entry
+                    : split_removal(job, entry);
+        }
+    }
+    group.codes = codes;
+    if (!job->is_forced && import_job_goes_on(job)) {
+        (void)import_group_ask(job, IMPORT_DOUBT_REMOVED, &group);
+    }
+    for (size_t i = 0; i < count && import_job_goes_on(job); i++) {
+        if (job->entries[i].difference->removal != NULL) {
+            settle_removal(job, &job->entries[i]);
+        }
+    }
+}
+
+static void ask_restored(struct import_job *job)
 {
     struct import_group group = import_group_for(job);
 
@@ -254,11 +341,12 @@ static void ask(struct import_job *job, enum import_difference_kind kind,
          i++) {
         struct import_entry *entry = &job->entries[i];
 
-        if (import_entry_is_written(entry) && import_entry_is(entry, kind)) {
+        if (import_entry_is_written(entry) &&
+            import_entry_is(entry, IMPORT_DIFFERENCE_RESTORED)) {
             group.entries[group.count++] = entry;
         }
     }
-    (void)import_group_ask(job, doubt, &group);
+    (void)import_group_ask(job, IMPORT_DOUBT_RESTORED, &group);
 }
 
 const char *import_difference_name(const struct import_entry *entry)
@@ -299,16 +387,14 @@ void import_difference_find(struct import_job *job, struct store_view *view,
     const struct import_entry *review =
         entry->row->is_bare ? NULL : difference->pair->review;
     const struct assay_bytes note = new_notes(job, entry, review);
-    bool loses_places = false;
 
     if (!import_known_read(job, view, known)) {
         return;
     }
     if (review != NULL) {
-        loses_places = import_losses_find(job, entry, review);
+        import_losses_find(job, entry, review);
         keep_unchanged_lists(job, entry, review);
     }
-    const struct fmt_check_texts places = entry->check.appearances;
     compare(job, view, entry, known);
     if (entry->status != IMPORT_ROW_STATUS_HERE &&
         entry->status != IMPORT_ROW_STATUS_CHANGED) {
@@ -323,9 +409,9 @@ void import_difference_find(struct import_job *job, struct store_view *view,
                                (struct import_change){.of_claim = false});
         import_change_merge(job, entry);
     }
-    if (loses_places) {
-        entry->check.appearances = places;
-        entry->keeps_claim = false;
+    if (difference->kind == IMPORT_DIFFERENCE_REMOVED ||
+        difference->kind == IMPORT_DIFFERENCE_RESTORED) {
+        import_losses_apply(job, entry);
     }
     import_identity_keys(job, &entry->check, entry->keys);
     /* The other kinds have questions of their own. */
@@ -345,10 +431,8 @@ void import_difference_find(struct import_job *job, struct store_view *view,
 
 void import_differences_doubt(struct import_job *job)
 {
-    if (job->is_site && !job->is_forced) {
-        ask(job, IMPORT_DIFFERENCE_REMOVED, IMPORT_DOUBT_REMOVED);
-    }
     if (job->is_site) {
-        ask(job, IMPORT_DIFFERENCE_RESTORED, IMPORT_DOUBT_RESTORED);
+        ask_removed(job);
+        ask_restored(job);
     }
 }

@@ -25,7 +25,8 @@ void import_difference_find(struct import_job *job, struct store_view *view,
                             struct import_entry *entry,
                             const struct import_known *known);
 
-/* Asks about removals, and about checks that are back. */
+/* Asks about removals, and about checks that are back. A correction or a move
+ * never waits for a removal in the same article. */
 void import_differences_doubt(struct import_job *job);
 
 #endif

@@ -83,6 +83,12 @@ bool import_entry_is(const struct import_entry *entry,
     return entry->difference != NULL && entry->difference->kind == kind;
 }
 
+bool import_entry_defers_removal(const struct import_entry *entry)
+{
+    return entry->difference != NULL && entry->difference->removal != NULL &&
+           entry->difference->removal->status != IMPORT_ROW_STATUS_SKIPPED;
+}
+
 size_t import_job_count(const struct import_job *job,
                         enum import_difference_kind kind)
 {

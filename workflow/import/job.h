@@ -101,6 +101,7 @@ struct import_loss {
     struct assay_bytes text;
     bool is_source;
     struct assay_id source;
+    struct assay_id version; /* The last verdict whose copy has it. */
 };
 
 /* How a review on a website differs from what was signed from its page. */
@@ -112,6 +113,8 @@ struct import_difference {
     struct assay_bytes earlier_url;
     struct assay_bytes note;
     struct import_loss *losses;
+    /* If the row is signed without its losses: the proposal that has them. */
+    struct import_entry *removal;
 };
 
 struct import_entry {
@@ -218,6 +221,9 @@ bool import_entry_is_written(const struct import_entry *entry);
 /* False for a row of a file. */
 bool import_entry_is(const struct import_entry *entry,
                      enum import_difference_kind kind);
+
+/* Whether a row is signed without a removal that nobody has declined. */
+bool import_entry_defers_removal(const struct import_entry *entry);
 
 /* The rows of a kind that get records. */
 size_t import_job_count(const struct import_job *job,

@@ -10,6 +10,13 @@
 /* Redirects that were seen on different visits can form a circle. */
 #define HOPS_MAX 8
 
+struct import_copy {
+    struct import_copy *next;
+    uint8_t hash[ASSAY_HASH_SIZE];
+    struct import_entry *reviews;
+    size_t review_count;
+};
+
 static bool has_found(struct import_job *job, enum assay_err err)
 {
     fmt_table_fail(&job->table, assay_allow_not_found(err));
@@ -119,50 +126,49 @@ static const struct fmt_row *adopt(struct fmt_table *table,
 
 static void read_copy(struct import_job *job,
                       const struct workflow_article *article,
-                      struct import_page *page)
+                      struct import_copy *read)
 {
     const struct import_cell_rules rules = import_cell_rules_of(job);
     struct fmt_table copy;
 
-    memcpy(page->copy_hash, article->copy.sha256, ASSAY_HASH_SIZE);
-    page->review_count = 0;
+    memcpy(read->hash, article->copy.sha256, ASSAY_HASH_SIZE);
     fmt_table_init(&copy);
     const size_t count = workflow_article_read(job->room.view, article, &copy)
                              ? copy.row_count
                              : 0;
-    page->reviews = fmt_table_alloc(&job->table, count, sizeof(*page->reviews));
-    for (size_t i = 0; page->reviews != NULL && i < count; i++) {
-        struct import_entry *review = &page->reviews[page->review_count];
+    read->reviews = fmt_table_alloc(&job->table, count, sizeof(*read->reviews));
+    for (size_t i = 0; read->reviews != NULL && i < count; i++) {
+        struct import_entry *review = &read->reviews[read->review_count];
 
         review->row = adopt(&job->table, &copy, &copy.rows[i]);
         if (review->row != NULL && !copy.rows[i].is_bare) {
             import_cells_read(job, &rules, review);
             import_identity_keys(job, &review->check, review->keys);
-            page->review_count++;
+            read->review_count++;
         }
     }
     fmt_table_clear(&copy);
 }
 
 static const struct import_entry *find_review(struct import_job *job,
-                                              const struct import_signed *check)
+                                              const struct import_signed *check,
+                                              const struct import_copy *read)
 {
-    const struct import_page *page = check->page;
     const struct import_entry *found = NULL;
 
-    for (size_t i = 0; i < page->review_count; i++) {
-        const struct assay_id *keys = page->reviews[i].keys;
+    for (size_t i = 0; i < read->review_count; i++) {
+        const struct assay_id *keys = read->reviews[i].keys;
 
         if (assay_id_equal(&keys[IMPORT_KEY_WORDING], &check->wording) &&
             (found == NULL ||
              assay_id_equal(&keys[IMPORT_KEY_ADDRESS], &check->address))) {
-            found = &page->reviews[i];
+            found = &read->reviews[i];
         }
     }
-    for (size_t i = 0; found == NULL && i < page->review_count; i++) {
+    for (size_t i = 0; found == NULL && i < read->review_count; i++) {
         if (import_signed_had_claim(
-                job, check, page->reviews[i].check.texts[FMT_CHECK_CLAIM])) {
-            found = &page->reviews[i];
+                job, check, read->reviews[i].check.texts[FMT_CHECK_CLAIM])) {
+            found = &read->reviews[i];
         }
     }
     return found;
@@ -311,15 +317,32 @@ const struct import_entry *import_signed_review(struct import_job *job,
             job, store_view_by_lsn(job->room.view, check->known->lsn, &row))) {
         return check->review;
     }
-    const struct workflow_article article =
-        workflow_article_of(job->room.view, &row.record);
-    if (memcmp(check->page->copy_hash, article.copy.sha256, ASSAY_HASH_SIZE) !=
-        0) {
-        read_copy(job, &article, check->page);
-    }
     check->is_copy_read = true;
-    check->review = find_review(job, check);
+    check->review = import_signed_review_in(job, check, &row.record);
     return check->review;
+}
+
+const struct import_entry *
+import_signed_review_in(struct import_job *job,
+                        const struct import_signed *check,
+                        const struct assay_record *version)
+{
+    const struct workflow_article article =
+        workflow_article_of(job->room.view, version);
+    struct import_copy **link = &check->page->copies;
+
+    while (*link != NULL &&
+           memcmp((*link)->hash, article.copy.sha256, ASSAY_HASH_SIZE) != 0) {
+        link = &(*link)->next;
+    }
+    if (*link == NULL) {
+        *link = fmt_table_alloc(&job->table, 1, sizeof(**link));
+        if (*link == NULL) {
+            return NULL;
+        }
+        read_copy(job, &article, *link);
+    }
+    return find_review(job, check, *link);
 }
 
 bool import_pages_has_moved(struct import_job *job,

@@ -43,10 +43,7 @@ struct import_page {
     struct import_page *moved_to; /* The fetched page that it leads to. */
     /* From a fetched page on, the pages that lead to it. */
     struct import_page *next_former;
-    /* The copy that was read last, since its checks often share one. */
-    uint8_t copy_hash[ASSAY_HASH_SIZE];
-    struct import_entry *reviews;
-    size_t review_count;
+    struct import_copy *copies; /* Those read; its checks often share one. */
 };
 
 /* Notes the verdict in job->held, which no other replaces. */
@@ -81,6 +78,12 @@ bool import_signed_had_claim(struct import_job *job,
  * copy. NULL without a readable copy that has markup. */
 const struct import_entry *import_signed_review(struct import_job *job,
                                                 struct import_signed *check);
+
+/* The same for any version of a check that has a page. */
+const struct import_entry *
+import_signed_review_in(struct import_job *job,
+                        const struct import_signed *check,
+                        const struct assay_record *version);
 
 /* Whether an earlier version of a row was replaced from another page, so that
  * it doesn't keep the row out. */

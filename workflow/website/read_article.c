@@ -18,6 +18,9 @@
 /* A capture's body: an address, and short texts. */
 #define BODY_SIZE (2 * ASSAY_URL_MAX)
 
+/* The extras of a page without links and notes. */
+#define NO_EXTRAS 1
+
 struct article {
     uint64_t id;
     struct website_request request;
@@ -44,6 +47,12 @@ struct keeping {
     const struct website_reading *reading;
     bool is_old;
 };
+
+/* Released versions noted no extras, and passed over what a page had lost. */
+static bool was_never_compared(const struct article *article)
+{
+    return article->print == 0 || article->extras == 0;
+}
 
 static bool load(struct website_run *run, uint64_t id, struct article *article)
 {
@@ -327,7 +336,8 @@ static bool is_news(const struct keeping *keeping,
         return !is_same ||
                (article->extras != 0 && article->extras != reading->extras);
     }
-    if (checks->is_taken_back) {
+    if (checks->is_taken_back ||
+        (checks->may_have_lost && was_never_compared(article))) {
         return true;
     }
     if (article->print == 0 && checks->check_count > 0) {
@@ -516,6 +526,27 @@ static enum website_outcome take_answer(struct website_run *run,
     return WEBSITE_GOT;
 }
 
+/* A 304 would hide a loss from before the first comparison. So a page with
+ * anything to lose is asked for in full, once. */
+static void prepare_comparison(struct website_run *run, struct article *article)
+{
+    static const struct website_reading empty;
+    struct website_validators *validators = &article->request.validators;
+
+    if (!article->is_signed || !was_never_compared(article) ||
+        (validators->etag[0] == '\0' && validators->modified[0] == '\0')) {
+        return;
+    }
+    const struct website_signed checks =
+        website_signed_of(run, article->id, &empty);
+    if (checks.may_have_lost || checks.is_taken_back) {
+        *validators = (struct website_validators){.etag = ""};
+    } else {
+        SEARCH_SQL_RUN(run->sql, "UPDATE articles SET extras = ? WHERE id = ?",
+                       NO_EXTRAS, article->id);
+    }
+}
+
 /* A 304 from another address hides a move, so that page is asked for in full.
  */
 static enum website_outcome ask(struct website_run *run,
@@ -547,6 +578,7 @@ void website_read_article(struct website_run *run, uint64_t id)
         end_as_full(run);
         return;
     }
+    prepare_comparison(run, &article);
     enum website_outcome outcome = ask(run, &article, &answer);
     if (outcome == WEBSITE_GOT) {
         outcome = take_answer(run, &article, &answer);

@@ -25,11 +25,19 @@ static void add_row(struct assay_hasher *hasher, const struct fmt_row *row)
 }
 
 static void add_extras(struct website_reading *reading,
-                       const struct fmt_row *row)
+                       const struct fmt_table *table, const struct fmt_row *row)
 {
+    static const enum fmt_field details[] = {
+        FMT_FIELD_SPEAKER, FMT_FIELD_SOURCES, FMT_FIELD_APPEARANCES};
     struct assay_bytes rest =
         assay_bytes_of(reading->link_count == 0 ? row->links : NULL);
 
+    for (size_t i = 0; i < sizeof(details) / sizeof(details[0]); i++) {
+        const struct assay_bytes cell =
+            assay_bytes_of(fmt_table_cell(table, row, details[i]));
+
+        reading->details += cell.len > 0 ? website_text_print(cell) : 0;
+    }
     if (row->corrections != NULL) {
         reading->corrections +=
             website_text_print(assay_bytes_of(row->corrections));
@@ -105,7 +113,7 @@ struct website_reading website_read_table(const struct fmt_table *table,
                 assay_bytes_of(fmt_table_cell(table, row, FMT_FIELD_CLAIM)));
         }
         if (!row->is_bare) {
-            add_extras(&reading, row);
+            add_extras(&reading, table, row);
             reading.review_count++;
         }
         add_row(&hasher, row);

@@ -18,6 +18,7 @@ struct website_reading {
     uint64_t title;
     uint64_t claim; /* Of its own first review. */
     /* The prints that released versions have stored leave these out: */
+    uint64_t details; /* Speakers, citations and appearances; 0 for none. */
     uint64_t corrections;
     uint64_t links[FMT_TABLE_LINKS_MAX];
     size_t link_count;

@@ -173,8 +173,28 @@ static void compare_copy(const struct reader *reader,
         found->had_markup |= copy.review_count > 0;
         found->has_same_title |= copy.title == page->title;
         found->is_taken_back |= website_reading_takes_back(page, &copy);
+        found->may_have_lost |=
+            copy.details != 0 && copy.details != page->details;
     }
     fmt_table_clear(&table);
+}
+
+/* A correction may have been signed while a removal was left open. */
+static bool earlier_copy_has_more(const struct reader *reader,
+                                  const struct website_reading *page)
+{
+    struct website_signed earlier = {.check_count = 0};
+    struct store_row row = reader->held->row;
+
+    for (size_t i = 1; i < WORKFLOW_ARTICLE_VERSIONS_MAX &&
+                       workflow_article_step_back(reader->view, &row);
+         i++) {
+        const struct workflow_article article =
+            workflow_article_of(reader->view, &row.record);
+
+        compare_copy(reader, &article, page, &earlier);
+    }
+    return earlier.may_have_lost || earlier.is_taken_back;
 }
 
 static void count_check(struct reader *reader,
@@ -199,6 +219,8 @@ static void count_check(struct reader *reader,
         !store_cover_find(&reader->room, &held->row.record, NULL);
     if (page != NULL && article.has_copy) {
         compare_copy(reader, &article, page, found);
+        found->may_have_lost =
+            found->may_have_lost || earlier_copy_has_more(reader, page);
     }
 }
 

@@ -27,6 +27,7 @@ struct website_signed {
     bool had_markup;
     bool has_same_title;
     bool is_taken_back; /* See website_reading_takes_back. */
+    bool may_have_lost; /* Something that any version's copy has. */
 };
 
 /* Reads the copies only if page is not NULL. */
