@@ -143,6 +143,16 @@ def a_removal_does_not_hide_that_many_ratings_change(desk):
     same(desk.public("word")[WATER], "True")
 
 
+def many_removals_hold_up_no_new_article(desk):
+    for speaker, difference, code in ("Bob Sample", "new", 0), (None, "removed", 5):
+        for number in range(10):
+            desk.put(f"/{number}", review(f"Pier {number} is sold.", speaker=speaker))
+        desk.signs(*[difference] * 10, code=code)
+    desk.put("/water", review(WATER))
+    desk.cron(code=5)
+    assert WATER in desk.public()
+
+
 def a_pulled_article_is_withdrawn_and_restored_only_by_a_person(desk):
     desk.put("/bridge", review(BRIDGE, "True"))
     desk.signs("corrected")
@@ -217,6 +227,7 @@ main(with_newsdesk([
     a_correction_does_not_wait_for_a_removal,
     a_removal_can_be_decided_together_with_a_correction,
     a_removal_does_not_hide_that_many_ratings_change,
+    many_removals_hold_up_no_new_article,
     a_pulled_article_is_withdrawn_and_restored_only_by_a_person,
     a_proposal_ends_if_the_page_returns_or_the_check_is_kept,
     each_claim_of_a_page_has_its_own_fate,

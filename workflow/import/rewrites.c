@@ -91,6 +91,15 @@ static bool is_shuffled(struct import_job *job, struct store_view *view,
                      job->held.check.rating != entry->check.rating;
 }
 
+/* Removals have a question of their own, and must not hold up new articles for
+ * as long as it is open. */
+static bool doubts_all(const struct import_job *job)
+{
+    return job->is_upset &&
+           import_job_count(job, IMPORT_DIFFERENCE_REMOVED) <=
+               import_job_count(job, IMPORT_DIFFERENCE_CORRECTED);
+}
+
 void import_rewrites_doubt_wordings(struct import_job *job,
                                     struct store_view *view)
 {
@@ -153,6 +162,7 @@ void import_rewrites_doubt_pairs(struct import_job *job,
 void import_rewrites_doubt_number(struct import_job *job)
 {
     struct import_group group = import_group_for(job);
+    const bool is_upset = doubts_all(job);
     size_t grave_count = 0;
 
     for (size_t i = 0; i < job->table.row_count && import_job_goes_on(job);
@@ -160,13 +170,13 @@ void import_rewrites_doubt_number(struct import_job *job)
         struct import_entry *entry = &job->entries[i];
 
         if (import_entry_is_written(entry) && !entry->is_wording_asked &&
-            (entry->rewrites || job->is_upset)) {
+            (entry->rewrites || is_upset)) {
             group.entries[group.count++] = entry;
             grave_count +=
                 is_rated_otherwise(entry) || entry->has_other_speaker;
         }
     }
-    if (job->is_forced || (!job->is_upset && grave_count <= GRAVE_MAX &&
+    if (job->is_forced || (!is_upset && grave_count <= GRAVE_MAX &&
                            group.count <= REWRITES_MAX)) {
         return;
     }

@@ -132,6 +132,7 @@ static void read_copy(struct import_job *job,
     struct fmt_table copy;
 
     memcpy(read->hash, article->copy.sha256, ASSAY_HASH_SIZE);
+    read->review_count = 0;
     fmt_table_init(&copy);
     const size_t count = workflow_article_read(job->room.view, article, &copy)
                              ? copy.row_count
