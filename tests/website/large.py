@@ -79,7 +79,8 @@ def endless_pages_end(desk):
     site.routes["/news"] = lambda _: rss(
         [(f"{site.url}/{len(site.asked)}", NOW)],
         f'<link rel="next" href="?p={len(site.asked)}"/>')
-    assert desk.visit("--archive", pending=0)["requests"] < 250
+    # None of its articles exists.
+    assert desk.visit("--archive", code=4, problem="http-status", pending=0)["requests"] < 250
 
 
 if sys.argv[1:2] == ["cost"]:
