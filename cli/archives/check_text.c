@@ -48,7 +48,10 @@ static void put_difference(struct cli_term *term, struct import_job *job,
 {
     put_line(term, "The markup names", difference->named_url);
     put_line(term, "Moved from", difference->earlier_url);
-    put_line(term, "Note for readers", difference->note);
+    put_line(term,
+             difference->is_update ? "Readers see \"Updated (new facts)\""
+                                   : "Readers see \"Corrected (our error)\"",
+             difference->note);
     for (const struct import_loss *loss = difference->losses; loss != NULL;
          loss = loss->next) {
         put_line(term, fmt_table_say(&job->table, "Removed %s", loss->part),
@@ -71,7 +74,7 @@ static void put_fact(struct cli_term *term, struct import_job *job,
 }
 
 void cli_check_put(struct cli_term *term, struct import_job *job,
-                   const struct import_entry *entry)
+                   const struct import_entry *entry, bool has_place)
 {
     const struct assay_bytes *texts = entry->check.texts;
     struct fmt_table *table = &job->table;
@@ -84,12 +87,14 @@ void cli_check_put(struct cli_term *term, struct import_job *job,
     } else {
         put_short(term, job, entry->title, CLAIM_MAX);
     }
-    cli_dot(term);
-    cli_put_text(term, CLI_DIM,
-                 assay_bytes_of(job->is_site
-                                    ? table->files[entry->row->file].name
-                                    : fmt_table_place(table, entry->row)),
-                 CLI_LINE);
+    if (has_place) {
+        cli_dot(term);
+        cli_put_text(term, CLI_DIM,
+                     assay_bytes_of(job->is_site
+                                        ? table->files[entry->row->file].name
+                                        : fmt_table_place(table, entry->row)),
+                     CLI_LINE);
+    }
     put_fact(term, job, "said by ", texts[FMT_CHECK_SPEAKER]);
     put_fact(term, job, "claimed ",
              assay_bytes_of(cli_checks_day(table, texts[FMT_CHECK_SAID])));
@@ -123,7 +128,7 @@ void cli_checks_put(struct cli_term *term, struct import_job *job,
 {
     for (size_t i = 0; i < count; i++) {
         cli_node_begin(term, i + 1 == count);
-        cli_check_put(term, job, entries[i]);
+        cli_check_put(term, job, entries[i], true);
         cli_node_end(term);
     }
 }

@@ -15,8 +15,8 @@ void cli_checks_put(struct cli_term *term, struct import_job *job,
 /* A date of a check with the month's name; the table keeps it. */
 const char *cli_checks_day(struct fmt_table *table, struct assay_bytes date);
 
-/* One check, from where the line stands. */
+/* One check, from where the line stands. Its place is its row or page. */
 void cli_check_put(struct cli_term *term, struct import_job *job,
-                   const struct import_entry *entry);
+                   const struct import_entry *entry, bool has_place);
 
 #endif

@@ -5,6 +5,7 @@
 #include "files.h"
 #include "formats/text/characters.h"
 #include "formats/text/encoding.h"
+#include "formats/url/split.h"
 #include "protocol/kinds/ratings.h"
 #include "protocol/reading/ascii.h"
 #include "workflow/import/cells.h"
@@ -179,6 +180,78 @@ static void add_question(struct assay_buffer *text, struct import_job *job,
     if (is_new && is_group) {
         add_rows(text, job, question);
     }
+}
+
+static bool has_answer(const struct import_job *job, struct assay_bytes key)
+{
+    const char *said = fmt_map_said(&job->map, "answer", key);
+
+    return said != NULL && strcmp(said, "?") != 0;
+}
+
+/* Whether other lines answer for all the rows that a key stands for. */
+static bool is_covered(struct import_job *job, struct assay_bytes key,
+                       const struct fmt_dictionary *row_answers)
+{
+    const char *listed = fmt_map_said(&job->map, "rows", key);
+    const enum import_doubt doubt = import_doubt_of(fmt_url_cut(&key, " "));
+    struct assay_bytes codes = listed != NULL ? assay_bytes_of(listed) : key;
+
+    if (doubt == IMPORT_DOUBT_COUNT || codes.len == 0) {
+        return false;
+    }
+    const char *name = import_doubt_name(doubt);
+    const char *always = fmt_table_say(&job->table, "%s " IMPORT_ALWAYS, name);
+    bool are_all = true;
+    while (are_all && codes.len > 0) {
+        are_all = fmt_dictionary_find(&row_answers[doubt],
+                                      fmt_url_cut(&codes, " ")) != 0;
+    }
+    return are_all || (import_doubt_takes_always(doubt) &&
+                       (has_answer(job, assay_bytes_of(always)) ||
+                        has_answer(job, assay_bytes_of(name))));
+}
+
+/* Turns each "answer KEY = ?" that is no longer open into a comment. One that
+ * cancels an earlier line must stay. */
+static void close_answered(struct cli_map_file *file, struct import_job *job)
+{
+    struct fmt_dictionary row_answers[IMPORT_DOUBT_COUNT];
+    struct fmt_dictionary earlier = {.entries = NULL};
+    struct assay_buffer text = {.has_failed = file->text.has_failed};
+
+    for (enum import_doubt doubt = 0; doubt < IMPORT_DOUBT_COUNT; doubt++) {
+        row_answers[doubt] = import_row_answers(job, doubt);
+    }
+    for (struct assay_bytes rest = assay_buffer_bytes(&file->text);
+         rest.len > 0;) {
+        struct assay_bytes line = assay_ascii_line(&rest);
+        struct assay_bytes value = assay_ascii_trim(line);
+
+        if (fmt_url_skip(&value, "answer ")) {
+            const struct assay_bytes key =
+                assay_ascii_trim(fmt_url_cut(&value, "="));
+
+            if (!assay_ascii_is(assay_ascii_trim(value), "?")) {
+                fmt_dictionary_put(&earlier, key, 1);
+            } else if (has_answer(job, key) ||
+                       (fmt_dictionary_find(&earlier, key) == 0 &&
+                        is_covered(job, key, row_answers))) {
+                assay_buffer_add(&text, assay_bytes_of("# Answered: "));
+                line = key;
+                file->saved_len = 0;
+            }
+        }
+        assay_buffer_add(&text, line);
+        assay_buffer_add_byte(&text, '\n');
+    }
+    for (enum import_doubt doubt = 0; doubt < IMPORT_DOUBT_COUNT; doubt++) {
+        fmt_dictionary_clear(&row_answers[doubt]);
+    }
+    text.has_failed |= earlier.has_failed;
+    fmt_dictionary_clear(&earlier);
+    assay_buffer_clear(&file->text);
+    file->text = text;
 }
 
 /* A guess that is in question would count as a person's word in the map. */
@@ -381,6 +454,7 @@ enum cli_exit cli_map_file_save(struct cli_map_file *file,
     for (size_t i = 0; i < job->question_count; i++) {
         add_question(&file->text, job, &job->questions[i]);
     }
+    close_answered(file, job);
     return cli_map_file_write(file);
 }
 

@@ -81,12 +81,28 @@ static const struct {
     [IMPORT_DOUBT_GONE] =
         {"These checks are no longer on the website. Withdraw them? Readers "
          "then still see each claim, with its verdict marked as withdrawn. To "
-         "keep both from readers, see \"assay help takedown\".",
+         "keep both from readers, see \"assay help takedown\". Taking the "
+         "import back undoes no withdrawal, but you can publish a check again "
+         "if its article returns.",
          NULL, NULL},
     [IMPORT_DOUBT_RESTORED] =
         {"These checks were withdrawn because they had left the website, and "
          "now they are back. Publish them again?",
          NULL, "yes, sign them again"},
+};
+
+/* A website has no rows or columns. */
+static const char *const website_texts[IMPORT_DOUBT_COUNT] = {
+    [IMPORT_DOUBT_HEADLINES] =
+        "The claims of these articles read like the headlines of debunks. The "
+        "rating would then call your own finding false. Are they what was "
+        "claimed?",
+    [IMPORT_DOUBT_WORDING] =
+        "Articles now have another claim than the check that was signed from "
+        "them. Do the new claims replace those checks?",
+    [IMPORT_DOUBT_SHUFFLED] =
+        "Articles have the claim of one of your checks, and the address or "
+        "rating of another. Are they new checks?",
 };
 
 static const char *const if_dropped[IMPORT_DOUBT_COUNT] = {
@@ -162,7 +178,9 @@ static void put_question(struct cli_term *term, struct import_job *job,
         } else if (is_group) {
             cli_putf(term, CLI_DIM, "%08x ", (unsigned)row->code);
         }
-        cli_check_put(term, job, row->entry);
+        /* The row's number in the file could be taken for the one to type. */
+        cli_check_put(term, job, row->entry,
+                      job->is_site || !is_group || !is_numbered);
         cli_node_end(term);
     }
 }
@@ -172,9 +190,9 @@ static void put_hints(struct cli_term *term,
 {
     if (question->codes != NULL && question->count > 1) {
         cli_put(term, CLI_PLAIN,
-                as_options
-                    ? "To answer for one row, use the code before it."
-                    : "To answer for some rows, add their numbers: skip 2 5-7");
+                as_options ? "To answer for one row, use the code before it."
+                           : "To answer for some, add their numbers in this "
+                             "list: skip 2 5-7");
         cli_end(term);
     }
     if (question->doubt == IMPORT_DOUBT_RATINGS) {
@@ -250,7 +268,8 @@ static void add_answer(struct cli_import *import, const char *key,
                      &import->job->map);
 }
 
-/* Follows "skip", "skip 2 5-7" or "skip always"; false for anything else. */
+/* Follows "skip", "skip 2 5-7" or "skip always"; otherwise says what is wrong,
+ * and returns false. */
 static bool follow_typed(struct cli_import *import,
                          const struct import_question *question,
                          struct assay_bytes typed)
@@ -260,6 +279,7 @@ static bool follow_typed(struct cli_import *import,
     const struct assay_bytes rest = assay_ascii_trim(typed);
 
     if (import_answer_of(question->doubt, word) == IMPORT_ANSWER_OPEN) {
+        cli_note("That is not one of the answers above.");
         return false;
     }
     if (rest.len == 0) {
@@ -276,7 +296,14 @@ static bool follow_typed(struct cli_import *import,
     }
     const bool *is_chosen =
         read_numbers(table, fmt_table_keep(table, rest), question->count);
-    if (question->codes == NULL || is_chosen == NULL) {
+    if (question->codes == NULL) {
+        cli_note("This question has one answer for all its rows.");
+        return false;
+    }
+    if (is_chosen == NULL) {
+        cli_note(
+            "Nothing was answered: the list has only the numbers 1 to %zu.",
+            question->count);
         return false;
     }
     for (const struct import_asked *row = next_open(question->rows);
@@ -387,6 +414,9 @@ const char *cli_question_text(struct import_job *job,
 {
     const char *after = texts[question->doubt].after;
 
+    if (job->is_site && website_texts[question->doubt] != NULL) {
+        return website_texts[question->doubt];
+    }
     return after == NULL ? texts[question->doubt].before
                          : fmt_table_say(&job->table, "%s\"%s\"%s",
                                          texts[question->doubt].before,

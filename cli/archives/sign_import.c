@@ -17,7 +17,6 @@
 #define SHARERS_MAX 16
 
 #define UNNAMED_DESK "an unnamed desk"
-#define RESTORED_NOTE "The check is back on the desk's website."
 /* Its page, the server's answers, and the source that names them. */
 #define ARTICLE_RECORDS 3
 
@@ -316,11 +315,10 @@ static struct assay_verdict verdict_of(const struct import_entry *entry)
         verdict.rationale = assay_bytes_of(IMPORT_NO_RATIONALE);
     }
     if (entry->difference != NULL && entry->difference->note.len > 0) {
-        verdict.change =
-            (struct assay_change){ASSAY_CAUSE_ERROR, entry->difference->note};
-    } else if (import_entry_is(entry, IMPORT_DIFFERENCE_RESTORED)) {
-        verdict.change = (struct assay_change){ASSAY_CAUSE_NEW_FACTS,
-                                               assay_bytes_of(RESTORED_NOTE)};
+        verdict.change = (struct assay_change){entry->difference->is_update
+                                                   ? ASSAY_CAUSE_NEW_FACTS
+                                                   : ASSAY_CAUSE_ERROR,
+                                               entry->difference->note};
     }
     return verdict;
 }

@@ -57,7 +57,9 @@ static void put_counts(struct printer *printer)
     for (size_t status = 0; status < IMPORT_ROW_STATUS_COUNT; status++) {
         const size_t count = printer->job->counts[status];
 
-        if (count > 0 || status <= IMPORT_ROW_STATUS_HERE ||
+        /* The unchanged articles of a website are not among the rows. */
+        if (count > 0 || status < IMPORT_ROW_STATUS_HERE ||
+            (status == IMPORT_ROW_STATUS_HERE && !printer->job->is_site) ||
             status == IMPORT_ROW_STATUS_REFUSED) {
             cli_put(term, CLI_PLAIN, status > 0 ? ", " : " ");
             cli_put_glued(term, CLI_PLAIN,
@@ -228,7 +230,7 @@ static void put_differences(struct printer *printer)
         [IMPORT_DIFFERENCE_MOVED] = "Moved to a new address",
         [IMPORT_DIFFERENCE_CORRECTED] = "Corrected",
         [IMPORT_DIFFERENCE_REMOVED] = "With a speaker or source removed",
-        [IMPORT_DIFFERENCE_WITHDRAWN] = "Withdrawn, which can't be taken back",
+        [IMPORT_DIFFERENCE_WITHDRAWN] = "Withdrawn",
         [IMPORT_DIFFERENCE_RESTORED] = "Back on the website"};
 
     for (enum import_difference_kind kind = IMPORT_DIFFERENCE_MOVED;
@@ -301,7 +303,9 @@ static void put_next_steps(const struct cli_import *import, size_t written,
         (void)printf(
             "Not published yet. To publish them all: assay publish %s\n", id);
     }
-    (void)printf("To take the import back: assay retract %s\n", id);
+    (void)printf("To take the import back:\n  assay retract %s --reason \"A "
+                 "mistake.\"\n",
+                 id);
 }
 
 void cli_summary_print(const struct cli_import *import, bool is_dry)

@@ -144,6 +144,7 @@ static void put_difference(struct fmt_doc *doc, json_t *check,
     fmt_doc_put_text(doc, check, "named_url", difference->named_url);
     fmt_doc_put_text(doc, check, "earlier_url", difference->earlier_url);
     fmt_doc_put_text(doc, check, "note", difference->note);
+    fmt_doc_put(doc, check, "is_update", json_boolean(difference->is_update));
     fmt_doc_put(doc, check, "removed", removed);
 }
 

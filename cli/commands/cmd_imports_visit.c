@@ -140,8 +140,9 @@ const struct cli_command cli_cmd_imports_visit = {
     .details =
         "URL is a website, a section, a feed, a sitemap, one article or a "
         "published spreadsheet. The articles wait in the ledger's folder until "
-        "\"assay import URL\" or an editor at the desk signs them. No key is "
-        "needed.\n\n"
+        "\"assay import URL\" signs them. If the desk watches the same address "
+        "in its app, an editor can also sign them there. A visit needs no "
+        "key.\n\n"
         "The first visit reads the newest articles. Later ones read what is "
         "new or changed, and some of the known articles again. A visit obeys "
         "robots.txt and Retry-After, makes about one request a second, and "

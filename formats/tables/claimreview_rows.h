@@ -12,6 +12,9 @@
 #define FMT_MARKUP_CUT                                                         \
     "is cut off: it ends in the middle of its markup. Get the file again."
 
+/* Identifies a CorrectionComment that admits no error. */
+#define FMT_MARKUP_UPDATE "assay:new-facts"
+
 struct fmt_markup {
     struct fmt_table *table;
     struct fmt_nodes nodes;

@@ -7,8 +7,8 @@
 
 #define KEY_SIZE 128
 
-static const char *const said_kinds[] = {"answer", "rows", "claim",
-                                         "rating", "link", "note"};
+static const char *const said_kinds[] = {"answer", "rows", "claim", "rating",
+                                         "link",   "note", "update"};
 #define SAID_KIND_COUNT (sizeof(said_kinds) / sizeof(said_kinds[0]))
 
 static bool read_column(struct fmt_map *map, struct assay_bytes name,
@@ -110,6 +110,13 @@ static bool read_said(struct fmt_map *map, const char *kind,
     }
     char room[KEY_SIZE];
     const struct assay_bytes key = key_of(kind, name, room);
+    /* An article has one note, so the later of these two lines counts. */
+    if (strcmp(kind, "note") == 0 || strcmp(kind, "update") == 0) {
+        const char *other = strcmp(kind, "note") == 0 ? "update" : "note";
+
+        (void)json_object_deln(json_object_get(map->said, other),
+                               (const char *)key.data, key.len);
+    }
     map->has_failed |=
         json_object_setn_new_nocheck(
             lines, (const char *)key.data, key.len,

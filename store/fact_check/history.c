@@ -5,6 +5,7 @@
 #include "wordings.h"
 
 struct noticing {
+    const struct store_chain *whole;
     const struct assay_id *team;
     struct store_event last;
 };
@@ -129,7 +130,8 @@ static bool says_same(const struct assay_verdict *a,
            assay_bytes_equal(a->rationale, b->rationale);
 }
 
-/* The same verdict, signed again for another wording, is no change. */
+/* The same verdict, signed again for another wording or after its withdrawal,
+ * is no change. */
 static bool changes_finding(const struct store_chain *whole,
                             const struct store_chain_verdict *verdict)
 {
@@ -144,7 +146,7 @@ static bool changes_finding(const struct store_chain *whole,
             const struct store_chain_verdict *older = &chain->verdicts[i];
 
             if (follows(item, older) &&
-                (is_same_wording ||
+                ((is_same_wording && !older->item.is_retracted) ||
                  !says_same(&verdict->verdict, &older->verdict)) &&
                 !replaces_public(whole, item, &older->item.id)) {
                 return true;
@@ -273,11 +275,38 @@ static bool comes_before(const struct store_event *a,
                                   : a->of->row->lsn <= b->of->row->lsn;
 }
 
+/* Whether the team has since published the retracted verdict's successor. */
+static bool is_restored(const struct store_chain *whole,
+                        const struct store_item *retracted)
+{
+    for (size_t at = 0; at <= whole->joined_count; at++) {
+        const struct store_chain *chain = store_chain_at(whole, at);
+
+        for (size_t i = 0; i < chain->verdict_count; i++) {
+            const struct store_item *later = &chain->verdicts[i].item;
+
+            if (is_public(&chain->verdicts[i]) && !later->is_retracted &&
+                later->publication.time_s >= retracted->retracted_s &&
+                assay_id_equal(&later->validity.authority->team,
+                               &retracted->validity.authority->team) &&
+                assay_record_names(&later->row->record, ASSAY_REL_SUPERSEDES,
+                                   &retracted->id)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 static void notice(void *context, const struct store_event *event)
 {
     struct noticing *noticing = context;
     const struct assay_authority *by = event->of->validity.authority;
 
+    if (event->kind == STORE_EVENT_RETRACTED &&
+        is_restored(noticing->whole, event->of)) {
+        return;
+    }
     if (event->kind >= STORE_EVENT_REWORDED &&
         (noticing->team == NULL || event->kind <= STORE_EVENT_WITHDRAWN ||
          assay_id_equal(&by->team, noticing->team)) &&
@@ -386,7 +415,7 @@ void store_history_each(const struct store_chain *whole, store_event_fn visit,
 struct store_event store_history_notice(const struct store_chain *whole,
                                         const struct assay_id *team)
 {
-    struct noticing noticing = {.team = team};
+    struct noticing noticing = {.whole = whole, .team = team};
 
     store_history_each(whole, notice, &noticing);
     return noticing.last;

@@ -4,6 +4,7 @@
 import json
 import os
 import re
+import shlex
 import time
 
 from archives.importing import (HEADER, desk_with_site, exported_column,
@@ -88,6 +89,8 @@ def one_row_shows_whether_its_claim_is_a_headline(folder, _):
         ("waiting", {"Claim": "The mayor did not resign.",
                      "Title": "Mayor did not resign on Monday"}),
         ("new", {"Title": claim, "Rating": "True"}),
+        ("waiting", {"Claim": "The mayor sends a gift to Lee, who is in jail.", "Rating": "True",
+                     "Title": "The mayor did not send a gift to Lee"}),
         ("new", {"Title": f"{claim}?"}),
         ("new", {"Title": f"Posts wrongly say {claim}"}),
         ("new", {"URL": slug.replace("was", "was-not")}),
@@ -146,6 +149,21 @@ def hoaxes(count):
     return sheet(row(n, Claim=f"Hoax: {text}") for n, text in enumerate(CLAIMS[:count]))
 
 
+def most_rows_put_the_rest_in_doubt(folder, _):
+    desk = desk_with_site(folder)
+    rows = [row(n, Claim=f"Hoax: {text}") for n, text in enumerate(CLAIMS[:3])]
+    rows += [row(7, Claim="Photo of ferry fire was made with AI"), row(8, Rating="True"), row(9)]
+    takes(desk, sheet(rows), "--dry-run", waiting=5, new=1)
+    takes(desk, sheet([*rows, row(10)]), waiting=3, new=4)
+
+
+def the_hint_takes_an_import_back(folder, _):
+    desk = desk_with_site(folder)
+    said = try_import(desk, sheet([row(1)])).stdout
+    desk.run(*shlex.split(re.search("assay (retract .*)", said)[1]))
+    same(exported_rows(desk), [])
+
+
 def answers_stay_with_their_rows(folder, _):
     desk = desk_with_site(folder)
     first = takes(desk, hoaxes(3), "--map=map", waiting=3)
@@ -157,6 +175,8 @@ def answers_stay_with_their_rows(folder, _):
     later = takes(desk, hoaxes(4), "--map=map", f"--answer={keys[1]}=import",
                   answer(first, "skip"), new=1, skipped=2, waiting=1)
     same(asks(later), {"headlines": 1})
+    with open(f"{folder}/map", encoding="utf-8") as file:
+        same(re.findall(r"answer (.*) = \?", file.read()), [later["questions"][0]["key"]])
     takes(desk, hoaxes(5), "--map=map", answer(later, "import"), new=1, unchanged=1,
           skipped=2, waiting=1)
     takes(desk, hoaxes(5), "--map=map", "--answer=headlines always=import", new=1,
@@ -209,7 +229,7 @@ def a_person_at_the_terminal_answers_by_number(folder, _):
     words = [ASSAY, "--ledger", f"{folder}/harbor", "import",
              save_file(desk, hoaxes(4)), "--map", f"{folder}/map"]
     code, seen = terminal.run(words, b"skip 2-5\nskip 1, 3-4\nimport\n")
-    check(code == 0 and "numbers from the list" in seen, seen)
+    check(code == 0 and "numbers 1 to 4" in seen and "row 3" not in seen.split("Type")[0], seen)
     same(exported_column(desk, "claim"), [f"Hoax: {CLAIMS[1]}"])
     takes(desk, hoaxes(5), "--map=map", unchanged=1, skipped=3, waiting=1)
     same(terminal.run(words, b"skip always\n")[0], 0)
@@ -460,6 +480,8 @@ if __name__ == "__main__":
         a_rating_is_not_taken_from_its_first_word,
         sharing_a_host_makes_no_check_ours,
         a_released_map_still_signs_rumours_that_are_titles,
+        most_rows_put_the_rest_in_doubt,
+        the_hint_takes_an_import_back,
         answers_stay_with_their_rows,
         a_skip_holds_when_the_file_no_longer_raises_the_doubt,
         a_question_shows_the_skipped_drafts_that_it_covers,

@@ -3,6 +3,8 @@
 
 import shutil
 
+import json
+
 from driver import main, same
 from website.newsdesk import BRIBES, BRIDGE, FERRY, WATER, review, with_newsdesk
 
@@ -73,6 +75,33 @@ def a_correction_has_the_desks_new_note(desk):
         file.write(f"note {desk.site.url}/bridge = Typed.\n")
     same((note("True", both), note("False", both)), ("Typed.", None))
     assert "Twice." in desk.run("chain", desk.claim(BRIDGE))
+
+
+def new_facts_are_not_signed_as_an_error(desk):
+    desk.put("/bridge", review(BRIDGE, "True", correction="New data."))
+    said = desk.run("import", desk.url, "--own", "--allow-private", "--dry-run", *desk.options)
+    assert "Corrected (our error)" in said and "already here" not in said, said
+    with open(desk.folder / "site.map", "a") as file:
+        file.write(f"update {desk.site.url}/bridge = New data.\n")
+    desk.signs("corrected")
+    exported = desk.run("export", "--feed", "Harbor")
+    correction, _ = json.JSONDecoder().raw_decode(exported.split('"correction":')[1].lstrip())
+    desk.put("/ferry", review(FERRY, "True", correction=correction))
+    desk.signs("corrected")
+    same(desk.public("assay-notice"), {BRIDGE: "new-facts", FERRY: "new-facts"})
+    desk.put("/bridge", review(BRIDGE, correction="We misread."))
+    desk.signs("corrected")
+    same(desk.public("assay-notice")[BRIDGE], "error")
+
+
+def a_restored_check_is_a_change_only_if_it_differs(desk):
+    for word, notice in ("False", ""), ("False", ""), ("True", "changed"):
+        desk.pull("/bridge")
+        desk.answer(desk.asks("gone", "withdrawn"), "withdraw")
+        desk.put("/bridge", review(BRIDGE, word))
+        desk.answer(desk.asks("restored", "restored"), "import")
+        same(desk.public("assay-notice")[BRIDGE], notice)
+        same(BRIDGE in desk.run("export", "--csv", "--corrected"), bool(notice))
 
 
 def only_what_came_from_the_page_is_removed(desk):
@@ -198,7 +227,9 @@ def each_claim_of_a_page_has_its_own_fate(desk):
 
 def another_claim_on_the_same_page_is_asked_about(desk):
     desk.put("/bridge", review(WATER))
-    desk.answer(desk.asks("wording", "corrected"), "add", code=5)
+    question = desk.asks("wording", "corrected")
+    assert "column" not in question["text"], question
+    desk.answer(question, "add", code=5)
     desk.answer(desk.asks("gone", "withdrawn"), "withdraw")
     same(desk.public(), {WATER: "/bridge", FERRY: "/ferry"})
 
@@ -223,6 +254,8 @@ main(with_newsdesk([
     a_new_canonical_address_is_a_move,
     a_clone_never_replaces_a_check,
     a_correction_has_the_desks_new_note,
+    new_facts_are_not_signed_as_an_error,
+    a_restored_check_is_a_change_only_if_it_differs,
     only_what_came_from_the_page_is_removed,
     a_correction_does_not_wait_for_a_removal,
     a_removal_can_be_decided_together_with_a_correction,

@@ -116,9 +116,11 @@ await step("the one click signs her note, and withdraws nothing", async () => {
   await ann.page.reload();
   await choose("pool", "removed.import");
   await row("tram").getByRole("textbox").fill("Sunday = <b>free</b>.");
+  await row("tram").getByLabel("Updated (new facts)").check();
   await sign("import.publish", "import.done", 4);
   assert.equal(things(), "bus,ferry,museum,pool,tram,zoo");
   assert.match(published(), /Sunday = \S+free/);
+  assert.match(published(), /assay:new-facts/);
   assert.doesNotMatch(published(), /misread|pool's manager/);
   await inboxHas(1);
 });

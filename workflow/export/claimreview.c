@@ -2,6 +2,7 @@
 #include "claimreview.h"
 
 #include "../stored_check.h"
+#include "formats/tables/claimreview_rows.h"
 #include "formats/text/json_dump.h"
 #include "formats/text/json_writer.h"
 #include "protocol/reading/ascii.h"
@@ -168,6 +169,9 @@ static void put_notice(struct fmt_doc *doc, json_t *review,
     json_t *correction = thing(doc, "CorrectionComment");
     fmt_doc_put_time(doc, correction, "datePublished", held->notice_s);
     put(doc, correction, "text", held->notice_text);
+    if (held->notice == STORE_EVENT_NEW_FACTS) {
+        fmt_doc_put_word(doc, correction, "identifier", FMT_MARKUP_UPDATE);
+    }
     fmt_doc_put(doc, review, "correction", correction);
 }
 

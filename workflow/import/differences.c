@@ -170,24 +170,31 @@ static struct assay_bytes new_notes(struct import_job *job,
 
 /* A line stays in the map, but explains only one correction. Readers have not
  * yet had the note of a draft that is replaced. */
-static struct assay_bytes choose_note(struct import_job *job,
-                                      const struct import_entry *entry,
-                                      struct assay_bytes of_markup)
+static void choose_note(struct import_job *job,
+                        const struct import_entry *entry,
+                        struct assay_bytes of_markup)
 {
-    const struct assay_bytes typed = as_note(
-        job, assay_bytes_of(fmt_map_said(&job->map, "note",
-                                         entry->check.texts[FMT_CHECK_URL])));
+    struct import_difference *difference = entry->difference;
+    const struct assay_bytes url = entry->check.texts[FMT_CHECK_URL];
+    const char *update = fmt_map_said(&job->map, "update", url);
+    const char *line =
+        update != NULL ? update : fmt_map_said(&job->map, "note", url);
+    const struct assay_bytes typed = as_note(job, assay_bytes_of(line));
     struct assay_verdict draft;
 
-    if (typed.len > 0 && !was_noted(job, typed)) {
-        return typed;
+    if (typed.len > 0 &&
+        (assay_bytes_equal(typed, of_markup) || !was_noted(job, typed))) {
+        difference->note = typed;
+        difference->is_update = update != NULL;
+    } else if (of_markup.len == 0 && job->held.item.is_waiting &&
+               assay_verdict_read(job->held.row.record.body, &draft, NULL) ==
+                   ASSAY_OK) {
+        difference->note = import_job_keep(job, draft.change.what);
+        difference->is_update = draft.change.cause == ASSAY_CAUSE_NEW_FACTS;
+    } else {
+        difference->note = of_markup;
+        difference->is_update = of_markup.len > 0 && entry->row->is_update;
     }
-    if (of_markup.len == 0 && job->held.item.is_waiting &&
-        assay_verdict_read(job->held.row.record.body, &draft, NULL) ==
-            ASSAY_OK) {
-        return import_job_keep(job, draft.change.what);
-    }
-    return of_markup;
 }
 
 /* Compares all but the address. */
@@ -256,7 +263,7 @@ static void add_removal(struct import_job *job, struct import_entry *entry)
     if (import_entry_is(entry, IMPORT_DIFFERENCE_MOVED) &&
         import_known_read(job, job->room.view, entry->known)) {
         import_rewrites_keep_earlier(job, entry);
-        entry->difference->note = choose_note(job, entry, ASSAY_BYTES_NONE);
+        choose_note(job, entry, ASSAY_BYTES_NONE);
     }
     entry->difference->kind = IMPORT_DIFFERENCE_REMOVED;
     import_losses_apply(job, entry);
@@ -422,7 +429,7 @@ void import_difference_find(struct import_job *job, struct store_view *view,
         drop_doubts_about_words(entry);
         return;
     }
-    difference->note = choose_note(job, entry, note);
+    choose_note(job, entry, note);
     if (difference->kind == IMPORT_DIFFERENCE_RESTORED) {
         entry->status = IMPORT_ROW_STATUS_NEW;
         entry->earlier = NULL;

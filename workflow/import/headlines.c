@@ -25,6 +25,13 @@ struct judge {
     size_t denial_count;
 };
 
+/* Of the first rows that are not rated true. */
+struct tally {
+    size_t rated;
+    size_t doubtful;
+    size_t denying;
+};
+
 typedef bool title_test_fn(const struct judge *judge, struct assay_bytes title);
 
 /* Where the first of the signs stands; or the end. */
@@ -363,23 +370,16 @@ static void turn_to(struct judge *judge, const struct import_entry *entry)
     fmt_dictionary_key(judge->claim, judge->letters);
 }
 
-/* Rumours deny things, too, but not most of them. */
-static bool are_most_denials(struct judge *judge,
-                             const struct import_group *rows)
+/* The title has the claim, or its first clause, and adds a denial. */
+static bool denies_claim(const struct judge *judge, struct assay_bytes title)
 {
-    const size_t rows_min = 5;
-    size_t rated = 0;
-    size_t denying = 0;
+    const size_t clause_min = 20;
+    const struct assay_bytes clause = assay_ascii_slice(
+        judge->claim, 0, assay_ascii_until(judge->claim, 0, ",;"));
 
-    for (size_t i = 0; i < rows->count && i < SAMPLE_ROWS; i++) {
-        if (!is_confirmed(rows->entries[i]) &&
-            !rows->entries[i]->row->is_bare) {
-            turn_to(judge, rows->entries[i]);
-            rated++;
-            denying += judge->denial_count > 0;
-        }
-    }
-    return rated >= rows_min && 4 * denying > 3 * rated;
+    return denies_more(judge, title) &&
+           (share_in(judge->claim, title) >= 66 ||
+            (clause.len >= clause_min && share_in(clause, title) >= 66));
 }
 
 /* A person has typed the claim of an article without markup. */
@@ -390,6 +390,24 @@ static bool is_doubtful(const struct judge *judge)
     }
     return is_headline(judge) || has_verdict(judge) ||
            denies_like_a_finding(judge);
+}
+
+static struct tally tally_of(struct judge *judge,
+                             const struct import_group *rows)
+{
+    struct tally tally = {0};
+
+    for (size_t i = 0; i < rows->count && tally.rated < SAMPLE_ROWS; i++) {
+        if (!is_confirmed(rows->entries[i]) &&
+            !rows->entries[i]->row->is_bare) {
+            turn_to(judge, rows->entries[i]);
+            tally.rated++;
+            tally.doubtful += judge->claim.len > 0 &&
+                              (reads_as_debunk(judge) || is_doubtful(judge));
+            tally.denying += judge->denial_count > 0;
+        }
+    }
+    return tally;
 }
 
 /* An answer without a code has always left out true headlines, too. */
@@ -409,7 +427,12 @@ void import_headlines_doubt(struct import_job *job,
 {
     struct judge judge = {.job = job, .words = words};
     struct import_group group = import_group_for(job);
-    const bool are_all = are_most_denials(&judge, rows);
+    const struct tally tally = tally_of(&judge, rows);
+    /* Rumours deny things, too, but not nearly all of them. */
+    const bool are_denials =
+        tally.rated >= 5 && 4 * tally.denying > 3 * tally.rated;
+    const bool are_all = are_denials || (tally.doubtful >= 3 &&
+                                         2 * tally.doubtful > tally.rated);
     struct fmt_dictionary answers =
         import_row_answers(job, IMPORT_DOUBT_HEADLINES);
     uint64_t former_sum = 0;
@@ -423,7 +446,8 @@ void import_headlines_doubt(struct import_job *job,
         const bool is_true = is_confirmed(entry);
         const bool is_debunk = !is_true && reads_as_debunk(&judge);
         const bool is_asked =
-            is_true ? is_skipped_with_column(&judge)
+            is_true ? has_title_that(&judge, denies_claim) ||
+                          is_skipped_with_column(&judge)
                     : is_debunk || are_all || is_doubtful(&judge) ||
                           import_row_is_declined(&answers, entry);
         if (!is_asked || judge.claim.len == 0) {
@@ -432,7 +456,7 @@ void import_headlines_doubt(struct import_job *job,
         if (is_debunk) {
             group.pasts[group.count] = IMPORT_PAST_IN_GROUP;
             former_sum += import_entry_code(entry);
-        } else if (!are_all && !has_verdict(&judge) &&
+        } else if (!are_denials && !has_verdict(&judge) &&
                    (judge.denial_count == 0 || !is_headline(&judge))) {
             group.pasts[group.count] = IMPORT_PAST_UNASKED;
         }

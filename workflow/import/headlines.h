@@ -11,8 +11,10 @@
  *   - denies something, and either says what the headline says, or has the form
  *     of a headline and nothing that shows it to be somebody's words.
  *
- * Each row decides for itself. Other rows never clear it, but a file of nearly
- * nothing but denials puts all its rows in doubt.
+ * A row that is rated true is asked about if its title denies the claim.
+ *
+ * Other rows never clear a row. But if most rows of a file are doubtful, or
+ * nearly all deny something, the rest are in doubt, too.
  */
 #ifndef ASSAY_WORKFLOW_IMPORT_HEADLINES_H
 #define ASSAY_WORKFLOW_IMPORT_HEADLINES_H

@@ -112,6 +112,7 @@ struct import_difference {
     struct assay_bytes named_url; /* Another page that the markup names. */
     struct assay_bytes earlier_url;
     struct assay_bytes note;
+    bool is_update; /* The note tells of new facts, not of an error. */
     struct import_loss *losses;
     /* If the row is signed without its losses: the proposal that has them. */
     struct import_entry *removal;

@@ -113,8 +113,8 @@ static void add_difference(struct assay_hasher *hasher,
     if (difference == NULL) {
         return;
     }
-    const uint8_t kind = (uint8_t)difference->kind;
-    assay_hasher_add(hasher, (struct assay_bytes){&kind, 1});
+    const uint8_t kind[] = {(uint8_t)difference->kind, difference->is_update};
+    assay_hasher_add(hasher, (struct assay_bytes){kind, sizeof(kind)});
     if (difference->note.len > 0) {
         assay_hasher_add(hasher, difference->note);
     }

@@ -31,14 +31,32 @@ export const withdrawalsIn = ({ checks }) =>
     difference === "withdrawn" && outcome === "changed").length;
 
 /** @type {(editing: Editing, check: Json) => unknown} */
-export function noteField({ get, type }, { difference, url, note }) {
-  if (!["corrected", "removed"].includes(difference)) return false;
-  const key = `note ${url}`;
+export function noteField({ get, type }, check) {
+  const { difference, url, note } = check;
+  const isChange = ["corrected", "removed"].includes(difference);
+  if (!isChange && !note) return false;
+  const [asError, asUpdate] = [`note ${url}`, `update ${url}`];
+  let text = get(asUpdate) ?? get(asError) ?? note ?? "";
+  let checked = Boolean(get(asUpdate) ?? (!get(asError) && check.is_update));
+  function keep() {
+    // The cause also applies to the article's own note.
+    const line = text || (checked === check.is_update ? "" : (note ?? ""));
+    type(asError, checked ? "" : line);
+    type(asUpdate, checked ? line : "");
+  }
   /** @param {{target: HTMLTextAreaElement}} event */
-  const input = ({ target }) => type(key, target.value.trim());
-  const field = textarea(key, "website.note", { rows: 2, input });
-  field.querySelector("textarea")?.append(get(key) ?? note ?? "");
-  return field;
+  function input({ target }) {
+    text = target.value.trim();
+    keep();
+  }
+  /** @param {{target: HTMLInputElement}} event */
+  function change({ target }) {
+    checked = target.checked;
+    keep();
+  }
+  const field = textarea(asError, "website.note", { rows: 2, input });
+  field.querySelector("textarea")?.append(text);
+  return [field, checkbox(asUpdate, "website.update", { checked, change })];
 }
 
 /** @type {(editing: Editing, row: Json) => unknown} */

@@ -15,7 +15,7 @@ import { notesOf } from "../session.js";
 
 // These are about one set of rows, and about one article.
 const PASSING = /^(answer|rows) ((wording|shuffled|changes) |\w+ withdraw$)/;
-const OF_ARTICLE = /^(?:claim|rating|link|note) (http.*)/;
+const OF_ARTICLE = /^(?:claim|rating|link|note|update) (http.*)/;
 const STANDING =
   /^answer (headlines|ratings|sites|future|address)(?: always)?$/;
 // The codes of rows that fit into a note beside the other lines.

@@ -292,7 +292,7 @@ export class Planner {
     const plan = await this.session.desk.planImport(this.request());
     /** @param {Json} it */
     const butForNotes = (it) => JSON.stringify([writtenIn(it), it.checks],
-      (key, value) => (key === "note" ? null : value));
+      (key, value) => (["note", "is_update"].includes(key) ? null : value));
     return butForNotes(plan) === butForNotes(this.plan) ? plan : this.plan;
   }
 
