@@ -5,6 +5,7 @@
 #include "../report.h"
 #include "../restored.h"
 #include "../write/confirm.h"
+#include "changed_answers.h"
 #include "checked_before.h"
 #include "formats/url/split.h"
 #include "questions.h"
@@ -130,6 +131,9 @@ static enum cli_exit read_site(struct cli_import *import,
     enum cli_exit code = cli_visit_open(import->context, &import->signer.team,
                                         inputs->name, &inputs->site);
 
+    if (code == CLI_DONE) {
+        code = cli_answers_reopen(inputs);
+    }
     if (code == CLI_DONE) {
         code = cli_visit_run(import->context, inputs->site, options, NULL);
     }
@@ -288,6 +292,7 @@ static enum cli_exit tell(struct cli_import *import,
     (void)fflush(stdout);
     const bool has_refused = cli_summary_refusals(import);
     cli_questions_print(import);
+    cli_answers_note_unused(import->job, args);
     if (code != CLI_DONE || has_refused) {
         return code != CLI_DONE ? code : CLI_REFUSED;
     }

@@ -3,6 +3,7 @@
 
 #include "../report.h"
 #include "../write/signer.h"
+#include "changed_answers.h"
 #include "files.h"
 #include "formats/tables/detect_format.h"
 #include "formats/tables/join.h"
@@ -177,6 +178,8 @@ static void add_absence(void *context, const struct website_absence *found)
 static bool is_declined(const struct import_entry *entry)
 {
     return import_answer_for(entry, IMPORT_DOUBT_GONE) == IMPORT_ANSWER_SKIP ||
+           import_answer_for(entry, IMPORT_DOUBT_UNDONE) ==
+               IMPORT_ANSWER_SKIP ||
            import_answer_for(entry, IMPORT_DOUBT_REMOVED) ==
                IMPORT_ANSWER_SKIP ||
            import_answer_for(entry, IMPORT_DOUBT_RESTORED) ==
@@ -351,6 +354,7 @@ void cli_inputs_settle(struct cli_inputs *inputs, unsigned done)
         return;
     }
     if (job->is_site) {
+        cli_answers_remember(inputs);
         settle_pages(inputs, done);
         return;
     }

@@ -85,6 +85,9 @@ static const struct {
          "import back undoes no withdrawal, but you can publish a check again "
          "if its article returns.",
          NULL, NULL},
+    [IMPORT_DOUBT_UNDONE] = {"The import of these articles was taken back, but "
+                             "the website still says this. Sign them again?",
+                             NULL, "yes, sign them again"},
     [IMPORT_DOUBT_RESTORED] =
         {"These checks were withdrawn because they had left the website, and "
          "now they are back. Publish them again?",

@@ -234,6 +234,40 @@ def another_claim_on_the_same_page_is_asked_about(desk):
     same(desk.public(), {WATER: "/bridge", FERRY: "/ferry"})
 
 
+def a_skip_can_be_taken_back(desk):
+    desk.site.has_etags = True
+    desk.put("/water", review(WATER), links=[ONE])
+    desk.signs("new")
+    desk.put("/water", review(WATER, "True", correction="We misread."), links=[TWO])
+    question = desk.asks("removed", "corrected", words=["--dry-run"])
+    desk.answer(question, "skip")
+    desk.rests()
+    same((desk.public("word")[WATER], ONE in desk.public("sources")[WATER]), ("True", True))
+    assert "We misread." in desk.run("chain", desk.claim(WATER))
+    desk.answer(question, "import")
+    assert ONE not in desk.public("sources")[WATER]
+    desk.pull("/water")
+    desk.pull("/bridge")
+    question = desk.asks("gone", "withdrawn", "withdrawn")
+    desk.answer(question, "skip")
+    desk.rests()
+    desk.answer(question, "withdraw")
+    same(desk.public(), {FERRY: "/ferry"})
+    desk.answer(question, "skip")
+    assert "matches no open question" in desk.said
+
+
+def a_clone_with_another_rating_is_asked_about(desk):
+    desk.put("/bridge-2", review(BRIDGE, "True"))
+    desk.answer(desk.asks("shuffled", "new"), "skip")
+    same(desk.public("word")[BRIDGE], "False")
+    desk.put("/bridge-3", review(BRIDGE, "True", datePublished="2025-06-02"))
+    desk.signs("new")
+    desk.put("/water", review(WATER))
+    desk.put("/water-2", review(WATER, "True"))
+    desk.asks("shuffled", "new", "new")
+
+
 def a_typed_check_follows_its_article(desk):
     desk.put("/bare")
     url = desk.site.url + "/bare"
@@ -265,5 +299,7 @@ main(with_newsdesk([
     a_proposal_ends_if_the_page_returns_or_the_check_is_kept,
     each_claim_of_a_page_has_its_own_fate,
     another_claim_on_the_same_page_is_asked_about,
+    a_skip_can_be_taken_back,
+    a_clone_with_another_rating_is_asked_about,
     a_typed_check_follows_its_article,
 ]))

@@ -7,7 +7,7 @@ import shutil
 from driver import main, same
 from driver.ledger import files_with
 from website.newsdesk import BRIBES, BRIDGE, FERRY, WATER, review, with_newsdesk
-from website.sites import Site
+from website.sites import NOW, Site, iso, rss
 
 
 def goes_on_after(desk, bring_back):
@@ -143,6 +143,7 @@ def an_import_that_is_taken_back_stays_so(desk):
     desk.rename("/ferry", "/f")
     desk.run("retract", desk.answer(question, "import")["import"], "--reason", "Too early.")
     desk.pull("/bribes")
+    desk.answer(desk.asks("undone", "removed", "moved"), "skip")
     desk.rests()
     same(desk.public(), {BRIDGE: "/bridge", FERRY: "/ferry", WATER: "/water"})
     assert all(link in desk.public("sources")[WATER] for link in links)
@@ -152,6 +153,47 @@ def an_import_that_is_taken_back_stays_so(desk):
     assert "stay withdrawn" in desk.said
     desk.put("/bridge", review(BRIDGE))
     desk.asks("restored", "restored")
+
+
+def an_import_that_is_taken_back_is_proposed_again(desk):
+    desk.site.has_etags = True
+    desk.put("/bridge", review(BRIDGE, "True"))
+    desk.put("/water", review(WATER))
+    plan = desk.signs("corrected", "new")
+    for _ in range(2):
+        desk.run("retract", plan["import"], "--reason", "A mistake.")
+        question = desk.asks("undone", "corrected", "new")
+        same(desk.public("word"), {BRIDGE: "False", FERRY: "False"})
+        plan = desk.answer(question, "import")
+        same(desk.public("word"), {BRIDGE: "True", FERRY: "False", WATER: "False"})
+        desk.rests()
+
+
+def a_new_state_catches_up_but_leaves_the_archive(desk):
+    shutil.rmtree(desk.path / "websites")
+    desk.site.routes["/news"] = rss([(desk.site.url + "/ferry", NOW)])
+    desk.rename("/bridge", "/b", 410)
+    desk.put("/water", review(WATER, datePublished=iso(NOW + 600)[:10]))
+    desk.put("/bribes", review(BRIBES))
+    page, desk.site.routes["/b"] = desk.site.routes["/b"], (500, {}, "")
+    desk.signs("new")
+    desk.site.routes["/b"] = page
+    desk.signs("moved")
+    desk.rests()
+    same(desk.site.asked.count("/bribes"), 1)
+    desk.signs("new", words=["--archive"])
+
+
+def a_kept_check_stays_kept_in_another_ledger(desk):
+    desk.pull("/bridge")
+    desk.answer(desk.asks("gone", "withdrawn"), "skip")
+    old = desk.path
+    desk.run("desk", "backup", desk.folder / "harbor.desk")
+    desk.path = desk.folder / "moved"
+    desk.init().new_team("Hill")
+    desk.run("desk", "restore", desk.folder / "harbor.desk")
+    shutil.copytree(old / "keys", desk.path / "keys", dirs_exist_ok=True)
+    same([each["answer"] for each in desk.signs()["questions"]], ["skip"])
 
 
 def what_people_have_removed_stays_out(desk):
@@ -220,6 +262,9 @@ main(with_newsdesk([
     a_checker_signs_the_correction_and_leaves_the_removal,
     a_draft_that_moves_is_published_whole,
     an_import_that_is_taken_back_stays_so,
+    an_import_that_is_taken_back_is_proposed_again,
+    a_new_state_catches_up_but_leaves_the_archive,
+    a_kept_check_stays_kept_in_another_ledger,
     what_people_have_removed_stays_out,
     blacked_out_words_do_not_come_back,
     an_erased_address_does_not_come_back,

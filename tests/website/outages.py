@@ -89,12 +89,14 @@ def nothing_is_gone_while_no_article_comes(desk):
     desk.cron(code=4)
     routes.update(before)
     desk.rests()
-    for answer, code in ((without_markup, 0), (CHALLENGE, 4), (FOREIGN, 4),
-                         (redirect("/closed"), 4), ((503, HTML, ""), 4)):
+    for answer in without_markup, CHALLENGE, FOREIGN, redirect("/closed"), (503, HTML, ""):
         routes.update({"/bridge": answer, "/ferry": answer})
         for _ in range(3):
-            report = desk.visit(code=code, problem="http-status", pending=0)
-        assert code == 0 or (report["gone"] == 0 and "user agent" in report["sentence"]), report
+            report = desk.visit(code=4, problem="http-status", pending=0)
+        if answer is without_markup:
+            assert "ClaimReview markup" in report["sentence"], report
+        else:
+            assert report["gone"] == 0 and "user agent" in report["sentence"], report
         routes.update(before)
         desk.visit(pending=0, gone=0)
     for answer in NOT_FOUND, (410, HTML, ""), CHALLENGE, FOREIGN:
@@ -107,6 +109,12 @@ def nothing_is_gone_while_no_article_comes(desk):
     desk.put("/water", review(WATER))
     desk.signs("new")
     desk.rests()
+
+
+def a_firewall_before_the_whole_site_is_named(desk):
+    for site in desk.site, Site(3, "feed"):
+        desk.follow(site).routes.update(dict.fromkeys([*site.routes, "/robots.txt"], (403, HTML, "")))
+        assert "user agent" in desk.visit(code=4, problem="http-status")["sentence"]
 
 
 def a_first_visit_without_an_article_fails(desk):
@@ -124,5 +132,6 @@ main(with_newsdesk([
     a_small_desk_can_pull_all_its_articles,
     two_pages_can_give_the_same_notice,
     nothing_is_gone_while_no_article_comes,
+    a_firewall_before_the_whole_site_is_named,
     a_first_visit_without_an_article_fails,
 ]))

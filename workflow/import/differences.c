@@ -340,20 +340,36 @@ static void ask_removed(struct import_job *job)
     }
 }
 
-static void ask_restored(struct import_job *job)
+static uint64_t find_withdrawn(struct import_job *job,
+                               const struct import_entry *entry)
 {
+    (void)job;
+    return import_entry_is(entry, IMPORT_DIFFERENCE_RESTORED)
+               ? entry->difference->pair->known->lsn
+               : 0;
+}
+
+/* Asks about each row that brings back a verdict, whose LSN find gives. */
+static void ask_again(struct import_job *job, enum import_doubt doubt,
+                      uint64_t (*find)(struct import_job *job,
+                                       const struct import_entry *entry))
+{
+    const size_t count = job->table.row_count;
     struct import_group group = import_group_for(job);
 
-    for (size_t i = 0; i < job->table.row_count && import_job_goes_on(job);
-         i++) {
+    group.codes = fmt_table_alloc(&job->table, count, sizeof(uint32_t));
+    for (size_t i = 0; i < count && import_job_goes_on(job); i++) {
         struct import_entry *entry = &job->entries[i];
+        const uint64_t lsn =
+            import_entry_is_written(entry) ? find(job, entry) : 0;
 
-        if (import_entry_is_written(entry) &&
-            import_entry_is(entry, IMPORT_DIFFERENCE_RESTORED)) {
+        if (lsn != 0) {
+            group.codes[group.count] =
+                import_signed_code(job, lsn) ^ import_losses_code(entry);
             group.entries[group.count++] = entry;
         }
     }
-    (void)import_group_ask(job, IMPORT_DOUBT_RESTORED, &group);
+    (void)import_group_ask(job, doubt, &group);
 }
 
 const char *import_difference_name(const struct import_entry *entry)
@@ -439,7 +455,8 @@ void import_difference_find(struct import_job *job, struct store_view *view,
 void import_differences_doubt(struct import_job *job)
 {
     if (job->is_site) {
+        ask_again(job, IMPORT_DOUBT_UNDONE, import_pages_find_undone);
         ask_removed(job);
-        ask_restored(job);
+        ask_again(job, IMPORT_DOUBT_RESTORED, find_withdrawn);
     }
 }

@@ -128,6 +128,9 @@ static void find_of_team(struct import_job *job, struct store_view *view,
             add_reworded(job, view, is_ours);
         } else if (is_ours) {
             (void)import_removed_note(job, NULL);
+            if (job->is_site && held->check.is_verdict) {
+                import_pages_add_undone(job);
+            }
         }
     }
 }

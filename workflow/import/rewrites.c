@@ -4,6 +4,7 @@
 #include "identity.h"
 #include "known_checks.h"
 #include "protocol/reading/ascii.h"
+#include "signed_pages.h"
 #include "telltale_words.h"
 
 /* A desk corrects a rating or a speaker now and then, and seldom several at
@@ -72,12 +73,57 @@ static bool is_suspect(struct import_job *job, struct store_view *view,
            (entry->is_unrelated && (job->is_site || is_rated_otherwise(entry)));
 }
 
+static struct assay_bytes day_of(const struct fmt_check *check)
+{
+    return assay_ascii_slice(check->texts[FMT_CHECK_PUBLISHED], 0,
+                             strlen("2000-01-01"));
+}
+
+/* For two checks of one wording. One of a later day is a new look at it. */
+static bool disagree(struct import_job *job, const struct fmt_check *a,
+                     const struct fmt_check *b)
+{
+    return a->rating != b->rating && day_of(a).len > 0 &&
+           assay_bytes_equal(day_of(a), day_of(b)) &&
+           import_identity_same_text(job, a->texts[FMT_CHECK_SPEAKER],
+                                     b->texts[FMT_CHECK_SPEAKER]);
+}
+
+/* Whether a new article contradicts a signed check or another article. */
+static bool contradicts(struct import_job *job, struct store_view *view,
+                        const struct import_entry *entry)
+{
+    for (const struct import_signed *check = import_signed_first(job, entry);
+         check != NULL; check = check->next_worded) {
+        if (check->state == IMPORT_SIGNED_LIVE &&
+            (check->entry == NULL || !import_entry_is_written(check->entry)) &&
+            import_known_read(job, view, check->known) &&
+            disagree(job, &entry->check, &job->held.check)) {
+            return true;
+        }
+    }
+    for (size_t i = 0; i < job->table.row_count; i++) {
+        const struct import_entry *other = &job->entries[i];
+
+        if (assay_id_equal(&other->keys[IMPORT_KEY_WORDING],
+                           &entry->keys[IMPORT_KEY_WORDING]) &&
+            import_entry_is_written(other) && other->check.is_verdict &&
+            disagree(job, &entry->check, &other->check)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool is_shuffled(struct import_job *job, struct store_view *view,
                         const struct import_entry *entry)
 {
     if (entry->status != IMPORT_ROW_STATUS_NEW || entry->is_wording_asked ||
-        !entry->check.is_verdict || job->is_site) {
+        !entry->check.is_verdict) {
         return false;
+    }
+    if (job->is_site) {
+        return entry->known == NULL && contradicts(job, view, entry);
     }
     const struct import_known *same_claim =
         import_known_first(job, &entry->keys[IMPORT_KEY_WORDING]);
@@ -153,7 +199,7 @@ void import_rewrites_doubt_pairs(struct import_job *job,
         }
     }
     /* A rumour that comes back is checked again, but hardly two at once. */
-    if (job->is_forced || group.count < 2) {
+    if (job->is_forced || (group.count < 2 && !job->is_site)) {
         return;
     }
     (void)import_group_ask(job, IMPORT_DOUBT_SHUFFLED, &group);

@@ -216,6 +216,58 @@ void import_pages_add(struct import_job *job, struct import_known *known,
     }
 }
 
+void import_pages_add_undone(struct import_job *job)
+{
+    const struct workflow_check *held = &job->held;
+    const struct workflow_article article =
+        workflow_article_of(job->room.view, &held->row.record);
+    struct import_page *page = import_page_at(job, article.url);
+    struct import_undone *undone =
+        fmt_table_alloc(&job->table, 1, sizeof(*undone));
+    struct assay_id keys[IMPORT_KEY_COUNT];
+
+    if (article.has_copy && page != NULL && undone != NULL) {
+        import_identity_keys(job, &held->check, keys);
+        *undone = (struct import_undone){
+            page->undone, held->row.lsn, keys[IMPORT_KEY_WORDING],
+            import_job_keep(job, held->check.texts[FMT_CHECK_WORD]),
+            held->check.rating};
+        page->undone = undone;
+    }
+}
+
+uint64_t import_pages_find_undone(struct import_job *job,
+                                  const struct import_entry *entry)
+{
+    const struct import_page *page = import_page_of(job, entry->row);
+    const uint64_t current = entry->known != NULL ? entry->known->lsn : 0;
+    const struct import_undone *undone = page != NULL ? page->undone : NULL;
+
+    for (; undone != NULL && undone->lsn > current; undone = undone->next) {
+        if (assay_id_equal(&undone->wording,
+                           &entry->keys[IMPORT_KEY_WORDING]) &&
+            (undone->rating == entry->check.rating ||
+             assay_bytes_equal(undone->word,
+                               entry->check.texts[FMT_CHECK_WORD]))) {
+            return undone->lsn;
+        }
+    }
+    return 0;
+}
+
+uint32_t import_signed_code(struct import_job *job, uint64_t lsn)
+{
+    struct store_row row;
+    uint32_t code = 0;
+
+    if (has_found(job, store_view_by_lsn(job->room.view, lsn, &row))) {
+        for (size_t i = 0; i < sizeof(code); i++) {
+            code = code << 8 | row.record.id.hash[i];
+        }
+    }
+    return code;
+}
+
 void import_pages_link(struct import_job *job)
 {
     for (size_t i = 0; job->is_site && i < job->table.row_count; i++) {

@@ -34,10 +34,20 @@ struct import_signed {
     const struct import_entry *review;
 };
 
+/* A verdict whose import was taken back. */
+struct import_undone {
+    struct import_undone *next;
+    uint64_t lsn;
+    struct assay_id wording;
+    struct assay_bytes word;
+    enum assay_rating rating;
+};
+
 struct import_page {
     struct assay_bytes url; /* Lent by the view, unless it is fetched. */
     struct import_signed *checks;
-    size_t first_row; /* If it was fetched. */
+    struct import_undone *undone; /* The last one first. */
+    size_t first_row;             /* If it was fetched. */
     size_t row_count;
     const struct import_absence *absence; /* Or NULL. */
     struct import_page *moved_to; /* The fetched page that it leads to. */
@@ -49,6 +59,16 @@ struct import_page {
 /* Notes the verdict in job->held, which no other replaces. */
 void import_pages_add(struct import_job *job, struct import_known *known,
                       const struct assay_id *wording);
+
+/* The same for one whose import was taken back. */
+void import_pages_add_undone(struct import_job *job);
+
+/* The LSN of such a verdict that the row would sign again; or 0. */
+uint64_t import_pages_find_undone(struct import_job *job,
+                                  const struct import_entry *entry);
+
+/* A code for a question about a record, the same in each ledger of the desk. */
+uint32_t import_signed_code(struct import_job *job, uint64_t lsn);
 
 /* After the last: notes which pages are fetched, absent or redirected, and sets
  * job->spare_count. Does nothing for files. */

@@ -140,9 +140,12 @@ void import_withdrawals_propose(struct import_job *job, struct store_view *view)
         }
     }
     struct import_group group = import_group_for(job);
+    group.codes = fmt_table_alloc(table, table->row_count, sizeof(uint32_t));
     for (size_t i = 0; i < table->row_count && table->err == ASSAY_OK; i++) {
         job->entries[i].row = &table->rows[i]; /* The rows may have moved. */
         if (i >= read_count) {
+            group.codes[group.count] =
+                import_signed_code(job, job->entries[i].known->lsn);
             group.entries[group.count++] = &job->entries[i];
         }
     }

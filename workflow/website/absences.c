@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "absences.h"
 
+#include "catch_up.h"
 #include "list_table.h"
 #include "signed_checks.h"
 
@@ -123,7 +124,8 @@ static void update_pending(struct website_run *run)
                            "AND NOT is_settled"
                            " AND (is_pending OR missed = ? AND misses >= 2)",
                            id, run->number))) != 0) {
-        const bool is_pending = website_signed_of(run, id, NULL).may_withdraw;
+        const bool is_pending = !website_catch_up_is_due(run) &&
+                                website_signed_of(run, id, NULL).may_withdraw;
 
         if (search_sql_value(SEARCH_SQL(
                 run->sql,
@@ -195,6 +197,15 @@ bool website_absences_judge(struct website_run *run, bool has_lists)
     explain_doubt(run, signs);
     update_pending(run);
     search_sql_end(run->sql);
+    if (!is_emptied && run->marked_count == 0 && run->replaced_count > 1) {
+        (void)website_trouble(
+            run, WEBSITE_HTTP_STATUS,
+            "All articles that were read have lost their ClaimReview markup. "
+            "Signed checks stay. Ask the website's owner to check the plugin "
+            "or template that writes it.");
+        run->shown = run->last;
+        return false;
+    }
     if (!has_lists || !finds_no_article(run, signs)) {
         return true;
     }

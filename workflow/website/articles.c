@@ -2,6 +2,7 @@
 #include "articles.h"
 
 #include "backlog.h"
+#include "catch_up.h"
 #include "formats/url/split.h"
 #include "read_article.h"
 #include "signed_checks.h"
@@ -167,6 +168,7 @@ void website_articles_read(struct website_run *run)
     }
     expire_bare(run);
     website_signed_update(run);
+    website_catch_up_choose(run);
     read_some(run, fresh, FIRST_MAX);
     read_some(run,
               CHOOSE " AND id IN (SELECT article FROM absent"
@@ -189,6 +191,9 @@ void website_articles_read(struct website_run *run)
     probe(run);
     read_some(run, fresh, SIZE_MAX);
     notice_many_changed(run);
+    if (website_catch_up_is_due(run)) {
+        read_some(run, CHOOSE " AND " WEBSITE_IS_SOUGHT " LIMIT ?4", SIZE_MAX);
+    }
     if (run->options->takes_archive) {
         read_some(run, old, SIZE_MAX);
         website_backlog_make_due(run);

@@ -35,6 +35,7 @@
 
 enum {
     HTTP_NOT_MODIFIED = 304,
+    HTTP_FORBIDDEN = 403,
     HTTP_NOT_FOUND = 404,
     HTTP_GONE = 410,
     HTTP_TOO_MANY = 429,
@@ -366,6 +367,7 @@ static enum website_outcome refused(struct website_run *run,
     (void)website_trouble(run, WEBSITE_HTTP_STATUS,
                           "The server answered %u for %s.", status,
                           answer->url);
+    run->was_forbidden |= status == HTTP_FORBIDDEN;
     if (status == HTTP_TOO_MANY) {
         end_visit(run);
         return WEBSITE_UNASKED;

@@ -65,6 +65,7 @@ struct website_run {
     bool have_titles_differed;
     uint64_t new_claim; /* The print of the claim on a page just saved. */
     bool has_probed;
+    bool was_forbidden; /* A request got 403. */
     size_t origin_count;
     struct website_origin origins[WEBSITE_ORIGINS_MAX];
 };

@@ -5,9 +5,11 @@
 #include "absences.h"
 #include "articles.h"
 #include "backlog.h"
+#include "catch_up.h"
 #include "formats/url/compare.h"
 #include "protocol/reading/ascii.h"
 #include "refusals.h"
+#include "reopen.h"
 #include "signed_checks.h"
 
 /* An article's first failure is retried at the next visit, and the second after
@@ -200,8 +202,9 @@ static bool take_saved(void *context, const struct capture_saved *saved)
     website_backlog_remove(run, article->id);
     mark_seen(keeping);
     search_sql_end(run->sql);
-    run->report.changed_count +=
-        article->had_markup && article->print != keeping->reading->print;
+    run->report.changed_count += article->had_markup &&
+                                 article->print != keeping->reading->print &&
+                                 article->print != WEBSITE_REOPENED;
     run->new_claim = keeping->reading->claim;
     run->report.new_count += !article->had_markup;
     return true;
@@ -503,6 +506,12 @@ static enum website_outcome take_answer(struct website_run *run,
                               "%s is cut off or damaged.", answer->url);
         mark_failed(run, article);
         return WEBSITE_GOT;
+    }
+    if (keeping.is_old && !article->is_signed && !run->options->takes_archive) {
+        if (website_catch_up_leaves(run, article->id, &reading)) {
+            return WEBSITE_GOT;
+        }
+        keeping.is_old = false;
     }
     if (keeping.is_old && article->is_signed && run->options->takes_archive) {
         article->print = 0;

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "refusals.h"
 
+#include "home.h"
+
 /* Firewalls also answer with a server error, hang up, or stay silent. */
 static bool is_refusal(enum website_problem problem)
 {
@@ -49,6 +51,19 @@ void website_refusals_count(struct website_run *run,
                is_refusal(run->last.problem)) {
         run->refused_count++;
         run->refusal = run->last;
+    }
+}
+
+void website_refusals_advise(struct website_run *run)
+{
+    char sheet[ASSAY_URL_MAX + 1];
+
+    if (run->was_forbidden && !run->report.is_shut_out &&
+        run->shown.problem == WEBSITE_HTTP_STATUS &&
+        run->form != WEBSITE_IS_FILE &&
+        !website_sheet_export(run->site->url, sheet)) {
+        run->refusal = run->shown;
+        explain(run, WEBSITE_HTTP_STATUS);
     }
 }
 

@@ -16,4 +16,7 @@ void website_refusals_count(struct website_run *run,
  * problem. */
 bool website_refusals_judge(struct website_run *run);
 
+/* After a visit that has failed: adds the advice if even the lists got 403. */
+void website_refusals_advise(struct website_run *run);
+
 #endif

@@ -4,7 +4,9 @@
 #include "../signed_article.h"
 #include "../stored_check.h"
 #include "articles.h"
+#include "catch_up.h"
 #include "formats/url/split.h"
+#include "reopen.h"
 #include "store/lists.h"
 #include "store/log.h"
 #include "store/public/cover.h"
@@ -87,8 +89,9 @@ static void index_check(const struct reader *reader)
 {
     struct website_run *run = reader->run;
     const struct workflow_check *held = reader->held;
-    const struct assay_bytes page =
-        workflow_article_of(reader->view, &held->row.record).url;
+    const struct workflow_article article =
+        workflow_article_of(reader->view, &held->row.record);
+    const struct assay_bytes page = article.url;
     char link[ASSAY_URL_MAX + 1];
     char url[ASSAY_URL_MAX + 1];
 
@@ -99,6 +102,9 @@ static void index_check(const struct reader *reader)
                    (const char *)page.data);
     if (!website_resolve(run->site->url, link, url) || !is_watched(run, url)) {
         return;
+    }
+    if (article.has_copy) {
+        website_catch_up_note(run, held->row.record.payload.time_s);
     }
     const uint64_t key = website_key(assay_bytes_of(url));
     struct search_statement *add = SEARCH_SQL(
@@ -128,6 +134,7 @@ static uint64_t last_indexed(const struct reader *reader)
         return lsn;
     }
     website_signed_forget(site);
+    website_fact_set(site, WEBSITE_FACT_RETRACTED_LSN, 0);
     return 0;
 }
 
@@ -152,6 +159,9 @@ static bool index_some(const struct reader *reader)
     if (count > 0) {
         website_fact_set(reader->run->site, WEBSITE_FACT_SIGNED_LSN, lsn);
         website_fact_set(reader->run->site, WEBSITE_FACT_SIGNED_ID, id);
+    }
+    if (count < BATCH_MAX) {
+        website_reopen_undone(reader->run->site, reader->view);
     }
     return count == BATCH_MAX;
 }

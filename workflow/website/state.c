@@ -52,6 +52,9 @@ static const char schema[] =
 /* Released versions ignore these tables, so the version stays. */
 static const char additions[] =
     "CREATE TABLE IF NOT EXISTS backlog (article INTEGER PRIMARY KEY);"
+    "CREATE TABLE IF NOT EXISTS sought (article INTEGER PRIMARY KEY);"
+    "CREATE TABLE IF NOT EXISTS declined (article INTEGER, question,"
+    " PRIMARY KEY (article, question)) WITHOUT ROWID;"
     "CREATE TABLE IF NOT EXISTS listed (list INTEGER PRIMARY KEY, keys);"
     "CREATE TABLE IF NOT EXISTS feed_entries (key "
     "INTEGER PRIMARY KEY, date, language)";

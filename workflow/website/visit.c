@@ -210,6 +210,9 @@ enum assay_err website_visit(struct website *site,
     } else if (lock(run)) {
         begin(run);
         run->report.has_failed = !is_reachable(run) || !visit_site(run);
+        if (run->report.has_failed) {
+            website_refusals_advise(run);
+        }
         end(run);
         website_state_unlock(site);
     } else {

@@ -175,6 +175,20 @@ enum assay_err website_each_absence(struct website *site, bool only_pending,
 ASSAY_MUST_CHECK
 enum assay_err website_settle_absence(struct website *site, const char *url);
 
+/* Notes that another answer under this key would bring the article back. */
+ASSAY_MUST_CHECK
+enum assay_err website_decline(struct website *site, const char *url,
+                               const char *key);
+
+/* Whether there is such an answer now. It must not use the site. */
+typedef bool (*website_accepts_fn)(const void *context, struct assay_bytes url,
+                                   const char *key);
+
+/* The next visit makes those articles, or their absences, pending again. */
+ASSAY_MUST_CHECK
+enum assay_err website_reopen(struct website *site, website_accepts_fn accepts,
+                              const void *context);
+
 /* Leaves the counts of known, unread and gone articles at 0, since they take a
  * pass over all articles. */
 ASSAY_MUST_CHECK
