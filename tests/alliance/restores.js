@@ -249,7 +249,7 @@ await check("a partner that the backup doesn't know is listed", async () => {
   await restore(late);
   await hasResumed(late);
   await until("the caller", () => late.ledger.json("status").not_asked[0]?.node === south.node.id);
-  assert.match(late.ledger.run("status"), /Nobody was asked.*newer partner/s);
+  assert.match(late.ledger.run("status"), /caught up with no peer.*a partner after the backup/s);
 });
 
 process.exit();

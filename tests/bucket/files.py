@@ -358,7 +358,7 @@ def a_backup_outlasts_the_bucket(folder, start):
     check("--abandon" in new.said, new.said)
     check("quote found" in new.run("chain", desk.pier), "the page is lost")
     new.run("files", "move", "disk", "--abandon")
-    check("is forgotten" in new.said, new.said)
+    check("no longer uses the bucket" in new.said, new.said)
     new.run("files", "move", STORE.url(desk.prefix + "2"), env=KEYED)
     check_whole(new)
 

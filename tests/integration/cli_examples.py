@@ -188,7 +188,7 @@ def every_example_runs(folder, start):
         if command.split()[0] in ("partner", "alliance"):
             line = re.sub(r"https://\S+", ids["link"] + " --allow-private", line)
         if command == "alliance join":
-            line += " 2>&1 | grep 'keeps no alliance'"
+            line += " 2>&1 | grep 'is not an alliance.s keeper'"
         if command in ("open", "desk open"):
             line += " --port 0 --no-browser"
         if command == "imports show":
@@ -329,7 +329,9 @@ NOT_SEEN |= {"assay-thread/1", "post", "part of a post", "mark"}
 NOT_SEEN |= {"origin", "trace", "part of a claim"}
 # tests/archives/doubts.py and tests/website/signing.py have these.
 NOT_SEEN |= {"imported file", "imported speaker", "offered link",
-             "proposed finding", "question"}
+             "proposed finding", "question", "asked row"}
+# tests/website/differences.py has this one.
+NOT_SEEN |= {"removed part"}
 # tests/desk/takedowns.js has these.
 NOT_SEEN |= {"body of takedown", "signed takedown"}
 # Only over HTTP: tests/http/api.py.
