@@ -94,7 +94,8 @@ function state(page, verdict) {
 }
 
 /**
- * The same verdict, signed again for another wording, is no change.
+ * The same verdict, signed again for another wording or after its withdrawal,
+ * is no change.
  * @type {(page: Page, verdict: SignedRecord, older: SignedRecord[]) => boolean}
  */
 function changesFinding({ rules }, verdict, older) {
@@ -105,7 +106,7 @@ function changesFinding({ rules }, verdict, older) {
   }
   const ancestors = older.flatMap((each) => named(each, RELATION.supersedes));
   return older.filter(({ id }) => !ancestors.includes(id)).some((each) =>
-    subjectOf(each) === subjectOf(verdict) ||
+    (subjectOf(each) === subjectOf(verdict) && !rules.isRetracted(each)) ||
     findingOf(each) !== findingOf(verdict));
 }
 
