@@ -8,6 +8,7 @@
 #define ASSAY_WORKFLOW_WEBSITE_REOPEN_H
 
 #include "state.h"
+#include "store/view.h"
 
 /* In place of an article's print, so that its page counts as news. */
 #define WEBSITE_REOPENED 1
