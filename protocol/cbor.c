@@ -138,8 +138,8 @@ void assay_cbor_reader_init_at(struct assay_cbor_reader *reader,
 enum assay_err assay_cbor_reader_finish(struct assay_cbor_reader *reader,
                                         struct assay_fault *fault_out)
 {
-    /* RECORDS 1.1: "An input, and a byte string that holds CBOR, MUST end
-     * with its one item." */
+    /* RECORDS 1.1: "An input, and a byte string that holds CBOR, MUST have
+     * exactly one item, with no bytes after it." */
     if (assay_cbor_left(reader) > 0) {
         assay_cbor_fail(reader, ASSAY_E_MALFORMED,
                         "nothing may follow the last item");

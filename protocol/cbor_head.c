@@ -309,7 +309,8 @@ static size_t decode(const struct assay_cbor_reader *reader,
 
 static void fail_length(struct assay_cbor_reader *reader)
 {
-    /* RECORDS 1.1: "The head of an item MUST be the shortest that holds its
+    /* RECORDS 1.1: "The head of a CBOR item (the bytes that give its type and a
+     * number, such as its length) MUST be the shortest that holds its
      * number." */
     assay_cbor_fail(reader, ASSAY_E_MALFORMED,
                     "a number must be in its shortest form");

@@ -74,9 +74,9 @@ static void skip_open(struct assay_cbor_reader *reader, size_t start,
 {
     bool is_map = head->type == ASSAY_CBOR_MAP;
 
-    /* RECORDS 1.1: "Inside what an implementation does not know (an unknown
-     * kind's grant, an unknown body key) arrays and maps MUST NOT be nested
-     * more than 8 deep." */
+    /* RECORDS 1.1: "Inside what an implementation does not know (the grant
+     * field of an unknown kind of record, an unknown field of a body), arrays
+     * and maps MUST NOT be nested more than 8 deep." */
     if (*depth == ASSAY_CBOR_DEPTH_MAX) {
         assay_cbor_fail_at(reader, start, ASSAY_E_LIMIT,
                            "arrays and maps are nested too deeply");

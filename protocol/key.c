@@ -107,9 +107,9 @@ enum assay_err assay_key_self_test(void)
     if (sodium_init() < 0 || !signs_and_verifies()) {
         return ASSAY_E_SIGNATURE;
     }
-    /* RECORDS 1.3: "A signature MUST be refused where S is not below the
-     * order of the group, where the key is not canonically encoded, or where
-     * the key or R has a small order." */
+    /* RECORDS 1.3: "A signature MUST be refused if S is not below the order of
+     * the group, if the public key is not canonically encoded, or if the public
+     * key or R has a small order." */
     for (size_t index = 0; index < KNOWN_SIGNATURE_COUNT; index++) {
         const struct known_signature *known = &known_signatures[index];
 
@@ -130,9 +130,9 @@ bool assay_key_is_prime_order(const struct assay_key *key)
          0x00, 0x00, 0x00, 0x00, 0x00, 0x00, 0x00, 0x00, 0x00, 0x10};
     uint8_t product[crypto_scalarmult_ed25519_BYTES];
 
-    /* RECORDS 1.3: "A key that a record names as a grant MUST lie in the
-     * subgroup of prime order." L P is 0 there, thus (L - 1) P is -P: the same
-     * bytes with the other sign. libsodium's own answer differs between
+    /* RECORDS 1.3: "A public key to which a record grants authority MUST lie in
+     * the subgroup of prime order." L P is 0 there, thus (L - 1) P is -P: the
+     * same bytes with the other sign. libsodium's own answer differs between
      * versions (CVE-2025-69277), so it is not enough. */
     if (crypto_scalarmult_ed25519_noclamp(product, order_less_one,
                                           key->bytes) != 0) {

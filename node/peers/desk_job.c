@@ -83,7 +83,7 @@ static enum node_desk_role role_of(struct store_view *view,
                : NODE_DESK_FELLOW;
 }
 
-/* PROTOCOL 7.1: "A side MUST send and heed these messages only while desk
+/* PROTOCOL 7.1: "A side MUST send and act on desk messages only while desk
  * records of the team name both nodes" */
 static enum assay_err seat_team(struct node_desk_job *job,
                                 struct store_view *view,

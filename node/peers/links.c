@@ -361,9 +361,11 @@ static void on_hello(struct own_link *link, const struct assay_hello *hello)
 
     (void)snprintf(link->shown.agent, sizeof(link->shown.agent), "%.*s", len,
                    len == 0 ? "" : (const char *)hello->agent.data);
-    /* PROTOCOL 5.6: "A side MUST take a peer for part of a desk only if the
-     * channel has proved a key of that desk and the peer's hello has
-     * feature 3." */
+    /* PROTOCOL 5.6: "A side MUST treat a peer as part of a desk, and so as
+     * entitled to its drafts, only if two conditions hold: the handshake has
+     * proved that the peer has the node key of one of that desk's nodes, and
+     * the peer's hello declares that it keeps drafts inside their desk (feature
+     * 3)." */
     link->shown.pages.audience = (struct store_audience){
         .has_node = hello->holds_back, .node = link->shown.address.node};
     link->shown.knows_desks = hello->holds_back && hello->knows_desks;

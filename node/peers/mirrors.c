@@ -265,8 +265,8 @@ static void end_turn(void *context)
     }
 }
 
-/* PROTOCOL 7.3: "A side MUST heed messages with a team of zeros only from a
- * node that its operator has named for this." */
+/* PROTOCOL 7.3: "A side MUST act on desk messages whose team is all zeros only
+ * if they come from a node that its operator has named for mirroring." */
 static bool is_awaited(const struct node_mirrors *mirrors,
                        const struct node_link *link,
                        const struct assay_desk_message *message)

@@ -453,7 +453,7 @@ static void take_gossip(const struct node_records *records,
         return;
     }
     /* PROTOCOL 6.1: "A side ignores these messages from a peer that is not its
-     * neighbour, and they cost points (3.5)." */
+     * neighbour. Each gossip message from such a peer costs one point." */
     if (link->state != NODE_LINK_NEIGHBOUR) {
         judgement.fate = ASSAY_FATE_UNWANTED;
     }

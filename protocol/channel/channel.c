@@ -167,9 +167,9 @@ static enum assay_channel_event take_handshake(struct assay_channel *channel,
     }
     ASSAY_CHECK(len == 0); /* By the length of the frame. */
 
-    /* PROTOCOL 1.2: "If the initiator dialled a certain node and the key is
-     * another, it MUST close the connection without sending the third message"
-     */
+    /* PROTOCOL 1.2: "If the initiator dialled a certain node and gets a
+     * different key, it MUST close the connection without sending the third
+     * message, which would reveal its own key" */
     if (knows_peer(channel) && !check_peer(channel, &rule)) {
         return fail(channel, ASSAY_E_PEER, rule);
     }
@@ -193,7 +193,7 @@ static void count_frame(const struct assay_channel_rekey *limit,
     direction->frames++;
     direction->bytes += len;
     /* PROTOCOL 1.4: "When, after a frame, there are 65,536 frames or
-     * 1,073,741,824 bytes or more, the key of that direction MUST be
+     * 1,073,741,824 bytes or more, the encryption key of that direction MUST be
      * replaced, and both counts begin at 0 again." */
     if (direction->frames >= limit->frames ||
         direction->bytes >= limit->bytes) {
@@ -211,7 +211,7 @@ static enum assay_channel_event take_message(struct assay_channel *channel,
     struct direction *receive = &channel->receive;
 
     /* PROTOCOL 1.3: "A frame that fails to decrypt MUST end the connection,
-     * without a word to the peer" */
+     * without any message to the peer" */
     enum assay_err err =
         assay_noise_decrypt(&receive->cipher, ASSAY_BYTES_NONE, frame, space);
     if (err != ASSAY_OK) {

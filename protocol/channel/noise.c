@@ -260,8 +260,8 @@ static enum assay_err mix_shared(struct assay_noise_handshake *handshake,
     uint8_t shared[crypto_scalarmult_curve25519_BYTES];
     enum assay_err err = ASSAY_E_KEY;
 
-    /* PROTOCOL 1.2: "A key with which the result of X25519 is all zeros MUST
-     * be refused." */
+    /* PROTOCOL 1.2: "A public key with which the result of X25519 is all zeros
+     * MUST be refused, since anybody would know that shared secret." */
     if (crypto_scalarmult_curve25519(shared, own->secret, remote->bytes) == 0) {
         mix_key(&handshake->symmetric,
                 (struct assay_bytes){shared, sizeof(shared)});

@@ -261,7 +261,7 @@ static void on_gossip(struct run *run)
     seen->giving |= run->bit;
     if (seen->state == ASSAY_SEEN_MISSING && !run->event->is_held) {
         /* PROTOCOL 6.3: "A node MUST NOT push or announce a record before it
-         * was found good." */
+         * has checked the record and found it valid." */
         seen->state = ASSAY_SEEN_CHECKING;
         (void)act(run, ASSAY_BROADCAST_CHECK, run->place);
     }

@@ -27,7 +27,7 @@ bool assay_membership_dial(struct assay_membership_run *run,
     link->is_dialled = true;
     link->is_needed = is_needed;
     /* PROTOCOL 6.2: "A node that dials an address from a message MUST expect
-     * the key that came with it." */
+     * the node key that came with the address." */
     assay_membership_act(run, ASSAY_MEMBERSHIP_DIAL, 0)->address = *address;
     return true;
 }
@@ -80,10 +80,10 @@ static void ask(struct assay_membership_run *run, struct assay_link *link)
         link->is_needed || is_alone ? ASSAY_NEIGHBOR_NEED : ASSAY_NEIGHBOR_ASK);
 }
 
-/* PROTOCOL 3.7: "Of two connections between the same two nodes the one MUST
- * stay that was dialled by the node whose key is smaller", so that both sides
- * keep the same; "Of two that the same node has dialled the newer MUST stay."
- */
+/* PROTOCOL 3.7: "If each of the two nodes has dialled one connection, the
+ * connection dialled by the node with the smaller key MUST stay", so that both
+ * sides keep the same; "Of two that the same node has dialled the newer MUST
+ * stay." */
 static bool is_better(const struct assay_membership *membership,
                       const struct assay_link *link, bool is_dialled)
 {
@@ -307,14 +307,15 @@ static void expire(struct assay_membership_run *run, struct assay_link *link)
         dial_failed(run, link);
         break;
     case ASSAY_LINK_OPEN:
-        /* Not everyone who connects wants a neighbour. PROTOCOL 6.1: "a message
-         * of this section or the next that comes later is closed with full" */
+        /* Not everyone who connects wants a neighbour. PROTOCOL 6.1: "If it
+         * misses this time and then sends a message about neighbours or walks
+         * (6.1, 6.2), its peer closes with full" */
         assay_link_drop(run, link);
         break;
     case ASSAY_LINK_ASKED:
-        /* PROTOCOL 6.1: "An ask, a need or a join MUST be answered within 10
-         * seconds, by accept or disconnect; the side that asked closes with
-         * timeout after that." */
+        /* PROTOCOL 6.1: "A request to be a neighbour (ask, need or join) MUST
+         * be answered within 10 seconds, by accept or disconnect; the side that
+         * asked closes with timeout after that." */
         assay_link_end(run, link, ASSAY_MEMBERSHIP_TIMEOUT, 0);
         assay_address_failed(run, &address);
         break;

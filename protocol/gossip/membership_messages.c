@@ -88,8 +88,8 @@ static void forward_to_all(struct assay_membership_run *run,
     }
 }
 
-/* PROTOCOL 6.1: "The peer in a join or neighbor message MUST have the key that
- * the channel has proved." */
+/* PROTOCOL 6.1: "The peer item in a join or neighbor message MUST have the
+ * sender's node key, as the handshake has proved it." */
 static bool is_by_itself(const struct assay_link *link,
                          const struct assay_peers_message *message)
 {

@@ -32,17 +32,17 @@ static enum assay_err check_about(const struct assay_record *record,
 
         has_again |= has & bit;
         has |= bit;
-        /* RECORDS 6.3: "Where a retraction has erases, it MUST name the record
-         * that it retracts." */
+        /* RECORDS 6.3: "If a retraction has the relation erases, that relation
+         * MUST name the record that is retracted." */
         if (about->relation == ASSAY_REL_ERASES && on != NULL &&
             !assay_id_equal(on, &about->id)) {
             return refuse(fault_out,
                           "erases must name the record that on names");
         }
     }
-    /* RECORDS 6.3: "The about of a known kind MUST hold what the tables of
-     * this section say, and no other relation of those from 1 to 5 and 16 to
-     * 31." */
+    /* RECORDS 6.3: "In a record of a known kind, about MUST have the relations
+     * that the tables of kinds in this section list for it, and no other
+     * relation numbered 1 to 5 or 16 to 31." */
     if ((row->about_one & (~has | has_again)) != 0) {
         return refuse(fault_out, "about lacks a relation that the kind needs, "
                                  "or has it twice");

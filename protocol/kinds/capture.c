@@ -149,8 +149,8 @@ static struct assay_bytes read_media_type(struct assay_cbor_reader *reader)
     size_t at = reader->pos;
     struct assay_bytes type = assay_field_text(reader, ASSAY_NAME_MAX);
 
-    /* RECORDS 5.1: "A media type MUST have the form of RFC 6838,
-     * type/subtype, with parameters as in RFC 9110 behind it or none." */
+    /* RECORDS 5.1: "A media type MUST have the form of RFC 6838, type/subtype,
+     * optionally followed by parameters as in RFC 9110." */
     if (reader->err == ASSAY_OK && !is_media_type(type)) {
         assay_cbor_fail_at(
             reader, at, ASSAY_E_MALFORMED,

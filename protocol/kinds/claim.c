@@ -48,8 +48,8 @@ static void read_place(struct assay_cbor_reader *reader,
 
     while (assay_cbor_next_key(reader, &map, &key)) {
         if (!assay_field_place(reader, key, place)) {
-            /* RECORDS 5.1: "Unknown keys of a body, and of a place in it,
-             * MUST be kept and passed over." */
+            /* RECORDS 5.1: "Unknown fields of a body, and of a place in it,
+             * MUST be kept and otherwise ignored." */
             (void)assay_cbor_skip(reader);
         }
     }

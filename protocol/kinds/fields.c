@@ -16,8 +16,7 @@ void assay_field_begin(struct assay_cbor_reader *reader,
     assay_cbor_reader_init(reader, body);
     *map = assay_cbor_read_map(reader, ASSAY_RECORD_MAX);
     size_t at = reader->pos;
-    /* RECORDS 5.1: "A body MUST have 16 random bytes, its salt, under key
-     * 0." */
+    /* RECORDS 5.1: "A body MUST have 16 random bytes, its salt, in field 0." */
     if (!assay_cbor_next_key(reader, map, &key) || key != 0) {
         assay_cbor_fail_at(reader, at, ASSAY_E_MALFORMED,
                            "a body has a salt under key 0");
@@ -127,8 +126,8 @@ struct assay_cbor_reader assay_field_added(struct assay_cbor_reader *reader)
 
 bool assay_field_is_right(struct assay_cbor_reader *value)
 {
-    /* RECORDS 5.5: "A wrong value of a key marked + MUST be passed over, as if
-     * the key were not there" */
+    /* RECORDS 5.5: "A field marked + that has a wrong value MUST be ignored, as
+     * if the field were not there" */
     return assay_cbor_reader_finish(value, NULL) == ASSAY_OK;
 }
 

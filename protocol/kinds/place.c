@@ -85,8 +85,8 @@ static struct assay_text_quote read_text_quote(struct assay_cbor_reader *value)
     return quote;
 }
 
-/* RECORDS 5.3: "Where a place has exact, its text-quote MUST be passed over
- * unless that has the same exact, prefix and suffix." */
+/* RECORDS 5.3: "If a place has its own exact, its text-quote MUST be ignored
+ * unless both have the same exact, prefix and suffix." */
 static bool fits_place(const struct assay_text_quote *quote,
                        const struct assay_place *place)
 {

@@ -88,7 +88,7 @@ enum assay_err assay_blob_read(struct assay_message *message,
         assay_cbor_fail_at(reader, at, ASSAY_E_MALFORMED,
                            "captured bytes end at their total");
     }
-    /* PROTOCOL 7: "A blob message MUST NOT be without bytes unless total is
+    /* PROTOCOL 7: "A blob message MUST NOT have empty bytes unless total is
      * 0." */
     if (blob.bytes.len == 0 && blob.total > 0) {
         assay_cbor_fail_at(reader, at, ASSAY_E_MALFORMED,

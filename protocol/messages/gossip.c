@@ -87,7 +87,7 @@ enum assay_err assay_graft_read(struct assay_message *message,
     assay_cbor_read_fixed(reader, graft.id.hash, sizeof(graft.id.hash));
     size_t mode_at = reader->pos;
     uint64_t mode = assay_cbor_read_uint(reader);
-    /* PROTOCOL 6.3: "A mode MUST be 0 or 1." */
+    /* PROTOCOL 6.3: "The mode of a graft MUST be 0 or 1." */
     if (mode > ASSAY_GRAFT_LINK) {
         assay_cbor_fail_at(reader, mode_at, ASSAY_E_MALFORMED,
                            "a graft's mode is 0 or 1");

@@ -12,7 +12,7 @@ enum assay_err assay_message_open(struct assay_bytes bytes,
         return ASSAY_E_LIMIT;
     }
     assay_cbor_reader_init(&message.reader, bytes);
-    /* PROTOCOL 2.1: "A message MUST NOT have more than 64 fields behind its
+    /* PROTOCOL 2.1: "A message MUST NOT have more than 64 fields after its
      * type." */
     count =
         assay_cbor_read_array(&message.reader, ASSAY_MESSAGE_FIELDS_MAX + 1);
@@ -40,7 +40,7 @@ enum assay_err assay_message_finish(struct assay_message *message,
                                     struct assay_fault *fault_out)
 {
     assay_message_need(message, known_count);
-    /* PROTOCOL 2.1: "A receiver MUST skip fields behind those it knows, so that
+    /* PROTOCOL 2.1: "A receiver MUST skip fields after those it knows, so that
      * a message can grow." */
     for (size_t i = known_count;
          i < message->field_count && message->reader.err == ASSAY_OK; i++) {

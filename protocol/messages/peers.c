@@ -101,7 +101,8 @@ static uint32_t read_small(struct assay_cbor_reader *reader, uint32_t max)
     size_t at = reader->pos;
     uint64_t value = assay_cbor_read_uint(reader);
 
-    /* PROTOCOL 6.1: "A step MUST be 0, 1 or 2, and a reason 0 or 1." */
+    /* PROTOCOL 6.1: "The step of a neighbor MUST be 0, 1 or 2, and the reason
+     * of a disconnect 0 or 1." */
     if (value > max) {
         assay_cbor_fail_at(reader, at, ASSAY_E_MALFORMED,
                            "a step or reason is one of those known");

@@ -64,8 +64,8 @@ enum assay_err assay_msg_follows_read(struct assay_message *message,
     follows.has_more = assay_cbor_read_bool(reader);
     follows.ids = assay_cbor_read_bytes(reader, (size_t)ASSAY_SYNC_FOLLOWS_MAX *
                                                     ASSAY_SYNC_SHORT_SIZE);
-    /* PROTOCOL 4.3: "Short teams MUST ascend, over all messages of a list too,
-     * and be unique." */
+    /* PROTOCOL 4.3: "The short teams in ids MUST be unique and in ascending
+     * order, across all messages of a list." */
     if (follows.ids.len % ASSAY_SYNC_SHORT_SIZE != 0 ||
         !is_ascending(follows.ids, ASSAY_SYNC_SHORT_SIZE)) {
         assay_cbor_fail(reader, ASSAY_E_MALFORMED,
@@ -175,8 +175,8 @@ static void check_heads(struct assay_cbor_reader *reader,
 {
     size_t count = heads->points.len / ASSAY_ID_SIZE;
 
-    /* PROTOCOL 4.6: "head-count MUST be 64 at most, and no more than there are
-     * points." */
+    /* PROTOCOL 4.6: "head-count MUST be 64 at most, and no more than the number
+     * of ids in points." */
     if (heads->points.len % ASSAY_ID_SIZE != 0 || heads->head_count > count) {
         assay_cbor_fail(reader, ASSAY_E_MALFORMED,
                         "points are ids, and the heads are among them");

@@ -165,7 +165,7 @@ enum assay_err assay_records_read(struct assay_message *message,
     assay_message_need(message, RECORDS_FIELDS);
     records.request = assay_cbor_read_uint(reader);
     at = reader->pos;
-    /* PROTOCOL 5.1: "A message of records MUST hold 1 to 512 items." */
+    /* PROTOCOL 5.1: "A records message MUST hold 1 to 512 items." */
     records.count = assay_cbor_read_array(reader, ASSAY_RECORDS_MAX);
     if (records.count == 0) {
         assay_cbor_fail_at(reader, at, ASSAY_E_MALFORMED,

@@ -159,7 +159,8 @@ enum assay_err assay_passage_read(struct assay_bytes value,
 }
 
 /* RECORDS 10.5: "The quote is found if lines and hashes give the quote's root
- * (section 11.3), and lines contains its prefix, exact and suffix in a row." */
+ * (the Merkle hash of the whole text, section 11.3), and lines contains its
+ * prefix, exact and suffix in a row." */
 enum assay_passage_state
 assay_passage_judge(const struct assay_passage *passage,
                     const struct assay_text_quote *quote)

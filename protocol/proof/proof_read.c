@@ -132,8 +132,9 @@ static bool is_prev(const struct assay_payload *payload,
     return false;
 }
 
-/* RECORDS 10.2: "The payload of a step MUST obey sections 3 and 4, have log as
- * its auth and below among its prev, and not be a found or rotate record's." */
+/* RECORDS 10.2: "The payload of a step MUST obey the rules for payloads and
+ * grants (sections 3 and 4), have log as its auth and below among its prev, and
+ * not be a found or rotate record's." */
 static void read_step(struct assay_cbor_reader *reader, struct path *path,
                       struct assay_proof_set *set)
 {
@@ -195,10 +196,9 @@ static void read_end(struct assay_cbor_reader *reader,
     const struct assay_record *record = assay_proof_set_find(set, &subject->id);
     size_t at = reader->pos;
 
-    /* RECORDS 10.1: "A proof MUST be refused as a whole where one of its
-     * records would be refused alone or comes twice, where the claim is not
-     * among them, and where it has no end mark, a wrong count, or anything
-     * behind the mark." */
+    /* RECORDS 10.1: "A proof MUST be refused as a whole if one of its records
+     * would be refused alone or comes twice, if the claim is not among them, or
+     * if it has no end item, a wrong count, or anything after end." */
     if (assay_cbor_read_uint(reader) != set->record_count) {
         fail(reader, at, ASSAY_E_MALFORMED,
              "the end mark has the number of records");
@@ -229,8 +229,8 @@ static bool read_item(struct assay_cbor_reader *reader,
     if (assay_bytes_equal(word, assay_bytes_of(ASSAY_PROOF_PATH))) {
         read_path(reader, set);
     } else {
-        /* RECORDS 10.1: "An item that begins with any other text string (later
-         * above) MUST be ignored." */
+        /* RECORDS 10.1: "An item that begins with a text string not listed
+         * above MUST be ignored." */
         (void)assay_cbor_skip(reader);
     }
     return true;

@@ -47,9 +47,9 @@ static bool has_wrong_clock(const struct assay_testimony *testimony,
            time_s > testimony->received_s + CLOCK_SLACK_S;
 }
 
-/* RECORDS 14.2: "A node that the record's team had named by the time of a
- * receipt MUST NOT count as a witness of the record." ASSAY_E_NOT_FOUND if the
- * team had not. */
+/* RECORDS 14.2: "A node that the record's team had named as its desk node by
+ * the time of a receipt MUST NOT count as a witness of the record."
+ * ASSAY_E_NOT_FOUND if the team had not. */
 static enum assay_err find_own_desk(const struct hearing *hearing,
                                     const struct assay_id *team,
                                     struct assay_witness *witness)

@@ -5,8 +5,9 @@
 #define STRIDE 8
 
 /*
- * RECORDS 3.2: "The reach of n is found in the sequence 1, 4, 13, 40, ...,
- * where each number is three times the one before and 1 more."
+ * RECORDS 3.2: "The function reach(n) says how far a link goes back. Its value
+ * is found in the sequence 1, 4, 13, 40, ..., where each number is three times
+ * the one before and 1 more."
  */
 static uint64_t reach_of(uint64_t n)
 {

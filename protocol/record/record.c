@@ -137,7 +137,7 @@ enum assay_err assay_record_parse(struct assay_bytes envelope,
             assay_sig_structure_of(envelope, record_out->signed_bytes);
 
         /* RECORDS 2.3: "A record's id MUST be the SHA-256 hash of its
-         * Sig_structure." */
+         * Sig_structure, the array that the signature covers." */
         assay_sig_structure_hash(&structure, &record_out->id);
     }
     return err;

@@ -123,8 +123,8 @@ static void check_grant(struct assay_cbor_reader *reader,
     struct assay_grant grant;
     struct assay_fault fault;
 
-    /* RECORDS 4.1: "Records of the kinds found, member, revoke and rotate
-     * MUST have a grant of their kind's form" */
+    /* RECORDS 4.1: "Records of the kinds found, member, revoke and rotate MUST
+     * have a grant field of their kind's form" */
     if (is_required && !has_grant) {
         assay_cbor_fail(reader, ASSAY_E_MALFORMED,
                         "found, member, revoke and rotate have a grant");
@@ -173,7 +173,7 @@ static void check_place_in_log(struct assay_cbor_reader *reader,
         assay_cbor_fail_at(reader, offsets->at[ASSAY_PAYLOAD_SEQ], ASSAY_E_SEQ,
                            "seq counts from 1");
     }
-    /* RECORDS 3.2: "seq MUST be 1 where prev is empty, and only there." */
+    /* RECORDS 3.2: "seq MUST be 1 if prev is empty, and only then." */
     if ((payload->seq == 1) != (payload->prev_count == 0)) {
         assay_cbor_fail_at(reader, offsets->at[ASSAY_PAYLOAD_SEQ], ASSAY_E_SEQ,
                            "seq is 1 exactly where prev is empty");
@@ -197,8 +197,8 @@ void assay_envelope_read_payload(struct assay_cbor_reader *reader,
     struct assay_cbor_map map = assay_cbor_read_map(reader, ASSAY_LIST_MAX);
     size_t at = reader->pos;
     while (assay_cbor_next_key(reader, &map, &key)) {
-        /* RECORDS 3.1: "The payload MUST be a map with the keys 1 to 6,
-         * where it has them also 7 and 8, and no others." */
+        /* RECORDS 3.1: "The payload MUST be a map that has the fields 1 to 6,
+         * may have the fields 7 and 8, and has no others." */
         if (key < ASSAY_PAYLOAD_KIND || key > ASSAY_PAYLOAD_ABOUT) {
             assay_cbor_fail_at(reader, at, ASSAY_E_MALFORMED,
                                "the payload's keys are 1 to 8");

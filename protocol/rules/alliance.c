@@ -47,7 +47,7 @@ static enum assay_err search_root(struct search *search,
 }
 
 /* RECORDS 13: "Of a team's standing rosters whose body is held and well formed,
- * the last in the order of profiles (section 6.1) MUST hold." */
+ * the last MUST be the one that applies." */
 enum assay_err assay_alliance_find(const struct assay_log_view *view,
                                    struct assay_validity *validity,
                                    const struct assay_id *keeper,

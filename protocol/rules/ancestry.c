@@ -172,10 +172,10 @@ static enum assay_err is_alone(const struct assay_log_view *view,
     bool has_other = false;
     uint64_t cursor = 0;
 
-    /* RECORDS 10.3: "In a proof, a record MUST be taken for an ancestor of
+    /* RECORDS 10.3: "In a proof, a record MUST be treated as an ancestor of
      * another only if a chain of prev leads back to it from the other record,
-     * through records and steps of the proof, with a smaller seq at each link."
-     */
+     * through records and steps of the proof, with a smaller seq at each
+     * link." */
     if (view->load_step != NULL) {
         *is_alone_out = false;
         return ASSAY_OK;

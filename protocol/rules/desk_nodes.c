@@ -7,7 +7,7 @@
 
 /* RECORDS 12.2: "A node MUST count as part of a team's desk only while a desk
  * record of that team names it, stands and is not retracted, and its author's
- * grant is a root's or has no standing revocation." */
+ * grant is a root grant or has no standing revocation." */
 enum assay_err assay_desk_next(const struct assay_log_view *view,
                                struct assay_validity *validity,
                                const struct assay_id *team,

@@ -103,14 +103,15 @@ static enum assay_err judge(struct assay_grant_entry *entry,
 {
     const struct assay_authority *authority = &entry->authority;
 
-    /* RECORDS 8.4: "A kind of authority MUST count only in the log of a root
-     * grant, and only where it stands." */
+    /* RECORDS 8.4: "A record of a kind of authority (kinds 1 to 15, such as
+     * member and revoke) MUST count only if it is in the log of a root grant
+     * and stands." */
     if (!authority->is_root && assay_kind_is_authority(record->payload.kind)) {
         *judgement_out = (struct assay_judgement){.state = ASSAY_OUT_OF_PLACE};
         return ASSAY_OK;
     }
-    /* RECORDS 8.3: "A root grant outside this chain MUST NOT be in force, nor
-     * may the records signed under it count." */
+    /* RECORDS 8.3: "A root grant outside the team's chain MUST NOT be in force,
+     * nor may the records signed under it count." */
     if (authority->state != ASSAY_STANDS) {
         *judgement_out = (struct assay_judgement){
             .state = authority->state == ASSAY_ROOT_NOT_IN_FORCE
@@ -188,9 +189,9 @@ static enum assay_err add_rotation(struct assay_grants *grants,
     if (err != ASSAY_OK) {
         return err;
     }
-    /* RECORDS 8.3: "A record of the log of a root grant that a rotate record
-     * follows MUST fall, unless it is one of the last good records that this
-     * rotate names or an ancestor of one." */
+    /* RECORDS 8.3: "When a rotate record replaces a root key, each record in
+     * the old key's root log MUST fall, unless it is one of the last good
+     * records that the rotate record names, or an ancestor of one." */
     return add_ending(grants, entry, &rotate.id, &grant);
 }
 
@@ -312,10 +313,10 @@ static enum assay_err add_revocations(struct assay_grants *grants,
             err =
                 does_revoke(grants, &entry->authority, &revoke, &grant, &does);
         }
-        /* RECORDS 8.4: "A record of a member's log MUST fall where a
-         * standing revoke record of the team names the grant, unless it is
-         * one of the last good records that this revoke names or an ancestor
-         * of one." */
+        /* RECORDS 8.4: "A record of a member's log MUST fall if a standing
+         * revoke record of the team names the member's grant, unless it is one
+         * of the last good records that this revoke names or an ancestor of
+         * one." */
         if (err == ASSAY_OK && does) {
             err = add_ending(grants, entry, &revoke.id, &grant);
         }
@@ -345,8 +346,8 @@ static enum assay_err fill_member(struct assay_grants *grants,
     if (err != ASSAY_OK) {
         return err;
     }
-    /* RECORDS 8.4: "A member's grant MUST be in force only where its member
-     * record stands." */
+    /* RECORDS 8.4: "A member's grant MUST be in force only if its member record
+     * stands." */
     *authority = (struct assay_authority){
         .grant = record->id,
         .team = root->authority.team,

@@ -69,7 +69,8 @@ enum assay_err assay_holding_release(const struct assay_log_view *view,
     return err;
 }
 
-/* RECORDS 12.7: "A supervised record MUST wait as if it had held-for." */
+/* RECORDS 12.7: "A supervised record MUST wait as a draft, as if it had the
+ * draft mark held-for." */
 enum assay_err assay_holding_needs_release(const struct assay_log_view *view,
                                            struct assay_validity *validity,
                                            const struct assay_record *record,

@@ -70,8 +70,9 @@ static bool parts(uint64_t relation)
     return relation == ASSAY_REL_APART;
 }
 
-/* RECORDS 9.6: "A link MUST count only where it stands, is not retracted, is of
- * a team that the asker accepts, and has one on and one kind of link." */
+/* RECORDS 9.6: "A link MUST count only if it stands, is not retracted, is of a
+ * team that the asker accepts, and names one record with on and one with a kind
+ * of link, such as same-as." */
 static enum assay_err next_edge(const struct assay_asker *asker,
                                 const struct assay_id *claim,
                                 bool (*is_wanted)(uint64_t relation),
@@ -122,8 +123,8 @@ static enum assay_err find_apart(const struct assay_asker *asker,
     return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(ids) : err;
 }
 
-/* RECORDS 9.6: "A claim MUST be replaced only by a link of its own team, and by
- * a joined claim that stands and is not retracted." */
+/* RECORDS 9.6: "A claim MUST be replaced only if the link is by the claim's own
+ * team, and the new claim is joined to it, stands and is not retracted." */
 static enum assay_err note_replacement(const struct assay_asker *asker,
                                        const struct edge *edge,
                                        const struct assay_record *better,

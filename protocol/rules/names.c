@@ -97,8 +97,9 @@ bool assay_may_erase(const struct assay_authority *by,
         return assay_validity_may_retract(by, target, of);
     }
     /* RECORDS 12.4: "A standing retraction that names a member record with
-     * erases MUST drop its body as section 5.4 says, if its author is that
-     * member or an editor of the same team." */
+     * erases MUST drop that record's body like any erased body (section 5.4),
+     * if the retraction's author is that member or an editor of the same
+     * team." */
     return assay_id_equal(&by->team, &of->team) &&
            assay_grant_read(ASSAY_KIND_MEMBER, target->payload.grant, &grant,
                             NULL) == ASSAY_OK &&

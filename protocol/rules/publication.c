@@ -117,8 +117,8 @@ static enum assay_err add_signoff(const struct rules *rules,
     return assay_allow_not_found(err);
 }
 
-/* RECORDS 12.9: "A record MUST be dated by the latest of its own time, its
- * release and its approval." */
+/* RECORDS 12.9: "A record MUST be dated by the latest of three times: its own
+ * time, its release and its approval." */
 static enum assay_err date_alone(const struct rules *rules,
                                  const struct assay_record *record,
                                  struct assay_publication *publication)

@@ -17,9 +17,9 @@ static enum assay_err judge(const struct assay_log_view *view,
     if (!assay_record_is_on(retraction, &record->id)) {
         return ASSAY_OK;
     }
-    /* RECORDS 5.2: "What a record does by its envelope (grant, revoke, rotate,
-     * retract, sign off, supersede) it MUST do whether its body is held,
-     * missing, erased or malformed." */
+    /* RECORDS 5.2: "A record MUST have the effect that its envelope states
+     * (grant, revoke, rotate, retract, sign off, supersede), whether its body
+     * is held, missing, erased or malformed." */
     err = assay_validity_of(validity, retraction, &result);
     if (err != ASSAY_OK || result.state != ASSAY_STANDS ||
         !assay_validity_may_retract(result.authority, record, of)) {
@@ -51,8 +51,8 @@ enum assay_err assay_retraction_reaches(const struct assay_log_view *view,
     return ASSAY_OK;
 }
 
-/* RECORDS 12.8: "A black-out's retraction MUST yield to any other retraction
- * that counts." */
+/* RECORDS 12.8: "If a record has both a black-out's retraction and an ordinary
+ * retraction that counts, the ordinary retraction MUST take precedence." */
 static bool goes_first(const struct assay_record *a,
                        const struct assay_record *b)
 {

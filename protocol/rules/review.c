@@ -80,8 +80,8 @@ static void add_mark(struct assay_review *review,
     }
 }
 
-/* RECORDS 9.5: "A mark MUST count only where it stands, is not retracted, and
- * its author is an editor of the verdict's team." */
+/* RECORDS 9.5: "A mark MUST count only if it stands, is not retracted, and its
+ * author is an editor of the verdict's team." */
 static enum assay_err find_mark(struct search *search,
                                 struct assay_review *review)
 {
@@ -99,7 +99,8 @@ static enum assay_err find_mark(struct search *search,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-/* RECORDS 12.11: "A mark on an earlier version counts for the moved verdict" */
+/* RECORDS 12.11: "A review mark on an earlier version counts for the moved
+ * verdict" */
 static enum assay_err find_earlier_marks(const struct search *of,
                                          struct assay_review *review)
 {

@@ -92,7 +92,7 @@ static enum assay_err next_in_force(const struct assay_log_view *view,
         /* RECORDS 8.3: "The root grant that follows a root grant G MUST be the
          * candidate with the smallest id. The candidates are the held rotate
          * records that name G in auth, and whose author's key has the hash that
-         * G committed to." */
+         * G gives for the spare key, in next-key-hash." */
         if (!is_found ||
             memcmp(rotate.id.hash, next_out->id.hash, ASSAY_ID_SIZE) < 0) {
             *next_out = rotate;
@@ -171,8 +171,8 @@ static enum assay_err load_parent(const struct assay_roots *roots,
     if (err != ASSAY_OK) {
         return err;
     }
-    /* RECORDS 8.1: "The author's key of a rotate record MUST have the hash
-     * that the grant in auth committed to." */
+    /* RECORDS 8.1: "The author's key of a rotate record MUST have the hash that
+     * the grant in auth gives as next-key-hash." */
     return is_committed(grant.next_key_hash, &rotate->key) ? ASSAY_OK
                                                            : ASSAY_E_AUTH;
 }

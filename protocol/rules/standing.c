@@ -134,9 +134,9 @@ enum assay_err assay_standing_of(struct assay_finding *findings, size_t count,
     }
     qsort(sorted, count, sizeof(*sorted), compare_slots);
     for (size_t i = 0; i < count; i++) {
-        /* RECORDS 9.4: "A verdict MUST supersede only verdicts of the same
-         * team on the same claim, and only where it is published, stands and
-         * is not retracted." */
+        /* RECORDS 9.4: "A verdict MUST supersede only verdicts of the same team
+         * on the same claim, and only if it is itself published, stands and is
+         * not retracted." */
         if (counts(sorted[i].finding)) {
             supersede(sorted, count, sorted[i].finding);
         }
@@ -207,8 +207,8 @@ size_t assay_standing_signoffs(const struct assay_authority *author,
             signoff_count++;
             continue;
         }
-        /* RECORDS 9.3: "Of one person's sign-offs, the one with the smallest
-         * id MUST count." */
+        /* RECORDS 9.3: "If one person has signed off a verdict several times,
+         * the sign-off with the smallest id MUST be the one that counts." */
         other->counts =
             memcmp(other->id.hash, signoff->id.hash, ASSAY_ID_SIZE) <= 0;
         signoff->counts = !other->counts;

@@ -128,8 +128,8 @@ bool assay_validity_may_retract(const struct assay_authority *by,
                                 const struct assay_record *target,
                                 const struct assay_authority *of)
 {
-    /* RECORDS 9.2: "Kinds of authority and retractions MUST NOT be
-     * retracted." */
+    /* RECORDS 9.2: "Retractions, and records of the kinds of authority (1 to
+     * 15), MUST NOT be retracted." */
     if (!assay_kind_replies_to(ASSAY_KIND_RETRACT, target->payload.kind)) {
         return false;
     }
@@ -141,9 +141,9 @@ bool assay_validity_may_retract(const struct assay_authority *by,
     if (assay_kind_is_decision(target->payload.kind)) {
         return by->role == ASSAY_ROLE_EDITOR;
     }
-    /* RECORDS 9.2: "A retraction MUST count only where it stands and its
-     * author is the person who wrote the record that it retracts, or an
-     * editor of the same team." */
+    /* RECORDS 9.2: "A retraction MUST count only if it stands and its author is
+     * the person who wrote the record that it retracts, or an editor of the
+     * same team." */
     return by->role == ASSAY_ROLE_EDITOR || assay_validity_same_person(by, of);
 }
 

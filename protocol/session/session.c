@@ -165,15 +165,15 @@ static void on_unknown(struct session_call *call,
     struct assay_fault fault = {0, NULL};
     enum assay_err err;
 
-    /* PROTOCOL 2.1: "A receiver MUST close the connection when it does not know
-     * an even type." */
+    /* PROTOCOL 2.1: "A receiver MUST close the connection on a message whose
+     * type is unknown to it and is an even number." */
     if (!assay_message_is_optional(message->type)) {
         assay_session_end(call, ASSAY_CLOSE_UNKNOWN,
                           "a message has an unknown type");
         return;
     }
-    /* PROTOCOL 2.1: "A receiver MUST skip a message whose type it does not know
-     * and that is odd." It is well-formed all the same. */
+    /* PROTOCOL 2.1: "A receiver MUST skip a message whose type is unknown to it
+     * and is an odd number." It is well-formed all the same. */
     err = assay_message_finish(&copy, 0, &fault);
     if (err != ASSAY_OK) {
         assay_session_refuse(call, err, &fault);
@@ -267,7 +267,8 @@ void assay_session_receive(struct assay_session *session,
     struct assay_message opened;
     enum assay_err err;
 
-    /* PROTOCOL 3.4: "What comes after a close was sent MUST be ignored." */
+    /* PROTOCOL 3.4: "Once a side has sent a close, whatever it still receives
+     * MUST be ignored." */
     if (session->phase == SESSION_CLOSING || session->phase == SESSION_OVER) {
         return;
     }
@@ -356,7 +357,7 @@ static struct assay_bytes say(struct session_call *call, uint8_t *buffer)
     if (!session->is_hello_said && session->phase != SESSION_CLOSING &&
         session->phase != SESSION_OVER) {
         message = assay_session_say_hello(call, buffer);
-        /* PROTOCOL 3.1: "A side MUST NOT say anything else but a close before
+        /* PROTOCOL 3.1: "A side MUST NOT send any message except a close before
          * it has the other's hello." */
     } else if (session_is_open(session)) {
         message = say_open(call, buffer);

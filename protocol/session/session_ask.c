@@ -146,8 +146,8 @@ void assay_session_on_records(struct session_call *call,
         assay_session_refuse(call, err, &fault);
         return;
     }
-    /* PROTOCOL 5.1: "A receiver MUST close with unasked on records that break
-     * this rule." */
+    /* PROTOCOL 5.1: "A receiver MUST close with unasked on records that were
+     * not asked for in this sense." */
     if (records.request == ASSAY_REQUEST_NONE) {
         if (!assay_session_sync_takes(session)) {
             assay_session_end(call, ASSAY_CLOSE_UNASKED,

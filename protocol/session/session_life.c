@@ -129,8 +129,8 @@ static bool check_peer(struct session_call *call,
                           "no version of the protocol in common");
         return false;
     }
-    /* PROTOCOL 3.1: "A side MUST close with self when it is given its own
-     * nonce." */
+    /* PROTOCOL 3.1: "A side MUST close with self if the peer's hello has the
+     * side's own nonce" */
     if (memcmp(hello->nonce, session->own_nonce, sizeof(hello->nonce)) == 0) {
         assay_session_end(call, ASSAY_CLOSE_SELF,
                           "the node connected to itself");
@@ -154,8 +154,8 @@ void assay_session_on_hello(struct session_call *call,
     struct assay_hello hello;
     enum assay_err err;
 
-    /* PROTOCOL 3.1: "A side MUST close with order when something else comes
-     * before a hello, or a second hello." */
+    /* PROTOCOL 3.1: "A side MUST close with order if it receives another
+     * message before the hello, or receives a second hello." */
     if (session->phase != SESSION_GREETING) {
         assay_session_end(call, ASSAY_CLOSE_ORDER, "a second hello came");
         return;
@@ -303,8 +303,8 @@ struct assay_bytes assay_session_say_close(struct session_call *call,
 
 /* When the peer is asked whether it is there, or is gone. While we do not
  * listen ourselves, its silence says nothing. PROTOCOL 3.3: "A side MUST close
- * with timeout when it hears nothing for 90 seconds, while it reads, or when no
- * hello comes within 10." */
+ * with timeout if it is reading and receives nothing for 90 seconds, or if no
+ * hello arrives within 10 seconds." */
 static uint64_t silence_deadline(const struct assay_session *session)
 {
     uint64_t gone_ms = session->heard_ms + ASSAY_SYNC_SILENCE_MS;
@@ -343,8 +343,8 @@ static void tick_open(struct session_call *call)
 
     if (session->is_waiting &&
         now_ms >= session->pulled_ms + ASSAY_SYNC_STALL_MS) {
-        /* PROTOCOL 3.3: "A side MUST close with timeout when what it has to
-         * send is not taken for 90 seconds." */
+        /* PROTOCOL 3.3: "A side MUST close with timeout if it has data to send
+         * and the peer reads none of it for 90 seconds." */
         assay_session_end(call, ASSAY_CLOSE_TIMEOUT,
                           "sent data was not received in time");
         return;

@@ -24,8 +24,9 @@ struct session_job *assay_session_job_add(struct session_call *call)
             return job;
         }
     }
-    /* PROTOCOL 5.4: "A side MUST NOT have more than 64 requests open, those of
-     * section 7 counted too, and is closed with flood if it does." */
+    /* PROTOCOL 5.4: "A side MUST NOT have more than 64 requests open, including
+     * those for saved pages (section 7), and is closed with flood if it
+     * does." */
     assay_session_end(call, ASSAY_CLOSE_FLOOD, "too many requests at once");
     return NULL;
 }
@@ -264,8 +265,8 @@ static struct assay_bytes say_what_is_lacking(struct session_job *job,
 }
 
 /* The next message of a job: records as long as there are any, then what is
- * lacking, then that this is all. PROTOCOL 5.4: "lack MUST name only what the
- * request asked for and records did not bring." */
+ * lacking, then that this is all. PROTOCOL 5.4: "A lack MUST name only ids that
+ * the request asked for and that no records message of the answer brought." */
 static struct assay_bytes say_of_job(struct session_call *call,
                                      struct session_job *job, uint8_t *buffer)
 {

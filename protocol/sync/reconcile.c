@@ -236,8 +236,8 @@ static void end_slice(struct assay_reconcile *reconcile)
     }
 }
 
-/* PROTOCOL 4: "A message of this section MUST have its place in the table: come
- * from that side, in that order, and be of the round and slice that are under
+/* PROTOCOL 4: "Each message of an exchange MUST come from the side and in the
+ * order that the table shows, and belong to the round and slice that are under
  * way." */
 enum assay_err assay_reconcile_out_of_turn(struct assay_reconcile *reconcile)
 {
@@ -415,8 +415,8 @@ static enum assay_err take_message(struct assay_reconcile *reconcile,
     }
 }
 
-/* PROTOCOL 4.8: "So MUST a later of the round before, which may have ended
- * meanwhile." There is one at most. */
+/* PROTOCOL 4.8: "A later that names the previous round MUST be ignored, too."
+ * There is one at most. */
 static bool is_overtaken(const struct assay_reconcile *reconcile,
                          const struct assay_msg_done *done)
 {
@@ -433,8 +433,8 @@ enum assay_err assay_reconcile_feed(struct assay_reconcile *reconcile,
     uint64_t round = reconcile->round;
     enum assay_err err = read_message(message, &read, &round, fault_out);
 
-    /* PROTOCOL 4.8: "messages of its round that are still on their way MUST be
-     * ignored." */
+    /* PROTOCOL 4.8: "Messages of the broken-off round that are still on their
+     * way MUST be ignored." */
     if (err == ASSAY_OK && message->type >= ASSAY_MSG_BUCKETS &&
         reconcile->has_broken && round == reconcile->broken_round) {
         return ASSAY_OK;
@@ -547,8 +547,8 @@ static enum assay_err produce_done(struct assay_reconcile *reconcile,
     };
     enum assay_err err;
 
-    /* PROTOCOL 4.8: "A side MUST NOT send done while something of 4.6 is open,
-     * nor heads after it." */
+    /* PROTOCOL 4.8: "A side MUST NOT send done while a heads message (4.6)
+     * still awaits its reply, and MUST NOT send heads after its done." */
     if (slice->sent_done || assay_reconcile_forks_are_open(slice) ||
         (reconcile->is_dialler && !slice->has_done)) {
         return ASSAY_E_NOT_FOUND;

@@ -52,9 +52,9 @@ bool assay_reconcile_teams_agree(struct assay_reconcile *reconcile)
         is_same(reconcile->agreed[1], theirs)) {
         return true;
     }
-    /* PROTOCOL 4.2: "If one has changed and both are the same now, each side
-     * MUST send its root of this round once more, taken over all that it
-     * follows." */
+    /* PROTOCOL 4.2: "If a side's follows has changed and both are the same now,
+     * each side MUST send its root of this round once more, computed over all
+     * teams that it follows." */
     if (is_same(reconcile->digest, theirs)) {
         agree_on(reconcile, &reconcile->mine);
     } else {

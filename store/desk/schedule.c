@@ -238,8 +238,8 @@ static enum assay_err put_plan(struct store_batch *batch,
 }
 
 /* RECORDS 12.3: "A node that has the plan MUST store all its records in one
- * step once time has come, unless they would fall, or the schedule or a record
- * that the plan releases is dropped." */
+ * step once the plan's time has come, unless they would fall, or the schedule
+ * or a record that the plan releases is dropped (as defined below)." */
 enum assay_err store_schedule_keep(struct store_ledger *ledger,
                                    const struct assay_id *id, uint64_t now_s)
 {

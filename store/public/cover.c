@@ -43,9 +43,9 @@ static bool find_team(struct store_visibility *visibility,
     return author != NULL;
 }
 
-/* RECORDS 15.2: "A room MUST NOT give the body of a covered record if the
- * takedown is of that record's team, or if the room belongs to the takedown's
- * team and not also to the record's team." */
+/* RECORDS 15.2: "A room MUST NOT serve the body of a record that a takedown
+ * covers if the takedown is of that record's team, or if the room belongs to
+ * the takedown's team and not also to the record's team." */
 static bool applies(struct question *question, const struct assay_id *taker)
 {
     return assay_id_equal(taker, &question->team) ||

@@ -213,8 +213,9 @@ enum assay_err store_receipts_answer(struct store_ledger *ledger,
     return err == ASSAY_E_LIMIT ? ASSAY_OK : err;
 }
 
-/* PROTOCOL 7.4: "A side MUST take a stamped receipt only from the node that
- * signed it." Nothing but that node's word covers the authority's name. */
+/* PROTOCOL 7.4: "A side MUST accept a receipt that has a time-stamp token only
+ * from the node that signed it." Nothing but that node's word covers the
+ * authority's name. */
 static bool is_wanted(const struct store_receipts_intake *intake,
                       const struct store_series *series)
 {

@@ -219,8 +219,9 @@ sort_of(const struct step *step, const struct store_row *row, uint64_t since_s)
                : ASSAY_RECEIPT_NEW;
 }
 
-/* RECORDS 14.1: "A node MUST NOT name a verdict while it waits." A desk could
- * otherwise have both answers dated, and publish the right one later. */
+/* RECORDS 14.1: "A node MUST NOT name a verdict in a receipt while the verdict
+ * waits as a draft." A desk could otherwise have both answers dated, and
+ * publish the right one later. */
 static enum assay_err offer(struct step *step, const struct store_row *row)
 {
     const struct assay_record *record = &row->record;

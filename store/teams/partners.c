@@ -24,7 +24,8 @@ static bool is_request(const struct store_partner *partner)
 }
 
 /* RECORDS 15.3: "While a separation is in force, its team MUST NOT count
- * anybody through the tie that it ends." */
+ * anybody through the partnership or alliance membership that the separation
+ * ends." */
 static bool is_in_force(struct store_view *view,
                         const struct store_partner *partner, uint64_t now_s)
 {

@@ -17,7 +17,7 @@ struct search {
 
 /* RECORDS 15.4: "A site record MUST count only while it is in force, has a
  * site, and names with supersedes the profile that gives the team's site, if
- * one does." */
+ * there is such a profile." */
 static bool counts(const struct search *search,
                    const struct assay_record *record,
                    struct assay_site *look_out)

@@ -21,8 +21,9 @@ struct gathering {
     bool follows_apart;
 };
 
-/* RECORDS 12.7: "A proof MUST leave out a record that waits without held-for,
- * and a supervised retraction that does not count." */
+/* RECORDS 12.7: "A proof MUST leave out a supervised record that still waits
+ * but lacks the draft mark held-for, and a supervised retraction that does not
+ * count." */
 static enum assay_err would_mislead(struct store_view *view,
                                     const struct assay_record *record,
                                     bool *would_out)

@@ -304,8 +304,8 @@ static enum assay_err decide(struct store_batch *batch,
         return err == ASSAY_OK ? unfollow_with_notes(batch, request) : err;
     }
     /* RECORDS 5.4: "A body MUST be dropped while a retraction that counts
-     * (section 9.2) asks to erase it, whether the body or the retraction comes
-     * first." */
+     * (section 9.2) asks to erase it, whether the body or the retraction
+     * arrives first." */
     err = store_batch_erase(batch, &request->target, &request->by,
                             ASSAY_BYTES_NONE);
     return err == ASSAY_E_EXISTS ? ASSAY_OK : err;

@@ -150,8 +150,8 @@ static void add_subtree(struct assay_bytes *rest, size_t count,
     assay_buffer_add(out, (struct assay_bytes){root, sizeof(root)});
 }
 
-/* RECORDS 10.5: "the root of each largest subtree that has none of these lines,
- * from left to right" */
+/* RECORDS 10.5: "the hash of each largest subtree of the text's Merkle tree
+ * that has none of these lines, from left to right" */
 static void add_path(struct assay_bytes text, const struct layout *layout,
                      struct assay_buffer *out)
 {
