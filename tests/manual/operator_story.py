@@ -144,7 +144,7 @@ def connect_a_partner():
                 re.findall(r"\w+=", block("operations", "time=")))
         until(lambda: printed("event=ready"), "the node is ready")
         PARTNER["NODE"] = node_id("ida")
-    head, peers, allow = block("operations", "[network]").splitlines(True)
+    head, peers, allow = block("connecting", "[network]\npeers").splitlines(True)
     append("/home/ida/assayd.conf",
            head + allow.replace("node1...", ids["node"]))
     append(CONF, head + peers.replace("node1...", PARTNER["NODE"])
@@ -152,13 +152,13 @@ def connect_a_partner():
     sh("systemd-run --uid ida -p Type=notify assayd --listen 127.0.0.1:7118 "
        "--config /home/ida/assayd.conf")
     follow("operations", "systemctl reload")
-    follow("operations", "assay trust add", team=ids["ida"])
+    follow("connecting", "assay trust add", team=ids["ida"])
     until(lambda: "Inland Desk" in sh("assay team list"), "the partner's team")
 
     # Open to all, so that only the desk's records can keep the thief out.
     append(CONF, "allow = open\n")
     sh(f"systemctl reload assayd; assay trust add {ids['ann']}")
-    with running(block("operations", "assay status", **PARTNER)) as printed:
+    with running(block("connecting", "assay status", **PARTNER)) as printed:
         def is_followed():
             claim("Wheat is dear.", "ida")
             return printed("claim1")
@@ -192,6 +192,10 @@ def choose_what_the_room_shows():
     until(lambda: PUBLIC in follow("http", "curl"), "the public claim")
     assert (json.loads(get("api/v1/claims?limit=0")) ==
             json.loads(block("http", '{"type"')))
+    sample = json.loads(block("http", '{"format"'))
+    changes = json.loads(get("api/v1/changes?after=0&takedowns=0"))
+    for member, value in sample.items():
+        assert isinstance(changes[member], type(value)), member
 
     sh("sed -i '/reverse_proxy/i respond /.well-known/* %s' "
        "/etc/caddy/assay.caddy; systemctl reload caddy" % ids["ann"])
@@ -256,7 +260,7 @@ def name_a_mail_server():
 
 
 def name_a_proxy():
-    append("/etc/assay/conf.d/proxy.conf", block("connecting", "[network]"))
+    append("/etc/assay/conf.d/proxy.conf", block("connecting", "[network]\nproxy"))
     sh("systemctl restart assayd; rm /etc/assay/conf.d/proxy.conf\n"
        "systemctl restart assayd")
 

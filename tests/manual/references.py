@@ -89,7 +89,7 @@ def wrong_commands(page, text):
 
 def wrong_settings(page, text):
     named = re.findall(r"`\[(\w+)\] ([a-z-]+)", text)
-    for section, rows in re.findall(r"key in `\[(\w+)\]`.*\n((?:\|.*\n)+)", text):
+    for section, rows in re.findall(r"setting in `\[(\w+)\]`.*\n((?:\|.*\n)+)", text):
         named += [(section, key) for row in rows.splitlines()
                   for key in re.findall(r"`(.+?)`", row.split("|")[1])]
     for section, rows in re.findall(r"^ +\[([a-z]+)\]\n((?:.+\n)+)", text, re.M):
