@@ -87,6 +87,7 @@ static void check_round_trip(struct fmt_table *table, struct assay_bytes cell)
 static struct import_job *new_job(void)
 {
     static struct fmt_map map;
+    static struct import_input file;
     struct import_job *job = calloc(1, sizeof(*job));
 
     ASSAY_CHECK(job != NULL);
@@ -94,6 +95,7 @@ static struct import_job *new_job(void)
         fmt_map_init(&map);
     }
     job->map = map;
+    job->inputs = &file;
     fmt_table_init(&job->table);
     return job;
 }

@@ -98,7 +98,7 @@ await check("a restored node says that the mirror gave nothing back, and serves 
   rmSync(ledger.folder, { recursive: true });
   ledger.run("restore", "kept");
   await first.start(config);
-  await until("the note", () => ledger.run("status").includes("too old"));
+  await until("the note", () => ledger.run("status").includes("runs an older Assay"));
   await shows(run("claim", "add", "--text", "It goes on."), "It goes on", true);
 });
 

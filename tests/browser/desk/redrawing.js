@@ -14,7 +14,7 @@ async function addButton() {
     onclick: () => (globalThis.wasClicked = true),
     onpointerdown() {
       textContent = "After the news";
-      refresh();
+      setTimeout(refresh); // News never arrives within another event.
     },
   };
   document.querySelector("main").prepend(live.part((data) =>
