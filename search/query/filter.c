@@ -158,8 +158,7 @@ static bool was_taken_back(const struct search_filter *filter,
 {
     return is_asked_for(filter, verdict) && !verdict->item.is_waiting &&
            verdict->item.validity.state == ASSAY_STANDS &&
-           (store_history_is_changed(whole, verdict) ||
-            verdict->item.is_retracted ||
+           (store_history_is_taken_back(whole, verdict) ||
             (verdict->is_current && verdict->part == ASSAY_PART_NONE)) &&
            !store_history_is_copied(whole, &verdict->item) &&
            shows(filter, verdict->item.row);

@@ -2,7 +2,11 @@
 #include "history.h"
 
 #include "date.h"
+#include "protocol/rules/article.h"
 #include "wordings.h"
+
+/* How far a retracted verdict is followed to a version that restores it. */
+#define RESTORED_VERSIONS_MAX 64
 
 struct noticing {
     const struct store_chain *whole;
@@ -130,6 +134,52 @@ static bool says_same(const struct assay_verdict *a,
            assay_bytes_equal(a->rationale, b->rationale);
 }
 
+static bool is_article_copy(const struct store_chain *whole,
+                            const struct assay_id *source)
+{
+    for (size_t at = 0; at <= whole->joined_count; at++) {
+        const struct store_chain *chain = store_chain_at(whole, at);
+
+        for (size_t i = 0; i < chain->source_count; i++) {
+            if (assay_id_equal(&chain->sources[i].item.id, source)) {
+                return assay_article_is_copy(&chain->sources[i].source);
+            }
+        }
+    }
+    return false;
+}
+
+/* Whether a cites something that b doesn't, other than the desk's article. */
+static bool cites_more(const struct store_chain *whole,
+                       const struct store_item *a, const struct store_item *b)
+{
+    const struct assay_payload *payload = &a->row->record.payload;
+
+    for (size_t i = 0; i < payload->about_count; i++) {
+        const struct assay_about *about = &payload->about[i];
+
+        if (about->relation == ASSAY_REL_CITES &&
+            !assay_record_names(&b->row->record, ASSAY_REL_CITES, &about->id) &&
+            !is_article_copy(whole, &about->id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a verdict has the date and sources of one that was retracted. */
+static bool brings_back(const struct store_chain *whole,
+                        const struct store_chain_verdict *verdict,
+                        const struct store_chain_verdict *older)
+{
+    return older->item.is_retracted &&
+           older->item.retracted_s <= verdict->item.publication.time_s &&
+           assay_bytes_equal(verdict->verdict.published,
+                             older->verdict.published) &&
+           !cites_more(whole, &verdict->item, &older->item) &&
+           !cites_more(whole, &older->item, &verdict->item);
+}
+
 /* The same verdict, signed again for another wording or after its withdrawal,
  * is no change. */
 static bool changes_finding(const struct store_chain *whole,
@@ -146,7 +196,7 @@ static bool changes_finding(const struct store_chain *whole,
             const struct store_chain_verdict *older = &chain->verdicts[i];
 
             if (follows(item, older) &&
-                ((is_same_wording && !older->item.is_retracted) ||
+                ((is_same_wording && !brings_back(whole, verdict, older)) ||
                  !says_same(&verdict->verdict, &older->verdict)) &&
                 !replaces_public(whole, item, &older->item.id)) {
                 return true;
@@ -275,25 +325,28 @@ static bool comes_before(const struct store_event *a,
                                   : a->of->row->lsn <= b->of->row->lsn;
 }
 
-/* Whether the team has since published the retracted verdict's successor. */
+static bool is_replaced_by(const struct store_chain_verdict *earlier,
+                           const struct store_chain_verdict *later)
+{
+    return assay_id_equal(&later->item.validity.authority->team,
+                          &earlier->item.validity.authority->team) &&
+           assay_record_names(&later->item.row->record, ASSAY_REL_SUPERSEDES,
+                              &earlier->item.id);
+}
+
+/* Whether the team has published the check again since it retracted this
+ * version. A withdrawal retracts all versions, so the next may be retracted. */
 static bool is_restored(const struct store_chain *whole,
                         const struct store_item *retracted)
 {
-    for (size_t at = 0; at <= whole->joined_count; at++) {
-        const struct store_chain *chain = store_chain_at(whole, at);
+    const struct store_chain_verdict first = {.item = *retracted};
+    const struct store_chain_verdict *version = &first;
 
-        for (size_t i = 0; i < chain->verdict_count; i++) {
-            const struct store_item *later = &chain->verdicts[i].item;
-
-            if (is_public(&chain->verdicts[i]) && !later->is_retracted &&
-                later->publication.time_s >= retracted->retracted_s &&
-                assay_id_equal(&later->validity.authority->team,
-                               &retracted->validity.authority->team) &&
-                assay_record_names(&later->row->record, ASSAY_REL_SUPERSEDES,
-                                   &retracted->id)) {
-                return true;
-            }
+    for (size_t i = 0; i < RESTORED_VERSIONS_MAX && version != NULL; i++) {
+        if (!version->item.is_retracted) {
+            return version->item.publication.time_s >= retracted->retracted_s;
         }
+        version = find_version(whole, version, is_replaced_by);
     }
     return false;
 }
@@ -360,6 +413,22 @@ bool store_history_is_changed(const struct store_chain *whole,
     return verdict->is_superseded &&
            (store_history_moved_to(whole, verdict) == NULL ||
             find_version(whole, verdict, is_changed_by) != NULL);
+}
+
+bool store_history_is_taken_back(const struct store_chain *whole,
+                                 const struct store_chain_verdict *verdict)
+{
+    if (!verdict->item.is_retracted) {
+        return store_history_is_changed(whole, verdict);
+    }
+    if (!is_restored(whole, &verdict->item)) {
+        return true;
+    }
+    const struct store_chain_verdict *next =
+        find_version(whole, verdict, is_replaced_by);
+    return next == NULL ||
+           store_history_of(whole, next).kind != STORE_EVENT_PUBLISHED ||
+           store_history_of(whole, verdict).kind != STORE_EVENT_PUBLISHED;
 }
 
 struct store_event store_history_of(const struct store_chain *whole,

@@ -58,6 +58,10 @@ store_history_unmoved(const struct store_chain *whole,
 bool store_history_is_changed(const struct store_chain *whole,
                               const struct store_chain_verdict *verdict);
 
+/* Whether a verdict is changed, or retracted and not restored as it was. */
+bool store_history_is_taken_back(const struct store_chain *whole,
+                                 const struct store_chain_verdict *verdict);
+
 /* The publication of a verdict: a first one, or one that replaces another. For
  * a moved verdict, it is that at the first address. */
 struct store_event store_history_of(const struct store_chain *whole,

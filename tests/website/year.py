@@ -28,7 +28,8 @@ class Model:
 
     def __init__(self):
         self.public = {}  # The finding, path and notes of each check.
-        self.corrected = set()  # Also the withdrawn ones, for good.
+        self.withdrawn = {}  # The same, as it was last public.
+        self.corrected = set()
         self.notes = set()  # That readers must get.
 
     def may_go(self, site):
@@ -46,7 +47,11 @@ class Model:
             if (finding, notes) != (old_finding, old_notes):
                 self.corrected.add(number)
                 self.notes |= {(number, note) for note in notes - old_notes}
-        self.corrected |= gone
+        self.withdrawn |= {number: self.public[number] for number in gone}
+        for number in self.withdrawn.keys() & now.keys():
+            (finding, _, notes), (old_finding, _, old_notes) = now[number], self.withdrawn.pop(number)
+            if (finding, notes) != (old_finding, old_notes):
+                self.corrected.add(number)
         self.public = now
 
 
@@ -155,8 +160,9 @@ class Year:
               f"only in the room: {set(found) - wanted}\nonly on the site: {wanted - set(found)}")
         listed = {claim: room.article_of(claim) for claim in room.listed("corrections")}
         numbers = set(listed.values())
-        check(numbers == model.corrected, f"the corrections lack {model.corrected - numbers}, "
-                                          f"and wrongly have {numbers - model.corrected}")
+        due = model.corrected | model.withdrawn.keys()
+        check(numbers == due,
+              f"the corrections lack {due - numbers}, and wrongly have {numbers - due}")
         for number, note in model.notes:
             claims = [claim for claim in listed if listed[claim] == number]
             stating = [each for claim in claims for each in room.verdicts(claim)
