@@ -303,9 +303,7 @@ static void put_next_steps(const struct cli_import *import, size_t written,
         (void)printf(
             "Not published yet. To publish them all: assay publish %s\n", id);
     }
-    (void)printf("To take the import back:\n  assay retract %s --reason \"A "
-                 "mistake.\"\n",
-                 id);
+    (void)printf("To take the import back: assay retract %s\n", id);
 }
 
 void cli_summary_print(const struct cli_import *import, bool is_dry)

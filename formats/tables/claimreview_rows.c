@@ -247,22 +247,23 @@ static void fill_review(struct fmt_markup *markup, const json_t *review,
 }
 
 /* Each is a text, or a CorrectionComment. */
-static void fill_corrections(struct fmt_markup *markup, const json_t *review,
-                             struct fmt_row *row)
+static const char *corrections_of(struct fmt_markup *markup,
+                                  const json_t *review, bool with_updates)
 {
     const json_t *all = json_object_get(review, "correction");
     const bool was_unclear = markup->is_unclear;
 
     markup->list.len = 0;
-    row->is_update = count_of(all) > 0;
     for (size_t i = 0; i < count_of(all); i++) {
         const json_t *item = item_of(markup, all, i);
         const json_t *inner = json_object_get(item, "text");
         const char *cause =
             json_string_value(json_object_get(item, "identifier"));
 
-        row->is_update &=
-            assay_ascii_is(assay_bytes_of(cause), FMT_MARKUP_UPDATE);
+        if (!with_updates &&
+            assay_ascii_is(assay_bytes_of(cause), FMT_MARKUP_UPDATE)) {
+            continue;
+        }
         inner = inner != NULL ? inner : json_object_get(item, "description");
         const struct assay_bytes text =
             text_of(inner != NULL ? inner : item, FMT_FIELD_RATIONALE);
@@ -273,10 +274,10 @@ static void fill_corrections(struct fmt_markup *markup, const json_t *review,
         }
     }
     markup->is_unclear = was_unclear;
-    row->corrections =
-        markup->list.len > 0
-            ? fmt_table_keep(markup->table, assay_buffer_bytes(&markup->list))
-            : NULL;
+    return markup->list.len > 0
+               ? fmt_table_keep(markup->table,
+                                assay_buffer_bytes(&markup->list))
+               : NULL;
 }
 
 /* A name without a type or an address may be a person's. */
@@ -367,7 +368,8 @@ void fmt_markup_add(struct fmt_markup *markup,
                  row.cells);
         } else {
             fill_review(markup, review->object, row.cells);
-            fill_corrections(markup, review->object, &row);
+            row.corrections = corrections_of(markup, review->object, true);
+            row.error_notes = corrections_of(markup, review->object, false);
             fill_author(markup, review->object, &row);
         }
         if (review->is_broken) {

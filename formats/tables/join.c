@@ -107,6 +107,7 @@ static void copy_row(struct fmt_table *table, const struct fmt_table *part,
     row.page_language = keep(table, from->page_language);
     row.page_url = keep(table, from->page_url);
     row.corrections = keep(table, from->corrections);
+    row.error_notes = keep(table, from->error_notes);
     row.file = table->file_count + from->file;
     fmt_table_add(table, &row);
 }

@@ -51,7 +51,7 @@ struct fmt_row {
     const char *page_language;
     const char *page_url;       /* Of a fetched page: its canonical address. */
     const char *corrections;    /* The review's notes, a line each; or NULL. */
-    bool is_update;             /* All these notes tell of new facts. */
+    const char *error_notes;    /* Those of them that state no new facts. */
     const char *page_headlines; /* A line each. */
     /* Of markup: the organisation that it names as its author; or NULL. */
     const char *author_name;

@@ -94,6 +94,30 @@ def new_facts_are_not_signed_as_an_error(desk):
     same(desk.public("assay-notice")[BRIDGE], "error")
 
 
+def only_the_new_note_decides_the_cause(desk):
+    desk.put("/bridge", review(BRIDGE, "True", correction="We misread."))
+    desk.signs("corrected")
+    update = {"@type": "CorrectionComment", "text": "New data.", "identifier": "assay:new-facts"}
+    desk.put("/bridge", review(BRIDGE, correction=["We misread.", update]))
+    desk.signs("corrected")
+    same(desk.public("assay-notice")[BRIDGE], "new-facts")
+
+
+def a_restored_check_has_the_notice_that_it_had(desk):
+    pages = {"/bridge": review(BRIDGE, "True", correction="We misread."), "/f": review(FERRY)}
+    desk.put("/bridge", pages["/bridge"])
+    desk.rename("/ferry", "/f")
+    desk.signs("corrected", "moved")
+    for path, markup in pages.items():
+        desk.pull(path)
+        desk.answer(desk.asks("gone", "withdrawn"), "withdraw")
+        desk.put(path, markup)
+        desk.answer(desk.asks("restored", "restored"), "import")
+    same(desk.public("assay-notice"), {BRIDGE: "error", FERRY: ""})
+    listed = desk.run("export", "--csv", "--corrected")
+    same((BRIDGE in listed, FERRY in listed), (True, False))
+
+
 def a_restored_check_is_a_change_only_if_it_differs(desk):
     for word, notice in ("False", ""), ("False", ""), ("True", "changed"):
         desk.pull("/bridge")
@@ -102,6 +126,11 @@ def a_restored_check_is_a_change_only_if_it_differs(desk):
         desk.answer(desk.asks("restored", "restored"), "import")
         same(desk.public("assay-notice")[BRIDGE], notice)
         same(BRIDGE in desk.run("export", "--csv", "--corrected"), bool(notice))
+    desk.pull("/ferry")
+    desk.answer(desk.asks("gone", "withdrawn"), "withdraw")
+    desk.put("/ferry", review(FERRY, citation=ONE))
+    desk.answer(desk.asks("restored", "restored"), "import")
+    same(desk.public("assay-notice")[FERRY], "changed")
 
 
 def only_what_came_from_the_page_is_removed(desk):
@@ -289,6 +318,8 @@ main(with_newsdesk([
     a_clone_never_replaces_a_check,
     a_correction_has_the_desks_new_note,
     new_facts_are_not_signed_as_an_error,
+    only_the_new_note_decides_the_cause,
+    a_restored_check_has_the_notice_that_it_had,
     a_restored_check_is_a_change_only_if_it_differs,
     only_what_came_from_the_page_is_removed,
     a_correction_does_not_wait_for_a_removal,

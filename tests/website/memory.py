@@ -169,6 +169,35 @@ def an_import_that_is_taken_back_is_proposed_again(desk):
         desk.rests()
 
 
+def a_new_address_does_not_sign_what_was_taken_back(desk):
+    desk.put("/water", review(WATER))
+    desk.run("retract", desk.signs("new")["import"], "--reason", "A mistake.")
+    desk.rename("/water", "/w")
+    desk.asks("undone", "new")
+    assert WATER not in desk.public()
+
+
+def a_new_state_finds_the_checks_although_all_have_moved(desk):
+    shutil.rmtree(desk.path / "websites")
+    desk.put("/bare")
+    desk.site.routes["/news"] = rss([(desk.site.url + "/bare", NOW)])
+    desk.rename("/bridge", "/b", 410)
+    desk.rename("/ferry", "/f", 410)
+    desk.cron("--answer", "unmarked=skip")
+    same(desk.public(), {BRIDGE: "/b", FERRY: "/f"})
+
+
+def an_old_article_that_was_missing_stays_in_the_archive(desk):
+    shutil.rmtree(desk.path / "websites")
+    desk.site.routes["/news"] = rss([(desk.site.url + "/ferry", NOW)])
+    desk.put("/bribes", review(BRIBES))
+    page, desk.site.routes["/bribes"] = desk.site.routes["/bribes"], (404, {}, "")
+    desk.signs()
+    desk.site.routes["/bribes"] = page
+    desk.rests()
+    desk.signs("new", words=["--archive"])
+
+
 def a_new_state_catches_up_but_leaves_the_archive(desk):
     shutil.rmtree(desk.path / "websites")
     desk.site.routes["/news"] = rss([(desk.site.url + "/ferry", NOW)])
@@ -263,6 +292,9 @@ main(with_newsdesk([
     a_draft_that_moves_is_published_whole,
     an_import_that_is_taken_back_stays_so,
     an_import_that_is_taken_back_is_proposed_again,
+    a_new_address_does_not_sign_what_was_taken_back,
+    a_new_state_finds_the_checks_although_all_have_moved,
+    an_old_article_that_was_missing_stays_in_the_archive,
     a_new_state_catches_up_but_leaves_the_archive,
     a_kept_check_stays_kept_in_another_ledger,
     what_people_have_removed_stays_out,

@@ -92,9 +92,10 @@ def nothing_is_gone_while_no_article_comes(desk):
     for answer in without_markup, CHALLENGE, FOREIGN, redirect("/closed"), (503, HTML, ""):
         routes.update({"/bridge": answer, "/ferry": answer})
         for _ in range(3):
-            report = desk.visit(code=4, problem="http-status", pending=0)
+            report = desk.visit(code=0 if answer is without_markup else 4,
+                                problem="http-status", pending=0)
         if answer is without_markup:
-            assert "ClaimReview markup" in report["sentence"], report
+            assert "markup" in report["sentence"], report
         else:
             assert report["gone"] == 0 and "user agent" in report["sentence"], report
         routes.update(before)

@@ -145,11 +145,10 @@ static struct assay_bytes as_note(struct import_job *job,
                : ASSAY_BYTES_NONE;
 }
 
-static struct assay_bytes new_notes(struct import_job *job,
-                                    const struct import_entry *entry,
+static struct assay_bytes new_notes(struct import_job *job, const char *lines,
                                     const struct import_entry *review)
 {
-    struct assay_bytes rest = assay_bytes_of(entry->row->corrections);
+    struct assay_bytes rest = assay_bytes_of(lines);
     struct assay_buffer notes = {0};
 
     while (rest.len > 0 && notes.len < NOTE_MAX) {
@@ -193,7 +192,10 @@ static void choose_note(struct import_job *job,
         difference->is_update = draft.change.cause == ASSAY_CAUSE_NEW_FACTS;
     } else {
         difference->note = of_markup;
-        difference->is_update = of_markup.len > 0 && entry->row->is_update;
+        difference->is_update =
+            of_markup.len > 0 &&
+            new_notes(job, entry->row->error_notes, difference->pair->review)
+                    .len == 0;
     }
 }
 
@@ -409,7 +411,8 @@ void import_difference_find(struct import_job *job, struct store_view *view,
     struct import_difference *difference = entry->difference;
     const struct import_entry *review =
         entry->row->is_bare ? NULL : difference->pair->review;
-    const struct assay_bytes note = new_notes(job, entry, review);
+    const struct assay_bytes note =
+        new_notes(job, entry->row->corrections, review);
 
     if (!import_known_read(job, view, known)) {
         return;

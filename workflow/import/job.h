@@ -162,8 +162,9 @@ struct import_slot {
     size_t use_count;
     bool has_verdict;
     unsigned removals;        /* For a key of erasure_marks.h. */
-    struct import_page *page; /* These two are signed_pages.c's. */
+    struct import_page *page; /* These three are signed_pages.c's. */
     struct import_signed *worded;
+    struct import_undone *undone; /* The last one first. */
 };
 
 struct import_job {

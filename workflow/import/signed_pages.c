@@ -219,36 +219,36 @@ void import_pages_add(struct import_job *job, struct import_known *known,
 void import_pages_add_undone(struct import_job *job)
 {
     const struct workflow_check *held = &job->held;
-    const struct workflow_article article =
-        workflow_article_of(job->room.view, &held->row.record);
-    struct import_page *page = import_page_at(job, article.url);
-    struct import_undone *undone =
-        fmt_table_alloc(&job->table, 1, sizeof(*undone));
     struct assay_id keys[IMPORT_KEY_COUNT];
 
-    if (article.has_copy && page != NULL && undone != NULL) {
-        import_identity_keys(job, &held->check, keys);
+    if (!workflow_article_of(job->room.view, &held->row.record).has_copy) {
+        return;
+    }
+    import_identity_keys(job, &held->check, keys);
+    struct import_slot *slot = import_job_slot(job, &keys[IMPORT_KEY_WORDING]);
+    struct import_undone *undone =
+        fmt_table_alloc(&job->table, 1, sizeof(*undone));
+    if (slot != NULL && undone != NULL) {
         *undone = (struct import_undone){
-            page->undone, held->row.lsn, keys[IMPORT_KEY_WORDING],
+            slot->undone, held->row.lsn,
             import_job_keep(job, held->check.texts[FMT_CHECK_WORD]),
             held->check.rating};
-        page->undone = undone;
+        slot->undone = undone;
     }
 }
 
 uint64_t import_pages_find_undone(struct import_job *job,
                                   const struct import_entry *entry)
 {
-    const struct import_page *page = import_page_of(job, entry->row);
+    const struct import_slot *slot = (struct import_slot *)assay_id_table_find(
+        job->slots, &entry->keys[IMPORT_KEY_WORDING]);
     const uint64_t current = entry->known != NULL ? entry->known->lsn : 0;
-    const struct import_undone *undone = page != NULL ? page->undone : NULL;
+    const struct import_undone *undone = slot != NULL ? slot->undone : NULL;
 
     for (; undone != NULL && undone->lsn > current; undone = undone->next) {
-        if (assay_id_equal(&undone->wording,
-                           &entry->keys[IMPORT_KEY_WORDING]) &&
-            (undone->rating == entry->check.rating ||
-             assay_bytes_equal(undone->word,
-                               entry->check.texts[FMT_CHECK_WORD]))) {
+        if (undone->rating == entry->check.rating ||
+            assay_bytes_equal(undone->word,
+                              entry->check.texts[FMT_CHECK_WORD])) {
             return undone->lsn;
         }
     }

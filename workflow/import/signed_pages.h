@@ -38,7 +38,6 @@ struct import_signed {
 struct import_undone {
     struct import_undone *next;
     uint64_t lsn;
-    struct assay_id wording;
     struct assay_bytes word;
     enum assay_rating rating;
 };
@@ -46,8 +45,7 @@ struct import_undone {
 struct import_page {
     struct assay_bytes url; /* Lent by the view, unless it is fetched. */
     struct import_signed *checks;
-    struct import_undone *undone; /* The last one first. */
-    size_t first_row;             /* If it was fetched. */
+    size_t first_row; /* If it was fetched. */
     size_t row_count;
     const struct import_absence *absence; /* Or NULL. */
     struct import_page *moved_to; /* The fetched page that it leads to. */

@@ -197,15 +197,6 @@ bool website_absences_judge(struct website_run *run, bool has_lists)
     explain_doubt(run, signs);
     update_pending(run);
     search_sql_end(run->sql);
-    if (!is_emptied && run->marked_count == 0 && run->replaced_count > 1) {
-        (void)website_trouble(
-            run, WEBSITE_HTTP_STATUS,
-            "All articles that were read have lost their ClaimReview markup. "
-            "Signed checks stay. Ask the website's owner to check the plugin "
-            "or template that writes it.");
-        run->shown = run->last;
-        return false;
-    }
     if (!has_lists || !finds_no_article(run, signs)) {
         return true;
     }

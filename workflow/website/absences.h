@@ -31,7 +31,7 @@ void website_absences_note(struct website_run *run, uint64_t article,
                            const struct website_miss *miss);
 
 /* After the articles are read, and before the refusals are judged. False if the
- * visit has failed, since it found no article, or none with its markup. */
+ * visit has failed, since it found no article. */
 bool website_absences_judge(struct website_run *run, bool has_lists);
 
 size_t website_absences_pending(struct website *site);

@@ -43,7 +43,7 @@ void website_catch_up_choose(struct website_run *run)
 
 bool website_catch_up_is_due(struct website_run *run)
 {
-    return run->marked_count > 0 &&
+    return run->served_count > 0 &&
            search_sql_value(
                SEARCH_SQL(run->sql,
                           "SELECT 1 FROM articles WHERE url NOT NULL"
@@ -62,19 +62,20 @@ static bool may_have_moved(struct website_run *run, uint64_t claim)
                claim)) != 0;
 }
 
-bool website_catch_up_leaves(struct website_run *run, uint64_t article,
-                             const struct website_reading *page)
+bool website_catch_up_wants(struct website_run *run,
+                            const struct website_reading *page)
 {
     const uint64_t since_s = website_fact(run->site, WEBSITE_FACT_WATCHED_S);
 
-    if ((since_s != 0 && page->published_s >= since_s) ||
-        may_have_moved(run, page->claim)) {
-        return false;
-    }
+    return (since_s != 0 && page->published_s >= since_s) ||
+           may_have_moved(run, page->claim);
+}
+
+void website_catch_up_leave(struct website_run *run, uint64_t article)
+{
     SEARCH_SQL_RUN(run->sql, "DELETE FROM sought WHERE article = ?", article);
     SEARCH_SQL_RUN(run->sql,
                    "UPDATE articles SET visit = 0, failures = 0, retry_s = 0"
                    " WHERE id = ?",
                    article);
-    return true;
 }

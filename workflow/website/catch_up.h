@@ -25,8 +25,11 @@ void website_catch_up_choose(struct website_run *run);
  */
 bool website_catch_up_is_due(struct website_run *run);
 
-/* Leaves an old, unsigned page to the archive; false if it is to be kept. */
-bool website_catch_up_leaves(struct website_run *run, uint64_t article,
-                             const struct website_reading *page);
+/* Whether an old, unsigned page is to be kept. */
+bool website_catch_up_wants(struct website_run *run,
+                            const struct website_reading *page);
+
+/* Leaves the article to a visit that asks for the archive. */
+void website_catch_up_leave(struct website_run *run, uint64_t article);
 
 #endif

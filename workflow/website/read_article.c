@@ -484,6 +484,13 @@ static void take_moved(const struct keeping *from,
     }
 }
 
+static bool is_read_to_catch_up(const struct website_run *run,
+                                const struct article *article)
+{
+    return article->due == WEBSITE_DUE_OLD && !article->is_signed &&
+           !run->options->takes_archive;
+}
+
 /* Returns what the answer amounts to. */
 static enum website_outcome take_answer(struct website_run *run,
                                         struct article *article,
@@ -507,8 +514,9 @@ static enum website_outcome take_answer(struct website_run *run,
         mark_failed(run, article);
         return WEBSITE_GOT;
     }
-    if (keeping.is_old && !article->is_signed && !run->options->takes_archive) {
-        if (website_catch_up_leaves(run, article->id, &reading)) {
+    if (is_read_to_catch_up(run, article)) {
+        if (!website_catch_up_wants(run, &reading)) {
+            website_catch_up_leave(run, article->id);
             return WEBSITE_GOT;
         }
         keeping.is_old = false;
@@ -594,6 +602,9 @@ void website_read_article(struct website_run *run, uint64_t id)
     } else if (outcome == WEBSITE_SAME) {
         run->marked_count += article.had_markup;
         mark_read(run, &article);
+    } else if (outcome == WEBSITE_MISSING &&
+               is_read_to_catch_up(run, &article)) {
+        website_catch_up_leave(run, article.id);
     } else if (outcome == WEBSITE_MISSING) {
         mark_gone(run, &article,
                   (struct website_miss){.sign = answer.is_deleted
