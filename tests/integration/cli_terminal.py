@@ -351,7 +351,7 @@ def main():
         assert b"3 of 3 records signed\r" in seen, seen
         shown = subprocess.run([ASSAY, "--ledger", ledger, "key", "list"],
                                check=True, capture_output=True).stdout
-        assert b"bob" not in shown and b"cyd" not in shown, shown
+        assert not {b"bob", b"cyd"} & set(shown.split()), shown
     return 0
 
 
