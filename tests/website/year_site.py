@@ -91,7 +91,9 @@ class Magazine(Site):
                          frozenset(self.new_source() for _ in range(2)), None))
 
     def clone(self, article):
-        return article.finding.claim not in self.movers and self.add(article.finding)
+        """Nobody could tell a clone from the return of a pulled twin."""
+        pulled = {each.finding.claim for each in self.articles if each.status != 200}
+        return article.finding.claim not in {*self.movers, *pulled} and self.add(article.finding)
 
     def clone_and_rewrite(self, article):
         """The markup keeps the original's address."""
