@@ -357,8 +357,8 @@ static struct assay_bytes say(struct session_call *call, uint8_t *buffer)
     if (!session->is_hello_said && session->phase != SESSION_CLOSING &&
         session->phase != SESSION_OVER) {
         message = assay_session_say_hello(call, buffer);
-        /* PROTOCOL 3.1: "A side MUST NOT send any message except a close before
-         * it has the other's hello." */
+        /* PROTOCOL 3.1: "After its own hello, a side MUST NOT send any message
+         * except a close before it has the other's hello." */
     } else if (session_is_open(session)) {
         message = say_open(call, buffer);
     }
