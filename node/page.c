@@ -86,8 +86,8 @@ static const struct {
      "The ledger was restored, so the node catches up with its peers and "
      "mirrors before it serves pages. Then: it serves pages again."},
     {"restore-asked, restore-not-asked",
-     "The restored node has caught up with another node. Or: it could not "
-     "reach that node."},
+     "The restored node has caught up with another node. Or: it has failed "
+     "to."},
     {"desk-has-moved",
      "The restored node has learnt that a desk has moved away."},
     {"former-host-told",

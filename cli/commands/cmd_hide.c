@@ -255,8 +255,7 @@ static enum cli_exit run(struct cli_context *context,
 }
 
 static const struct cli_option options[] = {
-    {"reason", "WORDS", "a note that only you and the hosted desk can read",
-     false, false},
+    {"reason", "WORDS", "your reason, which readers don't see", false, false},
     {"all", NULL, "a claim in all its wordings", false, false},
     {"undo", NULL, "show the record again", false, false},
     {0}};

@@ -48,7 +48,7 @@ static void tell_what_is_next(struct cli_context *context, const char *folder)
                    path);
     }
     cli_note("At its start, the node catches up with its peers and mirrors "
-             "before it serves pages. To see which of them it could not reach: "
+             "before it serves pages. To see with which of them that failed: "
              "assay status");
     if (cli_context_open(context, STORE_READ) == CLI_DONE) {
         cli_restored_tell_hours(context);

@@ -173,7 +173,7 @@ enum assay_err cli_waiting_list(struct cli_page *page,
             return err;
         }
     }
-    page->if_empty = "There are no drafts in this ledger. Colleagues' drafts "
+    page->if_empty = "No drafts are waiting in this ledger. Colleagues' drafts "
                      "reach it only if it is a desk node. See: assay desk list";
     return web_waiting_each(page->view, team, WEB_WAITING_IMPORTS, put_entry,
                             &(struct listing){page, mixing.is_mixed});
