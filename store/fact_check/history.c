@@ -5,9 +5,6 @@
 #include "protocol/rules/article.h"
 #include "wordings.h"
 
-/* How far a retracted verdict is followed to a version that restores it. */
-#define RESTORED_VERSIONS_MAX 64
-
 struct noticing {
     const struct store_chain *whole;
     const struct assay_id *team;
@@ -334,19 +331,28 @@ static bool is_replaced_by(const struct store_chain_verdict *earlier,
                               &earlier->item.id);
 }
 
-/* Whether the team has published the check again since it retracted this
- * version. A withdrawal retracts all versions, so the next may be retracted. */
+/* Whether the team has published a new version since it retracted this one. A
+ * withdrawal retracts all versions, so the new one need not name this one. */
 static bool is_restored(const struct store_chain *whole,
                         const struct store_item *retracted)
 {
-    const struct store_chain_verdict first = {.item = *retracted};
-    const struct store_chain_verdict *version = &first;
+    for (size_t at = 0; at <= whole->joined_count; at++) {
+        const struct store_chain *chain = store_chain_at(whole, at);
 
-    for (size_t i = 0; i < RESTORED_VERSIONS_MAX && version != NULL; i++) {
-        if (!version->item.is_retracted) {
-            return version->item.publication.time_s >= retracted->retracted_s;
+        for (size_t i = 0; i < chain->verdict_count; i++) {
+            const struct store_item *later = &chain->verdicts[i].item;
+
+            if (is_public(&chain->verdicts[i]) && !later->is_retracted &&
+                !assay_record_names(&retracted->row->record,
+                                    ASSAY_REL_SUPERSEDES, &later->id) &&
+                later->publication.time_s >= retracted->retracted_s &&
+                assay_id_equal(&later->validity.authority->team,
+                               &retracted->validity.authority->team) &&
+                assay_record_about(&later->row->record, ASSAY_REL_SUPERSEDES) !=
+                    NULL) {
+                return true;
+            }
         }
-        version = find_version(whole, version, is_replaced_by);
     }
     return false;
 }

@@ -2,6 +2,7 @@
 """What an import of a website does with checks that people have worked on, and
 what it knows after a restore."""
 
+import json
 import shutil
 
 from driver import main, same
@@ -187,6 +188,31 @@ def a_new_state_finds_the_checks_although_all_have_moved(desk):
     same(desk.public(), {BRIDGE: "/b", FERRY: "/f"})
 
 
+def a_new_state_catches_up_after_faults_of_the_website(desk):
+    shutil.rmtree(desk.path / "websites")
+    desk.rename("/bridge", "/b", 404)
+    routes = dict(desk.site.routes)
+    for path in "/bare", "/b", "/ferry":
+        desk.put(path)
+    desk.site.routes["/news"] = rss([(desk.site.url + "/bare", NOW)])
+    desk.cron("--answer", "unmarked=skip")
+    desk.site.routes |= {"/ferry": routes["/ferry"], "/b": (404, {}, "")}
+    desk.signs()
+    desk.site.routes["/b"] = routes["/b"]
+    desk.signs("moved")
+
+
+def a_check_that_is_restored_twice_has_no_notice(desk):
+    desk.pull("/bridge")
+    desk.answer(desk.asks("gone", "withdrawn"), "withdraw")
+    desk.put("/bridge", review(BRIDGE))
+    plan = desk.answer(desk.asks("restored", "restored"), "import")
+    desk.run("retract", plan["import"], "--reason", "A mistake.")
+    questions = json.loads(desk.cron(code=5))["questions"]
+    desk.cron(*(f"--answer={each['key']}=import" for each in questions))
+    same(desk.public("assay-notice")[BRIDGE], "")
+
+
 def an_old_article_that_was_missing_stays_in_the_archive(desk):
     shutil.rmtree(desk.path / "websites")
     desk.site.routes["/news"] = rss([(desk.site.url + "/ferry", NOW)])
@@ -294,6 +320,8 @@ main(with_newsdesk([
     an_import_that_is_taken_back_is_proposed_again,
     a_new_address_does_not_sign_what_was_taken_back,
     a_new_state_finds_the_checks_although_all_have_moved,
+    a_new_state_catches_up_after_faults_of_the_website,
+    a_check_that_is_restored_twice_has_no_notice,
     an_old_article_that_was_missing_stays_in_the_archive,
     a_new_state_catches_up_but_leaves_the_archive,
     a_kept_check_stays_kept_in_another_ledger,

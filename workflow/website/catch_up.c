@@ -43,7 +43,10 @@ void website_catch_up_choose(struct website_run *run)
 
 bool website_catch_up_is_due(struct website_run *run)
 {
-    return run->served_count > 0 &&
+    const bool has_lost_markup =
+        run->marked_count == 0 && run->replaced_count > 0;
+
+    return run->served_count > 0 && !has_lost_markup &&
            search_sql_value(
                SEARCH_SQL(run->sql,
                           "SELECT 1 FROM articles WHERE url NOT NULL"

@@ -491,6 +491,18 @@ static bool is_read_to_catch_up(const struct website_run *run,
            !run->options->takes_archive;
 }
 
+/* A first 404 may be an accident. */
+static void miss_to_catch_up(struct website_run *run,
+                             const struct article *article,
+                             const struct website_answer *answer)
+{
+    if (article->failures == 0 && !answer->is_deleted) {
+        mark_failed(run, article);
+    } else {
+        website_catch_up_leave(run, article->id);
+    }
+}
+
 /* Returns what the answer amounts to. */
 static enum website_outcome take_answer(struct website_run *run,
                                         struct article *article,
@@ -604,7 +616,7 @@ void website_read_article(struct website_run *run, uint64_t id)
         mark_read(run, &article);
     } else if (outcome == WEBSITE_MISSING &&
                is_read_to_catch_up(run, &article)) {
-        website_catch_up_leave(run, article.id);
+        miss_to_catch_up(run, &article, &answer);
     } else if (outcome == WEBSITE_MISSING) {
         mark_gone(run, &article,
                   (struct website_miss){.sign = answer.is_deleted
