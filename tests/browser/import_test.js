@@ -132,6 +132,8 @@ Old video shared as the flood of today,Misleading
 The lighthouse burned down.,Verified: fake
 Rents fell.,False
 Boats fly.,False
+Gulls pay taxes.,False
+The pier is made of gold.,False
 `;
 const box = (name) => page.getByRole("checkbox", { name });
 const radio = (name) => page.getByRole("radio", { name, exact: true }).first();
@@ -147,8 +149,8 @@ await step("she ticks off the rumours among the headlines", async () => {
   await ann.sees("import.count.skipped");
   await ann.look("import-ticks");
   await radio(ann.t("import.doubt.ratings.import")).click();
-  await sign("import.publish", 5);
-  await ann.sees("import.done", { count: 5 });
+  await sign("import.publish", 7);
+  await ann.sees("import.done", { count: 7 });
   assert.match(exported(), /Life jackets[^]*Buses never[^]*fake,.*,false,verdict/);
   assert.doesNotMatch(exported(), /resign|Old video/);
 });
