@@ -144,7 +144,7 @@ bool workflow_article_has_dropped(const struct store_item *item)
 {
     return item->is_retracted &&
            (assay_bytes_equal(item->retract_reason,
-                              assay_bytes_of(WORKFLOW_ARTICLE_GONE)) ||
+                              assay_bytes_of(ASSAY_ARTICLE_GONE)) ||
             assay_bytes_equal(item->retract_reason,
                               assay_bytes_of(WORKFLOW_ARTICLE_GONE_EARLIER)) ||
             assay_bytes_equal(item->retract_reason,

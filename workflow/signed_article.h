@@ -15,8 +15,8 @@
 #include "protocol/kinds/capture.h"
 #include "store/chain/chain.h"
 
-/* Retractions are recognised by these reasons, so they must not change. */
-#define WORKFLOW_ARTICLE_GONE "The check is no longer on the desk's website."
+/* Retractions are recognised by these reasons and ASSAY_ARTICLE_GONE, so they
+ * must not change. */
 #define WORKFLOW_ARTICLE_GONE_EARLIER                                          \
     "This is an earlier version of a check that has left the desk's website."
 #define WORKFLOW_ARTICLE_UNCITED "The desk's article no longer cites it."

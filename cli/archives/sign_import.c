@@ -402,7 +402,7 @@ static void withdraw(struct import_job *job, struct cli_batch_signer *writer,
     for (size_t i = import_withdrawals_list(job, view, ids) - 1; i > 0; i--) {
         retract(writer, &ids[i], WORKFLOW_ARTICLE_GONE_EARLIER);
     }
-    retract(writer, &ids[0], WORKFLOW_ARTICLE_GONE);
+    retract(writer, &ids[0], ASSAY_ARTICLE_GONE);
 }
 
 static void write_entry(struct import_job *job, struct cli_batch_signer *writer,

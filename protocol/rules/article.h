@@ -16,6 +16,9 @@
 
 #define ASSAY_ARTICLE_NOTE "The desk's article."
 
+/* The reason for a retraction that says nothing against the verdict. */
+#define ASSAY_ARTICLE_GONE "The check is no longer on the desk's website."
+
 /* Whether a source is a saved copy of its desk's article, and says no more. */
 bool assay_article_is_copy(const struct assay_source *source);
 

@@ -164,12 +164,15 @@ static bool cites_more(const struct store_chain *whole,
     return false;
 }
 
-/* Whether a verdict has the date and sources of one that was retracted. */
+/* Whether a verdict has the date and sources of one that was retracted only
+ * because its article was gone. */
 static bool brings_back(const struct store_chain *whole,
                         const struct store_chain_verdict *verdict,
                         const struct store_chain_verdict *older)
 {
     return older->item.is_retracted &&
+           assay_bytes_equal(older->item.retract_reason,
+                             assay_bytes_of(ASSAY_ARTICLE_GONE)) &&
            older->item.retracted_s <= verdict->item.publication.time_s &&
            assay_bytes_equal(verdict->verdict.published,
                              older->verdict.published) &&
@@ -177,8 +180,8 @@ static bool brings_back(const struct store_chain *whole,
            !cites_more(whole, &older->item, &verdict->item);
 }
 
-/* The same verdict, signed again for another wording or after its withdrawal,
- * is no change. */
+/* The same verdict, signed again for another wording or for an article that is
+ * back, is no change. */
 static bool changes_finding(const struct store_chain *whole,
                             const struct store_chain_verdict *verdict)
 {

@@ -10,6 +10,7 @@ import { named } from "../payload.js";
 /** @typedef {(rules: Rules, a: SignedRecord, b: SignedRecord) => boolean} Is */
 
 const NOTE = "The desk's article.";
+const GONE = "The check is no longer on the desk's website.";
 const FINDING = [
   "rating", "label", "language", "published", "headline", "rationale", "format",
 ];
@@ -55,3 +56,10 @@ export function atEarlierAddress(rules, verdict) {
     (!rules.isRetracted(last) || rules.isRetracted(verdict));
   return isSame ? last : undefined;
 }
+
+/**
+ * Whether a verdict was retracted only because its article was gone.
+ * @type {(rules: Rules, verdict: SignedRecord) => boolean}
+ */
+export const wasGone = (rules, verdict) =>
+  rules.bodyOf(rules.retractionOf(verdict))?.reason === GONE;

@@ -6,6 +6,7 @@ import { mustBeShown, publishedVerdicts } from "../../headline.js";
 import { idOf } from "../../id.js";
 import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
+import { wasGone } from "../../rules/article.js";
 import { subjectOf } from "../../rules/counting.js";
 import { memberName, wordOf } from "../../rules/names.js";
 import { surveyParts } from "../../rules/parts.js";
@@ -94,8 +95,8 @@ function state(page, verdict) {
 }
 
 /**
- * The same verdict, signed again for another wording or after its withdrawal,
- * is no change.
+ * The same verdict, signed again for another wording or for an article that is
+ * back, is no change.
  * @type {(page: Page, verdict: SignedRecord, older: SignedRecord[]) => boolean}
  */
 function changesFinding({ rules }, verdict, older) {
@@ -106,7 +107,7 @@ function changesFinding({ rules }, verdict, older) {
   }
   const ancestors = older.flatMap((each) => named(each, RELATION.supersedes));
   return older.filter(({ id }) => !ancestors.includes(id)).some((each) =>
-    (subjectOf(each) === subjectOf(verdict) && !rules.isRetracted(each)) ||
+    (subjectOf(each) === subjectOf(verdict) && !wasGone(rules, each)) ||
     findingOf(each) !== findingOf(verdict));
 }
 
