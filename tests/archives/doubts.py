@@ -160,7 +160,8 @@ def most_rows_put_the_rest_in_doubt(folder, _):
 def the_hint_takes_an_import_back(folder, _):
     desk = desk_with_site(folder)
     said = try_import(desk, sheet([row(1)])).stdout
-    desk.run(*shlex.split(re.search("assay (retract .*)", said)[1]))
+    # Scripts take the id from the end. On a terminal, an editor asks for the reason.
+    desk.run(*shlex.split(re.search(r"assay (retract \w+)$", said)[1]), "--reason", "A mistake.")
     same(exported_rows(desk), [])
 
 
