@@ -87,7 +87,6 @@ static void check_round_trip(struct fmt_table *table, struct assay_bytes cell)
 static struct import_job *new_job(void)
 {
     static struct fmt_map map;
-    static struct import_input file;
     struct import_job *job = calloc(1, sizeof(*job));
 
     ASSAY_CHECK(job != NULL);
@@ -95,7 +94,6 @@ static struct import_job *new_job(void)
         fmt_map_init(&map);
     }
     job->map = map;
-    job->inputs = &file;
     fmt_table_init(&job->table);
     return job;
 }
@@ -125,6 +123,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len)
     struct fmt_table *table = &job->table;
     fmt_table_read(table, (struct assay_bytes){data, data_len}, NULL,
                    &job->map);
+    job->inputs =
+        fmt_table_alloc(table, table->file_count + 1, sizeof(*job->inputs));
     import_entries_make(job, &profile,
                         &(struct import_formatting){.is_trial = true});
     import_duplicates_settle(job);
