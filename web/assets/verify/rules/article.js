@@ -61,5 +61,7 @@ export function atEarlierAddress(rules, verdict) {
  * Whether a verdict was retracted only because its article was gone.
  * @type {(rules: Rules, verdict: SignedRecord) => boolean}
  */
-export const wasGone = (rules, verdict) =>
-  rules.bodyOf(rules.retractionOf(verdict))?.reason === GONE;
+export function wasGone(rules, verdict) {
+  const retraction = rules.retractionOf(verdict);
+  return !!retraction && rules.bodyOf(retraction)?.reason === GONE;
+}
