@@ -18,7 +18,8 @@ static bool accepts(const void *map, struct assay_bytes url, const char *key)
            !assay_ascii_is(said, "?");
 }
 
-/* A row can be skipped in spite of its group's answer, which is no change. */
+/* Ignores a key that already accepts the row. The row's own answer has
+ * overruled that key, so the key must not reopen the article. */
 static void remember(const struct cli_inputs *inputs, const char *url,
                      const char *key)
 {

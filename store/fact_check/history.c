@@ -42,6 +42,13 @@ static bool has_same_origin(const struct store_item *a,
     return assay_id_equal(&a->publication.origin, &b->publication.origin);
 }
 
+static bool has_same_team(const struct store_item *a,
+                          const struct store_item *b)
+{
+    return assay_id_equal(&a->validity.authority->team,
+                          &b->validity.authority->team);
+}
+
 /* A replaced draft is no change to readers, nor is the original of a copy. */
 static bool follows(const struct store_item *verdict,
                     const struct store_chain_verdict *older)
@@ -94,8 +101,7 @@ static bool is_changed_by(const struct store_chain_verdict *earlier,
                           const struct store_chain_verdict *later)
 {
     return !later->item.is_retracted && !later->item.publication.is_moved &&
-           assay_id_equal(&later->item.validity.authority->team,
-                          &earlier->item.validity.authority->team) &&
+           has_same_team(&later->item, &earlier->item) &&
            follows(&later->item, earlier);
 }
 
@@ -328,8 +334,7 @@ static bool comes_before(const struct store_event *a,
 static bool is_replaced_by(const struct store_chain_verdict *earlier,
                            const struct store_chain_verdict *later)
 {
-    return assay_id_equal(&later->item.validity.authority->team,
-                          &earlier->item.validity.authority->team) &&
+    return has_same_team(&later->item, &earlier->item) &&
            assay_record_names(&later->item.row->record, ASSAY_REL_SUPERSEDES,
                               &earlier->item.id);
 }
@@ -349,8 +354,7 @@ static bool is_restored(const struct store_chain *whole,
                 !assay_record_names(&retracted->row->record,
                                     ASSAY_REL_SUPERSEDES, &later->id) &&
                 later->publication.time_s >= retracted->retracted_s &&
-                assay_id_equal(&later->validity.authority->team,
-                               &retracted->validity.authority->team) &&
+                has_same_team(later, retracted) &&
                 assay_record_about(&later->row->record, ASSAY_REL_SUPERSEDES) !=
                     NULL) {
                 return true;

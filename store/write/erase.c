@@ -312,9 +312,9 @@ enum assay_err store_batch_erase(struct store_batch *batch,
     return err == ASSAY_OK ? erase_schedule(batch, &row, erasure) : err;
 }
 
-/* RECORDS 5.4: "Once no retraction that counts asks to erase a body any more,
- * the body MUST be accepted again like any other missing body." Another one may
- * be left. */
+/* RECORDS 5.4: "When the last retraction that asks to erase a body stops
+ * counting, the body MUST be accepted again like any other missing body."
+ * Another one may be left. */
 enum assay_err store_erase_lift(struct store_batch *batch,
                                 const struct store_row *row)
 {

@@ -89,6 +89,12 @@ bool import_entry_defers_removal(const struct import_entry *entry)
            entry->difference->removal->status != IMPORT_ROW_STATUS_SKIPPED;
 }
 
+bool import_job_has_found(struct import_job *job, enum assay_err err)
+{
+    fmt_table_fail(&job->table, assay_allow_not_found(err));
+    return err == ASSAY_OK;
+}
+
 size_t import_job_count(const struct import_job *job,
                         enum import_difference_kind kind)
 {

@@ -227,6 +227,9 @@ bool import_entry_is(const struct import_entry *entry,
 /* Whether a row is signed without a removal that nobody has declined. */
 bool import_entry_defers_removal(const struct import_entry *entry);
 
+/* Whether a lookup succeeded. Any error but "not found" fails the job. */
+bool import_job_has_found(struct import_job *job, enum assay_err err);
+
 /* The rows of a kind that get records. */
 size_t import_job_count(const struct import_job *job,
                         enum import_difference_kind kind);

@@ -25,12 +25,6 @@ struct import_covered {
     struct assay_id page;
 };
 
-static bool has_found(struct import_job *job, enum assay_err err)
-{
-    fmt_table_fail(&job->table, assay_allow_not_found(err));
-    return err == ASSAY_OK;
-}
-
 static void note_key(struct import_job *job, const struct assay_id *key,
                      unsigned removal)
 {
@@ -62,10 +56,11 @@ static bool has_erased(struct import_job *job, struct store_row *retraction)
     struct store_row row;
 
     return id != NULL &&
-           has_found(job, store_view_by_id(job->room.view, id, &row)) &&
+           import_job_has_found(job,
+                                store_view_by_id(job->room.view, id, &row)) &&
            row.is_erased &&
-           has_found(job, store_item_fill(job->room.view, retraction, false,
-                                          &item)) &&
+           import_job_has_found(job, store_item_fill(job->room.view, retraction,
+                                                     false, &item)) &&
            item.validity.state == ASSAY_STANDS &&
            assay_id_equal(&item.validity.authority->team, &job->team);
 }
@@ -85,9 +80,11 @@ void import_removed_begin(struct import_job *job, struct store_view *view)
                                           .ignores_hidden_teams = true};
     job->covered = NULL;
     job->has_removals =
-        has_found(job, store_view_stats(view, &stats)) && stats.erased > 0;
-    while (job->has_removals &&
-           has_found(job, store_list_next(view, &query, &lsn, &row))) {
+        import_job_has_found(job, store_view_stats(view, &stats)) &&
+        stats.erased > 0;
+    while (
+        job->has_removals &&
+        import_job_has_found(job, store_list_next(view, &query, &lsn, &row))) {
         if (assay_erased_article_read(&row.record, &article) &&
             has_erased(job, &row)) {
             note_key(
@@ -103,8 +100,8 @@ static void note_held(struct import_job *job, enum import_mark sort,
 {
     struct assay_id key;
 
-    if (has_found(job,
-                  import_mark_key(sort, &job->team, &job->held.check, &key))) {
+    if (import_job_has_found(
+            job, import_mark_key(sort, &job->team, &job->held.check, &key))) {
         note_key(job, &key, removal);
     }
 }
@@ -138,9 +135,9 @@ static void note_words(struct import_job *job, const struct import_known *known)
 static bool covers_later_wordings(struct import_job *job)
 {
     struct store_lineage later;
-    bool covers =
-        has_found(job, store_lineage_find(job->room.view, &job->held.claim_id,
-                                          STORE_LATER, &later));
+    bool covers = import_job_has_found(
+        job, store_lineage_find(job->room.view, &job->held.claim_id,
+                                STORE_LATER, &later));
 
     for (size_t i = 1; covers && i < later.count; i++) {
         covers = store_cover_find_id(&job->room, &later.entries[i].id, NULL);
@@ -240,7 +237,8 @@ static unsigned removal_by(struct import_job *job,
 {
     struct assay_id key;
 
-    if (!has_found(job, import_mark_key(sort, &job->team, check, &key))) {
+    if (!import_job_has_found(job,
+                              import_mark_key(sort, &job->team, check, &key))) {
         return 0;
     }
     const struct import_slot *slot =
@@ -251,8 +249,9 @@ static unsigned removal_by(struct import_job *job,
     }
     struct store_mark_value mark;
 
-    if (!has_found(job, import_mark_find(job->room.view, &key)) ||
-        !has_found(job, store_import_find_mark(job->room.view, &key, &mark))) {
+    if (!import_job_has_found(job, import_mark_find(job->room.view, &key)) ||
+        !import_job_has_found(
+            job, store_import_find_mark(job->room.view, &key, &mark))) {
         return 0;
     }
     return removal_of_erased(job, &mark.record);

@@ -17,12 +17,6 @@ struct import_copy {
     size_t review_count;
 };
 
-static bool has_found(struct import_job *job, enum assay_err err)
-{
-    fmt_table_fail(&job->table, assay_allow_not_found(err));
-    return err == ASSAY_OK;
-}
-
 /* The team's last version after a verdict, also if it is withdrawn, but not if
  * its import was taken back. */
 static bool find_later(struct import_job *job, const struct assay_id *verdict,
@@ -34,12 +28,13 @@ static bool find_later(struct import_job *job, const struct assay_id *verdict,
     uint64_t lsn = 0;
     bool is_found = false;
 
-    while (has_found(
+    while (import_job_has_found(
         job, store_refs_next(view, verdict, ASSAY_KIND_VERDICT, &lsn, &row))) {
         if (assay_record_names(&row.record, ASSAY_REL_SUPERSEDES, verdict) &&
             !store_lsn_set_has(&job->undone, lsn) &&
-            has_found(job, store_log_find(view, assay_record_log(&row.record),
-                                          &log)) &&
+            import_job_has_found(
+                job,
+                store_log_find(view, assay_record_log(&row.record), &log)) &&
             assay_id_equal(&log.team, &job->team)) {
             *row_out = row;
             is_found = true;
@@ -91,7 +86,8 @@ static bool is_on_claim(struct import_job *job,
     struct store_row row;
 
     return on != NULL &&
-           has_found(job, store_view_by_id(job->room.view, on, &row)) &&
+           import_job_has_found(job,
+                                store_view_by_id(job->room.view, on, &row)) &&
            row.record.body.data != NULL &&
            assay_claim_read(row.record.body, &claim, NULL) == ASSAY_OK &&
            import_identity_same_text(job, claim.text, text);
@@ -260,7 +256,8 @@ uint32_t import_signed_code(struct import_job *job, uint64_t lsn)
     struct store_row row;
     uint32_t code = 0;
 
-    if (has_found(job, store_view_by_lsn(job->room.view, lsn, &row))) {
+    if (import_job_has_found(job,
+                             store_view_by_lsn(job->room.view, lsn, &row))) {
         for (size_t i = 0; i < sizeof(code); i++) {
             code = code << 8 | row.record.id.hash[i];
         }
@@ -348,7 +345,7 @@ bool import_signed_had_claim(struct import_job *job,
     struct store_row row;
     size_t index = 0;
 
-    if (!has_found(
+    if (!import_job_has_found(
             job, store_view_by_lsn(job->room.view, check->known->lsn, &last))) {
         return false;
     }
@@ -366,7 +363,7 @@ const struct import_entry *import_signed_review(struct import_job *job,
     struct store_row row;
 
     if (check->is_copy_read || !check->has_copy || check->page == NULL ||
-        !has_found(
+        !import_job_has_found(
             job, store_view_by_lsn(job->room.view, check->known->lsn, &row))) {
         return check->review;
     }
@@ -407,10 +404,11 @@ bool import_pages_has_moved(struct import_job *job,
     struct store_row last;
 
     if (!job->is_site ||
-        !has_found(job,
-                   store_view_by_lsn(job->room.view, earlier->lsn, &row)) ||
+        !import_job_has_found(
+            job, store_view_by_lsn(job->room.view, earlier->lsn, &row)) ||
         !find_later(job, &row.record.id, &last) ||
-        !has_found(job, store_item_fill(job->room.view, &last, false, &item)) ||
+        !import_job_has_found(
+            job, store_item_fill(job->room.view, &last, false, &item)) ||
         item.is_retracted) {
         return false;
     }
