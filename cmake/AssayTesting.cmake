@@ -23,11 +23,9 @@
 # machine needs; tests with a high one begin first, so that none of them is left
 # running alone at the end.
 
-include("${PROJECT_SOURCE_DIR}/tests/extra_tests.cmake")
-
 # Builds what the tests with the label "tsan" need.
 add_custom_target(tsan_tests)
-add_dependencies(tsan_tests assay assayd)
+add_dependencies(tsan_tests assay assayd assay_set_clock)
 
 add_custom_target(fuzzers)
 
@@ -50,15 +48,22 @@ string(JOIN ":" ASSAY_ASAN_OPTIONS
 function(assay_test_environment name labels timeout)
   set(home "${PROJECT_BINARY_DIR}/test-home/${name}")
   file(MAKE_DIRECTORY "${home}")
-  if(name IN_LIST ASSAY_EXTRA_TESTS)
-    list(APPEND labels extra)
-  endif()
   set_tests_properties(${name} PROPERTIES
     LABELS "${labels}"
     TIMEOUT "${timeout}"
     COST "${timeout}"
     ENVIRONMENT "HOME=${home};LC_ALL=C.UTF-8;TZ=UTC;ASAN_OPTIONS=${ASSAY_ASAN_OPTIONS};UBSAN_OPTIONS=halt_on_error=1:print_stacktrace=1;TSAN_OPTIONS=halt_on_error=1:second_deadlock_stack=1"
     ENVIRONMENT_MODIFICATION "XDG_DATA_HOME=unset:;XDG_CONFIG_HOME=unset:;ASSAY_LEDGER=unset:;ASSAY_PASSPHRASE_FILE=unset:;EDITOR=unset:;VISUAL=unset:")
+endfunction()
+
+function(assay_label label)
+  set_property(TEST ${ARGN} APPEND PROPERTY LABELS ${label})
+endfunction()
+
+function(assay_preloaded name source)
+  add_library(${name} MODULE ${source})
+  target_compile_definitions(${name} PRIVATE _GNU_SOURCE)
+  target_compile_options(${name} PRIVATE -Wall -Wextra -Wconversion)
 endfunction()
 
 function(assay_test)
@@ -97,7 +102,7 @@ function(assay_script_test)
   assay_test_environment(${arg_NAME} "${arg_LABELS}" ${arg_TIMEOUT})
   set_property(TEST ${arg_NAME} APPEND PROPERTY ENVIRONMENT
     "PYTHON3=${ASSAY_PYTHON3}" "PYTHONDONTWRITEBYTECODE=1"
-    "PYTHONPATH=${PROJECT_SOURCE_DIR}/tests:${PROJECT_SOURCE_DIR}/tests/interop"
+    "PYTHONPATH=${PROJECT_SOURCE_DIR}/tests:${PROJECT_SOURCE_DIR}/tests/conformance/interop"
     "ASSAY_SET_CLOCK=$<TARGET_FILE:assay_set_clock>"
     "ASSAY_SOURCE_DIR=${PROJECT_SOURCE_DIR}"
     "ASSAY_BINARY_DIR=${PROJECT_BINARY_DIR}")

@@ -393,7 +393,8 @@ check_c()
 # file's folder and in those above it.
 check_listed()
 {
-    grep -e '^system/.*\.c$' -e '^tests/.*\.c$' -e '^tests/integration/.*\.sh$' \
+    grep -e '^system/.*\.c$' -e '^tests/.*\.c$' \
+        -e '^tests/\(integration\|source\|stories\)/.*\.sh$' \
         "$work/ours" >"$work/built" || true
     {
         grep -e '^CMakeLists\.txt$' -e '/CMakeLists\.txt$' "$work/ours"

@@ -107,7 +107,7 @@ unpack()
     mv "$folder.new" "$folder"
 )
 
-# tests/wordpress/ gives each site its own configuration.
+# tests/browser/wordpress/ gives each site its own configuration.
 unpack_servers()
 {
     case " $wanted " in

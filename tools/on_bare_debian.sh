@@ -8,7 +8,7 @@
 #
 # The system stays in build/debian-SUITE for the next command. Delete that folder
 # to begin with a bare one again. build/debian-SUITE.tar is the bare system, for
-# the base image of tests/container/.
+# the base image of tests/install/container/.
 set -eu
 
 if [ $# -ne 2 ] || [ "$(id -u)" -ne 0 ]; then

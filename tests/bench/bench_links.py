@@ -19,7 +19,7 @@ import tempfile
 import urllib.parse
 
 from driver import new_desk
-from website.sites import Site, page
+from integration.website.sites import Site, page
 
 LINKS_MAX = 20
 LINK = r"""<(?:a|iframe)\b[^>]*?\s(?:href|src)=["']\s*(?:https?:)?//([^"']+)"""

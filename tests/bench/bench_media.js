@@ -11,9 +11,9 @@ import fs from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 
-import { foundAt } from "../desk/support.js";
+import { foundAt } from "../integration/desk/support.js";
 import { assay, newLedger, scratch, startNode } from "../driver/index.js";
-import { film, longFilm } from "../media/films.js";
+import { film, longFilm } from "../integration/media/films.js";
 
 const SIZE = Number(process.argv[2] ?? 2048) * 2 ** 20;
 const LIMIT_MB = 100;

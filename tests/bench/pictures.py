@@ -11,7 +11,7 @@ import time
 
 from PIL import Image
 
-from joining.copies import COPIES
+from integration.joining.copies import COPIES
 
 
 def measure(folder, program, photos):

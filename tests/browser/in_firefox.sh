@@ -18,4 +18,4 @@ export ASSAY_IN_FIREFOX
 
 # npm needs the network, so the packages are installed first.
 sh "$here/run.sh" --version
-exec "${PYTHON3:-python3}" -B "$here/../integration/island.py" node "$@"
+exec "${PYTHON3:-python3}" -B "$here/../driver/island.py" node "$@"

@@ -14,7 +14,7 @@
 
 ctest sets the environment. To run a script without ctest, set:
 
-    PYTHONPATH             tests:tests/interop
+    PYTHONPATH             tests:tests/conformance/interop
     ASSAY_BIN, ASSAYD_BIN  the programs; by default those of build/debug
     ASSAY_SET_CLOCK        libassay_set_clock.so, if the test has a Clock
     ASSAY_TEST_TIMEOUT     the seconds after which a wait fails; by default 120

@@ -8,7 +8,7 @@ import { scratch, source } from "./programs.js";
 
 const library =
   process.env.ASSAY_SET_CLOCK ??
-  join(source, "build/debug/tests/integration/libassay_set_clock.so");
+  join(source, "build/debug/tests/driver/libassay_set_clock.so");
 
 /** The wall clock of programs that run with its env (integration/set_clock.c). */
 export class Clock {

@@ -9,7 +9,7 @@ import time
 from .programs import SOURCE, preloading
 
 LIBRARY = os.environ.get(
-    "ASSAY_SET_CLOCK", f"{SOURCE}/build/debug/tests/integration/libassay_set_clock.so")
+    "ASSAY_SET_CLOCK", f"{SOURCE}/build/debug/tests/driver/libassay_set_clock.so")
 
 
 class Clock:

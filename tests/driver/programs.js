@@ -15,7 +15,7 @@ export const assayd = process.env.ASSAYD_BIN ?? join(source, "build/debug/node/a
 // Each of the two programs can start the other.
 process.env.ASSAY_PROGRAM = assay;
 process.env.PATH = `${dirname(assayd)}:${process.env.PATH}`;
-process.env.PYTHONPATH ??= `${source}tests:${source}tests/interop`;
+process.env.PYTHONPATH ??= `${source}tests:${source}tests/conformance/interop`;
 
 process.on("exit", () => fs.rmSync(scratch, { recursive: true, force: true, maxRetries: 3 }));
 for (const signal of ["SIGINT", "SIGTERM"]) {

@@ -17,6 +17,7 @@ foreach(release IN LISTS ASSAY_RELEASES)
   assay_script_test(NAME release_words_${release}
     COMMAND "${ASSAY_PYTHON3}" words.py ${release}/words.txt)
 endforeach()
+assay_label(extra release_stored_d3d3196 release_stored_48cc4dc)
 
 assay_released_test(NAME release_added_keys
   COMMAND "${ASSAY_PYTHON3}" added_keys.py $<TARGET_FILE:make_added>
@@ -29,15 +30,15 @@ assay_released_test(NAME release_records
 
 # That release had no desk app, and no import of checks.
 list(REMOVE_ITEM ASSAY_RELEASES d3d3196)
-assay_released_test(NAME release_desk_calls LABELS slow TIMEOUT 600
+assay_released_test(NAME release_desk_calls TIMEOUT 600
   COMMAND sh desk_calls.sh)
-assay_released_test(NAME release_browser_profile LABELS slow TIMEOUT 600
+assay_released_test(NAME release_browser_profile TIMEOUT 600
   COMMAND sh ../browser/run.sh browser_profile.mjs)
 assay_released_test(NAME release_import_marks
   COMMAND "${ASSAY_PYTHON3}" import_marks.py)
 assay_released_test(NAME release_checks COMMAND "${ASSAY_PYTHON3}" checks.py)
-assay_released_test(NAME release_moving LABELS slow TIMEOUT 600
-  COMMAND env ASSAY_ONLY=peers sh ../browser/run.sh ../desk/moving.js)
+assay_released_test(NAME release_moving TIMEOUT 600
+  COMMAND env ASSAY_ONLY=peers sh ../browser/run.sh ../integration/desk/moving.js)
 
 # That release had no partners, mirrors, buckets, websites or whole backups.
 list(REMOVE_ITEM ASSAY_RELEASES 48cc4dc)
@@ -45,13 +46,13 @@ foreach(release IN LISTS ASSAY_RELEASES)
   assay_script_test(NAME release_stored_servers_${release}
     COMMAND "${ASSAY_PYTHON3}" stored_servers.py ${release}/servers)
 endforeach()
-assay_released_test(NAME release_upgraded_servers LABELS slow TIMEOUT 600
+assay_released_test(NAME release_upgraded_servers TIMEOUT 600
   COMMAND sh ../browser/run.sh upgraded_servers.js)
 foreach(name bucket imports mirrors)
   assay_released_test(NAME release_upgraded_${name} TIMEOUT 600
     COMMAND "${ASSAY_PYTHON3}" upgraded_${name}.py)
 endforeach()
 assay_released_test(NAME release_older_room
-  COMMAND "${ASSAY_PYTHON3}" ../integration/cli_short_ways.py --released)
-assay_released_test(NAME release_older_mirror LABELS slow TIMEOUT 600
+  COMMAND "${ASSAY_PYTHON3}" ../integration/cli/cli_short_ways.py --released)
+assay_released_test(NAME release_older_mirror TIMEOUT 600
   COMMAND sh ../browser/run.sh older_mirror.js)

@@ -4,7 +4,7 @@ right and with wrong values. It says the same of what stands as today's.
 
     added_keys.py MAKE_ADDED BODIES
 
-The arguments are those of tests/interop/read_added.py.
+The arguments are those of tests/conformance/interop/read_added.py.
 """
 
 import os

@@ -2,8 +2,8 @@
 """Checks that a release has written, under today's commands."""
 
 from driver import RELEASED, TODAY, check, main
-from publishing.drafts import (Check, ratings_of, staffed_desk, waiting_in,
-                               write_claim, write_verdict)
+from integration.publishing.drafts import (Check, ratings_of, staffed_desk, waiting_in,
+                                           write_claim, write_verdict)
 
 
 def a_corrected_verdict_stays_replaced(folder, _):

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """What a release has imported and signed, under today's rules for addresses."""
 
-from archives.importing import (desk_with_site, exported_column, newest, row,
-                                save_file, sheet, takes)
+from integration.archives.importing import (desk_with_site, exported_column, newest,
+                                            row, save_file, sheet, takes)
 from driver import RELEASED, main, same
-from publishing.drafts import words_at
+from integration.publishing.drafts import words_at
 
 SECRET = "https://ann:madeup@harbor.example/9"
 

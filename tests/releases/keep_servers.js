@@ -11,7 +11,7 @@ import fs from "node:fs";
 import { join, resolve } from "node:path";
 
 import { Ledger, scratch, until } from "../driver/index.js";
-import { proofAt, witnessed } from "../time/desks.js";
+import { proofAt, witnessed } from "../integration/time/desks.js";
 import { RELEASED, Server, WITNESSES, setUpServers } from "./servers.js";
 
 const folder = resolve(process.argv[2], "servers");

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 
-import { newDesk, newServer, publish } from "../alliance/servers.js";
+import { newDesk, newServer, publish } from "../integration/alliance/servers.js";
 import { Ledger, check, newLedger, startNode, until } from "../driver/index.js";
 
 const released = (name) => join(process.env.RELEASED_DIR, name);

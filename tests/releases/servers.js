@@ -10,10 +10,10 @@
 import fs from "node:fs";
 import { join } from "node:path";
 
-import { codeOf } from "../alliance/servers.js";
-import { client, founding } from "../desk/support.js";
+import { codeOf } from "../integration/alliance/servers.js";
+import { client, founding } from "../integration/desk/support.js";
 import { Ledger, assay, assayd, scratch, startHost } from "../driver/index.js";
-import { bePartners, witnessed } from "../time/desks.js";
+import { bePartners, witnessed } from "../integration/time/desks.js";
 
 const CONFIG = "[receipts]\nseconds = 1\n[network]\nprivate-links = yes\n";
 

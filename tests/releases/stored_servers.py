@@ -12,7 +12,7 @@ import pathlib
 import shutil
 import sys
 
-from backup.ledgers import check_whole
+from integration.backup.ledgers import check_whole
 from driver import Ledger, check, found_in, main, same
 from releases import answers
 

@@ -6,9 +6,9 @@ import os
 import shutil
 import subprocess
 
-from backup.ledgers import check_whole, pages_of, quoted_claim, save_page, with_team
-from bucket.object_format import Key
-from bucket.object_store import KEYS, Store
+from integration.backup.ledgers import check_whole, pages_of, quoted_claim, save_page, with_team
+from integration.bucket.object_format import Key
+from integration.bucket.object_store import KEYS, Store
 from driver import RELEASED, TIMEOUT_S, TODAY, Ledger, check, main, same, until
 
 PIER, BELL, FERRY = "The pier was rebuilt.", "Tim rang the bell.", "It is free."

@@ -4,10 +4,10 @@ sheets that it exported."""
 
 import shutil
 
-from archives.importing import FATES, exported_column, takes
+from integration.archives.importing import FATES, exported_column, takes
 from driver import RELEASED, TODAY, main, new_desk, same
-from website.newsdesk import BRIDGE, FERRY, Newsdesk, review
-from website.sites import DAY, NOW, Site, page
+from integration.website.newsdesk import BRIDGE, FERRY, Newsdesk, review
+from integration.website.sites import DAY, NOW, Site, page
 
 
 def import_site(desk, site, **fates):

@@ -1,10 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """A release's first node and its mirror are upgraded, in either order."""
 
-from backup.ledgers import quoted_claim, with_team
+from integration.backup.ledgers import quoted_claim, with_team
 from driver import (RELEASED, TODAY, Ledger, check, files_with, free_port, main,
                     new_ledger, next_second, same, until)
-from room.mirrored import HTTP
+from integration.room.mirrored import HTTP
 
 
 class MirroredDesk:

@@ -3,9 +3,9 @@
 // A release sets servers up. Today's programs take them over one by one.
 import assert from "node:assert/strict";
 
-import { counts } from "../alliance/servers.js";
+import { counts } from "../integration/alliance/servers.js";
 import { Clock, allowFetching, check, serve, until } from "../driver/index.js";
-import { chainAt, names, proofAt, verified, witnessed } from "../time/desks.js";
+import { chainAt, names, proofAt, verified, witnessed } from "../integration/time/desks.js";
 import { RELEASED, Server, TODAY, WITNESSES, hostDesk, setUpServers } from "./servers.js";
 
 const { north, south, west, dune, pier } = await setUpServers();

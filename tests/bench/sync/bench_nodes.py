@@ -21,8 +21,8 @@ import threading
 import time
 import urllib.request
 
-from integration.fronts import Front
-from integration.web import make_certificate
+from driver.fronts import Front
+from driver.web import make_certificate
 
 # Longer than anything here may take.
 PATIENCE_S = 1800

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { parseId } from "../../../web/assets/verify/id.js";
 import { parseRecord } from "../../../web/assets/verify/record.js";
 import { check, serve } from "../../driver/index.js";
-import { isRecord, join, split } from "../../verify/making.js";
+import { isRecord, join, split } from "../../conformance/verify/making.js";
 import { axe, screenshot } from "../harness.js";
 import { CLAIM, REASON, checkAt } from "./story.js";
 

@@ -4,7 +4,7 @@
 import { encode } from "../../../web/assets/verify/cbor-write.js";
 import { formatId, parseId } from "../../../web/assets/verify/id.js";
 import { KIND, RELATION } from "../../../web/assets/verify/kinds.js";
-import { KEYS, hash, map, seal } from "../../verify/making.js";
+import { KEYS, hash, map, seal } from "../../conformance/verify/making.js";
 import { load } from "../pages/newsroom.js";
 import { save } from "./story.js";
 

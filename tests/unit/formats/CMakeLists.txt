@@ -11,5 +11,5 @@ assay_test(NAME tables SOURCES test_tables.c LIBS assay_formats)
 add_executable(draw_picture draw_picture.c)
 target_include_directories(draw_picture PRIVATE "${PROJECT_SOURCE_DIR}")
 target_link_libraries(draw_picture PRIVATE assay_options assay_formats)
-assay_script_test(NAME picture LABELS slow
+assay_script_test(NAME picture
   COMMAND "${ASSAY_PYTHON3}" -B test_picture.py $<TARGET_FILE:draw_picture>)

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # One test a source file of node/, in alphabetical order.
+assay_test(NAME http_parts SOURCES test_http_parts.c LIBS assay_node)
 assay_test(NAME node_captures_fetch SOURCES test_captures.c
   LIBS assay_node assay_test_ledgers)
 target_link_options(test_node_captures_fetch PRIVATE

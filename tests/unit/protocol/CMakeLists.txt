@@ -37,7 +37,7 @@ target_link_options(test_key PRIVATE
 assay_test(NAME kind SOURCES test_kind.c LIBS assay_protocol)
 assay_test(NAME lacking SOURCES test_lacking.c LIBS assay_histories)
 assay_test(NAME lacking_tangled SOURCES test_lacking_tangled.c
-  LIBS assay_histories LABELS slow)
+  LIBS assay_histories LABELS extra)
 assay_test(NAME links SOURCES test_links.c LIBS assay_protocol)
 assay_test(NAME membership SOURCES test_membership.c member_kit.c member_kit.h
   LIBS assay_protocol)
@@ -50,10 +50,11 @@ assay_test(NAME noise SOURCES test_noise.c LIBS assay_vectors)
 assay_test(NAME quote SOURCES test_quote.c
   LIBS assay_protocol PkgConfig::JANSSON)
 assay_test(NAME random SOURCES test_random.c LIBS assay_protocol)
+assay_test(NAME reading_sighting SOURCES test_sighting.c LIBS assay_protocol)
 assay_test(NAME reconcile SOURCES test_reconcile.c
   reconcile_desk.c reconcile_desk.h LIBS assay_exchange assay_histories)
 assay_test(NAME reconcile_cost SOURCES test_reconcile_cost.c
-  LIBS assay_exchange assay_synthetic)
+  LIBS assay_exchange assay_synthetic LABELS extra)
 assay_test(NAME reconcile_hostile SOURCES test_reconcile_hostile.c
   reconcile_desk.c reconcile_desk.h
   LIBS assay_exchange assay_histories assay_synthetic)
@@ -62,7 +63,7 @@ assay_test(NAME reconcile_nomem SOURCES test_reconcile_nomem.c
 target_link_options(test_reconcile_nomem PRIVATE
   "LINKER:--wrap=malloc,--wrap=calloc,--wrap=realloc")
 assay_test(NAME reconcile_random SOURCES test_reconcile_random.c
-  LIBS assay_exchange assay_histories)
+  LIBS assay_exchange assay_histories LABELS extra)
 assay_test(NAME reconcile_stories
   SOURCES test_reconcile_stories.c message_text.c message_text.h
   session_play.c session_play.h
@@ -82,7 +83,7 @@ assay_test(NAME session_memory SOURCES test_session_memory.c
 target_link_options(test_session_memory PRIVATE
   "LINKER:--wrap=malloc,--wrap=calloc,--wrap=realloc,--wrap=free")
 assay_test(NAME session_put_off SOURCES test_session_put_off.c
-  sync_scene.c sync_scene.h LIBS assay_pairs)
+  sync_scene.c sync_scene.h LIBS assay_pairs LABELS extra)
 assay_test(NAME session_random SOURCES test_session_random.c LIBS assay_pairs)
 assay_test(NAME session_serve
   SOURCES test_session_serve.c session_desk.c session_desk.h
@@ -92,7 +93,7 @@ assay_test(NAME session_stories
   session_play.c session_play.h
   LIBS assay_pairs assay_sim assay_stories)
 assay_test(NAME session_sync SOURCES test_session_sync.c
-  sync_scene.c sync_scene.h LIBS assay_pairs)
+  sync_scene.c sync_scene.h LIBS assay_pairs LABELS extra)
 assay_test(NAME standing SOURCES test_standing.c LIBS assay_protocol)
 assay_test(NAME text SOURCES test_text.c LIBS assay_protocol)
 assay_test(NAME validity SOURCES test_validity.c desk.c desk.h
@@ -104,7 +105,7 @@ assay_test(NAME validity_nomem SOURCES test_validity_nomem.c
 target_link_options(test_validity_nomem PRIVATE
   "LINKER:--wrap=malloc,--wrap=calloc,--wrap=realloc")
 assay_test(NAME validity_random SOURCES test_validity_random.c
-  LIBS assay_histories LABELS slow)
+  LIBS assay_histories LABELS extra)
 
 add_subdirectory(kinds)
 add_subdirectory(messages)

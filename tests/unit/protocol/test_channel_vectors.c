@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The channel of tests/vectors/channel, which tests/interop/channel_client.py
+ * The channel of tests/vectors/channel, which tests/conformance/interop/channel_client.py
  * makes as well: from fixed keys, each byte is what docs/engineers/protocol.md
  * says.
  */

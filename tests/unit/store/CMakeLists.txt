@@ -6,15 +6,15 @@ target_link_options(test_backup PRIVATE "LINKER:--wrap=linkat,--wrap=fsync")
 assay_test(NAME batch SOURCES test_batch.c LIBS assay_test_ledgers TIMEOUT 120)
 assay_test(NAME captures SOURCES test_captures.c LIBS assay_store assay_folders)
 target_link_options(test_captures PRIVATE "LINKER:--wrap=read")
-assay_test(NAME check SOURCES test_check.c LIBS assay_test_ledgers
-  LABELS slow TIMEOUT 600)
-assay_test(NAME check_records SOURCES test_check_records.c
-  LIBS assay_test_ledgers LABELS tsan)
 assay_test(NAME chain SOURCES test_chain.c LIBS assay_test_ledgers)
 assay_test(NAME chain_pages SOURCES test_chain_pages.c LIBS assay_test_ledgers
-  TIMEOUT 900)
+  TIMEOUT 900 LABELS extra)
 assay_test(NAME chain_places SOURCES test_chain_places.c
   LIBS assay_test_ledgers)
+assay_test(NAME check SOURCES test_check.c LIBS assay_test_ledgers
+  LABELS extra TIMEOUT 600)
+assay_test(NAME check_records SOURCES test_check_records.c
+  LIBS assay_test_ledgers LABELS tsan)
 assay_test(NAME decisions SOURCES test_decisions.c LIBS assay_test_ledgers)
 assay_test(NAME drop SOURCES test_drop.c LIBS assay_test_ledgers TIMEOUT 120)
 assay_test(NAME entry SOURCES test_entry.c LIBS assay_test_ledgers)
@@ -24,14 +24,15 @@ assay_test(NAME failed_commit SOURCES test_failed_commit.c
   LIBS assay_test_ledgers)
 assay_test(NAME follows SOURCES test_follows.c LIBS assay_test_ledgers)
 assay_test(NAME growth SOURCES test_growth.c
-  LIBS assay_children assay_test_ledgers)
+  LIBS assay_children assay_test_ledgers LABELS extra)
 assay_test(NAME histories SOURCES test_histories.c json_answer.c json_answer.h
-  LIBS assay_test_ledgers assay_cli LABELS slow TIMEOUT 240)
+  LIBS assay_test_ledgers assay_cli LABELS extra TIMEOUT 240)
 assay_test(NAME import SOURCES test_import.c LIBS assay_test_ledgers TIMEOUT 240
-  LABELS tsan)
+  LABELS extra tsan)
 assay_test(NAME incoming SOURCES test_incoming.c LIBS assay_test_ledgers)
 assay_test(NAME intake SOURCES test_intake.c
   LIBS assay_test_ledgers LABELS tsan)
+assay_test(NAME joining SOURCES test_joining.c LIBS assay_test_ledgers)
 assay_test(NAME keyfile SOURCES test_keyfile.c LIBS assay_store)
 target_link_options(test_keyfile PRIVATE
   "LINKER:--wrap=crypto_sign_seed_keypair"
@@ -43,27 +44,35 @@ assay_test(NAME making SOURCES test_making.c
   LIBS assay_children assay_test_ledgers)
 assay_test(NAME mirror SOURCES test_mirror.c LIBS assay_test_ledgers)
 assay_test(NAME node_key SOURCES test_node_key.c LIBS assay_store assay_folders)
+assay_test(NAME pages SOURCES test_pages.c LIBS assay_test_ledgers)
 assay_test(NAME peer_state SOURCES test_peer_state.c
   LIBS assay_store assay_folders)
 assay_test(NAME proof_size
   SOURCES ../../bench/bench_proof.c ../../bench/machine.c
-  LIBS assay_histories assay_store TIMEOUT 600)
+  LIBS assay_histories assay_store TIMEOUT 600 LABELS extra)
 assay_test(NAME proof_tampered SOURCES test_proof_tampered.c
   LIBS assay_test_ledgers)
-assay_test(NAME pages SOURCES test_pages.c LIBS assay_test_ledgers)
-assay_test(NAME prove SOURCES test_prove.c LIBS assay_test_ledgers)
+assay_test(NAME prove SOURCES test_prove.c LIBS assay_test_ledgers LABELS extra)
 assay_test(NAME receipts SOURCES test_receipts.c LIBS assay_test_ledgers
   TIMEOUT 600)
-assay_test(NAME repair SOURCES test_repair.c LIBS assay_test_ledgers TIMEOUT 240)
+assay_test(NAME repair SOURCES test_repair.c LIBS assay_test_ledgers TIMEOUT 240
+  LABELS extra)
+assay_test(NAME review SOURCES test_review.c LIBS assay_test_ledgers)
 assay_test(NAME rows SOURCES test_rows.c LIBS assay_test_ledgers)
 assay_test(NAME sequence SOURCES test_sequence.c LIBS assay_record_files)
 assay_test(NAME sync_view SOURCES test_sync_view.c
   LIBS assay_exchange assay_test_ledgers)
+assay_test(NAME tidy SOURCES test_tidy.c LIBS assay_children assay_test_ledgers
+  TIMEOUT 240)
 assay_test(NAME unit SOURCES test_unit.c LIBS assay_record_files)
 assay_test(NAME view SOURCES test_view.c LIBS assay_test_ledgers)
 assay_test(NAME waiting SOURCES test_waiting.c LIBS assay_record_files)
 assay_test(NAME where SOURCES test_where.c LIBS assay_store)
+assay_test(NAME wide_batch SOURCES test_wide_batch.c LIBS assay_test_ledgers
+  LABELS tsan)
 assay_test(NAME writer SOURCES test_writer.c LIBS assay_test_ledgers)
+assay_test(NAME writers SOURCES test_writers.c
+  LIBS assay_children assay_test_ledgers LABELS extra TIMEOUT 300)
 
 # One case needs /dev/full, and one needs root. A failure or a sanitizer's report
 # would come after this line.

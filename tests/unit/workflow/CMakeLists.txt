@@ -32,3 +32,4 @@ assay_test(NAME workflow_takedown SOURCES test_takedown.c
   LIBS assay_test_desks)
 assay_test(NAME workflow_website SOURCES test_website.c
   LIBS assay_test_desks)
+assay_test(NAME website_sheet SOURCES test_sheet.c LIBS assay_workflow)

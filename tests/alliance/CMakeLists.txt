@@ -1,6 +1,0 @@
-# SPDX-License-Identifier: Apache-2.0
-# Partners, alliances and hosted desks, with real nodes on the loopback.
-foreach(name partners roster links hosting restores crowded renamed)
-  assay_script_test(NAME alliance_${name} LABELS slow TIMEOUT 600
-    COMMAND sh ../browser/run.sh ${name}.js)
-endforeach()

@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// An editor and a checker change their minds: two tabs, a reworded claim, an
+// edited source, and a check that is taken down.
+import assert from "node:assert/strict";
+
+import { Person } from "./person.js";
+import {
+  acceptInvitation, approve, compareCodes, create, current, rate, reasonsOf, site,
+  startCheck, startDesk, step, takeIn,
+} from "./world.js";
+import { launch, screenshot } from "../harness.js";
+
+const FIRST = "An hour of work.";
+const browser = await launch();
+const harbor = await startDesk("Harbor Desk");
+const ann = await Person.arrive(browser, "Ann Lee");
+const viewport = { width: 390, height: 800 };
+const ben = await Person.arrive(browser, "Ben Ito", { lang: "de", viewport });
+let claim;
+
+const publicPage = async () =>
+  (await fetch(`${harbor.node.url}claim/${claim}/`)).text();
+
+async function look(who, name) {
+  await who.look(name);
+  await screenshot(who.page, `desk-edits-${name}`);
+}
+
+async function leave(who) {
+  const saved = who.page.waitForResponse(/api\/write/);
+  await who.press("judge.later");
+  await saved;
+}
+
+async function takeVersion(who, text) {
+  await who.press("versions");
+  const row = who.front.locator("li", { hasText: text }).first();
+  await row.waitFor();
+  await look(who, "versions");
+  await who.control("versions.take", row).click();
+  await row.waitFor({ state: "detached" });
+}
+
+await step("a desk has an editor and a checker", async () => {
+  await ann.page.goto(`${harbor.url}#token=${harbor.ledger.run("desk", "code")}`);
+  await create(ann, harbor, ben.name, 1);
+  await ann.press("invite");
+  await acceptInvitation(ben, ann);
+  await compareCodes(ben, ann);
+  await ann.press("admit.role.checker");
+  await ann.fill({ "root.code": harbor.codes[0] });
+  await ann.confirm("admit");
+  await ben.sees("today.title");
+  await takeIn(ben, "Kim Child sank the pier.");
+  claim = await startCheck(ben);
+});
+
+await step("a second tab leaves the reasons alone", async () => {
+  const page = await ben.page.context().newPage();
+  const tab = Object.assign(new Person(), ben, { page });
+  await page.goto(ben.page.url());
+  await tab.sees("judge.preview");
+  await ben.fill({ "judge.reasons": FIRST });
+  await leave(ben);
+  await rate(tab, "false");
+  await leave(tab);
+  await page.close();
+  await ben.open(`judge=${claim}`);
+  assert.equal(await reasonsOf(ben), FIRST);
+  assert.ok(await ben.page.locator("[value=false]").isChecked());
+});
+
+await step("a colleague's text is a version, and so is a discarded one", async () => {
+  await ann.open(`judge=${claim}`);
+  await ann.fill({ "judge.reasons": "Two words." });
+  await leave(ann);
+  await ben.open(`judge=${claim}`);
+  assert.equal(await reasonsOf(ben), "Two words.");
+  await takeVersion(ben, FIRST);
+  await ben.fill({ "judge.reasons": `${FIRST} And more.` });
+  await ben.press("judge.send", "draft.remove");
+  await ben.sees("discard", { thing: ben.t("thing.verdict") });
+  await ben.confirm("discard");
+  await ben.press("check.judge");
+  await takeVersion(ben, "And more.");
+  assert.equal(await reasonsOf(ben), `${FIRST} And more.`);
+});
+
+await step("a source is edited, and its author sees the real page", async () => {
+  await ben.fill({ "source.url": `${site}timetable` });
+  await ben.press("source.supports", "edit-source.open", "source.refutes");
+  await ben.fill({ "source.note": "It lists the pier." });
+  await look(ben, "edit-source");
+  await ben.confirm("edit-source");
+  await ben.press("judge.preview");
+  await ben.shownPage.getByText("It lists the pier.").waitFor();
+  await ben.reads("/timetable");
+  await look(ben, "preview");
+  await ben.press("dialog.close", "judge.send");
+  await ben.sees("check.waiting");
+});
+
+await step("a reworded draft is published without its old words", async () => {
+  await ben.press("reword");
+  await ben.fill({ "quote.claim": "A child sank the peer." });
+  await ben.confirm("reword");
+  await ben.sees("waits.stranded");
+  await ben.press("approve.again", "judge.send");
+  await ben.sees("waits.signoff.one", { names: ann.name });
+  await approve(ann, claim);
+  const [{ id }] = harbor.ledger.json("list", "verdicts").records;
+  claim = harbor.ledger.json("show", id).about[0].id;
+  assert.match(await publicPage(), /sank the peer[^]*It lists the pier/);
+  assert.doesNotMatch(await publicPage(), /Kim/);
+});
+
+await step("a new wording of a published check waits for an editor", async () => {
+  await ben.sees("share");
+  await ben.press("reword");
+  await ben.fill({
+    "quote.claim": "A child sank the pier.",
+    "reword.said": "2025-03",
+    "reword.note": "A typing error.",
+  });
+  await look(ben, "reword");
+  await ben.confirm("reword");
+  await ann.open("today");
+  await ann.sees("today.mine");
+  assert.equal(await ann.page.getByText("A child sank").count(), 1);
+  await ann.page.getByText("A child sank the pier.").click();
+  await ann.sees("changes.wording");
+  await ann.reads("A typing error.");
+  await look(ann, "reworded");
+  await ann.press("publish.open");
+  await ann.shownPage.getByText("March 2025").first().waitFor();
+  await look(ann, "real-page");
+  await ann.confirm("publish");
+  assert.match(await publicPage(), /sank the pier/);
+});
+
+await step("a published source is replaced in one step", async () => {
+  await ann.press("check.sources", "edit-source.open");
+  await ann.fill({ "source.note": "It lists two piers." });
+  await ann.press("edit-source.do");
+  await ann.shownPage.getByText("It lists two piers.").waitFor();
+  await ann.page.locator("dialog:has(iframe) .primary").click();
+  await ann.page.locator("dialog").first().waitFor({ state: "detached" });
+  assert.match(await publicPage(), /It lists two piers/);
+});
+
+await step("a verdict on the new wording replaces the old one", async () => {
+  await ben.open(`judge=${claim}`);
+  await rate(ben, "misleading");
+  await ben.press("judge.cause.error");
+  await ben.fill({ "judge.what": "We were too harsh." });
+  await ben.press("judge.send");
+  await ben.sees("waits.signoff.one", { names: ann.name });
+  await approve(ann, claim);
+  for (const screen of [`claim=${claim}`, "today"]) {
+    await ann.open(screen);
+    await ann.page.locator(".finding", { hasText: /^Misleading$/ }).first().waitFor();
+    assert.equal(await ann.page.getByText("Misleading to false").count(), 0);
+  }
+});
+
+await step("an editor takes the check down, and shows it again", async () => {
+  await ann.open(`claim=${claim}`);
+  await ann.press("takedown.do");
+  await ann.fill({ "takedown.reason": "Our lawyer is reading it." });
+  await look(ann, "takedown");
+  await ann.confirm("takedown");
+  assert.doesNotMatch(await publicPage(), /sank/);
+  await ben.open(`claim=${claim}`);
+  await ben.reads(/Our lawyer is reading it/);
+  assert.equal(await ben.control("show-again.do").count(), 0);
+  await look(ben, "taken-down");
+  await ann.press("show-again.do");
+  await ann.confirm("show-again");
+  assert.match(await publicPage(), /sank/);
+});
+
+await step("a checker asks, and an editor takes all of it down", async () => {
+  await ben.open(`claim=${claim}`);
+  assert.equal(await ben.control("verdict.remove").count(), 0);
+  await ben.press("take-down");
+  await ben.fill({ "take-down.field": "The parents have called." });
+  await ben.confirm("take-down");
+  await ann.open("today");
+  await ann.sees("inbox.take-down");
+  await ann.page.getByText("A child sank the pier.").first().click();
+  await ann.press("verdict.remove");
+  await ann.reads(/^Verdict retracted – Claim: A child sank the pier/);
+  await ann.fill({ "withdraw.reason": "It concerns a child." });
+  await ann.confirm("withdraw");
+  await ann.page.locator("h1 .finding", { hasText: /^Verdict retracted/ }).waitFor();
+  await ann.press("verdict.remove");
+  await ann.fill({ "withdraw.reason": "It concerns a child." });
+  await ann.confirm("withdraw");
+  await ann.sees("stays.claim");
+  await look(ann, "stays");
+  assert.deepEqual(current(harbor, claim), []);
+  await ann.press("check.drop", "withdraw.erase");
+  await ann.sees("effect.erased");
+  await ann.fill({ "withdraw.reason": "It concerns a child." });
+  await look(ann, "drop");
+  await ann.confirm("withdraw");
+  await ann.sees("stays.aside");
+  assert.doesNotMatch(await publicPage(), /sank|pier|hour of work/);
+  assert.ok(!harbor.ledger.hasWords("Ferries leave", "captures"));
+  await ann.open(`all=${encodeURIComponent("state=withdrawn")}`);
+  await ann.page.locator("ul.claims a", { hasText: "not available" }).waitFor();
+});
+
+await step("a verdict is kept for a mended text, with its address", async () => {
+  await takeIn(ben, "The fery is free.");
+  claim = await startCheck(ben);
+  await rate(ben, "false");
+  await ben.press("judge.more");
+  await ben.fill({ "judge.reasons": FIRST, "judge.url": `${site}ferry` });
+  await ben.press("judge.send");
+  await ben.sees("check.waiting");
+  await approve(ann, claim);
+  const [{ public_since: since }] = current(harbor, claim);
+  await ann.press("reword");
+  await ann.fill({ "quote.claim": "The ferry is free.", "reword.note": "A slip." });
+  await ann.confirm("reword");
+  await ann.press("publish.open");
+  await ann.confirm("publish");
+  await ben.open("today");
+  await ben.open(`claim=${claim}`);
+  await ben.press("check.same");
+  await ben.sees("check.waiting");
+  await approve(ann, claim);
+  const [kept] = harbor.ledger.json("chain", claim).joined[0].verdicts;
+  assert.deepEqual([kept.review_url, kept.published], [`${site}ferry`, since.slice(0, 10)]);
+  assert.match(await publicPage(), /<title>False – Claim: The ferry/);
+  assert.doesNotMatch(await publicPage(), /changed its verdict/);
+});
+
+await browser.close();
+await harbor.node.stop();

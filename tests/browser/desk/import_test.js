@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// An editor brings in the desk's spreadsheet, by the pages alone.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+
+import { Person } from "./person.js";
+import { create, startDesk, step } from "./world.js";
+import { launch } from "../harness.js";
+
+const SHEET = `Gossip;Stamp;Link;Date;Status;Notes
+<b>The ferry</b> is free;Humbug;https://harbor.example/1;03/04/2024;Published;secret
+The pier was sold;False;https://harbor.example/2;04/05/2024;Published;
+The harbour master took bribes;True;https://harbor.example/3;05/06/2024;Draft;
+;False;https://harbor.example/4;06/07/2024;Published;
+`;
+
+const cells = (claim, rating) =>
+  `<table-cell><p>${claim}</p></table-cell><table-cell><p>${rating}</p></table-cell>`;
+const WORKBOOK = `<document>
+<style name="x"><text-properties text-line-through-type="single"/></style>
+<spreadsheet><table><table-row>${cells("Claim", "Rating")}</table-row>
+<table-row visibility="collapse">${cells("The mayor owns a yacht", "True")}</table-row>
+<table-row>${cells("The bridge is closed", '<span style-name="x">True</span> False')}</table-row>
+</table></spreadsheet></document>`;
+const ZIP = `import sys, zipfile
+with zipfile.ZipFile(sys.stdout.buffer, "w") as book: book.writestr("content.xml", sys.argv[1])`;
+
+const [browser, desk] = await Promise.all([launch(), startDesk("Harbor Desk")]);
+const ann = await Person.arrive(browser, "Ann Lee");
+const { page } = ann;
+const exported = () => desk.ledger.run("export", "--csv");
+
+async function drop(name, text) {
+  await ann.open("import");
+  const file = { name, mimeType: "text/csv", buffer: Buffer.from(text) };
+  await ann.field("import.file").setInputFiles(file);
+}
+
+async function choose(label, value) {
+  const old = await page.getByLabel(label, { exact: true }).elementHandle();
+  await old.focus();
+  await old.selectOption(value);
+  await old.waitForElementState("hidden");
+  assert.equal(await page.locator(":focus").getAttribute("aria-label"), label);
+}
+
+const sign = (key, count) =>
+  page.getByRole("button", { name: ann.t(key, { count }) }).click();
+
+await step("a file that can't be read gives a sentence", async () => {
+  await page.goto(`${desk.url}#code=${desk.ledger.run("desk", "code")}`);
+  await create(ann, desk, "Jo Park", 0);
+  await ann.sees("today.title");
+  await drop("checks.pdf", "%PDF-1.7");
+  await ann.reads("checks.pdf is a PDF.");
+  await ann.look("import");
+});
+
+await step("she corrects the columns, a word and the dates", async () => {
+  await drop("checks.csv", SHEET);
+  await ann.sees("import.lacks.claim");
+  await choose("Gossip", "claim");
+  await choose(ann.t("import.dates"), "day-first");
+  await choose("Humbug", "false");
+  await ann.sees("import.own.open");
+  await ann.press("import.own.yes");
+  await ann.sees("import.waiting.one");
+  await ann.reads("The claim is missing.");
+  await ann.look("import-plan");
+  assert.doesNotMatch(await page.locator("main").innerText(), /--\w/);
+});
+
+await step("she answers the question, and signs", async () => {
+  await ann.front.getByRole("radio", { name: ann.t("import.skip") }).click();
+  await ann.sees("import.count.skipped");
+  await ann.press("import.drafts");
+  await ann.sees("import.done.waiting", { count: 2 });
+  await ann.reads("<b>The ferry</b> is free");
+  await ann.look("imported");
+  assert.doesNotMatch(exported(), /ferry/);
+});
+
+await step("the import waits as one entry, and is published whole", async () => {
+  await ann.open("today");
+  assert.equal(await page.locator(".claims > li").count(), 1);
+  await page.getByText(ann.t("imported", { count: 2 })).click();
+  await ann.press("imported.publish.do");
+  await ann.confirm("imported.publish");
+  assert.match(exported(), /is free.*2024-04-03/);
+  assert.doesNotMatch(exported(), /bribes|secret/);
+});
+
+await step("the next download of the sheet needs no answers", async () => {
+  await drop("checks (1).csv", SHEET.replace(";False;", ";True;"));
+  await ann.sees("import.earlier");
+  await sign("import.publish.one");
+  await ann.sees("import.done.one");
+  assert.match(exported(), /The pier was sold,True/);
+});
+
+await step("she takes that import back", async () => {
+  await ann.press("imported.retract.do");
+  await ann.fill({ "withdraw.reason": "A slip." });
+  await ann.press("imported.erase");
+  const sent = ann.page.waitForRequest((it) => it.postData()?.includes('"action":"retract"'));
+  await ann.confirm("imported.retract");
+  const { erase, all } = (await sent).postDataJSON();
+  assert.deepEqual([erase, all], [true, false]);
+  await ann.sees("imported.taken-back");
+  assert.match(exported(), /The pier was sold,False/);
+});
+
+await step("she leaves out a hidden row and a struck-out rating", async () => {
+  await drop("book.ods", execFileSync("python3", ["-c", ZIP, WORKBOOK]));
+  await ann.sees("import.doubt.hidden");
+  await ann.front.getByRole("radio", { name: ann.t("import.skip") }).first().click();
+  await ann.sees("import.count.skipped");
+  await ann.front.getByRole("radio", { name: ann.t("import.doubt.struck.drop") }).click();
+  await ann.press("import.own.yes");
+  await sign("import.publish.one");
+  await ann.sees("import.done.one");
+  assert.match(exported(), /The bridge is closed,False/);
+  assert.doesNotMatch(exported(), /yacht/);
+});
+
+const DOUBTFUL = `Claim,Rating
+Life jackets do not work,False
+The mayor did not resign,False
+Buses never run at night,False
+Old video shared as the flood of today,Misleading
+The lighthouse burned down.,Verified: fake
+Rents fell.,False
+Boats fly.,False
+Gulls pay taxes.,False
+The pier is made of gold.,False
+`;
+const box = (name) => page.getByRole("checkbox", { name });
+const radio = (name) => page.getByRole("radio", { name, exact: true }).first();
+
+await step("she ticks off the rumours among the headlines", async () => {
+  await drop("doubtful.csv", DOUBTFUL);
+  await ann.press("import.own.yes");
+  await ann.sees("import.full-rating", { word: "Verified: fake" });
+  await box("Life jackets").click();
+  await box("Buses never").click();
+  await ann.sees("import.for-rest", { count: 2 });
+  await radio(ann.t("import.skip")).click();
+  await ann.sees("import.count.skipped");
+  await ann.look("import-ticks");
+  await radio(ann.t("import.doubt.ratings.import")).click();
+  await sign("import.publish", 7);
+  await ann.sees("import.done", { count: 7 });
+  assert.match(exported(), /Life jackets[^]*Buses never[^]*fake,.*,false,verdict/);
+  assert.doesNotMatch(exported(), /resign|Old video/);
+});
+
+await step("a later headline is asked about, until she says always", async () => {
+  await drop("doubtful.csv", `${DOUBTFUL}The dam did not burst,False\n`);
+  await ann.sees("import.for-rest.one");
+  await page.getByText(ann.t("import.always")).click();
+  await radio(ann.t("import.always.answer", { text: ann.t("import.skip") })).click();
+  await ann.sees("import.nothing");
+  await ann.look("import-always");
+  await radio(ann.t("import.always.ask")).click();
+  await ann.sees("import.for-rest.one");
+});
+
+await step("always doesn't outlast the skips that the app forgets", async () => {
+  const rows = Array.from({ length: 801 }, (_, n) => `Hoax: ${n} boats,False\n`);
+  const sheet = `Claim,Rating\nFerries swim.,True\n${rows.join("")}`;
+  const answer = (name, value) =>
+    page.locator(`[name="answer ${name}"][value=${value}]`).click();
+  await drop("many.csv", sheet);
+  await ann.press("import.own.yes");
+  await page.locator(".plan:not([aria-busy])").waitFor();
+  await answer("headlines", "skip");
+  await ann.sees("import.count.skipped");
+  await page.getByText(ann.t("import.always")).click();
+  await answer("headlines always", "import");
+  await page.locator(".plan:not([aria-busy])").waitFor();
+  await sign("import.publish.one");
+  await ann.sees("import.done.one");
+  await drop("many.csv", `${sheet}Hoax: cars fly,False\n`);
+  await ann.sees("import.for-rest", { count: 2 });
+});
+
+await browser.close();
+await desk.node.stop();

@@ -1,0 +1,137 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// A desk splits a claim, traces an article to its study, and loses the study.
+// A reader checks each page.
+import assert from "node:assert/strict";
+
+import { Person } from "./person.js";
+import { PAGES, create, rate, site, startCheck, startDesk, step, takeIn } from "./world.js";
+import { axe, fits, launch, newPage, screenshot } from "../harness.js";
+import { checkAt, resultOf } from "../verify/story.js";
+
+const browser = await launch();
+const harbor = await startDesk("Harbor Desk");
+const ann = await Person.arrive(browser, "Ann Lee");
+const reader = await newPage(browser, { viewport: { width: 390, height: 800 } });
+const chain = (claim) => harbor.ledger.json("chain", claim);
+let whole;
+let part;
+
+async function read(claim, name) {
+  assert.equal(await checkAt(reader, `${harbor.node.url}claim/${claim}/`), "passed");
+  await axe(reader);
+  await fits(reader);
+  await screenshot(reader, `origins-${name}`);
+  return reader.innerText("main");
+}
+
+/** Presses a button of the source with that title. */
+function pressAt(title, key) {
+  const has = ann.page.locator("> a", { hasText: title });
+  return ann.control(key, ann.page.locator(".sources > li", { has })).click();
+}
+
+async function editStudy(note) {
+  await pressAt("timetable", "edit-source.open");
+  await ann.fill({ "source.note": note });
+}
+
+await step("a draft is split, and keeps its parts in a new wording", async () => {
+  await ann.page.goto(`${harbor.url}#token=${harbor.ledger.run("desk", "code")}`);
+  await create(ann, harbor, "Ben Ito", 0);
+  await ann.sees("today.title");
+  await takeIn(ann, "The ferry is fast and fre.");
+  const first = await startCheck(ann);
+  await ann.open(`claim=${first}`);
+  await ann.press("split");
+  await ann.fill({ "split.parts": "1. The ferry is fast.\n\n2. The ferry is free." });
+  await ann.confirm("split");
+  await ann.sees("claim.parts");
+  await ann.press("reword");
+  await ann.fill({ "quote.claim": "The ferry is fast and free." });
+  await ann.confirm("reword");
+  whole = chain(first).joined[0].claim.record.id;
+  assert.equal(chain(whole).parts.length, 2);
+  part = chain(whole).parts[0].claim.record.id;
+});
+
+await step("a trace outlives an edit, and goes out with the verdict", async () => {
+  await ann.open(`judge=${part}`);
+  for (const name of ["express", "timetable"]) {
+    await ann.fill({ "source.url": site + name });
+    await ann.press("source.refutes");
+    await ann.page.locator(".sources > li", { hasText: name }).first().waitFor();
+  }
+  await pressAt("express", "trace.open");
+  await ann.front.getByRole("radio").check();
+  await ann.look("trace");
+  await ann.confirm("trace");
+  await editStudy("Page 2.");
+  await ann.confirm("edit-source");
+  await rate(ann, "false");
+  await ann.fill({ "judge.reasons": "It takes 35 minutes." });
+  await ann.press("publish.open");
+  await ann.confirm("publish");
+  assert.match(await read(part, "traced"), /Rests on: .*timetable/);
+});
+
+await step("the whole is checked in parts, without the draft part", async () => {
+  await ann.open(`claim=${whole}`);
+  await ann.look("parts");
+  await screenshot(ann.page, "origins-desk");
+  await ann.press("publish.open");
+  await ann.confirm("publish");
+  const text = await read(whole, "parts");
+  assert.match(text, /Checked in parts.*False\s+The ferry is fast\./s);
+  assert.doesNotMatch(text, /Not checked yet|ferry is free/);
+  await reader.reload();
+  await reader.locator(".claims .finding").evaluate((it) => it.replaceChildren("True"));
+  await reader.press("#check a", "Enter");
+  assert.match(await resultOf(reader), /^failed/);
+});
+
+await step("an edited study is no cause for doubt, a withdrawn one is", async () => {
+  await ann.open(`judge=${part}`);
+  await editStudy("Page 3.");
+  await ann.press("edit-source.do");
+  await ann.page.getByRole("button", { name: ann.t("replace-source.do"), exact: true }).click();
+  await ann.page.locator("dialog").first().waitFor({ state: "detached" });
+  const text = await read(part, "edited");
+  assert.match(text, /Rests on: .*timetable/);
+  assert.doesNotMatch(text, /This verdict rests/);
+  await pressAt("timetable", "source.remove");
+  await ann.page.getByRole("dialog").getByRole("textbox").fill("It was last year's.");
+  await ann.confirm("withdraw");
+  await ann.open("today");
+  await ann.sees("stale.withdrawn");
+  await screenshot(ann.page, "origins-today");
+  assert.match(await read(part, "stale"), /rests on a source that was withdrawn/);
+});
+
+await step("a page that is saved again has lost the quote", async () => {
+  await ann.open(`judge=${whole}`);
+  await ann.fill({ "source.url": `${site}ferry` });
+  await ann.press("source.more", "source.passage", "source.refutes");
+  await ann.fill({ "picker.find": "Tickets cost the same" });
+  await ann.confirm("passage");
+  await ann.control("edit-source.open").waitFor();
+  PAGES["/ferry"] = PAGES["/ferry"].replace("the same", "nothing");
+  await ann.open(`claim=${whole}`);
+  await ann.press("check.sources", "source.again");
+  await ann.sees("source.quote-gone");
+  const doubt = () => chain(whole).sources[0].doubt;
+  const isDraft = () => harbor.ledger.json("show", doubt().by).state.is_waiting;
+  assert.equal(isDraft(), true);
+  await ann.press("source.newer.publish");
+  await ann.sees("publish.files");
+  await screenshot(ann.page, "origins-newer-copy");
+  await ann.confirm("publish");
+  assert.equal(isDraft(), false);
+  await ann.press("source.newer.remove");
+  await ann.page.getByRole("dialog").getByRole("textbox").fill("It is another page.");
+  await ann.confirm("withdraw");
+  assert.equal(doubt(), null);
+});
+
+await browser.close();
+await harbor.node.stop();

@@ -1,9 +1,0 @@
-# SPDX-License-Identifier: Apache-2.0
-# The node's conditions, caused for real. Those of the bucket, the model, mail,
-# time-stamps and a blocked ledger are tested with these parts.
-assay_script_test(NAME conditions_machine LABELS slow
-  COMMAND "${ASSAY_PYTHON3}" machine.py)
-assay_script_test(NAME conditions_network LABELS slow tsan TIMEOUT 600
-  COMMAND sh ../browser/run.sh network.js)
-assay_script_test(NAME conditions_prometheus LABELS extra
-  COMMAND "${ASSAY_PYTHON3}" prometheus.py)

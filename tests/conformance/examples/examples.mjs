@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The examples of test_examples.c, for the JavaScript.
+import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { test } from "node:test";
+
+import { blackOut, contactsIn } from "../../../web/assets/desk/core/blackout.js";
+import { url } from "../../../web/assets/desk/core/input.js";
+import { decode } from "../../../web/assets/verify/cbor.js";
+import { RATINGS, RATING_SIDES } from "../../../web/assets/verify/kinds.js";
+import { findInPassage, readPassage } from "../../../web/assets/verify/quotes.js";
+import { Refusal } from "../../../web/assets/verify/refusal.js";
+
+const at = (path) => new URL(`../../../${path}`, import.meta.url);
+const load = (path) => JSON.parse(readFileSync(at(path)));
+const urls = load("tests/vectors/urls.json");
+
+test("addresses are cleaned or refused", () => {
+  for (const [typed, cleaned] of urls.cleaned) {
+    assert.equal(url("url", typed), cleaned);
+  }
+  for (const [typed] of urls.refused) {
+    assert.throws(() => url("url", typed), /missing or wrong/, typed);
+  }
+});
+
+test("addresses are the same page", async () => {
+  // Node would not take a file of that folder for a module.
+  const source = readFileSync(at("web/assets/pages/address.js"), "base64");
+  const { pageKey, placeFilter } =
+    await import(`data:text/javascript;base64,${source}`);
+  const posts = ["", "#post-11", "#p12"].map((to) => `https://a.example/${to}`);
+  const found = (to) => posts.filter(placeFilter(posts[0] + to));
+  assert.deepEqual(
+    ["#post-12", "#post-13", "#4711", "#top", "#2", ""].map(found),
+    [[posts[2]], [], [], posts, posts, posts],
+  );
+  for (const [a, page] of urls.compared) {
+    for (const [b, other] of urls.compared) {
+      assert.equal(pageKey(a) === pageKey(b), page === other, `${a} and ${b}`);
+    }
+  }
+});
+
+test("ratings have their order, sides and words", () => {
+  const { ratings } = load("tests/vectors/ratings.json");
+  assert.deepEqual(Object.entries(RATING_SIDES), ratings);
+  for (const file of readdirSync(at("web/assets/messages"))) {
+    const words = load(`web/assets/messages/${file}`);
+    for (const name of RATINGS) {
+      assert.ok(words[`rating.${name}`] && words[`rated.${name}`], file + name);
+    }
+  }
+});
+
+test("private details are found and become bars", () => {
+  const { phones, bars } = load("tests/vectors/private.json");
+  for (const [text, sort] of phones) {
+    assert.equal(contactsIn(text).length > 0, sort === "phone", text);
+  }
+  for (const [words, text, barred] of bars) {
+    assert.equal(blackOut(text, [words]), barred);
+  }
+});
+
+test("passages show their quotes", () => {
+  const { passages } = load("tests/vectors/passages.json");
+  for (const { name, state, item, ...textQuote } of passages) {
+    const bytes = new Uint8Array(Buffer.from(item, "hex"));
+    if (state === "refused") {
+      assert.throws(() => readPassage(decode(bytes)), Refusal, name);
+    } else {
+      const found = findInPassage({ textQuote }, readPassage(decode(bytes)));
+      assert.equal(found.state, state, name);
+    }
+  }
+});

@@ -1,0 +1,3 @@
+# SPDX-License-Identifier: Apache-2.0
+# What scripts need to run the programs.
+assay_preloaded(assay_set_clock set_clock.c)

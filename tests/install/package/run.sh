@@ -1,0 +1,124 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# Makes the Debian packages, lets lintian judge them, and installs them on a bare
+# system in a folder (steps.sh) and on booted ones (servers.sh). The bare system
+# comes from the distribution's archive and is kept in build/bare-system.
+# Needs root.
+set -eu
+
+here=$(cd "$(dirname "$0")" && pwd)
+root=$(cd "$here/../../.." && pwd)
+cd "$root"
+[ "$(id -u)" -eq 0 ] || {
+    echo "Only root can install packages, even in a folder." >&2
+    exit 4
+}
+bare=build/bare-system
+mkdir -p build
+work=$(mktemp -d "$root/build/package-test.XXXXXX")
+making=
+cleanup()
+{
+    if [ -n "$making" ]; then
+        kill -KILL "$making" 2>/dev/null || :
+        wait
+    fi
+    rm -rf "$work"
+}
+trap cleanup EXIT
+trap 'exit 1' HUP INT TERM
+
+# quietly LOG COMMAND...: shows what the command printed only when it fails.
+quietly()
+{
+    log=$work/$1.log
+    shift
+    "$@" >"$log" 2>&1 </dev/null || {
+        cat "$log"
+        echo "FAILED: $*" >&2
+        return 1
+    }
+}
+
+# Runs a command in namespaces, which end with it or with this script.
+apart()
+{
+    exec unshare --mount --pid --fork --kill-child "$@"
+}
+
+# A program that uses the library: with pkg-config, with CMake, and with CMake
+# from a git repository, which is this one.
+embed()
+{
+    dpkg-deb -x build/package/libassay-dev_*.deb "$work/dev"
+    PKG_CONFIG_PATH=$(dirname "$(find "$work/dev" -name assay.pc)")
+    export PKG_CONFIG_PATH
+    # shellcheck disable=SC2046 # The flags are words.
+    cc "$here/../library/embed/embed.c" -o "$work/embed" \
+        $(pkg-config --cflags --libs assay) &&
+        cmake -S "$here/../library/embed" -B "$work/found" \
+            -D "CMAKE_PREFIX_PATH=$work/dev/usr" &&
+        cmake --build "$work/found" || return 1
+
+    # The repository may belong to another user.
+    git config --file "$work/gitconfig" safe.directory '*'
+    GIT_CONFIG_GLOBAL=$work/gitconfig cmake -G Ninja -S "$here/../library/embed" \
+        -B "$work/fetched" -D "ASSAY_GIT=file://$root" \
+        -D "ASSAY_COMMIT=$(git rev-parse HEAD)" &&
+        cmake --build "$work/fetched" || return 1
+    # It has not even looked for what only the programs need.
+    ! grep -E 'esbuild|icu-i18n|jansson|libzip|seccomp|gdlib' \
+        "$work/fetched/CMakeCache.txt" || return 1
+
+    build/package/cli/assay --ledger "$work/ledger" init || return 1
+    for program in embed found/embed fetched/embed; do
+        [ "$("$work/$program" "$work/ledger")" = "0 records" ] || return 1
+    done
+}
+
+# Of the same release as this system, whose libraries the programs need. It is
+# made while the packages are.
+if [ ! -e "$bare" ]; then
+    suite=$(. /etc/os-release && echo "$VERSION_CODENAME")
+    apart --mount-proc debootstrap --variant=minbase "$suite" "$work/bare" \
+        >"$work/bare.log" 2>&1 </dev/null &
+    making=$!
+fi
+echo "-- make the packages"
+quietly versions "$here/versions.sh"
+quietly packages cmake --workflow --preset package
+lintian --allow-root --fail-on error,warning build/package/*.deb
+echo "-- build a program with the library"
+quietly embed embed
+if [ -n "$making" ]; then
+    wait "$making" || {
+        cat "$work/bare.log"
+        exit 1
+    }
+    making=
+    mv "$work/bare" "$bare"
+fi
+
+cp -a "$bare" "$work/root"
+cp "$here/steps.sh" "$work/root"
+cp build/package/assay_*.deb "$work/root/new.deb"
+cp build/package/libassay-dev_*.deb "$work/root/dev.deb"
+# The version that is upgraded differs only in the time of its commit.
+dpkg-deb -R "$work/root/new.deb" "$work/old"
+sed -i '/^Version: /s/+[0-9]*/+1700000000/' "$work/old/DEBIAN/control"
+dpkg-deb -Znone -b "$work/old" "$work/root/old.deb" >/dev/null
+# A system that is thrown away need not wait for the disk.
+echo force-unsafe-io >"$work/root/etc/dpkg/dpkg.cfg.d/unsafe-io"
+
+(cd "$work/root" && apart --mount-proc="$work/root/proc" chroot . sh /steps.sh \
+    </dev/null)
+
+echo "-- set up booted systems, and run an alliance on them"
+export ASSAY_SOURCE_DIR="$root" RELEASED_DIR="$root/build/released/48cc4dc"
+export RELEASED_ASSAY="$RELEASED_DIR/assay" RELEASED_ASSAYD="$RELEASED_DIR/assayd"
+quietly released sh tests/releases/build.sh 48cc4dc
+for story in setup alliance; do
+    "$here/servers.sh" "$root/$bare" build/package/assay_*.deb \
+        "$here/$story.js" </dev/null || [ $? -eq 77 ]
+done

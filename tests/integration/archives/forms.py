@@ -1,0 +1,181 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The same check gives the same records, in whatever form it comes."""
+
+import csv
+import json
+
+from integration.archives.importing import (desk_with_site, exported_column,
+                                            exported_rows, feed, newest, rejects,
+                                            review, row, save_file, sheet, takes,
+                                            try_import)
+from driver import check, main, same
+from integration.publishing.drafts import words_at
+
+GERMAN = "Behauptung Bewertung Link Datum Urheber Begründung Quellen".split()
+RUSSIAN = "Утверждение Вердикт Ссылка Дата Спикер Обоснование Источники".split()
+
+
+def page(markup):
+    return ('<!doctype html><title>a < b</title><script>"{"</script>'
+            f"<script type='application/ld+json'>{markup}</script>")
+
+
+def graph(cells):
+    return {"@context": {"claimReviewed": {"@id": "schema:claimReviewed"}},
+            "@graph": [review(cells, reviewRating={"@id": "#r"}),
+                       {"@type": "MediaReview", "reviewRating": {"name": "x"}},
+                       {"@id": "#r", "alternateName": cells["Rating"]}]}
+
+
+def microdata(cells):
+    return """<div itemscope itemtype="http://schema.org/ClaimReview"><div>
+        <a itemprop=url href="{URL}">More</a><p itemprop=claimReviewed>{Claim}
+        <p itemprop=reviewBody><b>{Explanation}</b></p></div>
+        <span itemprop=reviewRating itemscope><span itemprop=alternateName>
+        {Rating}</span></span><time itemprop=datePublished datetime={Date}>
+        June</time><i itemprop=itemReviewed itemscope><i itemprop=author
+        itemscope><meta itemprop=name content="{Speaker}"></i></i>
+        <link itemprop=citation href="{Sources}"></div>""".format(**cells)
+
+
+def answer(*checks):
+    return {"claims": [{
+        "text": checks[0]["Claim"], "claimant": checks[0]["Speaker"],
+        "claimReview": [{"publisher": {"name": "Hill"}, "url": cells["URL"],
+                         "reviewDate": cells["Date"] + "T00:00:00Z",
+                         "textualRating": cells["Rating"]}
+                        for cells in checks]}]}
+
+
+FORMS = [
+    lambda r: sheet([r], quoting=csv.QUOTE_ALL).encode("utf-8-sig"),
+    lambda r: ("sep=;\n" + sheet([dict(r, Date="22.06.2019")], GERMAN,
+                                 delimiter=";")).encode("cp1252"),
+    lambda r: sheet([r], RUSSIAN, delimiter="\t").encode("utf-16"),
+    lambda r: "[Draft] Checks, 2019\r\r" + sheet(
+        [dict(r, Date="6/22/2019 8:05 PM")], lineterminator="\r") + ",,,\r",
+    review,
+    graph,
+    lambda r: json.dumps(feed([review(r)])).encode("utf-16-le"),
+    lambda r: page(json.dumps(review(r)).replace('\\"', '"')
+                   .replace("\\u00eb", "&euml;")[:-1] + ",}"),
+    microdata,
+    lambda r: sheet([r], delimiter="|") + sheet([], delimiter="|"),
+    lambda r: [review(r, datePublished="2019-06-22T23:30:00.000-05:00",
+                      reviewRating=[{"alternateName": {"@value": "False"}}])],
+    lambda r: "// Exported\n" + json.dumps(review(
+        r, datePublished="2019-06-22 20:30:17 UTC")).replace(
+            '"url"', '/* the page */ "schema:url"'),
+]
+
+
+def every_form_gives_the_same_records(folder, _):
+    desk = desk_with_site(folder)
+    rows = [row(n, Claim=f'The "ferry", {n}; is free') for n in
+            range(len(FORMS))]
+    for form, cells in zip(FORMS, rows):
+        takes(desk, form(cells), new=1)
+    names = "claim word url published speaker rationale sources".split()
+    out = exported_rows(desk)
+    same([[cells[name] for name in names] for cells in out],
+         [list(cells.values()) for cells in rows])
+    same({(cells["assay-rating"], cells["assay-record"]) for cells in out},
+         {("false", "verdict")})
+    takes(desk, sheet(rows[::-1]), name="other", unchanged=len(rows))
+    same(len(desk.json("list", "verdicts", "--since", "2019-06-22", "--until",
+                       "2019-06-23")["records"]), len(rows))
+
+
+def ten_desks_come_in_and_their_matches_are_listed(folder, _):
+    desk = desk_with_site(folder)
+    claims = ["Garlic water cures the flu within one night",
+              "The old bridge was closed by the mayor in secret",
+              "Wind farms kill more birds than cats do",
+              "Ballots were found in a river near the capital",
+              "Sharks swam along the flooded motorway yesterday"]
+    for n, form in enumerate([*FORMS[:9], answer]):
+        done = try_import(desk, form(row(
+            n, URL=f"https://desk{n}.example/a", Explanation=f"See {n}.",
+            Claim=claims[n % 5] + (", posts say" if n >= 5 else ""))))
+        check("other desks found: 1" in done.stdout, done)
+        same("Likely checked before" in done.stdout, n >= 5)
+    listed = " ".join(desk.run("matches").split())
+    check(all(claim in listed for claim in claims), listed)
+
+
+def another_desks_check_is_evidence_until_that_desk_signs(folder, _):
+    desk, hill = desk_with_site(folder), desk_with_site(folder, "hill")
+    theirs = [row(1, URL="https://hill.example/1"),
+              row(1, URL="https://harbor.example.org/1", Rating="Hmm")]
+    takes(desk, answer(*theirs), new=2)
+    chain = desk.json("chain", newest(desk, "claim"))
+    same(chain["verdicts"], [])
+    same([(source["stance"], source["note"]) for source in chain["sources"]],
+         [("refutes", 'Found "False" by Hill on 2019-06-22.'),
+          ("context", 'Found "Hmm" by Hill on 2019-06-22.')])
+    signed = sheet([row(2, URL="https://hill.example/2")])
+    takes(hill, signed, new=1)
+    desk.run("import", hill.export())
+    desk.run("trust", "add", hill.team)
+    takes(desk, signed, unchanged=1)
+    mixed = [review(row(n, URL=f"https://{n}.example/"), author=f"Desk {n}")
+             for n in (3, 4)]
+    rejects(desk, "several desks", mixed, "--own")
+    same(takes(desk, mixed, "--own-site", "3.example", new=2)["verdicts"], 1)
+
+
+def appearances_come_in_every_shape(folder, _):
+    desk = desk_with_site(folder)
+    a, b = "https://a.example/1,2", "https://b.example/web/https://a.example/"
+    shapes = [f"{a} {b}", f"{a},{b}", [{"url": a}, b], {"url": f"{a}, {b}"},
+              str([a, b]), ["", a, a, None, {"@id": b}]]
+    done = desk.attempt("import", "-", "--quiet", stdin="\n".join(
+        json.dumps(review(row(n), itemReviewed={"appearance": shape}))
+        for n, shape in enumerate(shapes)))
+    same((done.returncode, done.stdout), (0, ""))
+    same(exported_column(desk, "appearances"), [f"{a}\n{b}"] * len(shapes))
+
+
+def a_dry_run_fits_a_screen_and_keeps_a_map(folder, _):
+    desk = desk_with_site(folder)
+    text = ("Gossip,Score,Stamp,Notes\nA.,5,Falso,secret\nB.,1,भ्रामक,\n"
+            "C.,1,Humbug,\nD.,,,\n")
+    rejects(desk, '--column "claim=NAME"', text)
+    done = try_import(desk, text, "--dry-run", "--own", "--map", "map", "--column",
+                      "claim=Gossip")
+    lines = done.stdout.splitlines()
+    check(len(lines) < 16 and max(map(len, lines)) <= 80, done)
+    check("Falso = false" in done.stdout and "row 4" in done.stderr, done)
+    same(exported_rows(desk), [])
+    kept = (desk.folder / "map").read_text("utf-8").replace(
+        "Humbug = ?", "Humbug = Mostly false") + "word (empty) = skip\n"
+    save_file(desk, kept.encode("utf-16"), "map")
+    takes(desk, text, "--map", "map", "--own", new=3, skipped=1)
+    same((desk.folder / "map").read_text("utf-16"), kept)
+    same(exported_column(desk, "assay-rating"), ["false", "misleading", "mostly-false"])
+    check(not words_at(desk, {"secret"}), "a column of notes came in")
+    save_file(desk, "\nword Humbug = flase\n", "map")
+    rejects(desk, "line 2 of map has an unknown rating", text, "--map", "map")
+
+
+def dates_and_encodings_are_not_guessed_in_silence(folder, _):
+    desk = desk_with_site(folder)
+    unclear = row(1, Date="3/4/2024")
+    rejects(desk, "--dates day-first", sheet([unclear]))
+    takes(desk, sheet([unclear, row(2, Date="25/4/2024")]), new=2)
+    takes(desk, sheet([row(3, Date="3/4/24")]), "--dates", "month-first", new=1)
+    same(exported_column(desk, "published"), ["2024-04-03", "2024-04-25", "2024-03-04"])
+    old = sheet([row(4, Speaker="Мэр")], RUSSIAN).encode("cp1251")
+    rejects(desk, "--encoding", old)
+    takes(desk, old, "--encoding", "windows-1251", new=1)
+
+
+if __name__ == "__main__":
+    main([
+        every_form_gives_the_same_records,
+        ten_desks_come_in_and_their_matches_are_listed,
+        another_desks_check_is_evidence_until_that_desk_signs,
+        appearances_come_in_every_shape,
+        a_dry_run_fits_a_screen_and_keeps_a_map,
+        dates_and_encodings_are_not_guessed_in_silence,
+    ])

@@ -1,0 +1,44 @@
+# SPDX-License-Identifier: Apache-2.0
+# The commands, as people type them.
+assay_script_test(NAME cli_colours
+  COMMAND "${ASSAY_PYTHON3}" cli_colours.py)
+assay_script_test(NAME cli_completion
+  COMMAND "${ASSAY_PYTHON3}" cli_completion.py LABELS extra TIMEOUT 300)
+assay_script_test(NAME cli_examples
+  COMMAND "${ASSAY_PYTHON3}" cli_examples.py LABELS extra TIMEOUT 600)
+assay_script_test(NAME cli_forks
+  COMMAND "${ASSAY_PYTHON3}" cli_forks.py LABELS extra TIMEOUT 600)
+assay_script_test(NAME cli_guide
+  COMMAND "${ASSAY_PYTHON3}" cli_guide.py TIMEOUT 300)
+assay_script_test(NAME cli_host_setup
+  COMMAND "${ASSAY_PYTHON3}" cli_host_setup.py)
+assay_script_test(NAME cli_hostile
+  COMMAND "${ASSAY_PYTHON3}" cli_hostile.py LABELS extra TIMEOUT 600)
+assay_script_test(NAME cli_interrupt
+  COMMAND "${ASSAY_PYTHON3}" cli_interrupt.py LABELS extra TIMEOUT 600)
+assay_script_test(NAME cli_keys_teams COMMAND sh cli_keys_teams.sh
+  LABELS extra TIMEOUT 300)
+assay_script_test(NAME cli_mistakes
+  COMMAND "${ASSAY_PYTHON3}" cli_mistakes.py LABELS extra)
+assay_script_test(NAME cli_naming COMMAND "${ASSAY_PYTHON3}" cli_naming.py)
+assay_script_test(NAME cli_options
+  COMMAND "${ASSAY_PYTHON3}" cli_options.py TIMEOUT 300)
+assay_script_test(NAME cli_output
+  COMMAND "${ASSAY_PYTHON3}" cli_output.py TIMEOUT 300)
+assay_script_test(NAME cli_proof COMMAND "${ASSAY_PYTHON3}" cli_proof.py)
+assay_script_test(NAME cli_reading COMMAND sh cli_reading.sh
+  LABELS extra TIMEOUT 300)
+assay_script_test(NAME cli_records COMMAND sh cli_records.sh
+  LABELS extra TIMEOUT 300)
+assay_script_test(NAME cli_rotate_kill
+  COMMAND "${ASSAY_PYTHON3}" cli_rotate_kill.py LABELS extra TIMEOUT 600)
+assay_script_test(NAME cli_secrets
+  COMMAND "${ASSAY_PYTHON3}" cli_secrets.py LABELS extra TIMEOUT 300)
+assay_script_test(NAME cli_short_ways
+  COMMAND "${ASSAY_PYTHON3}" cli_short_ways.py)
+assay_script_test(NAME cli_team_option
+  COMMAND "${ASSAY_PYTHON3}" cli_team_option.py)
+assay_script_test(NAME cli_terminal
+  COMMAND "${ASSAY_PYTHON3}" cli_terminal.py LABELS extra TIMEOUT 300)
+assay_script_test(NAME cli_typed
+  COMMAND "${ASSAY_PYTHON3}" cli_typed.py TIMEOUT 300)

@@ -1,0 +1,13 @@
+# SPDX-License-Identifier: Apache-2.0
+# The desk's client against real nodes, in Node without a browser.
+foreach(name work copies effects guards hostile laptop moving
+    own_nodes desk_file importing saving takedowns inbox notices people quota)
+  assay_script_test(NAME desk_${name} LABELS tsan TIMEOUT 600
+    COMMAND sh ../../browser/run.sh ${name}.js)
+endforeach()
+assay_script_test(NAME desk_reserve
+  COMMAND sh ../../browser/run.sh reserve.js)
+assay_script_test(NAME desk_all_work LABELS extra
+  COMMAND sh ../../browser/run.sh all_work.js)
+assay_label(extra desk_effects desk_guards desk_hostile desk_moving desk_notices
+  desk_own_nodes desk_people desk_saving desk_takedowns desk_work)

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The desk's node is taken over. Members whose page is honest sign nothing that
+// they haven't seen, and other nodes take nothing that is forged.
+import assert from "node:assert/strict";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+
+import * as drafts from "../../../web/assets/desk/core/drafts.js";
+import { hex } from "../../../web/assets/desk/core/input.js";
+import { posted, seal } from "../../../web/assets/desk/core/seal.js";
+import { Wire } from "../../../web/assets/desk/core/wire.js";
+import { KIND, RELATION } from "../../../web/assets/verify/kinds.js";
+import { check, newLedger, startNode, until } from "../../driver/index.js";
+import {
+  client, draft, foundAt, hire, logIn, newDesk, newKey, refuses,
+} from "./support.js";
+
+const harbor = await newDesk("Harbor");
+const { ledger, node, team } = harbor;
+const ben = await hire(harbor, "Ben", "checker");
+const work = await draft(ben, "The bridge is safe.");
+const secret = await draft(ben, "Not cleared by legal.");
+
+/** For each call, what the node does to its answer. */
+let lies = {};
+const ann = await logIn(node, harbor.ann, async (url, init) => {
+  const response = await fetch(url, init);
+  const lie = lies[url.pathname.split("/").pop()];
+  if (!lie) return response;
+  const answer = await response.json();
+  lie(answer);
+  return new Response(JSON.stringify(answer));
+});
+
+/** The action fails with this code before Ann's key has signed anything. */
+async function resists(told, action, code = "node-lies") {
+  const before = ann.signer.count;
+  lies = told;
+  await refuses(code, action()).finally(() => (lies = {}));
+  assert.equal(ann.signer.count, before);
+}
+
+await check("a chain with other words is not shown", async () => {
+  const foreign = await ben.chain(secret.claim);
+  const [, otherBody] = foreign.verdicts[0].record.signed;
+  for (const chain of [
+    (c) => (c.verdicts[0].rating = "true"),
+    (c) => (c.verdicts[0].rationale = "Harmless."),
+    (c) => (c.verdicts[0].cites = []),
+    (c) => (c.verdicts[0].record.id = secret.verdict),
+    (c) => (c.verdicts[0].record.signed[1] = otherBody),
+    (c) => delete c.verdicts[0].record.signed,
+    (c) => (c.verdicts = foreign.verdicts),
+    (c) => (c.claim.text = "The ferry is safe."),
+    (c) => (c.sources[0].place.url = "https://other.example/"),
+    (c) => (c.waiting[0].body.rating = "true"),
+    (c) => (c.waiting = foreign.waiting),
+    (c) => Object.assign(c, foreign),
+  ]) {
+    await resists({ chain }, () => ann.chain(work.claim));
+  }
+  const overview = (all) => (all.claims[0].body.text = "Other.");
+  await resists({ overview }, ann.overview);
+  await resists({}, () => ann.approve(work.verdict), "changed");
+});
+
+await check("nothing withheld or foreign is published", async () => {
+  const approve = () => ann.approve(work.verdict);
+  lies = { chain: (c) => (c.sources = []) };
+  await ann.chain(work.claim);
+  await resists({}, approve, "changed");
+  const remark = await ann.note("remark", work.claim, "Our source is Eve.");
+  const [file] = await ann.captureFile(new Blob(["A leaked file."]));
+  await Promise.all([ann.chain(work.claim), ann.chain(secret.claim)]);
+  for (const id of [...Object.values(secret), remark, file, ben.grant]) {
+    const entry = await ann.record(id);
+    await resists({ bundle: (b) => b.records.push(entry) }, approve);
+    await resists({ records: (r) => (r.records = [entry]) }, approve);
+  }
+});
+
+await check("a replayed or foreign end of the log is refused", async () => {
+  const write = () => ann.claim({ text: "Next." });
+  const [, old] = await ann.signedBy(ann.grant);
+  const foreign = await ann.record(work.claim);
+  await resists({ end: (end) => (end.heads = [old]) }, write, "node-behind");
+  await resists({ end: (end) => (end.heads = []) }, write, "node-behind");
+  await resists({ end: (end) => end.heads.push(foreign) }, write);
+});
+
+await check("a file, a name and a draft stay what they are", async () => {
+  const save = (a) => (a.output = a.output.replace(/.{8}\n/, "00000000\n"));
+  await resists({ save }, () => ann.captureFile(new Blob(["Mine."])));
+  const invitation = await ann.invite({ role: "editor" });
+  await client(node).askToJoin({ ...invitation, signer: newKey(), name: "Cy" });
+  lies = {
+    overview: (all) => (all.requests[0].key = ben.key),
+    end: (end) => (end.holds = false),
+  };
+  assert.deepEqual((await ann.overview()).requests, []);
+  const entry = await ann.record(await ann.claim({ text: "Inside." }));
+  assert.ok(entry.state.is_waiting);
+});
+
+lies = {};
+await ann.approve(work.verdict);
+const { signed } = await ann.record(work.verdict);
+const intruder = await foundAt(harbor, "Harbor", 0);
+
+/** Starts an empty node that takes every team's records from one peer. */
+async function follower(name, peer) {
+  const copy = newLedger(name);
+  const config = "[policy]\naccept = open";
+  copy.run("trust", "add", team);
+  const args = ["--peer", peer.peer, "--log", "error"];
+  return { ...copy, ...(await startNode(copy, { config, args })) };
+}
+
+await check("the intruder's own key counts for nothing", async () => {
+  const { signer, grant } = intruder.ann;
+  const releases = drafts.naming(RELATION.releases, Object.values(secret));
+  const said = { ...work, rating: "true", rationale: "Yes." };
+  const records = [];
+  for (const made of [
+    drafts.reply(KIND.retract, work.verdict, "We were wrong."),
+    drafts.verdict({ ...said, supersedes: work.verdict }),
+    drafts.reply(KIND.endorse, secret.verdict),
+    { kind: KIND.publish, body: {}, about: releases },
+  ]) {
+    const prev = records.slice(-1).map(({ id }) => hex(id));
+    const at = { auth: hex(grant), seq: records.length + 1, prev };
+    records.push(await seal(signer, made, at));
+  }
+  const wire = new Wire(new URL("desk/api/", node.url), fetch);
+  await wire.as(signer, grant)("write", { records: posted(records) });
+  const reader = await follower("reader", node);
+  const total = ledger.json("stats").records;
+  await until("all records", () => reader.json("stats").records === total);
+  const current = (claim) =>
+    reader.json("chain", claim).verdicts.filter((v) => v.is_current);
+  assert.deepEqual(current(work.claim).map((v) => v.rating), ["false"]);
+  assert.deepEqual(current(secret.claim), []);
+  await reader.stop();
+});
+
+await node.stop();
+
+for (const [index, part] of ["signature", "body"].entries()) {
+  await check(`other nodes refuse a forged ${part}`, async () => {
+    const folder = `${ledger.folder}-${part}`;
+    cpSync(ledger.folder, folder, { recursive: true });
+    const file = join(folder, "db/data.mdb");
+    const disk = readFileSync(file);
+    const bytes = Buffer.from(signed[index], "base64");
+    for (let at; (at = disk.indexOf(bytes)) >= 0; ) {
+      disk[at + bytes.length - 2] ^= 1;
+    }
+    writeFileSync(file, disk);
+    const forger = await startNode({ folder }, { args: ["--allow", "open"] });
+    const reader = await follower(part, forger);
+    await until("a refusal", () => reader.json("status").refused > 0);
+    assert.throws(() => reader.run("show", work.verdict), { status: 1 });
+    await Promise.all([reader.stop(), forger.stop()]);
+  });
+}
+
+process.exit();

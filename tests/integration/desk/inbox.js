@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// What waits for whom, and how each item leaves the inbox.
+import assert from "node:assert/strict";
+
+import { allowFetching, check, newHost, until } from "../../driver/index.js";
+import { client, draft, foundAt, hire, newKey, report, servePage } from "./support.js";
+
+const site = await servePage(`<script type="application/ld+json">${JSON.stringify({
+  "@context": "https://schema.org",
+  "@type": "ClaimReview",
+  claimReviewed: "The tide has stopped.",
+  reviewRating: { alternateName: "False" },
+})}</script>`);
+allowFetching(new URL("/", site.url).href);
+
+const host = await newHost("inbox", "[network]\nprivate-links = yes");
+const harbor = await foundAt(host, "Harbor", 0);
+const { ann } = harbor;
+const ben = await hire(harbor, "Ben", "checker");
+const { ann: ida } = await foundAt(host, "Inland", 0);
+
+/** Waits until an inbox has just these kinds, and gives the first item. */
+async function has(member, ...kinds) {
+  const { items, count } = await until(`an inbox of [${kinds}]`, async () => {
+    const inbox = await member.inbox();
+    return inbox.items.map(({ kind }) => kind).join() === kinds.join() && inbox;
+  });
+  assert.equal(count, kinds.length);
+  return items[0];
+}
+
+async function published(text) {
+  const made = await draft(ann, text);
+  await has(ann, "publish");
+  await ann.publish(made.verdict);
+  await has(ann);
+  return made;
+}
+
+await check("a draft goes to the editor, back to its author, and out", async () => {
+  await ben.claim({ text: "A claim alone waits for nobody." });
+  const { claim, verdict } = await draft(ben, "The pier is sinking.");
+  const item = await has(ann, "approval");
+  assert.deepEqual([item.route, item.subject.id], [`claim=${claim}`, verdict]);
+  assert.deepEqual(await ann.inbox({ countOnly: true }), { count: 1, items: [] });
+  await has(ben);
+  await has(ida);
+  await ann.note("remark", claim, { text: "Only a comment." });
+  assert.equal((await has(ann, "approval")).key, item.key);
+
+  await ann.note("remark", claim, { text: "Which pier?", verdict });
+  await has(ann);
+  await has(ben, "sent-back");
+  assert.equal((await ben.chain(claim)).waiting[0].sent_back.value.text, "Which pier?");
+  await ben.note("remark", claim, { text: "There is only one.", verdict });
+  await has(ann, "approval");
+  assert.equal((await ann.chain(claim)).waiting[0].sent_back, null);
+  await ann.approve(verdict, { at: Math.floor(Date.now() / 1000) + 86400 });
+  await has(ann);
+  await has(ben);
+
+  const wording = await ben.reword(claim, { text: "The old pier is sinking." });
+  const stopped = await has(ann, "stopped");
+  assert.equal(stopped.claim.id, wording);
+  await ann.retract(stopped.subject.id, "Cancelled.");
+  await has(ben, "reworded");
+  await ann.withdraw(wording, "Dropped.", { all: true });
+  await has(ann);
+});
+
+await check("what would wait for nobody falls to the editors", async () => {
+  const { ann: alone } = await foundAt(host, "Alone", 1);
+  await draft(alone, "Nobody can approve this.");
+  await has(alone, "no-approver");
+
+  const cem = await hire(harbor, "Cem", "checker");
+  const { claim } = await draft(cem, "The bridge is closed.");
+  await ann.chain(claim);
+  const wording = await ann.reword(claim, { text: "The old bridge is closed." });
+  assert.equal((await has(cem, "reworded")).claim.id, wording);
+  await has(ann);
+  await ann.revoke(harbor.root, cem.key);
+  await has(ann, "reworded");
+  await ann.withdraw(wording, "Dropped.", { all: true });
+  await has(ann);
+});
+
+await check("requests to join and to be partners are for editors", async () => {
+  const { secret } = await ann.invite({ role: "checker" });
+  const ticket = await client(host.node).askToJoin({ signer: newKey(), name: "Dan", secret });
+  await ida.askPartner(`${host.url}desks/${harbor.team}/`, harbor.team);
+  assert.equal((await has(ann, "join", "partner")).member, ticket.key);
+  await has(ben);
+  await ann.decline(ticket);
+  await ann.acceptPartner((await ida.overview()).team.id);
+  await has(ann);
+});
+
+await check("a reader's report names its check, and the check shows it", async () => {
+  const other = await published("The ferry is late.");
+  const { claim } = await published("The ferry is free.");
+  await report(host.url, claim, "Only on Sundays.");
+  const item = await has(ben, "report");
+  assert.deepEqual([item.claim.id, item.report.text], [claim, "Only on Sundays."]);
+  assert.equal((await ann.chain(claim)).reports[0].id, item.report.id);
+  assert.deepEqual((await ann.chain(other.claim)).reports, []);
+  assert.deepEqual((await ida.chain(claim)).reports, []);
+  await ben.closeReport(item.report.id);
+  await has(ann);
+});
+
+await check("only a published contradiction counts, until an editor closes it", async () => {
+  const { claim, verdict } = await published("The harbour is dry.");
+  const said = { claim, rating: "true", rationale: "It is.", url: "https://inland.example/a" };
+  const theirs = await ida.verdict(said);
+  assert.equal((await ann.inbox()).count, 0);
+  await ida.publish(theirs.id);
+  const item = await has(ann, "contradiction");
+  await ben.markDone(item);
+  await ida.markDone(item);
+  await has(ann, "contradiction");
+  await ann.markDone(item);
+  await has(ann);
+
+  // A new address of their article does not bring it back.
+  await ida.verdict({ ...said, url: "https://inland.example/b", publish: true });
+  assert.ok((await ann.chain(claim)).verdicts.some((each) => each.moved_from === theirs.id));
+  await has(ann);
+
+  const objection = await ida.challenge(verdict, "Look again.");
+  await has(ann, "objection");
+  await ann.answer(objection, "We did.");
+  await has(ann);
+});
+
+await check("each withdrawn source asks for another look", async () => {
+  const claim = await ann.claim({ text: "The lighthouse is dark." });
+  const cites = [];
+  for (const url of ["https://a.example/", "https://b.example/"]) {
+    cites.push(await ann.source({ claim, stance: "refutes", place: { url } }));
+  }
+  await ann.verdict({ claim, rating: "false", rationale: "It shines.", cites, publish: true });
+  for (const source of cites) {
+    await ann.retract(source, "Forged.");
+    const item = await has(ann, "stale");
+    assert.equal(item.cause, "withdrawn");
+    await ann.markDone(item);
+    await has(ann);
+  }
+});
+
+await check("a request to take down ends with a decision, not a comment or a correction", async () => {
+  const { claim, verdict } = await published("The mayor has a boat.");
+  const change = { cause: "error", what: "It is a yacht." };
+  await ann.verdict({ claim, rating: "true", rationale: "He has.", supersedes: [verdict], change, publish: true });
+  for (const decide of [(item) => ann.markDone(item), () => ann.takeDown(claim)]) {
+    await ben.note("remark", claim, { text: "Private.", take_down: verdict });
+    await ann.note("remark", claim, { text: "Who has the photo?" });
+    await decide(await has(ann, "take-down"));
+    await has(ann);
+  }
+  await ann.showAgain(claim);
+  await has(ann);
+});
+
+await check("a request to take down outlasts a new wording", async () => {
+  const { claim, verdict } = await published("The captain has a villa.");
+  await ben.note("remark", claim, { text: "Private.", take_down: verdict });
+  await ann.chain(claim);
+  const wording = await ann.reword(claim, { text: "The captain has a house.", note: "Too grand." });
+  await ann.publish(wording);
+  await ann.markDone(await has(ann, "take-down"));
+  await has(ann);
+});
+
+await check("a draft whose edit is scheduled waits only once that is cancelled", async () => {
+  const { claim, verdict } = await draft(ben, "The zoo is closing.");
+  await has(ann, "approval");
+  await ann.chain(claim);
+  const edit = { claim, rating: "false", rationale: "It stays open.", supersedes: [verdict] };
+  const { schedule } = await ann.verdict({ ...edit, at: Math.floor(Date.now() / 1000) + 86400 });
+  await has(ann);
+  await ann.retract(schedule, "Too late.");
+  await has(ann, "approval");
+  await ann.approve(verdict);
+});
+
+await check("a member who has left is no longer on a check, but their comment stays", async () => {
+  const dan = await hire(harbor, "Dan", "checker");
+  const claim = await dan.claim({ text: "The beach is closed." });
+  await dan.note("on-it", claim, { until: Math.floor(Date.now() / 1000) + 86400 });
+  await dan.note("remark", claim, { text: "I have called." });
+  const types = async () => (await ann.chain(claim)).notes.map(({ type }) => type);
+  assert.deepEqual(await types(), ["on-it", "remark"]);
+  await ann.revoke(harbor.root, dan.key);
+  assert.deepEqual(await types(), ["remark"]);
+});
+
+await check("an import is one item, and so is a website", async () => {
+  const blob = new Blob(["claim,rating,rationale\nOne.,false,No.\nTwo.,false,No.\n"]);
+  const what = { files: [{ name: "checks.csv", blob }], map: ["own = yes"] };
+  const done = await ben.signImport(what, await ben.planImport(what));
+  assert.equal((await has(ann, "approval")).route, `imported=${done.import}`);
+  await ann.retractImport(done.import, "A test.");
+  await has(ann);
+
+  const note = await ann.note("follow", harbor.team, { url: site.url });
+  const item = await has(ann, "website");
+  assert.equal(item.route, `website=${note}`);
+  await ann.markDone(item);
+  await has(ann);
+});
+
+await host.node.stop();

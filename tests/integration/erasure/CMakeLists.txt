@@ -1,0 +1,12 @@
+# SPDX-License-Identifier: Apache-2.0
+# What is erased stays erased.
+foreach(name IN ITEMS lasting withdrawing)
+  assay_script_test(NAME erasure_${name}
+    COMMAND "${ASSAY_PYTHON3}" ${name}.py TIMEOUT 300)
+endforeach()
+assay_released_test(NAME erasure_released
+  COMMAND "${ASSAY_PYTHON3}" released.py)
+
+# Verdicts under review, and corrections.
+assay_released_test(NAME reviewing COMMAND "${ASSAY_PYTHON3}" reviewing.py)
+assay_label(extra erasure_lasting)

@@ -1,0 +1,11 @@
+# SPDX-License-Identifier: Apache-2.0
+# Video and sound as streams. tests/bench/bench_media.js has files of 2 GiB.
+foreach(name copying drawing saving serving syncing)
+  assay_script_test(NAME media_${name}
+    COMMAND "${ASSAY_PYTHON3}" ${name}.py)
+endforeach()
+assay_script_test(NAME media_uploading LABELS extra
+  COMMAND sh ../../browser/run.sh uploading.js)
+assay_released_test(NAME media_released
+  COMMAND "${ASSAY_PYTHON3}" released.py)
+assay_label(extra media_drawing media_saving media_serving media_syncing)

@@ -1,0 +1,30 @@
+# SPDX-License-Identifier: Apache-2.0
+# Nodes that start, stop and sync, with good peers and bad ones.
+assay_script_test(NAME node_captures
+  COMMAND "${ASSAY_PYTHON3}" node_captures.py LABELS extra tsan TIMEOUT 600)
+assay_script_test(NAME node_clock COMMAND "${ASSAY_PYTHON3}" node_clock.py)
+assay_script_test(NAME node_disk COMMAND "${ASSAY_PYTHON3}" node_disk.py)
+assay_script_test(NAME node_follows
+  COMMAND "${ASSAY_PYTHON3}" node_follows.py LABELS extra)
+assay_script_test(NAME node_foreign
+  COMMAND "${ASSAY_PYTHON3}" -B node_foreign.py)
+assay_script_test(NAME node_hostile
+  COMMAND "${ASSAY_PYTHON3}" node_hostile.py TIMEOUT 600 LABELS extra)
+assay_script_test(NAME node_names
+  COMMAND "${ASSAY_PYTHON3}" node_names.py LABELS extra)
+assay_script_test(NAME node_start
+  COMMAND "${ASSAY_PYTHON3}" node_start.py)
+assay_script_test(NAME node_sync
+  COMMAND "${ASSAY_PYTHON3}" node_sync.py TIMEOUT 600 LABELS extra)
+assay_script_test(NAME node_websocket
+  COMMAND "${ASSAY_PYTHON3}" node_websocket.py TIMEOUT 300)
+assay_script_test(NAME outgoing_http
+  COMMAND "${ASSAY_PYTHON3}" outgoing_http.py LABELS tsan TIMEOUT 600)
+foreach(group IN ITEMS crowds floods silence)
+  assay_script_test(NAME node_hostile_${group} LABELS extra TIMEOUT 900
+    COMMAND "${ASSAY_PYTHON3}" node_hostile.py ${group})
+endforeach()
+
+assay_preloaded(assay_fail_disk fail_disk.c)
+set_property(TEST node_disk APPEND PROPERTY ENVIRONMENT
+  "ASSAY_FAIL_DISK=$<TARGET_FILE:assay_fail_disk>")

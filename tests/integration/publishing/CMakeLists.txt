@@ -1,0 +1,26 @@
+# SPDX-License-Identifier: Apache-2.0
+# What waits in a desk stays there, and what is published reaches everybody.
+assay_script_test(NAME publishing_commands
+  COMMAND "${ASSAY_PYTHON3}" -B commands.py)
+assay_script_test(NAME publishing_corrections
+  COMMAND "${ASSAY_PYTHON3}" -B corrections.py)
+assay_script_test(NAME publishing_effects
+  COMMAND "${ASSAY_PYTHON3}" -B effects.py)
+assay_script_test(NAME publishing_parts
+  COMMAND "${ASSAY_PYTHON3}" -B parts.py LABELS extra)
+assay_script_test(NAME publishing_kills
+  COMMAND "${ASSAY_PYTHON3}" -B kills.py)
+assay_released_test(NAME publishing_network
+  COMMAND "${ASSAY_PYTHON3}" -B network.py)
+assay_script_test(NAME publishing_rights
+  COMMAND "${ASSAY_PYTHON3}" -B rights.py)
+assay_released_test(NAME publishing_own_node
+  COMMAND "${ASSAY_PYTHON3}" -B own_node.py)
+assay_script_test(NAME publishing_blackout
+  COMMAND "${ASSAY_PYTHON3}" -B blackout.py LABELS extra)
+assay_script_test(NAME publishing_origins
+  COMMAND "${ASSAY_PYTHON3}" -B origins.py)
+assay_script_test(NAME publishing_stale
+  COMMAND "${ASSAY_PYTHON3}" -B stale.py)
+assay_released_test(NAME publishing_origins_released
+  COMMAND "${ASSAY_PYTHON3}" -B origins.py)

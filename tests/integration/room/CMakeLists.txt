@@ -1,0 +1,9 @@
+# SPDX-License-Identifier: Apache-2.0
+# What a reading room shows, from a node and as static files.
+foreach(name choices evidence following own_site owner pictures static_files)
+  assay_script_test(NAME room_${name}
+    COMMAND "${ASSAY_PYTHON3}" -B ${name}.py)
+endforeach()
+assay_script_test(NAME room_mirrors LABELS extra tsan TIMEOUT 600
+  COMMAND "${ASSAY_PYTHON3}" -B mirrors.py)
+assay_label(extra room_choices room_evidence room_following room_own_site)

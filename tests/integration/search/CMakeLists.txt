@@ -1,0 +1,21 @@
+# SPDX-License-Identifier: Apache-2.0
+# Lists, search and similar claims.
+foreach(name IN ITEMS finding index marks public)
+  assay_script_test(NAME search_${name}
+    COMMAND "${ASSAY_PYTHON3}" ${name}.py TIMEOUT 300)
+endforeach()
+assay_script_test(NAME search_forms
+  COMMAND "${ASSAY_PYTHON3}" forms.py TIMEOUT 300)
+foreach(name IN ITEMS differences meaning standard_model)
+  assay_script_test(NAME search_${name}
+    COMMAND "${ASSAY_PYTHON3}" ${name}.py TIMEOUT 900)
+endforeach()
+# Sanitizers would take minutes for so many records.
+if(NOT ASSAY_SANITIZE)
+  assay_script_test(NAME search_catching_up
+    COMMAND "${ASSAY_PYTHON3}" catching_up.py TIMEOUT 300)
+endif()
+# The download is large, and the server gives way to all other tests.
+set_property(TEST search_standard_model APPEND PROPERTY ENVIRONMENT
+  ASSAY_TEST_TIMEOUT=500)
+assay_label(extra search_index search_standard_model)

@@ -1,0 +1,42 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Quoted posts beside a released version."""
+
+from driver import RELEASED, Ledger, check, main, new_desk, new_ledger, same
+from integration.threads.samples import BOB, FOLDER
+
+
+def add_check(desk, name, words):
+    claim = desk.run("claim", "add", "--text", "It swims.", "--quote", words,
+                     "--capture", desk.run("capture", *["--warc"] * (".warc" in name), FOLDER / name))
+    desk.add_verdict(claim, "true", "It does.")
+    return claim
+
+
+def it_accepts_quoted_posts(folder, start):
+    desk, old = new_desk(folder), new_ledger(folder, "old", RELEASED)
+    node = start(desk, "--http", "127.0.0.1:0")
+    for name in ("bluesky.warc", "whatsapp.txt"):
+        claim = add_check(desk, name, BOB)
+        if RELEASED.commit != "d3d3196":  # The first release has no proofs.
+            old.run("verify", desk.export("prove", claim))
+            proof = node.request(f"/api/v1/claims/{claim}/proof").data
+            old.run("verify", desk.write("proof", proof))
+        old.run("import", desk.export("export", "--all", "--captures"))
+        same(old.json("chain", claim)["claim"]["places"][0]["state"], "found")
+
+
+def its_passages_end_with_their_post(folder, start):
+    old = new_desk(folder, programs=RELEASED)
+    claims = [add_check(old, name, "40 years old") for name in ("whatsapp.txt", "telegram.html")]
+    desk = Ledger(folder)
+    node = start(desk, "--http", "127.0.0.1:0")
+    for claim in claims:
+        page, proof = (node.request(path).data
+                       for path in (f"/claim/{claim}/", f"/api/v1/claims/{claim}/proof"))
+        check(b"sank twice" in page, "no passage")
+        for words in (b"- ann", b">ann<", b"ann\n", b"never sank"):
+            check(words not in page + proof, words)
+        desk.run("verify", desk.write("proof", proof))
+
+
+main([it_accepts_quoted_posts, its_passages_end_with_their_post])

@@ -1,0 +1,10 @@
+# SPDX-License-Identifier: Apache-2.0
+# Receipts, time-stamps and second opinions, with real nodes on the loopback.
+set(story sh ../../browser/run.sh)
+foreach(name witnesses stamps opinions histories)
+  assay_script_test(NAME time_${name} TIMEOUT 600
+    COMMAND ${story} ${name}.js)
+endforeach()
+assay_released_test(NAME time_released TIMEOUT 600
+  COMMAND ${story} released.js)
+assay_label(extra time_histories time_opinions)

@@ -1,0 +1,336 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Each difference between an article and what was signed from it."""
+
+import shutil
+
+import json
+
+from driver import main, same
+from integration.website.newsdesk import BRIBES, BRIDGE, FERRY, WATER, review, with_newsdesk
+
+ONE, TWO, THREE = (f"https://port.example/{number}" for number in (1, 2, 3))
+
+
+def a_move_is_signed_and_is_no_correction(desk):
+    desk.site.has_etags = True
+    desk.rests()
+    for old, new, status in ("/bridge", "/b", 301), ("/b", "/c", 404), ("/c", "/bridge", 301):
+        desk.rename(old, new, status)
+        same(desk.signs("moved")["checks"][0]["earlier_url"], desk.site.url + old)
+        desk.rests()
+        same(desk.public(), {BRIDGE: new, FERRY: "/ferry"})
+    same(desk.public("assay-notice")[BRIDGE], "")
+    same(desk.public("sources")[BRIDGE].count("The desk's article."), 1)
+
+
+def a_move_is_found_before_the_old_page_has_its_turn(desk):
+    for number in range(60):
+        desk.site.post(f"/{number}", at=1000 + number)
+    desk.signs(*["new"] * 60, words=["--archive"])
+    for number in range(60):
+        desk.put(f"/new/{number}", review(f"Ferry /{number} is free of charge.",
+                                          datePublished="1970-01-01"))
+        desk.pull(f"/{number}", (301 if number % 2 else 404, {"Location": f"/new/{number}"}, ""))
+    desk.signs(*["moved"] * 60)
+    desk.rests()
+    # This one has just had its turn, but it leaves the sitemap.
+    desk.pull(next(path for path in desk.site.asked if path.startswith("/new/")))
+    desk.asks("gone", "withdrawn")
+
+
+def a_new_canonical_address_is_a_move(desk):
+    for path in "/bridge", "/b":
+        desk.put(path, review(BRIDGE), head=f'<link rel=canonical href="{desk.site.url}/b">')
+    desk.signs("moved")
+    desk.rests()
+    same(desk.public()[BRIDGE], "/b")
+
+
+def a_clone_never_replaces_a_check(desk):
+    old = desk.site.url + "/bridge"
+    desk.put("/water", review(WATER, url=old), head=f'<link rel=canonical href="{old}">')
+    desk.put("/bribes", review(BRIBES, url=desk.url))
+    desk.put("/teaser", review(BRIDGE, url=old))
+    desk.answer(desk.asks("address", "new", "new"), "import")
+    desk.put("/water", review(WATER, "True", url=old))
+    desk.signs("corrected")
+    same(desk.public(), {BRIDGE: "/bridge", FERRY: "/ferry", WATER: "/water", BRIBES: "/bribes"})
+    desk.put("/twin", review(FERRY))
+    desk.signs("new")
+    desk.pull("/bribes")
+    desk.put("/again", review(BRIBES, "True", datePublished="2025-06-02"))
+    desk.asks("gone", "new", "withdrawn")
+
+
+def a_correction_has_the_desks_new_note(desk):
+    def note(word, correction):
+        desk.put("/bridge", review(BRIDGE, word, correction=correction))
+        return desk.signs("corrected")["checks"][0]["note"]
+
+    same(note("True", []), None)
+    same(note("True", "We misread."), "We misread.")
+    both = ["We misread.", {"@type": "CorrectionComment", "text": "Twice."}]
+    same(note("False", both), "Twice.")
+    with open(desk.folder / "site.map", "a") as file:
+        file.write(f"note {desk.site.url}/bridge = Typed.\n")
+    same((note("True", both), note("False", both)), ("Typed.", None))
+    assert "Twice." in desk.run("chain", desk.claim(BRIDGE))
+
+
+def new_facts_are_not_signed_as_an_error(desk):
+    desk.put("/bridge", review(BRIDGE, "True", correction="New data."))
+    said = desk.run("import", desk.url, "--own", "--allow-private", "--dry-run", *desk.options)
+    assert "Corrected (our error)" in said and "already here" not in said, said
+    with open(desk.folder / "site.map", "a") as file:
+        file.write(f"update {desk.site.url}/bridge = New data.\n")
+    desk.signs("corrected")
+    exported = desk.run("export", "--feed", "Harbor")
+    correction, _ = json.JSONDecoder().raw_decode(exported.split('"correction":')[1].lstrip())
+    desk.put("/ferry", review(FERRY, "True", correction=correction))
+    desk.signs("corrected")
+    same(desk.public("assay-notice"), {BRIDGE: "new-facts", FERRY: "new-facts"})
+    desk.put("/bridge", review(BRIDGE, correction="We misread."))
+    desk.signs("corrected")
+    same(desk.public("assay-notice")[BRIDGE], "error")
+
+
+def only_the_new_note_decides_the_cause(desk):
+    desk.put("/bridge", review(BRIDGE, "True", correction="We misread."))
+    desk.signs("corrected")
+    update = {"@type": "CorrectionComment", "text": "New data.", "identifier": "assay:new-facts"}
+    desk.put("/bridge", review(BRIDGE, correction=["We misread.", update]))
+    desk.signs("corrected")
+    same(desk.public("assay-notice")[BRIDGE], "new-facts")
+
+
+def a_restored_check_has_the_notice_that_it_had(desk):
+    pages = {"/bridge": review(BRIDGE, "True", correction="We misread."), "/f": review(FERRY)}
+    desk.put("/bridge", pages["/bridge"])
+    desk.rename("/ferry", "/f")
+    desk.signs("corrected", "moved")
+    for path, markup in pages.items():
+        desk.pull(path)
+        desk.answer(desk.asks("gone", "withdrawn"), "withdraw")
+        desk.put(path, markup)
+        desk.answer(desk.asks("restored", "restored"), "import")
+    same(desk.public("assay-notice"), {BRIDGE: "error", FERRY: ""})
+    listed = desk.run("export", "--csv", "--corrected")
+    same((BRIDGE in listed, FERRY in listed), (True, False))
+
+
+def a_restored_check_is_a_change_only_if_it_differs(desk):
+    for word, notice in ("False", ""), ("False", ""), ("True", "changed"):
+        desk.pull("/bridge")
+        desk.answer(desk.asks("gone", "withdrawn"), "withdraw")
+        desk.put("/bridge", review(BRIDGE, word))
+        desk.answer(desk.asks("restored", "restored"), "import")
+        same(desk.public("assay-notice")[BRIDGE], notice)
+        same(BRIDGE in desk.run("export", "--csv", "--corrected"), bool(notice))
+    desk.pull("/ferry")
+    desk.answer(desk.asks("gone", "withdrawn"), "withdraw")
+    desk.put("/ferry", review(FERRY, citation=ONE))
+    desk.answer(desk.asks("restored", "restored"), "import")
+    same(desk.public("assay-notice")[FERRY], "changed")
+
+
+def only_what_came_from_the_page_is_removed(desk):
+    post = "https://forum.example/1"
+    desk.put("/water", review(WATER, speaker="Bob Sample", seen=[post], citation=ONE), links=[TWO])
+    desk.signs("new")
+    desk.run("source", "add", desk.claim(WATER), "--stance", "refutes", "--url",
+             "https://lab.example/")
+    desk.put("/water", review(WATER, citation=THREE), links=[TWO])
+    question = desk.asks("removed", "corrected")
+    same([(each["part"], each["text"]) for each in question["checks"][0]["removed"]],
+         [("speaker", "Bob Sample"), ("source", ONE), ("appearance", post)])
+    desk.answer(question, "import")
+    same((desk.public("speaker")[WATER], desk.public("appearances")[WATER]), ("", ""))
+    desk.put("/water", review(WATER, citation=THREE), head=f'<nav><a href="{TWO}">Port</a></nav>')
+    desk.rests()
+    desk.put("/water", review(WATER, citation=[ONE, THREE]))
+    desk.answer(desk.asks("removed", "corrected"), "import")
+    sources = desk.public("sources")[WATER]
+    same([url in sources for url in (ONE, TWO, THREE, "lab.example")], [True, False, True, True])
+
+
+def a_correction_does_not_wait_for_a_removal(desk):
+    better = WATER.replace("poisoned", "poisonous")
+    desk.put("/water", review(WATER, speaker="Bob Sample", citation=ONE), links=[TWO])
+    desk.signs("new")
+    desk.put("/water", review(WATER, speaker="Eve Sample", citation=ONE), links=[TWO])
+    desk.signs("corrected")
+    for word in "True", "False":
+        desk.put("/water", review(better, word))
+        desk.asks("removed", "corrected")
+        same((desk.public("word")[better], desk.public("speaker")[better]), (word, "Eve Sample"))
+    desk.rename("/water", "/w")
+    question = desk.asks("removed", "moved")
+    same([each["text"] for each in question["checks"][0]["removed"]], ["Eve Sample", ONE, TWO])
+    shutil.rmtree(desk.path / "websites")
+    same(desk.asks("removed", "removed")["key"], question["key"])
+    desk.answer(question, "import")
+    same((desk.public("speaker")[better], "port.ex" in desk.public("sources")[better]), ("", False))
+    desk.rests()
+
+
+def a_removal_can_be_decided_together_with_a_correction(desk):
+    for path, claim, answer, speaker in ("/w", WATER, "skip", "Bob"), ("/b", BRIBES, "import", ""):
+        desk.put(path, review(claim, speaker="Bob"))
+        desk.signs("new")
+        desk.put(path, review(claim, "True"))
+        desk.answer(desk.asks("removed", "corrected", words=["--dry-run"]), answer)
+        same((desk.public("word")[claim], desk.public("speaker")[claim]), ("True", speaker))
+        desk.rests()
+    desk.run("claim", "correct", desk.claim(BRIBES), "--speaker", "Bob", "--note", "It was him.")
+    desk.put("/b", review(BRIBES))
+    desk.signs("corrected")
+    same(desk.public("speaker")[BRIBES], "Bob")
+
+
+def a_removal_does_not_hide_that_many_ratings_change(desk):
+    claims = {"/w": WATER, "/b": BRIBES, "/g": "Gulls may vote."}
+    for path, claim in claims.items():
+        desk.put(path, review(claim, citation=ONE))
+    desk.signs(*["new"] * 3)
+    for path, claim in claims.items():
+        desk.put(path, review(claim, "True"))
+    questions = {each["doubt"]: each for each in desk.signs(*["corrected"] * 3, code=5)["questions"]}
+    desk.answer(questions["removed"], "import", code=5)
+    same(desk.public("word")[WATER], "False")
+    desk.answer(questions["changes"], "import")
+    same(desk.public("word")[WATER], "True")
+
+
+def many_removals_hold_up_no_new_article(desk):
+    for speaker, difference, code in ("Bob Sample", "new", 0), (None, "removed", 5):
+        for number in range(10):
+            desk.put(f"/{number}", review(f"Pier {number} is sold.", speaker=speaker))
+        desk.signs(*[difference] * 10, code=code)
+    desk.put("/water", review(WATER))
+    desk.cron(code=5)
+    assert WATER in desk.public()
+
+
+def a_pulled_article_is_withdrawn_and_restored_only_by_a_person(desk):
+    desk.put("/bridge", review(BRIDGE, "True"))
+    desk.signs("corrected")
+    for _ in range(2):
+        desk.pull("/bridge")
+        desk.visit(pending=1, gone_urls=[desk.site.url + "/bridge"])
+        assert "/bridge" in desk.run("imports", "visit", desk.url, "--allow-private")
+        with open(desk.folder / "site.map", "a") as file:
+            file.write("answer gone = withdraw\n")
+        desk.answer(desk.asks("gone", "withdrawn", words=["--force"]), "withdraw")
+        desk.rests()
+        same(desk.public(), {FERRY: "/ferry"})
+        desk.put("/bridge", review(BRIDGE, "True"))
+        desk.answer(desk.asks("restored", "restored"), "import")
+        same(desk.public("word"), {BRIDGE: "True", FERRY: "False"})
+
+
+def a_proposal_ends_if_the_page_returns_or_the_check_is_kept(desk):
+    desk.pull("/bridge")
+    assert "assay help takedown" in desk.asks("gone", "withdrawn")["text"]
+    desk.put("/bridge", review(BRIDGE))
+    desk.visit(pending=0)
+    desk.pull("/bridge")
+    desk.answer(desk.asks("gone", "withdrawn"), "skip")
+    (desk.folder / "site.map").unlink()
+    desk.rests()
+    assert BRIDGE in desk.public()
+
+
+def each_claim_of_a_page_has_its_own_fate(desk):
+    better = WATER.replace("poisoned", "poisonous")
+    desk.put("/all", review(WATER), review(BRIBES))
+    desk.signs("new", "new")
+    desk.rename("/all", "/week")
+    desk.signs("moved", "moved")
+    desk.put("/week", review("Gulls may vote."), review(better))
+    desk.asks("gone", "new", "corrected", "withdrawn")
+    desk.answer(desk.asks("gone", "withdrawn"), "withdraw")
+    same(set(desk.public()), {BRIDGE, FERRY, better, "Gulls may vote."})
+    desk.put("/week", review(BRIBES), review("Gulls may vote."), review(better))
+    desk.asks("restored", "restored")
+
+
+def another_claim_on_the_same_page_is_asked_about(desk):
+    desk.put("/bridge", review(WATER))
+    question = desk.asks("wording", "corrected")
+    assert "column" not in question["text"], question
+    desk.answer(question, "add", code=5)
+    desk.answer(desk.asks("gone", "withdrawn"), "withdraw")
+    same(desk.public(), {WATER: "/bridge", FERRY: "/ferry"})
+
+
+def a_skip_can_be_taken_back(desk):
+    desk.site.has_etags = True
+    desk.put("/water", review(WATER), links=[ONE])
+    desk.signs("new")
+    desk.put("/water", review(WATER, "True", correction="We misread."), links=[TWO])
+    question = desk.asks("removed", "corrected", words=["--dry-run"])
+    desk.answer(question, "skip")
+    desk.rests()
+    same((desk.public("word")[WATER], ONE in desk.public("sources")[WATER]), ("True", True))
+    assert "We misread." in desk.run("chain", desk.claim(WATER))
+    desk.answer(question, "import")
+    assert ONE not in desk.public("sources")[WATER]
+    desk.pull("/water")
+    desk.pull("/bridge")
+    question = desk.asks("gone", "withdrawn", "withdrawn")
+    desk.answer(question, "skip")
+    desk.rests()
+    desk.answer(question, "withdraw")
+    same(desk.public(), {FERRY: "/ferry"})
+    desk.answer(question, "skip")
+    assert "matches no open question" in desk.said
+
+
+def a_clone_with_another_rating_is_asked_about(desk):
+    desk.put("/bridge-2", review(BRIDGE, "True"))
+    desk.answer(desk.asks("shuffled", "new"), "skip")
+    same(desk.public("word")[BRIDGE], "False")
+    desk.put("/bridge-3", review(BRIDGE, "True", datePublished="2025-06-02"))
+    desk.signs("new")
+    desk.put("/water", review(WATER))
+    desk.put("/water-2", review(WATER, "True"))
+    desk.asks("shuffled", "new", "new")
+
+
+def a_typed_check_follows_its_article(desk):
+    desk.put("/bare")
+    url = desk.site.url + "/bare"
+    desk.write("site.map", f"# assay-map/2\nclaim {url} = {WATER}\nrating {url} = false\n")
+    desk.signs("new")
+    desk.rename("/bare", "/plain")
+    desk.signs("moved")
+    desk.pull("/plain")
+    desk.answer(desk.asks("gone", "withdrawn"), "withdraw")
+    desk.put("/plain")
+    desk.answer(desk.asks("restored", "restored"), "import")
+    same(desk.public()[WATER], "/plain")
+
+
+main(with_newsdesk([
+    a_move_is_signed_and_is_no_correction,
+    a_move_is_found_before_the_old_page_has_its_turn,
+    a_new_canonical_address_is_a_move,
+    a_clone_never_replaces_a_check,
+    a_correction_has_the_desks_new_note,
+    new_facts_are_not_signed_as_an_error,
+    only_the_new_note_decides_the_cause,
+    a_restored_check_has_the_notice_that_it_had,
+    a_restored_check_is_a_change_only_if_it_differs,
+    only_what_came_from_the_page_is_removed,
+    a_correction_does_not_wait_for_a_removal,
+    a_removal_can_be_decided_together_with_a_correction,
+    a_removal_does_not_hide_that_many_ratings_change,
+    many_removals_hold_up_no_new_article,
+    a_pulled_article_is_withdrawn_and_restored_only_by_a_person,
+    a_proposal_ends_if_the_page_returns_or_the_check_is_kept,
+    each_claim_of_a_page_has_its_own_fate,
+    another_claim_on_the_same_page_is_asked_about,
+    a_skip_can_be_taken_back,
+    a_clone_with_another_rating_is_asked_about,
+    a_typed_check_follows_its_article,
+]))

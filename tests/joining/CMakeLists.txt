@@ -1,9 +1,0 @@
-# SPDX-License-Identifier: Apache-2.0
-# One claim at several desks.
-assay_test(NAME joining SOURCES test_joining.c LIBS assay_test_ledgers)
-assay_released_test(NAME joining_released
-  COMMAND "${ASSAY_PYTHON3}" released.py)
-foreach(name IN ITEMS claims matches pictures picture_text)
-  assay_script_test(NAME joining_${name} COMMAND "${ASSAY_PYTHON3}" ${name}.py
-    LABELS slow TIMEOUT 300)
-endforeach()

@@ -1,9 +1,0 @@
-# SPDX-License-Identifier: Apache-2.0
-# Weeks of a desk whose people misbehave, against a model of who may do and see
-# what.
-set(weeks "${ASSAY_PYTHON3}" -B weeks.py)
-assay_script_test(NAME newsroom TIMEOUT 1200 COMMAND ${weeks} guards)
-assay_script_test(NAME newsroom_rare LABELS slow TIMEOUT 1200
-  COMMAND ${weeks} rare)
-assay_script_test(NAME newsroom_commit LABELS slow TIMEOUT 1200
-  COMMAND ${weeks} commit 3)
