@@ -3,40 +3,44 @@
 #
 # Installs the distribution's packages that are missing, and nothing else.
 #
-#   tools/install_deps.sh [GROUP]...      no group: all
+#   tools/install_deps.sh [--list] [GROUP]...      no group: all but release
 #
-# build is for ./run, test for ./test, extra for ./test --all, lint for the checks
-# of the source, fuzzers and benchmarks, and package for the Debian packages.
+# minimal is what the programs can't be built without. build is for ./run, test
+# for ./test, extra for ./test --all, lint for the checks of the source, fuzzers
+# and benchmarks, package for the Debian packages, and release for .ci/release.
+# --list only prints the packages.
 #
 # extra also unpacks WordPress and Prometheus's promtool below build/. Installing
 # them would start servers.
 #
-# Uses sudo for a user who isn't root. Exits 4 when something is missing and the
-# user may not install it.
+# An optional package that the distribution doesn't offer is named and left out,
+# except with CI=true. Uses sudo for a user who isn't root. Exits 4 when another
+# package is missing and can't be installed.
 set -eu
 
-build="gcc libc6-dev cmake ninja-build pkg-config libsodium-dev nettle-dev
-    liblmdb-dev libcbor-dev libjansson-dev libuv1-dev libinih-dev
-    libmicrohttpd-dev libcurl4-openssl-dev zlib1g-dev libunistring-dev
-    libssl-dev libwslay-dev libicu-dev libidn2-dev uthash-dev scdoc
-    libbrotli-dev libzstd-dev libsqlite3-dev libstemmer-dev libcmark-dev
-    esbuild libexpat1-dev libzip-dev libseccomp-dev libgd-dev libxlsxwriter-dev
-    libheif-dev libpango1.0-dev"
-test="binutils chromium chromium-headless-shell chromium-sandbox
-    fonts-noto-core iproute2 libcmocka-dev libheif-examples libnss3-tools
-    ffmpeg netbase openssl poppler-utils python3 python3-cbor2 python3-cryptography
-    python3-feedparser python3-jsonschema python3-openpyxl python3-pil
-    python3-aiosmtpd python3-zstandard
-    util-linux"
+minimal="gcc libc6-dev cmake ninja-build pkg-config esbuild libsodium-dev
+    nettle-dev liblmdb-dev libcbor-dev libjansson-dev libuv1-dev libinih-dev
+    libmicrohttpd-dev libunistring-dev libssl-dev libwslay-dev libidn2-dev
+    uthash-dev libcmark-dev"
+build_optional="scdoc libcurl4-openssl-dev zlib1g-dev libicu-dev libbrotli-dev
+    libzstd-dev libsqlite3-dev libstemmer-dev libexpat1-dev libzip-dev
+    libseccomp-dev libgd-dev libxlsxwriter-dev libheif-dev libpango1.0-dev"
+test="binutils fonts-noto-core iproute2 libcmocka-dev libnss3-tools netbase
+    openssl poppler-utils python3 python3-aiosmtpd python3-cbor2
+    python3-cryptography python3-feedparser python3-jsonschema python3-openpyxl
+    python3-pil python3-zstandard util-linux"
+test_optional="chromium chromium-headless-shell chromium-sandbox ffmpeg
+    libheif-examples"
 extra="clang clang-tidy debootstrap dpkg-dev file firefox-esr g++ python3-googleapi
     git graphviz haproxy make mariadb-server-core php-cli php-mysql php-xml systemd
     systemd-container tesseract-ocr tesseract-ocr-ara tesseract-ocr-deu
     nftables webkit2gtk-driver wget xvfb zsh
     containernetworking-plugins iptables podman restic runc"
-lint="git clang clang-format clang-tidy libclang-rt-dev llvm python3
+lint="gcovr git clang clang-format clang-tidy libclang-rt-dev llvm mypy python3
     python3-pyflakes shellcheck wrk"
 packaging="binutils ccache debootstrap dpkg-dev file git iproute2 lintian openssl
     systemd-container util-linux"
+release="gcc-aarch64-linux-gnu libc6-dev-arm64-cross mmdebstrap qemu-user"
 
 # Whoever offers npm, offers node: the distribution's would be in its way.
 if ! command -v npm >/dev/null 2>&1; then
@@ -47,25 +51,43 @@ fi
 # From Debian 13 on, libheif's encoders and promtool are packages of their own.
 promtool=prometheus
 if ! grep -qs '^12\|^bookworm' /etc/debian_version; then
-    test="$test libheif-plugin-aomenc libheif-plugin-x265"
+    test_optional="$test_optional libheif-plugin-aomenc libheif-plugin-x265"
     promtool=promtool
+fi
+
+build="$minimal $build_optional"
+test="$test $test_optional"
+optional="$build_optional $test_optional $extra"
+
+is_listing=
+if [ "${1:-}" = --list ]; then
+    is_listing=yes
+    shift
 fi
 
 wanted=
 for group in "${@:-all}"; do
     case $group in
+    minimal) wanted="$wanted $minimal" ;;
     build) wanted="$wanted $build" ;;
     test) wanted="$wanted $test" ;;
     extra) wanted="$wanted $extra" ;;
     lint) wanted="$wanted $lint" ;;
     package) wanted="$wanted $packaging" ;;
-    all) wanted="$build $test $extra $lint $packaging" ;;
+    release) wanted="$wanted $release" ;;
+    all) wanted="$wanted $build $test $extra $lint $packaging" ;;
     *)
-        echo "usage: tools/install_deps.sh [build|test|extra|lint|package]..." >&2
+        echo "usage: tools/install_deps.sh [--list] [GROUP]..." >&2
+        echo "The groups are: minimal build test extra lint package release" >&2
         exit 2
         ;;
     esac
 done
+
+if [ -n "$is_listing" ]; then
+    printf '%s\n' $wanted
+    exit 0
+fi
 
 if ! command -v dpkg-query >/dev/null 2>&1; then
     echo "This is not Debian, so nothing is installed. Debian's packages are:" >&2
@@ -73,23 +95,55 @@ if ! command -v dpkg-query >/dev/null 2>&1; then
     exit 0
 fi
 
-installed=" $(dpkg-query -W -f '${db:Status-Status}:${Package} ')"
-
-is_installed()
+# is_among WORD LIST
+is_among()
 {
-    case $installed in
-    *" installed:$1 "*) return 0 ;;
-    esac
+    for word in $2; do
+        [ "$word" != "$1" ] || return 0
+    done
     return 1
 }
 
+print_packages()
+{
+    echo "$@" | fold -s -w 76 | sed 's/^/  /; s/ $//'
+}
+
+installed=$(dpkg-query -W -f '${db:Status-Status} ${Package}\n' |
+    sed -n 's/^installed //p')
 missing=
 for package in $wanted; do
-    case " $missing " in
-    *" $package "*) continue ;;
-    esac
-    is_installed "$package" || missing="$missing $package"
+    is_among "$package" "$missing $installed" || missing="$missing $package"
 done
+
+# Whether apt has the distribution's own list of packages.
+has_lists()
+{
+    test -n "$(apt-cache madison gcc 2>/dev/null)"
+}
+
+# Takes the optional packages that apt can't get out of $missing.
+leave_out_unavailable()
+{
+    [ "${CI:-}" != true ] && [ -n "$missing" ] && has_lists || return 0
+    offered=$(LC_ALL=C apt-cache policy $missing | awk -F : '
+        /^[^ ]/ { package = $1 }
+        /^ *Candidate: [0-9]/ { print package }')
+    kept=
+    left_out=
+    for package in $missing; do
+        if is_among "$package" "$optional" && ! is_among "$package" "$offered"; then
+            left_out="$left_out $package"
+        else
+            kept="$kept $package"
+        fi
+    done
+    missing=$kept
+    if [ -n "$left_out" ]; then
+        echo "Going on without these optional packages, which this system doesn't offer:"
+        print_packages $left_out
+    fi
+}
 
 root=$(cd "$(dirname "$0")/.." && pwd)
 
@@ -121,6 +175,7 @@ unpack_servers()
             >"$root/build/wordpress/usr/share/wordpress/wp-config.php"
 }
 
+leave_out_unavailable
 if [ -z "$missing" ] && unpack_servers; then
     exit 0
 fi
@@ -137,7 +192,7 @@ as_root()
 }
 
 echo "Installing the Debian packages that are missing:"
-echo $missing | fold -s -w 76 | sed 's/^/  /; s/ $//'
+print_packages $missing
 if ! as_root true; then
     echo "Some packages are missing. As root, run:" >&2
     echo "    apt-get install --no-install-recommends$missing" >&2
@@ -163,20 +218,13 @@ install_missing()
         unpack_servers
 }
 
-has_lists()
-{
-    for list in /var/lib/apt/lists/*_Packages*; do
-        test -e "$list" && return 0
-    done
-    return 1
-}
-
 if has_lists && install_missing; then
     exit 0
 fi
 # There were no lists yet, or they name versions that are gone.
 echo "Updating the list of packages."
-if ! { as_root apt-get update -q >"$log" 2>&1 </dev/null && install_missing; }; then
+if ! { as_root apt-get update -q >"$log" 2>&1 </dev/null &&
+    leave_out_unavailable && install_missing; }; then
     tail -n 30 "$log" >&2
     echo "The packages could not be installed; apt-get says why above." >&2
     exit 4

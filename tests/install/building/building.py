@@ -2,6 +2,7 @@
 """What a newcomer sees of the build: progress, warnings and missing libraries."""
 import os
 import pathlib
+import shutil
 import subprocess
 
 from driver import SOURCE, main, same
@@ -21,7 +22,7 @@ def all_missing_libraries_are_named_at_once(folder, _start):
     for name, version in ("libsodium", "1.0.18"), ("zlib", "1.2"), ("lmdb", "0.1"):
         pathlib.Path(folder, f"{name}.pc").write_text(
             f"Name: {name}\nDescription: A library.\nVersion: {version}\n")
-    said = configure(folder, "quick", f"-DCMAKE_FIND_ROOT_PATH={folder}",
+    said = configure(folder, "debug", f"-DCMAKE_FIND_ROOT_PATH={folder}",
                      "-DCMAKE_FIND_ROOT_PATH_MODE_LIBRARY=ONLY", code=1,
                      PKG_CONFIG_LIBDIR=folder, PKG_CONFIG_PATH="").stderr
     same(said.count("CMake Error"), 1)
@@ -33,9 +34,9 @@ def all_missing_libraries_are_named_at_once(folder, _start):
 def warnings_are_errors_only_on_request(folder, _start):
     commands = pathlib.Path(folder, "build/compile_commands.json")
     libraries = ["-DASSAY_TESTS=OFF", "-DASSAY_PROGRAMS=OFF"]
-    configure(folder, "quick", *libraries, ASSAY_WERROR="ON")
+    configure(folder, "debug", *libraries, ASSAY_WERROR="ON")
     assert "-Werror" in commands.read_text()
-    configure(folder, "quick", *libraries)
+    configure(folder, "debug", *libraries)
     assert "-Werror" not in commands.read_text()
 
 
@@ -62,5 +63,48 @@ def progress_reads_apt_in_any_locale(folder, _start):
     same(shown.split(), ["downloading", "12%", "installing", "40%"])
 
 
-main([all_missing_libraries_are_named_at_once, warnings_are_errors_only_on_request,
+def on_a_relative(folder, lacking, code, **variables):
+    """Runs install_deps.sh with an apt that knows only this folder, where all
+    packages count as installed but those that are lacking."""
+    script = SOURCE / "tools/install_deps.sh"
+    names = set(execute([script, "--list", "build", "test"], 0).stdout.split()) - lacking
+    entry = "Package: {}\nVersion: 1\nArchitecture: all\nMaintainer: none\nDescription: a\n"
+    for name, text in {
+        "status": "".join(f"{entry}Status: install ok installed\n\n".format(name)
+                          for name in names),
+        "Packages": entry.format("gcc"),
+        "sources.list": f"deb [trusted=yes] file:{folder} ./\n",
+        "apt.conf": 'APT::Get::Simulate "1"; APT::Sandbox::User "root";' + "".join(
+            f'Dir::{key} "{folder}";' for key in ("Etc", "State", "Cache", "Log")) +
+            f'Dir::State::status "{folder}/status";',
+        "sudo": "#!/bin/sh\nexit 1\n",
+    }.items():
+        pathlib.Path(folder, name).write_text(text)
+    pathlib.Path(folder, "sudo").chmod(0o700)
+    env = {"PATH": f"{folder}:{os.environ['PATH']}", "DPKG_ADMINDIR": folder,
+           "APT_CONFIG": f"{folder}/apt.conf", **variables}
+    execute(["apt-get", "update"], 0, env=env)
+    return execute([script, "build", "test"], code, env=env)
+
+
+def only_optional_packages_are_left_out(folder, _start):
+    said = on_a_relative(folder, {"chromium", "libheif-dev"}, 0).stdout
+    same(said.splitlines()[1:], ["  libheif-dev chromium"])
+    assert "liblmdb-dev" in on_a_relative(folder, {"chromium", "liblmdb-dev"}, 4).stderr
+    assert "chromium" in on_a_relative(folder, {"chromium"}, 4, CI="true").stderr
+
+
+def a_clone_made_on_windows_keeps_its_line_ends(folder, _start):
+    files = {"run": b"#!/bin/sh\ntrue\n", "saved.csv": b"a,b\r\n1,2\r\n"}
+    git = ["git", "-C", folder, "-c", "core.autocrlf=true", "-c", "core.eol=crlf"]
+    shutil.copy(SOURCE / ".gitattributes", folder)
+    for name, content in files.items():
+        pathlib.Path(folder, name).write_bytes(content)
+    for words in ["init"], ["add", "."], ["checkout-index", "--all", "--prefix=clone/"]:
+        execute([*git, *words], 0)
+    same({name: pathlib.Path(folder, "clone", name).read_bytes() for name in files}, files)
+
+
+main([only_optional_packages_are_left_out, a_clone_made_on_windows_keeps_its_line_ends,
+      all_missing_libraries_are_named_at_once, warnings_are_errors_only_on_request,
       progress_shows_while_the_build_runs, progress_reads_apt_in_any_locale])
