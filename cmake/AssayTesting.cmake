@@ -15,13 +15,16 @@
 #     builds fuzz_<n>; the seeds in corpus/<n>/ are an ordinary test
 #   assay_bench(NAME n SOURCES … LIBS …)
 #     builds bench_<n>, which only people start
+#   assay_label(LABEL TEST…)
+#     labels some of the tests that a loop has declared
+#   assay_needs(PROGRAM TEST…)
+#     skips script tests where an optional program is missing
+#   assay_preloaded(NAME SOURCE)
+#     builds a library for LD_PRELOAD, without sanitizers
 #
-# LABELS: "slow" is not repeated in the optimised build; "tsan" is run again
-# under the thread sanitizer. Two labels come by themselves: "extra" for what
-# only ./test --all runs (tests/extra_tests.cmake), and "javascript" for a
-# command that names a .js file. TIMEOUT is in seconds, and far from what a slow
-# machine needs; tests with a high one begin first, so that none of them is left
-# running alone at the end.
+# tests/README.md explains the LABELS. TIMEOUT is in seconds, and far from what a
+# slow machine needs; tests with a high one begin first, so that none of them is
+# left running alone at the end.
 
 # Builds what the tests with the label "tsan" need.
 add_custom_target(tsan_tests)
@@ -48,6 +51,9 @@ string(JOIN ":" ASSAY_ASAN_OPTIONS
 function(assay_test_environment name labels timeout)
   set(home "${PROJECT_BINARY_DIR}/test-home/${name}")
   file(MAKE_DIRECTORY "${home}")
+  file(RELATIVE_PATH folder "${PROJECT_SOURCE_DIR}/tests"
+    "${CMAKE_CURRENT_SOURCE_DIR}")
+  list(APPEND labels ${folder})
   set_tests_properties(${name} PROPERTIES
     LABELS "${labels}"
     TIMEOUT "${timeout}"
@@ -58,6 +64,11 @@ endfunction()
 
 function(assay_label label)
   set_property(TEST ${ARGN} APPEND PROPERTY LABELS ${label})
+endfunction()
+
+function(assay_needs program)
+  set_property(TEST ${ARGN} APPEND PROPERTY ENVIRONMENT_MODIFICATION
+    "ASSAY_NEEDS=string_append: ${program}")
 endfunction()
 
 function(assay_preloaded name source)
@@ -82,6 +93,10 @@ function(assay_test)
   if("tsan" IN_LIST arg_LABELS)
     add_dependencies(tsan_tests test_${arg_NAME})
   endif()
+  # Without this label in the optimised build, the gate runs a test there too.
+  if(ASSAY_SANITIZE OR NOT "sized" IN_LIST arg_LABELS)
+    list(APPEND arg_LABELS asan)
+  endif()
   add_test(NAME ${arg_NAME} COMMAND test_${arg_NAME})
   assay_test_environment(${arg_NAME} "${arg_LABELS}" ${arg_TIMEOUT})
 endfunction()
@@ -93,10 +108,9 @@ function(assay_script_test)
   endif()
   if(arg_COMMAND MATCHES "\\.m?js(;|$)")
     list(APPEND arg_LABELS javascript)
-    list(PREPEND arg_COMMAND
-      sh "${PROJECT_SOURCE_DIR}/tests/support/chosen_node.sh")
   endif()
-  add_test(NAME ${arg_NAME} COMMAND ${arg_COMMAND}
+  add_test(NAME ${arg_NAME}
+    COMMAND sh "${PROJECT_SOURCE_DIR}/tests/driver/launch.sh" ${arg_COMMAND}
     WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}")
   set_tests_properties(${arg_NAME} PROPERTIES SKIP_RETURN_CODE 77)
   assay_test_environment(${arg_NAME} "${arg_LABELS}" ${arg_TIMEOUT})
@@ -165,7 +179,7 @@ function(assay_fuzzer)
   if(ASSAY_TESTS)
     add_test(NAME fuzz_${arg_NAME} COMMAND fuzz_${arg_NAME} ${run}
       "${PROJECT_SOURCE_DIR}/tests/fuzz/corpus/${arg_NAME}")
-    list(PREPEND arg_LABELS fuzz)
+    list(PREPEND arg_LABELS asan)
     assay_test_environment(fuzz_${arg_NAME} "${arg_LABELS}" ${arg_TIMEOUT})
   endif()
 endfunction()

@@ -1,62 +1,59 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# Runs a shell command as a newcomer would: on a minimal Debian system, in a
-# clone of the current commit. Needs root.
+# Runs a shell command as a newcomer would: in this source folder, on a minimal
+# Debian system that is deleted afterwards. Needs root.
 #
 #   tools/on_bare_debian.sh bookworm|trixie COMMAND
+#   tools/on_bare_debian.sh --share-build COMMAND
 #
-# The system stays in build/debian-SUITE for the next command. Delete that folder
-# to begin with a bare one again. build/debian-SUITE.tar is the bare system, for
-# the base image of tests/install/container/.
+# The command finds build/ empty, apart from the reports in build/ci. With
+# --share-build, the system is of this machine's release, and build/release is
+# ours, so that this machine can use what the command has compiled.
 set -eu
 
 if [ $# -ne 2 ] || [ "$(id -u)" -ne 0 ]; then
-    echo "usage, as root: tools/on_bare_debian.sh bookworm|trixie COMMAND" >&2
+    echo "usage, as root:" \
+        "tools/on_bare_debian.sh bookworm|trixie|--share-build COMMAND" >&2
     exit 2
 fi
-root=$(cd "$(dirname "$0")/.." && pwd)
-system=$root/build/debian-$1
-clone=$system/srv/assay
-
-# What a command mounts or starts ends with it.
-apart()
-{
-    unshare --mount --pid --fork --kill-child "$@"
-}
-
-if [ ! -e "$system" ] || [ ! -e "$system.tar" ]; then
-    echo "Making a bare Debian $1."
-    rm -rf "$system" "$system.new"
-    mkdir -p "$system.new"
-    apart --mount-proc debootstrap --variant=minbase "$1" "$system.new" \
-        >"$system.log" 2>&1 || {
-        cat "$system.log"
-        exit 4
-    }
-    tar -C "$system.new" --exclude='*.deb' -cf "$system.tar" .
-    mv "$system.new" "$system"
+cd "$(dirname "$0")/.."
+suite=$1
+shared=build/ci
+if [ "$1" = --share-build ]; then
+    suite=
+    shared="build/ci build/release"
 fi
 
-git init -q "$clone"
-git -C "$clone" fetch -q --depth 1 \
-    --upload-pack "git -c safe.directory='*' upload-pack" "$root" HEAD
-git -C "$clone" reset -q --hard FETCH_HEAD
-
+archive=$(tools/bare_system.sh "$suite")
+system=$(mktemp -d "$PWD/build/bare/system.XXXXXX")
+trap 'rm -rf "$system"' EXIT
+trap 'exit 1' HUP INT TERM
+tar -C "$system" -xf "$archive"
 # npm reaches its registry with the certificates that this machine trusts.
 cp /etc/ssl/certs/ca-certificates.crt "$system/etc/host-certificates.crt"
 
-# After chroot, Linux would refuse the user namespaces of Chromium's sandbox.
-apart env -i HOME=/root PATH=/usr/sbin:/usr/bin ${CI:+"CI=$CI"} \
-    ${ASSAY_WERROR:+"ASSAY_WERROR=$ASSAY_WERROR"} \
+# What the command mounts or starts ends with it. After chroot, Linux would refuse
+# the user namespaces of Chromium's sandbox.
+unshare --mount --pid --fork --kill-child env -i HOME=/root PATH=/usr/sbin:/usr/bin \
+    ${CI:+"CI=$CI"} ${ASSAY_WERROR:+"ASSAY_WERROR=$ASSAY_WERROR"} \
+    ${ASSAY_REPORT:+"ASSAY_REPORT=$ASSAY_REPORT"} \
     NODE_EXTRA_CA_CERTS=/etc/host-certificates.crt sh -ec '
-    mount --bind "$0" "$0"
-    cd "$0"
+    system=$0 source=$1 shared=$2 command=$3
+    bind() { mkdir -p "$1" "$2" && mount --bind "$1" "$2"; }
+    bind "$system" "$system"
+    bind "$source" "$system$source"
+    bind "$system/var/tmp/build" "$system$source/build"
+    for folder in $shared; do
+        bind "$source/$folder" "$system$source/$folder"
+    done
+    cd "$system"
     mount -t proc proc proc
     mount --rbind /dev dev
     mount --rbind /sys sys
-    pivot_root . mnt
-    umount --lazy /mnt
-    cd /srv/assay
+    mkdir old-root
+    pivot_root . old-root
+    umount --lazy /old-root
+    cd "$source"
     trap "exit 1" HUP INT TERM
-    sh -ec "$1"' "$system" "$2"
+    sh -ec "$command"' "$system" "$PWD" "$shared" "$2"

@@ -1,83 +1,78 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Runs clang-tidy on every file of a configured build.
+"""Runs clang-tidy, with all its checks.
 
-    tidy.py BUILD JOBS [COMMIT]
+    tidy.py [FILE]...      no file: all
+    tidy.py --recent       all, but the full budget only for recent changes
 
-The path analyzer takes nine tenths of the time. COMMIT is one that has passed
-these checks. The analysis of a file is not repeated if its text, its machine code
-and the settings are the same as there. All other checks run on every file."""
+The path analyzer follows the paths through a function until its budget is spent.
+With the full budget, that takes nine tenths of the time. So --recent gives a small
+budget to the product's files, except those that differ from origin/main and those
+that were changed last. Tests have their budget in tests/.clang-tidy."""
 
 import concurrent.futures
 import json
-import pathlib
-import shlex
+import os
 import subprocess
 import sys
-import tempfile
+from pathlib import Path
 
-ROOT = pathlib.Path(__file__).resolve().parent.parent
-SETTINGS = (".clang-tidy", "tests/.clang-tidy")
-VERSION = "version 14.0.6"  # With which the commit has passed.
+ROOT = Path(__file__).resolve().parent.parent
+BUILD = ROOT / "build/tidy"
+SMALL_BUDGET = [f"--extra-arg={word}" for word in
+                ("-Xclang", "-analyzer-config", "-Xclang", "max-nodes=5000")]
+# In a fresh clone nothing differs from origin/main. So many files take two cores
+# about a minute and a half.
+LAST_CHANGED_COUNT = 60
 
 
-def unique_commands(build: pathlib.Path) -> dict[str, str]:
-    """Leaves one command for each file. From the second on, clang-tidy 14 takes
-    every va_list for uninitialised."""
-    path = build / "compile_commands.json"
+def configure() -> list[Path]:
+    """Returns the build's files. Leaves one command for each: from the second on,
+    clang-tidy 14 takes every va_list for uninitialised."""
+    subprocess.run(["cmake", "--preset", "tidy"], cwd=ROOT, check=True,
+                   stdout=subprocess.DEVNULL)
+    path = BUILD / "compile_commands.json"
     first = {entry["file"]: entry for entry in reversed(json.loads(path.read_text()))}
-    path.write_text(json.dumps(list(reversed(first.values())), indent=1))
-    return {file: entry["command"] for file, entry in first.items()}
+    path.write_text(json.dumps(list(first.values()), indent=1))
+    return sorted(Path(file).resolve() for file in first)
 
 
-def unpack(commit: str, folder: pathlib.Path) -> None:
-    """A shallow clone lacks the commit, and then everything is analysed."""
-    archive = subprocess.run(["git", "-C", ROOT, "archive", commit],
-                             capture_output=True, check=False)
-    if archive.returncode == 0:
-        subprocess.run(["tar", "-x", "-C", folder], input=archive.stdout, check=True)
-
-
-def has_same_text(name: str, passed: pathlib.Path) -> bool:
-    old = passed / name
-    return old.is_file() and old.read_bytes() == (ROOT / name).read_bytes()
-
-
-def machine_code(command: str, name: str, tree: pathlib.Path) -> bytes:
-    """Empty if the file does not compile."""
-    words = shlex.split(command)
-    words = ["-I." if word == f"-I{ROOT}" else word for word in words[:words.index("-o")]]
-    return subprocess.run([*words, "-g0", "-w", "-c", name, "-o", "-"], cwd=tree,
-                          capture_output=True, check=False).stdout
-
-
-def is_analysed(file: str, command: str, passed: pathlib.Path) -> bool:
-    name = str(pathlib.Path(file).resolve().relative_to(ROOT))
-    if not all(has_same_text(each, passed) for each in (name, *SETTINGS)):
-        return False
-    code = machine_code(command, name, ROOT)
-    return bool(code) and code == machine_code(command, name, passed)
-
-
-def check(build: pathlib.Path, file: str, command: str, passed: pathlib.Path) -> bool:
-    options = ["--checks=-clang-analyzer-*"] if is_analysed(file, command, passed) else []
-    done = subprocess.run(["clang-tidy", "--quiet", "-p", build, *options, file],
+def product_files(*git_words: str) -> list[Path]:
+    """The C files that git lists, each once. A header stands for its C file."""
+    done = subprocess.run(["git", *git_words, "--", "*.[ch]", ":!tests"], cwd=ROOT,
                           capture_output=True, text=True, check=False)
-    print(file, *options, flush=True)
+    return list(dict.fromkeys((ROOT / name).with_suffix(".c") for name in done.stdout.split()))
+
+
+def older_files() -> set[Path]:
+    newest_first = product_files("log", "--name-only", "--format=")
+    return set(newest_first[LAST_CHANGED_COUNT:]).difference(
+        product_files("diff", "--name-only", "HEAD"),
+        product_files("diff", "--name-only", "origin/main..."))
+
+
+def check(file: Path, is_older: bool) -> bool:
+    options = SMALL_BUDGET if is_older else []
+    done = subprocess.run(["clang-tidy", "--quiet", "-p", BUILD, *options, file],
+                          capture_output=True, text=True, check=False)
     if done.returncode != 0:
         print(done.stdout, done.stderr, flush=True)
     return done.returncode == 0
 
 
-def main() -> int:
-    build, jobs = pathlib.Path(sys.argv[1]), int(sys.argv[2])
-    with tempfile.TemporaryDirectory(dir=build) as folder:
-        passed = pathlib.Path(folder).resolve()
-        if len(sys.argv) > 3 and VERSION in subprocess.getoutput("clang-tidy --version"):
-            unpack(sys.argv[3], passed)
-        with concurrent.futures.ThreadPoolExecutor(jobs) as pool:
-            results = list(pool.map(lambda item: check(build, *item, passed),
-                                    unique_commands(build).items()))
+def main(words: list[str]) -> int:
+    older: set[Path] = set()
+    if words == ["--recent"]:
+        older, words = older_files(), []
+    if not all(map(os.path.isfile, words)):
+        sys.exit(__doc__)
+    built = configure()
+    files = [Path(word) for word in words] or built
+    with concurrent.futures.ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        results = list(pool.map(lambda file: check(file, file in older), files))
+    print(f"clang-tidy passed {sum(results)} of {len(files)} files; "
+          f"{len(older.intersection(files))} had the small budget.")
     return 0 if results and all(results) else 1
 
 
-sys.exit(main())
+if __name__ == "__main__":
+    sys.exit(main(sys.argv[1:]))

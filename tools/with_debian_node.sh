@@ -13,6 +13,11 @@ if [ $# -eq 0 ]; then
 fi
 folder=$(cd "$(dirname "$0")/.." && pwd)/build/debian-node
 
+# The installed one may be Debian's already.
+if ldd "$(command -v node)" 2>/dev/null | grep -q libnode; then
+    exec "$@"
+fi
+
 # Only Debian has a libnode, so its version tells which nodejs is Debian's.
 download()
 {

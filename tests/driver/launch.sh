@@ -1,11 +1,21 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# Runs the command of a JavaScript test: with Debian's Node if ASSAY_DEBIAN_NODE
-# is set, as in CI, whichever Node is installed.
+# Runs the command of a script test, or skips it if a program in ASSAY_NEEDS is
+# missing. JavaScript gets Debian's Node if ASSAY_DEBIAN_NODE is set, as in CI.
 set -eu
 
-if [ -n "${ASSAY_DEBIAN_NODE:-}" ]; then
-    exec "$(dirname "$0")/../../tools/with_debian_node.sh" "$@"
-fi
+for program in ${ASSAY_NEEDS:-}; do
+    if ! command -v "$program" >/dev/null; then
+        echo "The program $program is not installed."
+        test "${CI:-}" != true || exit 1
+        exit 77
+    fi
+done
+
+case "${ASSAY_DEBIAN_NODE:+debian}:$* " in
+debian:*".js "* | debian:*".mjs "*)
+    exec "$ASSAY_SOURCE_DIR/tools/with_debian_node.sh" "$@"
+    ;;
+esac
 exec "$@"

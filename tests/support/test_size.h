@@ -3,7 +3,7 @@
  * test_size.h - the size of a test that repeats the same code many times.
  *
  * Sanitizers see all of that code at a small size. CI runs the full size in the
- * optimised build, so such a test must not have the label "slow".
+ * optimised build, so such a test needs the label "sized".
  */
 #ifndef ASSAY_TESTS_SUPPORT_TEST_SIZE_H
 #define ASSAY_TESTS_SUPPORT_TEST_SIZE_H

@@ -10,4 +10,4 @@ add_executable(print_reasons print_reasons.c)
 target_include_directories(print_reasons PRIVATE "${PROJECT_SOURCE_DIR}")
 target_link_libraries(print_reasons PRIVATE assay_options assay_formats)
 assay_script_test(NAME examples_reasons
-  COMMAND node reasons.mjs $<TARGET_FILE:print_reasons>)
+  COMMAND node reasons.mjs $<TARGET_FILE:print_reasons> LABELS asan)

@@ -5,7 +5,7 @@ target_include_directories(channel_peer PRIVATE "${PROJECT_SOURCE_DIR}")
 target_link_libraries(channel_peer PRIVATE assay_options assay_protocol)
 assay_script_test(NAME channel_client
   COMMAND "${ASSAY_PYTHON3}" -B channel_client.py $<TARGET_FILE:channel_peer>
-    "${PROJECT_SOURCE_DIR}/tests/vectors/channel/channel.json")
+    "${PROJECT_SOURCE_DIR}/tests/vectors/channel/channel.json" LABELS asan)
 assay_script_test(NAME noise_npm
   COMMAND "${PROJECT_SOURCE_DIR}/tools/npm_run.sh"
     "${CMAKE_CURRENT_BINARY_DIR}/noise" noise/test.js
@@ -22,7 +22,8 @@ add_executable(make_added make_added.c)
 target_link_libraries(make_added PRIVATE
   assay_options assay_record_files assay_samples)
 assay_script_test(NAME read_added
-  COMMAND "${ASSAY_PYTHON3}" -B read_added.py $<TARGET_FILE:make_added>)
+  COMMAND "${ASSAY_PYTHON3}" -B read_added.py $<TARGET_FILE:make_added>
+  LABELS asan)
 
 add_executable(make_records make_records.c)
 target_link_libraries(make_records PRIVATE assay_options assay_samples)
@@ -34,11 +35,11 @@ target_include_directories(read_messages PRIVATE "${PROJECT_SOURCE_DIR}")
 target_link_libraries(read_messages PRIVATE assay_options assay_protocol)
 assay_script_test(NAME verify_messages
   COMMAND "${ASSAY_PYTHON3}" -B verify_messages.py
-    $<TARGET_FILE:read_messages>)
+    $<TARGET_FILE:read_messages> LABELS asan)
 
 add_executable(make_proofs make_proofs.c)
 target_link_libraries(make_proofs
   PRIVATE assay_options assay_test_ledgers PkgConfig::JANSSON)
 assay_script_test(NAME verify_proofs
   COMMAND "${ASSAY_PYTHON3}" -B verify_proofs.py $<TARGET_FILE:make_proofs>
-  LABELS extra)
+  LABELS asan extra)

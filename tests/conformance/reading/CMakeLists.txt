@@ -9,11 +9,11 @@ foreach(program read_text tokenize)
 endforeach()
 
 assay_script_test(NAME reading_rule
-  COMMAND "${ASSAY_PYTHON3}" -B rule.py $<TARGET_FILE:read_text>)
+  COMMAND "${ASSAY_PYTHON3}" -B rule.py $<TARGET_FILE:read_text> LABELS asan)
 assay_script_test(NAME reading_html5lib
   COMMAND "${ASSAY_PYTHON3}" -B html5lib_tests.py $<TARGET_FILE:tokenize>
-    $<TARGET_FILE:read_text> "${PROJECT_SOURCE_DIR}/../shared/data/html5lib")
-assay_script_test(NAME reading_js LABELS extra
+    $<TARGET_FILE:read_text> LABELS asan)
+assay_script_test(NAME reading_js LABELS asan extra
   COMMAND "${PROJECT_SOURCE_DIR}/tools/npm_run.sh"
     "${CMAKE_CURRENT_BINARY_DIR}/js" js/main.js $<TARGET_FILE:read_text>
     "${PROJECT_SOURCE_DIR}")

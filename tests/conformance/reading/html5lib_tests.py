@@ -1,17 +1,17 @@
 # SPDX-License-Identifier: Apache-2.0
 """Runs the tokenizer and encoding tests of html5lib, if they are at hand.
 
-    html5lib_tests.py TOKENIZE READ_TEXT FOLDER
+    html5lib_tests.py TOKENIZE READ_TEXT
 
 Parse errors and the fields of a DOCTYPE are not compared, since no text depends
 on them. Inputs with lone surrogates are left out: no decoder makes those.
 """
 import json
-import pathlib
 import re
 import subprocess
 import sys
 
+from driver import real_data
 from rule import read
 
 STATES = ["Data state", "RCDATA state", "RAWTEXT state", "Script data state",
@@ -68,9 +68,6 @@ def check_encodings(program, folder):
 
 
 if __name__ == "__main__":
-    tests = pathlib.Path(sys.argv[3])
-    if not tests.is_dir():
-        print(f"Skipped: html5lib-tests is not in {tests}.")
-        sys.exit(77)
+    tests = real_data.path("html5lib")
     check_tokenizer(sys.argv[1], tests / "tokenizer")
     check_encodings(sys.argv[2], tests / "encoding")

@@ -1,11 +1,11 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# Builds the image on a bare Debian 13, and runs story.js in a network that has
+# Builds the image on a bare Debian, and runs story.js in a network that has
 # no way out. The images stay in build/container.
 #
-#   run.sh            as a user builds it, from the source
-#   run.sh PACKAGE    from a package for Debian 13, without the image's extras
+#   run.sh            as a user builds it, from the source on Debian 13
+#   run.sh PACKAGE    from a package for this machine, without the image's extras
 #
 # Exits 77 where no container can start.
 set -eu
@@ -13,7 +13,6 @@ set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 root=$(cd "$here/../../.." && pwd)
 work=$root/build/container
-base=$root/build/debian-trixie.tar
 
 skip()
 {
@@ -53,11 +52,13 @@ runroot = "/run/assay-container-test"
 END
 apart -- podman info >/dev/null || skip "podman doesn't work here"
 
-if ! apart -- podman image exists localhost/base; then
-    [ -e "$base" ] || "$root/tools/on_bare_debian.sh" trixie true
-    apart -- podman import --quiet "$base" localhost/base >/dev/null
-fi
-apart --net podman run --rm --pull=never --publish 127.0.0.1:8420:8420 localhost/base true ||
+suite=trixie
+[ $# -eq 0 ] || suite=
+archive=$("$root/tools/bare_system.sh" "$suite")
+base=localhost/$(basename "$archive" .tar)
+apart -- podman image exists "$base" ||
+    apart -- podman import --quiet "$archive" "$base" >/dev/null
+apart --net podman run --rm --pull=never --publish 127.0.0.1:8420:8420 "$base" true ||
     skip "podman can't start a container with a published port here"
 
 if [ $# -gt 0 ]; then
@@ -66,7 +67,7 @@ if [ $# -gt 0 ]; then
 fi
 echo "-- build the image"
 apart -- podman build --format docker --pull-never --network=host --tag localhost/assay \
-    --build-arg BASE=localhost/base "$@" "$root" >"$work/build.log" 2>&1 || {
+    --build-arg BASE="$base" "$@" "$root" >"$work/build.log" 2>&1 || {
     tail -n 40 "$work/build.log"
     exit 1
 }

@@ -1,10 +1,11 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# Makes the Debian packages, lets lintian judge them, and installs them on a bare
-# system in a folder (steps.sh) and on booted ones (servers.sh). The bare system
-# comes from the distribution's archive and is kept in build/bare-system.
-# Needs root.
+# Lets lintian judge the Debian packages, and installs them on a bare system in a
+# folder (steps.sh) and on booted ones (servers.sh). Needs root, and exits 77 where
+# no system can be booted.
+#
+#   run.sh [BUILD]      the folder with the packages; by default build/package
 set -eu
 
 here=$(cd "$(dirname "$0")" && pwd)
@@ -14,19 +15,10 @@ cd "$root"
     echo "Only root can install packages, even in a folder." >&2
     exit 4
 }
-bare=build/bare-system
+build=${1:-build/package}
 mkdir -p build
 work=$(mktemp -d "$root/build/package-test.XXXXXX")
-making=
-cleanup()
-{
-    if [ -n "$making" ]; then
-        kill -KILL "$making" 2>/dev/null || :
-        wait
-    fi
-    rm -rf "$work"
-}
-trap cleanup EXIT
+trap 'rm -rf "$work"' EXIT
 trap 'exit 1' HUP INT TERM
 
 # quietly LOG COMMAND...: shows what the command printed only when it fails.
@@ -51,7 +43,7 @@ apart()
 # from a git repository, which is this one.
 embed()
 {
-    dpkg-deb -x build/package/libassay-dev_*.deb "$work/dev"
+    dpkg-deb -x "$build"/libassay-dev_*.deb "$work/dev"
     PKG_CONFIG_PATH=$(dirname "$(find "$work/dev" -name assay.pc)")
     export PKG_CONFIG_PATH
     # shellcheck disable=SC2046 # The flags are words.
@@ -71,45 +63,27 @@ embed()
     ! grep -E 'esbuild|icu-i18n|jansson|libzip|seccomp|gdlib' \
         "$work/fetched/CMakeCache.txt" || return 1
 
-    build/package/cli/assay --ledger "$work/ledger" init || return 1
+    "$build"/cli/assay --ledger "$work/ledger" init || return 1
     for program in embed found/embed fetched/embed; do
         [ "$("$work/$program" "$work/ledger")" = "0 records" ] || return 1
     done
 }
 
-# Of the same release as this system, whose libraries the programs need. It is
-# made while the packages are.
-if [ ! -e "$bare" ]; then
-    suite=$(. /etc/os-release && echo "$VERSION_CODENAME")
-    apart --mount-proc debootstrap --variant=minbase "$suite" "$work/bare" \
-        >"$work/bare.log" 2>&1 </dev/null &
-    making=$!
-fi
-echo "-- make the packages"
+echo "-- check the packages"
 quietly versions "$here/versions.sh"
-quietly packages cmake --workflow --preset package
-lintian --allow-root --fail-on error,warning build/package/*.deb
+lintian --allow-root --fail-on error,warning "$build"/*.deb
 echo "-- build a program with the library"
 quietly embed embed
-if [ -n "$making" ]; then
-    wait "$making" || {
-        cat "$work/bare.log"
-        exit 1
-    }
-    making=
-    mv "$work/bare" "$bare"
-fi
 
-cp -a "$bare" "$work/root"
+mkdir "$work/root"
+tar -C "$work/root" -xf "$(tools/bare_system.sh)"
 cp "$here/steps.sh" "$work/root"
-cp build/package/assay_*.deb "$work/root/new.deb"
-cp build/package/libassay-dev_*.deb "$work/root/dev.deb"
+cp "$build"/assay_*.deb "$work/root/new.deb"
+cp "$build"/libassay-dev_*.deb "$work/root/dev.deb"
 # The version that is upgraded differs only in the time of its commit.
 dpkg-deb -R "$work/root/new.deb" "$work/old"
 sed -i '/^Version: /s/+[0-9]*/+1700000000/' "$work/old/DEBIAN/control"
 dpkg-deb -Znone -b "$work/old" "$work/root/old.deb" >/dev/null
-# A system that is thrown away need not wait for the disk.
-echo force-unsafe-io >"$work/root/etc/dpkg/dpkg.cfg.d/unsafe-io"
 
 (cd "$work/root" && apart --mount-proc="$work/root/proc" chroot . sh /steps.sh \
     </dev/null)
@@ -119,6 +93,5 @@ export ASSAY_SOURCE_DIR="$root" RELEASED_DIR="$root/build/released/48cc4dc"
 export RELEASED_ASSAY="$RELEASED_DIR/assay" RELEASED_ASSAYD="$RELEASED_DIR/assayd"
 quietly released sh tests/releases/build.sh 48cc4dc
 for story in setup alliance; do
-    "$here/servers.sh" "$root/$bare" build/package/assay_*.deb \
-        "$here/$story.js" </dev/null || [ $? -eq 77 ]
+    "$here/servers.sh" "$build"/assay_*.deb "$here/$story.js" </dev/null
 done

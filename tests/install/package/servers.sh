@@ -5,13 +5,14 @@
 # declared dependencies alone. They have a network of their own, with no way out.
 # Exits 77 where no container can start.
 #
-#   servers.sh BARE-SYSTEM PACKAGE STORY
+#   servers.sh PACKAGE STORY
 set -eu
 
 here=$(cd "$(dirname "$0")" && pwd)
 # shellcheck source=tests/driver/container.sh
 . "$here/../../driver/container.sh"
-system=$1-booting
+source=$(cd "$here/../../.." && pwd)
+system=$source/build/bare/with-systemd
 
 # What a command mounts or starts ends with it.
 apart()
@@ -31,17 +32,17 @@ apt_in()
 }
 
 if [ ! -e "$system" ]; then
-    cp -a "$1" "$root"
+    mkdir "$root"
+    tar -C "$root" -xf "$("$source/tools/bare_system.sh")"
     echo 'APT::Get::Assume-Yes "1"; APT::Install-Recommends "0";' \
         >"$root/etc/apt/apt.conf.d/unattended"
-    echo force-unsafe-io >"$root/etc/dpkg/dpkg.cfg.d/unsafe-io"
     apt_in "$root" systemd
     rm -f "$root"/var/cache/apt/archives/*.deb
     mv "$root" "$system"
 fi
 
 # Without a way out, apt finds the dependencies in its cache.
-cp "$2" "$system/root/assay.deb"
+cp "$1" "$system/root/assay.deb"
 apt_in "$system" --download-only /root/assay.deb
 
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 \
@@ -49,6 +50,6 @@ openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 \
     -out "$work/authority.crt" 2>"$work/log"
 status=0
 apart --net env "SERVERS_SYSTEM=$system" "SERVERS_WORK=$work" "TMPDIR=$work" \
-    "NODE_EXTRA_CA_CERTS=$work/authority.crt" sh -c 'node "$0"; exit' "$3" ||
+    "NODE_EXTRA_CA_CERTS=$work/authority.crt" sh -c 'node "$0"; exit' "$2" ||
     status=$?
 exit $status

@@ -2,14 +2,16 @@
 # Fact checks from files into the ledger, and out again.
 assay_script_test(NAME archives_again COMMAND "${ASSAY_PYTHON3}" -B again.py
   LABELS extra)
-assay_script_test(NAME archives_bad COMMAND "${ASSAY_PYTHON3}" -B bad.py)
+assay_script_test(NAME archives_bad COMMAND "${ASSAY_PYTHON3}" -B bad.py
+  LABELS asan)
 assay_script_test(NAME archives_doubts COMMAND "${ASSAY_PYTHON3}" -B doubts.py
   LABELS extra)
-assay_script_test(NAME archives_forms COMMAND "${ASSAY_PYTHON3}" -B forms.py)
+assay_script_test(NAME archives_forms COMMAND "${ASSAY_PYTHON3}" -B forms.py
+  LABELS asan)
 assay_script_test(NAME archives_out COMMAND "${ASSAY_PYTHON3}" -B out.py
   LABELS extra)
 assay_script_test(NAME archives_real
   COMMAND "${ASSAY_PYTHON3}" -B out.py --real LABELS extra)
 assay_script_test(NAME archives_workbooks
-  COMMAND "${ASSAY_PYTHON3}" -B workbooks.py)
+  COMMAND "${ASSAY_PYTHON3}" -B workbooks.py LABELS asan)
 assay_released_test(NAME archives_whole COMMAND "${ASSAY_PYTHON3}" -B whole.py)

@@ -14,8 +14,7 @@ import openpyxl
 from integration.archives.importing import (desk_with_site, exported_column,
                                             exported_rows, newest, review, row, sheet,
                                             takes)
-from driver import check, main, same
-from driver import real_data
+from driver import check, main, real_data, same
 from integration.publishing.drafts import refuses_key
 
 SCALE = {"true": 5, "mostly-true": 4, "mixed": 3, "mostly-false": 2, "false": 1,

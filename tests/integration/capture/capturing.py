@@ -5,8 +5,7 @@ import signal
 import subprocess
 import threading
 
-from driver import TIMEOUT_S, Ledger, check
-from driver import web
+from driver import TIMEOUT_S, Ledger, check, web
 
 
 class CaptureSetup(Ledger):

@@ -12,8 +12,7 @@ import sys
 import zipfile
 from unittest import mock
 
-from driver import check, main
-from driver import real_data, web
+from driver import check, main, real_data, web
 from integration.capture.archives import (PNG, SITE, record, response, screenshot, sha1,
                                           sha256, wacz)
 from integration.capture.capturing import CaptureSetup

@@ -11,8 +11,7 @@ import subprocess
 import sys
 import threading
 
-from driver import TIMEOUT_S, check, main
-from driver import island, web
+from driver import TIMEOUT_S, check, island, main, web
 from integration.capture.capturing import CaptureSetup
 
 MIB = 1024 * 1024

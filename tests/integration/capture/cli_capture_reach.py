@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Which addresses and certificates "assay capture URL" accepts."""
-from driver import check, main
-from driver import island, web
+from driver import check, island, main, web
 from integration.capture.capturing import CaptureSetup
 
 PAGE = web.answer(b"<p>The ferry takes 20 minutes.", Content_Type="text/html")

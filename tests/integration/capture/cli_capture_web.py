@@ -6,8 +6,7 @@ import os
 import re
 import zlib
 
-from driver import check, main
-from driver import web
+from driver import check, main, web
 from integration.capture.capturing import CaptureSetup
 
 PAGE = b"<title>Ferry</title><p>The ferry takes 20 minutes.</p>\n"

@@ -13,13 +13,13 @@ assay_script_test(NAME cli_guide
 assay_script_test(NAME cli_host_setup
   COMMAND "${ASSAY_PYTHON3}" cli_host_setup.py)
 assay_script_test(NAME cli_hostile
-  COMMAND "${ASSAY_PYTHON3}" cli_hostile.py LABELS extra TIMEOUT 600)
+  COMMAND "${ASSAY_PYTHON3}" cli_hostile.py LABELS asan extra TIMEOUT 600)
 assay_script_test(NAME cli_interrupt
   COMMAND "${ASSAY_PYTHON3}" cli_interrupt.py LABELS extra TIMEOUT 600)
 assay_script_test(NAME cli_keys_teams COMMAND sh cli_keys_teams.sh
   LABELS extra TIMEOUT 300)
 assay_script_test(NAME cli_mistakes
-  COMMAND "${ASSAY_PYTHON3}" cli_mistakes.py LABELS extra)
+  COMMAND "${ASSAY_PYTHON3}" cli_mistakes.py LABELS asan extra)
 assay_script_test(NAME cli_naming COMMAND "${ASSAY_PYTHON3}" cli_naming.py)
 assay_script_test(NAME cli_options
   COMMAND "${ASSAY_PYTHON3}" cli_options.py TIMEOUT 300)
@@ -41,4 +41,4 @@ assay_script_test(NAME cli_team_option
 assay_script_test(NAME cli_terminal
   COMMAND "${ASSAY_PYTHON3}" cli_terminal.py LABELS extra TIMEOUT 300)
 assay_script_test(NAME cli_typed
-  COMMAND "${ASSAY_PYTHON3}" cli_typed.py TIMEOUT 300)
+  COMMAND "${ASSAY_PYTHON3}" cli_typed.py TIMEOUT 300 LABELS asan)

@@ -8,8 +8,7 @@ import re
 import shlex
 import subprocess
 
-from driver import ASSAY, TIMEOUT_S, check, main, new_ledger
-from driver import web
+from driver import ASSAY, TIMEOUT_S, check, main, new_ledger, web
 
 COMMAND = re.compile(r"^    ((?:assay|rm) (?:.*\\\n)*.*)$", re.M)
 COMPUTER = re.compile(r"\*\*On (\w+)'s computer")

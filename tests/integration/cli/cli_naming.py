@@ -2,8 +2,7 @@
 """A claim is named by what people have. Commands that sign never guess."""
 import urllib.parse
 
-from driver import Ledger, check, main, new_desk, same
-from driver import web
+from driver import Ledger, check, main, new_desk, same, web
 from integration.cli.cli_guide import load_the_sample
 
 PRIVATE = "--allow-private"

@@ -7,8 +7,7 @@ import re
 import shlex
 import sys
 
-from driver import RELEASED, SOURCE, Ledger, check, main, new_desk, same, until
-from driver import web
+from driver import RELEASED, SOURCE, Ledger, check, main, new_desk, same, until, web
 from integration.cli.cli_guide import COMMAND, PAGE
 from integration.cli.cli_naming import PRIVATE, add_quoted_check, shows_the_check
 

@@ -11,3 +11,5 @@ assay_script_test(NAME desk_all_work LABELS extra
   COMMAND sh ../../browser/run.sh all_work.js)
 assay_label(extra desk_effects desk_guards desk_hostile desk_moving desk_notices
   desk_own_nodes desk_people desk_saving desk_takedowns desk_work)
+assay_needs(heif-enc desk_saving)
+assay_label(asan desk_guards desk_hostile)

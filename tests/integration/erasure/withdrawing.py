@@ -3,10 +3,9 @@
 
 import pathlib
 
-from driver import check, main, until
+from driver import check, main, until, web
 from integration.erasure.traces import (PAGE, SECRET, DeskWithSecret, expect_clean,
                                         keyless_copy, traces_in)
-from driver import web
 
 
 def withdrawing_offers_what_belongs_to_a_check(folder, _):

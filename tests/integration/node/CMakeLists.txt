@@ -7,9 +7,9 @@ assay_script_test(NAME node_disk COMMAND "${ASSAY_PYTHON3}" node_disk.py)
 assay_script_test(NAME node_follows
   COMMAND "${ASSAY_PYTHON3}" node_follows.py LABELS extra)
 assay_script_test(NAME node_foreign
-  COMMAND "${ASSAY_PYTHON3}" -B node_foreign.py)
+  COMMAND "${ASSAY_PYTHON3}" -B node_foreign.py LABELS asan)
 assay_script_test(NAME node_hostile
-  COMMAND "${ASSAY_PYTHON3}" node_hostile.py TIMEOUT 600 LABELS extra)
+  COMMAND "${ASSAY_PYTHON3}" node_hostile.py TIMEOUT 600 LABELS asan extra)
 assay_script_test(NAME node_names
   COMMAND "${ASSAY_PYTHON3}" node_names.py LABELS extra)
 assay_script_test(NAME node_start
@@ -17,11 +17,11 @@ assay_script_test(NAME node_start
 assay_script_test(NAME node_sync
   COMMAND "${ASSAY_PYTHON3}" node_sync.py TIMEOUT 600 LABELS extra)
 assay_script_test(NAME node_websocket
-  COMMAND "${ASSAY_PYTHON3}" node_websocket.py TIMEOUT 300)
+  COMMAND "${ASSAY_PYTHON3}" node_websocket.py TIMEOUT 300 LABELS asan)
 assay_script_test(NAME outgoing_http
   COMMAND "${ASSAY_PYTHON3}" outgoing_http.py LABELS tsan TIMEOUT 600)
 foreach(group IN ITEMS crowds floods silence)
-  assay_script_test(NAME node_hostile_${group} LABELS extra TIMEOUT 900
+  assay_script_test(NAME node_hostile_${group} LABELS asan extra TIMEOUT 900
     COMMAND "${ASSAY_PYTHON3}" node_hostile.py ${group})
 endforeach()
 

@@ -8,8 +8,7 @@ import signal
 import socket
 import subprocess
 
-from driver import TIMEOUT_S, check, document, main, new_ledger, until
-from driver import web
+from driver import TIMEOUT_S, check, document, main, new_ledger, until, web
 from driver.fronts import Front, Proxy
 
 for variable in ("https_proxy", "http_proxy", "no_proxy", "assay_proxy"):

@@ -7,3 +7,5 @@ endforeach()
 assay_script_test(NAME room_mirrors LABELS extra tsan TIMEOUT 600
   COMMAND "${ASSAY_PYTHON3}" -B mirrors.py)
 assay_label(extra room_choices room_evidence room_following room_own_site)
+assay_needs(chromium room_pictures)
+assay_needs(ffmpeg room_evidence)

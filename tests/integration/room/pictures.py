@@ -2,11 +2,9 @@
 """Of a page's picture, the public gets the first screen unless it is released."""
 
 import re
-import shutil
 import struct
 
-from driver import check, main, new_ledger
-from driver import web
+from driver import check, main, new_ledger, web
 from integration.capture.archives import PNG, SITE, record, response
 from integration.room.public import ReadingRoom
 
@@ -77,5 +75,4 @@ def a_browser_signs_the_first_screen(folder, start):
     check(not shown(room, claim) and is_withheld(room, screen), "it is shown")
 
 
-main([a_tall_picture_waits_for_the_release] +
-     [a_browser_signs_the_first_screen] * bool(shutil.which("chromium")))
+main([a_tall_picture_waits_for_the_release, a_browser_signs_the_first_screen])

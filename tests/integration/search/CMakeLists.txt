@@ -13,7 +13,7 @@ endforeach()
 # Sanitizers would take minutes for so many records.
 if(NOT ASSAY_SANITIZE)
   assay_script_test(NAME search_catching_up
-    COMMAND "${ASSAY_PYTHON3}" catching_up.py TIMEOUT 300)
+    COMMAND "${ASSAY_PYTHON3}" catching_up.py TIMEOUT 300 LABELS extra)
 endif()
 # The download is large, and the server gives way to all other tests.
 set_property(TEST search_standard_model APPEND PROPERTY ENVIRONMENT

@@ -5,6 +5,9 @@ foreach(name witnesses stamps opinions histories)
   assay_script_test(NAME time_${name} TIMEOUT 600
     COMMAND ${story} ${name}.js)
 endforeach()
+assay_script_test(NAME time_stamps_real LABELS extra
+  COMMAND "${ASSAY_PYTHON3}" ../../driver/real_data.py rfc3161/digicert.tsr
+    env ASSAY_ONLY=forged ${story} stamps.js)
 assay_released_test(NAME time_released TIMEOUT 600
   COMMAND ${story} released.js)
 assay_label(extra time_histories time_opinions)

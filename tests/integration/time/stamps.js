@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // A time-stamp authority: `openssl ts` behind a server on the loopback.
+//
+//     stamps.js [TOKEN]      a public authority's token, for another hash
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import fs from "node:fs";
@@ -10,13 +12,14 @@ import { buffer } from "node:stream/consumers";
 import { axe, fits, launch, newPage, screenshot } from "../../browser/harness.js";
 import { checkAt, resultOf } from "../../browser/verify/story.js";
 import {
-  attempt, check, condition, expectDocumented, scratch, serve, source, until,
+  attempt, check, condition, expectDocumented, scratch, serve, until,
 } from "../../driver/index.js";
 import {
   DAY, bePartners, edited, endBacklog, newDesk, proofAt, publish, receiptsOf, verified,
   witnessed,
 } from "./desks.js";
 
+const realToken = process.argv[2];
 const inScratch = (name) => join(scratch, name);
 const openssl = (words, input) =>
   execFileSync("openssl", words.split(" "), { cwd: scratch, input, stdio: "pipe" });
@@ -65,7 +68,8 @@ const otherHash = () => stamp(openssl("ts -query -sha256 -cert", "other"));
 const cut = (token) => token.subarray(0, -20);
 const forged = (token) => Buffer.concat([token.subarray(0, -1), Buffer.of(token.at(-1) ^ 1)]);
 
-let reply = () => undefined; // It never answers.
+const neverAnswer = () => undefined;
+let reply = realToken ? stamp : neverAnswer;
 const paths = [];
 const authority = await serve(async (request, response) => {
   const token = reply(await buffer(request));
@@ -126,11 +130,11 @@ await check("a token dates the verdict, on the page and in the proof", async () 
 });
 
 await check("a token that is forged, cut or for another hash is named", async () => {
+  await witnessed(harbor, made, BOTH);
   const proof = await proofAt(harbor, made.claim);
-  const real = join(source, "../shared/data/rfc3161/digicert.tsr");
   const changes = [
     [forged, "forged"], [cut, "damaged"], [otherHash, "other-hash"], [() => Buffer.of(), "damaged"],
-    ...(fs.existsSync(real) ? [[() => fs.readFileSync(real), "other-hash"]] : []),
+    ...(realToken ? [[() => fs.readFileSync(realToken), "other-hash"]] : []),
   ];
   const withStamps = (change) => edited(proof, (items) => {
     receiptsOf(items).map(([, , receipt]) => receipt).filter(({ length }) => length > 9).forEach(change);

@@ -6,7 +6,7 @@ target_link_libraries(website_pending PRIVATE assay_options assay_workflow)
 set(python env "ASSAY_PENDING=$<TARGET_FILE:website_pending>"
   "${ASSAY_PYTHON3}" -B)
 assay_script_test(NAME website_visits COMMAND ${python} visits.py LABELS extra)
-assay_script_test(NAME website_faults COMMAND ${python} faults.py LABELS extra)
+assay_script_test(NAME website_faults COMMAND ${python} faults.py LABELS asan extra)
 assay_script_test(NAME website_signing COMMAND ${python} signing.py)
 assay_script_test(NAME website_articles COMMAND ${python} articles.py)
 assay_script_test(NAME website_differences COMMAND ${python} differences.py

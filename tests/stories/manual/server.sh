@@ -24,12 +24,12 @@ apart()
 # Besides systemd, it has only what the test itself needs.
 if [ ! -e "$empty" ]; then
     rm -rf "$empty.new"
-    apart debootstrap --variant=minbase \
-        --include=systemd,dbus,python3,nodejs,ca-certificates \
-        "$(. /etc/os-release && echo "$VERSION_CODENAME")" "$empty.new"
+    mkdir "$empty.new"
+    tar -C "$empty.new" -xf "$("$ASSAY_SOURCE_DIR/tools/bare_system.sh")"
     echo 'APT::Get::Assume-Yes "1"; APT::Install-Recommends "0";' \
         >"$empty.new/etc/apt/apt.conf.d/unattended"
-    echo force-unsafe-io >"$empty.new/etc/dpkg/dpkg.cfg.d/unsafe-io"
+    apart env -u TMPDIR DEBIAN_FRONTEND=noninteractive chroot "$empty.new" sh -c \
+        "apt-get update && apt-get install systemd dbus python3 nodejs ca-certificates"
     mv "$empty.new" "$empty"
 fi
 

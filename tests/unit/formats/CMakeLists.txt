@@ -12,4 +12,6 @@ add_executable(draw_picture draw_picture.c)
 target_include_directories(draw_picture PRIVATE "${PROJECT_SOURCE_DIR}")
 target_link_libraries(draw_picture PRIVATE assay_options assay_formats)
 assay_script_test(NAME picture
-  COMMAND "${ASSAY_PYTHON3}" -B test_picture.py $<TARGET_FILE:draw_picture>)
+  COMMAND "${ASSAY_PYTHON3}" -B test_picture.py $<TARGET_FILE:draw_picture>
+  LABELS asan)
+assay_needs(heif-enc picture)

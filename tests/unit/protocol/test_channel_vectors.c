@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The channel of tests/vectors/channel, which tests/conformance/interop/channel_client.py
- * makes as well: from fixed keys, each byte is what docs/engineers/protocol.md
- * says.
+ * The channel of tests/vectors/channel, which
+ * tests/conformance/interop/channel_client.py makes as well: from fixed keys,
+ * each byte is what docs/engineers/protocol.md says.
  */
 #include "protocol/channel/channel.h"
 

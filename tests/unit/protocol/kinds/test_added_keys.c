@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * The bodies of tests/vectors/bodies/added_keys.json say what is written beside
- * them, by tests/conformance/interop/added_keys.py: a wrong value of a key marked + changes
- * nothing else.
+ * them, by tests/conformance/interop/added_keys.py: a wrong value of a key
+ * marked + changes nothing else.
  */
 #include "record_json.h"
 #include "testing.h"

@@ -1,0 +1,86 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The scripts behind .ci/run lose no failure. They run on a small project here."""
+import json
+import os
+import pathlib
+import shutil
+import subprocess
+
+from driver import SOURCE, check, main, same, until
+from driver.programs import execute
+
+PROJECT = """
+cmake_minimum_required(VERSION 3.25)
+project(small NONE)
+enable_testing()
+add_test(NAME good COMMAND true)
+add_test(NAME bad COMMAND false)
+add_test(NAME unbuilt COMMAND /nowhere/program)
+add_test(NAME no_data COMMAND python3
+  ${PROJECT_SOURCE_DIR}/tests/driver/real_data.py warc/a.warc true)
+set_tests_properties(no_data PROPERTIES SKIP_RETURN_CODE 77)
+"""
+STAGES = """
+report_options=--complete
+prepare() { :; }
+stage_good() { tools/run_tests.sh small all -R 'good|no_data'; }
+stage_bad() { tools/run_tests.sh small all -R 'bad|unbuilt'; }
+stage_early() { echo 'The cause.'; false; true; }
+stage_unable() { may_skip sh -c 'exit 77'; }
+stage_broken() { may_skip false; }
+stage_endless() { sh -c 'echo $$ >new && mv new pid && exec tail -f /dev/null'; }
+main "$@"
+"""
+
+
+def new_gate(folder, foreground, background=""):
+    root = pathlib.Path(folder, "source")
+    for name in (".ci/stages.sh", "tools/run_tests.sh", "tools/test_report.py",
+                 "tools/progress.sh", "tests/driver/real_data.py"):
+        (root / name).parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(SOURCE / name, root / name)
+    (root / "CMakeLists.txt").write_text(PROJECT)
+    (root / "CMakePresets.json").write_text(json.dumps({"version": 6, "configurePresets": [
+        {"name": "small", "generator": "Ninja", "binaryDir": "build/small"}]}))
+    script = root / ".ci/run"
+    script.write_text('#!/bin/sh\nset -eu\n. "$(dirname "$0")/stages.sh"\n'
+                      f"foreground='{foreground}' background='{background}'{STAGES}")
+    script.chmod(0o700)
+    return script
+
+
+def says(command, code, *phrases):
+    printed = " ".join(execute(command, code).stdout.split())
+    for phrase in phrases:
+        check(phrase in printed, f"{phrase!r} is not in: {printed}")
+
+
+def a_run_ends_with_all_its_failures(folder, _start):
+    says([new_gate(folder, "bad broken good", "early")], 1,
+         "bad (bad)", "unbuilt (bad)", "broken FAILED", "early FAILED", "The cause.",
+         "good passed", "Slowest tests:", "1 passed, 1 skipped, 2 failed")
+
+
+def a_stage_runs_alone(folder, _start):
+    gate = new_gate(folder, "bad good", "early")
+    says([gate, "early"], 1, "early FAILED")
+    says([gate, "good", "unable"], 0, "good passed", "unable skipped",
+         "no_data: there is no", "github.com/webrecorder/warcio")
+    check("bad good early" in execute([gate, "goood"], 2).stderr, "no list of stages")
+
+
+def a_test_that_no_stage_runs_fails_the_gate(folder, _start):
+    says([new_gate(folder, "good")], 1, "Tests that no stage ran: bad, unbuilt")
+
+
+def a_signal_ends_the_stages(folder, _start):
+    file = pathlib.Path(folder, "source/pid")
+    with subprocess.Popen([new_gate(folder, "", "endless")]) as gate:
+        until(file.exists, "the stage runs")
+        gate.terminate()
+    same(gate.returncode, 130)
+    until(lambda: not os.path.exists(f"/proc/{int(file.read_text())}/cwd"), "the stage ends")
+
+
+main([a_run_ends_with_all_its_failures, a_stage_runs_alone,
+      a_test_that_no_stage_runs_fails_the_gate, a_signal_ends_the_stages])

@@ -1,0 +1,52 @@
+#!/bin/sh
+# SPDX-License-Identifier: Apache-2.0
+#
+# Builds a preset and runs its tests.
+#
+#   tools/run_tests.sh PRESET TARGETS [CTEST-OPTION]...
+#
+# The results go to $ASSAY_REPORT.xml, and the names of all the preset's tests to
+# $ASSAY_REPORT.declared. By default that is build/PRESET/report.
+set -eu
+
+cd "$(dirname "$0")/.."
+preset=$1
+targets=$2
+shift 2
+
+build=build/$preset
+log=$build/build.log
+report=${ASSAY_REPORT:-$PWD/$build/report}
+jobs=${ASSAY_JOBS:-$(nproc)}
+
+# The sanitizers of these compilers do not know where an address space that is
+# shuffled by more than 28 bits puts things. Only root can read that number.
+as_sanitized()
+{
+    bits=$(cat /proc/sys/vm/mmap_rnd_bits 2>/dev/null || echo 32)
+    if [ "$bits" -gt 28 ] && setarch -R true 2>/dev/null; then
+        setarch -R "$@"
+    else
+        "$@"
+    fi
+}
+
+mkdir -p "$build"
+rm -f "$report.xml"
+echo "== building in $build; the first time takes a few minutes"
+if ! { cmake --preset "$preset" -D ASSAY_TESTS=ON -D ASSAY_BENCH=OFF >"$log" 2>&1 &&
+    tools/progress.sh "$log" cmake --build "$build" -j "$jobs" --target $targets; }; then
+    cat "$log"
+    echo "== building $preset failed"
+    exit 1
+fi
+
+echo "== running the tests in $build"
+ctest --test-dir "$build" -N | sed -n 's/^ *Test *#[0-9]*: //p' >"$report.declared"
+# More tests than cores, since many wait for disks and timers.
+status=0
+as_sanitized ctest --test-dir "$build" --no-tests=error --no-label-summary \
+    --progress --output-on-failure --output-junit "$report.xml" \
+    --test-output-truncation head -j $((jobs * 3)) "$@" || status=1
+python3 tools/test_report.py "$report.xml" || status=1
+exit "$status"

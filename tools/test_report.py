@@ -1,0 +1,98 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Sums up the reports of run_tests.sh: the slowest tests, the skipped ones with
+their reasons, and the failures. Exits 1 if there is a failure."""
+
+import argparse
+import sys
+import textwrap
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Literal, NamedTuple
+from xml.etree import ElementTree
+
+SLOWEST_COUNT = 10
+
+Outcome = Literal["passed", "skipped", "failed"]
+
+
+class Result(NamedTuple):
+    name: str
+    stage: str
+    outcome: Outcome
+    seconds: float
+    last_line: str
+
+
+def outcome_of(case: ElementTree.Element) -> Outcome:
+    """ctest also writes "skipped" for a test that it could not start."""
+    if case.get("status") == "run":
+        return "passed"
+    skipped = case.find("skipped")
+    if skipped is not None and skipped.get("message", "").startswith("SKIP_"):
+        return "skipped"
+    return "failed"
+
+
+def read_results(report: Path) -> Iterator[Result]:
+    for case in ElementTree.parse(report).iter("testcase"):
+        output = case.findtext("system-out", "").strip()
+        yield Result(case.attrib["name"], report.stem, outcome_of(case),
+                     float(case.attrib["time"]), output.rpartition("\n")[2])
+
+
+def print_section(title: str, lines: list[str]) -> None:
+    if lines:
+        print(f"\n{title}")
+    for line in lines:
+        print(textwrap.fill(line, 80, initial_indent="  ", subsequent_indent="    ",
+                            break_long_words=False, break_on_hyphens=False))
+
+
+def skip_lines(skipped: list[Result]) -> list[str]:
+    names_by_reason: dict[str, set[str]] = {}
+    for result in skipped:
+        reason = result.last_line.removeprefix("Skipped: ")
+        names_by_reason.setdefault(reason, set()).add(result.name)
+    return [f"{', '.join(sorted(names))}: {reason}"
+            for reason, names in names_by_reason.items()]
+
+
+def summarise(reports: list[Path], is_complete: bool) -> bool:
+    results = [result for report in reports for result in read_results(report)]
+    names = {result.name for result in results}
+    ran = {result.name for result in results if result.outcome != "skipped"}
+    failed = [result for result in results if result.outcome == "failed"]
+    slowest = sorted(results, key=lambda result: -result.seconds)[:SLOWEST_COUNT]
+    forgotten: set[str] = set()
+    if is_complete:
+        for report in reports:
+            forgotten |= set(report.with_suffix(".declared").read_text().split()) - names
+
+    def label(result: Result) -> str:
+        return f"{result.name} ({result.stage})" if len(reports) > 1 else result.name
+
+    print_section("Slowest tests:",
+                  [f"{result.seconds:4.0f} s  {label(result)}" for result in slowest])
+    print_section("Skipped tests:",
+                  skip_lines([result for result in results if result.name not in ran]))
+    print_section("Tests that no stage ran:", [", ".join(sorted(forgotten))] if forgotten else [])
+    print_section("Failed tests:", [label(result) for result in failed])
+    failed_count = len({result.name for result in failed})
+    print(f"\nTests: {len(ran) - failed_count} passed, {len(names - ran)} skipped, "
+          f"{failed_count} failed. Runs: {len(results)}.")
+    return not failed and not forgotten
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--complete", action="store_true",
+                        help="also fail if a declared test is in no report")
+    parser.add_argument("reports", nargs="+", type=Path)
+    options = parser.parse_args()
+    try:
+        return 0 if summarise(options.reports, options.complete) else 1
+    except (OSError, ElementTree.ParseError) as error:
+        sys.exit(f"A report of the tests can't be read: {error}")
+
+
+sys.exit(main())
