@@ -257,9 +257,7 @@ enum cli_exit cli_report_err(const char *what, enum assay_err err,
     const char *rule = rule_beside(err, fault == NULL ? NULL : fault->rule);
 
     if (err == ASSAY_E_LIBRARY) {
-        cli_report(
-            "this command needs the library %s. Install it and try again.",
-            system_library_missing());
+        cli_report("%s.", system_library_phrase(err));
         return CLI_ENVIRONMENT;
     }
     if (err == ASSAY_E_IO && ferror(stdout) != 0) {

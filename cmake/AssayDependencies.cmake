@@ -46,13 +46,7 @@ if(ASSAY_PROGRAMS)
   assay_need(library ASSAY_UNISTRING unistring libunistring)
   assay_need(program ASSAY_ESBUILD esbuild esbuild)
 
-  # Not linked: system/library.h loads them when a command needs them.
-  assay_need_modules(ON_DEMAND libcurl>=7.87 zlib libbrotlidec libzstd
-    libzip>=1.7 expat>=2.4 libseccomp>=2.5 gdlib libheif>=1.13 pangocairo>=1.44)
-  assay_need_modules(SQLITE sqlite3>=3.40)
-  assay_need_modules(ICU icu-i18n)
-  assay_need(path ASSAY_STEMMER_INCLUDE libstemmer.h libstemmer)
-  assay_need(library ASSAY_XLSXWRITER xlsxwriter libxlsxwriter)
+  include(AssayFeatures)
 endif()
 
 if(ASSAY_TESTS)
@@ -65,12 +59,4 @@ if(assay_missing)
     "  ${names}\n"
     "Install them with their development files, then try again. "
     "On Debian, run: tools/install_deps.sh build test")
-endif()
-
-if(ASSAY_PROGRAMS)
-  # The name of its file changes with most releases.
-  file(REAL_PATH "${ASSAY_XLSXWRITER}" xlsxwriter)
-  string(REGEX MATCH "libxlsxwriter\\.so\\.([0-9]+)" ASSAY_XLSXWRITER_FILE
-    "${xlsxwriter}")
-  set(ASSAY_XLSXWRITER_ABI "${CMAKE_MATCH_1}")
 endif()

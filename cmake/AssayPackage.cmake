@@ -17,6 +17,8 @@ set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS
 set(debian "${PROJECT_SOURCE_DIR}/packaging/debian")
 set(CPACK_PROJECT_CONFIG_FILE "${debian}/version.cmake")
 set(CPACK_PRE_BUILD_SCRIPTS "${debian}/finish.cmake")
+set(CPACK_INSTALL_SCRIPTS "${debian}/complete.cmake")
+list(JOIN assay_left_out " " CPACK_ASSAY_LEFT_OUT)
 set(CPACK_PACKAGE_CONTACT "The Assay maintainers <maintainers@assay.example>")
 set(CPACK_PACKAGE_DESCRIPTION_SUMMARY
   "ledger of fact-checks that no single organisation owns")
@@ -29,10 +31,9 @@ set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SHLIBDEPS ON)
 # dpkg-shlibdeps doesn't see the libraries that are loaded on demand.
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS
   "adduser, libbrotli1, libcurl4 (>= 7.87), libzstd1, zlib1g")
-string(REGEX MATCH "^[0-9]+" icu "${ICU_VERSION}")
 string(APPEND CPACK_DEBIAN_PROGRAMS_PACKAGE_DEPENDS
   ", libexpat1, libsqlite3-0 (>= 3.40), libstemmer0d (>= 2.2)"
-  ", libicu${icu}, libseccomp2, libzip4 | libzip5"
+  ", libicu${ASSAY_ICU_ABI}, libseccomp2, libzip4 | libzip5"
   ", libxlsxwriter${ASSAY_XLSXWRITER_ABI}")
 # What the desk app and assay host setup need. A machine that has a web server
 # gets no second one.

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # assayd: everything but main() is a library, so that tests reach it.
 assay_library(assay_node)
+assay_use_features(assay_node ZLIB ZSTD)
 target_include_directories(assay_node PUBLIC "${PROJECT_SOURCE_DIR}")
 target_compile_definitions(assay_node PRIVATE
   ASSAY_VERSION="${PROJECT_VERSION}")

@@ -54,10 +54,12 @@ short_thread()
 # the sites of their sources and origins: short_chain NEWSROOM CLAIM WORDS
 short_chain()
 {
-    print_command "$1" chain "$3"
+    words=$3
+    [ -z "$no_search" ] || words=$(id_of "$2")
+    print_command "$1" chain "$words"
     await "$1 did not get the saved page" chain_has "$1" "$2" '✓ quote'
     await_witnesses "$(id_of "$2")"
-    quietly "$1" chain "$3" >"$scratch/shown"
+    quietly "$1" chain "$words" >"$scratch/shown"
     awk "$brief"'
         function list_sources() {
             if (sources != "") print "    " sources
@@ -121,7 +123,13 @@ for name in harbor valley; do
 done
 
 say "3. The thread's checked sentences. A model wrote the verdicts."
-short_thread valley
+# A build without the optional libraries can't search.
+no_search=$(at valley search magnets 2>&1 | grep 'search is unavailable' || :)
+if [ -z "$no_search" ]; then
+    short_thread valley
+else
+    tell "Left out, because ${no_search#assay: }"
+fi
 
 say "4. Their evidence chains, in short."
 short_chain harbor asml-magnets "ASML magnet usage"

@@ -11,7 +11,10 @@ if(NOT ASSAY_PROGRAMS)
 endif()
 
 add_library(assay_system STATIC
-  environment.c http.c http_transfer.c libcurl.c library.c process.c program.c
-  proxy.c sandbox.c smtp.c)
+  environment.c http.c library.c process.c program.c proxy.c sandbox.c smtp.c)
+if(ASSAY_HAS_CURL)
+  target_sources(assay_system PRIVATE http_transfer.c libcurl.c)
+endif()
+assay_use_features(assay_system CURL SECCOMP)
 target_compile_definitions(assay_system PRIVATE _GNU_SOURCE)
 target_link_libraries(assay_system PRIVATE assay_options PUBLIC assay_store)

@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "http.h"
 
-#include "http_transfer.h"
+#include "assay_features.h"
+#include "library.h"
 #include "protocol/check.h"
 
 #include <stdlib.h>
 #include <strings.h>
+
+#if ASSAY_HAS_CURL
+#include "http_transfer.h"
 
 static bool have_same_origin(const struct system_curl *lib, CURLU *a, CURLU *b)
 {
@@ -155,12 +159,55 @@ char *system_http_resolve(const char *base, const char *link)
     return copy;
 }
 
+#else
+
+enum assay_err system_http_open(struct system_http **http_out)
+{
+    (void)http_out;
+    return system_library_fail(SYSTEM_LIBRARY_CURL);
+}
+
+void system_http_close(struct system_http *http)
+{
+    (void)http;
+}
+
+void system_http_add_header(struct system_http *http, const char *line)
+{
+    (void)http;
+    (void)line;
+}
+
+void system_http_send(struct system_http *http,
+                      const struct system_http_request *request,
+                      struct system_http_response *response_out)
+{
+    (void)http;
+    (void)request;
+    (void)response_out;
+}
+
+bool system_http_load(void)
+{
+    (void)system_library_fail(SYSTEM_LIBRARY_CURL);
+    return false;
+}
+
+char *system_http_resolve(const char *base, const char *link)
+{
+    (void)base;
+    (void)link;
+    return NULL;
+}
+
+#endif
+
 void system_http_leave_thread(void)
 {
     static const char *const names[] = {"OPENSSL_thread_stop", NULL};
     void (*stop)(void) = NULL;
 
-    if (system_library_load("libcrypto.so.3", names, &stop)) {
+    if (system_library_load(SYSTEM_LIBRARY_CRYPTO, names, &stop)) {
         stop();
     }
 }

@@ -144,7 +144,7 @@ const struct system_curl *system_curl_load(void)
 
     ASSAY_CHECK(pthread_mutex_lock(&lock) == 0);
     if (!is_loaded) {
-        is_loaded = system_library_load("libcurl.so.4", names, &lib) &&
+        is_loaded = system_library_load(SYSTEM_LIBRARY_CURL, names, &lib) &&
                     lib.curl_global_init(CURL_GLOBAL_DEFAULT) == CURLE_OK;
     }
     const struct system_curl *loaded = is_loaded ? &lib : NULL;

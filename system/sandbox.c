@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "sandbox.h"
 
+#include "assay_features.h"
 #include "files.h"
 #include "library.h"
 
@@ -11,7 +12,6 @@
 #include <linux/seccomp.h>
 #include <malloc.h>
 #include <sched.h>
-#include <seccomp.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -21,14 +21,6 @@
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <unistd.h>
-
-#define SECCOMP_MAP(X)                                                         \
-    X(seccomp_export_bpf)                                                      \
-    X(seccomp_init)                                                            \
-    X(seccomp_release) X(seccomp_rule_add) X(seccomp_syscall_resolve_name)
-
-/* fchmodat2, whose name older versions of libseccomp don't know. */
-#define CALL_FCHMODAT2 452
 
 /* Stands in a filter for the id of the child, which has none yet. */
 #define OWN_PID 0x7ffffffdU
@@ -50,9 +42,6 @@ struct task {
     const struct system_sandbox_job *job; /* Or NULL. */
     bool has_threads;
     bool is_server;
-    struct {
-        SECCOMP_MAP(SYSTEM_LIBRARY_MEMBER)
-    } lib;
     struct sock_filter filter[FILTER_MAX];
     size_t filter_count;
 };
@@ -116,64 +105,77 @@ static const char *const font_lists[] = {"/etc/fonts", "/usr/share/fontconfig",
                                          "/usr/local/share/fonts",
                                          "/var/cache/fontconfig", NULL};
 
-static const char *const seccomp_names[] = {SECCOMP_MAP(SYSTEM_LIBRARY_NAME)
-                                                NULL};
-
 static atomic_bool is_cancelled;
+
+#if ASSAY_HAS_SECCOMP
+#include <seccomp.h>
+
+#define SECCOMP_MAP(X)                                                         \
+    X(seccomp_export_bpf)                                                      \
+    X(seccomp_init)                                                            \
+    X(seccomp_release) X(seccomp_rule_add) X(seccomp_syscall_resolve_name)
+
+/* fchmodat2, whose name older versions of libseccomp don't know. */
+#define CALL_FCHMODAT2 452
+
+struct seccomp {
+    SECCOMP_MAP(SYSTEM_LIBRARY_MEMBER)
+};
 
 /* Denies a clone that makes no thread. A filter can't see the flags of clone3,
  * so the C library is told that there is none, and falls back on clone. */
-static bool deny_clone(const struct task *task, scmp_filter_ctx filter,
+static bool deny_clone(const struct seccomp *lib, scmp_filter_ctx filter,
                        const char *name)
 {
     const struct scmp_arg_cmp no_thread = {0, SCMP_CMP_MASKED_EQ, CLONE_THREAD,
                                            0};
     const bool has_flags = strcmp(name, "clone") == 0;
 
-    return task->lib.seccomp_rule_add(
-               filter,
-               has_flags ? SCMP_ACT_ERRNO(EPERM) : SCMP_ACT_ERRNO(ENOSYS),
-               task->lib.seccomp_syscall_resolve_name(name), has_flags,
-               no_thread) == 0;
+    return lib->seccomp_rule_add(filter,
+                                 has_flags ? SCMP_ACT_ERRNO(EPERM)
+                                           : SCMP_ACT_ERRNO(ENOSYS),
+                                 lib->seccomp_syscall_resolve_name(name),
+                                 has_flags, no_thread) == 0;
 }
 
 /* O_TRUNC empties even a file that is opened for reading, and Landlock has no
  * right for that before Linux 6.2. */
-static bool deny_truncating(const struct task *task, scmp_filter_ctx filter,
+static bool deny_truncating(const struct seccomp *lib, scmp_filter_ctx filter,
                             const char *name, unsigned flags_index)
 {
     const struct scmp_arg_cmp truncates = {flags_index, SCMP_CMP_MASKED_EQ,
                                            O_TRUNC, O_TRUNC};
 
-    return task->lib.seccomp_rule_add(
-               filter, SCMP_ACT_ERRNO(EACCES),
-               task->lib.seccomp_syscall_resolve_name(name), 1, truncates) == 0;
+    return lib->seccomp_rule_add(filter, SCMP_ACT_ERRNO(EACCES),
+                                 lib->seccomp_syscall_resolve_name(name), 1,
+                                 truncates) == 0;
 }
 
 /* A server may listen on a Unix socket, but can reach no other. */
-static bool deny_reaching_out(const struct task *task, scmp_filter_ctx filter)
+static bool deny_reaching_out(const struct seccomp *lib, scmp_filter_ctx filter)
 {
     const struct scmp_arg_cmp is_far = {0, SCMP_CMP_NE, AF_UNIX, 0};
     /* Datagrams, raw sockets and packets in sequence. */
     const struct scmp_arg_cmp types[] = {{1, SCMP_CMP_MASKED_EQ, 2, 2},
                                          {1, SCMP_CMP_MASKED_EQ, 4, 4}};
     const uint32_t deny = SCMP_ACT_ERRNO(EPERM);
-    const int call = task->lib.seccomp_syscall_resolve_name("socket");
+    const int call = lib->seccomp_syscall_resolve_name("socket");
 
-    return task->lib.seccomp_rule_add(filter, deny, call, 1, is_far) == 0 &&
-           task->lib.seccomp_rule_add(filter, deny, call, 1, types[0]) == 0 &&
-           task->lib.seccomp_rule_add(filter, deny, call, 1, types[1]) == 0 &&
-           task->lib.seccomp_rule_add(
-               filter, deny, task->lib.seccomp_syscall_resolve_name("connect"),
-               0) == 0;
+    return lib->seccomp_rule_add(filter, deny, call, 1, is_far) == 0 &&
+           lib->seccomp_rule_add(filter, deny, call, 1, types[0]) == 0 &&
+           lib->seccomp_rule_add(filter, deny, call, 1, types[1]) == 0 &&
+           lib->seccomp_rule_add(filter, deny,
+                                 lib->seccomp_syscall_resolve_name("connect"),
+                                 0) == 0;
 }
 
-static bool keep_filter(struct task *task, scmp_filter_ctx filter)
+static bool keep_filter(struct task *task, const struct seccomp *lib,
+                        scmp_filter_ctx filter)
 {
     const int fd = memfd_create("filter", MFD_CLOEXEC);
     size_t len = 0;
     const bool is_kept =
-        fd >= 0 && task->lib.seccomp_export_bpf(filter, fd) == 0 &&
+        fd >= 0 && lib->seccomp_export_bpf(filter, fd) == 0 &&
         system_files_read_at(fd, 0, (uint8_t *)task->filter,
                              sizeof(task->filter), &len) == ASSAY_OK;
 
@@ -187,39 +189,55 @@ static bool keep_filter(struct task *task, scmp_filter_ctx filter)
 static enum assay_err make_filter(struct task *task, const char *const *names,
                                   bool allows)
 {
-    if (!system_library_load("libseccomp.so.2", seccomp_names, &task->lib)) {
+    static const char *const seccomp_names[] = {SECCOMP_MAP(SYSTEM_LIBRARY_NAME)
+                                                    NULL};
+    struct seccomp lib;
+
+    if (!system_library_load(SYSTEM_LIBRARY_SECCOMP, seccomp_names, &lib)) {
         return ASSAY_E_LIBRARY;
     }
     const uint32_t actions[] = {SCMP_ACT_ERRNO(EPERM), SCMP_ACT_ALLOW};
-    scmp_filter_ctx filter = task->lib.seccomp_init(actions[!allows]);
+    scmp_filter_ctx filter = lib.seccomp_init(actions[!allows]);
     const struct scmp_arg_cmp to_others = {0, SCMP_CMP_NE, OWN_PID, 0};
     bool is_made = filter != NULL;
 
     for (; is_made && *names != NULL; names++) {
-        const int call = task->lib.seccomp_syscall_resolve_name(*names);
+        const int call = lib.seccomp_syscall_resolve_name(*names);
         /* A program may signal itself, as abort() does. */
         const unsigned condition_count = strstr(*names, "kill") != NULL;
 
         if (task->is_server && strcmp(*names, "socket") == 0) {
-            is_made = deny_reaching_out(task, filter);
+            is_made = deny_reaching_out(&lib, filter);
             continue;
         }
-        is_made =
-            task->has_threads && strstr(*names, "clone") != NULL
-                ? deny_clone(task, filter, *names)
-                : task->lib.seccomp_rule_add(filter, actions[allows], call,
+        is_made = task->has_threads && strstr(*names, "clone") != NULL
+                      ? deny_clone(&lib, filter, *names)
+                      : lib.seccomp_rule_add(filter, actions[allows], call,
                                              condition_count, to_others) == 0;
     }
     if (is_made && !allows) {
-        is_made = deny_truncating(task, filter, "open", 1) &&
-                  deny_truncating(task, filter, "openat", 2) &&
-                  task->lib.seccomp_rule_add(filter, actions[0], CALL_FCHMODAT2,
-                                             0) == 0;
+        is_made =
+            deny_truncating(&lib, filter, "open", 1) &&
+            deny_truncating(&lib, filter, "openat", 2) &&
+            lib.seccomp_rule_add(filter, actions[0], CALL_FCHMODAT2, 0) == 0;
     }
-    is_made = is_made && keep_filter(task, filter);
-    task->lib.seccomp_release(filter);
+    is_made = is_made && keep_filter(task, &lib, filter);
+    lib.seccomp_release(filter);
     return is_made ? ASSAY_OK : ASSAY_E_UNSAFE;
 }
+
+#else
+
+static enum assay_err make_filter(struct task *task, const char *const *names,
+                                  bool allows)
+{
+    (void)task;
+    (void)names;
+    (void)allows;
+    return system_library_fail(SYSTEM_LIBRARY_SECCOMP);
+}
+
+#endif
 
 static bool filter_calls(struct task *task)
 {
@@ -577,11 +595,13 @@ enum assay_err system_sandbox_enter_server(const char *const *paths,
                : ASSAY_E_UNSAFE;
 }
 
-bool system_sandbox_is_available(void)
+enum assay_err system_sandbox_probe(void)
 {
-    struct task task;
+    struct task task = {.file = NULL};
+    const enum assay_err err = make_filter(&task, allowed_to_functions, true);
 
-    return syscall(SYS_landlock_create_ruleset, NULL, 0,
-                   LANDLOCK_CREATE_RULESET_VERSION) > 0 &&
-           system_library_load("libseccomp.so.2", seccomp_names, &task.lib);
+    return err == ASSAY_OK && syscall(SYS_landlock_create_ruleset, NULL, 0,
+                                      LANDLOCK_CREATE_RULESET_VERSION) <= 0
+               ? ASSAY_E_UNSAFE
+               : err;
 }

@@ -11,8 +11,8 @@
 #define SYSTEM_SANDBOX_MEMORY_MAX ((size_t)1 << 30)
 #define SYSTEM_SANDBOX_OUTPUT_MAX ((size_t)64 << 20)
 
-/* Whether this system has what confining a child takes. */
-bool system_sandbox_is_available(void);
+/* Tests whether a child can be confined. ASSAY_E_UNSAFE, ASSAY_E_LIBRARY. */
+ASSAY_MUST_CHECK enum assay_err system_sandbox_probe(void);
 
 /*
  * Runs a program with input on its standard input. It can read only itself and

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "smtp.h"
 
-#include "libcurl.h"
+#include "assay_features.h"
 
 #include <arpa/inet.h>
 #include <stdio.h>
@@ -21,16 +21,6 @@ static const char *host_of(const char *server)
     return strncmp(server, "smtps://", 8) == 0 ? server + 8 : "";
 }
 
-static bool is_loopback(const char *host)
-{
-    char name[INET6_ADDRSTRLEN];
-    uint8_t address[4];
-
-    (void)snprintf(name, sizeof(name), "%.*s", (int)strcspn(host, ":"), host);
-    return strcmp(name, "localhost") == 0 || strncmp(host, "[::1]", 5) == 0 ||
-           (inet_pton(AF_INET, name, address) == 1 && address[0] == 127);
-}
-
 bool system_smtp_is_server(const char *text)
 {
     const char *host = host_of(text);
@@ -47,9 +37,34 @@ bool system_smtp_is_address(const char *text)
            strlen(text) <= ADDRESS_MAX;
 }
 
+#if ASSAY_HAS_CURL
+#include "libcurl.h"
+
+static bool is_loopback(const char *host)
+{
+    char name[INET6_ADDRSTRLEN];
+    uint8_t address[4];
+
+    (void)snprintf(name, sizeof(name), "%.*s", (int)strcspn(host, ":"), host);
+    return strcmp(name, "localhost") == 0 || strncmp(host, "[::1]", 5) == 0 ||
+           (inet_pton(AF_INET, name, address) == 1 && address[0] == 127);
+}
+
 enum system_smtp_result
 system_smtp_send(const struct system_smtp_request *request, long *status_out)
 {
     return system_libcurl_send_mail(
         request, !is_loopback(host_of(request->server)), status_out);
 }
+
+#else
+
+enum system_smtp_result
+system_smtp_send(const struct system_smtp_request *request, long *status_out)
+{
+    (void)request;
+    *status_out = 0;
+    return SYSTEM_SMTP_UNREACHABLE;
+}
+
+#endif

@@ -33,7 +33,7 @@ set_target_properties(assay_assets PROPERTIES
   EXPORT_COMPILE_COMMANDS OFF C_CLANG_TIDY "")
 
 assay_library(assay_web)
-target_include_directories(assay_web SYSTEM PRIVATE ${ICU_INCLUDE_DIRS})
+assay_use_features(assay_web ICU)
 target_link_libraries(assay_web
   PRIVATE assay_assets m
   PUBLIC assay_workflow)

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "problem.h"
 
+#include "system/library.h"
+
 #include <jansson.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -64,7 +66,7 @@ void web_problem_of(struct web_response *response, enum assay_err err)
         return;
     }
     (void)snprintf(detail, sizeof(detail), "The ledger gave no answer: %s.",
-                   assay_err_phrase(err));
+                   system_library_phrase(err));
     web_problem(response,
                 err == ASSAY_E_BUSY || err == ASSAY_E_NOMEM ? 503 : 500,
                 detail);

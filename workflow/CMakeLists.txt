@@ -1,8 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # What a desk does. Has no key, prints nothing, and returns reason codes.
 assay_library(assay_workflow)
+assay_use_features(assay_workflow XLSXWRITER)
 target_link_libraries(assay_workflow PUBLIC assay_search)
 set_source_files_properties(capture/fetch.c PROPERTIES
   COMPILE_DEFINITIONS "ASSAY_VERSION=\"${PROJECT_VERSION}\"")
-set_source_files_properties(export/workbook.c PROPERTIES
-  COMPILE_DEFINITIONS "ASSAY_XLSXWRITER=\"${ASSAY_XLSXWRITER_FILE}\"")

@@ -5,6 +5,7 @@
 #include "../report.h"
 #include "../restored.h"
 #include "../static_room.h"
+#include "system/library.h"
 #include "system/sandbox.h"
 #include "web/html/messages.h"
 #include "web/html/preview.h"
@@ -269,15 +270,22 @@ static enum cli_exit write_room(struct site *site, struct cli_context *context,
         code = write_site(site, cli_args_has(args, "follow"));
         site->update.room = NULL;
     }
-    if (code == CLI_DONE && !system_sandbox_is_available()) {
+    const enum assay_err sandbox =
+        code == CLI_DONE ? system_sandbox_probe() : ASSAY_OK;
+
+    if (sandbox != ASSAY_OK) {
         const struct workflow_condition_words *words =
             workflow_condition_words(WORKFLOW_SANDBOX);
 
-        cli_note("Warning: %s %s", words->problem, words->advice);
+        if (sandbox == ASSAY_E_LIBRARY) {
+            cli_note("Warning: %s The cause: %s.", words->problem,
+                     system_library_phrase(sandbox));
+        } else {
+            cli_note("Warning: %s %s", words->problem, words->advice);
+        }
     }
     if (web_previews_missing(room.room.previews) != NULL) {
-        cli_note("Link previews have a plain picture without the finding. To "
-                 "draw the finding, install the package %s.",
+        cli_note("Link previews have a plain picture without the finding: %s.",
                  web_previews_missing(room.room.previews));
     }
     web_previews_free(room.room.previews);

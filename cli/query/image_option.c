@@ -12,6 +12,7 @@
 #include "search/words/image_words.h"
 #include "store/chain/picture.h"
 #include "system/files.h"
+#include "system/library.h"
 #include "web/json/hits.h"
 
 #include <fcntl.h>
@@ -63,10 +64,9 @@ static enum cli_exit report(const char *what, enum assay_err err)
         cli_report("the picture's file is cut off. Get another copy of it.");
         return CLI_REFUSED;
     }
-    if (err == ASSAY_E_LIBRARY && fmt_picture_missing()[0] != '\0') {
-        cli_report("reading this picture needs the package %s. Install it and "
-                   "try again, or save the picture as a JPEG.",
-                   fmt_picture_missing());
+    if (err == ASSAY_E_LIBRARY) {
+        cli_report("the picture can't be read: %s.",
+                   system_library_phrase(err));
         return CLI_ENVIRONMENT;
     }
     if (err == ASSAY_E_MALFORMED || err == ASSAY_E_LIMIT) {
@@ -176,6 +176,9 @@ static enum cli_exit find(struct cli_search *search, struct assay_bytes file,
                  copies.unread_count,
                  copies.unread_count == 1 ? " was" : "s were");
     }
+    if (code == CLI_DONE && copies.missing != NULL) {
+        cli_note("Warning: %s.", copies.missing);
+    }
     if (code == CLI_DONE && copies.other_text_count > 0) {
         cli_note("%zu saved picture%s the same layout, but other content.",
                  copies.other_text_count,
@@ -200,9 +203,8 @@ static bool read_words(const struct cli_search *search, struct assay_bytes file,
         cli_note("The text in the picture was not read. Install the package "
                  "tesseract-ocr.");
     } else if (err == ASSAY_E_LIBRARY) {
-        cli_note(
-            "The text in the picture was not read. Install the package %s.",
-            fmt_picture_missing());
+        cli_note("The text in the picture was not read: %s.",
+                 system_library_phrase(err));
     } else if (err == ASSAY_E_UNSAFE) {
         cli_note("The text in the picture was not read. That needs Linux with "
                  "Landlock, and Tesseract in /usr/bin.");

@@ -13,6 +13,7 @@
 #include "search/index/maintenance.h"
 #include "search/marks/long_text.h"
 #include "system/files.h"
+#include "system/library.h"
 #include "web/json/fields.h"
 #include "web/json/hits.h"
 
@@ -116,10 +117,8 @@ enum cli_exit cli_search_report(const struct cli_search *search,
                    SEARCH_TEXT_MAX);
         return CLI_REFUSED;
     }
-    if (err == ASSAY_E_VERSION) {
-        cli_report(
-            "searching needs SQLite and libstemmer, which could not be loaded. "
-            "On Debian, run: apt install libsqlite3-0 libstemmer0d");
+    if (err == ASSAY_E_LIBRARY) {
+        cli_report("search is unavailable: %s.", system_library_phrase(err));
         return CLI_ENVIRONMENT;
     }
     if (err == ASSAY_E_STOPPED) {

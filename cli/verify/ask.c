@@ -6,6 +6,7 @@
 #include "protocol/proof/proof_form.h"
 #include "protocol/text.h"
 #include "system/array.h"
+#include "system/http.h"
 #include "verify.h"
 
 static const struct {
@@ -259,6 +260,9 @@ enum cli_exit cli_opinion_ask(struct cli_opinion *opinion,
     opinion->first = first;
     const enum cli_exit code = choose_rooms(opinion, args);
 
+    if (code == CLI_DONE && opinion->room_count > 0 && !system_http_load()) {
+        return cli_report_err("the rooms", ASSAY_E_LIBRARY, NULL);
+    }
     for (size_t i = 0; code == CLI_DONE && i < opinion->room_count; i++) {
         opinion->rooms[i].is_given = cli_args_has(args, "room");
         opinion->rooms[i].receipts.ca_file = cli_args_value(args, "ca");

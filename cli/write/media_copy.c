@@ -10,8 +10,16 @@
 #include "protocol/check.h"
 #include "protocol/reading/ascii.h"
 #include "store/captures/file.h"
+#include "system/library.h"
 #include "web/desk/transfers.h"
 #include "web/room/drawing.h"
+
+static void note_library(enum assay_err err)
+{
+    if (err == ASSAY_E_LIBRARY) {
+        cli_note("Warning: %s.", system_library_phrase(err));
+    }
+}
 
 /* Released versions accept a recording that can't be examined. So it is left as
  * it is, unless its bytes show a position. */
@@ -23,8 +31,11 @@ examine_recording(const struct cli_place_file *file)
     int fd = -1;
     const bool is_here = store_captures_open(file->ledger, file->capture.sha256,
                                              &fd, &size) == ASSAY_OK;
+    const enum assay_err err =
+        is_here ? fmt_media_probe(fd, &facts) : ASSAY_E_NOT_FOUND;
 
-    if (!is_here || fmt_media_probe(fd, &facts) != ASSAY_OK) {
+    note_library(err);
+    if (err != ASSAY_OK) {
         facts.has_position = is_here && fmt_media_has_position(fd);
         facts.is_plain = !facts.has_position;
         if (facts.is_plain) {
@@ -109,9 +120,7 @@ static enum assay_err draw(const struct cli_place_file *file, uint32_t moment_s,
     const struct web_drawing drawing = {.file = &file->capture,
                                         .moment_s = moment_s};
     struct assay_buffer jpeg = {.len = 0};
-    const char *missing = NULL;
-    enum assay_err err =
-        web_drawing_make(file->ledger, &drawing, &jpeg, &missing);
+    enum assay_err err = web_drawing_make(file->ledger, &drawing, &jpeg);
 
     if (err == ASSAY_OK) {
         copy->text = assay_buffer_bytes(&jpeg);
@@ -202,6 +211,7 @@ static enum cli_exit report_failure(const struct cli_place_file *file,
                                     const struct fmt_media_facts *facts,
                                     enum assay_err err)
 {
+    note_library(err);
     if (!facts->has_position && (file->is_public || !facts->has_metadata)) {
         cli_note(
             "Warning: no copy could be made, so readers get the file as it "

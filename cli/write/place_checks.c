@@ -6,6 +6,7 @@
 #include "formats/media/ffmpeg.h"
 #include "media_copy.h"
 #include "store/captures/file.h"
+#include "system/library.h"
 #include "web/room/drawing.h"
 #include "web/room/shown.h"
 
@@ -16,15 +17,12 @@ static enum cli_exit try_drawing(const struct cli_place_file *file,
     const struct web_drawing drawing = {.file = &file->capture,
                                         .moment_s = moment_s};
     struct assay_buffer jpeg = {.len = 0};
-    const char *missing = NULL;
-    const enum assay_err err =
-        web_drawing_make(file->ledger, &drawing, &jpeg, &missing);
+    const enum assay_err err = web_drawing_make(file->ledger, &drawing, &jpeg);
 
     assay_buffer_clear(&jpeg);
     if (err == ASSAY_E_LIBRARY) {
-        cli_report("Your room can show this picture once the package %s is "
-                   "installed. Or capture it as a JPEG.%s",
-                   missing, fmt_picture_reason());
+        cli_report("Your room can't show this picture yet: %s.%s",
+                   system_library_phrase(err), fmt_picture_reason());
     }
     if (err != ASSAY_E_MALFORMED && err != ASSAY_E_TRUNCATED &&
         err != ASSAY_E_LIMIT) {

@@ -1,9 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "unzip.h"
 
+#include "assay_features.h"
 #include "system/library.h"
 
 #include <stdlib.h>
+
+#if ASSAY_HAS_ZIP
 #include <zip.h>
 
 #define PIECE_LEN 65536
@@ -76,8 +79,7 @@ static enum assay_err read_directory(struct fmt_unzip *zip)
     static const char *const names[] = {FUNCTIONS(SYSTEM_LIBRARY_NAME) NULL};
     zip_error_t unused = {0};
 
-    if (!system_library_load("libzip.so.5", names, &zip->lib) &&
-        !system_library_load("libzip.so.4", names, &zip->lib)) {
+    if (!system_library_load(SYSTEM_LIBRARY_ZIP, names, &zip->lib)) {
         return ASSAY_E_LIBRARY;
     }
     zip_source_t *source =
@@ -194,3 +196,60 @@ uint64_t fmt_unzip_offset(const struct fmt_unzip *zip)
 {
     return zip->pos;
 }
+
+#else
+
+enum assay_err fmt_unzip_open(const struct fmt_unzip_source *source,
+                              struct fmt_unzip **zip_out)
+{
+    (void)source;
+    (void)zip_out;
+    return system_library_fail(SYSTEM_LIBRARY_ZIP);
+}
+
+void fmt_unzip_close(struct fmt_unzip *zip)
+{
+    (void)zip;
+}
+
+const char *fmt_unzip_name(const struct fmt_unzip *zip, size_t index)
+{
+    (void)zip;
+    (void)index;
+    return NULL;
+}
+
+bool fmt_unzip_find(const struct fmt_unzip *zip, const char *name,
+                    size_t *index_out)
+{
+    (void)zip;
+    (void)name;
+    *index_out = 0;
+    return false;
+}
+
+struct fmt_unzip_member fmt_unzip_stat(const struct fmt_unzip *zip,
+                                       size_t index)
+{
+    (void)zip;
+    (void)index;
+    return (struct fmt_unzip_member){0};
+}
+
+enum assay_err fmt_unzip_read(struct fmt_unzip *zip, size_t index,
+                              system_piece_fn take, void *context)
+{
+    (void)zip;
+    (void)index;
+    (void)take;
+    (void)context;
+    return ASSAY_E_LIBRARY;
+}
+
+uint64_t fmt_unzip_offset(const struct fmt_unzip *zip)
+{
+    (void)zip;
+    return 0;
+}
+
+#endif

@@ -1,13 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "xml.h"
 
+#include "assay_features.h"
 #include "protocol/reading/ascii.h"
 #include "system/library.h"
 
-#include <expat.h>
 #include <stdlib.h>
 
-#define LIBRARY "libexpat.so.1"
+#if ASSAY_HAS_EXPAT
+#include <expat.h>
+
 #define NAME_BUCKETS 65521
 #define PIECE_LEN 65536
 
@@ -134,7 +136,7 @@ static void disable_deferral(XML_Parser parser)
     static const char *const names[] = {"XML_SetReparseDeferralEnabled", NULL};
     XML_Bool (*set_enabled)(XML_Parser, XML_Bool) = NULL;
 
-    if (system_library_load(LIBRARY, names, &set_enabled)) {
+    if (system_library_load(SYSTEM_LIBRARY_EXPAT, names, &set_enabled)) {
         (void)set_enabled(parser, XML_FALSE);
     }
 }
@@ -143,7 +145,7 @@ static enum assay_err create_parser(struct fmt_xml *xml)
 {
     static const char *const names[] = {FUNCTIONS(SYSTEM_LIBRARY_NAME) NULL};
 
-    if (!system_library_load(LIBRARY, names, &xml->lib)) {
+    if (!system_library_load(SYSTEM_LIBRARY_EXPAT, names, &xml->lib)) {
         return ASSAY_E_LIBRARY;
     }
     xml->parser =
@@ -223,6 +225,38 @@ bool fmt_xml_has_long_tag(const struct fmt_xml *xml)
 {
     return xml->pending_len > FMT_XML_TAG_MAX;
 }
+
+#else
+
+enum assay_err fmt_xml_new(const struct fmt_xml_options *options,
+                           struct fmt_xml **xml_out)
+{
+    (void)options;
+    (void)xml_out;
+    return system_library_fail(SYSTEM_LIBRARY_EXPAT);
+}
+
+void fmt_xml_free(struct fmt_xml *xml)
+{
+    (void)xml;
+}
+
+enum assay_err fmt_xml_feed(struct fmt_xml *xml, struct assay_bytes bytes,
+                            bool is_last)
+{
+    (void)xml;
+    (void)bytes;
+    (void)is_last;
+    return ASSAY_E_LIBRARY;
+}
+
+bool fmt_xml_has_long_tag(const struct fmt_xml *xml)
+{
+    (void)xml;
+    return false;
+}
+
+#endif
 
 enum assay_err fmt_xml_read(const struct fmt_xml_options *options,
                             struct assay_bytes document)

@@ -2,6 +2,7 @@
 #include "decode.h"
 
 #include "../input/sniff.h"
+#include "assay_features.h"
 #include "container.h"
 #include "picture.h"
 #include "protocol/limits.h"
@@ -9,15 +10,17 @@
 #include "system/library.h"
 #include "system/sandbox.h"
 
-#include <gd.h>
 #include <stdlib.h>
 #include <unistd.h>
 
-/* Ten times what the largest photo takes. */
-#define TIME_MAX_S 30
-
 /* Four times what a fingerprint looks at. */
 #define REDRAWN_SIDE 1280
+
+#if ASSAY_HAS_GD
+#include <gd.h>
+
+/* Ten times what the largest photo takes. */
+#define TIME_MAX_S 30
 
 #define GD_MAP(X)                                                              \
     X(gdImageCreateFromGifPtr)                                                 \
@@ -152,7 +155,7 @@ static enum assay_err read_with_gd(struct assay_bytes file,
     struct job job = {.file = file};
     struct system_output result = {0};
 
-    if (!system_library_load("libgd.so.3", names, &job.gd)) {
+    if (!system_library_load(SYSTEM_LIBRARY_GD, names, &job.gd)) {
         return ASSAY_E_LIBRARY;
     }
     enum assay_err err =
@@ -172,6 +175,20 @@ static enum assay_err read_with_gd(struct assay_bytes file,
     system_output_clear(&result);
     return err;
 }
+
+#else
+
+static enum assay_err read_with_gd(struct assay_bytes file,
+                                   struct fmt_fingerprint *fingerprint_out,
+                                   struct assay_buffer *greys_out)
+{
+    (void)file;
+    (void)fingerprint_out;
+    (void)greys_out;
+    return system_library_fail(SYSTEM_LIBRARY_GD);
+}
+
+#endif
 
 enum assay_err fmt_image_fingerprint(struct assay_bytes file,
                                      struct fmt_fingerprint *fingerprint_out,

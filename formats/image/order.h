@@ -8,6 +8,7 @@
 
 #include "protocol/bytes.h"
 #include "protocol/err.h"
+#include "system/library.h"
 
 enum fmt_sign {
     FMT_SIGN_OPEN,
@@ -35,26 +36,12 @@ struct fmt_order {
     int side_max; /* 0 asks for a card. */
 };
 
-/* What can be missing. */
-enum fmt_package {
-    FMT_PACKAGE_NONE,
-    FMT_PACKAGE_SECCOMP,
-    FMT_PACKAGE_GD,
-    FMT_PACKAGE_HEIF,
-    FMT_PACKAGE_NEWER_HEIF,
-    FMT_PACKAGE_HEVC,
-    FMT_PACKAGE_AV1,
-    FMT_PACKAGE_PANGO,
-    FMT_PACKAGE_FONTS,
-    FMT_PACKAGES
-};
-
 #define FMT_ORDER_REASON_SIZE 160
 
 /* The child's output is this struct, and then the picture. */
 struct fmt_order_answer {
     enum assay_err err;
-    enum fmt_package missing;
+    enum system_library missing;
     char reason[FMT_ORDER_REASON_SIZE]; /* The decoder's own words. */
 };
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "painter.h"
+#include "order.h"
 
+#include "assay_features.h"
 #include "picture.h"
 #include "system/files.h"
 #include "system/sandbox.h"
@@ -8,6 +9,9 @@
 #include <stdlib.h>
 #include <sys/mman.h>
 #include <unistd.h>
+
+#if ASSAY_HAS_GD && ASSAY_HAS_PANGO
+#include "painter.h"
 
 #define JPEG_QUALITY 84
 #define PNG_LEVEL 9
@@ -51,22 +55,16 @@ static enum assay_err prepare(struct fmt_painter *painter)
     const bool has_text = painter->order.side_max == 0 ||
                           painter->order.parts[FMT_ORDER_WORDS].len > 0;
 
-    painter->missing =
-        !system_library_load("libgd.so.3", gd, &painter->gd) ? FMT_PACKAGE_GD
-        : !system_library_load("libpangocairo-1.0.so.0", pango, &painter->lib)
-            ? FMT_PACKAGE_PANGO
-            : FMT_PACKAGE_NONE;
-    if (painter->missing != FMT_PACKAGE_NONE) {
+    if (!system_library_load(SYSTEM_LIBRARY_GD, gd, &painter->gd) ||
+        !system_library_load(SYSTEM_LIBRARY_PANGO, pango, &painter->lib)) {
         return ASSAY_E_LIBRARY;
     }
     const enum assay_err err = system_sandbox_enter();
     if (err != ASSAY_OK) {
-        painter->missing = FMT_PACKAGE_SECCOMP;
         return err;
     }
     if (has_text && !fmt_lettering_open(painter)) {
-        painter->missing = FMT_PACKAGE_FONTS;
-        return ASSAY_E_LIBRARY;
+        return system_library_fail(SYSTEM_LIBRARY_FONTS);
     }
     return ASSAY_OK;
 }
@@ -168,7 +166,7 @@ void fmt_painter_colour(const struct fmt_painter *painter, uint32_t colour,
 
 int fmt_order_serve(void)
 {
-    struct fmt_painter painter = {.missing = FMT_PACKAGE_NONE};
+    struct fmt_painter painter = {.canvas = NULL};
     struct assay_bytes file = ASSAY_BYTES_NONE;
     enum assay_err err =
         read_order(&painter.order) ? prepare(&painter) : ASSAY_E_MALFORMED;
@@ -180,7 +178,8 @@ int fmt_order_serve(void)
     if (err == ASSAY_OK) {
         err = encode(&painter, &file);
     }
-    struct fmt_order_answer answer = {.err = err, .missing = painter.missing};
+    struct fmt_order_answer answer = {.err = err,
+                                      .missing = system_library_missing()};
     const struct assay_bytes head = {(const uint8_t *)&answer, sizeof(answer)};
 
     memcpy(answer.reason, painter.reason, sizeof(answer.reason));
@@ -189,3 +188,18 @@ int fmt_order_serve(void)
                ? EXIT_SUCCESS
                : EXIT_FAILURE;
 }
+
+#else
+
+int fmt_order_serve(void)
+{
+    const struct fmt_order_answer answer = {
+        .err = ASSAY_E_LIBRARY,
+        .missing = ASSAY_HAS_GD ? SYSTEM_LIBRARY_PANGO : SYSTEM_LIBRARY_GD};
+    const struct assay_bytes head = {(const uint8_t *)&answer, sizeof(answer)};
+
+    return system_files_write(STDOUT_FILENO, head) == ASSAY_OK ? EXIT_SUCCESS
+                                                               : EXIT_FAILURE;
+}
+
+#endif

@@ -58,7 +58,6 @@ struct fmt_painter {
         FMT_PANGO_MAP(SYSTEM_LIBRARY_MEMBER)
     } lib;
     struct fmt_order order;
-    enum fmt_package missing;
     char reason[FMT_ORDER_REASON_SIZE];
     PangoContext *fonts;
     cairo_t *canvas;

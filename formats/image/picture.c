@@ -33,24 +33,13 @@ static const struct {
              [FMT_SIGN_FALSE] = {"false", 0xa8281f},
              [FMT_SIGN_MISLEADING] = {"misleading", 0xa8281f}};
 
-static const char *const packages[FMT_PACKAGES] = {
-    [FMT_PACKAGE_NONE] = "",
-    [FMT_PACKAGE_SECCOMP] = "libseccomp2",
-    [FMT_PACKAGE_GD] = "libgd3",
-    [FMT_PACKAGE_HEIF] = "libheif1",
-    [FMT_PACKAGE_NEWER_HEIF] = "libheif1 (1.18 or later)",
-    [FMT_PACKAGE_HEVC] = "libheif-plugin-libde265",
-    [FMT_PACKAGE_AV1] = "libheif-plugin-dav1d",
-    [FMT_PACKAGE_PANGO] = "libpangocairo-1.0-0",
-    [FMT_PACKAGE_FONTS] = "fonts-noto-core"};
-
 static struct {
     pthread_mutex_t lock;
     pthread_cond_t has_room;
     int count;
 } children = {PTHREAD_MUTEX_INITIALIZER, PTHREAD_COND_INITIALIZER, 0};
 
-static _Thread_local struct fmt_order_answer last_failure;
+static _Thread_local char last_reason[FMT_ORDER_REASON_SIZE];
 
 /* The child is this program, started anew. A mere copy of the process would
  * hold keys and drafts, which a decoder's bug could put into a public picture.
@@ -103,8 +92,8 @@ static void keep_reason(const char reason[FMT_ORDER_REASON_SIZE])
            reason[len] <= '~') {
         len++;
     }
-    memcpy(last_failure.reason, reason, len);
-    last_failure.reason[len] = '\0';
+    memcpy(last_reason, reason, len);
+    last_reason[len] = '\0';
 }
 
 /* The child has read a stranger's file, so its answer is a stranger's too. */
@@ -119,9 +108,8 @@ static enum assay_err take_answer(struct assay_bytes output, const char *type,
     memcpy(&answer, output.data, sizeof(answer));
     keep_reason(answer.reason);
     if (answer.err == ASSAY_E_LIBRARY &&
-        (unsigned)answer.missing < FMT_PACKAGES) {
-        last_failure.missing = answer.missing;
-        return ASSAY_E_LIBRARY;
+        (unsigned)answer.missing < SYSTEM_LIBRARY_COUNT) {
+        return system_library_fail(answer.missing);
     }
     if (answer.err == ASSAY_E_TRUNCATED || answer.err == ASSAY_E_LIMIT ||
         answer.err == ASSAY_E_UNSAFE) {
@@ -171,7 +159,7 @@ enum assay_err fmt_picture_redraw(struct assay_bytes file,
     const unsigned side =
         options->side_max == 0 ? FMT_PICTURE_SIDE_DEFAULT : options->side_max;
 
-    last_failure.reason[0] = '\0';
+    last_reason[0] = '\0';
     if (fmt_picture_type(file) == NULL) {
         return ASSAY_E_MALFORMED;
     }
@@ -197,14 +185,9 @@ enum assay_err fmt_picture_card(const struct fmt_picture_card *card,
     return draw(&order, "image/png", png_out);
 }
 
-const char *fmt_picture_missing(void)
-{
-    return packages[last_failure.missing];
-}
-
 const char *fmt_picture_reason(void)
 {
-    return last_failure.reason;
+    return last_reason;
 }
 
 const char *fmt_picture_type(struct assay_bytes file)

@@ -61,9 +61,6 @@ ASSAY_MUST_CHECK enum assay_err
 fmt_picture_card(const struct fmt_picture_card *card,
                  struct assay_buffer *png_out);
 
-/* After ASSAY_E_LIBRARY: the Debian package that this thread lacked; static. */
-const char *fmt_picture_missing(void);
-
 /* After fmt_picture_redraw has failed on this thread: a space and a sentence
  * with the decoder's reason, in printable ASCII; or "". */
 const char *fmt_picture_reason(void);

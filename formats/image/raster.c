@@ -2,28 +2,11 @@
 #include "painter.h"
 
 #include "../input/sniff.h"
+#include "assay_features.h"
 #include "container.h"
 #include "picture.h"
 
-#include <libheif/heif.h>
 #include <stdio.h>
-
-/* libgd reads these formats too, but doesn't turn the picture upright. */
-/* clang-format off */
-#define HEIF_MAP(X)                                                            \
-    X(heif_context_alloc) X(heif_context_get_primary_image_handle)             \
-    X(heif_context_read_from_memory_without_copy) X(heif_decode_image)         \
-    X(heif_image_get_height) X(heif_image_get_plane_readonly)                  \
-    X(heif_image_get_width) X(heif_image_handle_get_height)                    \
-    X(heif_image_handle_get_width) X(heif_image_handle_has_alpha_channel)      \
-    X(heif_get_version_number) X(heif_init)
-/* clang-format on */
-
-/* The first version that knows the HDR photos of iOS 18. */
-#define HEIF_WITH_TMAP 0x01120000
-
-/* heif_error_Plugin_loading_error, which older headers lack. */
-#define HEIF_NO_PLUGIN 11
 
 /* What a decoder gave: an image of libgd, or else rows of RGB or RGBA. */
 struct source {
@@ -65,6 +48,26 @@ static enum assay_err decode_gd(const struct fmt_painter *painter,
     return ASSAY_OK;
 }
 
+#if ASSAY_HAS_HEIF
+#include <libheif/heif.h>
+
+/* libgd reads these formats too, but doesn't turn the picture upright. */
+/* clang-format off */
+#define HEIF_MAP(X)                                                            \
+    X(heif_context_alloc) X(heif_context_get_primary_image_handle)             \
+    X(heif_context_read_from_memory_without_copy) X(heif_decode_image)         \
+    X(heif_image_get_height) X(heif_image_get_plane_readonly)                  \
+    X(heif_image_get_width) X(heif_image_handle_get_height)                    \
+    X(heif_image_handle_get_width) X(heif_image_handle_has_alpha_channel)      \
+    X(heif_get_version_number) X(heif_init)
+/* clang-format on */
+
+/* The first version that knows the HDR photos of iOS 18. */
+#define HEIF_WITH_TMAP 0x01120000
+
+/* heif_error_Plugin_loading_error, which older headers lack. */
+#define HEIF_NO_PLUGIN 11
+
 /* Tells what this machine lacks from what is wrong with the file. */
 static enum assay_err explain_heif(struct fmt_painter *painter,
                                    struct heif_error error, bool is_too_new)
@@ -78,12 +81,12 @@ static enum assay_err explain_heif(struct fmt_painter *painter,
     }
     if ((int)error.code == HEIF_NO_PLUGIN ||
         error.subcode == heif_suberror_Unsupported_codec) {
-        painter->missing = strcmp(type, "image/avif") == 0 ? FMT_PACKAGE_AV1
-                                                           : FMT_PACKAGE_HEVC;
-        return ASSAY_E_LIBRARY;
+        return system_library_fail(strcmp(type, "image/avif") == 0
+                                       ? SYSTEM_LIBRARY_AV1
+                                       : SYSTEM_LIBRARY_HEVC);
     }
-    painter->missing = FMT_PACKAGE_NEWER_HEIF;
-    return is_too_new ? ASSAY_E_LIBRARY : ASSAY_E_MALFORMED;
+    return is_too_new ? system_library_fail(SYSTEM_LIBRARY_NEWER_HEIF)
+                      : ASSAY_E_MALFORMED;
 }
 
 static enum assay_err decode_heif(struct fmt_painter *painter,
@@ -98,8 +101,7 @@ static enum assay_err decode_heif(struct fmt_painter *painter,
     struct heif_image_handle *handle = NULL;
     struct heif_image *image = NULL;
 
-    painter->missing = FMT_PACKAGE_HEIF;
-    if (!system_library_load("libheif.so.1", names, &lib)) {
+    if (!system_library_load(SYSTEM_LIBRARY_HEIF, names, &lib)) {
         return ASSAY_E_LIBRARY;
     }
     const bool is_too_new = lib.heif_get_version_number() < HEIF_WITH_TMAP &&
@@ -139,6 +141,18 @@ static enum assay_err decode_heif(struct fmt_painter *painter,
         lib.heif_image_get_plane_readonly(image, channel, &source->stride);
     return source->rows == NULL ? ASSAY_E_MALFORMED : ASSAY_OK;
 }
+
+#else
+
+static enum assay_err decode_heif(struct fmt_painter *painter,
+                                  struct source *source)
+{
+    (void)painter;
+    (void)source;
+    return system_library_fail(SYSTEM_LIBRARY_HEIF);
+}
+
+#endif
 
 /* As 0xAARRGGBB. In libgd, an alpha of 127 is transparent. */
 static uint32_t pixel_at(const struct fmt_painter *painter,

@@ -9,6 +9,7 @@
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/headers.h"
 #include "protocol/reading/mime_encodings.h"
+#include "system/library.h"
 
 static enum assay_err put(void *context, struct assay_bytes piece)
 {
@@ -67,7 +68,10 @@ void fmt_thread_read_zip(struct fmt_collector *collector,
         fmt_collector_problem(
             collector,
             err == ASSAY_E_LIBRARY
-                ? "ZIP files need the library libzip. Unpack the file."
+                ? fmt_collector_format(
+                      collector,
+                      "The ZIP file can't be read: %s. Or unpack the file.",
+                      system_library_phrase(err))
                 : "The ZIP file is cut off, damaged or locked. Export the chat "
                   "again.");
     } else if (collector->count == 0) {
@@ -192,7 +196,7 @@ void fmt_thread_read_warc(struct fmt_collector *collector,
         warc = assay_ascii_slice(warc, assay_ascii_skip_space(warc, end),
                                  warc.len);
     }
-    if (err == ASSAY_E_NOMEM) {
+    if (err == ASSAY_E_NOMEM || err == ASSAY_E_LIBRARY) {
         fmt_collector_fail(collector, err);
     }
     assay_buffer_clear(&bodies);

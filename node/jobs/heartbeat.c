@@ -3,6 +3,7 @@
 
 #include "../process/clock.h"
 #include "system/http.h"
+#include "system/library.h"
 
 #include <poll.h>
 #include <stdlib.h>
@@ -77,7 +78,7 @@ static const char *request(struct node_job_run *run, const char *url)
     const enum assay_err err = system_http_open(&http);
 
     if (err != ASSAY_OK) {
-        return assay_err_phrase(err);
+        return system_library_phrase(err);
     }
     system_http_send(http, &beat, &response);
     system_http_close(http);

@@ -5,6 +5,7 @@
 #include "../process/memory.h"
 #include "search/model/server.h"
 #include "store/captures/remote.h"
+#include "system/library.h"
 #include "system/sandbox.h"
 
 #include <stdio.h>
@@ -29,9 +30,7 @@ static void report_failure(struct node_job_run *run)
     struct node_indexing *indexing = run->state;
     const bool has_failed =
         indexing->err != ASSAY_OK && indexing->err != ASSAY_E_STOPPED;
-    const char *why = indexing->err == ASSAY_E_VERSION
-                          ? "SQLite or libstemmer is not installed"
-                          : assay_err_phrase(indexing->err);
+    const char *why = system_library_phrase(indexing->err);
 
     if (has_failed && indexing->err != indexing->logged) {
         node_log_event(&run->log, NODE_LOG_WARN, "index-failed", "reason", why);

@@ -12,6 +12,7 @@
 #include "store/teams/peer_state.h"
 #include "store/transfer/last_backup.h"
 #include "system/array.h"
+#include "system/library.h"
 #include "system/sandbox.h"
 #include "web/desk/follow.h"
 #include "workflow/bucket/backup.h"
@@ -103,6 +104,14 @@ static void look_at_bucket(struct node_job_run *run)
     node_job_report(run, WORKFLOW_BUCKET_READ_ONLY, is_read_only ? "" : NULL);
     node_job_report(run, WORKFLOW_BUCKET_NO_BACKUP,
                     bucket_backup_gap(run->ledger));
+}
+
+static void look_at_sandbox(const struct node_job_run *run)
+{
+    const enum assay_err err = system_sandbox_probe();
+    const char *why = err == ASSAY_E_LIBRARY ? system_library_phrase(err) : "";
+
+    node_job_report(run, WORKFLOW_SANDBOX, err == ASSAY_OK ? NULL : why);
 }
 
 /* The time counts from the last contact, so that a restart doesn't reset it. */
@@ -308,8 +317,7 @@ void node_monitor_run(struct node_job_run *run)
     look_at_disk(&survey);
     look_at_backup(&survey);
     look_at_bucket(run);
-    node_job_report(run, WORKFLOW_SANDBOX,
-                    system_sandbox_is_available() ? NULL : "");
+    look_at_sandbox(run);
     look_at_network(&survey);
     node_monitor_save(run);
 }

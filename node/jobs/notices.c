@@ -5,6 +5,8 @@
 #include "store/teams/hosted.h"
 #include "store/teams/restored.h"
 #include "system/array.h"
+#include "system/http.h"
+#include "system/library.h"
 
 /* How often the inboxes are searched for new items. */
 #define LOOK_S 10
@@ -147,6 +149,13 @@ static bool blames_address(const struct node_job_run *run,
              node_clock_wall_s() < notices->mailed_s + JUST_BEFORE_S));
 }
 
+static const char *reason_of(enum notice_failure failure)
+{
+    return failure == NOTICE_UNREACHABLE && !system_http_load()
+               ? system_library_phrase(ASSAY_E_LIBRARY)
+               : notice_failure_name(failure);
+}
+
 static void report_mail(const struct node_job_run *run,
                         const struct node_sender *sender)
 {
@@ -167,7 +176,7 @@ static void report_mail(const struct node_job_run *run,
                                 !note_refusal(run, &sender->notice.channel);
 
     node_job_report(run, WORKFLOW_MAIL,
-                    is_one_mailbox ? NULL : notice_failure_name(failure));
+                    is_one_mailbox ? NULL : reason_of(failure));
 }
 
 /* Saves the result of a sender that has ended or was told to. */
@@ -179,7 +188,7 @@ static void collect(const struct node_job_run *run, struct node_sender *sender)
         return;
     }
     (void)pthread_join(sender->thread, NULL);
-    const char *reason = notice_failure_name(sender->result.failure);
+    const char *reason = reason_of(sender->result.failure);
 
     if (reason == NULL || !sender->is_stopping) {
         const enum assay_err err = web_notice_end(

@@ -2,6 +2,7 @@
 #include "stamper.h"
 
 #include "../process/clock.h"
+#include "system/library.h"
 #include "workflow/timestamp/authority.h"
 
 /* A token is ten times the size of a receipt. */
@@ -25,7 +26,7 @@ static uint64_t step(struct node_job_run *run,
     const enum assay_err err =
         store_receipts_sign(&stamper->signer, node_clock_wall_s(), &has_more);
     const char *why =
-        err == ASSAY_E_REMOTE ? authority->why : assay_err_phrase(err);
+        err == ASSAY_E_REMOTE ? authority->why : system_library_phrase(err);
 
     if (err != ASSAY_OK && err != ASSAY_E_STOPPED) {
         node_log_event(&run->log, NODE_LOG_WARN, "time-stamp-failed", "reason",

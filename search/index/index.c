@@ -239,7 +239,7 @@ static struct search_index *connect_to(struct store_ledger *ledger,
     index->ledger = ledger;
     index->is_temporary = source == SOURCE_TEMPORARY;
     if (!search_stems_load()) {
-        index->sql.err = ASSAY_E_VERSION;
+        index->sql.err = ASSAY_E_LIBRARY;
     } else if (source == SOURCE_FROZEN) {
         open_frozen(index);
     } else if (source == SOURCE_TEMPORARY) {

@@ -1,15 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "sql.h"
 
+#include "assay_features.h"
 #include "protocol/buffer.h"
 #include "protocol/check.h"
 #include "system/library.h"
 
 #include <inttypes.h>
 #include <pthread.h>
-#include <sqlite3.h>
 #include <stdio.h>
 #include <stdlib.h>
+
+#if ASSAY_HAS_SQLITE
+#include <sqlite3.h>
 
 /* Readers wait only while another connection recovers or closes the log. */
 #define WAIT_MS 10000
@@ -34,7 +37,7 @@ static void load(void)
 {
     static const char *const names[] = {FUNCTIONS(SYSTEM_LIBRARY_NAME) NULL};
 
-    if (system_library_load("libsqlite3.so.0", names, &library)) {
+    if (system_library_load(SYSTEM_LIBRARY_SQLITE, names, &library)) {
         /* Counting memory would take one lock for all threads. */
         (void)library.sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
         is_loaded = library.sqlite3_initialize() == SQLITE_OK;
@@ -80,7 +83,9 @@ void search_sql_open(struct search_sql *sql, const char *path)
     static pthread_once_t once = PTHREAD_ONCE_INIT;
 
     ASSAY_CHECK(pthread_once(&once, load) == 0);
-    if (search_sql_ok(sql, is_loaded ? ASSAY_OK : ASSAY_E_VERSION)) {
+    if (search_sql_ok(sql, is_loaded
+                               ? ASSAY_OK
+                               : system_library_fail(SYSTEM_LIBRARY_SQLITE))) {
         note(sql,
              library.sqlite3_open_v2(path, &sql->db,
                                      SQLITE_OPEN_READWRITE |
@@ -105,14 +110,6 @@ void search_sql_close(struct search_sql *sql)
         (void)library.sqlite3_close(sql->db);
     }
     memset(sql, 0, sizeof(*sql));
-}
-
-bool search_sql_ok(struct search_sql *sql, enum assay_err err)
-{
-    if (sql->err == ASSAY_OK) {
-        sql->err = err;
-    }
-    return sql->err == ASSAY_OK;
 }
 
 void search_sql_damaged(struct search_sql *sql)
@@ -224,13 +221,6 @@ struct search_statement *search_sql_begin_in(struct search_sql *sql,
     return statement;
 }
 
-struct search_statement *search_sql_begin(struct search_sql *sql,
-                                          const char *text,
-                                          const uint64_t *numbers, size_t count)
-{
-    return search_sql_begin_in(sql, 0, text, numbers, count);
-}
-
 void search_sql_bind(struct search_statement *statement, int number,
                      struct assay_bytes bytes)
 {
@@ -324,4 +314,125 @@ void search_sql_file_sync(struct search_sql *sql)
     if (file != NULL) {
         note(sql, file->pMethods->xSync(file, SQLITE_SYNC_NORMAL));
     }
+}
+
+#else
+
+void search_sql_open(struct search_sql *sql, const char *path)
+{
+    (void)path;
+    (void)search_sql_ok(sql, system_library_fail(SYSTEM_LIBRARY_SQLITE));
+}
+
+void search_sql_close(struct search_sql *sql)
+{
+    memset(sql, 0, sizeof(*sql));
+}
+
+void search_sql_damaged(struct search_sql *sql)
+{
+    (void)sql;
+}
+
+void search_sql_script(struct search_sql *sql, const char *text)
+{
+    (void)sql;
+    (void)text;
+}
+
+bool search_sql_try_write(struct search_sql *sql)
+{
+    (void)sql;
+    return false;
+}
+
+void search_sql_end(struct search_sql *sql)
+{
+    (void)sql;
+}
+
+struct search_statement *search_sql_begin_in(struct search_sql *sql,
+                                             uint64_t part, const char *text,
+                                             const uint64_t *numbers,
+                                             size_t count)
+{
+    (void)part;
+    (void)text;
+    (void)numbers;
+    (void)count;
+    sql->failed.sql = sql;
+    return &sql->failed;
+}
+
+void search_sql_bind(struct search_statement *statement, int number,
+                     struct assay_bytes bytes)
+{
+    (void)statement;
+    (void)number;
+    (void)bytes;
+}
+
+bool search_sql_next(struct search_statement *statement)
+{
+    (void)statement;
+    return false;
+}
+
+uint64_t search_sql_number(struct search_statement *statement, int column)
+{
+    (void)statement;
+    (void)column;
+    return 0;
+}
+
+struct assay_bytes search_sql_bytes(struct search_statement *statement,
+                                    int column)
+{
+    (void)statement;
+    (void)column;
+    return assay_bytes_of("");
+}
+
+uint64_t search_sql_value(struct search_statement *statement)
+{
+    (void)statement;
+    return 0;
+}
+
+void search_sql_file_read(struct search_sql *sql, uint64_t offset, uint8_t *out,
+                          size_t len)
+{
+    (void)sql;
+    (void)offset;
+    memset(out, 0, len);
+}
+
+void search_sql_file_write(struct search_sql *sql, uint64_t offset,
+                           struct assay_bytes bytes)
+{
+    (void)sql;
+    (void)offset;
+    (void)bytes;
+}
+
+void search_sql_file_sync(struct search_sql *sql)
+{
+    (void)sql;
+}
+
+#endif
+
+bool search_sql_ok(struct search_sql *sql, enum assay_err err)
+{
+    if (sql->err == ASSAY_OK) {
+        sql->err = err;
+    }
+    return sql->err == ASSAY_OK;
+}
+
+struct search_statement *search_sql_begin(struct search_sql *sql,
+                                          const char *text,
+                                          const uint64_t *numbers, size_t count)
+{
+    return search_sql_begin_in(sql, 0, text, numbers, count);
 }

@@ -29,7 +29,7 @@ struct search_sql {
 };
 
 /* Opens a file that exists, by its path or a URI; "" opens a temporary
- * database. err is ASSAY_E_VERSION if SQLite can't be loaded. */
+ * database. err is ASSAY_E_LIBRARY if SQLite can't be loaded. */
 void search_sql_open(struct search_sql *sql, const char *path);
 void search_sql_close(struct search_sql *sql);
 

@@ -8,6 +8,7 @@
 #include "server.h"
 #include "system/files.h"
 #include "system/http.h"
+#include "system/library.h"
 #include "system/lock.h"
 
 #include <fcntl.h>
@@ -301,7 +302,7 @@ enum assay_err search_embed(struct search_model *model,
 
     if (!system_http_load()) {
         return search_model_fail(model, ASSAY_E_LIBRARY,
-                                 "the package libcurl4 is missing");
+                                 system_library_phrase(ASSAY_E_LIBRARY));
     }
     const int turn = patience == SEARCH_HURRIED ? take_turn(model) : -1;
 

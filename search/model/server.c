@@ -2,6 +2,7 @@
 #include "server.h"
 
 #include "system/files.h"
+#include "system/library.h"
 #include "system/lock.h"
 #include "system/process.h"
 #include "system/sandbox.h"
@@ -109,11 +110,14 @@ static int confine(void *context)
     (void)close(FOLDER_FD);
     (void)close(LOCK_FD);
     (void)!nice(NICENESS);
-    if (system_sandbox_enter_server(paths, folder_to_list(paths, folder),
-                                    LOG_MAX) != ASSAY_OK) {
-        (void)dprintf(
-            STDERR_FILENO,
-            "confining it needs libseccomp2, and Linux 5.13 with Landlock\n");
+    const enum assay_err err = system_sandbox_enter_server(
+        paths, folder_to_list(paths, folder), LOG_MAX);
+
+    if (err != ASSAY_OK) {
+        (void)dprintf(STDERR_FILENO, "%s\n",
+                      err == ASSAY_E_LIBRARY
+                          ? system_library_phrase(err)
+                          : "confining it needs Linux 5.13 with Landlock");
         return SYSTEM_EXIT_CANNOT_RUN;
     }
     /* Older versions pass over a variable, but not over an option. */

@@ -187,7 +187,7 @@ static inline bool search_hits_are_partial(const struct search_hits *hits)
 /*
  * Finds a page of hits. The view must not be a batch's. ASSAY_E_MALFORMED for a
  * cursor that is not of this order, ASSAY_E_LIMIT beyond a limit above,
- * ASSAY_E_STOPPED from the ledger's watch, ASSAY_E_VERSION if SQLite or
+ * ASSAY_E_STOPPED from the ledger's watch, ASSAY_E_LIBRARY if SQLite or
  * libstemmer can't be loaded; the errors of views and files.
  */
 ASSAY_MUST_CHECK

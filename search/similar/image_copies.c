@@ -9,6 +9,7 @@
 #include "store/captures/cache.h"
 #include "store/lists.h"
 #include "system/array.h"
+#include "system/library.h"
 
 /* Count this up whenever fingerprints change. */
 #define CACHE_QUESTION "picture print 1"
@@ -121,7 +122,13 @@ static void look_at(struct search *search, const struct store_row *row)
             return;
         }
         search->seen_count++;
-        if (fingerprint_of(search, &capture, &fingerprint) != ASSAY_OK) {
+        const enum assay_err err =
+            fingerprint_of(search, &capture, &fingerprint);
+
+        if (err == ASSAY_E_LIBRARY) {
+            search->copies->missing = system_library_phrase(err);
+        }
+        if (err != ASSAY_OK) {
             search->copies->unread_count++;
             return;
         }

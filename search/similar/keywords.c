@@ -76,7 +76,7 @@ enum assay_err search_keywords_count(struct assay_bytes typed,
     struct search_word word = {.end = 0};
 
     if (!search_stems_load()) {
-        return ASSAY_E_VERSION;
+        return ASSAY_E_LIBRARY;
     }
     search_fields_of(claim, &words.fields);
     words.language = search_stems_language(words.fields.lang);

@@ -15,7 +15,7 @@ struct search_keywords {
 
 /* Looks in the claim's text, speaker, topics and quotes. Other forms of a word
  * count, and so do the words that an abbreviation in capitals stands for.
- * ASSAY_E_VERSION if libstemmer can't be loaded. */
+ * ASSAY_E_LIBRARY if libstemmer can't be loaded. */
 ASSAY_MUST_CHECK
 enum assay_err search_keywords_count(struct assay_bytes typed,
                                      const struct assay_record *claim,

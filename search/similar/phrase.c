@@ -135,7 +135,7 @@ enum assay_err search_phrase_find(struct assay_bytes typed,
     struct forms of_claim = {.negation_count = 0};
 
     if (!search_stems_load()) {
-        return ASSAY_E_VERSION;
+        return ASSAY_E_LIBRARY;
     }
     enum assay_err err = read_forms(typed, claim->lang, &of_typed);
 

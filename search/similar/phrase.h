@@ -16,7 +16,7 @@ enum search_phrase {
     SEARCH_PHRASE_WHOLE
 };
 
-/* ASSAY_E_NOMEM; ASSAY_E_VERSION if libstemmer can't be loaded. */
+/* ASSAY_E_NOMEM; ASSAY_E_LIBRARY if libstemmer can't be loaded. */
 ASSAY_MUST_CHECK
 enum assay_err search_phrase_find(struct assay_bytes typed,
                                   const struct assay_claim *claim,

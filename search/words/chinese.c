@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "chinese.h"
 
+#include "assay_features.h"
 #include "protocol/text.h"
 #include "system/library.h"
 
 #include <pthread.h>
 #include <unistr.h>
 
+#if ASSAY_HAS_ICU
 #include <unicode/utrans.h>
 
 #define FUNCTIONS(X) X(utrans_openU) X(utrans_transUChars)
@@ -30,8 +32,7 @@ static bool convert(enum search_chinese writing, UChar *units, int32_t *count)
 
     (void)pthread_mutex_lock(&lock);
     if (loaded[writing] == NULL &&
-        system_library_load("libicui18n.so." U_ICU_VERSION_SHORT, names,
-                            &icu)) {
+        system_library_load(SYSTEM_LIBRARY_ICU, names, &icu)) {
         loaded[writing] = icu.utrans_openU(
             writing == SEARCH_SIMPLIFIED ? u"Hant-Hans" : u"Hans-Hant", -1,
             UTRANS_FORWARD, NULL, 0, NULL, &status);
@@ -68,3 +69,15 @@ void search_chinese_write(struct assay_bytes text, enum search_chinese writing,
         assay_buffer_add_char(out, code);
     }
 }
+
+#else
+
+void search_chinese_write(struct assay_bytes text, enum search_chinese writing,
+                          struct assay_buffer *out)
+{
+    (void)text;
+    (void)writing;
+    (void)out;
+}
+
+#endif

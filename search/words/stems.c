@@ -1,16 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "stems.h"
 
+#include "assay_features.h"
 #include "system/library.h"
 
-#include <libstemmer.h>
 #include <pthread.h>
 #include <stdlib.h>
 #include <unicase.h>
-
-#define FUNCTIONS(X)                                                           \
-    X(sb_stemmer_new)                                                          \
-    X(sb_stemmer_delete) X(sb_stemmer_stem) X(sb_stemmer_length)
 
 static const char *const languages[SEARCH_LANGUAGES] = {
     "en", "ar", "ca", "da", "de", "el", "es", "eu", "fi", "fr",
@@ -32,27 +28,86 @@ struct search_cached_stem {
     uint8_t stem[CACHED_LEN_MAX];
 };
 
+static bool is_loaded; /* Written once. */
+
+#if ASSAY_HAS_STEMMER
+#include <libstemmer.h>
+
+#define FUNCTIONS(X)                                                           \
+    X(sb_stemmer_new)                                                          \
+    X(sb_stemmer_delete) X(sb_stemmer_stem) X(sb_stemmer_length)
+
 /* Written once. */
 static struct {
     FUNCTIONS(SYSTEM_LIBRARY_MEMBER)
 } library;
-static bool is_loaded;
 
 static void load(void)
 {
     static const char *const names[] = {FUNCTIONS(SYSTEM_LIBRARY_NAME) NULL};
 
-    /* Distributions differ in the library's name. */
-    is_loaded = system_library_load("libstemmer.so.0d", names, &library) ||
-                system_library_load("libstemmer.so.0", names, &library) ||
-                system_library_load("libstemmer.so.2", names, &library);
+    is_loaded = system_library_load(SYSTEM_LIBRARY_STEMMER, names, &library);
 }
+
+static struct assay_bytes run_stemmer(struct search_stemmers *stemmers,
+                                      unsigned language,
+                                      struct assay_bytes letters)
+{
+    struct sb_stemmer **stemmer = &stemmers->of[language];
+    const sb_symbol *stem = NULL;
+
+    if (*stemmer == NULL) {
+        *stemmer = library.sb_stemmer_new(languages[language], NULL);
+    }
+    if (*stemmer != NULL) {
+        stem =
+            library.sb_stemmer_stem(*stemmer, letters.data, (int)letters.len);
+    }
+    if (stem == NULL) {
+        return ASSAY_BYTES_NONE;
+    }
+    return (struct assay_bytes){stem,
+                                (size_t)library.sb_stemmer_length(*stemmer)};
+}
+
+static void delete_stemmer(struct sb_stemmer *stemmer)
+{
+    library.sb_stemmer_delete(stemmer);
+}
+
+#else
+
+static void load(void)
+{
+    is_loaded = false;
+}
+
+static struct assay_bytes run_stemmer(struct search_stemmers *stemmers,
+                                      unsigned language,
+                                      struct assay_bytes letters)
+{
+    (void)stemmers;
+    (void)language;
+    (void)letters;
+    return ASSAY_BYTES_NONE;
+}
+
+static void delete_stemmer(struct sb_stemmer *stemmer)
+{
+    (void)stemmer;
+}
+
+#endif
 
 bool search_stems_load(void)
 {
     static pthread_once_t once = PTHREAD_ONCE_INIT;
 
-    return pthread_once(&once, load) == 0 && is_loaded;
+    if (pthread_once(&once, load) != 0 || !is_loaded) {
+        (void)system_library_fail(SYSTEM_LIBRARY_STEMMER);
+        return false;
+    }
+    return true;
 }
 
 unsigned search_stems_language(struct assay_bytes tag)
@@ -82,27 +137,6 @@ struct assay_bytes search_stem(struct search_stemmers *stemmers,
     return search_stem_bytes(
         stemmers, language,
         (struct assay_bytes){(const uint8_t *)word->folded, word->len});
-}
-
-static struct assay_bytes run_stemmer(struct search_stemmers *stemmers,
-                                      unsigned language,
-                                      struct assay_bytes letters)
-{
-    struct sb_stemmer **stemmer = &stemmers->of[language];
-    const sb_symbol *stem = NULL;
-
-    if (*stemmer == NULL) {
-        *stemmer = library.sb_stemmer_new(languages[language], NULL);
-    }
-    if (*stemmer != NULL) {
-        stem =
-            library.sb_stemmer_stem(*stemmer, letters.data, (int)letters.len);
-    }
-    if (stem == NULL) {
-        return ASSAY_BYTES_NONE;
-    }
-    return (struct assay_bytes){stem,
-                                (size_t)library.sb_stemmer_length(*stemmer)};
 }
 
 struct assay_bytes search_stem_bytes(struct search_stemmers *stemmers,
@@ -165,7 +199,7 @@ void search_stemmers_clear(struct search_stemmers *stemmers)
     stemmers->cache = NULL;
     for (size_t i = 0; i < SEARCH_LANGUAGES; i++) {
         if (stemmers->of[i] != NULL) {
-            library.sb_stemmer_delete(stemmers->of[i]);
+            delete_stemmer(stemmers->of[i]);
             stemmers->of[i] = NULL;
         }
     }

@@ -16,7 +16,8 @@ struct search_stemmers {
     size_t word_count; /* Before there was a cache. */
 };
 
-/* Loads libstemmer, once. It must succeed before any word is stemmed. */
+/* Loads libstemmer, once. It must succeed before any word is stemmed.
+ * False stands for ASSAY_E_LIBRARY. */
 bool search_stems_load(void);
 
 /* The number of a BCP 47 tag's language, below SEARCH_LANGUAGES. It is that of

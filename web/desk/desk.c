@@ -29,6 +29,7 @@
 #include "site.h"
 #include "stale.h"
 #include "store/teams/counted.h"
+#include "system/library.h"
 #include "thread.h"
 #include "trial.h"
 #include "work.h"
@@ -256,7 +257,7 @@ static void explain(struct web_desk_call *call, enum assay_err err)
     } else {
         (void)snprintf(detail, sizeof(detail),
                        "The node failed: %s. Tell its operator.",
-                       assay_err_phrase(err));
+                       system_library_phrase(err));
         web_desk_put_problem(call, WEB_FAILED, detail);
     }
 }

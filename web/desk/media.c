@@ -6,6 +6,7 @@
 #include "formats/media/kinds.h"
 #include "session.h"
 #include "store/captures/file.h"
+#include "system/library.h"
 
 /* Ends the call's view. The kind is NULL unless it is video or sound. */
 static enum assay_err open_capture(struct web_desk_call *call,
@@ -62,9 +63,12 @@ enum assay_err web_desk_media_facts(struct web_desk_call *call)
     fmt_doc_put_bool(&call->doc, call->out, "has_video", facts.has_video);
     fmt_doc_put_bool(&call->doc, call->out, "plays",
                      facts.plays && err != ASSAY_E_MALFORMED);
+    if (err == ASSAY_E_NOT_FOUND) {
+        err = system_library_fail(SYSTEM_LIBRARY_FFMPEG);
+    }
     fmt_doc_put_text(&call->doc, call->out, "missing",
-                     err == ASSAY_E_NOT_FOUND
-                         ? assay_bytes_of(FMT_MEDIA_PACKAGE)
+                     err == ASSAY_E_LIBRARY
+                         ? assay_bytes_of(system_library_package())
                          : ASSAY_BYTES_NONE);
     return ASSAY_OK;
 }

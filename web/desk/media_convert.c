@@ -15,7 +15,9 @@
 #include "formats/media/ffmpeg.h"
 #include "quota.h"
 #include "store/captures/file.h"
+#include "system/library.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 
 /* Running jobs, and results that wait to be fetched. */
@@ -41,6 +43,7 @@ struct job {
     atomic_bool is_cancelled;
     atomic_bool has_ended; /* Until then, the rest belongs to the thread. */
     enum assay_err err;
+    const char *phrase; /* Of err; static. */
     struct assay_capture copy;
 };
 
@@ -134,13 +137,16 @@ static void *run_job(void *context)
     }
     if (err == ASSAY_OK) {
         err = fmt_media_convert(&conversion, &job->copy);
-        err = err == ASSAY_E_NOT_FOUND ? ASSAY_E_LIBRARY : err;
+        err = err == ASSAY_E_NOT_FOUND
+                  ? system_library_fail(SYSTEM_LIBRARY_FFMPEG)
+                  : err;
     }
     /* The original may have been erased meanwhile. */
     if (err == ASSAY_OK) {
         err = store_captures_size(ledger, job->original, &size);
     }
     job->err = err == ASSAY_OK ? keep_copy(job, conversion.output) : err;
+    job->phrase = system_library_phrase(job->err);
     system_files_close(conversion.input);
     system_files_close(conversion.output);
     job->has_ended = true;
@@ -234,12 +240,15 @@ static enum assay_err start_job(struct web_desk_call *call,
     return ASSAY_OK;
 }
 
-static enum assay_err explain(struct web_desk_call *call, enum assay_err err)
+static enum assay_err explain(struct web_desk_call *call, enum assay_err err,
+                              const char *phrase)
 {
     if (err == ASSAY_E_LIBRARY) {
-        return web_desk_refuse(call, WEB_NO_PACKAGE,
-                               "Install the package " FMT_MEDIA_PACKAGE
-                               ", which converts video and sound.");
+        char words[160];
+
+        (void)snprintf(words, sizeof(words),
+                       "The server can't convert video and sound: %s.", phrase);
+        return web_desk_refuse(call, WEB_NO_PACKAGE, words);
     }
     if (err == ASSAY_E_UNSAFE) {
         return web_desk_refuse(
@@ -284,6 +293,7 @@ static enum assay_err report_job(struct web_desk_call *call, struct job **slot)
         return ASSAY_OK;
     }
     const enum assay_err err = job->err;
+    const char *phrase = job->phrase;
 
     if (err == ASSAY_OK) {
         fmt_doc_put_text(&call->doc, call->out, "type", job->copy.media_type);
@@ -291,7 +301,7 @@ static enum assay_err report_job(struct web_desk_call *call, struct job **slot)
         fmt_doc_put_hash(&call->doc, call->out, "sha256", job->copy.sha256);
     }
     clear_slot(slot);
-    return explain(call, err);
+    return explain(call, err, phrase);
 }
 
 struct web_conversions *web_conversions_new(void)

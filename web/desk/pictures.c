@@ -3,6 +3,7 @@
 
 #include "../room/drawing.h"
 #include "captures.h"
+#include "system/library.h"
 
 #include <stdio.h>
 
@@ -10,15 +11,14 @@
 #define DRAWING_COST 20
 
 static enum assay_err refuse(struct web_desk_call *call, enum assay_err err,
-                             const char *missing, const char *reason)
+                             const char *reason)
 {
     char words[320];
 
     if (err == ASSAY_E_LIBRARY) {
         (void)snprintf(words, sizeof(words),
-                       "The server lacks the package %s, which draws this "
-                       "picture.%s",
-                       missing, reason);
+                       "The server can't draw this picture: %s.%s",
+                       system_library_phrase(err), reason);
         return web_desk_refuse(call, WEB_NO_PACKAGE, words);
     }
     if (err == ASSAY_E_MALFORMED || err == ASSAY_E_TRUNCATED ||
@@ -47,7 +47,6 @@ enum assay_err web_desk_draw(struct web_desk_call *call)
         json_integer_value(json_object_get(call->in, "moment_s"));
     struct assay_capture capture;
     struct store_row row;
-    const char *missing = NULL;
     enum assay_err err =
         moment_s < 0 || moment_s > ASSAY_POSITION_MAX
             ? ASSAY_E_MALFORMED
@@ -63,12 +62,11 @@ enum assay_err web_desk_draw(struct web_desk_call *call)
                                         finding_of(call->in),
                                         call->request->now_s, true};
 
-    err = web_drawing_make(call->desk->ledger, &drawing, &call->response->body,
-                           &missing);
+    err = web_drawing_make(call->desk->ledger, &drawing, &call->response->body);
     if (err == ASSAY_OK) {
         call->response->media_type = "application/octet-stream";
     }
     return refuse(
-        call, err, missing,
+        call, err,
         assay_capture_is_media(capture.media_type) ? "" : fmt_picture_reason());
 }

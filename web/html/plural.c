@@ -1,17 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "plural.h"
 
+#include "assay_features.h"
 #include "messages.h"
 #include "system/library.h"
 
 #include <pthread.h>
-
-#include <unicode/upluralrules.h>
-
-#define FUNCTIONS(X) X(uplrules_open) X(uplrules_select) X(uplrules_close)
-
-/* ICU's names are macros that add its version. This expands them. */
-#define VERSIONED_NAME(name) SYSTEM_LIBRARY_NAME(name)
 
 /* Asking ICU copies a language's rules, and pages ask for the same few counts.
  */
@@ -22,6 +16,14 @@ struct answer {
     uint64_t count;
     char category[WEB_PLURAL_SIZE]; /* Empty: there is no answer yet. */
 };
+
+#if ASSAY_HAS_ICU
+#include <unicode/upluralrules.h>
+
+#define FUNCTIONS(X) X(uplrules_open) X(uplrules_select) X(uplrules_close)
+
+/* ICU's names are macros that add its version. This expands them. */
+#define VERSIONED_NAME(name) SYSTEM_LIBRARY_NAME(name)
 
 /* False if ICU is missing or has failed. The caller has the lock. */
 static bool ask_icu(const char *tag, uint64_t count,
@@ -35,8 +37,7 @@ static bool ask_icu(const char *tag, uint64_t count,
     UErrorCode status = U_ZERO_ERROR;
 
     if (icu.uplrules_close != NULL ||
-        system_library_load("libicui18n.so." U_ICU_VERSION_SHORT, names,
-                            &icu)) {
+        system_library_load(SYSTEM_LIBRARY_ICU, names, &icu)) {
         /* ICU caches the rules. After a failure, its functions do nothing. */
         UPluralRules *rules = icu.uplrules_open(tag, &status);
         (void)icu.uplrules_select(rules, (double)count, category,
@@ -48,6 +49,19 @@ static bool ask_icu(const char *tag, uint64_t count,
     }
     return icu.uplrules_close != NULL && U_SUCCESS(status);
 }
+
+#else
+
+static bool ask_icu(const char *tag, uint64_t count,
+                    char category_out[WEB_PLURAL_SIZE])
+{
+    (void)tag;
+    (void)count;
+    memcpy(category_out, "other", WEB_PLURAL_SIZE);
+    return false;
+}
+
+#endif
 
 void web_plural_category(const char *tag, uint64_t count,
                          char category_out[WEB_PLURAL_SIZE])

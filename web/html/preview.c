@@ -6,6 +6,7 @@
 #include "formats/image/picture.h"
 #include "look.h"
 #include "store/inputs.h"
+#include "system/library.h"
 
 #include <pthread.h>
 #include <stdlib.h>
@@ -122,7 +123,7 @@ static void keep(struct web_previews *previews, const char *version,
         kept->version[0] = '\0';
     }
     if (err == ASSAY_E_LIBRARY) {
-        previews->missing = fmt_picture_missing();
+        previews->missing = system_library_phrase(err);
     }
     (void)pthread_mutex_unlock(&previews->lock);
 }

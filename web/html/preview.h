@@ -23,7 +23,7 @@ bool web_previews_want(struct web_previews *previews, const char *name);
 void web_previews_offer(struct web_previews *previews, const char *name,
                         struct assay_bytes png);
 
-/* The Debian package that a picture could not be drawn without; or NULL. */
+/* The system_library_phrase of what a picture has lacked; or NULL. */
 const char *web_previews_missing(struct web_previews *previews);
 
 /* Whether a claim has a picture of its own. */

@@ -13,6 +13,7 @@
 #include "store/fact_check/wordings.h"
 #include "store/inputs.h"
 #include "store/teams/mirrored.h"
+#include "system/library.h"
 #include "system/program.h"
 
 #include <sodium.h>
@@ -230,7 +231,6 @@ static enum assay_err send_drawn(struct web_page *page,
                                   .moment_s = web_shown_moment_s(shown),
                                   .now_s = page->request->now_s};
     struct web_response *response = page->response;
-    const char *missing = NULL;
     enum assay_err err = assay_buffer_err(&stamp.words);
 
     if (shown->is_checked) {
@@ -240,18 +240,17 @@ static enum assay_err send_drawn(struct web_page *page,
             .sign = stamp.sign};
     }
     if (err == ASSAY_OK) {
-        err = web_drawing_get(page->room, &drawing, &response->body, &missing);
+        err = web_drawing_get(page->room, &drawing, &response->body);
     }
     stamp_clear(&stamp, &response->body);
     if (err == ASSAY_OK) {
         response->media_type = "image/jpeg";
     } else if (err == ASSAY_E_LIBRARY) {
-        char words[128];
+        char words[160];
 
         (void)snprintf(words, sizeof(words),
-                       "This server lacks the package %s, which it needs to "
-                       "show this picture.",
-                       missing);
+                       "This server can't show this picture: %s.",
+                       system_library_phrase(err));
         web_problem(response, 404, words);
         return ASSAY_OK;
     }

@@ -5,6 +5,7 @@
 #include "formats/media/kinds.h"
 #include "store/captures/cache.h"
 #include "store/captures/file.h"
+#include "system/library.h"
 
 #include <unistd.h>
 
@@ -79,13 +80,13 @@ static enum assay_err take_still(struct store_ledger *ledger,
     if (!drawing->is_trial) {
         remember(&slot, drawing->now_s, err, still_out);
     }
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_E_LIBRARY : err;
+    return err == ASSAY_E_NOT_FOUND ? system_library_fail(SYSTEM_LIBRARY_FFMPEG)
+                                    : err;
 }
 
 enum assay_err web_drawing_make(struct store_ledger *ledger,
                                 const struct web_drawing *drawing,
-                                struct assay_buffer *jpeg_out,
-                                const char **missing_out)
+                                struct assay_buffer *jpeg_out)
 {
     const struct fmt_picture_options options = {.finding = drawing->finding};
     const bool is_video = fmt_media_kind(drawing->file->media_type) != NULL;
@@ -95,13 +96,11 @@ enum assay_err web_drawing_make(struct store_ledger *ledger,
         is_video ? take_still(ledger, drawing, &still)
                  : store_captures_read(ledger, drawing->file->sha256, &file);
 
-    *missing_out = FMT_MEDIA_PACKAGE;
     if (err != ASSAY_OK) {
         return err;
     }
     err = fmt_picture_redraw(is_video ? assay_buffer_bytes(&still) : file,
                              &options, jpeg_out);
-    *missing_out = fmt_picture_missing();
     assay_buffer_clear(&still);
     store_captures_release(file);
     return err;
@@ -109,8 +108,7 @@ enum assay_err web_drawing_make(struct store_ledger *ledger,
 
 enum assay_err web_drawing_get(const struct web_room *room,
                                const struct web_drawing *drawing,
-                               struct assay_buffer *jpeg_out,
-                               const char **missing_out)
+                               struct assay_buffer *jpeg_out)
 {
     const struct assay_bytes question[] = {
         assay_bytes_of("drawing/2"),
@@ -133,7 +131,7 @@ enum assay_err web_drawing_get(const struct web_room *room,
         *room->put_off |= 1;
         return ASSAY_E_BUSY;
     }
-    err = web_drawing_make(room->ledger, drawing, jpeg_out, missing_out);
+    err = web_drawing_make(room->ledger, drawing, jpeg_out);
     remember(&slot, drawing->now_s, err, jpeg_out);
     return err;
 }

@@ -18,13 +18,12 @@ struct web_drawing {
 };
 
 /* Gives a JPEG, which the caller clears. ASSAY_E_NOT_FOUND if the file is not
- * here; ASSAY_E_LIBRARY, with the package to install in *missing_out; the other
+ * here; ASSAY_E_LIBRARY; the other
  * errors of fmt_picture_redraw and store_captures_open. */
 ASSAY_MUST_CHECK
 enum assay_err web_drawing_make(struct store_ledger *ledger,
                                 const struct web_drawing *drawing,
-                                struct assay_buffer *jpeg_out,
-                                const char **missing_out);
+                                struct assay_buffer *jpeg_out);
 
 /* The same through the ledger's cache, which erasing empties. It also keeps
  * failures: ASSAY_E_LIMIT for ten minutes. ASSAY_E_BUSY if the room puts the
@@ -32,7 +31,6 @@ enum assay_err web_drawing_make(struct store_ledger *ledger,
 ASSAY_MUST_CHECK
 enum assay_err web_drawing_get(const struct web_room *room,
                                const struct web_drawing *drawing,
-                               struct assay_buffer *jpeg_out,
-                               const char **missing_out);
+                               struct assay_buffer *jpeg_out);
 
 #endif

@@ -284,8 +284,7 @@ static enum assay_err connect_library(struct bucket_client *client)
         client->http == NULL ? system_http_open(&client->http) : ASSAY_OK;
 
     if (err == ASSAY_E_LIBRARY) {
-        return bucket_fail(client, "the library %s is not installed",
-                           system_library_missing());
+        return bucket_fail(client, "%s", system_library_phrase(err));
     }
     return err;
 }

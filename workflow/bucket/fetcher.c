@@ -7,6 +7,7 @@
 #include "store/captures/remote.h"
 #include "store/captures/remote_marks.h"
 #include "store/workers.h"
+#include "system/library.h"
 
 #include <stdlib.h>
 #include <sys/eventfd.h>
@@ -103,7 +104,7 @@ static enum assay_err download(struct fetcher *fetcher,
     }
     if (err != ASSAY_OK && client->why[0] == '\0') {
         (void)bucket_fail(client, "the ledger's folder \"bucket\": %s",
-                          assay_err_phrase(err));
+                          system_library_phrase(err));
     }
     return err;
 }

@@ -7,6 +7,7 @@
 #include "store/handle.h"
 #include "store/workers.h"
 #include "system/array.h"
+#include "system/library.h"
 #include "system/lock.h"
 
 #include <poll.h>
@@ -194,7 +195,7 @@ const char *bucket_session_why(const struct bucket_session *session,
         return "another program is at work on the bucket";
     }
     return err == ASSAY_E_REMOTE ? session->clients->why
-                                 : assay_err_phrase(err);
+                                 : system_library_phrase(err);
 }
 
 void bucket_session_clear(struct bucket_session *session)

@@ -5,6 +5,7 @@
 #include "public_address.h"
 #include "system/http.h"
 
+#include "assay_features.h"
 #include "formats/url/clean.h"
 #include "formats/url/split.h"
 #include "protocol/check.h"
@@ -159,7 +160,9 @@ static void perform(const struct client *client, struct transfer *transfer,
                   .may_connect = may_connect,
                   .may_proxy = may_proxy}};
 
-    system_http_add_header(client->http, "Accept-Encoding: gzip");
+    system_http_add_header(client->http, ASSAY_HAS_ZLIB
+                                             ? "Accept-Encoding: gzip"
+                                             : "Accept-Encoding: identity");
     for (size_t i = 0; fields != NULL && fields[i] != NULL; i++) {
         system_http_add_header(client->http, fields[i]);
     }

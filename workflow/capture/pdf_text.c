@@ -12,6 +12,7 @@
 #include "protocol/reading/reading.h"
 #include "protocol/rules/quote.h"
 #include "store/captures/cache.h"
+#include "system/library.h"
 
 #include <signal.h>
 #include <stdio.h>
@@ -46,7 +47,7 @@ static const char *explain(enum assay_err err, struct assay_bytes errors)
                    ? "the PDF needs a password"
                    : "the PDF is damaged";
     }
-    return err == ASSAY_OK ? NULL : assay_err_phrase(err);
+    return err == ASSAY_OK ? NULL : system_library_phrase(err);
 }
 
 static const char *finish(enum assay_err err, struct system_output *result)

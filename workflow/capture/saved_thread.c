@@ -8,6 +8,7 @@
 #include "protocol/reading/ascii.h"
 #include "store/captures/captures.h"
 #include "store/refs.h"
+#include "system/sandbox.h"
 
 static bool read_capture(const struct store_row *row,
                          struct assay_capture *capture_out)
@@ -33,6 +34,9 @@ static enum assay_err read_pdf(struct capture_pdf *pdf, struct assay_bytes url,
             "damaged, or the package poppler-utils is missing."};
     if (file.bytes.len > 0) {
         err = fmt_thread_read(&file, thread_out);
+    } else if (system_sandbox_probe() == ASSAY_E_LIBRARY) {
+        thread_out->problem = NULL;
+        err = ASSAY_E_LIBRARY;
     }
     capture_pdf_clear(pdf);
     return err;

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "workbook.h"
 
+#include "assay_features.h"
 #include "formats/tables/continued.h"
 #include "protocol/check.h"
 #include "protocol/reading/ascii.h"
@@ -10,6 +11,8 @@
 
 #include <errno.h>
 #include <stdlib.h>
+
+#if ASSAY_HAS_XLSXWRITER
 #include <xlsxwriter.h>
 
 /* Excel's limit, in units of UTF-16. */
@@ -138,7 +141,8 @@ static enum assay_err open_book(struct export_workbook *workbook)
     lxw_workbook_options options = {.tmpdir = NULL};
     char path[sizeof("/proc/self/fd/-2147483648")];
 
-    if (!system_library_load(ASSAY_XLSXWRITER, names, &workbook->lib)) {
+    if (!system_library_load(SYSTEM_LIBRARY_XLSXWRITER, names,
+                             &workbook->lib)) {
         return ASSAY_E_LIBRARY;
     }
     workbook->file = tmpfile();
@@ -240,3 +244,37 @@ void export_workbook_free(struct export_workbook *workbook)
     assay_buffer_clear(&workbook->part);
     free(workbook);
 }
+
+#else
+
+enum assay_err export_workbook_new(const struct export_column *columns,
+                                   size_t column_count,
+                                   struct export_workbook **workbook_out)
+{
+    (void)columns;
+    (void)column_count;
+    (void)workbook_out;
+    return system_library_fail(SYSTEM_LIBRARY_XLSXWRITER);
+}
+
+void export_workbook_add(struct export_workbook *workbook,
+                         struct assay_bytes text)
+{
+    (void)workbook;
+    (void)text;
+}
+
+enum assay_err export_workbook_end(struct export_workbook *workbook,
+                                   struct assay_buffer *out)
+{
+    (void)workbook;
+    (void)out;
+    return ASSAY_E_LIBRARY;
+}
+
+void export_workbook_free(struct export_workbook *workbook)
+{
+    (void)workbook;
+}
+
+#endif

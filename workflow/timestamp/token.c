@@ -94,7 +94,7 @@ static bool load(struct openssl *lib_out)
 {
     static const char *const names[] = {FUNCTIONS(SYSTEM_LIBRARY_NAME) NULL};
 
-    return system_library_load("libcrypto.so.3", names, lib_out);
+    return system_library_load(SYSTEM_LIBRARY_CRYPTO, names, lib_out);
 }
 
 static bool covers(const struct openssl *lib, TS_TST_INFO *info,

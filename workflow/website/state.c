@@ -151,7 +151,7 @@ enum assay_err website_state_open(struct website *site, int parent,
         open_database(site, path);
     }
     system_lock_release(site->folder);
-    return site->sql.err == ASSAY_E_VERSION ? ASSAY_E_LIBRARY : site->sql.err;
+    return site->sql.err;
 }
 
 void website_state_close(struct website *site)

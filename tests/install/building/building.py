@@ -23,6 +23,7 @@ def all_missing_libraries_are_named_at_once(folder, _start):
         pathlib.Path(folder, f"{name}.pc").write_text(
             f"Name: {name}\nDescription: A library.\nVersion: {version}\n")
     said = configure(folder, "debug", f"-DCMAKE_FIND_ROOT_PATH={folder}",
+                     "-DASSAY_OPTIONAL_LIBRARIES=ON",
                      "-DCMAKE_FIND_ROOT_PATH_MODE_LIBRARY=ONLY", code=1,
                      PKG_CONFIG_LIBDIR=folder, PKG_CONFIG_PATH="").stderr
     same(said.count("CMake Error"), 1)

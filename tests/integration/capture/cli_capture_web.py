@@ -130,7 +130,7 @@ def libraries_are_loaded_only_when_needed(folder, _start):
     for name in ("curl.so.4", "z.so.1", "brotlidec.so.1", "zstd.so.1"):
         desk.write("lib" + name, b"broken")
     said = desk.capture("/", code=4, LD_LIBRARY_PATH=folder)[1]
-    check("needs the library libcurl.so.4" in said, said)
+    check("the package libcurl4 is missing; install it." in said, said)
     desk.run_capture(desk.write("page.html", PAGE), LD_LIBRARY_PATH=folder)
 
 

@@ -7,6 +7,7 @@
  */
 #include "formats/image/picture.h"
 #include "system/files.h"
+#include "system/library.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -47,7 +48,7 @@ int main(int argc, char **argv)
         err = system_files_write(1, assay_buffer_bytes(&drawn));
     }
     (void)fprintf(stderr, "%s %s%s\n", assay_err_name(err),
-                  fmt_picture_missing(), fmt_picture_reason());
+                  system_library_package(), fmt_picture_reason());
     assay_buffer_clear(&file);
     assay_buffer_clear(&drawn);
     return err == ASSAY_OK ? EXIT_SUCCESS : EXIT_FAILURE;
