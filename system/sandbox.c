@@ -600,8 +600,9 @@ enum assay_err system_sandbox_probe(void)
     struct task task = {.file = NULL};
     const enum assay_err err = make_filter(&task, allowed_to_functions, true);
 
-    return err == ASSAY_OK && syscall(SYS_landlock_create_ruleset, NULL, 0,
-                                      LANDLOCK_CREATE_RULESET_VERSION) <= 0
-               ? ASSAY_E_UNSAFE
-               : err;
+    if (err == ASSAY_OK && syscall(SYS_landlock_create_ruleset, NULL, 0,
+                                   LANDLOCK_CREATE_RULESET_VERSION) <= 0) {
+        return ASSAY_E_UNSAFE;
+    }
+    return err;
 }

@@ -40,6 +40,7 @@ if ! { cmake --preset "$preset" -D ASSAY_TESTS=ON -D ASSAY_BENCH=OFF >"$log" 2>&
     echo "== building $preset failed"
     exit 1
 fi
+sed -n 's/^   off  \([^ ]*\) */Left out, without \1: /p' "$log"
 
 echo "== running the tests in $build"
 ctest --test-dir "$build" -N | sed -n 's/^ *Test *#[0-9]*: //p' >"$report.declared"

@@ -19,8 +19,7 @@ struct search_copies {
     struct assay_buffer
         list;            /* Of search_copy, best first. The caller clears it. */
     size_t unread_count; /* Saved pictures that could not be compared. */
-    const char
-        *missing; /* The system_library_phrase of one of them; or NULL. */
+    const char *missing; /* What one of them needs, as a phrase; or NULL. */
     size_t other_text_count; /* With the same frame or template only. */
     bool lacks_detail;       /* Only the very same file can be found. */
 };

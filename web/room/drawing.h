@@ -18,8 +18,8 @@ struct web_drawing {
 };
 
 /* Gives a JPEG, which the caller clears. ASSAY_E_NOT_FOUND if the file is not
- * here; ASSAY_E_LIBRARY; the other
- * errors of fmt_picture_redraw and store_captures_open. */
+ * here; ASSAY_E_LIBRARY; the other errors of fmt_picture_redraw and
+ * store_captures_open. */
 ASSAY_MUST_CHECK
 enum assay_err web_drawing_make(struct store_ledger *ledger,
                                 const struct web_drawing *drawing,

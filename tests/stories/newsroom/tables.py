@@ -61,7 +61,7 @@ def check_table(names, modelled, reasons, is_today):
 def load_actions():
     """Holds them against the tables of the programs under test."""
     for name in MODULES:
-        importlib.import_module(f"newsroom.{name}")
+        importlib.import_module(f"stories.newsroom.{name}")
     source = pathlib.Path(CLIENT_SOURCE)
     routes = (source / "web/desk/desk.c").read_text(encoding="utf-8")
     check_table(set(re.findall(r"^  (\S+(?: \S+)?)  ", help_text(), re.M)),
