@@ -2,7 +2,7 @@
 cmake_minimum_required(VERSION 3.25)
 
 project(assay
-  VERSION 0.3.0
+  VERSION 0.4.0
   DESCRIPTION "A ledger of fact-checks that no single organisation owns"
   LANGUAGES C)
 
@@ -47,7 +47,8 @@ if(ASSAY_TESTS OR ASSAY_BENCH OR ASSAY_FUZZ)
 endif()
 
 # Help texts refer to these pages, and the pages to each other.
-install(FILES README.md CONTRIBUTING.md TYPE DOC COMPONENT programs)
+install(FILES README.md CHANGELOG.md CONTRIBUTING.md SECURITY.md TYPE DOC
+  COMPONENT programs)
 install(DIRECTORY docs TYPE DOC COMPONENT programs)
 
 include(AssayExport)

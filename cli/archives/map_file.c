@@ -25,7 +25,7 @@
 
 /* Maps without this line were kept before imports asked questions. */
 #define FIRST_MARK "# assay-map/2"
-/* Version 9f9045c wrote the first mark, and finds it in this one. */
+/* Version 0.2.0 wrote the first mark, and finds it in this one. */
 #define MARK FIRST_MARK ".1"
 
 static const char introduction[] = MARK
@@ -291,7 +291,7 @@ static enum cli_exit follow_text(struct cli_map_file *file,
     }
     rest = assay_bytes_of(text);
     const bool lacks_mark = assay_ascii_find(rest, 0, FIRST_MARK) == rest.len;
-    map->is_from_9f9045c =
+    map->is_from_0_2_0 =
         !lacks_mark && assay_ascii_find(rest, 0, MARK) == rest.len;
     map->is_from_before = lacks_mark && (map->columns.entries != NULL ||
                                          map->words.entries != NULL);

@@ -33,8 +33,8 @@ struct fmt_map {
     json_t *said;                  /* The lines that fmt_map_said finds. */
     bool has_failed;
     size_t column_lines;
-    bool is_from_before;  /* A person kept it before imports asked questions. */
-    bool is_from_9f9045c; /* That version asked about fewer rows. */
+    bool is_from_before; /* A person kept it before imports asked questions. */
+    bool is_from_0_2_0;  /* That version asked about fewer rows. */
     bool is_own;
     enum fmt_date_order dates;
 };

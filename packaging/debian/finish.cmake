@@ -23,7 +23,7 @@ foreach(component IN LISTS CPACK_COMPONENTS_ALL)
     COPYONLY)
   file(WRITE "${documents}/changelog"
     "assay (${CPACK_PACKAGE_VERSION}) unstable; urgency=medium\n\n"
-    "  * The history of the source tells what has changed.\n\n"
+    "  * See CHANGELOG.md in the documents of the package assay.\n\n"
     " -- ${CPACK_PACKAGE_CONTACT}  ${date}\n")
 
   file(GLOB pages "${folder}/share/man/*/*")

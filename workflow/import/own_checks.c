@@ -316,7 +316,7 @@ static bool has_row_inside(const struct import_job *job,
     return false;
 }
 
-/* Version 9f9045c asked under this code, which stays the same while further
+/* Version 0.2.0 asked under this code, which stays the same while further
  * rows come from the same sites and desks. */
 static uint32_t code_of_sites(struct import_job *job,
                               const struct import_group *group)
@@ -392,7 +392,7 @@ void import_own_doubt(struct import_job *job,
     struct fmt_dictionary answers = import_row_answers(job, IMPORT_DOUBT_SITES);
     /* That version took the whole host for ours, unless the file showed more.
      */
-    const bool took_host = job->map.is_from_9f9045c && !job->map.is_own &&
+    const bool took_host = job->map.is_from_0_2_0 && !job->map.is_own &&
                            !survey.has_desks && !has_row_inside(job, profile);
 
     if (job->map.is_own && job->table.row_count > 0 &&

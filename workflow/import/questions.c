@@ -52,7 +52,7 @@ static bool was_seen(const struct import_job *job, const char *column)
 static bool was_unasked(const struct import_job *job,
                         const struct import_group *group, size_t index)
 {
-    return job->map.is_from_9f9045c && group->pasts != NULL &&
+    return job->map.is_from_0_2_0 && group->pasts != NULL &&
            group->pasts[index] == IMPORT_PAST_UNASKED &&
            fmt_dictionary_find(&job->map.columns,
                                assay_bytes_of(group->column)) != 0;

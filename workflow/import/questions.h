@@ -11,7 +11,7 @@
  *   1. the row's own code;
  *   2. the code of all rows that raise the doubt;
  *   3. an earlier group, if the line "rows KEY = CODE ..." lists the row;
- *   4. the code under which version 9f9045c asked about the row;
+ *   4. the code under which version 0.2.0 asked about the row;
  *   5. the code of the rows that are left, which is the open question's key;
  *   6. "always" or no code at all, if the doubt takes a standing answer.
  */
@@ -124,7 +124,7 @@ enum import_answer import_question_ask(struct import_job *job,
                                        struct import_question *question,
                                        struct import_entry *entry);
 
-/* What version 9f9045c did with a row. Its maps must keep working. */
+/* What version 0.2.0 did with a row. Its maps must keep working. */
 enum import_past {
     IMPORT_PAST_NONE,
     IMPORT_PAST_IN_GROUP, /* It asked under the group's former_code. */
