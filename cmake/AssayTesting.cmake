@@ -132,7 +132,7 @@ endfunction()
 
 # The commits that users have. tests/releases/<commit>/ is what each version left
 # on their disks.
-set(ASSAY_RELEASES d3d3196 48cc4dc 9f9045c)
+set(ASSAY_RELEASES d3d3196 48cc4dc 9f9045c 81f50ab)
 
 # What a test needs to find the programs of a released version.
 function(assay_release_environment name release)

@@ -17,7 +17,8 @@ foreach(release IN LISTS ASSAY_RELEASES)
   assay_script_test(NAME release_words_${release}
     COMMAND "${ASSAY_PYTHON3}" words.py ${release}/words.txt)
 endforeach()
-assay_label(extra release_stored_d3d3196 release_stored_48cc4dc)
+assay_label(extra release_stored_d3d3196 release_stored_48cc4dc
+  release_stored_9f9045c)
 
 assay_released_test(NAME release_added_keys
   COMMAND "${ASSAY_PYTHON3}" added_keys.py $<TARGET_FILE:make_added>
@@ -56,3 +57,12 @@ assay_released_test(NAME release_older_room
   COMMAND "${ASSAY_PYTHON3}" ../integration/cli/cli_short_ways.py --released)
 assay_released_test(NAME release_older_mirror TIMEOUT 600
   COMMAND sh ../browser/run.sh older_mirror.js)
+
+# That release had no takedowns, black-outs, private chats or notices.
+list(REMOVE_ITEM ASSAY_RELEASES 9f9045c)
+foreach(release IN LISTS ASSAY_RELEASES)
+  assay_script_test(NAME release_stored_private_${release}
+    COMMAND "${ASSAY_PYTHON3}" stored_private.py ${release}/desk)
+  assay_script_test(NAME release_stored_desk_${release} LABELS extra
+    COMMAND sh ../browser/run.sh stored_desk.js ${release}/desk)
+endforeach()

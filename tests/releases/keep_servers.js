@@ -6,12 +6,12 @@
 //
 // FOLDER is tests/releases/COMMIT; the files go into its new subfolder servers.
 import assert from "node:assert/strict";
-import { execFileSync } from "node:child_process";
 import fs from "node:fs";
 import { join, resolve } from "node:path";
 
-import { Ledger, scratch, until } from "../driver/index.js";
+import { Ledger, until } from "../driver/index.js";
 import { proofAt, witnessed } from "../integration/time/desks.js";
+import { keepIn } from "./keeping.js";
 import { RELEASED, Server, WITNESSES, setUpServers } from "./servers.js";
 
 const folder = resolve(process.argv[2], "servers");
@@ -41,27 +41,7 @@ async function addMirror(first, pier) {
   return mirror;
 }
 
-function pack(name, file) {
-  for (const path of [scratch, process.env.RELEASED_DIR]) {
-    assert.ok(!releasedLedger(name).hasWords(path), `${name} has the path ${path}.`);
-  }
-  const noOwner = ["--owner=0", "--group=0", "--numeric-owner"];
-  execFileSync("tar", ["-czf", join(folder, file), ...noOwner, "-C", join(scratch, name), "."]);
-}
-
-function keepJson(name, value) {
-  const text = JSON.stringify(value, null, 1);
-  assert.ok(!text.includes(scratch), `${name}.json has the path ${scratch}.`);
-  fs.writeFileSync(join(folder, `${name}.json`), `${text}\n`);
-}
-
-/** An empty list exits with 1, and is an answer too. */
-function keepAnswers(name, ledger, commands) {
-  const ask = (command) => JSON.parse(ledger.attempt(...command.split(" "), "--json").stdout);
-  keepJson(name, Object.fromEntries(commands.map((command) => [command, ask(command)])));
-}
-
-fs.mkdirSync(folder);
+const { pack, keepJson, keepAnswers } = keepIn(folder);
 const { north, south, west, pier } = await setUpServers();
 const opinion = south.run("verdict", "add", pier.claim, "--rating", "true", "--rationale", "It is.");
 await witnessed(north, { claim: pier.claim, verdict: opinion }, "Harbor sound");

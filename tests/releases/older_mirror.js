@@ -7,14 +7,17 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 
 import { newDesk, newServer, publish } from "../integration/alliance/servers.js";
+import { freePort } from "../driver/http.js";
 import { Ledger, check, newLedger, startNode, until } from "../driver/index.js";
 
 const released = (name) => join(process.env.RELEASED_DIR, name);
+const IS_0_2_0 = process.env.RELEASED_DIR.endsWith("9f9045c");
 
 const first = await newServer("first");
 const { ledger } = first;
 const mirror = await startNode(newLedger("mirror", { program: released("assay") }), {
   program: released("assayd"),
+  port: await freePort(),
   config: `[network]\nmirror-of = ${first.node.id}@${first.url}`,
 });
 const config = `[network]\nmirrors = ${mirror.id}`;
@@ -29,17 +32,18 @@ run("partner", "add", dune.link, "--allow-private");
 
 const shows = (claim, words, isShown, room = "") =>
   until(`${words}: ${isShown}`, async () => {
-    const answer = await fetch(`${mirror.url}${room}claim/${claim}/`);
-    return (await answer.text()).includes(words) === isShown && answer.status !== 503;
+    // A mirror that starts over after a restore closes its connections.
+    const answer = await fetch(`${mirror.url}${room}claim/${claim}/`).catch(() => null);
+    return answer && (await answer.text()).includes(words) === isShown && answer.status !== 503;
   });
 
-await check("an editor's site record is kept, and changes nothing there", async () => {
+await check("an editor's site record is kept, and shown from 0.3.0 on", async () => {
   const room = `desks/${dune.team}/`;
   await dune.ann.setSite(dune.root, { name: "By the root" });
   await dune.ann.changeSite({ name: "By an editor" });
   const claim = await publish(dune, "The dune has moved.");
   await shows(claim, "dune has moved", true, room);
-  await shows(claim, "By the root", true, room);
+  await shows(claim, IS_0_2_0 ? "By the root" : "By an editor", true, room);
   assert.match(await (await fetch(dune.link)).text(), /By an editor/);
 });
 
@@ -92,13 +96,21 @@ await check("a separation ends the partnership", async () => {
   await shows(claim, "hill is flat", false);
 });
 
-await check("a restored node says that the mirror gave nothing back, and serves it", async () => {
+await check("a restored node recovers from the mirror or says that it can't, and serves it", async () => {
   ledger.run("backup", "--all", "kept");
+  const late = IS_0_2_0 ? null : run("claim", "add", "--text", "It came after the backup.");
+  if (late) await shows(late, "after the backup", true);
   await first.node.kill();
   rmSync(ledger.folder, { recursive: true });
   ledger.run("restore", "kept");
   await first.start(config);
-  await until("the note", () => ledger.run("status").includes("runs an older Assay"));
+  if (IS_0_2_0) {
+    await until("the note", () => ledger.run("status").includes("runs an older Assay"));
+  } else {
+    await until("the lost check", () => ledger.attempt("show", late).text.includes("after the backup"));
+    await until("the end of the wait", () => !ledger.json("status").is_catching_up);
+    assert.doesNotMatch(ledger.run("status"), /older Assay/);
+  }
   await shows(run("claim", "add", "--text", "It goes on."), "It goes on", true);
 });
 

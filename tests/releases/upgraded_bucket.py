@@ -2,19 +2,22 @@
 """Today's programs take over the files that a release moved to a bucket."""
 
 import hashlib
+import json
 import os
+import pathlib
 import shutil
 import subprocess
 
 from integration.backup.ledgers import check_whole, pages_of, quoted_claim, save_page, with_team
 from integration.bucket.object_format import Key
 from integration.bucket.object_store import KEYS, Store
-from driver import RELEASED, TIMEOUT_S, TODAY, Ledger, check, main, same, until
+from driver import RELEASED, TIMEOUT_S, TODAY, Ledger, check, found_in, main, same, until
 
 PIER, BELL, FERRY = "The pier was rebuilt.", "Tim rang the bell.", "It is free."
+IS_PLAIN = RELEASED.is_before(0, 3)
 
 
-def bucket_holds(desk, *texts):
+def holds_plain(desk, *texts):
     names = {hashlib.sha256(f"<p>{text}</p>".encode()).hexdigest() for text in texts}
     return STORE.names(f"files/{desk.folder.name}") == {"assay-ledger", *names}
 
@@ -22,6 +25,9 @@ def bucket_holds(desk, *texts):
 def holds_encrypted(desk, *texts):
     names = {Key.of(desk).name(f"<p>{text}</p>".encode()) for text in texts}
     return STORE.names(f"files/{desk.folder.name}") == {"assay-ledger", *names}
+
+
+bucket_holds = holds_plain if IS_PLAIN else holds_encrypted
 
 
 def moved_by_release(folder):
@@ -145,7 +151,38 @@ def another_ledger_takes_over_its_folder(folder, _start):
     check(holds_encrypted(heir, PIER, BELL), "not converted")
 
 
+def its_stored_objects_decrypt(folder, _start):
+    """keep_bucket.py wrote them, to a store at another address."""
+    shutil.unpack_archive(f"{RELEASED.commit}/bucket.tar.gz", folder)
+    desk = Ledger(folder)
+    settings = json.loads((desk.path / "bucket/settings").read_bytes())
+    check(settings["url"].rstrip("/").endswith("/files/kept"), settings)
+    desk.write("desk/bucket/settings", json.dumps({**settings, "url": STORE.url("files/kept")}))
+    for path in pathlib.Path(folder, "objects").iterdir():
+        check(b"<p>" != path.read_bytes()[:3], "an object is not encrypted")
+        STORE.put(f"files/kept/{path.name}", path.read_bytes())
+    same(pages_of(desk), [])
+    first, second = desk.claims()
+    check_fetches(desk, first)
+    check_fetches(desk, second)
+    same(desk.json("check", "--download")["bucket_files"], 2)
+    desk.run("files", "move", "disk")
+    same(found_in(desk.path / "captures", {PIER, BELL}), {PIER, BELL})
+    check_whole(desk)
+
+
+def its_objects_need_no_conversion(folder, _start):
+    desk, _, _ = moved_by_release(folder)
+    desk.programs = TODAY
+    check(desk.json("files", "status")["bucket"]["is_encrypted"], "not encrypted")
+    desk.run("files", "move", "--encrypt")
+    check(holds_encrypted(desk, PIER, BELL), "the objects have changed")
+
+
+FOR_PLAIN = [a_conversion_is_killed_at_each_step, a_conversion_runs_beside_a_node_and_erasures,
+             another_ledger_takes_over_its_folder]
+FOR_ENCRYPTED = [its_stored_objects_decrypt, its_objects_need_no_conversion]
+
 with Store() as STORE:
     main([its_files_are_read_added_to_and_erased, its_backup_finds_the_bucket,
-          a_conversion_is_killed_at_each_step, a_conversion_runs_beside_a_node_and_erasures,
-          another_ledger_takes_over_its_folder])
+          *(FOR_PLAIN if IS_PLAIN else FOR_ENCRYPTED)])

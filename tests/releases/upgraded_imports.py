@@ -64,7 +64,8 @@ def its_checks_are_compared_with_their_articles(folder, _):
     import_site(desk, site, changed=1)
 
     desk.programs = TODAY
-    import_site(desk, site)
+    if RELEASED.is_before(0, 3):  # Later releases have noted once that it is gone.
+        import_site(desk, site)
     site.post("/checks/0", "False")
     words = "import", site.url, "--own", "--allow-private"
     plan = desk.json(*words, code=5)
@@ -84,7 +85,7 @@ def a_removal_that_it_passed_over_is_proposed(folder, _):
     desk.cron()
     desk.put("/bridge", review(BRIDGE))
     desk.put("/ferry", review(FERRY, "True"))
-    desk.cron()
+    desk.cron(code=0 if RELEASED.is_before(0, 3) else 5)  # Later releases ask, too.
 
     desk.programs = TODAY
     desk.answer(desk.asks("removed", "removed", "removed"), "import")

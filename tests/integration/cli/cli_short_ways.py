@@ -168,7 +168,11 @@ def a_released_room_can_be_read(folder, start):
     claim = add_quoted_check(desk)
     url = start(desk, HTTP, desk.configure(*OPEN)).url()
     shows_the_check(folder, f"{url}de/claim/{claim}/")
-    reader.refuses("whole id", "chain", f"{url}claim/{claim[:14]}/", PRIVATE, code=1)
+    short = f"{url}claim/{claim[:14]}/"
+    if RELEASED.is_before(0, 3):
+        reader.refuses("whole id", "chain", short, PRIVATE, code=1)
+    else:
+        shows_the_check(folder, short)
     reader.run("sync", url, PRIVATE)
     older = Ledger(folder, "reader", RELEASED)
     older.run("check")

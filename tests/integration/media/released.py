@@ -38,7 +38,8 @@ def a_released_program_keeps_how_a_copy_was_made(folder, _):
     middle.run("check")
     last = new_ledger(folder, "last").trust(first.team)
     last.run("import", middle.export())
-    for ledger, derived in (middle, None), (last, "converted"):
+    shown = None if RELEASED.is_before(0, 3) else "converted"
+    for ledger, derived in (middle, shown), (last, "converted"):
         copy = ledger.json("chain", *first.claims())["claim"]["places"][0]["archived"]
         same((copy["media_type"], copy.get("derived")), ("image/jpeg", derived))
 

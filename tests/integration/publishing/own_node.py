@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A checker signs with a released program, which lets anybody publish."""
+"""A checker signs with a released program. Before 0.3.0, it lets anybody publish."""
 
 from driver import RELEASED, TODAY, Clock, Ledger, check, found_in, main, new_ledger, same
 from integration.publishing.drafts import (new_reader, ratings_of, staffed_desk,
                                            waiting_in, write_claim, write_verdict)
 from integration.publishing.rights import needs_editor, published, site_of, title_of
+
+KNOWS_RIGHTS = not RELEASED.is_before(0, 3)
 
 
 def laptop_of(desk):
@@ -17,6 +19,13 @@ def laptop_of(desk):
     return laptop
 
 
+def try_to_retract(laptop, *words):
+    if KNOWS_RIGHTS:
+        needs_editor(laptop, "retract", *words)
+    else:
+        laptop.run("retract", *words)
+
+
 def every_ledger_takes_the_records_for_drafts(folder, _):
     desk = staffed_desk(folder)
     pier, verdict = published(desk, "The pier sinks.", "false")
@@ -27,7 +36,7 @@ def every_ledger_takes_the_records_for_drafts(folder, _):
     laptop = laptop_of(desk)
     link = laptop.run("link", ferry, "same-as", pier)
     objection = laptop.run("challenge", verdict, "--reason", "Wombat")
-    laptop.run("retract", verdict, "--erase", "--reason", "Numbat")
+    try_to_retract(laptop, verdict, "--erase", "--reason", "Numbat")
     partner = new_reader(desk, "partner")
     partner.run("import", desk.export())
     for ledger in desk, partner:
@@ -38,6 +47,8 @@ def every_ledger_takes_the_records_for_drafts(folder, _):
     for proof in desk.export("prove", pier), f"{desk}.site/api/v1/claims/{pier}/proof":
         claim, = desk.json("verify", proof)["claims"]
         same(claim["joint_standing"], desk.json("verify", sound)["claims"][0]["joint_standing"])
+    if KNOWS_RIGHTS:  # Its public export has no text of drafts.
+        desk.run("import", laptop.export("export", "--all", "--unpublished"))
     same(set(waiting_in(desk)), {link, objection})
     desk.by("cyd", "publish", objection)
     same(found_in(site_of(desk), {"Wombat"}), {"Wombat"})
@@ -60,6 +71,8 @@ def what_was_published_before_the_upgrade_stays(folder, _):
     pier, _ = published(desk, "The pier sinks.", "false")
     ferry, _ = published(desk, "The ferry runs.", "true")
     link = desk.by("ben", "link", ferry, "same-as", pier)
+    if KNOWS_RIGHTS:
+        desk.by("cyd", "publish", link)
     desk.programs = TODAY
     before = title_of(desk, pier)
     check("contradicting" in before, before)
@@ -67,7 +80,7 @@ def what_was_published_before_the_upgrade_stays(folder, _):
     desk.by("harbor", "team", "revoke", "ben", "--last", link)
     desk.by("harbor", "team", "member", "ben", "--name", "Ben", "--role", "checker")
     laptop = laptop_of(desk)
-    laptop.run("retract", link, "--reason", "No.")
+    try_to_retract(laptop, link, "--reason", "No.")
     desk.run("import", laptop.export())
     same(title_of(desk, pier), before)
 

@@ -33,7 +33,9 @@ def its_passages_end_with_their_post(folder, start):
     for claim in claims:
         page, proof = (node.request(path).data
                        for path in (f"/claim/{claim}/", f"/api/v1/claims/{claim}/proof"))
-        check(b"sank twice" in page, "no passage")
+        check(b"40 years old" in page, "no quote")
+        # From 0.3.0 on a chat is private, and readers get only the quoted words.
+        same([b"sank twice" in page, b"sank twice" in page + proof], [RELEASED.is_before(0, 3)] * 2)
         for words in (b"- ann", b">ann<", b"ann\n", b"never sank"):
             check(words not in page + proof, words)
         desk.run("verify", desk.write("proof", proof))

@@ -42,7 +42,7 @@ await check("they accept the proof of a hidden verdict", async () => {
 });
 
 await check("a released room's page with a moved article passes today's verifier", async () => {
-  if (!process.env.RELEASED_DIR.endsWith("9f9045c")) return; // Older pages have other lines.
+  if (/(d3d3196|48cc4dc)$/.test(process.env.RELEASED_DIR)) return; // Older pages have other lines.
   const desk = newLedger("moving", { program: join(process.env.RELEASED_DIR, "assay") });
   const team = desk.newTeam("Hill");
   const claim = desk.run("claim", "add", "--text", "The mill has closed.");
@@ -61,7 +61,8 @@ await check("a released room's page with a moved article passes today's verifier
   const verdicts = /<div class=.verdicts.>[^]*<\/article>/;
   const [then] = fs.readFileSync(join(scratch, `then/claim/${claim}/index.html`), "utf8").match(verdicts);
   const body = (await (await fetch(url)).text()).replace(verdicts, then);
-  assert.match(body, /<b>Changed/);
+  // From 0.3.0 on, a new address is no change of the verdict.
+  assert.equal(/<b>Changed/.test(body), process.env.RELEASED_DIR.endsWith("9f9045c"));
   const browser = await launch();
   const page = await newPage(browser);
   await page.route(url, (route) => route.fulfill({ contentType: "text/html", body }));
