@@ -5,8 +5,8 @@
 #
 #   tools/run_tests.sh PRESET TARGETS [CTEST-OPTION]...
 #
-# The results go to $ASSAY_REPORT.xml, and the names of all the preset's tests to
-# $ASSAY_REPORT.declared. By default that is build/PRESET/report.
+# The results go to $ASSAY_REPORT.xml, and the names of the preset's tests that the
+# gate must run to $ASSAY_REPORT.declared. By default that is build/PRESET/report.
 set -eu
 
 cd "$(dirname "$0")/.."
@@ -43,7 +43,8 @@ fi
 sed -n 's/^   off  \([^ ]*\) */Left out, without \1: /p' "$log"
 
 echo "== running the tests in $build"
-ctest --test-dir "$build" -N | sed -n 's/^ *Test *#[0-9]*: //p' >"$report.declared"
+ctest --test-dir "$build" -N -LE '^release$' |
+    sed -n 's/^ *Test *#[0-9]*: //p' >"$report.declared"
 # More tests than cores, since many wait for disks and timers.
 status=0
 as_sanitized ctest --test-dir "$build" --no-tests=error --no-label-summary \

@@ -22,22 +22,22 @@ if(ASSAY_TESTS)
   endif()
 
   assay_test(NAME sim_faults SOURCES test_sim_faults.c LIBS assay_sim
-    TIMEOUT 300 LABELS sized)
+    TIMEOUT 300)
   target_compile_definitions(test_sim_faults PRIVATE
     SIM_FAULTS_SEEDS=${ASSAY_SIM_FAULT_SEEDS})
   assay_test(NAME sim_flood SOURCES test_sim_flood.c LIBS assay_sim
-    TIMEOUT 300 LABELS sized extra)
+    TIMEOUT 300 LABELS extra)
   target_compile_definitions(test_sim_flood PRIVATE
     SIM_FLOOD_NODES=${ASSAY_SIM_NODES})
   if(ASSAY_SIM_NODES EQUAL 1000)
     assay_test(NAME sim_flood_large SOURCES test_sim_flood.c LIBS assay_sim
-      TIMEOUT 900 LABELS extra sized)
+      TIMEOUT 900 LABELS extra release)
     target_compile_definitions(test_sim_flood_large PRIVATE
       SIM_FLOOD_NODES=10000)
   endif()
   assay_test(NAME sim_network SOURCES test_sim_network.c LIBS assay_sim)
   assay_test(NAME sim_overlay SOURCES test_sim_overlay.c LIBS assay_sim
-    TIMEOUT 300 LABELS sized extra)
+    TIMEOUT 300 LABELS extra)
   target_compile_definitions(test_sim_overlay PRIVATE
     SIM_OVERLAY_SEEDS=${ASSAY_SIM_SEEDS})
 endif()

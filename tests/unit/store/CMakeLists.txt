@@ -8,7 +8,7 @@ assay_test(NAME captures SOURCES test_captures.c LIBS assay_store assay_folders)
 target_link_options(test_captures PRIVATE "LINKER:--wrap=read")
 assay_test(NAME chain SOURCES test_chain.c LIBS assay_test_ledgers)
 assay_test(NAME chain_pages SOURCES test_chain_pages.c LIBS assay_test_ledgers
-  TIMEOUT 900 LABELS sized extra)
+  TIMEOUT 900 LABELS extra)
 assay_test(NAME chain_places SOURCES test_chain_places.c
   LIBS assay_test_ledgers)
 assay_test(NAME check SOURCES test_check.c LIBS assay_test_ledgers
@@ -49,12 +49,12 @@ assay_test(NAME peer_state SOURCES test_peer_state.c
   LIBS assay_store assay_folders)
 assay_test(NAME proof_size
   SOURCES ../../bench/bench_proof.c ../../bench/machine.c
-  LIBS assay_histories assay_store TIMEOUT 600 LABELS sized extra)
+  LIBS assay_histories assay_store TIMEOUT 600 LABELS extra)
 assay_test(NAME proof_tampered SOURCES test_proof_tampered.c
   LIBS assay_test_ledgers)
 assay_test(NAME prove SOURCES test_prove.c LIBS assay_test_ledgers LABELS extra)
 assay_test(NAME receipts SOURCES test_receipts.c LIBS assay_test_ledgers
-  TIMEOUT 600 LABELS sized)
+  TIMEOUT 600)
 assay_test(NAME repair SOURCES test_repair.c LIBS assay_test_ledgers TIMEOUT 240
   LABELS extra)
 assay_test(NAME review SOURCES test_review.c LIBS assay_test_ledgers)
