@@ -41,7 +41,9 @@ examine_recording(const struct cli_place_file *file)
         if (facts.is_plain) {
             cli_note("Warning: the recording can't be read here, so it goes "
                      "out unchanged, with its metadata. A copy without that "
-                     "needs the file and the package " FMT_MEDIA_PACKAGE ".");
+                     "needs the file and the package %s.",
+                     err == ASSAY_E_LIBRARY ? system_library_package()
+                                            : FMT_MEDIA_PACKAGE);
         }
     }
     system_files_close(fd);
@@ -191,7 +193,10 @@ static void warn_of_whole_video(const struct cli_place_file *file,
 
 static const char *advice_for(enum assay_err err)
 {
-    if (err == ASSAY_E_NOT_FOUND || err == ASSAY_E_LIBRARY) {
+    if (err == ASSAY_E_LIBRARY) {
+        return "Converting needs the package that is named above.";
+    }
+    if (err == ASSAY_E_NOT_FOUND) {
         return "Install the packages that Assay recommends, such as "
                "" FMT_MEDIA_PACKAGE ".";
     }
