@@ -51,6 +51,14 @@ run_in_turn()
     done
 }
 
+need_root()
+{
+    if [ "$(id -u)" -ne 0 ]; then
+        echo "Run $script as root: it makes bare systems. ./test needs no root." >&2
+        exit 2
+    fi
+}
+
 # For a stage's command that exits 77 where this machine can't run it.
 may_skip()
 {

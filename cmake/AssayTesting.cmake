@@ -17,8 +17,9 @@
 #     builds bench_<n>, which only people start
 #   assay_label(LABEL TEST…)
 #     labels some of the tests that a loop has declared
-#   assay_needs(PROGRAM TEST…)
-#     skips script tests where an optional program is missing
+#   assay_needs(NAME TEST…)
+#     skips script tests where an optional program, or an optional library's
+#     -dev package, is missing
 #   assay_preloaded(NAME SOURCE)
 #     builds a library for LD_PRELOAD, without sanitizers
 #
@@ -66,9 +67,11 @@ function(assay_label label)
   set_property(TEST ${ARGN} APPEND PROPERTY LABELS ${label})
 endfunction()
 
-function(assay_needs program)
-  set_property(TEST ${ARGN} APPEND PROPERTY ENVIRONMENT_MODIFICATION
-    "ASSAY_NEEDS=string_append: ${program}")
+function(assay_needs name)
+  if(name IN_LIST assay_left_out OR NOT name MATCHES "-dev$")
+    set_property(TEST ${ARGN} APPEND PROPERTY ENVIRONMENT_MODIFICATION
+      "ASSAY_NEEDS=string_append: ${name}")
+  endif()
 endfunction()
 
 function(assay_preloaded name source)

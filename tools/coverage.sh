@@ -15,7 +15,7 @@ fi
 [ $# -gt 0 ] || set -- -LE '^extra$'
 build=build/coverage
 
-tools/install_deps.sh build test lint
+tools/install_deps.sh build test extra lint
 mkdir -p $build
 find $build -name '*.gcda' -delete
 status=0

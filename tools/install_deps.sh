@@ -36,6 +36,7 @@ extra="clang clang-tidy debootstrap dpkg-dev file firefox-esr g++ python3-google
     systemd-container tesseract-ocr tesseract-ocr-ara tesseract-ocr-deu
     nftables webkit2gtk-driver wget xvfb zsh
     containernetworking-plugins iptables podman restic runc"
+wordpress="wordpress wordpress-theme-twentytwentythree libjs-underscore"
 lint="gcovr git clang clang-format clang-tidy libclang-rt-dev llvm mypy python3
     python3-pyflakes shellcheck wrk"
 packaging="binutils ccache debootstrap dpkg-dev file git iproute2 lintian openssl
@@ -57,7 +58,7 @@ fi
 
 build="$minimal $build_optional"
 test="$test $test_optional"
-optional="$build_optional $test_optional $extra"
+optional="$build_optional $test_optional $extra $promtool $wordpress"
 
 is_listing=
 if [ "${1:-}" = --list ]; then
@@ -122,15 +123,15 @@ has_lists()
     test -n "$(apt-cache madison gcc 2>/dev/null)"
 }
 
-# Takes the optional packages that apt can't get out of $missing.
+# Takes the optional packages that apt can't get out of $missing, into $left_out.
 leave_out_unavailable()
 {
+    left_out=
     [ "${CI:-}" != true ] && [ -n "$missing" ] && has_lists || return 0
     offered=$(LC_ALL=C apt-cache policy $missing | awk -F : '
         /^[^ ]/ { package = $1 }
         /^ *Candidate: [0-9]/ { print package }')
     kept=
-    left_out=
     for package in $missing; do
         if is_among "$package" "$optional" && ! is_among "$package" "$offered"; then
             left_out="$left_out $package"
@@ -153,6 +154,9 @@ unpack()
     folder=$root/build/$1
     shift
     test ! -d "$folder" || exit 0
+    missing=$*
+    leave_out_unavailable
+    [ -z "$left_out" ] || exit 0
     rm -rf "$folder.new" && mkdir -p "$folder.new" && cd "$folder.new" &&
         apt-get -qq -o "APT::Sandbox::User=$(id -un)" download "$@" || exit
     for package in *.deb; do
@@ -168,9 +172,8 @@ unpack_servers()
     *" php-mysql "*) ;;
     *) return 0 ;;
     esac
-    unpack prometheus "$promtool" &&
-        unpack wordpress wordpress wordpress-theme-twentytwentythree \
-            libjs-underscore &&
+    unpack prometheus "$promtool" && unpack wordpress $wordpress || return
+    test ! -d "$root/build/wordpress" ||
         echo '<?php require getenv("WORDPRESS_CONFIG");' \
             >"$root/build/wordpress/usr/share/wordpress/wp-config.php"
 }

@@ -75,6 +75,9 @@ def summarise(reports: list[Path], is_complete: bool) -> bool:
                   [f"{result.seconds:4.0f} s  {label(result)}" for result in slowest])
     print_section("Skipped tests:",
                   skip_lines([result for result in results if result.name not in ran]))
+    print_section("Skipped in one stage, but run in another:",
+                  [label(result) for result in results
+                   if result.outcome == "skipped" and result.name in ran])
     print_section("Tests that no stage ran:", [", ".join(sorted(forgotten))] if forgotten else [])
     print_section("Failed tests:", [label(result) for result in failed])
     failed_count = len({result.name for result in failed})

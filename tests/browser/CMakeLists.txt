@@ -25,5 +25,6 @@ set_tests_properties(browser_desk_full browser_desk_firefox
   PROPERTIES PROCESSORS 2)
 assay_needs(ffmpeg browser_evidence)
 assay_needs(heif-enc browser_evidence)
+assay_needs(libheif-dev browser_evidence)
 
 add_subdirectory(wordpress)

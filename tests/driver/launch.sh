@@ -1,13 +1,13 @@
 #!/bin/sh
 # SPDX-License-Identifier: Apache-2.0
 #
-# Runs the command of a script test, or skips it if a program in ASSAY_NEEDS is
+# Runs the command of a script test, or skips it if something in ASSAY_NEEDS is
 # missing. JavaScript gets Debian's Node if ASSAY_DEBIAN_NODE is set, as in CI.
 set -eu
 
-for program in ${ASSAY_NEEDS:-}; do
-    if ! command -v "$program" >/dev/null; then
-        echo "The program $program is not installed."
+for name in ${ASSAY_NEEDS:-}; do
+    if ! command -v "$name" >/dev/null; then
+        echo "$name is missing."
         test "${CI:-}" != true || exit 1
         exit 77
     fi

@@ -13,17 +13,18 @@ PROJECT = """
 cmake_minimum_required(VERSION 3.25)
 project(small NONE)
 enable_testing()
-add_test(NAME good COMMAND true)
+add_test(NAME good COMMAND sh -c "exit $CODE")
 add_test(NAME bad COMMAND false)
 add_test(NAME unbuilt COMMAND /nowhere/program)
 add_test(NAME no_data COMMAND python3
   ${PROJECT_SOURCE_DIR}/tests/driver/real_data.py warc/a.warc true)
-set_tests_properties(no_data PROPERTIES SKIP_RETURN_CODE 77)
+set_tests_properties(good no_data PROPERTIES SKIP_RETURN_CODE 77)
 """
 STAGES = """
 report_options=--complete
 prepare() { :; }
 stage_good() { tools/run_tests.sh small all -R 'good|no_data'; }
+stage_skipping() { CODE=77 tools/run_tests.sh small all -R good; }
 stage_bad() { tools/run_tests.sh small all -R 'bad|unbuilt'; }
 stage_early() { echo 'The cause.'; false; true; }
 stage_unable() { may_skip sh -c 'exit 77'; }
@@ -66,6 +67,7 @@ def a_stage_runs_alone(folder, _start):
     says([gate, "early"], 1, "early FAILED")
     says([gate, "good", "unable"], 0, "good passed", "unable skipped",
          "no_data: there is no", "github.com/webrecorder/warcio")
+    says([gate, "good", "skipping"], 0, "but run in another: good (skipping)")
     check("bad good early" in execute([gate, "goood"], 2).stderr, "no list of stages")
 
 

@@ -6,3 +6,4 @@ foreach(name partners roster links hosting restores crowded renamed)
 endforeach()
 assay_label(extra alliance_hosting alliance_links alliance_partners
   alliance_renamed alliance_restores)
+assay_label(asan alliance_links)

@@ -15,3 +15,4 @@ assay_script_test(NAME archives_real
 assay_script_test(NAME archives_workbooks
   COMMAND "${ASSAY_PYTHON3}" -B workbooks.py LABELS asan)
 assay_released_test(NAME archives_whole COMMAND "${ASSAY_PYTHON3}" -B whole.py)
+assay_needs(libxlsxwriter-dev archives_out archives_real archives_workbooks)

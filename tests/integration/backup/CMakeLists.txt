@@ -9,3 +9,4 @@ assay_script_test(NAME backup_restic
 assay_released_test(NAME backup_released
   COMMAND "${ASSAY_PYTHON3}" released.py)
 assay_label(extra backup_volumes)
+assay_label(asan backup_whole)

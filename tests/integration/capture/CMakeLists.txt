@@ -5,7 +5,7 @@ assay_script_test(NAME cli_capture_archives
 assay_script_test(NAME cli_capture_archives_real
   COMMAND "${ASSAY_PYTHON3}" cli_capture_archives.py --real LABELS asan)
 assay_script_test(NAME cli_capture_browser
-  COMMAND "${ASSAY_PYTHON3}" cli_capture_browser.py)
+  COMMAND "${ASSAY_PYTHON3}" cli_capture_browser.py LABELS asan)
 assay_script_test(NAME cli_capture_open
   COMMAND "${ASSAY_PYTHON3}" cli_capture_open.py)
 assay_script_test(NAME cli_capture_reach

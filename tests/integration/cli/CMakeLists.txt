@@ -7,7 +7,7 @@ assay_script_test(NAME cli_completion
 assay_script_test(NAME cli_examples
   COMMAND "${ASSAY_PYTHON3}" cli_examples.py LABELS extra TIMEOUT 600)
 assay_script_test(NAME cli_forks
-  COMMAND "${ASSAY_PYTHON3}" cli_forks.py LABELS extra TIMEOUT 600)
+  COMMAND "${ASSAY_PYTHON3}" cli_forks.py LABELS asan extra TIMEOUT 600)
 assay_script_test(NAME cli_guide
   COMMAND "${ASSAY_PYTHON3}" cli_guide.py TIMEOUT 300)
 assay_script_test(NAME cli_host_setup

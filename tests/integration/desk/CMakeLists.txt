@@ -12,4 +12,5 @@ assay_script_test(NAME desk_all_work LABELS extra
 assay_label(extra desk_effects desk_guards desk_hostile desk_moving desk_notices
   desk_own_nodes desk_people desk_saving desk_takedowns desk_work)
 assay_needs(heif-enc desk_saving)
-assay_label(asan desk_guards desk_hostile)
+assay_needs(libheif-dev desk_saving)
+assay_label(asan desk_desk_file desk_guards desk_hostile)

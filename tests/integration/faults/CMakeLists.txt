@@ -23,4 +23,4 @@ assay_test(NAME kill SOURCES test_kill.c LIBS assay_store TIMEOUT 600
 set_property(TEST damage kill APPEND PROPERTY ENVIRONMENT
   "ASSAY_BIN=$<TARGET_FILE:assay>")
 assay_label(extra faults_flips faults_sweep)
-assay_label(asan faults_flips)
+assay_label(asan faults_flips faults_sweep)

@@ -13,7 +13,7 @@ assay_script_test(NAME node_hostile
 assay_script_test(NAME node_names
   COMMAND "${ASSAY_PYTHON3}" node_names.py LABELS extra)
 assay_script_test(NAME node_start
-  COMMAND "${ASSAY_PYTHON3}" node_start.py)
+  COMMAND "${ASSAY_PYTHON3}" node_start.py LABELS asan)
 assay_script_test(NAME node_sync
   COMMAND "${ASSAY_PYTHON3}" node_sync.py TIMEOUT 600 LABELS extra)
 assay_script_test(NAME node_websocket

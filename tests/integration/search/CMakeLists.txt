@@ -19,3 +19,4 @@ endif()
 set_property(TEST search_standard_model APPEND PROPERTY ENVIRONMENT
   ASSAY_TEST_TIMEOUT=500)
 assay_label(extra search_index search_standard_model)
+assay_label(asan search_index)

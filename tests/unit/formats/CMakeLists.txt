@@ -15,3 +15,4 @@ assay_script_test(NAME picture
   COMMAND "${ASSAY_PYTHON3}" -B test_picture.py $<TARGET_FILE:draw_picture>
   LABELS asan)
 assay_needs(heif-enc picture)
+assay_needs(libheif-dev picture)
