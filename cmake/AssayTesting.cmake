@@ -29,7 +29,7 @@
 
 # Builds what the tests with the label "tsan" need.
 add_custom_target(tsan_tests)
-add_dependencies(tsan_tests assay assayd assay_set_clock)
+add_dependencies(tsan_tests assay assayd)
 
 add_custom_target(fuzzers)
 
@@ -55,6 +55,9 @@ function(assay_test_environment name labels timeout)
   file(RELATIVE_PATH folder "${PROJECT_SOURCE_DIR}/tests"
     "${CMAKE_CURRENT_SOURCE_DIR}")
   list(APPEND labels ${folder})
+  if(CMAKE_CROSSCOMPILING_EMULATOR)
+    math(EXPR timeout "${timeout} * 10")
+  endif()
   set_tests_properties(${name} PROPERTIES
     LABELS "${labels}"
     TIMEOUT "${timeout}"

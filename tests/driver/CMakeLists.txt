@@ -1,3 +1,4 @@
 # SPDX-License-Identifier: Apache-2.0
 # What scripts need to run the programs.
 assay_preloaded(assay_set_clock set_clock.c)
+add_dependencies(tsan_tests assay_set_clock)
