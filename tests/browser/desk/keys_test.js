@@ -9,6 +9,7 @@ import {
   acceptInvitation, addDeputy, compareCodes, found, saveRecovery, setRule,
   startCheck, startDesk, step, takeIn,
 } from "./world.js";
+import { until } from "../../driver/index.js";
 import { launch } from "../harness.js";
 
 const viewport = { width: 390, height: 660 };
@@ -26,6 +27,23 @@ async function termsOfBen(text) {
   const { speaker } = harbor.ledger.json("show", await startCheck(ben));
   const { role, signoffs } = team().grants.find((it) => it.grant === speaker.grant);
   return [role, signoffs];
+}
+
+/** Holds the first screen back while the waiting screen asks three more times. */
+async function opensOnceWhenSlow(who, admit) {
+  const { page } = who;
+  await page.evaluate("window.opened = 0; onhashchange = () => opened++; 0");
+  const held = [];
+  await page.route("**/inbox", (route) => held.push(route) > 1 && route.continue());
+  await admit();
+  await until("the first screen is loading", () => held.length > 0);
+  for (let count = 0; count < 3; count++) {
+    assert.equal(await page.evaluate("opened"), 1);
+    await page.waitForResponse("**/grants");
+  }
+  await held[0].continue();
+  await who.sees("today.title");
+  await page.unroute("**/inbox");
 }
 
 await step("a browser that can't store a key says so at the start", async () => {
@@ -46,8 +64,7 @@ await step("a checker gets in without any file or code", async () => {
   await acceptInvitation(ben, ann);
   await compareCodes(ben, ann);
   await ann.look("admit");
-  await ann.confirm("admit");
-  await ben.sees("today.title");
+  await opensOnceWhenSlow(ben, () => ann.confirm("admit"));
   assert.deepEqual(team().grants.map(({ signoffs }) => signoffs), [0, 0, 1]);
 });
 

@@ -115,10 +115,13 @@ async function selfAdmission({ team, key }) {
 
 /** @param {Identity} identity Has a ticket. */
 export async function waitingScreen({ ticket, ...identity }) {
+  // This screen goes on asking until the next one has loaded.
+  let isAdmitted = false;
   const live = await watch(async () => {
     const { state, grant } = await node.answerTo(ticket);
-    if (grant) {
+    if (grant && !isAdmitted) {
       await keep("identity", { ...identity, grant });
+      isAdmitted = true;
       go("today", t("waiting.done", { name: identity.name }));
     }
     return state === "declined" ? "waiting.declined" : "waiting.open";
