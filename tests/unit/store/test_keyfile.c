@@ -58,7 +58,12 @@ static bool is_guarded(const void *address)
     }
     (void)fclose(maps);
     assert_true(is_found);
+#ifdef TEST_IS_EMULATED
+    /* qemu passes on the lock, but not the advice about core dumps. */
+    return strstr(line, " lo") != NULL;
+#else
     return strstr(line, " dd") != NULL;
+#endif
 }
 
 static void note(const void *secret)
