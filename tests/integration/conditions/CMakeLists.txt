@@ -5,5 +5,7 @@ assay_script_test(NAME conditions_machine
   COMMAND "${ASSAY_PYTHON3}" machine.py)
 assay_script_test(NAME conditions_network LABELS tsan TIMEOUT 600
   COMMAND sh ../../browser/run.sh network.js)
+set(promtool "../../../build/prometheus/usr/bin/promtool")
 assay_script_test(NAME conditions_prometheus LABELS extra
-  COMMAND "${ASSAY_PYTHON3}" prometheus.py)
+  COMMAND "${ASSAY_PYTHON3}" prometheus.py "${promtool}")
+assay_needs("${promtool}" conditions_prometheus)

@@ -3,10 +3,11 @@
 
 import re
 import subprocess
+import sys
 
 from driver import SOURCE, check, free_port, main, new_desk, request, same
 
-PROMTOOL = SOURCE / "build/prometheus/usr/bin/promtool"
+PROMTOOL = sys.argv[1]
 
 # promtool would name these otherwise.
 RELEASED_NAMES = {"assayd_ingest_last_batch_microseconds", "assayd_last_lsn"}
