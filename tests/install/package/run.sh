@@ -71,7 +71,12 @@ embed()
 
 echo "-- check the packages"
 quietly versions "$here/versions.sh"
-lintian --allow-root --fail-on error,warning "$build"/*.deb
+# Uncommitted changes make the version longer than any that is published.
+exception=
+case $(echo "$build"/*.deb) in
+*+changed*) exception=--suppress-tags=package-has-long-file-name ;;
+esac
+lintian --allow-root --fail-on error,warning $exception "$build"/*.deb
 echo "-- build a program with the library"
 quietly embed embed
 
