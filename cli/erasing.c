@@ -7,6 +7,7 @@
 #include "store/contents.h"
 #include "store/handle.h"
 #include "store/transfer/whole.h"
+#include "system/library.h"
 #include "system/listing.h"
 #include "system/lock.h"
 #include "workflow/website/tidy.h"
@@ -36,7 +37,7 @@ static void tidy(struct cli_context *context, enum store_tidy_mode mode)
     } else if (err != ASSAY_OK) {
         cli_note("Erased text may still be on the disk (%s). To try again: "
                  "assay check",
-                 assay_err_phrase(err));
+                 system_library_phrase(err));
     }
 }
 

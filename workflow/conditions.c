@@ -83,7 +83,7 @@ static const struct {
                            "The sandbox doesn't work, so readers get no "
                            "pictures, and PDFs are not read.",
                            "Use Linux 5.13 or later with Landlock, and install "
-                           "the package libseccomp2."},
+                           "any package that is named here."},
                           5 * MINUTE_S},
     [WORKFLOW_INDEX] =
         {{"search-index",

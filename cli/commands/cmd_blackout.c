@@ -5,6 +5,8 @@
 #include "../terminal/lines.h"
 #include "../write/confirm.h"
 #include "system/array.h"
+#include "system/library.h"
+#include "system/sandbox.h"
 
 static enum cli_exit read_options(struct cli_context *context,
                                   const struct cli_args *args,
@@ -34,6 +36,14 @@ static enum cli_exit read_options(struct cli_context *context,
     return code;
 }
 
+static void warn_without_sandbox(void)
+{
+    if (system_sandbox_probe() == ASSAY_E_LIBRARY) {
+        cli_note("Warning: PDFs and pictures are not searched, because %s.",
+                 system_library_phrase(ASSAY_E_LIBRARY));
+    }
+}
+
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
@@ -53,6 +63,7 @@ static enum cli_exit run(struct cli_context *context,
         code = cli_signer_unlock(context, &signer);
     }
     if (code == CLI_DONE) {
+        warn_without_sandbox();
         code = cli_blackout_sign(context, &signer, &blackout);
     }
     if (code == CLI_DONE) {

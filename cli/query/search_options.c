@@ -119,6 +119,8 @@ enum cli_exit cli_search_report(const struct cli_search *search,
     }
     if (err == ASSAY_E_LIBRARY) {
         cli_report("search is unavailable: %s.", system_library_phrase(err));
+        cli_note("Search needs both libstemmer and SQLite. Without them, name "
+                 "a claim by its id from: assay list claims");
         return CLI_ENVIRONMENT;
     }
     if (err == ASSAY_E_STOPPED) {

@@ -137,8 +137,10 @@ void cli_thread_tell(const struct fmt_thread *thread)
     if (thread->service == NULL) {
         return;
     }
-    cli_note("%s: %zu post%s.", thread->service, thread->post_count,
-             thread->post_count == 1 ? "" : "s");
+    if (thread->post_count > 0 || thread->problem == NULL) {
+        cli_note("%s: %zu post%s.", thread->service, thread->post_count,
+                 thread->post_count == 1 ? "" : "s");
+    }
     if (thread->missing_count > 0) {
         cli_note("%zu more %s missing from this copy.", thread->missing_count,
                  thread->missing_count == 1 ? "is" : "are");

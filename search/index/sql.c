@@ -78,14 +78,17 @@ static void note(struct search_sql *sql, int code)
     }
 }
 
-void search_sql_open(struct search_sql *sql, const char *path)
+enum assay_err search_sql_load(void)
 {
     static pthread_once_t once = PTHREAD_ONCE_INIT;
 
     ASSAY_CHECK(pthread_once(&once, load) == 0);
-    if (search_sql_ok(sql, is_loaded
-                               ? ASSAY_OK
-                               : system_library_fail(SYSTEM_LIBRARY_SQLITE))) {
+    return is_loaded ? ASSAY_OK : system_library_fail(SYSTEM_LIBRARY_SQLITE);
+}
+
+void search_sql_open(struct search_sql *sql, const char *path)
+{
+    if (search_sql_ok(sql, search_sql_load())) {
         note(sql,
              library.sqlite3_open_v2(path, &sql->db,
                                      SQLITE_OPEN_READWRITE |
@@ -318,10 +321,15 @@ void search_sql_file_sync(struct search_sql *sql)
 
 #else
 
+enum assay_err search_sql_load(void)
+{
+    return system_library_fail(SYSTEM_LIBRARY_SQLITE);
+}
+
 void search_sql_open(struct search_sql *sql, const char *path)
 {
     (void)path;
-    (void)search_sql_ok(sql, system_library_fail(SYSTEM_LIBRARY_SQLITE));
+    (void)search_sql_ok(sql, search_sql_load());
 }
 
 void search_sql_close(struct search_sql *sql)

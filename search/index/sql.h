@@ -28,6 +28,9 @@ struct search_sql {
     struct search_statement failed; /* Stands for any after a failure. */
 };
 
+/* Loads SQLite without opening a file. ASSAY_E_LIBRARY. */
+enum assay_err search_sql_load(void);
+
 /* Opens a file that exists, by its path or a URI; "" opens a temporary
  * database. err is ASSAY_E_LIBRARY if SQLite can't be loaded. */
 void search_sql_open(struct search_sql *sql, const char *path);

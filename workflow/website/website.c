@@ -43,6 +43,10 @@ enum assay_err website_open(struct store_ledger *ledger,
     if (!assay_text_is_url(assay_bytes_of(url))) {
         return ASSAY_E_MALFORMED;
     }
+    /* Without SQLite, no erasure could check the folder that is made here. */
+    if (search_sql_load() != ASSAY_OK) {
+        return ASSAY_E_LIBRARY;
+    }
     struct website *site = malloc(sizeof(*site));
     if (site == NULL) {
         return ASSAY_E_NOMEM;

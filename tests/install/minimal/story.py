@@ -89,6 +89,25 @@ def commands_name_their_package(folder, _start):
     check(not (desk.path / "search").exists(), "an index was made")
 
 
+def a_refused_import_leaves_nothing_to_erase(folder, _start):
+    desk = new_desk(folder)
+    desk.attempt("import", f"http://127.0.0.1:{free_port()}/", "--allow-private")
+    check_names("libsqlite3-dev", desk.said)
+    desk.run("erase", desk.add_claim("The ferry is free."), "--reason", "A test.")
+    check("may still be on the disk" not in desk.said, desk.said)
+
+
+def commands_say_what_they_have_not_read(folder, _start):
+    desk = new_desk(folder)
+    desk.run("blackout", desk.add_claim("Ann Lee rides for free."), "--words", "Ann Lee")
+    check_names("libseccomp-dev", desk.said)
+    desk.run("capture", ZIP)
+    check_names("libzip-dev", desk.said)
+    check("0 posts" not in desk.said, desk.said)
+    desk.attempt("chain", "rides for free")
+    check("SQLite" in desk.said and "assay list claims" in desk.said, desk.said)
+
+
 def a_node_names_its_packages(folder, start):
     desk = new_desk(folder)
     node = start(desk, "--http", "127.0.0.1:0")
@@ -96,8 +115,10 @@ def a_node_names_its_packages(folder, start):
     check_names("libstemmer-dev", node.wait("index-failed")["reason"])
     check_names("libseccomp-dev", str(node.wait_for_condition("sandbox")))
     check_names("libstemmer-dev", node.get("/search/?q=ferry")[1].decode())
+    check("libseccomp2" not in desk.attempt("status").stdout, "the wrong package")
     node.end()
 
 
 main([three_nodes_sync_the_sample, commands_name_their_package,
+      a_refused_import_leaves_nothing_to_erase, commands_say_what_they_have_not_read,
       a_node_names_its_packages])
