@@ -15,7 +15,6 @@ targets=$2
 shift 2
 
 build=build/$preset
-log=$build/build.log
 report=${ASSAY_REPORT:-$PWD/$build/report}
 jobs=${ASSAY_JOBS:-$(nproc)}
 
@@ -31,16 +30,8 @@ as_sanitized()
     fi
 }
 
-mkdir -p "$build"
 rm -f "$report.xml"
-echo "== building in $build; the first time takes a few minutes"
-if ! { cmake --preset "$preset" -D ASSAY_TESTS=ON -D ASSAY_BENCH=OFF >"$log" 2>&1 &&
-    tools/progress.sh "$log" cmake --build "$build" -j "$jobs" --target $targets; }; then
-    cat "$log"
-    echo "== building $preset failed"
-    exit 1
-fi
-sed -n 's/^   off  \([^ ]*\) */Left out, without \1: /p' "$log"
+tools/build_tests.sh "$preset" "$targets"
 
 echo "== running the tests in $build"
 ctest --test-dir "$build" -N -LE '^release$' |
