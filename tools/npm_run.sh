@@ -5,6 +5,7 @@
 # then runs a copy of the script there.
 #
 #   npm_run.sh FOLDER SCRIPT ARGUMENT...
+#   npm_run.sh FOLDER PATH/package.json      only installs
 #
 # Exits 77, which ctest shows as skipped, where node, npm or the registry cannot
 # be reached; with CI=true that is a failure. A package that is not the pinned
@@ -22,7 +23,7 @@ skip()
         echo "FAILED: $1, and CI does not skip this test."
         exit 1
     fi
-    echo "Skipped: $1, so $script did not run."
+    echo "Skipped: $1, so the test did not run."
     exit 77
 }
 
@@ -50,5 +51,6 @@ mkdir -p "$folder"
 if ! cmp -s "$here/package-lock.json" "$folder/installed.json"; then
     install
 fi
+[ "$script" != package.json ] || exit 0
 cp "$here"/*.js "$folder/"
 exec node "$folder/$script" "$@"

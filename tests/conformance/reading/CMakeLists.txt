@@ -19,3 +19,4 @@ assay_script_test(NAME reading_js LABELS asan extra
     "${PROJECT_SOURCE_DIR}")
 assay_script_test(NAME reading_quotes LABELS extra
   COMMAND "${ASSAY_PYTHON3}" -B quotes.py)
+assay_needs(chromium reading_quotes)
