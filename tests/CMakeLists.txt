@@ -4,7 +4,11 @@ include(AssayTesting)
 # The store's tests look at its tables, and damage them.
 add_compile_definitions(STORE_INTERNALS)
 
+# For tests that compile a program with our libraries, which may need the runtime
+# of a sanitizer or of gcov.
+string(REGEX MATCH "--coverage" ASSAY_RUNTIME_FLAG "${CMAKE_C_FLAGS_DEBUG}")
 if(ASSAY_SANITIZE)
+  set(ASSAY_RUNTIME_FLAG "-fsanitize=${ASSAY_SANITIZE}")
   add_compile_definitions(TEST_IS_SANITIZED)
 endif()
 if(CMAKE_CROSSCOMPILING_EMULATOR)

@@ -9,7 +9,7 @@ foreach(release IN LISTS ASSAY_RELEASES)
 
   assay_script_test(NAME release_api_${release}
     COMMAND sh api.sh ${release}/api.c "${CMAKE_C_COMPILER}"
-      "${ASSAY_SANITIZE}")
+      "${ASSAY_RUNTIME_FLAG}")
   # Installing writes the unit into the build's folder first.
   set_tests_properties(release_api_${release} PROPERTIES RESOURCE_LOCK install)
   assay_script_test(NAME release_stored_${release}

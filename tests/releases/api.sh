@@ -4,12 +4,12 @@
 # A program written with the installed headers of a released version compiles,
 # links and runs with today's library.
 #
-#   api.sh SOURCE COMPILER [SANITIZERS]
+#   api.sh SOURCE COMPILER [RUNTIME-FLAG]
 set -eu
 
 source=$1
 compiler=$2
-sanitizers=${3:-}
+runtime=${3:-}
 work=$(mktemp -d "${TMPDIR:-/tmp}/assay-api.XXXXXX")
 trap 'rm -rf "$work"' EXIT HUP INT TERM
 
@@ -17,9 +17,8 @@ cmake --install "$ASSAY_BINARY_DIR" --prefix "$work/installed" >"$work/log"
 PKG_CONFIG_PATH=$(dirname "$(find "$work/installed" -name assay.pc)")
 export PKG_CONFIG_PATH
 
-# A library that was built with a sanitizer needs its runtime, and the flags of
-# pkg-config are words, meant to be split.
+# The flags of pkg-config are words, meant to be split.
 # shellcheck disable=SC2046
-"$compiler" -std=c11 ${sanitizers:+"-fsanitize=$sanitizers"} "$source" \
+"$compiler" -std=c11 $runtime "$source" \
     -o "$work/program" $(pkg-config --cflags --libs assay)
 "$work/program"

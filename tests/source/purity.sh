@@ -26,7 +26,7 @@ crypto_(aead|auth|core|generichash|hash|kdf|kx|pwhash|scalarmult|verify)_.*
 crypto_(shorthash|sign|stream)_.*|crypto_shorthash
 nettle_sha256_(init|update|digest)
 sodium_(add|compare|increment|init|is_zero|memcmp|memzero)
-__(asan|lsan|msan|sanitizer|sancov|tsan|ubsan)_.*
+__(asan|gcov|lsan|msan|sanitizer|sancov|tsan|ubsan)_.*
 _GLOBAL_OFFSET_TABLE_|__stack_chk_fail
 abort|stderr|fprintf|__fprintf_chk
 LIST

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A C++ program includes every installed header, and links every function.
 
-    from_cpp.py [SANITIZERS]
+    from_cpp.py [RUNTIME-FLAG]
 """
 import os
 import pathlib
@@ -30,7 +30,7 @@ def every_function_links(folder, _start):
              "--component", "library", "--prefix", prefix], 0)
     os.environ["PKG_CONFIG_PATH"] = str(next(prefix.rglob("assay.pc")).parent)
     flags = execute(["pkg-config", "--cflags", "--libs", "assay"], 0).stdout.split()
-    flags += [f"-fsanitize={names}" for names in sys.argv[1:] if names]
+    flags += filter(None, sys.argv[1:])
     includes = "".join(f'#include "{path}"\n' for path in sorted(prefix.rglob("*.h")))
     text = execute(["gcc", "-E", "-P", "-", *flags], 0, stdin=includes).stdout
     names = set(re.findall(r"\b((?:assay|store)_\w+)\(", text))

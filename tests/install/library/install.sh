@@ -6,11 +6,11 @@
 # pages and what the shells complete are installed, too, and say of every
 # command how it is used.
 #
-#   install.sh COMPILER [SANITIZERS]
+#   install.sh COMPILER [RUNTIME-FLAG]
 set -eu
 
 compiler=$1
-sanitizers=${2:-}
+runtime=${2:-}
 work=$(mktemp -d "${TMPDIR:-/tmp}/assay-install.XXXXXX")
 trap 'rm -rf "$work"' EXIT HUP INT TERM
 
@@ -65,8 +65,8 @@ pkg-config --exists --print-errors assay
 
 # A library that was built with a sanitizer needs its runtime.
 set -- -std=c11 -Wall -Wextra -Werror
-if [ -n "$sanitizers" ]; then
-    set -- "$@" "-fsanitize=$sanitizers"
+if [ -n "$runtime" ]; then
+    set -- "$@" "$runtime"
 fi
 
 # The same program with pkg-config, whose flags are words and meant to be split,
