@@ -24,7 +24,8 @@
 #     builds a library for LD_PRELOAD, without sanitizers
 #
 # tests/README.md explains the LABELS. TIMEOUT is in seconds, and far from what a
-# slow machine needs; tests with a high one begin first, so that none of them is
+# slow machine needs. It is doubled because tests share the cores, and is tenfold
+# under an emulator. Tests with a high one begin first, so that none of them is
 # left running alone at the end.
 
 # Builds what the tests with the label "tsan" need.
@@ -57,6 +58,8 @@ function(assay_test_environment name labels timeout)
   list(APPEND labels ${folder})
   if(CMAKE_CROSSCOMPILING_EMULATOR)
     math(EXPR timeout "${timeout} * 10")
+  else()
+    math(EXPR timeout "${timeout} * 2")
   endif()
   set_tests_properties(${name} PROPERTIES
     LABELS "${labels}"

@@ -18,8 +18,7 @@ endforeach()
 assay_script_test(NAME environment COMMAND sh environment.sh
   LABELS extra TIMEOUT 600)
 assay_test(NAME damage SOURCES test_damage.c LIBS assay_test_ledgers)
-assay_test(NAME kill SOURCES test_kill.c LIBS assay_store TIMEOUT 600
- )
+assay_test(NAME kill SOURCES test_kill.c LIBS assay_store TIMEOUT 600)
 set_property(TEST damage kill APPEND PROPERTY ENVIRONMENT
   "ASSAY_BIN=$<TARGET_FILE:assay>")
 assay_label(extra faults_flips faults_sweep)
