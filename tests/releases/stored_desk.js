@@ -34,7 +34,9 @@ const read = async (path) => (await fetch(node.url + path)).text();
 await check("the room shows no hidden words, until a takedown is undone", async () => {
   for (const claim of [...made.takenDown, ...made.named, ...made.blackedOut, made.chat]) {
     for (const path of [`claim/${claim}/`, `api/v1/claims/${claim}/chain.json`, `api/v1/claims/${claim}/proof`]) {
-      assert.doesNotMatch(await read(path), /lodger|Featherstone|Ottilie|Barnaby|quillwort/, path);
+      const answer = await fetch(node.url + path);
+      assert.ok(answer.ok || (made.takenDown.includes(claim) && answer.status < 500), path);
+      assert.doesNotMatch(await answer.text(), /lodger|Featherstone|Ottilie|Barnaby|quillwort/, path);
     }
   }
   for (const claim of made.named) assert.match(await read(`claim/${claim}/`), /█ took the/);
