@@ -34,7 +34,7 @@ async function opensOnceWhenSlow(who, admit) {
   const { page } = who;
   await page.evaluate("window.opened = 0; onhashchange = () => opened++; 0");
   const held = [];
-  await page.route("**/inbox", (route) => held.push(route) > 1 && route.continue());
+  await page.route("**/overview", (route) => held.push(route) > 1 && route.continue());
   await admit();
   await until("the first screen is loading", () => held.length > 0);
   for (let count = 0; count < 3; count++) {
@@ -43,7 +43,7 @@ async function opensOnceWhenSlow(who, admit) {
   }
   await held[0].continue();
   await who.sees("today.title");
-  await page.unroute("**/inbox");
+  await page.unroute("**/overview");
 }
 
 await step("a browser that can't store a key says so at the start", async () => {
