@@ -28,6 +28,7 @@ assay_test(NAME workflow_readers SOURCES test_readers.c
   LIBS assay_test_desks)
 assay_test(NAME workflow_round_trip SOURCES test_round_trip.c
   LIBS assay_test_desks)
+assay_use_features(test_workflow_round_trip)
 assay_test(NAME workflow_takedown SOURCES test_takedown.c
   LIBS assay_test_desks)
 assay_test(NAME workflow_website SOURCES test_website.c

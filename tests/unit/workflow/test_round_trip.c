@@ -5,6 +5,7 @@
  */
 #include "desk.h"
 
+#include "assay_features.h"
 #include "cli/write/record_builder.h"
 #include "formats/fields/body_values.h"
 #include "formats/url/split.h"
@@ -342,6 +343,9 @@ static void a_workbook_loses_what_is_declared(void **state)
 {
     struct desk *desk = *state;
 
+    if (!ASSAY_HAS_XLSXWRITER) {
+        skip();
+    }
     send_sheet(desk, true);
 }
 
