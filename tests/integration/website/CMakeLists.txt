@@ -14,8 +14,9 @@ assay_script_test(NAME website_differences COMMAND ${python} differences.py
 assay_script_test(NAME website_outages COMMAND ${python} outages.py
   LABELS extra)
 assay_script_test(NAME website_memory COMMAND ${python} memory.py LABELS extra)
-assay_script_test(NAME website_large LABELS extra
-  COMMAND ${python} large.py)
+# With sanitizers, one visit can take minutes.
+assay_script_test(NAME website_large LABELS extra TIMEOUT 600
+  COMMAND env ASSAY_TEST_TIMEOUT=480 ${python} large.py)
 assay_script_test(NAME website_desk
   COMMAND sh ../../browser/run.sh desk.js)
 assay_script_test(NAME website_year LABELS extra COMMAND ${python} year.py)
