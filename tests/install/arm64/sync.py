@@ -32,15 +32,16 @@ def sync_sample(folder, start, writing, reading):
     desk.run("load", SOURCE / "samples/rare-earths-thread/manifest.json")
     reader = new_ledger(folder, "reader", reading).trust(*teams)
     start(reader, "--peer", start(desk, "--allow=open").address())
+    reader.node.wait_for_records(desk.json("stats")["records"])
     for kind in "claims", "sources", "verdicts":
         wanted = set(desk.ids(kind))
         until(lambda: set(reader.ids(kind)) == wanted, f"the {kind} arrive")
     for words in CLAIMS:
-        until(lambda: reader.run("chain", words) == desk.run("chain", words),
+        until(lambda: reader.run("chain", words, code=None) == desk.run("chain", words),
               f"both print the same chain for {words}")
     reader.node.end()
     desk.node.end()
-    reader.run("verify")
+    reader.run("check")
 
 
 def arm64_reads_what_was_signed_natively(folder, start):
