@@ -36,8 +36,8 @@ main "$@"
 
 def new_gate(folder, foreground, background=""):
     root = pathlib.Path(folder, "source")
-    for name in (".ci/stages.sh", "tools/run_tests.sh", "tools/test_report.py",
-                 "tools/progress.sh", "tests/driver/real_data.py"):
+    for name in (".ci/stages.sh", "tools/build_tests.sh", "tools/run_tests.sh",
+                 "tools/test_report.py", "tools/progress.sh", "tests/driver/real_data.py"):
         (root / name).parent.mkdir(parents=True, exist_ok=True)
         shutil.copy(SOURCE / name, root / name)
     (root / "CMakeLists.txt").write_text(PROJECT)
