@@ -72,4 +72,9 @@ apart -- podman build --format docker --pull-never --network=host --tag localhos
     exit 1
 }
 apart -- podman image prune --force --filter until=24h >/dev/null
-apart --net node "$here/story.js"
+# A container's link would get an IPv6 address a moment after its start, and
+# Chromium cancels its requests when an address changes.
+apart --net sh -ec '
+    mode=/proc/sys/net/ipv6/conf/default/addr_gen_mode
+    [ ! -e $mode ] || echo 1 >$mode
+    node "$0"' "$here/story.js"
