@@ -2,7 +2,7 @@
 //
 // Named checks, and waiting for a condition.
 import assert from "node:assert/strict";
-import { setTimeout } from "node:timers/promises";
+import { setTimeout as sleep } from "node:timers/promises";
 
 // Ends a wait for what never comes. A test that goes well is far from it, even
 // with sanitizers on a busy machine.
@@ -11,9 +11,12 @@ export const TIMEOUT_MS = 1000 * Number(process.env.ASSAY_TEST_TIMEOUT ?? 120);
 const PAUSE_FIRST_MS = 20;
 const PAUSE_MAX_MS = 500;
 
+let lastWait;
+
 /** Runs one named check. A failure fails the test; later checks still run. */
 export async function check(name, body) {
   if (!name.includes(process.env.ASSAY_ONLY ?? "")) return;
+  clearTimeout(lastWait);
   try {
     await body();
     console.log(`ok      ${name}`);
@@ -22,6 +25,8 @@ export async function check(name, body) {
     if (error.cause) console.log("Caused by", error.cause);
     process.exitCode = 1;
   }
+  // A failed check may have left a node running, which keeps the script alive.
+  if (process.exitCode) lastWait = setTimeout(() => process.exit(), TIMEOUT_MS).unref();
 }
 
 /**
@@ -35,7 +40,7 @@ export async function until(what, look, timeoutMs = TIMEOUT_MS) {
     const found = await look();
     if (found) return found;
     assert.ok(performance.now() < deadline, `Timed out waiting for ${what}.`);
-    await setTimeout(pauseMs);
+    await sleep(pauseMs);
     pauseMs = Math.min(1.5 * pauseMs, PAUSE_MAX_MS);
   }
 }

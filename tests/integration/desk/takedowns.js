@@ -126,7 +126,8 @@ await check("only a node that an editor added erases for the desk", async () => 
   await ben.addNode(its.peer);
   ledger.run("hide", zora.verdict);
   await until("the server's decision", () =>
-    has(laptop) && laptop.json("room", "list").hidden.length === 1);
+    laptop.attempt("list", "claims").stdout.includes("dam leaks") &&
+    laptop.json("room", "list").hidden.length === 1);
   laptop.run("erase", claim, "--reason", "Tidying.");
   await its.stop();
   laptop.run("sync", node.peer);
