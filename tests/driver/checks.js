@@ -11,12 +11,12 @@ export const TIMEOUT_MS = 1000 * Number(process.env.ASSAY_TEST_TIMEOUT ?? 120);
 const PAUSE_FIRST_MS = 20;
 const PAUSE_MAX_MS = 500;
 
-let lastWait;
+let exitTimer;
 
 /** Runs one named check. A failure fails the test; later checks still run. */
 export async function check(name, body) {
   if (!name.includes(process.env.ASSAY_ONLY ?? "")) return;
-  clearTimeout(lastWait);
+  clearTimeout(exitTimer);
   try {
     await body();
     console.log(`ok      ${name}`);
@@ -26,7 +26,7 @@ export async function check(name, body) {
     process.exitCode = 1;
   }
   // A failed check may have left a node running, which keeps the script alive.
-  if (process.exitCode) lastWait = setTimeout(() => process.exit(), TIMEOUT_MS).unref();
+  if (process.exitCode) exitTimer = setTimeout(() => process.exit(), TIMEOUT_MS).unref();
 }
 
 /**

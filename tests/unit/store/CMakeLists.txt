@@ -79,7 +79,7 @@ assay_test(NAME writers SOURCES test_writers.c
 set_tests_properties(export keyring PROPERTIES
   SKIP_REGULAR_EXPRESSION "SKIPPED TEST\\(S\\)\n$")
 
-# qemu 7 keeps 24 MB for every map of a ledger, unless a limit makes it reuse the
+# qemu 7 keeps memory for each map of a ledger, unless a limit makes it reuse the
 # addresses. The limit also shifts them, and keyfile looks them up in /proc.
 if(CMAKE_CROSSCOMPILING_EMULATOR)
   get_directory_property(tests TESTS)
