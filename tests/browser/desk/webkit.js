@@ -17,15 +17,13 @@ if (![DRIVER, SCREEN].every(existsSync)) {
   process.exit(process.env.CI === "true" ? 1 : 77);
 }
 
-const ledger = newLedger("harbor");
-const node = await startNode(ledger);
 const screen = startProgram(SCREEN, ["-displayfd", "1", "-nolisten", "unix"], {
   stdio: ["ignore", "pipe", "inherit"],
 });
 const [display] = await once(screen.stdout, "data");
 const port = await freePort();
 startProgram(DRIVER, [`--port=${port}`], {
-  stdio: "ignore",
+  stdio: ["ignore", "inherit", "inherit"],
   env: { PATH: process.env.PATH, HOME: scratch, DISPLAY: `:${parseInt(display)}` },
 });
 
@@ -38,7 +36,7 @@ async function call(path, body, method = "POST") {
 }
 
 await until("the driver", () => call("status", undefined, "GET").catch(() => false));
-const session = `session/${(await call("session", { capabilities: {} })).sessionId}`;
+let session;
 const run = (script, ...args) => call(`${session}/execute/sync`, { script, args });
 
 /** Fills in the form that has these fields, and sends it. */
@@ -56,7 +54,10 @@ const send = (values) =>
 const reads = (text) =>
   until(text, () => run("return document.body.innerText.includes(arguments[0])", text));
 
-await check("a desk is founded, and its keys sign after a reload", async () => {
+async function foundAndSign(name) {
+  const ledger = newLedger(name);
+  const node = await startNode(ledger);
+  session = `session/${(await call("session", { capabilities: {} })).sessionId}`;
   await call(`${session}/url`, { url: `${node.url}desk/#token=${ledger.run("desk", "code")}` });
   await send({ desk: "Harbor Desk", name: "Ann Lee" });
   await reads("Harbor Desk is ready.");
@@ -67,9 +68,23 @@ await check("a desk is founded, and its keys sign after a reload", async () => {
   await send({ contact: "Box 7" });
   await reads("Box 7");
   assert.ok(ledger.json("verify", "--all").is_good);
+  await node.stop();
+}
+
+/** The page's text, or why the driver has none. */
+const pageText = () => run("return document.body.innerText").catch(String);
+
+await check("a desk is founded, and its keys sign after a reload", async () => {
+  try {
+    await foundAndSign("harbor");
+  } catch (error) {
+    // WebKit's own process crashes now and then. A second crash fails the test.
+    if (!/page crash|invalid session id/.test(`${error} ${await pageText()}`)) throw error;
+    console.log("WebKit crashed, so the test begins again.");
+    await foundAndSign("again");
+  }
 });
 
-if (process.exitCode) console.log(await run("return document.body.innerText"));
+if (process.exitCode) console.log(await pageText());
 await call(session, undefined, "DELETE");
-await node.stop();
 process.exit();
