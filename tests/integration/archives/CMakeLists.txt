@@ -11,7 +11,7 @@ assay_script_test(NAME archives_forms COMMAND "${ASSAY_PYTHON3}" -B forms.py
 assay_script_test(NAME archives_out COMMAND "${ASSAY_PYTHON3}" -B out.py
   LABELS extra)
 assay_script_test(NAME archives_real
-  COMMAND "${ASSAY_PYTHON3}" -B out.py --real LABELS extra)
+  COMMAND "${ASSAY_PYTHON3}" -B out.py --real LABELS asan extra)
 assay_script_test(NAME archives_workbooks
   COMMAND "${ASSAY_PYTHON3}" -B workbooks.py LABELS asan)
 assay_released_test(NAME archives_whole COMMAND "${ASSAY_PYTHON3}" -B whole.py)

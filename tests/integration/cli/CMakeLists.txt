@@ -25,7 +25,8 @@ assay_script_test(NAME cli_options
   COMMAND "${ASSAY_PYTHON3}" cli_options.py TIMEOUT 300)
 assay_script_test(NAME cli_output
   COMMAND "${ASSAY_PYTHON3}" cli_output.py TIMEOUT 300)
-assay_script_test(NAME cli_proof COMMAND "${ASSAY_PYTHON3}" cli_proof.py)
+assay_script_test(NAME cli_proof
+  COMMAND "${ASSAY_PYTHON3}" cli_proof.py LABELS asan)
 assay_script_test(NAME cli_reading COMMAND sh cli_reading.sh
   LABELS extra TIMEOUT 300)
 assay_script_test(NAME cli_records COMMAND sh cli_records.sh

@@ -10,4 +10,4 @@ assay_released_test(NAME media_released
   COMMAND "${ASSAY_PYTHON3}" released.py)
 assay_label(extra media_drawing media_saving media_serving media_syncing)
 assay_needs(ffmpeg media_uploading)
-assay_label(asan media_drawing media_uploading)
+assay_label(asan media_drawing media_saving media_uploading)

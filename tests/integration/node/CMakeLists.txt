@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Nodes that start, stop and sync, with good peers and bad ones.
-assay_script_test(NAME node_captures
-  COMMAND "${ASSAY_PYTHON3}" node_captures.py LABELS extra tsan TIMEOUT 600)
+assay_script_test(NAME node_captures LABELS asan extra tsan TIMEOUT 600
+  COMMAND "${ASSAY_PYTHON3}" node_captures.py)
 assay_script_test(NAME node_clock COMMAND "${ASSAY_PYTHON3}" node_clock.py)
 assay_script_test(NAME node_disk COMMAND "${ASSAY_PYTHON3}" node_disk.py)
 assay_script_test(NAME node_follows

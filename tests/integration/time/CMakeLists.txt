@@ -11,4 +11,4 @@ assay_script_test(NAME time_stamps_real LABELS extra
 assay_released_test(NAME time_released TIMEOUT 600
   COMMAND ${story} released.js)
 assay_label(extra time_histories time_opinions)
-assay_label(asan time_stamps)
+assay_label(asan time_stamps time_stamps_real)
