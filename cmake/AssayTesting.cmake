@@ -104,6 +104,10 @@ function(assay_test)
   endif()
   list(APPEND arg_LABELS asan)
   add_test(NAME ${arg_NAME} COMMAND test_${arg_NAME})
+  # A test with a skipped case counts as skipped. A failure or a sanitizer's
+  # report would come after this line of cmocka.
+  set_tests_properties(${arg_NAME} PROPERTIES
+    SKIP_REGULAR_EXPRESSION "SKIPPED TEST\\(S\\)\n$")
   assay_test_environment(${arg_NAME} "${arg_LABELS}" ${arg_TIMEOUT})
 endfunction()
 

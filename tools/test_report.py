@@ -3,6 +3,7 @@
 their reasons, and the failures. Exits 1 if there is a failure."""
 
 import argparse
+import re
 import sys
 import textwrap
 from collections.abc import Iterator
@@ -20,7 +21,7 @@ class Result(NamedTuple):
     stage: str
     outcome: Outcome
     seconds: float
-    last_line: str
+    skip_reason: str
 
 
 def outcome_of(case: ElementTree.Element) -> Outcome:
@@ -33,11 +34,19 @@ def outcome_of(case: ElementTree.Element) -> Outcome:
     return "failed"
 
 
+def skip_reason_of(case: ElementTree.Element) -> str:
+    """A script gives the reason in its last line. cmocka lists the skipped cases."""
+    output = case.findtext("system-out", "").strip()
+    names = sorted(set(re.findall(r"^\[ +SKIPPED \] (\w+)$", output, re.MULTILINE)))
+    if names:
+        return f"all cases passed but {', '.join(names)}, which can't run here."
+    return output.rpartition("\n")[2].removeprefix("Skipped: ")
+
+
 def read_results(report: Path) -> Iterator[Result]:
     for case in ElementTree.parse(report).iter("testcase"):
-        output = case.findtext("system-out", "").strip()
         yield Result(case.attrib["name"], report.stem, outcome_of(case),
-                     float(case.attrib["time"]), output.rpartition("\n")[2])
+                     float(case.attrib["time"]), skip_reason_of(case))
 
 
 def print_section(title: str, lines: list[str]) -> None:
@@ -51,8 +60,7 @@ def print_section(title: str, lines: list[str]) -> None:
 def skip_lines(skipped: list[Result]) -> list[str]:
     names_by_reason: dict[str, set[str]] = {}
     for result in skipped:
-        reason = result.last_line.removeprefix("Skipped: ")
-        names_by_reason.setdefault(reason, set()).add(result.name)
+        names_by_reason.setdefault(result.skip_reason, set()).add(result.name)
     return [f"{', '.join(sorted(names))}: {reason}"
             for reason, names in names_by_reason.items()]
 

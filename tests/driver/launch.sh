@@ -6,7 +6,7 @@
 set -eu
 
 for name in ${ASSAY_NEEDS:-}; do
-    if ! command -v "$name" >/dev/null; then
+    if ! PATH=$PATH:/usr/sbin command -v "$name" >/dev/null; then
         echo "$name is missing."
         test "${CI:-}" != true || exit 1
         exit 77

@@ -18,12 +18,13 @@ add_test(NAME bad COMMAND false)
 add_test(NAME unbuilt COMMAND /nowhere/program)
 add_test(NAME no_data COMMAND python3
   ${PROJECT_SOURCE_DIR}/tests/driver/real_data.py warc/a.warc true)
-set_tests_properties(good no_data PROPERTIES SKIP_RETURN_CODE 77)
+add_test(NAME partly COMMAND sh -c "echo '[  SKIPPED ] needs_root'; echo Done; exit 77")
+set_tests_properties(good no_data partly PROPERTIES SKIP_RETURN_CODE 77)
 """
 STAGES = """
 report_options=--complete
 prepare() { :; }
-stage_good() { tools/run_tests.sh small all -R 'good|no_data'; }
+stage_good() { tools/run_tests.sh small all -R 'good|no_data|partly'; }
 stage_skipping() { CODE=77 tools/run_tests.sh small all -R good; }
 stage_bad() { tools/run_tests.sh small all -R 'bad|unbuilt'; }
 stage_early() { echo 'The cause.'; false; true; }
@@ -59,14 +60,15 @@ def says(command, code, *phrases):
 def a_run_ends_with_all_its_failures(folder, _start):
     says([new_gate(folder, "bad broken good", "early")], 1,
          "bad (bad)", "unbuilt (bad)", "broken FAILED", "early FAILED", "The cause.",
-         "good passed", "Slowest tests:", "1 passed, 1 skipped, 2 failed")
+         "good passed", "Slowest tests:", "1 passed, 2 skipped, 2 failed")
 
 
 def a_stage_runs_alone(folder, _start):
     gate = new_gate(folder, "bad good", "early")
     says([gate, "early"], 1, "early FAILED")
     says([gate, "good", "unable"], 0, "good passed", "unable skipped",
-         "no_data: there is no", "github.com/webrecorder/warcio")
+         "no_data: there is no", "github.com/webrecorder/warcio",
+         "partly: all cases passed but needs_root")
     says([gate, "good", "skipping"], 0, "but run in another: good (skipping)")
     check("bad good early" in execute([gate, "goood"], 2).stderr, "no list of stages")
 

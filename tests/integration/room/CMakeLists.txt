@@ -9,3 +9,4 @@ assay_script_test(NAME room_mirrors LABELS extra tsan TIMEOUT 600
 assay_label(extra room_choices room_evidence room_following room_own_site)
 assay_needs(chromium room_pictures)
 assay_needs(ffmpeg room_evidence)
+assay_needs(haproxy room_mirrors)

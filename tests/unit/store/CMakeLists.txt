@@ -74,11 +74,6 @@ assay_test(NAME writer SOURCES test_writer.c LIBS assay_test_ledgers)
 assay_test(NAME writers SOURCES test_writers.c
   LIBS assay_children assay_test_ledgers LABELS extra TIMEOUT 300)
 
-# One case needs /dev/full, and one needs root. A failure or a sanitizer's report
-# would come after this line.
-set_tests_properties(export keyring PROPERTIES
-  SKIP_REGULAR_EXPRESSION "SKIPPED TEST\\(S\\)\n$")
-
 # qemu 7 keeps memory for each map of a ledger, unless a limit makes it reuse the
 # addresses. The limit also shifts them, and keyfile looks them up in /proc.
 if(CMAKE_CROSSCOMPILING_EMULATOR)
