@@ -7,6 +7,7 @@
 #include "protocol/text.h"
 #include "system/array.h"
 #include "system/http.h"
+#include "system/library.h"
 #include "verify.h"
 
 static const struct {
@@ -261,7 +262,8 @@ enum cli_exit cli_opinion_ask(struct cli_opinion *opinion,
     const enum cli_exit code = choose_rooms(opinion, args);
 
     if (code == CLI_DONE && opinion->room_count > 0 && !system_http_load()) {
-        return cli_report_err("the rooms", ASSAY_E_LIBRARY, NULL);
+        cli_note("Warning: no room can be asked, because %s.",
+                 system_library_phrase(ASSAY_E_LIBRARY));
     }
     for (size_t i = 0; code == CLI_DONE && i < opinion->room_count; i++) {
         opinion->rooms[i].is_given = cli_args_has(args, "room");

@@ -65,13 +65,10 @@ def commands_name_their_package(folder, _start):
     gzipped = desk.write("a.warc.gz", gzip.compress(warc("identity")))
     brotli = desk.write("brotli.warc", warc("br"))
     zstd = desk.write("zstd.warc", warc("zstd"))
-    proof = f"{folder}/a.proof"
     desk.add_verdict(claim, "true", "The timetable says so.")
-    desk.run("prove", claim, "-o", proof)
 
     for package, *words in (
             ("libcurl4-openssl-dev", "capture", url),
-            ("libcurl4-openssl-dev", "verify", proof, "--ask", "--room", url),
             ("libsqlite3-dev", "imports", "visit", url),
             ("zlib1g-dev", "capture", "--warc", gzipped),
             ("libbrotli-dev", "capture", "--warc", brotli),
@@ -87,6 +84,14 @@ def commands_name_their_package(folder, _start):
         check(desk.attempt(*words).returncode > 1, f"{words}: {desk.said}")
         check_names(package, desk.said)
     check(not (desk.path / "search").exists(), "an index was made")
+
+
+def a_proof_is_verified_although_no_room_can_be_asked(folder, _start):
+    desk, proof = new_desk(folder), f"{folder}/a.proof"
+    desk.run("prove", desk.add_claim("The ferry is free."), "-o", proof)
+    report = desk.json("verify", proof, "--room", f"http://127.0.0.1:{free_port()}/", code=4)
+    check(report["is_good"], report)
+    check_names("libcurl4-openssl-dev", desk.said)
 
 
 def a_refused_import_leaves_nothing_to_erase(folder, _start):
@@ -120,5 +125,6 @@ def a_node_names_its_packages(folder, start):
 
 
 main([three_nodes_sync_the_sample, commands_name_their_package,
+      a_proof_is_verified_although_no_room_can_be_asked,
       a_refused_import_leaves_nothing_to_erase, commands_say_what_they_have_not_read,
       a_node_names_its_packages])
