@@ -25,9 +25,12 @@ class Result(NamedTuple):
 
 
 def outcome_of(case: ElementTree.Element) -> Outcome:
-    """ctest also writes "skipped" for a test that it could not start."""
+    """ctest also writes "skipped" for a test that it could not start, and for a
+    C test with a skipped case whose other case failed in its setup or teardown."""
     if case.get("status") == "run":
         return "passed"
+    if "[  ERROR   ]" in case.findtext("system-out", ""):
+        return "failed"
     skipped = case.find("skipped")
     if skipped is not None and skipped.get("message", "").startswith("SKIP_"):
         return "skipped"
@@ -39,7 +42,7 @@ def skip_reason_of(case: ElementTree.Element) -> str:
     output = case.findtext("system-out", "").strip()
     names = sorted(set(re.findall(r"^\[ +SKIPPED \] (\w+)$", output, re.MULTILINE)))
     if names:
-        return f"all cases passed but {', '.join(names)}, which can't run here."
+        return f"all cases passed except {', '.join(names)}, which can't run here."
     return output.rpartition("\n")[2].removeprefix("Skipped: ")
 
 

@@ -18,8 +18,10 @@ add_test(NAME bad COMMAND false)
 add_test(NAME unbuilt COMMAND /nowhere/program)
 add_test(NAME no_data COMMAND python3
   ${PROJECT_SOURCE_DIR}/tests/driver/real_data.py warc/a.warc true)
-add_test(NAME partly COMMAND sh -c "echo '[  SKIPPED ] needs_root'; echo Done; exit 77")
-set_tests_properties(good no_data partly PROPERTIES SKIP_RETURN_CODE 77)
+add_test(NAME partly COMMAND echo "[  SKIPPED ] needs_root")
+add_test(NAME bad_setup COMMAND echo "[  ERROR   ] opens [  SKIPPED ] needs_root")
+set_tests_properties(good no_data PROPERTIES SKIP_RETURN_CODE 77)
+set_tests_properties(partly bad_setup PROPERTIES SKIP_REGULAR_EXPRESSION SKIPPED)
 """
 STAGES = """
 report_options=--complete
@@ -60,7 +62,7 @@ def says(command, code, *phrases):
 def a_run_ends_with_all_its_failures(folder, _start):
     says([new_gate(folder, "bad broken good", "early")], 1,
          "bad (bad)", "unbuilt (bad)", "broken FAILED", "early FAILED", "The cause.",
-         "good passed", "Slowest tests:", "1 passed, 2 skipped, 2 failed")
+         "good passed", "Slowest tests:", "1 passed, 2 skipped, 3 failed")
 
 
 def a_stage_runs_alone(folder, _start):
@@ -68,13 +70,13 @@ def a_stage_runs_alone(folder, _start):
     says([gate, "early"], 1, "early FAILED")
     says([gate, "good", "unable"], 0, "good passed", "unable skipped",
          "no_data: there is no", "github.com/webrecorder/warcio",
-         "partly: all cases passed but needs_root")
+         "partly: all cases passed except needs_root")
     says([gate, "good", "skipping"], 0, "but run in another: good (skipping)")
     check("bad good early" in execute([gate, "goood"], 2).stderr, "no list of stages")
 
 
 def a_test_that_no_stage_runs_fails_the_gate(folder, _start):
-    says([new_gate(folder, "good")], 1, "Tests that no stage ran: bad, unbuilt")
+    says([new_gate(folder, "good")], 1, "Tests that no stage ran: bad, bad_setup, unbuilt")
 
 
 def a_signal_ends_the_stages(folder, _start):
