@@ -27,11 +27,13 @@ startProgram(DRIVER, [`--port=${port}`], {
   env: { PATH: process.env.PATH, HOME: scratch, DISPLAY: `:${parseInt(display)}` },
 });
 
+class DriverError extends Error {}
+
 async function call(path, body, method = "POST") {
   const url = `http://127.0.0.1:${port}/${path}`;
   const answer = await fetch(url, { method, body: JSON.stringify(body) });
   const { value } = await answer.json();
-  assert.ok(answer.ok, JSON.stringify(value));
+  if (!answer.ok) throw new DriverError(JSON.stringify(value));
   return value;
 }
 
@@ -78,8 +80,9 @@ await check("a desk is founded, and its keys sign after a reload", async () => {
   try {
     await foundAndSign("harbor");
   } catch (error) {
-    // WebKit's own process crashes now and then. A second crash fails the test.
-    if (!/page crash|invalid session id/.test(`${error} ${await pageText()}`)) throw error;
+    // In rare runs WebKit's page process dies. A second death fails the test.
+    const hasDied = error instanceof DriverError && /invalid session id/.test(await pageText());
+    if (!hasDied) throw error;
     console.log("WebKit crashed, so the test begins again.");
     await foundAndSign("again");
   }
