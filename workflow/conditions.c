@@ -82,8 +82,8 @@ static const struct {
     [WORKFLOW_SANDBOX] = {{"sandbox",
                            "The sandbox doesn't work, so readers get no "
                            "pictures, and PDFs are not read.",
-                           "Use Linux 5.13 or later with Landlock, and an "
-                           "Assay that has libseccomp."},
+                           "Use Linux 5.13 or later, with Landlock and "
+                           "libseccomp."},
                           5 * MINUTE_S},
     [WORKFLOW_INDEX] =
         {{"search-index",
