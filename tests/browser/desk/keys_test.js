@@ -46,6 +46,22 @@ async function opensOnceWhenSlow(who, admit) {
   await page.unroute("**/overview");
 }
 
+/** The node refuses a poll with the ended grant only when a dialog is open again. */
+async function keepsDialogAfterLateRefusal(who, endGrant) {
+  const { page } = who;
+  const held = [];
+  await page.route("**/version", (route) => held.push(route) > 1 && route.continue());
+  await until("a poll is on its way", () => held.length > 0);
+  await endGrant();
+  await who.press("profile");
+  await who.field("profile.contact").waitFor();
+  await held[0].continue();
+  await until("the next poll", () => held.length > 1);
+  assert.equal(await page.locator("dialog[open]").count(), 1);
+  await who.press("dialog.cancel");
+  await page.unroute("**/version");
+}
+
 await step("a browser that can't store a key says so at the start", async () => {
   await ben.page.addInitScript(() => {
     if (!location.search) return;
@@ -91,7 +107,7 @@ await step("nobody else may publish before the file is saved", async () => {
 await step("a browser follows two changes that it has missed", async () => {
   await ben.page.goto("about:blank");
   await ann.open("settings");
-  await setRule(ann, 2, harbor.codes[0]);
+  await keepsDialogAfterLateRefusal(ann, () => setRule(ann, 2, harbor.codes[0]));
   await ann.open("settings");
   await setRule(ann, 1, harbor.codes[0]);
   await ann.look("settings");

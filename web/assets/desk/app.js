@@ -143,14 +143,21 @@ async function catchUp() {
   }
 }
 
+/** @param {any} error */
+async function handleFailedPoll(error) {
+  if (["revoked", "moved"].includes(error.code)) await route();
+  else showTrouble(error);
+}
+
 async function poll() {
+  const asked = session;
   try {
     if (!document.hidden) await catchUp();
     if (Date.now() > counted.time + FULL_POLL_MS) recount();
   } catch (/** @type {any} */ error) {
     seen.version = -1;
-    if (["revoked", "moved"].includes(error.code)) await route();
-    else showTrouble(error);
+    // A screen that has opened meanwhile knows better, and may be in use.
+    if (session === asked) await handleFailedPoll(error);
   }
   setTimeout(poll, POLL_MS);
 }
