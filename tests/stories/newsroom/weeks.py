@@ -169,6 +169,8 @@ def main(*words):
             print(f"week {name}: {fault}\n    after: {spell(steps)}", flush=True)
             faults[fault[0]] += 1
             if "--all" not in words:
+                if not player.play(steps)[0]:
+                    sys.exit("The same week passes when it is played again: look for a race.")
                 fault, steps = player.shortest(fault, steps)
                 sys.exit(f"cut down: {fault}\n    after: {spell(steps)}")
     print(f"{len(weeks)} weeks, {len(TRIED)} combinations of action, role, way and state; "

@@ -25,6 +25,9 @@ DAY_S = 86400
 MORNING_S = 6 * 3600
 URL = "https://harbor.example/"
 
+# The number of the last write follows a mutex, whose size depends on the machine.
+LOCK_HEAD_BYTES = 64
+
 # The ledgers remember addresses from week to week. On a loopback address of
 # its own, no other test takes a port while its node is down.
 HOST = "127.{}.{}.{}".format(*(os.getpid() + (1 << 16)).to_bytes(3, "big"))
@@ -89,7 +92,7 @@ class Machine(Ledger):
         moment later, when its number is in the head of the lock file."""
         with (open(self.path / "db/data.mdb", "rb") as data,
               open(self.path / "db/lock.mdb", "rb") as lock):
-            return data.read(2 * os.sysconf("SC_PAGESIZE")) + lock.read(16)
+            return data.read(2 * os.sysconf("SC_PAGESIZE")) + lock.read(LOCK_HEAD_BYTES)
 
     def undisturbed(self, look):
         """Repeats look() if the node wrote meanwhile, as it does for a receipt."""
