@@ -15,22 +15,29 @@ static void print_json(const struct assay_control_progress *progress,
     }
     (void)printf("\",\"is_synced\":%s,\"records_in\":%" PRIu64
                  ",\"records_out\":%" PRIu64 ",\"bytes_in\":%" PRIu64
-                 ",\"bytes_out\":%" PRIu64 ",\"shares_no_team\":%s}\n",
+                 ",\"bytes_out\":%" PRIu64
+                 ",\"shares_no_team\":%s,\"skips_own_team\":%s}\n",
                  progress->is_synced ? "true" : "false", progress->records_in,
                  progress->records_out, progress->bytes_in, progress->bytes_out,
-                 progress->shares_no_team ? "true" : "false");
+                 progress->shares_no_team ? "true" : "false",
+                 progress->has_unfollowed ? "true" : "false");
 }
 
 /* A node that follows nobody gets no records. */
-static void tell_if_alone(const struct node *node, bool shares_no_team)
+static void tell_if_alone(const struct node *node,
+                          const struct assay_control_progress *progress)
 {
+    char team[ASSAY_ID_TEXT_MAX];
     struct assay_control_status status = {.connections = 0};
 
     node_peers_status(node->peers, &status);
     if (!status.follows_all && status.teams == 0) {
         (void)fprintf(stderr, "%s\n", ASSAY_CONTROL_FOLLOWS_NOBODY);
-    } else if (shares_no_team) {
+    } else if (progress->shares_no_team) {
         (void)fprintf(stderr, "%s\n", ASSAY_CONTROL_SHARES_NO_TEAM);
+    } else if (progress->has_unfollowed) {
+        assay_id_format(ASSAY_ID_TEAM, progress->unfollowed.hash, team);
+        (void)fprintf(stderr, ASSAY_CONTROL_UNFOLLOWED "\n", team);
     }
 }
 
@@ -55,7 +62,7 @@ void node_sync_once_print(struct node *node,
     }
     (void)fflush(stdout);
     if (result->why == NULL) {
-        tell_if_alone(node, progress->shares_no_team);
+        tell_if_alone(node, progress);
     } else {
         node->exit =
             result->is_unreached ? NODE_EXIT_ENVIRONMENT : NODE_EXIT_NO;

@@ -5,24 +5,30 @@
 # sample thread, the others answer, and all three end up with the same records.
 # However it ends, it stops its nodes and deletes its files.
 #
-#   demo.sh [--keep] [--long] PATH-OF-ASSAY PATH-OF-ASSAYD
+#   demo.sh [--keep] [--long] [--sample DIR] ASSAY ASSAYD
 #
 # On a terminal, Harbor's reading room and desk app stay open until Ctrl-C.
 # With --keep, the nodes keep running in their folder if all went well.
+# With --sample, it leaves a ledger with the sample in DIR, unless DIR exists.
 set -eu
 
 keep=
+sample=
 story=short
 while [ $# -gt 2 ]; do
     case $1 in
     --keep) keep=yes ;;
     --long) story=long ;;
+    --sample)
+        sample=$(realpath -sm "$2")
+        shift
+        ;;
     *) break ;;
     esac
     shift
 done
 if [ $# -ne 2 ]; then
-    echo "usage: demo.sh [--keep] [--long] PATH-OF-ASSAY PATH-OF-ASSAYD" >&2
+    echo "usage: demo.sh [--keep] [--long] [--sample DIR] ASSAY ASSAYD" >&2
     exit 2
 fi
 assay=$(realpath -s "$1")
@@ -253,10 +259,9 @@ await_record()
 # claim, as far as one knows: is_witnessed NEWSROOM CLAIM
 is_witnessed()
 {
-    at "$1" --json chain "$2" | awk '
-        /"witnesses": \[/ { lists++ }
-        /"state": "sound"/ { witnesses++ }
-        END { exit !(lists > 0 && witnesses == 2 * lists) }'
+    at "$1" --json chain "$2" >"$scratch/witnessed" &&
+        lists=$(grep -c '"witnesses": \[' "$scratch/witnessed") &&
+        test "$(grep -c '"state": "sound"' "$scratch/witnessed")" -eq $((2 * lists))
 }
 
 # await_witnesses CLAIM
@@ -285,6 +290,36 @@ await_count()
     done
 }
 
+# ------------------------------------------------------------- the sample
+
+# A room is a desk's own site only if no other desk has its keys there. Inland's
+# were needed to load its verdict: make_site NEWSROOM
+make_site()
+{
+    inland=$(at "$1" team list | grep 'Inland Desk' | cut -d ' ' -f 1)
+    rm "$scratch/$1"/keys/inland.*
+    quietly "$1" trust add "$inland" >/dev/null
+    quietly "$1" team profile --site-name "Harbor Desk (sample)" >/dev/null
+}
+
+# Whatever somebody has added to an earlier sample stays.
+leave_sample()
+{
+    [ ! -e "$sample" ] || return 0
+    quietly sample init >/dev/null
+    for name in Harbor Inland; do
+        key=$(echo "$name" | tr HI hi)
+        quietly sample key new --name "$key" >/dev/null
+        quietly sample team found --name "$name Desk (sample)" --as "$key" \
+            >/dev/null
+    done
+    quietly sample load "$here/rare-earths-thread/manifest.json" >/dev/null
+    make_site sample
+    rm -rf -- "$sample.new"
+    mv "$scratch/sample" "$sample.new"
+    mv "$sample.new" "$sample"
+}
+
 # ------------------------------------------------------------- what happens
 
 tmp=${TMPDIR:-/tmp}
@@ -298,6 +333,7 @@ printf '[receipts]\nseconds = 1\n' >"$scratch/assayd.conf"
 
 # shellcheck source=/dev/null
 . "$here/story_$story.sh"
+make_site harbor
 
 # A path as it is typed where the demonstration was started.
 typed()
@@ -305,12 +341,23 @@ typed()
     printf '%s\n' "${1#"$PWD"/}" | sed 's|[^A-Za-z0-9_./+-]|\\&|g'
 }
 
+# A word in single quotes, for a shell.
+quoted()
+{
+    printf "'%s'" "$(printf '%s' "$1" | sed "s/'/'\\\\''/g")"
+}
+
 show_hints()
 {
     say "Try it yourself (./run --long shows every step):"
     echo "  $(typed "$assay") desk      # a desk of your own, in the browser"
+    if [ -n "$sample" ]; then
+        echo "After this line, the README's examples work with a sample ledger:"
+        echo "  . $(typed "$sample.sh")"
+    fi
     if [ -n "$keep$is_watched" ]; then
         ln -s "$assay" "$scratch/assay"
+        echo "With the three newsrooms:"
         echo "  cd $(typed "$scratch")"
         echo "  ./assay --ledger valley chain $(id_of ai-roi-95)"
         echo "  ./assay --ledger coast peers"
@@ -329,6 +376,14 @@ show_addresses()
     echo "  desk app  ${room}desk/#token=$setup_code"
 }
 
+if [ -n "$sample" ]; then
+    leave_sample
+    cat >"$sample.sh" <<END
+# In this shell, assay is the program that ./run has built, with the sample.
+export PATH=$(quoted "$(dirname "$assay")"):"\$PATH"
+export ASSAY_LEDGER=$(quoted "$sample")
+END
+fi
 show_hints
 if [ -z "$keep" ]; then
     if [ -n "$is_watched" ]; then

@@ -91,8 +91,8 @@ show_standing "$claim"
 say "7. The evidence chains of three claims, each at another newsroom."
 show_chain()
 {
-    print_command "$1" chain "$(id_of "$2")"
-    at "$1" chain "$(id_of "$2")"
+    print_command "$1" chain "$(id_of "$2")" --full
+    at "$1" chain "$(id_of "$2")" --full
     echo
 }
 show_chain harbor asml-magnets

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "check_text.h"
 
+#include "formats/input/date_words.h"
 #include "formats/url/archives.h"
 #include "formats/url/split.h"
 #include "workflow/import/cells.h"
@@ -10,7 +11,6 @@
 #define CLAIM_MAX 200
 #define NAME_LEN_MAX 60
 #define DAY_LEN 10
-#define MONTHS 12
 
 static void put_short(struct cli_term *term, struct import_job *job,
                       struct assay_bytes text, size_t len_max)
@@ -135,16 +135,10 @@ void cli_checks_put(struct cli_term *term, struct import_job *job,
 
 const char *cli_checks_day(struct fmt_table *table, struct assay_bytes date)
 {
-    static const char *const months[MONTHS] = {
-        "January", "February", "March",     "April",   "May",      "June",
-        "July",    "August",   "September", "October", "November", "December"};
-    const char *text = fmt_table_keep(table, date);
-    const long month =
-        strlen(text) == DAY_LEN ? strtol(text + sizeof("2024"), NULL, 10) : 0;
+    char words[FMT_DATE_WORDS_SIZE];
 
-    return month < 1 || month > MONTHS
-               ? text
-               : fmt_table_say(table, "%ld %s %.4s",
-                               strtol(text + sizeof("2024-04"), NULL, 10),
-                               months[month - 1], text);
+    fmt_date_in_words(date, words);
+    return fmt_table_keep(table, date.len == DAY_LEN && words[0] != '\0'
+                                     ? assay_bytes_of(words)
+                                     : date);
 }

@@ -1,29 +1,23 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "save_option.h"
 
+#include "../hints.h"
 #include "../report.h"
 #include "sign_capture.h"
 #include "workflow/capture/fetch.h"
 
-enum cli_exit cli_save_option_run(struct cli_statement *statement)
-{
-    const struct cli_args *args = statement->args;
-    const struct capture_job job = {.allows_private =
-                                        cli_args_has(args, "allow-private"),
-                                    .timeout_s = CAPTURE_FETCH_TIMEOUT_S};
-    const struct cli_capture_input input = {.name = cli_args_value(args, "url"),
-                                            .fd = -1,
-                                            .refuses_login = true,
-                                            .id_out = &statement->saved};
+#include <errno.h>
+#include <fcntl.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
-    if (!cli_args_has(args, "save")) {
-        return CLI_DONE;
-    }
-    if (input.name == NULL || cli_args_has(args, "capture")) {
-        cli_report(
-            "--save fetches a page, so it needs --url and no --capture.");
-        return CLI_USAGE;
-    }
+static enum cli_exit save(struct cli_statement *statement,
+                          struct capture_job job, const char *name, int fd)
+{
+    const struct cli_capture_input input = {.name = name,
+                                            .fd = fd,
+                                            .refuses_login = fd < 0,
+                                            .id_out = &statement->saved};
     enum cli_exit code =
         cli_signer_unlock(statement->context, &statement->signer);
 
@@ -33,4 +27,72 @@ enum cli_exit cli_save_option_run(struct cli_statement *statement)
     }
     statement->has_saved = code == CLI_DONE;
     return code;
+}
+
+static enum cli_exit save_page(struct cli_statement *statement)
+{
+    const struct cli_args *args = statement->args;
+    const struct capture_job job = {.allows_private =
+                                        cli_args_has(args, "allow-private"),
+                                    .timeout_s = CAPTURE_FETCH_TIMEOUT_S};
+
+    if (!cli_args_has(args, "url") || cli_args_has(args, "capture")) {
+        cli_report(
+            "--save fetches a page, so it needs --url and no --capture.");
+        return CLI_USAGE;
+    }
+    return save(statement, job, cli_args_value(args, "url"), -1);
+}
+
+static enum cli_exit save_file(struct cli_statement *statement)
+{
+    const char *path = cli_args_value(statement->args, "capture");
+    struct capture_job job = {.timeout_s = CAPTURE_FETCH_TIMEOUT_S};
+    enum cli_exit code =
+        cli_builder_option(statement->args, "url", FMT_TEXT_URL, &job.said.url);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    const int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOCTTY);
+
+    if (fd < 0) {
+        cli_report("%s: %s", path, strerror(errno));
+        return CLI_ENVIRONMENT;
+    }
+    code = save(statement, job, path, fd);
+    (void)close(fd);
+    return code;
+}
+
+bool cli_save_option_has_file(const struct cli_args *args)
+{
+    const char *text = cli_args_value(args, "capture");
+    struct stat file;
+
+    /* A file that is named like an id must not take the id's place. */
+    return text != NULL &&
+           (!cli_hint_begins_as_id(text) || strchr(text, '.') != NULL) &&
+           stat(text, &file) == 0 && S_ISREG(file.st_mode);
+}
+
+enum cli_exit cli_save_option_run(struct cli_statement *statement)
+{
+    const char *text = cli_args_value(statement->args, "capture");
+
+    if (cli_args_has(statement->args, "save")) {
+        return save_page(statement);
+    }
+    if (cli_save_option_has_file(statement->args)) {
+        return save_file(statement);
+    }
+    if (text != NULL && strchr(text, '.') != NULL &&
+        strstr(text, "://") == NULL && !cli_hint_begins_as_id(text)) {
+        cli_report(
+            "--capture: there is no file %s. Give a file, or an id from: "
+            "assay list captures",
+            text);
+        return CLI_USAGE;
+    }
+    return CLI_DONE;
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * save_option.h - --save, with which a claim or source captures its page first.
+ * save_option.h - --save and --capture FILE, with which a claim or source
+ * captures its page first.
  */
 #ifndef ASSAY_CLI_CAPTURE_SAVE_OPTION_H
 #define ASSAY_CLI_CAPTURE_SAVE_OPTION_H
@@ -13,6 +14,9 @@
     {"allow-private", NULL, \
      "with --save: fetch from private networks, too", false, false}
 /* clang-format on */
+
+/* Whether --capture names a file, and not a capture. */
+bool cli_save_option_has_file(const struct cli_args *args);
 
 /* Fits prepare of a statement's form. */
 enum cli_exit cli_save_option_run(struct cli_statement *statement);

@@ -6,6 +6,7 @@
 #include "../context.h"
 #include "../query/resolve.h"
 #include "../query/search_options.h"
+#include "../render/brief.h"
 #include "../render/hits.h"
 #include "../render/render_dot.h"
 #include "../render/render_tree.h"
@@ -20,6 +21,18 @@
 
 /* Entries of a list that one page may have: memory stays bounded. */
 #define PAGE_MAX 1000
+
+/* The most that a walk gives. The short chain reports problems in all. */
+#define BRIEF_PAGE_MAX 4096
+
+enum form { FORM_FULL, FORM_BRIEF, FORM_JSON, FORM_DOT };
+
+struct request {
+    struct cli_context *context;
+    const struct cli_args *args;
+    enum form form;
+    struct cli_found found;
+};
 
 /* The pages to begin with: malloc'ed, one for each --after. */
 static enum cli_exit take_after(const struct cli_args *args,
@@ -49,16 +62,41 @@ static enum cli_exit take_after(const struct cli_args *args,
     return CLI_DONE;
 }
 
-static enum assay_err render(const struct cli_args *args, bool is_json,
+static enum assay_err write_json(const struct request *request,
+                                 const struct store_chain *chain)
+{
+    struct fmt_doc doc = {false};
+    json_t *document = web_chain_json(&doc, chain);
+
+    fmt_doc_put(&doc, document, "found", cli_found_json(&doc, &request->found));
+    return fmt_doc_write(&doc, document, stdout);
+}
+
+static enum assay_err write_brief(const struct store_chain *chain)
+{
+    struct cli_term term;
+
+    cli_term_open(&term, stdout, NULL);
+    const enum assay_err err = cli_brief_write(&term, chain);
+
+    cli_term_close(&term);
+    return err == ASSAY_OK && ferror(stdout) != 0 ? ASSAY_E_IO : err;
+}
+
+static enum assay_err render(const struct request *request,
                              const struct store_chain *chain)
 {
-    struct cli_tree_options tree = {.look = cli_look_of(stdout)};
+    const struct cli_tree_options tree = {.look = cli_look_of(stdout)};
 
-    if (is_json) {
-        return web_chain_write(chain, stdout);
-    }
-    if (cli_args_has(args, "dot")) {
+    switch (request->form) {
+    case FORM_JSON:
+        return write_json(request, chain);
+    case FORM_DOT:
         return cli_render_dot(chain, stdout);
+    case FORM_BRIEF:
+        return write_brief(chain);
+    case FORM_FULL:
+        break;
     }
     return cli_render_tree(chain, stdout, &tree);
 }
@@ -75,19 +113,23 @@ static enum cli_exit say_unknown(uint64_t after)
 
 /* The claim that is meant is one that is here now, whatever time is asked
  * about: so a claim that came later is told from one that never did. */
-static enum cli_exit find_claim(struct cli_context *context, const char *text,
-                                struct assay_id *claim_out,
+static enum cli_exit find_claim(struct request *request, const char *text,
                                 struct store_row *row_out)
 {
     struct store_view *now = NULL;
     enum assay_err err = ASSAY_OK;
-    enum cli_exit code = cli_context_view(context, STORE_NOW, &now);
+    enum cli_exit code = cli_context_view(request->context, STORE_NOW, &now);
 
     if (code == CLI_DONE) {
-        code = cli_resolve_claim(context, now, text, claim_out);
+        code = cli_resolve_found(request->context, now, text, &request->found);
     }
     if (code == CLI_DONE) {
-        err = store_view_by_id(now, claim_out, row_out);
+        err = store_view_by_id(now, &request->found.id, row_out);
+    }
+    if (code == CLI_DONE && err == ASSAY_OK) {
+        /* The short chain begins with the claim. */
+        cli_found_tell(&request->found,
+                       request->form == FORM_BRIEF ? NULL : &row_out->record);
     }
     store_view_end(now);
     return err == ASSAY_OK ? code : cli_report_err(text, err, NULL);
@@ -139,11 +181,11 @@ static void tell_takedowns(const struct cli_context *context,
     }
 }
 
-static enum cli_exit walk(struct cli_context *context,
-                          const struct cli_args *args,
-                          const struct assay_id *claim, struct store_view *view,
+static enum cli_exit walk(const struct request *request,
+                          struct store_view *view,
                           struct store_chain_options *options)
 {
+    struct cli_context *context = request->context;
     struct store_chain *chain = NULL;
     struct assay_id *own = NULL;
     enum assay_err err;
@@ -154,15 +196,16 @@ static enum cli_exit walk(struct cli_context *context,
         return code;
     }
     options->own_teams = own;
-    err = store_chain_walk(view, context->ledger, claim, options, &chain);
+    err = store_chain_walk(view, context->ledger, &request->found.id, options,
+                           &chain);
     if (err == ASSAY_OK && chain->after_unknown != 0) {
         code = say_unknown(chain->after_unknown);
     } else if (err == ASSAY_OK) {
         capture_pdf_check_chain(context->ledger, chain);
-        err = render(args, context->json, chain);
+        err = render(request, chain);
     }
-    if (err == ASSAY_OK && code == CLI_DONE && !context->json &&
-        !cli_args_has(args, "dot")) {
+    if (err == ASSAY_OK && code == CLI_DONE &&
+        (request->form == FORM_FULL || request->form == FORM_BRIEF)) {
         write_original(view, chain, *options);
         tell_takedowns(context, view, chain);
     }
@@ -170,35 +213,34 @@ static enum cli_exit walk(struct cli_context *context,
     free(own);
     return err == ASSAY_OK
                ? code
-               : cli_report_err(cli_args_positional(args, 0), err, NULL);
+               : cli_report_err(cli_args_positional(request->args, 0), err,
+                                NULL);
 }
 
-static enum cli_exit show(struct cli_context *context,
-                          const struct cli_args *args, uint64_t as_of_s,
+static enum cli_exit show(struct request *request, uint64_t as_of_s,
                           struct store_chain_options *options)
 {
-    const char *text = cli_args_positional(args, 0);
+    const char *text = cli_args_positional(request->args, 0);
     struct store_view *view = NULL;
     struct store_row row;
-    struct assay_id claim;
-    enum cli_exit code = find_claim(context, text, &claim, &row);
+    enum cli_exit code = find_claim(request, text, &row);
 
     if (code == CLI_DONE) {
-        code = cli_context_view(context, as_of_s, &view);
+        code = cli_context_view(request->context, as_of_s, &view);
     }
     if (code == CLI_DONE && row.lsn > store_view_last_lsn(view)) {
         code = say_not_yet(view, text, row.received_s);
     }
     if (code == CLI_DONE) {
-        code = walk(context, args, &claim, view, options);
+        code = walk(request, view, options);
     }
     store_view_end(view);
     return code;
 }
 
-static enum cli_exit run_in_ledger(struct cli_context *context,
-                                   const struct cli_args *args)
+static enum cli_exit run_in_ledger(struct request *request)
 {
+    const struct cli_args *args = request->args;
     struct store_chain_options options = {.verify_signatures = true,
                                           .check_captures = true,
                                           .finds_witnesses = true};
@@ -208,10 +250,6 @@ static enum cli_exit run_in_ledger(struct cli_context *context,
     uint64_t *after = NULL;
     enum cli_exit code = CLI_DONE;
 
-    if (context->json && cli_args_has(args, "dot")) {
-        cli_report("--json and --dot cannot be used together.");
-        return CLI_USAGE;
-    }
     if (as_of != NULL) {
         code = cli_input_time(as_of, &as_of_s);
     }
@@ -222,9 +260,10 @@ static enum cli_exit run_in_ledger(struct cli_context *context,
     if (code == CLI_DONE) {
         code = take_after(args, &options, &after);
     }
-    options.page_max = (uint32_t)limit;
+    options.page_max =
+        request->form == FORM_BRIEF ? BRIEF_PAGE_MAX : (uint32_t)limit;
     if (code == CLI_DONE) {
-        code = show(context, args, as_of_s, &options);
+        code = show(request, as_of_s, &options);
     }
     free(after);
     return code;
@@ -236,22 +275,57 @@ static bool needs_ledger(const struct cli_args *args)
            cli_args_has(args, "limit") || cli_args_has(args, "after");
 }
 
+/* The short chain has no pages, and no room for a second opinion. */
+static enum cli_exit choose_form(struct request *request)
+{
+    const struct cli_args *args = request->args;
+    const bool is_json = request->context->json;
+    const bool is_dot = cli_args_has(args, "dot");
+    const bool needs_full =
+        cli_args_has(args, "full") || cli_args_has(args, "limit") ||
+        cli_args_has(args, "after") || cli_args_has(args, "ask");
+
+    if (is_json && is_dot) {
+        cli_report("--json and --dot cannot be used together.");
+        return CLI_USAGE;
+    }
+    if (cli_args_has(args, "brief") && (is_json || is_dot || needs_full)) {
+        cli_report(
+            "--brief cannot be used with --full, --json, --dot, --limit, "
+            "--after or --ask.");
+        return CLI_USAGE;
+    }
+    if (is_json || is_dot) {
+        request->form = is_json ? FORM_JSON : FORM_DOT;
+    } else if (cli_args_has(args, "brief") ||
+               (!needs_full && cli_is_terminal(stdout))) {
+        request->form = FORM_BRIEF;
+    }
+    return CLI_DONE;
+}
+
 static enum cli_exit run_named(struct cli_context *context,
                                const struct cli_args *args)
 {
     const char *text = cli_args_positional(args, 0);
+    struct request request = {.context = context, .args = args};
     struct fmt_claim_page page;
+    const enum cli_exit code = choose_form(&request);
 
+    if (code != CLI_DONE) {
+        return code;
+    }
     if (!needs_ledger(args) &&
         fmt_claim_page_read(assay_bytes_of(text), &page)) {
-        return cli_verify_page(&page, args, context->json);
+        return cli_verify_page(&page, args, context->json,
+                               request.form == FORM_BRIEF);
     }
     if (cli_args_has(args, "ask")) {
         cli_report("--ask needs the address of a claim's page, and none of "
                    "--dot, --as-of, --limit and --after.");
         return CLI_USAGE;
     }
-    return run_in_ledger(context, args);
+    return run_in_ledger(&request);
 }
 
 /* Words without quotation marks come as several arguments. */
@@ -276,6 +350,10 @@ static enum cli_exit run(struct cli_context *context,
 }
 
 static const struct cli_option options[] = {
+    {"brief", NULL, "show the short chain (the default on a terminal)", false,
+     false},
+    {"full", NULL, "show all reasons and records (the default in a pipe)",
+     false, false},
     {"dot", NULL, "print a graph for Graphviz instead of the tree", false,
      false},
     {"as-of", "TIME", "show what this ledger had at that time", false, false},
@@ -295,16 +373,20 @@ const struct cli_command cli_cmd_chain = {
     .positional_min = 1,
     .positional_max = CLI_ARGS_MAX,
     .options = options,
-    .details = "Shows the claim and where it was said, each team's verdicts "
-               "with their sign-offs and sources, and what was replaced, "
-               "withdrawn, objected to or is missing here. Every signature and "
-               "quote is checked.\n\n" CLI_RESOLVE_HELP
-               "\n\nFor a claim's page at any room, you need no ledger. The "
-               "proof is fetched and shown as by assay verify, also with "
-               "--json. With --dot, --as-of, --limit or --after, the command "
-               "reads your own ledger instead.\n\nLong lists are cut. The last "
-               "line of such a list gives a number for --after, which shows "
-               "the rest. For several lists, give --after several times.",
-    .example = "assay chain claim1qxy...",
+    .details =
+        "The short chain has the claim, each desk's finding, the tree of "
+        "sources, and all that is not in order. The full chain adds where "
+        "the claim was said, the reasons and sign-offs, and each record. "
+        "In both, every signature and "
+        "quote is checked.\n\n" CLI_RESOLVE_HELP
+        "\n\nFor a claim's page at any room, you need no ledger. The "
+        "proof is fetched and checked; in full and with --json, it is shown as "
+        "by "
+        "assay verify. With --dot, --as-of, --limit or --after, the command "
+        "reads your own ledger instead.\n\nIn the full chain, long lists are "
+        "cut. The last "
+        "line of such a list gives a number for --after, which shows "
+        "the rest. For several lists, give --after several times.",
+    .example = "assay chain \"ASML magnet usage\"",
     .run = run,
 };

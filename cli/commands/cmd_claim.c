@@ -77,13 +77,19 @@ static enum cli_exit run(struct cli_context *context,
         .aim = aim,
         .write = write_body,
         .then = cli_search_hint};
+    struct cli_statement_form chosen = form;
     struct assay_claim claim;
     enum cli_exit exit_code;
 
+    /* With any other capture, an editor opens for a missing text. */
+    if (!cli_args_has(args, "text") && cli_args_has(args, "quote") &&
+        cli_save_option_has_file(args)) {
+        chosen.option = "quote";
+    }
     memset(&claim, 0, sizeof(claim));
     exit_code = read_options(args, &claim);
     return exit_code == CLI_DONE
-               ? cli_statement_make(context, args, &form, &claim)
+               ? cli_statement_make(context, args, &chosen, &claim)
                : exit_code;
 }
 
@@ -96,10 +102,13 @@ const struct cli_command cli_cmd_claim_add = {
     .positional_min = 0,
     .positional_max = 0,
     .options = options,
-    .details = "Select the quote on the page and paste it. Spaces, line ends, "
-               "quotation marks, dashes and capitals may differ; the page's "
-               "own words are signed. If they appear several times, --prefix "
-               "and --suffix say which place is meant.",
+    .details =
+        "Select the quote on the page and paste it. Spaces, line ends, "
+        "quotation marks, dashes and capitals may differ; the page's "
+        "own words are signed. If they appear several times, --prefix "
+        "and --suffix say which place is meant.\n\n--capture also takes a "
+        "file, and saves it as assay capture does. Without --text, the "
+        "quote from that file is then the claim.",
     .example = "assay claim add --text \"The controls take effect on November "
                "8.\" --url https://example.org/post --speaker \"A. Person\" "
                "--lang en",

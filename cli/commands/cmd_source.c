@@ -10,7 +10,10 @@ static const struct cli_option options[] = {
     {"stance", "supports|refutes|context",
      "whether it supports or refutes the claim, or gives context", true, false},
     {"url", "URL", "the web address of the evidence", false, false},
-    {"capture", "CAPTURE", "the saved copy of the evidence", false, false},
+    {"capture", "CAPTURE", "the saved copy of the evidence, or its file", false,
+     false},
+    {"title", "TITLE", "its title (default: that of the saved page)", false,
+     false},
     {"quote", "TEXT", "the exact words there that matter", false, false},
     {"prefix", "TEXT", "the words just before the quote", false, false},
     {"suffix", "TEXT", "the words just after the quote", false, false},
@@ -86,7 +89,11 @@ static enum cli_exit run(struct cli_context *context,
                    stance);
         return CLI_USAGE;
     }
-    return cli_statement_make(context, args, &form, &source);
+    const enum cli_exit code =
+        cli_builder_option(args, "title", FMT_TEXT_TITLE, &source.title);
+
+    return code == CLI_DONE ? cli_statement_make(context, args, &form, &source)
+                            : code;
 }
 
 const struct cli_command cli_cmd_source_add = {
@@ -100,7 +107,8 @@ const struct cli_command cli_cmd_source_add = {
     .options = options,
     .details = CLI_RESOLVE_CERTAIN_HELP
     "\n\nSelect the quote on the page and paste it. If you "
-    "give only a --url, readers see that no copy was saved.",
+    "give only a --url, readers see that no copy was saved. --capture also "
+    "takes a file, and saves it as assay capture does.",
     .example = "assay source add claim1qqqqqqqq --stance refutes --url "
                "https://example.org/statistics --note \"Table 2\"",
     .run = run};

@@ -31,6 +31,8 @@ static enum cli_exit print_json(const struct assay_control_progress *progress)
     fmt_doc_put_number(&doc, document, "bytes_out", progress->bytes_out);
     fmt_doc_put_bool(&doc, document, "shares_no_team",
                      progress->shares_no_team);
+    fmt_doc_put_bool(&doc, document, "skips_own_team",
+                     progress->has_unfollowed);
     return cli_doc_print_line(&doc, document);
 }
 
@@ -51,8 +53,9 @@ static void print_plain(const struct assay_control_progress *progress)
 /* Where nobody is followed, being in step means nothing, and looks as if the
  * other side had nothing. */
 static enum cli_exit tell_if_alone(struct cli_client *client,
-                                   bool shares_no_team)
+                                   const struct assay_control_progress *worst)
 {
+    char team[ASSAY_ID_TEXT_MAX];
     struct assay_control request = {.type = ASSAY_CONTROL_ASK_STATUS};
     struct assay_control answer = {.type = ASSAY_CONTROL_FAILED};
     enum cli_exit code = cli_client_ask(client, &request);
@@ -61,8 +64,13 @@ static enum cli_exit tell_if_alone(struct cli_client *client,
         if (answer.type == ASSAY_CONTROL_STATUS &&
             !answer.as.status.follows_all && answer.as.status.teams == 0) {
             cli_note(ASSAY_CONTROL_FOLLOWS_NOBODY);
-        } else if (answer.type == ASSAY_CONTROL_STATUS && shares_no_team) {
+        } else if (answer.type == ASSAY_CONTROL_STATUS &&
+                   worst->shares_no_team) {
             cli_note(ASSAY_CONTROL_SHARES_NO_TEAM);
+        } else if (answer.type == ASSAY_CONTROL_STATUS &&
+                   worst->has_unfollowed) {
+            assay_id_format(ASSAY_ID_TEAM, worst->unfollowed.hash, team);
+            (void)fprintf(stderr, ASSAY_CONTROL_UNFOLLOWED "\n", team);
         }
     }
     return code;
@@ -71,7 +79,7 @@ static enum cli_exit tell_if_alone(struct cli_client *client,
 /* What the node says of each peer; the last word is its DONE or FAILED. */
 static enum cli_exit ask_node(struct cli_context *context,
                               struct cli_client *client, const char *address,
-                              bool *shares_no_team_out)
+                              struct assay_control_progress *worst)
 {
     struct assay_control request = {.type = ASSAY_CONTROL_SYNC,
                                     .as.address = assay_bytes_of(address)};
@@ -84,8 +92,11 @@ static enum cli_exit ask_node(struct cli_context *context,
                  "but the sync goes on.");
     }
     while (cli_client_more(client, &answer, &code)) {
-        *shares_no_team_out |= answer.type == ASSAY_CONTROL_PROGRESS &&
-                               answer.as.progress.shares_no_team;
+        if (answer.type == ASSAY_CONTROL_PROGRESS && !worst->shares_no_team &&
+            (answer.as.progress.shares_no_team ||
+             answer.as.progress.has_unfollowed)) {
+            *worst = answer.as.progress;
+        }
         if (answer.type == ASSAY_CONTROL_PROGRESS && context->json) {
             code = print_json(&answer.as.progress);
         } else if (answer.type == ASSAY_CONTROL_PROGRESS) {
@@ -132,7 +143,7 @@ static enum cli_exit sync_with(struct cli_context *context,
                                const struct cli_args *args, const char *address)
 {
     struct cli_client *client = NULL;
-    bool shares_no_team = false;
+    struct assay_control_progress worst = {.shares_no_team = false};
     size_t room_count = 0;
     enum cli_exit code = cli_client_open(context, args, true, &client);
 
@@ -148,10 +159,10 @@ static enum cli_exit sync_with(struct cli_context *context,
         code = cli_client_open(context, args, false, &client);
     }
     if (code == CLI_DONE) {
-        code = ask_node(context, client, address, &shares_no_team);
+        code = ask_node(context, client, address, &worst);
     }
     if (code == CLI_DONE) {
-        code = tell_if_alone(client, shares_no_team);
+        code = tell_if_alone(client, &worst);
     }
     cli_client_close(client);
     return code;

@@ -63,7 +63,7 @@ static enum cli_exit verify_words(struct cli_context *context,
     const struct cli_resolve_options options = {.needs_all_words = true};
     const char *text = cli_args_positional(args, 0);
     struct store_view *view = NULL;
-    struct assay_id claim;
+    struct cli_found claim;
     char id[ASSAY_ID_TEXT_MAX];
     const bool is_found =
         !cli_verify_asks(args) &&
@@ -76,7 +76,7 @@ static enum cli_exit verify_words(struct cli_context *context,
     }
     cli_note("There is no file of that name. This is the claim with these "
              "words in your ledger.");
-    assay_id_format(ASSAY_ID_CLAIM, claim.hash, id);
+    assay_id_format(ASSAY_ID_CLAIM, claim.id.hash, id);
     return verify_here(context, id);
 }
 
@@ -91,7 +91,7 @@ static enum cli_exit run(struct cli_context *context,
         return CLI_USAGE;
     }
     if (text != NULL && fmt_claim_page_read(assay_bytes_of(text), &page)) {
-        return cli_verify_page(&page, args, context->json);
+        return cli_verify_page(&page, args, context->json, false);
     }
     if (text != NULL && is_path(text)) {
         return cli_verify_file(args, context->now_s, context->json);

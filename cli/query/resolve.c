@@ -145,17 +145,38 @@ static enum cli_exit claim_of_record(struct cli_context *context,
     return CLI_DONE;
 }
 
+static enum cli_exit find_silently(struct cli_context *context,
+                                   struct store_view *view, const char *text,
+                                   struct cli_resolve_options options,
+                                   struct cli_found *found_out)
+{
+    struct fmt_claim_page page;
+
+    if (fmt_claim_page_read(assay_bytes_of(text), &page)) {
+        return cli_context_record(view, page.id, ASSAY_KIND_CLAIM,
+                                  &found_out->id);
+    }
+    return cli_resolve_text(context, view, text, options, found_out);
+}
+
 static enum cli_exit find_named(struct cli_context *context,
                                 struct store_view *view, const char *text,
                                 struct cli_resolve_options options,
                                 struct assay_id *id_out)
 {
-    struct fmt_claim_page page;
+    struct cli_found found = {.by = CLI_FOUND_BY_ID};
+    struct store_row row;
+    enum cli_exit code = find_silently(context, view, text, options, &found);
 
-    if (fmt_claim_page_read(assay_bytes_of(text), &page)) {
-        return cli_context_record(view, page.id, ASSAY_KIND_CLAIM, id_out);
+    if (code == CLI_DONE) {
+        code =
+            cli_context_err(context, store_view_by_id(view, &found.id, &row));
     }
-    return cli_resolve_text(context, view, text, options, id_out);
+    if (code == CLI_DONE) {
+        cli_found_tell(&found, &row.record);
+        *id_out = found.id;
+    }
+    return code;
 }
 
 enum cli_exit cli_resolve_claim(struct cli_context *context,
@@ -166,6 +187,17 @@ enum cli_exit cli_resolve_claim(struct cli_context *context,
                ? claim_of_record(context, view, text, id_out)
                : find_named(context, view, text,
                             (struct cli_resolve_options){0}, id_out);
+}
+
+enum cli_exit cli_resolve_found(struct cli_context *context,
+                                struct store_view *view, const char *text,
+                                struct cli_found *found_out)
+{
+    *found_out = (struct cli_found){.by = CLI_FOUND_BY_ID};
+    return cli_hint_begins_as_id(text)
+               ? claim_of_record(context, view, text, &found_out->id)
+               : find_silently(context, view, text,
+                               (struct cli_resolve_options){0}, found_out);
 }
 
 enum cli_exit cli_resolve_record(struct cli_context *context,

@@ -11,11 +11,14 @@
 #define ASSAY_CLI_QUERY_RESOLVE_H
 
 #include "../context.h"
+#include "found.h"
 
 /* For the help of commands that read, and of those that sign. */
 #define CLI_RESOLVE_HELP                                                       \
     "To name the claim, give a few of its words, the address of the post or "  \
-    "of the claim's page, or an id. If several claims fit, they are listed."
+    "of the claim's page, or an id. If several claims fit, or your words "     \
+    "deny the closest one or have another number or name, the claims are "     \
+    "only listed."
 #define CLI_RESOLVE_CERTAIN_HELP                                               \
     "CLAIM is an id, or something that only one claim has: its text, a piece " \
     "of it if the claim is your team's, or the address where it was said."
@@ -26,7 +29,12 @@ enum cli_exit cli_resolve_claim(struct cli_context *context,
                                 struct store_view *view, const char *text,
                                 struct assay_id *id_out);
 
-/* The same, but an id stands for its own record, of any kind. */
+/* The same for a command that says by itself how the claim was found. */
+enum cli_exit cli_resolve_found(struct cli_context *context,
+                                struct store_view *view, const char *text,
+                                struct cli_found *found_out);
+
+/* Like cli_resolve_claim, but an id stands for its own record, of any kind. */
 enum cli_exit cli_resolve_record(struct cli_context *context,
                                  struct store_view *view, const char *text,
                                  struct assay_id *id_out);

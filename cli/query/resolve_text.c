@@ -2,7 +2,7 @@
 /*
  * The search proposes claims, and each gets a fit. Only those with the best fit
  * remain; a claim is chosen if it alone does. The order of the hits never
- * decides.
+ * decides. For a reader, a claim that conflicts with the words is only listed.
  */
 #include "resolve_text.h"
 
@@ -17,7 +17,6 @@
 #include "search/words/words.h"
 #include "search_options.h"
 #include "store/teams/trust.h"
-#include "web/json/fields.h"
 
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -44,6 +43,8 @@ struct choice {
     enum fit fit;
     const struct search_hit *best[SEARCH_LIMIT_MAX + SIMILAR_MAX];
     size_t count;
+    const struct search_hit *conflicting[CLI_RESOLVE_SUGGESTED_MAX];
+    size_t conflicting_count;
     bool is_incomplete; /* A claim that was not looked at may fit as well. */
 };
 
@@ -218,6 +219,41 @@ static enum cli_exit find_similar(struct choice *choice)
     return cli_context_err(search->context, propose_similar(choice));
 }
 
+static enum assay_err compare(const struct choice *choice,
+                              const struct search_hit *hit,
+                              struct search_keywords *keywords_out)
+{
+    const struct assay_bytes text = assay_bytes_of(choice->text);
+
+    if (search_address_is(text)) {
+        *keywords_out = (struct search_keywords){.count = 0};
+        return ASSAY_OK;
+    }
+    return search_keywords_count(text, &hit->chain->item.row->record,
+                                 keywords_out);
+}
+
+static enum assay_err drop_conflicting(struct choice *choice)
+{
+    size_t kept_count = 0;
+
+    for (size_t i = 0; i < choice->count; i++) {
+        struct search_keywords keywords;
+        const enum assay_err err = compare(choice, choice->best[i], &keywords);
+
+        if (err != ASSAY_OK) {
+            return err;
+        }
+        if (keywords.conflict == 0) {
+            choice->best[kept_count++] = choice->best[i];
+        } else if (choice->conflicting_count < CLI_RESOLVE_SUGGESTED_MAX) {
+            choice->conflicting[choice->conflicting_count++] = choice->best[i];
+        }
+    }
+    choice->count = kept_count;
+    return ASSAY_OK;
+}
+
 static bool is_part_of(const struct choice *choice,
                        const struct store_chain *part,
                        const struct store_chain *whole)
@@ -270,6 +306,32 @@ static enum cli_exit report_several(const struct choice *choice)
     return CLI_NO;
 }
 
+static void suggest(const struct choice *choice, const struct search_hit *hit)
+{
+    struct search_keywords keywords;
+    struct cli_term term;
+
+    cli_resolve_note("Perhaps: ", &hit->chain->item.row->record);
+    if (compare(choice, hit, &keywords) == ASSAY_OK) {
+        cli_term_open(&term, stderr, NULL);
+        cli_found_write_conflict(&term, &keywords);
+        cli_term_close(&term);
+    }
+}
+
+static void suggest_near(const struct choice *choice)
+{
+    for (size_t i = 0; i < choice->conflicting_count; i++) {
+        suggest(choice, choice->conflicting[i]);
+    }
+    for (size_t i = 0;
+         choice->conflicting_count == 0 && i < choice->similar->count &&
+         i < CLI_RESOLVE_SUGGESTED_MAX;
+         i++) {
+        suggest(choice, &choice->similar->list[i]);
+    }
+}
+
 static enum cli_exit report_none(const struct choice *choice)
 {
     const char *text = choice->text;
@@ -290,7 +352,7 @@ static enum cli_exit report_none(const struct choice *choice)
                    "of its text, or its id. See: assay list claims",
                    text);
     }
-    cli_resolve_suggest(choice->similar);
+    suggest_near(choice);
     return CLI_USAGE;
 }
 
@@ -354,11 +416,35 @@ static enum cli_exit accept_for_signing(const struct choice *choice)
     return CLI_DONE;
 }
 
-static enum cli_exit decide(struct choice *choice, struct assay_id *id_out)
+static enum cli_found_by found_by(const struct choice *choice)
 {
+    switch (choice->fit) {
+    case FIT_SOURCE:
+        return CLI_FOUND_BY_SOURCE;
+    case FIT_WHOLE:
+        return CLI_FOUND_BY_TEXT;
+    case FIT_CLAIM:
+        return search_address_is(assay_bytes_of(choice->text))
+                   ? CLI_FOUND_BY_ADDRESS
+                   : CLI_FOUND_BY_WORDS;
+    case FIT_LOOSE:
+    case FIT_NONE:
+        break;
+    }
+    return CLI_FOUND_BY_SOME_WORDS;
+}
+
+static enum cli_exit decide(struct choice *choice, struct cli_found *found_out)
+{
+    const struct cli_context *context = choice->search.context;
     const bool may_guess = choice->may_guess;
 
     if (may_guess) {
+        const enum assay_err err = drop_conflicting(choice);
+
+        if (err != ASSAY_OK) {
+            return cli_context_err(context, err);
+        }
         prefer_whole(choice);
     }
     if (choice->count == 0) {
@@ -367,27 +453,19 @@ static enum cli_exit decide(struct choice *choice, struct assay_id *id_out)
     if (choice->count > 1 || (choice->is_incomplete && !may_guess)) {
         return report_several(choice);
     }
-    const struct assay_record *claim =
-        &choice->best[0]->chain->item.row->record;
-
-    *id_out = claim->id;
-    if (!may_guess) {
-        return accept_for_signing(choice);
+    *found_out = (struct cli_found){.id = choice->best[0]->chain->item.id,
+                                    .by = found_by(choice)};
+    if (found_out->by == CLI_FOUND_BY_SOME_WORDS) {
+        return cli_context_err(
+            context, compare(choice, choice->best[0], &found_out->keywords));
     }
-    if (choice->fit == FIT_SOURCE) {
-        cli_resolve_note(
-            "No claim was made at that address. It is a source of: ", claim);
-    } else if (choice->fit == FIT_LOOSE) {
-        cli_resolve_note("No claim has all of these words. The closest is: ",
-                         claim);
-    }
-    return CLI_DONE;
+    return may_guess ? CLI_DONE : accept_for_signing(choice);
 }
 
 enum cli_exit cli_resolve_text(struct cli_context *context,
                                struct store_view *view, const char *text,
                                struct cli_resolve_options options,
-                               struct assay_id *id_out)
+                               struct cli_found *found_out)
 {
     struct choice choice = {
         .search = {.context = context,
@@ -417,7 +495,7 @@ enum cli_exit cli_resolve_text(struct cli_context *context,
         code = find_similar(&choice);
     }
     if (code == CLI_DONE) {
-        code = decide(&choice, id_out);
+        code = decide(&choice, found_out);
     }
     search_hits_free(choice.matches);
     search->view = NULL; /* It is the caller's. */
@@ -431,10 +509,7 @@ void cli_resolve_note(const char *label, const struct assay_record *claim)
 
     cli_term_open(&term, stderr, NULL);
     cli_put(&term, CLI_PLAIN, label);
-    cli_put_id(&term, CLI_DIM, ASSAY_ID_CLAIM, claim->id.hash, 0);
-    cli_put(&term, CLI_PLAIN, " ");
-    cli_put_text(&term, CLI_PLAIN, web_fields_gist(claim), CLI_LINE);
-    cli_end(&term);
+    cli_found_put_claim(&term, claim);
     cli_term_close(&term);
 }
 

@@ -7,17 +7,18 @@
 #define ASSAY_CLI_QUERY_RESOLVE_TEXT_H
 
 #include "../context.h"
-#include "search/query/search.h"
+#include "found.h"
 
 struct cli_resolve_options {
     const struct assay_id *signing_team; /* NULL for a command that reads. */
     bool needs_all_words;
 };
 
+/* Reports a failure, but not a guess. */
 enum cli_exit cli_resolve_text(struct cli_context *context,
                                struct store_view *view, const char *text,
                                struct cli_resolve_options options,
-                               struct assay_id *id_out);
+                               struct cli_found *found_out);
 
 /* Prints a label, and a claim's short id and text, on standard error. */
 void cli_resolve_note(const char *label, const struct assay_record *claim);

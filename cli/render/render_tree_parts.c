@@ -61,19 +61,16 @@ size_t cli_tree_find_source(const struct store_chain *chain,
 
 void cli_tree_where(struct cli_tree *tree, const struct store_place *place)
 {
-    const struct assay_capture *about = &place->about;
-    struct assay_bytes url = place->place.url;
+    const struct assay_bytes title = store_place_title(place);
+    const struct assay_bytes url = store_place_url(place);
 
-    if (url.data == NULL) {
-        url = about->url;
-    }
-    if (about->title.data != NULL) {
-        cli_put_text(&tree->term, CLI_PLAIN, about->title, CLI_LINE);
+    if (title.data != NULL) {
+        cli_put_text(&tree->term, CLI_PLAIN, title, CLI_LINE);
         cli_dot(&tree->term);
     }
     if (url.data != NULL) {
         cli_put_text(&tree->term, CLI_PLAIN, url, CLI_LINE);
-    } else if (about->title.data == NULL) {
+    } else if (title.data == NULL) {
         cli_put(&tree->term, CLI_PLAIN, "a saved page");
     }
 }

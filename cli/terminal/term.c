@@ -432,6 +432,65 @@ void cli_put_text(struct cli_term *term, enum cli_style style,
     }
 }
 
+static struct cli_cells line_cells(const struct cli_term *term,
+                                   struct assay_bytes text)
+{
+    return (struct cli_cells){
+        .text = text, .form = CLI_LINE, .is_utf8 = term->look.is_utf8};
+}
+
+/* The bytes of a text that fit in width columns. The cut falls between words,
+ * unless that wastes half of the room. */
+static size_t fitting_len(const struct cli_term *term, struct assay_bytes text,
+                          size_t width)
+{
+    struct cli_cells cells = line_cells(term, text);
+    struct cli_cell cell;
+    size_t words_len = 0;
+    size_t len = 0;
+
+    for (size_t used = 0; used <= width && cli_cells_next(&cells, &cell);) {
+        if (cell.kind == CLI_CELL_SPACE && 2 * used > width) {
+            words_len = len;
+        }
+        used += cell.width;
+        len = used <= width ? cells.pos : len;
+    }
+    return words_len > 0 ? words_len : len;
+}
+
+void cli_put_cut(struct cli_term *term, enum cli_style style,
+                 struct assay_bytes text, size_t width)
+{
+    const size_t dots_width = term->look.is_utf8 ? 1 : strlen("...");
+    const bool is_cut = cli_text_width(term, text) > width;
+
+    if (is_cut) {
+        text.len = fitting_len(term, text,
+                               width > dots_width ? width - dots_width : 0);
+    }
+    cli_put_text(term, style, text, CLI_LINE);
+    cli_put(term, style, is_cut ? "\u2026" : "");
+}
+
+size_t cli_text_width(const struct cli_term *term, struct assay_bytes text)
+{
+    struct cli_cells cells = line_cells(term, text);
+    struct cli_cell cell;
+    size_t width = 0;
+
+    while (cli_cells_next(&cells, &cell)) {
+        width += cell.width;
+    }
+    return width;
+}
+
+void cli_next_line(struct cli_term *term)
+{
+    term->is_foreign = true;
+    break_line(term);
+}
+
 void cli_dot(struct cli_term *term)
 {
     if (term->is_open || term->word_len > 0) {

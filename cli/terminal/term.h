@@ -111,6 +111,17 @@ void cli_put_time(struct cli_term *term, enum cli_style style, uint64_t time_s);
 void cli_put_text(struct cli_term *term, enum cli_style style,
                   struct assay_bytes text, enum cli_text_form form);
 
+/* Adds a text as CLI_LINE, or if it takes more than width columns, its first
+ * words and an ellipsis. */
+void cli_put_cut(struct cli_term *term, enum cli_style style,
+                 struct assay_bytes text, size_t width);
+
+/* The columns that a text takes as CLI_LINE. */
+size_t cli_text_width(const struct cli_term *term, struct assay_bytes text);
+
+/* Goes on with the paragraph on a new line. */
+void cli_next_line(struct cli_term *term);
+
 /* Puts " \u00b7 " before what is added next, unless a line ends there. */
 void cli_dot(struct cli_term *term);
 

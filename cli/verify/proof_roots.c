@@ -139,10 +139,9 @@ static void add_cited(const struct assay_proof *proof,
     }
 }
 
-/* What has taken the place of a retracted source; or NULL. */
-static const struct assay_record *
-find_successor(const struct assay_proof *proof,
-               const struct assay_proof_item *source)
+const struct assay_record *
+cli_proof_successor(const struct assay_proof *proof,
+                    const struct assay_proof_item *source)
 {
     const struct assay_log_view *view = assay_proof_view(proof);
     const struct assay_id *claim =
@@ -217,7 +216,8 @@ enum cli_proof_doubt cli_proof_doubt(const struct assay_proof *proof,
             item.validity.authority == NULL) {
             continue;
         }
-        const struct assay_record *successor = find_successor(proof, &item);
+        const struct assay_record *successor =
+            cli_proof_successor(proof, &item);
         if (successor != NULL) {
             add(&sources, successor, ASSAY_KIND_SOURCE, NULL);
             continue;
@@ -229,6 +229,13 @@ enum cli_proof_doubt cli_proof_doubt(const struct assay_proof *proof,
         }
     }
     return worst;
+}
+
+void cli_proof_traces(const struct assay_proof *proof,
+                      const struct assay_record *source,
+                      struct cli_proof_roots *bases)
+{
+    add_traced(proof, source, NULL, bases);
 }
 
 void cli_proof_bases(const struct assay_proof *proof,

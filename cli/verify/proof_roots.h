@@ -34,6 +34,16 @@ enum cli_proof_doubt cli_proof_doubt(const struct assay_proof *proof,
                                      const struct assay_joined *joined,
                                      const struct assay_record *verdict);
 
+/* What has taken the place of a retracted source; or NULL. */
+const struct assay_record *
+cli_proof_successor(const struct assay_proof *proof,
+                    const struct assay_proof_item *source);
+
+/* Lists the sources on which one rests directly. */
+void cli_proof_traces(const struct assay_proof *proof,
+                      const struct assay_record *source,
+                      struct cli_proof_roots *bases);
+
 /* Lists a source, and then all that it rests on, the nearest first. */
 void cli_proof_bases(const struct assay_proof *proof,
                      const struct assay_record *source,

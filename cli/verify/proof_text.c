@@ -170,6 +170,7 @@ static enum assay_err write_source(struct telling *telling,
                      : "supports the claim");
         cli_end(term);
         cli_check_words(term, &source.check);
+        put_says(term, "Title: ", source.title);
         write_place(telling, &source.place, &record->id, 0);
         put_says(term, "Note: ", source.note);
     } else {

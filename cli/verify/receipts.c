@@ -277,6 +277,18 @@ void cli_receipts_put(const struct cli_receipts *receipts, struct fmt_doc *doc,
                        receipts->forged_count);
 }
 
+bool cli_receipts_have_late(const struct cli_receipts *receipts)
+{
+    struct group group = {NULL, 0};
+
+    while (next_group(receipts, &group)) {
+        if (dating_of(&group) == ASSAY_DATING_LATE) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool cli_receipts_miss_late(const struct cli_receipts *receipts,
                             const struct cli_receipts *other,
                             const struct assay_record *record)

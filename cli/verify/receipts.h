@@ -30,6 +30,9 @@ void cli_receipts_write(const struct cli_receipts *receipts,
 void cli_receipts_put(const struct cli_receipts *receipts, struct fmt_doc *doc,
                       json_t *document);
 
+/* Whether the witnesses got some record long after its date. */
+bool cli_receipts_have_late(const struct cli_receipts *receipts);
+
 /* Whether a record is late only once another proof's witnesses are heard. */
 bool cli_receipts_miss_late(const struct cli_receipts *receipts,
                             const struct cli_receipts *other,

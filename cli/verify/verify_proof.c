@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "../interrupt.h"
+#include "../render/brief.h"
 #include "../render/json.h"
 #include "../report.h"
 #include "ask.h"
@@ -14,6 +15,7 @@
 #include "folder.h"
 #include "formats/text/display.h"
 #include "passages.h"
+#include "proof_chain.h"
 #include "store/transfer/transfer.h"
 #include "system/files.h"
 #include "verify.h"
@@ -25,10 +27,13 @@ static const char head[] = "\x82\x6d"
                            "assay-records\x02";
 #define HEAD_LEN (sizeof(head) - 1)
 
+#define ARENA_BLOCK_SIZE 65536
+
 struct checking {
     const struct cli_args *args;
     int folder; /* -1: it is a file. */
     bool is_fetched;
+    bool is_brief;
     struct assay_proof *proof;
     struct assay_passages passages;
     struct cli_receipts receipts;
@@ -197,6 +202,46 @@ static enum cli_exit tell_people(struct checking *checking)
     cli_term_close(&term);
     return err == ASSAY_OK ? cli_report_output()
                            : cli_report_err("the proof", err, NULL);
+}
+
+static enum assay_err write_brief(const struct store_chain *chain)
+{
+    struct cli_term term;
+
+    cli_term_open(&term, stdout, NULL);
+    const enum assay_err err = cli_brief_write(&term, chain);
+
+    cli_put(&term, CLI_WARN, "\u25cb ");
+    cli_put(
+        &term, CLI_PLAIN,
+        "This is one room's proof. It may lack newer records (--ask asks "
+        "others), and desks choose their own names (--full has their ids).");
+    cli_term_close(&term);
+    return err;
+}
+
+/* What the short chain has no words for is told in full. */
+static enum cli_exit tell_briefly(struct checking *checking)
+{
+    struct system_arena arena;
+    struct cli_proof_reader reader = {.proof = checking->proof,
+                                      .passages = &checking->passages,
+                                      .arena = &arena};
+    struct store_chain chain;
+
+    system_arena_init(&arena, ARENA_BLOCK_SIZE);
+    enum assay_err err = cli_proof_chain(&reader, &chain);
+    const bool fits = !reader.has_more && !has_fault(checking) &&
+                      !cli_receipts_have_late(&checking->receipts);
+
+    if (err == ASSAY_OK && fits) {
+        err = write_brief(&chain);
+    }
+    system_arena_clear(&arena);
+    if (err != ASSAY_OK) {
+        return cli_report_err("the proof", err, NULL);
+    }
+    return fits ? cli_report_output() : tell_people(checking);
 }
 
 static json_t *verdict_of(struct fmt_doc *doc,
@@ -370,10 +415,11 @@ static enum cli_exit tell_sound(struct checking *checking, bool is_json)
 {
     enum cli_exit code = check_more(checking);
 
-    if (code == CLI_DONE) {
-        code = is_json ? print_json(checking, &(struct assay_fault){0, ""},
-                                    ASSAY_OK)
-                       : tell_people(checking);
+    if (code == CLI_DONE && is_json) {
+        code = print_json(checking, &(struct assay_fault){0, ""}, ASSAY_OK);
+    } else if (code == CLI_DONE) {
+        code =
+            checking->is_brief ? tell_briefly(checking) : tell_people(checking);
     }
     if (code != CLI_DONE) {
         return code;
@@ -473,9 +519,11 @@ enum cli_exit cli_verify_folder(int folder, const struct cli_args *args,
 }
 
 enum cli_exit cli_verify_page(const struct fmt_claim_page *page,
-                              const struct cli_args *args, bool is_json)
+                              const struct cli_args *args, bool is_json,
+                              bool is_brief)
 {
-    struct checking checking = {.args = args, .folder = -1, .is_fetched = true};
+    struct checking checking = {
+        .args = args, .folder = -1, .is_fetched = true, .is_brief = is_brief};
     struct cli_held_proof answer = {.proof = NULL};
     enum cli_exit code = cli_room_proof_of_page(
         page, cli_args_has(args, "allow-private"), &answer);

@@ -22,9 +22,11 @@ enum cli_exit cli_verify_proof(int fd, const struct cli_args *args,
 enum cli_exit cli_verify_folder(int folder, const struct cli_args *args,
                                 bool is_json);
 
-/* The same for the proof behind a claim's page at a room. */
+/* The same for the proof behind a claim's page at a room. With is_brief, people
+ * get the short chain, unless the proof has a fault. */
 enum cli_exit cli_verify_page(const struct fmt_claim_page *page,
-                              const struct cli_args *args, bool is_json);
+                              const struct cli_args *args, bool is_json,
+                              bool is_brief);
 
 /* Whether a second opinion is wanted. */
 bool cli_verify_asks(const struct cli_args *args);

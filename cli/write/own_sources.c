@@ -2,6 +2,7 @@
 #include "own_sources.h"
 
 #include "../report.h"
+#include "confirm.h"
 #include "store/fact_check/wordings.h"
 #include "store/public/cover.h"
 #include "store/refs.h"
@@ -83,6 +84,23 @@ static enum cli_exit cite(struct cli_builder *builder,
     return code;
 }
 
+/* A desk without drafts publishes at once, so a person gets to stop that. With
+ * --publish, the command asks by itself. */
+static enum cli_exit warn(const struct cli_statement *statement)
+{
+    const struct cli_effect *effect = &statement->context->effect;
+
+    if (effect->agreed != NULL) {
+        return CLI_DONE;
+    }
+    cli_note("This verdict cites none of your team's sources on the claim. "
+             "--cite-all would cite them.");
+    return !statement->signer.does_team_hold && !effect->is_wanted &&
+                   cli_confirm_asks(statement->args)
+               ? cli_confirm_ask()
+               : CLI_DONE;
+}
+
 enum cli_exit cli_own_sources_cite(struct cli_statement *statement,
                                    const struct assay_id *claim)
 {
@@ -105,9 +123,5 @@ enum cli_exit cli_own_sources_cite(struct cli_statement *statement,
     if (cites_all) {
         return cite(&statement->builder, &sources);
     }
-    if (sources.count > 0 && statement->context->effect.agreed == NULL) {
-        cli_note("This verdict cites none of your team's sources on the claim. "
-                 "--cite-all would cite them.");
-    }
-    return CLI_DONE;
+    return sources.count > 0 ? warn(statement) : CLI_DONE;
 }

@@ -9,7 +9,8 @@
 #include "statement.h"
 
 /* With --cite-all, cites those that stand. With no option to cite, says that
- * there are some. Call it while the statement aims. */
+ * there are some, and asks a person before that is published. Call it while the
+ * statement aims. */
 enum cli_exit cli_own_sources_cite(struct cli_statement *statement,
                                    const struct assay_id *claim);
 

@@ -210,14 +210,13 @@ enum cli_exit cli_statement_quote(struct cli_statement *statement,
         cli_report("--in-source needs a --capture and a --quote");
         return CLI_USAGE;
     }
-    if (capture != NULL) {
+    if (statement->has_saved) {
+        place.capture = statement->saved;
+    } else if (capture != NULL) {
         exit_code = cli_context_record(statement->view, capture,
                                        ASSAY_KIND_CAPTURE, &place.capture);
-        place.has_capture = true;
-    } else if (statement->has_saved) {
-        place.capture = statement->saved;
-        place.has_capture = true;
     }
+    place.has_capture = statement->has_saved || capture != NULL;
     if (exit_code == CLI_DONE) {
         exit_code = place_texts(args, &place);
     }

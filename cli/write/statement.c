@@ -282,10 +282,10 @@ static void tell_of_saved_page(const struct cli_statement *statement)
 
     fmt_id_short(ASSAY_ID_CAPTURE, statement->saved.hash, 0, id);
     cli_note("The saved page stays in the ledger%s. When you try again, give "
-             "--capture %s in place of --save.",
+             "--capture %s in place of %s.",
              statement->signer.does_team_hold ? " as a draft"
                                               : ", where partners can get it",
-             id);
+             id, cli_args_has(statement->args, "save") ? "--save" : "the file");
 }
 
 enum cli_exit cli_statement_make(struct cli_context *context,

@@ -23,7 +23,7 @@ struct cli_statement {
     struct cli_post post;
     struct assay_place *new_post; /* Its place, until it is signed; or NULL. */
     struct assay_id thread;
-    bool has_saved; /* --save has made this capture: */
+    bool has_saved; /* The command has made this capture: */
     struct assay_id saved;
     void *said; /* The command's own. */
 };

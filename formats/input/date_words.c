@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "date_words.h"
 
+#include "protocol/text.h"
+
 #include <stdio.h>
 #include <unistr.h>
 
@@ -152,4 +154,32 @@ const char *fmt_date_month_name(int month)
         "July",    "August",   "September", "October", "November", "December"};
 
     return names[month - 1];
+}
+
+static int two_digits_at(struct assay_bytes text, size_t pos)
+{
+    return 10 * (text.data[pos] - '0') + (text.data[pos + 1] - '0');
+}
+
+void fmt_date_in_words(struct assay_bytes date, char out[FMT_DATE_WORDS_SIZE])
+{
+    const size_t month_at = strlen("2025-");
+    const size_t day_at = strlen("2025-03-");
+    size_t len = 0;
+
+    out[0] = '\0';
+    if (!assay_text_is_date(date)) {
+        return;
+    }
+    if (date.len > day_at) {
+        len += (size_t)snprintf(out, FMT_DATE_WORDS_SIZE, "%d ",
+                                two_digits_at(date, day_at));
+    }
+    if (date.len > month_at) {
+        len += (size_t)snprintf(
+            out + len, FMT_DATE_WORDS_SIZE - len, "%s ",
+            fmt_date_month_name(two_digits_at(date, month_at)));
+    }
+    (void)snprintf(out + len, FMT_DATE_WORDS_SIZE - len, "%.4s",
+                   (const char *)date.data);
 }

@@ -24,4 +24,9 @@ bool fmt_date_word_is_filler(struct assay_bytes word);
 /* The English name of a month from 1 to 12. */
 const char *fmt_date_month_name(int month);
 
+/* A date of a record in English: "14 March 2025", "March 2025" or "2025", also
+ * for a time; empty for anything else. */
+#define FMT_DATE_WORDS_SIZE sizeof("30 September 2025")
+void fmt_date_in_words(struct assay_bytes date, char out[FMT_DATE_WORDS_SIZE]);
+
 #endif

@@ -2,6 +2,7 @@
 #include "waits.h"
 
 #include "../process/clock.h"
+#include "store/teams/follows.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -18,6 +19,7 @@ struct wait {
 };
 
 struct node_waits {
+    const struct node_given *given;
     const struct assay_key *own;
     struct node_links *links;
     uint64_t wait_ms;
@@ -70,6 +72,31 @@ static bool tell_others(struct node_waits *waits, uint64_t client,
     return is_waiting;
 }
 
+/* Mirrors exchange records in another way. */
+static void find_unfollowed(const struct node_given *given,
+                            const struct node_link *link,
+                            struct assay_control_progress *progress)
+{
+    const struct assay_session *session = node_peer_session(link->peer);
+    struct store_teams own = {NULL, 0};
+    struct store_view *view = NULL;
+
+    if (session == NULL || node_config_is_mirror(given->config) ||
+        node_config_has_mirror(given->config, link->node) ||
+        store_view_begin(given->ledger, STORE_NOW, &view) != ASSAY_OK) {
+        return;
+    }
+    if (store_own_teams(given->ledger, view, &own) == ASSAY_OK) {
+        for (size_t i = 0; !progress->has_unfollowed && i < own.count; i++) {
+            progress->has_unfollowed =
+                !assay_session_shares_team(session, &own.ids[i]);
+            progress->unfollowed = own.ids[i];
+        }
+    }
+    free(own.ids);
+    store_view_end(view);
+}
+
 static void end(struct node_waits *waits, struct wait *wait,
                 const struct node_link *link, const char *why)
 {
@@ -90,6 +117,9 @@ static void end(struct node_waits *waits, struct wait *wait,
     progress->bytes_out = stats.bytes_out;
     progress->is_synced = why == NULL;
     progress->shares_no_team = link != NULL && link->shares_no_team;
+    if (link != NULL && why == NULL) {
+        find_unfollowed(waits->given, link, progress);
+    }
     wait->state = ENDED;
     result->why = why;
     result->refused =
@@ -336,6 +366,7 @@ enum assay_err node_waits_new(const struct node_given *given,
     if (waits == NULL) {
         return ASSAY_E_NOMEM;
     }
+    waits->given = given;
     waits->own = &given->key->pair.key;
     waits->links = links;
     waits->wait_ms =

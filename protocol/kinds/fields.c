@@ -182,3 +182,26 @@ void assay_field_write_list(struct assay_cbor_writer *writer, uint64_t key,
         assay_cbor_write_text(writer, list->items[index]);
     }
 }
+
+struct assay_bytes assay_field_added_title(struct assay_cbor_reader *reader)
+{
+    struct assay_cbor_reader value = assay_field_added(reader);
+    const struct assay_bytes title = assay_field_text(&value, ASSAY_TITLE_MAX);
+
+    return assay_field_is_right(&value) ? title : ASSAY_BYTES_NONE;
+}
+
+void assay_field_write_added_title(struct assay_cbor_writer *writer,
+                                   uint64_t key, struct assay_bytes title)
+{
+    if (title.data == NULL) {
+        return;
+    }
+    assay_cbor_write_uint(writer, key);
+    size_t start = writer->len;
+    assay_cbor_write_text(writer, title);
+
+    struct assay_cbor_reader value = assay_field_written(writer, start);
+    (void)assay_field_text(&value, ASSAY_TITLE_MAX);
+    assay_field_insist(writer, &value);
+}

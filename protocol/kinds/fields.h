@@ -58,6 +58,12 @@ assay_field_written(const struct assay_cbor_writer *writer, size_t start);
 void assay_field_insist(struct assay_cbor_writer *writer,
                         struct assay_cbor_reader *value);
 
+/* A title under a key marked +. None is read where it is wrong, and none is
+ * written for none. */
+struct assay_bytes assay_field_added_title(struct assay_cbor_reader *reader);
+void assay_field_write_added_title(struct assay_cbor_writer *writer,
+                                   uint64_t key, struct assay_bytes title);
+
 /*
  * One field of a place (body.h), by its key. Returns false, with nothing
  * read, for a key that a place does not have.

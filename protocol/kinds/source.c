@@ -4,7 +4,12 @@
 #include "fields.h"
 
 /* Keys 1 to 5, 8 and 10 to 13 are those of a place. */
-enum { SOURCE_STANCE = 6, SOURCE_NOTE = 7, SOURCE_CHECK = 9 };
+enum {
+    SOURCE_STANCE = 6,
+    SOURCE_NOTE = 7,
+    SOURCE_CHECK = 9,
+    SOURCE_TITLE = 14
+};
 
 /* The keys of another desk's check. */
 enum { CHECK_DESK = 1, CHECK_WORD = 2, CHECK_DATE = 3, CHECK_RATING = 4 };
@@ -117,6 +122,9 @@ static void read_field(struct assay_cbor_reader *reader, uint64_t key,
     case SOURCE_CHECK:
         read_added_check(reader, source);
         break;
+    case SOURCE_TITLE:
+        source->title = assay_field_added_title(reader);
+        break;
     default:
         (void)assay_cbor_skip(reader);
         break;
@@ -187,6 +195,7 @@ void assay_source_write(const struct assay_source *source,
     assay_field_write_begin(writer,
                             1 + assay_field_place_count(&source->place) +
                                 assay_field_given(source->note) +
+                                assay_field_given(source->title) +
                                 (has_check(&source->check) ? 1U : 0U),
                             salt);
     assay_field_write_place(writer, &source->place);
@@ -196,4 +205,5 @@ void assay_source_write(const struct assay_source *source,
     assay_field_write_text_quote(writer, &source->place);
     write_check(writer, &source->check);
     assay_field_write_place_details(writer, &source->place);
+    assay_field_write_added_title(writer, SOURCE_TITLE, source->title);
 }

@@ -3,7 +3,8 @@
  * source.h - evidence attached to a claim.
  *
  *   { 0: salt, ? 1 to 5: as in a place (body.h), 6: stance, ? 7: note,
- *     + 8: as in a place, + 9: desk-check, + 10 to 13: as in a place }
+ *     + 8: as in a place, + 9: desk-check, + 10 to 13: as in a place,
+ *     + 14: title }
  *
  * about: one on (the claim), and the capture if there is one.
  */
@@ -40,6 +41,7 @@ struct assay_source {
     enum assay_stance stance;
     struct assay_bytes note;
     struct assay_desk_check check;
+    struct assay_bytes title; /* What its author calls it; may be none. */
 };
 
 /* "supports", "refutes", "context"; "unknown" for others. */

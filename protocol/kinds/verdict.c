@@ -112,17 +112,6 @@ static void read_published(struct assay_cbor_reader *reader,
     }
 }
 
-static void read_headline(struct assay_cbor_reader *reader,
-                          struct assay_verdict *verdict)
-{
-    struct assay_cbor_reader value = assay_field_added(reader);
-    struct assay_bytes headline = assay_field_text(&value, ASSAY_TITLE_MAX);
-
-    if (assay_field_is_right(&value)) {
-        verdict->headline = headline;
-    }
-}
-
 static void read_format(struct assay_cbor_reader *reader,
                         struct assay_verdict *verdict)
 {
@@ -159,7 +148,7 @@ static void read_field(struct assay_cbor_reader *reader, uint64_t key,
         read_change(reader, verdict);
         break;
     case VERDICT_HEADLINE:
-        read_headline(reader, verdict);
+        verdict->headline = assay_field_added_title(reader);
         break;
     case VERDICT_FORMAT:
         read_format(reader, verdict);
@@ -229,21 +218,6 @@ static void write_change(struct assay_cbor_writer *writer,
     assay_field_insist(writer, &value);
 }
 
-static void write_headline(struct assay_cbor_writer *writer,
-                           struct assay_bytes headline)
-{
-    if (headline.data == NULL) {
-        return;
-    }
-    assay_cbor_write_uint(writer, VERDICT_HEADLINE);
-    size_t start = writer->len;
-    assay_cbor_write_text(writer, headline);
-
-    struct assay_cbor_reader value = assay_field_written(writer, start);
-    (void)assay_field_text(&value, ASSAY_TITLE_MAX);
-    assay_field_insist(writer, &value);
-}
-
 void assay_verdict_write(const struct assay_verdict *verdict,
                          const uint8_t salt[ASSAY_SALT_SIZE],
                          struct assay_cbor_writer *writer)
@@ -266,7 +240,7 @@ void assay_verdict_write(const struct assay_verdict *verdict,
     assay_field_write_text(writer, VERDICT_REVIEW_URL, verdict->review_url);
     write_published(writer, verdict->published);
     write_change(writer, &verdict->change);
-    write_headline(writer, verdict->headline);
+    assay_field_write_added_title(writer, VERDICT_HEADLINE, verdict->headline);
     if (verdict->is_commonmark) {
         assay_cbor_write_uint(writer, VERDICT_FORMAT);
         assay_cbor_write_uint(writer, FORMAT_COMMONMARK);

@@ -11,6 +11,7 @@
 /* Those behind them, which an older node leaves out. */
 #define PEER_FIELDS_ADDED 4
 #define PROGRESS_FIELDS_ADDED 1
+#define UNFOLLOWED_FIELDS 1 /* Behind those, and only if there is one. */
 
 /* Fields that a message may have, those of later versions among them. */
 #define FIELDS_MAX 64
@@ -178,6 +179,24 @@ static size_t read_fields(struct assay_cbor_reader *reader,
     }
 }
 
+static size_t read_progress_added(struct assay_cbor_reader *reader, size_t left,
+                                  struct assay_control_progress *progress)
+{
+    progress->shares_no_team = assay_cbor_read_bool(reader);
+    if (left == PROGRESS_FIELDS_ADDED) {
+        return PROGRESS_FIELDS_ADDED;
+    }
+    struct assay_cbor_reader team = *reader;
+    const struct assay_bytes id = assay_cbor_read_bytes(&team, ASSAY_ID_SIZE);
+
+    progress->has_unfollowed = team.err == ASSAY_OK && id.len == ASSAY_ID_SIZE;
+    if (progress->has_unfollowed) {
+        memcpy(progress->unfollowed.hash, id.data, ASSAY_ID_SIZE);
+    }
+    (void)assay_cbor_skip(reader);
+    return PROGRESS_FIELDS_ADDED + UNFOLLOWED_FIELDS;
+}
+
 /* Reads the added fields if so many are left; returns how many it read. */
 static size_t read_added(struct assay_cbor_reader *reader, size_t left,
                          struct assay_control *control)
@@ -192,8 +211,7 @@ static size_t read_added(struct assay_cbor_reader *reader, size_t left,
     }
     if (control->type == ASSAY_CONTROL_PROGRESS &&
         left >= PROGRESS_FIELDS_ADDED) {
-        control->as.progress.shares_no_team = assay_cbor_read_bool(reader);
-        return PROGRESS_FIELDS_ADDED;
+        return read_progress_added(reader, left, &control->as.progress);
     }
     return 0;
 }
@@ -317,6 +335,11 @@ static void write_progress(struct assay_cbor_writer *writer,
     assay_cbor_write_uint(writer, progress->bytes_in);
     assay_cbor_write_uint(writer, progress->bytes_out);
     assay_cbor_write_bool(writer, progress->shares_no_team);
+    if (progress->has_unfollowed) {
+        assay_cbor_write_bytes(
+            writer,
+            (struct assay_bytes){progress->unfollowed.hash, ASSAY_ID_SIZE});
+    }
 }
 
 /* Begins an array: the type and so many fields. */
@@ -363,7 +386,10 @@ static void write_message(struct assay_cbor_writer *writer,
         write_record(writer, &control->as.record);
         break;
     case ASSAY_CONTROL_PROGRESS:
-        begin(writer, control->type, PROGRESS_FIELDS + PROGRESS_FIELDS_ADDED);
+        begin(
+            writer, control->type,
+            PROGRESS_FIELDS + PROGRESS_FIELDS_ADDED +
+                (control->as.progress.has_unfollowed ? UNFOLLOWED_FIELDS : 0));
         write_progress(writer, &control->as.progress);
         break;
     case ASSAY_CONTROL_ROOM:

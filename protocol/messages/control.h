@@ -56,6 +56,13 @@ extern "C" {
     "A peer has no team in common with you, so no records are exchanged. To "  \
     "follow one of its teams: assay trust add TEAM"
 
+/* The same if a peer takes nothing of an own team; for printf, with its id. */
+#define ASSAY_CONTROL_UNFOLLOWED                                               \
+    "A peer doesn't follow your desk, so it doesn't take your verdicts. To "   \
+    "ask\n"                                                                    \
+    "its desk to be partners, give its address: assay partner add URL\n"       \
+    "Or ask its operator to run:\n  assay trust add %s"
+
 /* Sockets that a status lists. */
 #define ASSAY_CONTROL_LISTEN_MAX 64
 
@@ -146,7 +153,9 @@ struct assay_control_progress {
     uint64_t records_out;
     uint64_t bytes_in;
     uint64_t bytes_out;
-    bool shares_no_team; /* An older node leaves it false. */
+    bool shares_no_team; /* An older node leaves it false, and the next. */
+    bool has_unfollowed; /* The peer doesn't follow this team of our own: */
+    struct assay_id unfollowed;
 };
 
 struct assay_control_failure {

@@ -271,6 +271,10 @@ bool assay_session_shares(const struct assay_session *session,
                           const struct assay_sync_view *view,
                           const struct assay_id *id);
 
+/* Whether both sides follow a team, as far as the peer has told. */
+bool assay_session_shares_team(const struct assay_session *session,
+                               const struct assay_id *team);
+
 /* Sends the peer a record in a gossip message, from the view when its turn
  * comes, if it shares its team. False: the queue is full; the next
  * anti-entropy brings it, and this asks for one. */

@@ -129,6 +129,12 @@ static enum assay_err find_shared(const struct assay_session *session,
     return err;
 }
 
+bool assay_session_shares_team(const struct assay_session *session,
+                               const struct assay_id *team)
+{
+    return assay_reconcile_shares(session->reconcile, team);
+}
+
 bool assay_session_shares(const struct assay_session *session,
                           const struct assay_sync_view *view,
                           const struct assay_id *id)

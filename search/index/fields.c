@@ -77,6 +77,7 @@ static void add_source(struct search_fields *fields, struct assay_bytes body)
     if (assay_source_read(body, &source, NULL) == ASSAY_OK) {
         fields->rank = SEARCH_RANK_NOTE;
         add(fields, SEARCH_FIELD_NOTE, source.note);
+        add(fields, SEARCH_FIELD_NOTE, source.title);
         add(fields, SEARCH_FIELD_NOTE, source.check.desk);
         add(fields, SEARCH_FIELD_LABEL, source.check.word);
         add_place(fields,

@@ -155,9 +155,8 @@ static void try_place(struct best *best, const struct store_item *item,
     if (is_in_thread && best->position.key == 0) {
         best->position.key = SEARCH_ADDRESS_KEY(SEARCH_FIELD_SOURCE);
         best->record = &item->row->record;
-        best->address = (struct search_field_text){
-            field,
-            place->place.url.len > 0 ? place->place.url : place->about.url};
+        best->address =
+            (struct search_field_text){field, store_place_url(place)};
         best->is_in_thread = true;
     }
 }

@@ -3,14 +3,30 @@
 
 #include "../index/fields.h"
 #include "../words/terms.h"
+#include "protocol/reading/ascii.h"
+#include "sentence.h"
+#include "system/array.h"
 
 /* Two initials are found in most sentences by chance. */
 #define INITIALS_MIN 3
+
+/* Words of a text that are compared. */
+#define TOKENS_MAX 512
+
+struct tokens {
+    struct assay_bytes text;
+    struct assay_buffer memory;
+    const struct search_token *list;
+    size_t count;
+};
 
 struct claim_words {
     struct search_fields fields;
     struct search_stemmers stemmers;
     unsigned language;
+    struct assay_bytes text;
+    struct assay_bytes said;
+    bool has_speaker;
 };
 
 static bool is_abbreviation(const struct search_word *word)
@@ -68,25 +84,175 @@ static bool has_word(struct claim_words *claim, const struct search_word *typed)
     return false;
 }
 
+static struct tokens read_tokens(struct claim_words *claim,
+                                 struct assay_bytes text)
+{
+    struct tokens tokens = {.text = text};
+
+    search_sentence_read(&claim->stemmers, claim->fields.lang, text, TOKENS_MAX,
+                         &tokens.memory);
+    tokens.list = system_array_items(&tokens.memory);
+    tokens.count = tokens.memory.len / sizeof(*tokens.list);
+    return tokens;
+}
+
+static struct assay_bytes written(const struct tokens *tokens, size_t index)
+{
+    const struct search_mark mark = tokens->list[index].mark;
+
+    return assay_ascii_slice(tokens->text, mark.begin, mark.end);
+}
+
+static bool has_token(const struct tokens *tokens,
+                      const struct search_token *token)
+{
+    for (size_t i = 0; i < tokens->count; i++) {
+        const struct search_token *other = &tokens->list[i];
+
+        if (other->stem == token->stem &&
+            (other->currency == token->currency || other->currency == 0 ||
+             token->currency == 0)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The index of the next token of a kind; tokens->count if there is none. */
+static size_t find_kind(const struct tokens *tokens, size_t from,
+                        unsigned kinds)
+{
+    while (from < tokens->count && (tokens->list[from].kind & kinds) == 0) {
+        from++;
+    }
+    return from;
+}
+
+/* Keywords may leave out the claim's negation, but not keep the word that it
+ * denies. */
+static void find_denial(const struct tokens *typed, const struct tokens *own,
+                        struct search_keywords *keywords)
+{
+    const size_t in_typed = find_kind(typed, 0, SEARCH_DIFFERS_NEGATION);
+    size_t in_own = find_kind(own, 0, SEARCH_DIFFERS_NEGATION);
+
+    if (in_typed < typed->count && in_own == own->count) {
+        keywords->conflict = SEARCH_DIFFERS_NEGATION;
+        keywords->typed_word = written(typed, in_typed);
+    }
+    while (in_typed == typed->count && in_own < own->count) {
+        const size_t denied = find_kind(own, in_own + 1, ~0U);
+
+        if (denied < own->count && has_token(typed, &own->list[denied])) {
+            keywords->conflict = SEARCH_DIFFERS_NEGATION;
+            keywords->claim_word = written(own, in_own);
+            return;
+        }
+        in_own = find_kind(own, in_own + 1, SEARCH_DIFFERS_NEGATION);
+    }
+}
+
+static bool has_untyped(const struct tokens *own, const struct tokens *typed,
+                        unsigned kind)
+{
+    for (size_t i = 0; i < own->count; i++) {
+        if (own->list[i].kind == kind && !has_token(typed, &own->list[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A name may be the speaker's, and a year that of the claim's date. */
+static bool is_elsewhere(struct claim_words *claim, const struct tokens *typed,
+                         size_t index)
+{
+    const struct assay_bytes text = written(typed, index);
+    struct search_word word = {.end = 0};
+
+    if (typed->list[index].kind == SEARCH_DIFFERS_NUMBER) {
+        return claim->said.len > 0 &&
+               assay_bytes_equal(
+                   text, assay_ascii_slice(claim->said, 0, strlen("2025")));
+    }
+    return search_word_next(text, &word) && has_word(claim, &word);
+}
+
+static void find_stand_in(struct claim_words *claim, const struct tokens *typed,
+                          const struct tokens *own,
+                          struct search_keywords *keywords)
+{
+    for (size_t i = 0; keywords->conflict == 0 && i < typed->count; i++) {
+        const unsigned kind = typed->list[i].kind;
+
+        if ((kind == SEARCH_DIFFERS_NUMBER || kind == SEARCH_DIFFERS_NAME) &&
+            !has_token(own, &typed->list[i]) &&
+            !is_elsewhere(claim, typed, i) &&
+            (has_untyped(own, typed, kind) ||
+             (kind == SEARCH_DIFFERS_NAME && claim->has_speaker))) {
+            keywords->conflict = kind;
+            keywords->typed_word = written(typed, i);
+        }
+    }
+}
+
+static enum assay_err find_conflict(struct claim_words *claim,
+                                    struct assay_bytes text,
+                                    struct search_keywords *keywords)
+{
+    struct tokens typed = read_tokens(claim, text);
+    struct tokens own = read_tokens(claim, claim->text);
+    const bool has_failed = typed.memory.has_failed || own.memory.has_failed;
+
+    find_denial(&typed, &own, keywords);
+    find_stand_in(claim, &typed, &own, keywords);
+    assay_buffer_clear(&typed.memory);
+    assay_buffer_clear(&own.memory);
+    return has_failed ? ASSAY_E_NOMEM : ASSAY_OK;
+}
+
+static void count_words(struct claim_words *claim, struct assay_bytes typed,
+                        struct search_keywords *keywords)
+{
+    struct search_word word = {.end = 0};
+
+    while (search_word_next(typed, &word)) {
+        if (search_terms_skip(&word)) {
+            continue;
+        }
+        keywords->count++;
+        if (has_word(claim, &word)) {
+            keywords->found++;
+        } else if (keywords->lacking_count < SEARCH_LACKING_MAX) {
+            keywords->lacking[keywords->lacking_count++] = word.written;
+        }
+    }
+}
+
 enum assay_err search_keywords_count(struct assay_bytes typed,
                                      const struct assay_record *claim,
                                      struct search_keywords *keywords_out)
 {
     struct claim_words words = {.language = 0};
-    struct search_word word = {.end = 0};
+    struct assay_claim body;
 
     if (!search_stems_load()) {
         return ASSAY_E_LIBRARY;
     }
     search_fields_of(claim, &words.fields);
     words.language = search_stems_language(words.fields.lang);
-    *keywords_out = (struct search_keywords){0, 0};
-    while (search_word_next(typed, &word)) {
-        if (!search_terms_skip(&word)) {
-            keywords_out->count++;
-            keywords_out->found += has_word(&words, &word);
-        }
+    *keywords_out = (struct search_keywords){.count = 0};
+    count_words(&words, typed, keywords_out);
+
+    enum assay_err err = ASSAY_OK;
+
+    if (claim->body.data != NULL &&
+        assay_claim_read_into(claim->body, &body, NULL) == ASSAY_OK) {
+        words.text = body.text;
+        words.said = body.said;
+        words.has_speaker = body.speaker.len > 0;
+        err = find_conflict(&words, typed, keywords_out);
     }
     search_stemmers_clear(&words.stemmers);
-    return ASSAY_OK;
+    return err;
 }

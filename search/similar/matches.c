@@ -206,8 +206,7 @@ static enum assay_err find_other(struct search *search)
          i++) {
         const struct store_place *place = &chain->places[i];
 
-        query.url =
-            place->place.url.len > 0 ? place->place.url : place->about.url;
+        query.url = store_place_url(place);
         if (query.url.len > 0) {
             err = try_query(search, &query);
         }

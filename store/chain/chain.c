@@ -142,12 +142,6 @@ bool store_chain_can_read(const struct store_item *item, enum assay_kind kind)
            item->row->record.payload.kind == (uint64_t)kind;
 }
 
-bool store_chain_is_live(const struct store_item *item)
-{
-    return item->validity.state == ASSAY_STANDS && !item->is_retracted &&
-           item->body == STORE_BODY_HELD;
-}
-
 struct assay_bytes store_chain_note(const struct store_item *item)
 {
     struct assay_note note = {ASSAY_BYTES_NONE};

@@ -75,6 +75,15 @@ struct store_item {
     bool is_blacked_out; /* Retracted only to remove words from the check. */
 };
 
+/* Whether a record stands, is not retracted and has its words. False for NULL.
+ */
+static inline bool store_item_is_live(const struct store_item *item)
+{
+    return item != NULL && item->is_held &&
+           item->validity.state == ASSAY_STANDS && !item->is_retracted &&
+           item->body == STORE_BODY_HELD;
+}
+
 enum store_place_state {
     STORE_PLACE_URL_ONLY,  /* A URL, nothing archived. */
     STORE_PLACE_UNKNOWN,   /* The capture's record is not held. */
@@ -114,7 +123,23 @@ struct store_place {
 
     /* FOUND and seen: where the quote begins and ends. Else zeros. */
     struct assay_edge edges[2];
+
+    struct assay_bytes own_title; /* What a source calls it; may be none. */
 };
+
+/* The source's own title, else the saved page's; none if neither has one. */
+static inline struct assay_bytes
+store_place_title(const struct store_place *place)
+{
+    return place->own_title.len > 0 ? place->own_title : place->about.title;
+}
+
+/* The place's own address, else the saved page's; none if neither has one. */
+static inline struct assay_bytes
+store_place_url(const struct store_place *place)
+{
+    return place->place.url.len > 0 ? place->place.url : place->about.url;
+}
 
 /* What a list of the chain leaves out behind its page. */
 struct store_chain_more {

@@ -49,7 +49,7 @@ static enum assay_err find_entered_again(struct store_chain_walk *walk,
             continue;
         }
         err = store_item_fill(walk->view, &row, false, &item);
-        if (err == ASSAY_OK && store_chain_is_live(&item) && !item.is_waiting &&
+        if (err == ASSAY_OK && store_item_is_live(&item) && !item.is_waiting &&
             is_same_team(&item, source) &&
             store_filter_picks(walk->options->filter, &row)) {
             *id_out = item.id;
@@ -187,7 +187,7 @@ enum assay_err store_chain_doubt(struct store_chain_walk *walk,
         return ASSAY_OK;
     }
     /* A desk erases a copy that it may not keep, and stands by the source. */
-    if (!store_chain_is_live(item) || capture == NULL ||
+    if (!store_item_is_live(item) || capture == NULL ||
         !store_chain_can_read(capture, ASSAY_KIND_CAPTURE)) {
         return ASSAY_OK;
     }

@@ -2,28 +2,18 @@
 /*
  * Follows sources to their origins, and finds the verdicts that are stale.
  *
- * Sources form a graph. An edge is a trace, or leads from a retracted source to
- * its successor. Only sources with an edge become nodes, so the usual chain has
- * no graph. Each node is visited once, which ends circles. Origins and
- * staleness are then read from the transitive closure.
+ * Only sources with an edge become nodes of the graph (source_graph.h), so the
+ * usual chain has none. Each node is visited once, which ends circles.
+ * Staleness is then read from the transitive closure.
  */
 #include "../refs.h"
 #include "chain_walk.h"
 #include "protocol/rules/trace.h"
-
-/* Far more than a check has. The closure takes cubic time at worst. */
-#define NODES_MAX 128
-
-struct node {
-    struct store_chain_source *source;
-    bool is_outside; /* Of the page's lists. */
-    bool reaches[NODES_MAX];
-};
+#include "source_graph.h"
 
 struct graph {
     struct store_chain_walk *walk;
-    struct node *nodes[NODES_MAX];
-    size_t count;
+    struct store_source_graph sources;
     bool has_doubts;
 };
 
@@ -53,20 +43,9 @@ static struct store_chain_source *find_listed(const struct graph *graph,
     return NULL;
 }
 
-/* Returns graph->count if the source is not in the graph. */
-static size_t find_node(const struct graph *graph, const struct assay_id *id)
-{
-    size_t at = 0;
-
-    while (at < graph->count &&
-           !assay_id_equal(&graph->nodes[at]->source->item.id, id)) {
-        at++;
-    }
-    return at;
-}
-
 static enum assay_err read_outside(struct store_chain_walk *walk,
-                                   const struct assay_id *id, struct node *node)
+                                   const struct assay_id *id,
+                                   struct store_source_node *node)
 {
     node->is_outside = true;
     node->source = system_arena_alloc(walk->arena, sizeof(*node->source));
@@ -82,19 +61,20 @@ static enum assay_err read_outside(struct store_chain_walk *walk,
 static enum assay_err add_node(struct graph *graph, const struct assay_id *id,
                                size_t *index_out)
 {
-    *index_out = find_node(graph, id);
-    if (*index_out < graph->count) {
+    *index_out = store_source_graph_find(&graph->sources, id);
+    if (*index_out < graph->sources.count) {
         return ASSAY_OK;
     }
-    if (graph->count == NODES_MAX) {
+    if (graph->sources.count == STORE_SOURCE_NODES_MAX) {
         graph->walk->chain->has_more_traces = true;
         return ASSAY_E_NOT_FOUND;
     }
-    struct node *node = system_arena_alloc(graph->walk->scratch, sizeof(*node));
+    struct store_source_node *node =
+        system_arena_alloc(graph->walk->scratch, sizeof(*node));
     if (node == NULL) {
         return ASSAY_E_NOMEM;
     }
-    graph->nodes[graph->count++] = node;
+    graph->sources.nodes[graph->sources.count++] = node;
     node->source = find_listed(graph, id);
     return node->source != NULL ? ASSAY_OK
                                 : read_outside(graph->walk, id, node);
@@ -113,7 +93,7 @@ static enum assay_err find_shown(struct store_chain_walk *walk,
         return err;
     }
     if (walk->row.record.payload.kind != ASSAY_KIND_SOURCE ||
-        (item.is_waiting && !store_chain_is_live(&item)) ||
+        (item.is_waiting && !store_item_is_live(&item)) ||
         !store_filter_picks(walk->options->filter, &walk->row)) {
         return ASSAY_E_NOT_FOUND;
     }
@@ -135,7 +115,7 @@ static enum assay_err add_edge(struct graph *graph,
         err = add_node(graph, id, to_out);
     }
     if (err == ASSAY_OK) {
-        graph->nodes[from]->reaches[*to_out] = true;
+        graph->sources.nodes[from]->reaches[*to_out] = true;
     }
     return err;
 }
@@ -148,7 +128,7 @@ static enum assay_err take_trace(struct graph *graph, struct store_row *row,
     size_t to = 0;
     enum assay_err err = store_item_fill(walk->view, row, false, &trace.item);
 
-    if (err != ASSAY_OK || !store_chain_is_live(&trace.item) ||
+    if (err != ASSAY_OK || !store_item_is_live(&trace.item) ||
         !store_chain_has_say(walk, &trace.item, &source->item)) {
         return err;
     }
@@ -163,7 +143,7 @@ static enum assay_err take_trace(struct graph *graph, struct store_row *row,
     if (err != ASSAY_OK) {
         return assay_allow_not_found(err);
     }
-    trace.basis = graph->nodes[to]->source;
+    trace.basis = graph->sources.nodes[to]->source;
     trace.note = store_chain_note(&trace.item);
     source->traces = system_arena_copy(walk->arena, &trace, sizeof(trace));
     return source->traces != NULL ? ASSAY_OK : ASSAY_E_NOMEM;
@@ -187,7 +167,7 @@ static enum assay_err visit(struct graph *graph,
         err = store_chain_doubt(graph->walk, source);
     }
     graph->has_doubts |= source->doubt != STORE_DOUBT_NONE;
-    while (err == ASSAY_OK && store_chain_is_live(&source->item)) {
+    while (err == ASSAY_OK && store_item_is_live(&source->item)) {
         err = store_refs_next(graph->walk->view, id, ASSAY_KIND_CARRY, &lsn,
                               &row);
         if (err == ASSAY_OK && assay_record_is_on(&row.record, id) &&
@@ -209,121 +189,9 @@ static enum assay_err visit_all(struct graph *graph)
             err = visit(graph, &chain->sources[i]);
         }
     }
-    for (size_t i = 0; err == ASSAY_OK && i < graph->count; i++) {
-        if (graph->nodes[i]->is_outside) {
-            err = visit(graph, graph->nodes[i]->source);
-        }
-    }
-    return err;
-}
-
-static void close_transitively(struct graph *graph)
-{
-    for (size_t via = 0; via < graph->count; via++) {
-        for (size_t from = 0; from < graph->count; from++) {
-            bool *reaches = graph->nodes[from]->reaches;
-
-            for (size_t to = 0; reaches[via] && to < graph->count; to++) {
-                reaches[to] |= graph->nodes[via]->reaches[to];
-            }
-        }
-    }
-}
-
-/* A circle that leads nowhere else ends at its source with the smallest id. */
-static bool is_end(const struct graph *graph, size_t at)
-{
-    const struct node *node = graph->nodes[at];
-
-    for (size_t i = 0; i < graph->count; i++) {
-        const struct node *other = graph->nodes[i];
-
-        if (node->reaches[i] &&
-            (!other->reaches[at] ||
-             assay_id_compare(&other->source->item.id, &node->source->item.id) <
-                 0)) {
-            return false;
-        }
-    }
-    return true;
-}
-
-static struct assay_bytes address_of(const struct store_place *place)
-{
-    return place->place.url.len > 0 ? place->place.url : place->about.url;
-}
-
-/* Two desks may each have entered the same study. */
-static bool is_same_document(const struct node *first,
-                             const struct node *second)
-{
-    const struct store_place *a = &first->source->place;
-    const struct store_place *b = &second->source->place;
-
-    return a == b ||
-           (address_of(a).len > 0 &&
-            assay_bytes_equal(address_of(a), address_of(b))) ||
-           (a->about.size > 0 &&
-            memcmp(a->about.sha256, b->about.sha256, ASSAY_HASH_SIZE) == 0);
-}
-
-static bool rests_on(const struct graph *graph, const struct node *node,
-                     const struct node *end)
-{
-    for (size_t i = 0; node != end && i < graph->count; i++) {
-        if (node->reaches[i] && is_same_document(graph->nodes[i], end)) {
-            return store_chain_is_live(&node->source->item);
-        }
-    }
-    return false;
-}
-
-static enum assay_err add_origin(const struct graph *graph, size_t at)
-{
-    struct store_chain *whole = graph->walk->chain;
-    const struct node *end = graph->nodes[at];
-    struct store_origin origin = {.source = end->source};
-
-    for (size_t i = 0; i < at; i++) {
-        if (is_same_document(graph->nodes[i], end) && is_end(graph, i)) {
-            return ASSAY_OK;
-        }
-    }
-    origin.resting = system_arena_alloc_array(
-        graph->walk->arena, graph->count, sizeof(struct store_chain_source *));
-    if (origin.resting == NULL) {
-        return ASSAY_E_NOMEM;
-    }
-    for (size_t i = 0; i < graph->count; i++) {
-        if (rests_on(graph, graph->nodes[i], end)) {
-            origin.resting[origin.resting_count++] = graph->nodes[i]->source;
-        }
-    }
-    if (origin.resting_count > 0) {
-        whole->origins[whole->origin_count++] = origin;
-    }
-    return ASSAY_OK;
-}
-
-static enum assay_err list_origins(const struct graph *graph)
-{
-    struct store_chain *whole = graph->walk->chain;
-    struct system_arena *arena = graph->walk->arena;
-    enum assay_err err = ASSAY_OK;
-
-    whole->origins =
-        system_arena_alloc_array(arena, graph->count, sizeof(*whole->origins));
-    whole->traced = system_arena_alloc_array(
-        arena, graph->count, sizeof(struct store_chain_source *));
-    if (whole->origins == NULL || whole->traced == NULL) {
-        return ASSAY_E_NOMEM;
-    }
-    for (size_t i = 0; err == ASSAY_OK && i < graph->count; i++) {
-        if (graph->nodes[i]->is_outside) {
-            whole->traced[whole->traced_count++] = graph->nodes[i]->source;
-        }
-        if (is_end(graph, i)) {
-            err = add_origin(graph, i);
+    for (size_t i = 0; err == ASSAY_OK && i < graph->sources.count; i++) {
+        if (graph->sources.nodes[i]->is_outside) {
+            err = visit(graph, graph->sources.nodes[i]->source);
         }
     }
     return err;
@@ -334,16 +202,17 @@ static enum assay_err weigh_cited(struct graph *graph,
                                   struct store_chain_verdict *verdict)
 {
     const struct store_chain_source *cited = find_listed(graph, id);
-    const size_t at = find_node(graph, id);
+    const size_t at = store_source_graph_find(&graph->sources, id);
     enum assay_err err = ASSAY_OK;
 
     if (cited != NULL) {
         err = store_chain_weigh_doubt(graph->walk, cited, verdict);
     }
-    for (size_t i = 0; err == ASSAY_OK && i < graph->count; i++) {
-        if (i == at || (at < graph->count && graph->nodes[at]->reaches[i])) {
-            err = store_chain_weigh_doubt(graph->walk, graph->nodes[i]->source,
-                                          verdict);
+    for (size_t i = 0; err == ASSAY_OK && i < graph->sources.count; i++) {
+        if (i == at || (at < graph->sources.count &&
+                        graph->sources.nodes[at]->reaches[i])) {
+            err = store_chain_weigh_doubt(
+                graph->walk, graph->sources.nodes[i]->source, verdict);
         }
     }
     return err;
@@ -419,9 +288,8 @@ enum assay_err store_chain_origins(struct store_chain_walk *walk)
     if (err == ASSAY_OK) {
         err = visit_all(&graph);
     }
-    if (err == ASSAY_OK && graph.count > 0) {
-        close_transitively(&graph);
-        err = list_origins(&graph);
+    if (err == ASSAY_OK && graph.sources.count > 0) {
+        err = store_source_graph_end(&graph.sources, walk->arena, walk->chain);
     }
     if (err == ASSAY_OK && graph.has_doubts) {
         err = each_cited(&graph, weigh_cited);

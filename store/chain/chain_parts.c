@@ -115,7 +115,7 @@ static enum assay_err add_part(struct queue *queue,
         return ASSAY_OK;
     }
     if (err != ASSAY_OK || store_chain_has(whole, claim) ||
-        !store_chain_is_live(&part->item) || has_part(whole, &part->item.id)) {
+        !store_item_is_live(&part->item) || has_part(whole, &part->item.id)) {
         return assay_allow_not_found(err);
     }
     if (whole->parts == NULL) {
@@ -150,7 +150,7 @@ static enum assay_err follow_links(struct queue *queue,
             continue;
         }
         err = store_item_fill(walk->view, &row, false, &link);
-        if (err == ASSAY_OK && store_chain_is_live(&link) &&
+        if (err == ASSAY_OK && store_item_is_live(&link) &&
             store_chain_accepts(walk, &link.validity.authority->team) &&
             store_chain_picks(walk, part)) {
             err = add_part(queue, part, whole);

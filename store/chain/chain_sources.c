@@ -163,7 +163,9 @@ static enum assay_err read_source(struct store_chain_walk *walk,
     if (store_chain_can_read(&source->item, ASSAY_KIND_SOURCE)) {
         err = assay_source_read(record->body, &source->source, NULL);
         ASSAY_CHECK(err == ASSAY_OK);
-        return store_chain_place(walk, &source->source.place, &source->place);
+        err = store_chain_place(walk, &source->source.place, &source->place);
+        source->place.own_title = source->source.title;
+        return err;
     }
     if (record->payload.kind != ASSAY_KIND_SOURCE) {
         return ASSAY_OK;

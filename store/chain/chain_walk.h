@@ -185,9 +185,6 @@ ASSAY_MUST_CHECK
 enum assay_err store_chain_reply(struct store_chain_walk *walk,
                                  struct store_reply *reply);
 
-/* Whether an item stands, is not retracted, and can be read. */
-bool store_chain_is_live(const struct store_item *item);
-
 /* Whether an item has a say on a source: the filter picks it, and it is of the
  * source's team or of an accepted one. */
 bool store_chain_has_say(const struct store_chain_walk *walk,

@@ -126,7 +126,7 @@ static enum assay_err list_address(struct listing *listing,
             continue;
         }
         err = store_item_fill(walk->view, &row, false, &item);
-        if (err == ASSAY_OK && store_chain_is_live(&item) &&
+        if (err == ASSAY_OK && store_item_is_live(&item) &&
             store_chain_has_say(walk, &item, &listing->source->item)) {
             SYSTEM_ARRAY_ADD(&listing->newer, copy);
         }

@@ -204,6 +204,7 @@ static void set_source(json_t *object, struct assay_bytes body)
     set_place(object, &source.place);
     set(object, "stance", json_string(assay_stance_name(source.stance)));
     set_text(object, "note", source.note);
+    set_text(object, "title", source.title);
     set_check(object, &source.check);
 }
 

@@ -118,7 +118,7 @@ static void look_at_verdict(struct past *past, const struct store_chain *chain,
 static enum assay_err look_at_chain(struct past *past,
                                     const struct store_chain *chain)
 {
-    struct search_keywords keywords = {0, 0};
+    struct search_keywords keywords = {.count = 0};
     struct search_fields fields;
 
     search_fields_of(&chain->item.row->record, &fields);

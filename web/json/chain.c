@@ -507,6 +507,7 @@ static void put_chain(struct fmt_stream *out, const char *key,
     put_lists(out, chain);
     put_parts(out, chain);
     put_origins(out, chain);
+    fmt_stream_null(out, "found"); /* Only assay chain takes words. */
     fmt_stream_end(out);
 }
 
@@ -531,13 +532,6 @@ void web_chain_dump(const struct store_chain *chain, struct assay_buffer *text)
 {
     put_chain(&(struct fmt_stream){.text = text}, NULL, chain);
     assay_buffer_add_byte(text, '\n');
-}
-
-enum assay_err web_chain_write(const struct store_chain *chain, FILE *out)
-{
-    struct fmt_doc doc = {false};
-
-    return fmt_doc_write(&doc, web_chain_json(&doc, chain), out);
 }
 
 json_t *web_joint_json(struct fmt_doc *doc, const struct assay_joint *joint)

@@ -20,10 +20,6 @@ json_t *web_chain_json(struct fmt_doc *doc, const struct store_chain *chain);
 /* Adds the document as fmt_json_dump would in its compact style. */
 void web_chain_dump(const struct store_chain *chain, struct assay_buffer *text);
 
-/* Writes the document. ASSAY_E_NOMEM, ASSAY_E_IO. */
-ASSAY_MUST_CHECK
-enum assay_err web_chain_write(const struct store_chain *chain, FILE *out);
-
 /* What the checks of a claim and of those joined to it amount to. */
 json_t *web_joint_json(struct fmt_doc *doc, const struct assay_joint *joint);
 

@@ -70,7 +70,7 @@ static bool rewords(const struct store_chain *chain,
         link->is_outward ? &link->other : &chain->item;
     return link->relation == ASSAY_REL_REPLACES &&
            link->is_outward != chain->is_replaced &&
-           web_item_speaks(&link->item) && link->other.is_held &&
+           store_item_is_live(&link->item) && link->other.is_held &&
            !link->other.is_waiting && old->validity.authority != NULL &&
            assay_id_equal(&old->validity.authority->team,
                           &link->item.validity.authority->team);

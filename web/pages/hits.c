@@ -171,7 +171,7 @@ static void write_keywords(struct web_html *html,
 {
     WEB_HTML(html, "<span hidden>");
     for (size_t i = 0; i < chain->place_count; i++) {
-        WEB_HTML(html, " {}", web_text(web_place_url(&chain->places[i])));
+        WEB_HTML(html, " {}", web_text(store_place_url(&chain->places[i])));
     }
     for (size_t i = 0; i < chain->claim.topics.count; i++) {
         WEB_HTML(html, " {}", web_text(chain->claim.topics.items[i]));

@@ -39,7 +39,7 @@ static bool is_response(const struct store_chain *whole,
 
 bool web_objection_is_shown(const struct store_reply *reply)
 {
-    return web_item_speaks(&reply->item) &&
+    return store_item_is_live(&reply->item) &&
            assay_record_about(&reply->item.row->record, ASSAY_REL_REVIEWS) ==
                NULL;
 }

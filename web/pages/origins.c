@@ -7,7 +7,7 @@
 static void write_name(struct web_page *page,
                        const struct store_chain_source *source)
 {
-    if (web_item_speaks(&source->item)) {
+    if (store_item_is_live(&source->item)) {
         web_place_link(page, &source->place);
     } else {
         WEB_HTML(&page->html, "{origin.gone}");

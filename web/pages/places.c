@@ -84,7 +84,7 @@ static void write_saved(struct web_page *page, const struct store_place *place)
         WEB_HTML(&page->html, "{}", WEB_SAY("saved.on", web_day(saved_s)));
         web_part_edited(page, &capture->row->record, &place->about);
     }
-    if (!web_item_speaks(capture)) {
+    if (!store_item_is_live(capture)) {
         WEB_HTML(&page->html, " <b>{saved.withdrawn}</b>");
     } else if (has_bytes(place) &&
                web_visit_releases(page->visit, &capture->id)) {
@@ -113,11 +113,6 @@ static void write_picture(struct web_page *page,
              web_id(ASSAY_ID_CAPTURE, &shown));
 }
 
-struct assay_bytes web_place_url(const struct store_place *place)
-{
-    return place->place.url.len > 0 ? place->place.url : place->about.url;
-}
-
 /* The variant of the message "saved.title". */
 static const char *kind_of(const struct store_place *place)
 {
@@ -132,10 +127,10 @@ static const char *kind_of(const struct store_place *place)
 
 static struct web_value title_of(const struct store_place *place)
 {
-    struct assay_bytes url = web_place_url(place);
+    struct assay_bytes url = store_place_url(place);
     struct assay_bytes shown = fmt_url_site(url);
-    if (place->about.title.len > 0) {
-        return web_excerpt(place->about.title, TITLE_LEN_MAX);
+    if (store_place_title(place).len > 0) {
+        return web_excerpt(store_place_title(place), TITLE_LEN_MAX);
     }
     if (shown.len == 0) {
         return web_word("saved.title", kind_of(place));
@@ -190,7 +185,7 @@ static void write_link(struct web_page *page, const struct store_place *place,
     WEB_HTML(&page->html, "' rel='nofollow noreferrer' dir='auto'>");
     web_place_title(page, place);
     WEB_HTML(&page->html, "</a>");
-    if (place->about.title.len > 0) {
+    if (store_place_title(place).len > 0) {
         WEB_HTML(&page->html, " <small>{}</small>",
                  web_text(fmt_url_site(url)));
     }
@@ -198,7 +193,7 @@ static void write_link(struct web_page *page, const struct store_place *place,
 
 void web_place_link(struct web_page *page, const struct store_place *place)
 {
-    struct assay_bytes url = web_place_url(place);
+    struct assay_bytes url = store_place_url(place);
     if (url.len > 0) {
         write_link(page, place, url);
     } else {

@@ -8,9 +8,7 @@
 
 #include "../html/layout.h"
 
-struct assay_bytes web_place_url(const struct store_place *place);
-
-/* Writes who was interviewed, else the saved page's title, else its address. */
+/* Writes who was interviewed, else the title, else the address. */
 void web_place_title(struct web_page *page, const struct store_place *place);
 
 /* The title, as a link to the original if there is an address, and the page

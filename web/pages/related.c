@@ -89,7 +89,7 @@ void web_related_write(struct web_page *page, const struct store_chain *whole)
     }
     for (size_t i = 0; i < whole->link_count; i++) {
         const struct store_chain_link *link = &whole->links[i];
-        if (web_item_speaks(&link->item) && link->other_text.len > 0 &&
+        if (store_item_is_live(&link->item) && link->other_text.len > 0 &&
             link->relation != ASSAY_REL_APART &&
             !store_chain_links_part(whole, link) &&
             !is_joined(whole, &link->other.id)) {

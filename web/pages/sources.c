@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "sources.h"
 
-#include "citations.h"
 #include "evidence.h"
 #include "objections.h"
 #include "origins.h"
 #include "parts.h"
 #include "places.h"
+#include "store/fact_check/sources.h"
 
 static void write_other_check(struct web_page *page,
                               const struct store_chain_source *source)
@@ -49,9 +49,9 @@ void web_sources_write(struct web_page *page, const struct store_chain *whole)
 {
     struct web_section section =
         web_section_begin(page, "claim.sources", "sources all");
-    struct web_source_walk walk = {.whole = whole};
-    while (web_source_next(&walk)) {
-        if (web_item_speaks(&walk.source->item)) {
+    struct store_source_walk walk = {.whole = whole};
+    while (store_source_next(&walk)) {
+        if (store_item_is_live(&walk.source->item)) {
             write_source(page, whole, walk.source);
         }
     }

@@ -123,7 +123,7 @@ static void write_endorsements(struct web_page *page,
     const struct store_replies *replies = &walk->verdict->endorsements;
     for (size_t i = 0; i < replies->count; i++) {
         const struct store_reply *reply = &replies->list[i];
-        if (web_item_speaks(&reply->item) &&
+        if (store_item_is_live(&reply->item) &&
             (!reply->counts || reply->text.len > 0)) {
             WEB_HTML(&page->html, "<p class='small' data-record='{}'>{} {}</p>",
                      web_item_address(&reply->item),

@@ -187,7 +187,7 @@ static bool is_current(struct web_visit *visit, const struct store_chain *whole,
 {
     const struct store_chain *current = store_wordings_current(whole, whole);
 
-    return web_item_speaks(&current->item) &&
+    return store_item_is_live(&current->item) &&
            (item != &whole->item || has_place(current, place)) &&
            !(is_checked(whole, place) &&
              was_reworded(visit->visibility, &current->item));
@@ -200,8 +200,8 @@ static enum assay_show show_of(struct web_visit *visit,
 {
     const bool is_claim = item == &whole->item;
 
-    if (!web_item_speaks(&whole->item) || !web_item_speaks(item) ||
-        !web_item_speaks(place->capture)) {
+    if (!store_item_is_live(&whole->item) || !store_item_is_live(item) ||
+        !store_item_is_live(place->capture)) {
         return ASSAY_SHOW_NOTHING;
     }
     if (is_claim && is_picture(place->about.media_type) &&

@@ -179,13 +179,6 @@ bool web_visit_upholds(struct web_visit *visit, const struct store_row *row)
     return store_visibility_upholds(visit->visibility, &row->record);
 }
 
-bool web_item_speaks(const struct store_item *item)
-{
-    return item != NULL && item->is_held &&
-           item->validity.state == ASSAY_STANDS && !item->is_retracted &&
-           item->body == STORE_BODY_HELD;
-}
-
 static bool shows_id(struct store_visibility *visibility,
                      const struct assay_id *id, enum assay_kind kind)
 {

@@ -73,9 +73,6 @@ bool web_visit_shows(struct web_visit *visit, const struct store_row *row);
 /* Whether a record stands, and was not retracted. */
 bool web_visit_upholds(struct web_visit *visit, const struct store_row *row);
 
-/* Whether a record stands, was not withdrawn and has its words. */
-bool web_item_speaks(const struct store_item *item);
-
 /* The chain of a claim, with only what the room shows. ASSAY_E_NOT_FOUND also
  * if the room does not show the claim. Ignores the teams in the options. */
 ASSAY_MUST_CHECK

@@ -149,7 +149,7 @@ static bool is_in_page(struct import_job *job, const struct import_entry *entry,
     return is_found;
 }
 
-/* A source with a note or a saved copy is somebody's own work. */
+/* A source with a note, a title or a saved copy is somebody's own work. */
 static bool is_as_imported(const struct import_job *job,
                            const struct assay_id *id,
                            const struct fmt_check_source *given)
@@ -161,7 +161,7 @@ static bool is_as_imported(const struct import_job *job,
     return store_view_by_id(job->room.view, id, &row) == ASSAY_OK &&
            row.record.body.data != NULL &&
            assay_source_read(row.record.body, &source, NULL) == ASSAY_OK &&
-           !source.place.has_capture &&
+           !source.place.has_capture && source.title.len == 0 &&
            assay_bytes_equal(source.note, given->note) &&
            store_log_find(job->room.view, assay_record_log(&row.record),
                           &log) == ASSAY_OK &&

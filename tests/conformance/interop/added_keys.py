@@ -152,7 +152,8 @@ def added_to_body(kind, body):
         return derived | ({"title": whole} if is_whole else {})
     if kind == 18:
         check = desk_check(body.get(9))
-        return added_to_place(body) | ({"check": check} if check else {})
+        title = {"title": body[14]} if is_text(body.get(14), TITLE_MAX) else {}
+        return added_to_place(body) | title | ({"check": check} if check else {})
     if kind == 19:
         return added_to_verdict(body)
     return {}
@@ -261,6 +262,8 @@ def bodies():
     yield "details of a place", 17, {1: "It is so.", 6: [place | DETAILS[0][1]]}, True
     for what, reasons in REASONS:
         yield f"reasons: {what}", 19, verdict | reasons, True
+    for what, title in ("right", HEADLINE), ("empty", ""), ("long", "a" * 2049), ("a number", 1):
+        yield f"title of a source: {what}", 18, source | {14: title}, True
     yield "all that a source has", 18, source | {8: QUOTE, 9: CHECK}, True
 
 

@@ -67,6 +67,7 @@ def members_of(kind, says):
         return {"places": [place_members(place) for place in says["places"]]}
     check_of = says.get("check", {})
     return place_members(says) | {
+        "title": says.get("title"),
         "desk": check_of.get("desk"),
         **{f"desk_{name}": check_of.get(name)
            for name in ("word", "date", "rating")},

@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The commands, as people type them.
+assay_script_test(NAME cli_brief
+  COMMAND "${ASSAY_PYTHON3}" cli_brief.py LABELS asan TIMEOUT 600)
 assay_script_test(NAME cli_colours
   COMMAND "${ASSAY_PYTHON3}" cli_colours.py)
 assay_script_test(NAME cli_completion
@@ -8,6 +10,9 @@ assay_script_test(NAME cli_examples
   COMMAND "${ASSAY_PYTHON3}" cli_examples.py LABELS extra TIMEOUT 600)
 assay_script_test(NAME cli_forks
   COMMAND "${ASSAY_PYTHON3}" cli_forks.py LABELS asan extra TIMEOUT 600)
+assay_script_test(NAME cli_from_file
+  COMMAND "${ASSAY_PYTHON3}" cli_from_file.py)
+assay_script_test(NAME cli_guesses COMMAND "${ASSAY_PYTHON3}" cli_guesses.py)
 assay_script_test(NAME cli_guide
   COMMAND "${ASSAY_PYTHON3}" cli_guide.py TIMEOUT 300)
 assay_script_test(NAME cli_host_setup
@@ -43,3 +48,5 @@ assay_script_test(NAME cli_terminal
   COMMAND "${ASSAY_PYTHON3}" cli_terminal.py LABELS extra TIMEOUT 300)
 assay_script_test(NAME cli_typed
   COMMAND "${ASSAY_PYTHON3}" cli_typed.py TIMEOUT 300 LABELS asan)
+assay_script_test(NAME cli_unfollowed
+  COMMAND "${ASSAY_PYTHON3}" cli_unfollowed.py)

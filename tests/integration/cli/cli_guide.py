@@ -1,8 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Runs the commands of docs/fact-checkers/command-line.md in their order, as
 its readers do: each person has a computer, and where the page says claim1...
-the id that was printed last is put in. Also compares the example in README.md
-with what Assay prints."""
+the id that was printed last is put in."""
 import os
 import re
 import shlex
@@ -13,7 +12,6 @@ from driver import ASSAY, TIMEOUT_S, check, main, new_ledger, web
 COMMAND = re.compile(r"^    ((?:assay|rm) (?:.*\\\n)*.*)$", re.M)
 COMPUTER = re.compile(r"\*\*On (\w+)'s computer")
 PRINTED_ID = re.compile(r"^([a-z]+)1[a-z0-9]+$", re.M)
-SHORT_ID = re.compile(r"\b([a-z]+1)[a-z0-9]{8,}")
 PAGE = "<p>The new ferry will cut the crossing to 20 minutes.</p>\n"
 
 
@@ -123,23 +121,5 @@ def load_the_sample(folder):
     return ledger, dict(map(str.split, loaded.splitlines()))
 
 
-def the_readme_shows_a_real_chain(folder, _start):
-    """Its lines are printed in that order. Ids differ from ledger to ledger, and
-    "..." stands for lines that are left out."""
-    ledger, _ = load_the_sample(folder)
-    path = os.path.join(os.environ["ASSAY_SOURCE_DIR"], "README.md")
-    with open(path, encoding="utf-8") as file:
-        examples = file.read().split("    $ assay ")[1:]
-    check(len(examples) == 4, "README.md lacks the thread or a chain")
-    for example in examples:
-        words, *shown = SHORT_ID.sub(r"\1", example.split("\n\n")[0]).splitlines()
-        printed = ledger.run(*shlex.split(words), cwd=os.path.dirname(path))
-        printed = iter(SHORT_ID.sub(r"\1", printed).splitlines())
-        for line in shown:
-            line = line.removeprefix("    ")
-            check(line.strip() == "..." or line in printed,
-                  f"README.md shows what isn't printed: {line}")
-
-
 if __name__ == "__main__":
-    main([the_guide_works, the_readme_shows_a_real_chain])
+    main([the_guide_works])

@@ -45,6 +45,7 @@ for key in asml-magnets ai-roi-95 mountain-pass; do
 done
 shows 'MIXED · Coast Desk (sample)'
 shows 'Challenged by Valley Desk (sample)'
+shows '✓ Valley Desk (sample) had this by'
 
 # Each claim is proven by a small file, which is read without a ledger.
 test "$(grep -cE '^  [0-9]{4,5} bytes: ' "$scratch/out")" -eq 3 ||
@@ -73,14 +74,13 @@ fi
 # The short story, on a system without a locale.
 LC_ALL=C "$ASSAY_SOURCE_DIR/samples/demo.sh" "$ASSAY_BIN" "$ASSAYD_BIN" \
     >"$scratch/out" </dev/null
-shows 'now at valley: MISLEADING'
-shows 'return on investment on AI.]] Checked here: MISLEADING'
-shows 'part, mostly-false: California refused'
-shows '3 sources have one origin: the study, at mlq.ai'
+shows 'Not published'
+shows 'MISLEADING · Coast Desk (sample)'
+shows '├─ MOSTLY FALSE · California refused'
+shows '3 sources, and all lead to one origin The GenAI Divide'
 shows '/thread/capture1'
-verdict_count=$(grep -c '^  [A-Z].* · verdict1' "$scratch/out")
-test "$(grep -c '^    ✓ .* had this by .*, and .* by .* UTC$' "$scratch/out")" -eq \
-    "$verdict_count" || fail "a verdict lacks its two witnesses"
+test "$(grep -c '^✓ All signatures hold, and the quote' "$scratch/out")" -eq 3 ||
+    fail "a chain lacks its signatures or its quote"
 
 if [ -n "$(ls -A "$TMPDIR")" ]; then
     fail "the demonstration left something behind"

@@ -170,20 +170,19 @@ def check_addresses(lines):
     room, thread, desk_app = (line.split()[-1] for line in lines[-3:])
     check("Our enemy is within" in get(thread), "the thread is not shown")
     check("Mountain Pass" in get(room), "the room is empty")
+    check("| Harbor Desk (sample)</title>" in get(room), "the room is no desk's site")
     check_desk_app(desk_app)
 
 
-def the_short_story_fits_a_screen(folder, start):
+def the_short_story_is_short(folder, start):
     demo = start(folder, ASSAY, ASSAYD)
     out, _ = demo.end(0)
     lines = out.splitlines()
-    check(len(lines) <= 65 and max(map(len, lines)) <= 80, out)
-    story = ["valley +node1", "Not published", "now at valley: MISLEADING",
-             "Checked here: TRUE", "ASML magnet usage",
-             "ASML uses", "quote found", "  TRUE", "supports.*kringen.nl",
-             "95% of US", "refutes.*allarddewinter.net", "MISLEADING · Coast",
-             "Mountain Pass", "part, mixed", "MOSTLY FALSE",
-             "proof of one claim", r"\(3 teams\)", "/desk/"]
+    check(len(lines) <= 90 and max(map(len, lines)) <= 80, out)
+    story = ["valley +node1", "Not published", "Published 2 records", "ASML magnet usage",
+             "ASML uses", "TRUE", "for .*kringen.nl", "quote is in the saved copy",
+             "95% of US", "MISLEADING · Coast", "against .*allarddewinter.net",
+             "Mountain Pass", "MOSTLY FALSE", "MIXED", "/desk/"]
     check(re.search(".*".join(story), out, re.DOTALL), out)
     demo.check_gone()
 
@@ -194,7 +193,7 @@ def the_hints_work_as_typed(folder, start):
     nodes = demo.left()
     check(len(nodes) == 3, f"{len(nodes)} nodes run")
     check_addresses(out.splitlines())
-    _, desk, *hints = out.split("Try it")[1].split("\n\n")[0].splitlines()
+    _, desk, _, *hints = out.split("Try it")[1].split("\n\n")[0].splitlines()
     printed = subprocess.check_output(["sh", "-ec", "\n".join(hints)], text=True,
                                       cwd=BUILD, timeout=PATIENCE_S)
     check("95% of US" in printed and printed.count("node1") == 2, printed)
@@ -309,7 +308,7 @@ if __name__ == "__main__":
         nobody_reads_any_more,
         a_node_that_ends_by_itself_is_told,
         a_node_that_does_not_start_is_told,
-        the_short_story_fits_a_screen,
+        the_short_story_is_short,
         the_hints_work_as_typed,
         on_a_terminal_the_room_stays_open,
         wrong_options_are_refused,

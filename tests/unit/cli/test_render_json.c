@@ -8,6 +8,13 @@
 #include <jansson.h>
 #include <stdlib.h>
 
+static enum assay_err write_json(const struct store_chain *chain, FILE *out)
+{
+    struct fmt_doc doc = {false};
+
+    return fmt_doc_write(&doc, web_chain_json(&doc, chain), out);
+}
+
 static void assert_text_equals_tree(const struct store_chain *chain,
                                     json_t *tree)
 {
@@ -24,7 +31,7 @@ static void assert_text_equals_tree(const struct store_chain *chain,
 
 static json_t *parse(const struct store_chain *chain)
 {
-    char *text = sample_text(web_chain_write, chain);
+    char *text = sample_text(write_json, chain);
     json_t *document = json_loads(text, JSON_REJECT_DUPLICATES, NULL);
 
     assert_non_null(document);
@@ -155,7 +162,7 @@ static void hostile_text_is_escaped_and_kept(void **state)
     static const char hostile[] = "\xe2\x80\xae"
                                   "olleh \"quoted\" \\ \xe7\xa8\x80\ttab\n";
     struct sample *sample = sample_new_claim(assay_bytes_of(hostile));
-    char *text = sample_text(web_chain_write, &sample->chain);
+    char *text = sample_text(write_json, &sample->chain);
     json_t *document = parse(&sample->chain);
     (void)state;
 

@@ -55,7 +55,10 @@ static json_t *chain_of(struct store_view *view, const struct assay_id *id)
     assert_non_null(file);
     assert_int_equal(store_chain_walk(view, NULL, id, &options, &chain),
                      ASSAY_OK);
-    assert_int_equal(web_chain_write(chain, file), ASSAY_OK);
+    struct fmt_doc doc = {false};
+
+    assert_int_equal(fmt_doc_write(&doc, web_chain_json(&doc, chain), file),
+                     ASSAY_OK);
     rewind(file);
     json_t *document = json_loadf(file, 0, NULL);
     assert_non_null(document);

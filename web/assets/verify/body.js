@@ -96,6 +96,7 @@ const SOURCE = {
     3: ["date", date],
     4: ["rating", rating],
   }))],
+  14: ["title", added(title)],
 };
 
 /** @type {Table} */

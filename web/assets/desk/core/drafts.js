@@ -32,7 +32,8 @@ import * as input from "./input.js";
 /**
  * @typedef {{text: string, lang?: Typed, speaker?: Typed, said?: Typed,
  *   topics?: string[], places?: Place[]}} Claim
- * @typedef {{claim: string, stance: string, place: Place, note?: Typed}} Source
+ * @typedef {{stance: string, title?: Typed, note?: Typed}} Bearing
+ * @typedef {Bearing & {claim: string, place: Place}} Source
  * @typedef {{claim: string, rating: string, rationale: string, label?: Typed,
  *   lang?: Typed, url?: Typed, published?: Typed, cites?: Ids,
  *   supersedes?: Ids, restsOn?: Ids, headline?: Typed, format?: Typed,
@@ -125,12 +126,13 @@ export function claim({ topics = [], places = [], ...said }) {
 }
 
 /**
- * The fields of a source that say how it bears on the claim.
- * @type {(stance: string, note: Typed) => Fields}
+ * The fields of a source that say what it is, and how it bears on the claim.
+ * @type {(said: Bearing) => Fields}
  */
-export const bearing = (stance, note) => ({
+export const bearing = ({ stance, title, note }) => ({
   6: input.choice("stance", stance, STANCES),
   7: input.text("note", note),
+  14: input.title("title", title),
 });
 
 /** @type {(source: Source) => Draft} */
@@ -138,7 +140,7 @@ export const source = (said) => ({
   kind: KIND.source,
   body: {
     ...placeFields(said.place),
-    ...bearing(said.stance, said.note),
+    ...bearing(said),
   },
   about: [
     ...naming(RELATION.on, said.claim),

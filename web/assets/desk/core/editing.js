@@ -2,6 +2,7 @@
 //
 // A record never changes. Editing signs a new one in its place, with all fields
 // that the member left alone.
+import { bodyOf } from "../../verify/body.js";
 import { toHex } from "../../verify/bytes.js";
 import { decode } from "../../verify/cbor.js";
 import { encode } from "../../verify/cbor-write.js";
@@ -142,21 +143,23 @@ export const reword = (member, claim, said) =>
   });
 
 /**
- * @typedef {{stance: string, note?: Typed, place?: drafts.Place,
+ * @typedef {drafts.Bearing & {place?: drafts.Place,
  *   showing?: drafts.Details, interview?: drafts.Details["interview"],
  *   reason: string}} SourceEdit
  * @type {(old: Json, claim: string, said: SourceEdit) => drafts.Draft}
  */
 function editedSource(old, claim, said) {
   const { stance, note, place, showing, interview } = said;
+  // A caller that knows of no titles must not remove one.
+  const title = said.title ?? bodyOf(recordOf(old))?.title;
   if (place) {
     const [had] = named(recordOf(old), RELATION.capture);
     const isSameFile = had && place.capture && input.hex(place.capture) === had;
     const next = isSameFile ? { ...place, ...showing } : place;
-    return drafts.source({ claim, stance, note, place: next });
+    return drafts.source({ claim, stance, title, note, place: next });
   }
   return changed(old, {
-    ...drafts.bearing(stance, note),
+    ...drafts.bearing({ stance, title, note }),
     ...(showing && withShowing(new Map(), showing)),
     ...(interview && { 13: drafts.detailFields({ interview })[13] }),
   });

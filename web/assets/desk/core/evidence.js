@@ -41,8 +41,8 @@ const WORDS = {
   capture: ({ url, title, mediaType, sha256: hash }) =>
     ({ url, title, media_type: mediaType, sha256: hash }),
   claim: ({ text, speaker, said }) => ({ text, speaker, said }),
-  source: ({ stance, note, check }) =>
-    ({ stance, note, desk: check?.desk, desk_word: check?.word }),
+  source: ({ stance, title, note, check }) =>
+    ({ stance, title, note, desk: check?.desk, desk_word: check?.word }),
   verdict: ({ rating, label, rationale, url, published, change, ...body }) => ({
     rating,
     label,

@@ -16,10 +16,11 @@ import { badge, excerpt } from "./finding.js";
 /** @param {Json} place */
 const addressOf = (place) => place.url ?? place.archived?.url ?? "";
 
-/** @param {Json} place */
-export function titleOf(place) {
+/** @type {(place: Json, ownTitle?: string) => string} */
+export function titleOf(place, ownTitle) {
   const url = addressOf(place);
-  const { title, media_type: type = "" } = place.archived ?? {};
+  const { media_type: type = "" } = place.archived ?? {};
+  const title = ownTitle ?? place.archived?.title;
   if (place.interview) {
     return t(`interview.${place.interview}`, { name: place.interview_with });
   }
@@ -44,9 +45,9 @@ const positionOf = ({ interview_date: date, page, moment_s: moment }) =>
 export const placeName = (place) =>
   [titleOf(place), ...positionOf(place)].join(" · ");
 
-/** @param {Json} place */
-export const placeLink = (place) => [
-  outsideLink(addressOf(place), titleOf(place)),
+/** @type {(place: Json, ownTitle?: string) => unknown[]} */
+export const placeLink = (place, ownTitle) => [
+  outsideLink(addressOf(place), titleOf(place, ownTitle)),
   positionOf(place).map((words) => ` · ${words}`),
   place.show && [" · ", h("small", "", t(`showing.is.${place.show}`))],
 ];
@@ -85,7 +86,7 @@ export function placeQuote(place) {
 /** @param {Json} [source] One to which a trace leads. */
 export const originLink = (source) =>
   (source?.stance && !source.record.state.retraction
-    ? placeLink(source.place)
+    ? placeLink(source.place, source.title)
     : t("origin.gone"));
 
 /** @param {Json} trace */
@@ -102,7 +103,7 @@ export function sourceList(sources, tools) {
       .map((source) => [
         h("span", "", t(`source.${stance}`)),
         " ",
-        placeLink(source.place),
+        placeLink(source.place, source.title),
         placeQuote(source.place),
         prose(source.note),
         source.doubt && h("p", "notice", t(`source.${source.doubt.cause}`)),

@@ -132,7 +132,7 @@ function placeEditor(desk, place) {
 }
 
 /** @type {(desk: Desk, source: Json) => Promise<boolean>} */
-async function editSource(desk, { record, stance, note, place }) {
+async function editSource(desk, { record, stance, title, note, place }) {
   const { media, fields, details } = await showingEditor(desk, place);
   const where = placeEditor(desk, place);
   /** @type {import("../page/form.js").Plan["send"]} */
@@ -142,6 +142,7 @@ async function editSource(desk, { record, stance, note, place }) {
     if (isMoved && !moved) throw problem("unsent");
     const said = {
       stance: values.stance,
+      title: values.title,
       note: values.note,
       place: moved,
       showing: fields ? details() : undefined,
@@ -159,13 +160,14 @@ async function editSource(desk, { record, stance, note, place }) {
     "edit-source",
     {
       send,
-      values: { ...where.values, stance, note },
+      values: { ...where.values, stance, title: title ?? "", note },
       keep: `${record.id}/edit`,
     },
     where.fields,
     media,
     fields,
     choice("stance", "edit-source.stance", worded("source", STANCES)),
+    input("title", "source.title"),
     textarea("note", "source.note", { "data-start": true }),
   );
 }

@@ -57,13 +57,13 @@ export function sourceForm(desk, live) {
 
   /** @type {import("../page/form.js").Plan["send"]} */
   async function send(values, progress) {
-    const { url, file, stance, note } = values;
+    const { url, file, stance, title, note } = values;
     if (!url && !file) throw problem("url", "url");
     if (!stance) throw problem("stance");
     try {
       const place = await placeOf(values, progress);
       if (!place) return;
-      await desk.source({ claim: live.data.id, stance, place, note });
+      await desk.source({ claim: live.data.id, stance, place, title, note });
     } catch (/** @type {any} */ error) {
       if (error.code === "capture-failed") more.setAttribute("open", "");
       throw error;
@@ -76,6 +76,7 @@ export function sourceForm(desk, live) {
   const more = folded(
     "source.more",
     placeFields(),
+    input("title", "source.title"),
     textarea("note", "source.note", { rows: 2 }),
   );
   // A phone's keyboard would scroll the rating out of view.

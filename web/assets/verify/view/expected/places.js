@@ -38,8 +38,9 @@ export function titleOf(page, place) {
     const { how, who } = place.interview;
     return page.say(`interview.${how}`, { name: signed(who) });
   }
-  if (about.title) {
-    return excerpt(about.title, TITLE_MAX);
+  const title = place.title ?? about.title;
+  if (title) {
+    return excerpt(title, TITLE_MAX);
   }
   const rest = site + url.replace(/^[^/]*\/\/[^/?#]*/, "");
   const hasShortPath =
@@ -55,8 +56,9 @@ export function placeLink(page, place) {
   const href = place.page && !url?.includes("#")
     ? `${url}#page=${place.page}`
     : url;
+  const site = url && (place.title ?? about.title) && siteOf(url);
   return join([
-    url ? join([link(href, title), about.title && siteOf(url)]) : title,
+    url ? join([link(href, title), site]) : title,
     place.interview?.date && page.date(place.interview.date),
     place.page && page.say("place.page", { text: `${place.page}` }),
     place.moment >= 0 &&

@@ -1,0 +1,180 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "brief_problems.h"
+
+#include "brief_words.h"
+#include "chain_words.h"
+#include "formats/text/display.h"
+#include "formats/url/split.h"
+#include "problems.h"
+
+#define TEXT_LINES_MAX 2
+
+enum weight { BAD, WARNING, GAP };
+
+/* A sentence is: before, the desk, after. Without after, it names no desk. */
+static const struct sentence {
+    enum weight weight;
+    const char *before;
+    const char *after;
+} sentences[CLI_PROBLEM_COUNT] = {
+    [CLI_PROBLEM_SIGNATURE] = {BAD, "A signature in the name of ", " is BAD"},
+    [CLI_PROBLEM_INVALID] = {BAD, "A record of ", " is not valid"},
+    [CLI_PROBLEM_MALFORMED] = {BAD, "A record of ", " is malformed"},
+    [CLI_PROBLEM_ROOT_FORK] = {BAD, "Two root keys claim to be ", ""},
+    [CLI_PROBLEM_HISTORIES] = {BAD, "A key of ",
+                               " signed two ratings, in two histories"},
+    [CLI_PROBLEM_COPY_CHANGED] = {BAD, "A saved copy for ",
+                                  " does NOT match its hash"},
+    [CLI_PROBLEM_QUOTE_ABSENT] = {BAD, "A quote by ",
+                                  " is NOT in the saved copy"},
+    [CLI_PROBLEM_CLAIM_WITHDRAWN] = {WARNING, "", " withdrew the claim"},
+    [CLI_PROBLEM_REPLACED] = {WARNING, "", " has a newer wording"},
+    [CLI_PROBLEM_REWORDED] = {WARNING, "", " reworded the claim"},
+    [CLI_PROBLEM_CORRECTED] = {WARNING, "", " corrected its verdict"},
+    [CLI_PROBLEM_CHANGED] = {WARNING, "",
+                             " changed its verdict, and gave no cause"},
+    [CLI_PROBLEM_UPDATED] = {WARNING, "", " updated its verdict"},
+    [CLI_PROBLEM_RETRACTED] = {WARNING, "", " retracted a verdict"},
+    [CLI_PROBLEM_REVIEW] = {WARNING, "", " is reviewing its verdict"},
+    [CLI_PROBLEM_UNSETTLED] = {WARNING, "One desk has several current verdicts",
+                               NULL},
+    [CLI_PROBLEM_EARLIER] = {WARNING, "", " rated only an earlier wording"},
+    [CLI_PROBLEM_BASIS] = {WARNING, "",
+                           " relies on a check that was replaced or "
+                           "withdrawn"},
+    [CLI_PROBLEM_STALE] = {WARNING, "The verdict of ",
+                           " is stale: a source is withdrawn or in doubt"},
+    [CLI_PROBLEM_SOURCE_WITHDRAWN] = {WARNING, "", " withdrew a source"},
+    [CLI_PROBLEM_COPY_WITHDRAWN] = {WARNING, "The saved copy of a source of ",
+                                    " was withdrawn"},
+    [CLI_PROBLEM_QUOTE_GONE] = {WARNING, "A newer copy of a source of ",
+                                " lacks the quote"},
+    [CLI_PROBLEM_OBJECTION] = {WARNING, "", " objects"},
+    [CLI_PROBLEM_QUOTE_UNSURE] = {WARNING, "A quote by ",
+                                  " is ambiguous, cuts a word, or is hidden "
+                                  "from readers"},
+    [CLI_PROBLEM_DATE] = {WARNING, "The date on a record of ", " is in doubt"},
+    [CLI_PROBLEM_BLACKED_OUT] = {WARNING, "", " blacked out some words"},
+    [CLI_PROBLEM_UNCOUNTED] = {GAP, "", ", which is not counted here, found"},
+    [CLI_PROBLEM_UNPUBLISHED] = {GAP, "",
+                                 " has a verdict that is not published"},
+    [CLI_PROBLEM_DRAFT] = {GAP, "", " has a draft, which readers don't get"},
+    [CLI_PROBLEM_MISSING] = {GAP, "A record is missing here", NULL},
+    [CLI_PROBLEM_ERASED] = {GAP, "A text of ", " was erased"},
+    [CLI_PROBLEM_BODILESS] = {GAP, "A text of ", " is missing here"},
+    [CLI_PROBLEM_FORKED] = {GAP, "A log of ", " is forked"},
+    [CLI_PROBLEM_COPY_MISSING] = {GAP, "A saved copy is not here", NULL},
+    [CLI_PROBLEM_UNCHECKED] = {GAP, "A quote or saved copy was not checked",
+                               NULL},
+    [CLI_PROBLEM_UNSAVED] = {GAP, "Where it was said, no copy was saved", NULL},
+    [CLI_PROBLEM_CUT] = {GAP, "There are too many records to check them all",
+                         NULL}};
+
+static void put_mark(struct cli_term *term, enum weight weight)
+{
+    static const char *const marks[] = {"\u2717 ", "! ", "\u25cb "};
+
+    cli_put(term, weight == BAD ? CLI_BAD : CLI_WARN, marks[weight]);
+}
+
+/* What tells the first case from others. */
+static void put_subject(struct cli_term *term, enum cli_problem_kind kind,
+                        const struct cli_problem *problem)
+{
+    const struct assay_bytes site = fmt_url_site(problem->url);
+
+    if (problem->rating != 0) {
+        cli_put(term, CLI_PLAIN, kind == CLI_PROBLEM_UNCOUNTED ? " it " : ": ");
+        cli_rating_heading(term, problem->rating, ASSAY_BYTES_NONE);
+    }
+    if (site.len > 0) {
+        cli_put(term, CLI_PLAIN, " at ");
+        cli_put_text(term, CLI_PLAIN, site, CLI_LINE);
+    }
+    if (sentences[kind].weight == BAD) {
+        cli_dot(term);
+        cli_brief_id(term, problem->item);
+    }
+    if (problem->other != NULL) {
+        cli_dot(term);
+        cli_put_id(term, CLI_DIM, ASSAY_ID_CLAIM, problem->other->hash, 0);
+    }
+}
+
+static void write_problem(struct cli_term *term, enum cli_problem_kind kind,
+                          const struct cli_problem *problem)
+{
+    const struct sentence *sentence = &sentences[kind];
+    const enum cli_style style = sentence->weight == BAD ? CLI_BAD : CLI_PLAIN;
+    char number[FMT_NUMBER_MAX];
+
+    put_mark(term, sentence->weight);
+    cli_put(term, style, problem->is_of_part ? "In a part: " : "");
+    cli_put(term, style, sentence->before);
+    if (sentence->after != NULL) {
+        cli_brief_team(term, style, problem->item);
+        cli_put(term, style, sentence->after);
+    }
+    put_subject(term, kind, problem);
+    if (problem->count > 1) {
+        fmt_number(problem->count - 1, number);
+        cli_putf(term, CLI_PLAIN, " (and %s more like this)", number);
+    }
+    if (problem->text.len > 0) {
+        cli_put(term, CLI_PLAIN, ": ");
+        /* New facts are less urgent than a fault. */
+        cli_brief_text(term, CLI_PLAIN, problem->text,
+                       kind == CLI_PROBLEM_UPDATED ? 1 : TEXT_LINES_MAX);
+    } else if (sentence->weight != BAD && problem->other == NULL) {
+        cli_put(term, CLI_PLAIN, ".");
+    }
+    cli_end(term);
+}
+
+static void put_quotes(struct cli_term *term,
+                       const struct cli_problems *problems)
+{
+    if (problems->found_count < problems->quote_count) {
+        cli_putf(term, CLI_PLAIN, "%zu of %zu quotes %s in the saved copies",
+                 problems->found_count, problems->quote_count,
+                 problems->found_count == 1 ? "is" : "are");
+    } else if (problems->found_count == 1) {
+        cli_put(term, CLI_PLAIN, "the quote is in the saved copy");
+    } else {
+        cli_putf(term, CLI_PLAIN, "the %zu quotes are in the saved copies",
+                 problems->found_count);
+    }
+}
+
+/* Beside a bad signature, a tick could pass for the last word. */
+static void write_sound(struct cli_term *term,
+                        const struct cli_problems *problems)
+{
+    if (problems->of[CLI_PROBLEM_SIGNATURE].count > 0) {
+        return;
+    }
+    cli_put(term, CLI_GOOD, "\u2713 ");
+    cli_put(term, CLI_PLAIN,
+            problems->of[CLI_PROBLEM_CUT].count > 0
+                ? "The signatures that were checked hold"
+                : "All signatures hold");
+    if (problems->found_count > 0) {
+        cli_put(term, CLI_PLAIN, ", and ");
+        put_quotes(term, problems);
+    }
+    cli_put(term, CLI_PLAIN, ".");
+    cli_end(term);
+}
+
+void cli_brief_problems(struct cli_term *term, const struct store_chain *chain)
+{
+    struct cli_problems problems;
+
+    cli_problems_find(chain, &problems);
+    for (enum cli_problem_kind kind = 0; kind < CLI_PROBLEM_COUNT; kind++) {
+        if (problems.of[kind].count > 0) {
+            write_problem(term, kind, &problems.of[kind]);
+        }
+    }
+    write_sound(term, &problems);
+}

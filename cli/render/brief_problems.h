@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * brief_problems.h - the end of the short chain: what is not in order, and what
+ * is.
+ */
+#ifndef ASSAY_CLI_RENDER_BRIEF_PROBLEMS_H
+#define ASSAY_CLI_RENDER_BRIEF_PROBLEMS_H
+
+#include "../terminal/term.h"
+#include "store/chain/chain.h"
+
+/* Writes a paragraph for each kind of problem, with its first case and the
+ * number of the others, and then one for what holds. */
+void cli_brief_problems(struct cli_term *term, const struct store_chain *chain);
+
+#endif

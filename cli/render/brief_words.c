@@ -1,0 +1,92 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "brief_words.h"
+
+#include "formats/input/date_words.h"
+#include "formats/text/display.h"
+#include "web/item_id.h"
+
+#define TEAM_WIDTH_MAX 40
+
+/* What a further line loses to its indent, and to a word that doesn't fit. */
+#define WRAP_LOSS 12
+
+/* Columns that a text gets, however little is left of its line. */
+#define TEXT_WIDTH_MIN 20
+
+void cli_brief_team(struct cli_term *term, enum cli_style style,
+                    const struct store_item *item)
+{
+    if (item->team_name.len > 0) {
+        cli_put_cut(term, style, item->team_name, TEAM_WIDTH_MAX);
+    } else if (item->validity.authority != NULL) {
+        cli_put_id(term, style, ASSAY_ID_TEAM,
+                   item->validity.authority->team.hash, 0);
+    } else {
+        cli_put(term, style, "an unknown desk");
+    }
+}
+
+void cli_brief_id(struct cli_term *term, const struct store_item *item)
+{
+    char id[ASSAY_ID_TEXT_MAX];
+
+    web_item_id(item, 0, id);
+    cli_put(term, CLI_DIM, id);
+}
+
+void cli_brief_date(struct cli_term *term, struct assay_bytes date)
+{
+    char words[FMT_DATE_WORDS_SIZE];
+
+    fmt_date_in_words(date, words);
+    cli_put_glued(term, CLI_PLAIN, words);
+}
+
+void cli_brief_day(struct cli_term *term, uint64_t time_s)
+{
+    char time[FMT_TIME_MAX];
+
+    if (fmt_time_rfc3339(time_s, time)) {
+        cli_brief_date(term, assay_bytes_of(time));
+    }
+}
+
+void cli_brief_text(struct cli_term *term, enum cli_style style,
+                    struct assay_bytes text, size_t line_count)
+{
+    const size_t width =
+        cli_room_left(term) + (line_count - 1) * (term->look.width - WRAP_LOSS);
+
+    cli_put_cut(term, style, text,
+                width > TEXT_WIDTH_MIN ? width : TEXT_WIDTH_MIN);
+}
+
+static void put_tag(struct cli_term *term, enum cli_style style,
+                    const char *words)
+{
+    cli_put(term, CLI_PLAIN, " ");
+    cli_put_glued(term, style, "[");
+    cli_put_glued(term, style, words);
+    cli_put_glued(term, style, "]");
+}
+
+void cli_brief_tag(struct cli_term *term, bool holds, const char *words)
+{
+    if (holds) {
+        put_tag(term, CLI_WARN, words);
+    }
+}
+
+void cli_brief_tags(struct cli_term *term, const struct store_item *item)
+{
+    if (item->signature == STORE_SIGNATURE_BAD) {
+        put_tag(term, CLI_BAD, "SIGNATURE BAD");
+    }
+    if (item->validity.state != ASSAY_STANDS) {
+        put_tag(term, CLI_BAD, "not valid");
+    }
+    if (item->is_retracted && !item->is_blacked_out) {
+        put_tag(term, CLI_BAD, "withdrawn");
+    }
+    cli_brief_tag(term, item->is_waiting, "draft");
+}

@@ -1,0 +1,312 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "problems.h"
+
+#include "formats/quote/cut.h"
+#include "protocol/rules/trace.h"
+#include "store/fact_check/history.h"
+#include "store/fact_check/source_tree.h"
+
+struct survey {
+    struct cli_problems *problems;
+    const struct store_chain *whole; /* The claim, or the part at hand. */
+    bool is_of_part;
+};
+
+static void add(const struct survey *survey, enum cli_problem_kind kind,
+                struct cli_problem found)
+{
+    struct cli_problem *problem = &survey->problems->of[kind];
+    const size_t count = problem->count + 1;
+
+    if (count == 1 || (found.time_s > problem->time_s &&
+                       survey->is_of_part == problem->is_of_part)) {
+        *problem = found;
+        problem->is_of_part = survey->is_of_part;
+    }
+    problem->count = count;
+}
+
+static void add_if(const struct survey *survey, bool holds,
+                   enum cli_problem_kind kind, const struct store_item *item)
+{
+    if (holds) {
+        add(survey, kind, (struct cli_problem){.item = item});
+    }
+}
+
+/* A retracted record's text may be gone without being missed. */
+static void look_at_body(const struct survey *survey,
+                         const struct store_item *item)
+{
+    add_if(survey, item->body == STORE_BODY_MALFORMED, CLI_PROBLEM_MALFORMED,
+           item);
+    add_if(survey, item->body == STORE_BODY_ERASED && !item->is_blacked_out,
+           CLI_PROBLEM_ERASED, item);
+    add_if(survey,
+           item->body == STORE_BODY_MISSING && !item->is_waiting &&
+               !item->is_retracted,
+           CLI_PROBLEM_BODILESS, item);
+}
+
+/* Returns whether the record is held. The chain lists those that are not. */
+static bool look_at_record(const struct survey *survey,
+                           const struct store_item *item)
+{
+    const struct assay_authority *author = item->validity.authority;
+
+    if (!item->is_held) {
+        return false;
+    }
+    add_if(survey, item->signature == STORE_SIGNATURE_BAD,
+           CLI_PROBLEM_SIGNATURE, item);
+    add_if(survey, item->validity.state != ASSAY_STANDS, CLI_PROBLEM_INVALID,
+           item);
+    add_if(survey, author != NULL && author->has_root_fork,
+           CLI_PROBLEM_ROOT_FORK, item);
+    add_if(survey, item->is_log_forked, CLI_PROBLEM_FORKED, item);
+    add_if(survey, item->is_dated_ahead || item->dating == ASSAY_DATING_LATE,
+           CLI_PROBLEM_DATE, item);
+    look_at_body(survey, item);
+    return true;
+}
+
+/* For records other than verdicts. */
+static void look_at_item(const struct survey *survey,
+                         const struct store_item *item)
+{
+    if (look_at_record(survey, item)) {
+        add_if(survey, item->is_waiting && !item->is_retracted,
+               CLI_PROBLEM_DRAFT, item);
+    }
+}
+
+static void look_at_replies(const struct survey *survey,
+                            const struct store_replies *replies)
+{
+    for (size_t i = 0; i < replies->count; i++) {
+        const struct store_reply *reply = &replies->list[i];
+        const struct assay_record *record = &reply->item.row->record;
+
+        look_at_item(survey, &reply->item);
+        if (record->payload.kind == ASSAY_KIND_CHALLENGE &&
+            assay_record_about(record, ASSAY_REL_REVIEWS) == NULL &&
+            store_item_is_live(&reply->item) && !reply->item.is_waiting) {
+            add(survey, CLI_PROBLEM_OBJECTION,
+                (struct cli_problem){.item = &reply->item,
+                                     .text = reply->text});
+        }
+    }
+    add_if(survey, replies->more.count > 0, CLI_PROBLEM_CUT, NULL);
+}
+
+/* CLI_PROBLEM_COUNT if the place has none. */
+static enum cli_problem_kind problem_of_place(const struct store_place *place,
+                                              bool has_quote)
+{
+    if (place->pdf.reader[0] != '\0' && !place->pdf.is_found) {
+        return CLI_PROBLEM_QUOTE_ABSENT;
+    }
+    switch (place->state) {
+    case STORE_PLACE_BAD_BYTES:
+        return CLI_PROBLEM_COPY_CHANGED;
+    case STORE_PLACE_ABSENT:
+        return CLI_PROBLEM_QUOTE_ABSENT;
+    case STORE_PLACE_AMBIGUOUS:
+        return CLI_PROBLEM_QUOTE_UNSURE;
+    case STORE_PLACE_FOUND:
+        return place->sight == ASSAY_UNSEEN || fmt_edges_cut(place->edges)
+                   ? CLI_PROBLEM_QUOTE_UNSURE
+                   : CLI_PROBLEM_COUNT;
+    case STORE_PLACE_NO_BYTES:
+        return CLI_PROBLEM_COPY_MISSING;
+    case STORE_PLACE_UNCHECKED:
+        return CLI_PROBLEM_UNCHECKED;
+    case STORE_PLACE_URL_ONLY:
+    case STORE_PLACE_UNKNOWN:
+    case STORE_PLACE_NOT_TEXT:
+    case STORE_PLACE_NO_QUOTE:
+        break;
+    }
+    return has_quote ? CLI_PROBLEM_UNCHECKED : CLI_PROBLEM_COUNT;
+}
+
+/* Nothing looks into the saved copies of parts. */
+static void look_at_place(const struct survey *survey,
+                          const struct store_item *item,
+                          const struct store_place *place)
+{
+    const bool has_quote = assay_trace_quote(&place->place).len > 0;
+    const enum cli_problem_kind kind = problem_of_place(place, has_quote);
+
+    if (place->capture != NULL) {
+        (void)look_at_record(survey, place->capture);
+    }
+    if (survey->is_of_part || !store_item_is_live(item)) {
+        return;
+    }
+    add_if(survey, kind != CLI_PROBLEM_COUNT, kind, item);
+    survey->problems->quote_count += has_quote;
+    survey->problems->found_count += has_quote && kind == CLI_PROBLEM_COUNT;
+}
+
+static void look_at_doubt(const struct survey *survey,
+                          const struct store_chain_source *source)
+{
+    const struct store_item *item = &source->item;
+    struct cli_problem found = {.item = item,
+                                .url = store_place_url(&source->place)};
+
+    if (store_source_is_withdrawn(source)) {
+        found.text = item->retract_reason;
+        add(survey, CLI_PROBLEM_SOURCE_WITHDRAWN, found);
+    } else if (source->doubt != STORE_DOUBT_NONE && store_item_is_live(item)) {
+        add(survey,
+            source->doubt == STORE_DOUBT_QUOTE_GONE
+                ? CLI_PROBLEM_QUOTE_GONE
+                : CLI_PROBLEM_COPY_WITHDRAWN,
+            found);
+    }
+}
+
+static void look_at_source(const struct survey *survey,
+                           const struct store_chain_source *source)
+{
+    look_at_item(survey, &source->item);
+    look_at_place(survey, &source->item, &source->place);
+    look_at_doubt(survey, source);
+    look_at_replies(survey, &source->challenges);
+    for (const struct store_trace *trace = source->traces; trace != NULL;
+         trace = trace->next) {
+        look_at_item(survey, &trace->item);
+    }
+}
+
+/* Why a verdict that its desk stands by is not among the findings;
+ * CLI_PROBLEM_COUNT if there is nothing to say. */
+static enum cli_problem_kind
+why_left_out(const struct survey *survey, const struct store_chain *claim,
+             const struct store_chain_verdict *verdict)
+{
+    if (!verdict->is_published || verdict->item.is_waiting) {
+        return CLI_PROBLEM_UNPUBLISHED;
+    }
+    if (!verdict->is_accepted) {
+        return CLI_PROBLEM_UNCOUNTED;
+    }
+    if (assay_basis_has_changed(&verdict->item.basis)) {
+        return CLI_PROBLEM_BASIS;
+    }
+    return claim != survey->whole && claim->is_outdated &&
+                   verdict->part != ASSAY_PART_NONE
+               ? CLI_PROBLEM_EARLIER
+               : CLI_PROBLEM_COUNT;
+}
+
+static void look_at_verdict(const struct survey *survey,
+                            const struct store_chain *claim,
+                            const struct store_chain_verdict *verdict)
+{
+    const struct store_item *item = &verdict->item;
+    const enum cli_problem_kind kind = why_left_out(survey, claim, verdict);
+
+    (void)look_at_record(survey, item);
+    if (kind != CLI_PROBLEM_COUNT && item->validity.state == ASSAY_STANDS &&
+        !item->is_retracted && !verdict->is_superseded &&
+        item->body != STORE_BODY_ERASED) {
+        add(survey, kind,
+            (struct cli_problem){.item = item,
+                                 .rating = verdict->verdict.rating});
+    }
+    add_if(survey, verdict->stale_source != NULL, CLI_PROBLEM_STALE, item);
+    add_if(survey, verdict->other_history != NULL, CLI_PROBLEM_HISTORIES, item);
+    look_at_replies(survey, &verdict->endorsements);
+    look_at_replies(survey, &verdict->challenges);
+}
+
+static void look_at_claim(const struct survey *survey,
+                          const struct store_chain *claim)
+{
+    look_at_item(survey, &claim->item);
+    for (size_t i = 0; i < claim->place_count; i++) {
+        look_at_place(survey, &claim->item, &claim->places[i]);
+        add_if(survey,
+               claim->places[i].state == STORE_PLACE_URL_ONLY &&
+                   claim == survey->whole && !survey->is_of_part,
+               CLI_PROBLEM_UNSAVED, NULL);
+    }
+    for (size_t i = 0; i < claim->verdict_count; i++) {
+        look_at_verdict(survey, claim, &claim->verdicts[i]);
+    }
+    for (size_t i = 0; i < claim->source_count; i++) {
+        look_at_source(survey, &claim->sources[i]);
+    }
+    for (size_t i = 0; i < claim->link_count; i++) {
+        add_if(survey, claim->links[i].item.signature == STORE_SIGNATURE_BAD,
+               CLI_PROBLEM_SIGNATURE, &claim->links[i].item);
+    }
+    look_at_replies(survey, &claim->challenges);
+    add_if(survey, claim->standing.is_unsettled, CLI_PROBLEM_UNSETTLED, NULL);
+    add_if(survey,
+           claim->verdict_more.count + claim->source_more.count +
+                   claim->link_more.count >
+               0,
+           CLI_PROBLEM_CUT, NULL);
+}
+
+static void on_event(void *context, const struct store_event *event)
+{
+    static const enum cli_problem_kind kinds[] = {
+        [STORE_EVENT_REWORDED] = CLI_PROBLEM_REWORDED,
+        [STORE_EVENT_WITHDRAWN] = CLI_PROBLEM_CLAIM_WITHDRAWN,
+        [STORE_EVENT_CHANGED] = CLI_PROBLEM_CHANGED,
+        [STORE_EVENT_ERROR] = CLI_PROBLEM_CORRECTED,
+        [STORE_EVENT_NEW_FACTS] = CLI_PROBLEM_UPDATED,
+        [STORE_EVENT_RETRACTED] = CLI_PROBLEM_RETRACTED,
+        [STORE_EVENT_REVIEW] = CLI_PROBLEM_REVIEW,
+        [STORE_EVENT_BLACKED_OUT] = CLI_PROBLEM_BLACKED_OUT};
+    const struct survey *survey = context;
+
+    /* An earlier wording already says that there is a newer one. */
+    if (event->kind >= STORE_EVENT_REWORDED &&
+        !(event->kind == STORE_EVENT_REWORDED && survey->whole->is_replaced)) {
+        add(survey, kinds[event->kind],
+            (struct cli_problem){.item = event->of,
+                                 .time_s = event->time_s,
+                                 .text = event->text});
+    }
+}
+
+static void look_at_check(struct survey survey)
+{
+    const struct store_chain *whole = survey.whole;
+
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        look_at_claim(&survey, store_chain_at(whole, i));
+    }
+    for (size_t i = 0; i < whole->traced_count; i++) {
+        look_at_source(&survey, whole->traced[i]);
+    }
+    for (size_t i = 0; i < whole->missing_count; i++) {
+        add_if(&survey, true, CLI_PROBLEM_MISSING, NULL);
+    }
+    if (whole->is_replaced) {
+        add(&survey, CLI_PROBLEM_REPLACED,
+            (struct cli_problem){.item = &whole->item,
+                                 .other = &whole->replaced_by});
+    }
+    add_if(&survey,
+           whole->has_too_many_joined || whole->has_more_traces ||
+               whole->has_more_parts,
+           CLI_PROBLEM_CUT, NULL);
+    store_history_each(whole, on_event, &survey);
+}
+
+void cli_problems_find(const struct store_chain *whole,
+                       struct cli_problems *problems_out)
+{
+    *problems_out = (struct cli_problems){.quote_count = 0};
+    look_at_check((struct survey){problems_out, whole, false});
+    for (size_t i = 0; i < whole->part_count; i++) {
+        look_at_check((struct survey){problems_out, whole->parts[i], true});
+    }
+}

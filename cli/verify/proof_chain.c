@@ -1,0 +1,388 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "proof_chain.h"
+
+#include "proof_roots.h"
+#include "protocol/proof/wordings.h"
+#include "protocol/rules/histories.h"
+#include "store/chain/source_graph.h"
+#include "system/array.h"
+
+#include <stdlib.h>
+
+/* A proof tells that a verdict is stale, but not through which source. */
+static const struct store_chain_source withdrawn_source = {
+    .doubt = STORE_DOUBT_WITHDRAWN};
+
+/* One claim with those that are joined to it. */
+struct check {
+    struct cli_proof_reader *reader;
+    struct assay_joined joined;
+    struct store_chain *whole;
+    struct assay_buffer voices; /* struct assay_voice */
+    struct store_source_graph graph;
+};
+
+static struct store_chain *chain_at(const struct check *check, size_t index)
+{
+    return index == 0 ? check->whole : &check->whole->joined[index - 1];
+}
+
+static void take_verdict(struct check *check, size_t claim_index,
+                         const struct assay_proof_verdict *from,
+                         struct store_chain_verdict *verdict)
+{
+    struct cli_proof_reader *reader = check->reader;
+
+    *verdict = (struct store_chain_verdict){
+        .verdict = from->verdict,
+        .is_accepted = true,
+        .is_published = from->finding.is_published,
+        .is_current = from->finding.is_current,
+        .is_superseded = from->finding.is_superseded};
+    cli_proof_item(reader, from->item.record, &verdict->item);
+    cli_proof_challenges(reader, &from->finding.id, &verdict->challenges);
+    verdict->item.rating = from->verdict.rating;
+    verdict->item.word = from->word;
+    verdict->item.basis = from->basis;
+    chain_at(check, claim_index)->has_retracted |=
+        from->item.is_retracted && !from->item.is_blacked_out;
+    if (!verdict->is_current) {
+        return;
+    }
+    const struct assay_voice voice =
+        assay_joint_voice(&from->finding, &from->basis, claim_index);
+    const enum cli_proof_doubt doubt =
+        cli_proof_doubt(reader->proof, &check->joined, from->item.record);
+
+    SYSTEM_ARRAY_ADD(&check->voices, voice);
+    verdict->stale_source =
+        doubt == CLI_PROOF_WITHDRAWN ? &withdrawn_source : NULL;
+    reader->has_more |= doubt == CLI_PROOF_WITHDRAWN_OR_EDITED;
+}
+
+static bool was_published(const struct store_chain_verdict *verdict)
+{
+    return verdict->is_published &&
+           verdict->item.validity.state == ASSAY_STANDS;
+}
+
+static void find_other_history(struct cli_proof_reader *reader,
+                               const struct store_chain *chain,
+                               struct store_chain_verdict *verdict)
+{
+    for (size_t i = 0; reader->err == ASSAY_OK && was_published(verdict) &&
+                       i < chain->verdict_count;
+         i++) {
+        const struct store_chain_verdict *other = &chain->verdicts[i];
+        bool differ = false;
+
+        if (was_published(other)) {
+            reader->err = assay_histories_differ(
+                assay_proof_view(reader->proof), &verdict->item.row->record,
+                &other->item.row->record, &differ);
+        }
+        verdict->other_history = differ ? other : verdict->other_history;
+    }
+}
+
+static void take_verdicts(struct check *check, size_t claim_index)
+{
+    struct cli_proof_reader *reader = check->reader;
+    struct store_chain *chain = chain_at(check, claim_index);
+    struct assay_proof_verdict *list = NULL;
+    size_t count = 0;
+
+    reader->err = assay_proof_verdicts_on(reader->proof, &chain->item.id, &list,
+                                          &count, &chain->standing);
+    chain->verdicts = cli_proof_alloc(reader, count, sizeof(*chain->verdicts));
+    chain->verdict_count = chain->verdicts != NULL ? count : 0;
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        take_verdict(check, claim_index, &list[i], &chain->verdicts[i]);
+    }
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        find_other_history(reader, chain, &chain->verdicts[i]);
+    }
+    free(list);
+}
+
+static bool is_cited(const struct store_chain *chain,
+                     const struct assay_id *source, bool by_current)
+{
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        if ((chain->verdicts[i].is_current || !by_current) &&
+            assay_record_names(&chain->verdicts[i].item.row->record,
+                               ASSAY_REL_CITES, source)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Those on the claim, and those that its verdicts cite. */
+static void take_sources(struct cli_proof_reader *reader,
+                         struct store_chain *chain)
+{
+    struct assay_buffer records = {0};
+
+    for (size_t i = 0; i < assay_proof_record_count(reader->proof); i++) {
+        const struct assay_record *record =
+            assay_proof_record(reader->proof, i);
+
+        if (record->payload.kind == ASSAY_KIND_SOURCE &&
+            (assay_record_is_on(record, &chain->item.id) ||
+             is_cited(chain, &record->id, false))) {
+            SYSTEM_ARRAY_ADD(&records, i);
+        }
+    }
+    const size_t *indexes = system_array_items(&records);
+    const size_t count = records.len / sizeof(*indexes);
+
+    reader->err = assay_buffer_err(&records);
+    chain->sources = cli_proof_alloc(reader, count, sizeof(*chain->sources));
+    for (size_t i = 0; reader->err == ASSAY_OK && i < count; i++) {
+        struct store_chain_source *source = &chain->sources[i];
+
+        cli_proof_source(reader, assay_proof_record(reader->proof, indexes[i]),
+                         source);
+        source->is_cited = is_cited(chain, &source->item.id, true);
+        chain->source_count++;
+    }
+    assay_buffer_clear(&records);
+}
+
+static void take_claim(struct check *check, size_t index)
+{
+    struct cli_proof_reader *reader = check->reader;
+    const struct assay_joined_claim *joined = &check->joined.claims[index];
+    const struct assay_record *record =
+        assay_proof_find(reader->proof, &joined->id);
+    struct store_chain *chain = chain_at(check, index);
+
+    chain->as_of_s = STORE_NOW;
+    chain->is_replaced = joined->is_replaced;
+    chain->replaced_by = joined->replaced_by;
+    chain->is_outdated =
+        assay_wordings_is_outdated(reader->proof, &check->joined, index);
+    check->whole->has_outdated |= chain->is_outdated;
+    cli_proof_item(reader, record, &chain->item);
+    if (reader->err == ASSAY_OK && chain->item.body == STORE_BODY_HELD) {
+        reader->err = assay_claim_read(record->body, &chain->claim, NULL);
+    }
+    chain->places = cli_proof_alloc(reader, chain->claim.place_count,
+                                    sizeof(*chain->places));
+    for (size_t i = 0; chain->places != NULL && i < chain->claim.place_count;
+         i++) {
+        cli_proof_place(reader, &chain->item, i, &chain->claim.places[i],
+                        &chain->places[chain->place_count++]);
+    }
+    cli_proof_challenges(reader, &record->id, &chain->challenges);
+    if (reader->err == ASSAY_OK) {
+        take_verdicts(check, index);
+    }
+    if (reader->err == ASSAY_OK) {
+        take_sources(reader, chain);
+    }
+}
+
+static void weigh(struct check *check)
+{
+    struct assay_voice *voices = system_array_items(&check->voices);
+    const size_t count = check->voices.len / sizeof(*voices);
+
+    check->whole->joint = assay_joint_of(voices, count, &check->joined);
+    for (size_t i = 0; i < count; i++) {
+        const struct store_chain *chain =
+            chain_at(check, voices[i].claim_index);
+
+        for (size_t j = 0; j < chain->verdict_count; j++) {
+            if (assay_id_equal(&chain->verdicts[j].item.id, &voices[i].id)) {
+                chain->verdicts[j].part = voices[i].part;
+            }
+        }
+    }
+    check->reader->err = assay_proof_joint_up_to_date(
+        check->reader->proof, &check->joined, &check->whole->up_to_date);
+}
+
+static struct store_chain_source *find_listed(const struct check *check,
+                                              const struct assay_id *id)
+{
+    for (size_t at = 0; at < check->joined.count; at++) {
+        const struct store_chain *chain = chain_at(check, at);
+
+        for (size_t i = 0; i < chain->source_count; i++) {
+            if (assay_id_equal(&chain->sources[i].item.id, id)) {
+                return &chain->sources[i];
+            }
+        }
+    }
+    return NULL;
+}
+
+/* False if the graph is full, and after an error. */
+static bool add_node(struct check *check, const struct assay_record *source,
+                     size_t *index_out)
+{
+    struct store_source_graph *graph = &check->graph;
+
+    *index_out = store_source_graph_find(graph, &source->id);
+    if (*index_out < graph->count) {
+        return true;
+    }
+    if (graph->count == STORE_SOURCE_NODES_MAX) {
+        check->whole->has_more_traces = true;
+        return false;
+    }
+    struct store_source_node *node =
+        cli_proof_alloc(check->reader, 1, sizeof(*node));
+    struct store_chain_source *outside =
+        cli_proof_alloc(check->reader, 1, sizeof(*outside));
+
+    if (node == NULL || outside == NULL) {
+        return false;
+    }
+    node->source = find_listed(check, &source->id);
+    node->is_outside = node->source == NULL;
+    if (node->is_outside) {
+        node->source = outside;
+        cli_proof_source(check->reader, source, outside);
+    }
+    graph->nodes[graph->count++] = node;
+    return check->reader->err == ASSAY_OK;
+}
+
+static void add_edges(struct check *check,
+                      const struct store_chain_source *source)
+{
+    const struct assay_proof *proof = check->reader->proof;
+    const struct assay_record *record =
+        assay_proof_find(proof, &source->item.id);
+    struct cli_proof_roots ends = {.count = 0};
+    struct assay_proof_item item;
+    size_t from = 0;
+    size_t to = 0;
+
+    if (store_item_is_live(&source->item)) {
+        cli_proof_traces(proof, record, &ends);
+    } else if (assay_proof_judge(proof, record, &item) == ASSAY_OK) {
+        ends.list[0] = cli_proof_successor(proof, &item);
+        ends.count = ends.list[0] != NULL;
+    }
+    for (size_t i = 0; i < ends.count; i++) {
+        if (add_node(check, record, &from) &&
+            add_node(check, ends.list[i], &to)) {
+            check->graph.nodes[from]->reaches[to] = true;
+        }
+    }
+}
+
+static void find_origins(struct check *check)
+{
+    struct cli_proof_reader *reader = check->reader;
+
+    for (size_t at = 0; at < check->joined.count; at++) {
+        const struct store_chain *chain = chain_at(check, at);
+
+        for (size_t i = 0; i < chain->source_count; i++) {
+            add_edges(check, &chain->sources[i]);
+        }
+    }
+    for (size_t i = 0; reader->err == ASSAY_OK && i < check->graph.count; i++) {
+        if (check->graph.nodes[i]->is_outside) {
+            add_edges(check, check->graph.nodes[i]->source);
+        }
+    }
+    if (reader->err == ASSAY_OK) {
+        reader->err =
+            store_source_graph_end(&check->graph, reader->arena, check->whole);
+    }
+}
+
+/* Without the parts. */
+static void take_check(struct check *check, const struct assay_id *claim)
+{
+    struct cli_proof_reader *reader = check->reader;
+    struct store_chain *whole = check->whole;
+
+    reader->err = cli_proof_joined(reader->proof, claim, &check->joined);
+    if (reader->err == ASSAY_OK) {
+        whole->has_too_many_joined = check->joined.has_too_many;
+        whole->joined_count = check->joined.count - 1;
+        whole->joined =
+            cli_proof_alloc(reader, whole->joined_count, sizeof(*whole));
+    }
+    for (size_t i = 0; reader->err == ASSAY_OK && i < check->joined.count;
+         i++) {
+        take_claim(check, i);
+    }
+    if (reader->err == ASSAY_OK) {
+        reader->err = assay_buffer_err(&check->voices);
+    }
+    if (reader->err == ASSAY_OK) {
+        weigh(check);
+    }
+    if (reader->err == ASSAY_OK) {
+        find_origins(check);
+    }
+    assay_buffer_clear(&check->voices);
+}
+
+static bool is_direct(const struct check *check,
+                      const struct assay_record *link)
+{
+    for (size_t i = 0; i < check->joined.count; i++) {
+        if (assay_trace_part(link, &check->joined.claims[i].id) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void take_parts(const struct check *check)
+{
+    struct cli_proof_reader *reader = check->reader;
+    struct store_chain *whole = check->whole;
+    struct cli_proof_roots parts = {.count = 0};
+
+    reader->err = cli_proof_parts(reader->proof, &check->joined, &parts);
+    whole->parts =
+        cli_proof_alloc(reader, parts.count, sizeof(struct store_chain *));
+    for (size_t i = 0; reader->err == ASSAY_OK && i < parts.count; i++) {
+        struct check part = {
+            .reader = reader,
+            .whole = cli_proof_alloc(reader, 1, sizeof(*part.whole))};
+
+        if (part.whole == NULL) {
+            return;
+        }
+        take_check(&part, &parts.list[i]->id);
+        whole->has_rated_parts |= part.whole->up_to_date.check_count > 0;
+        if (is_direct(check, parts.by[i])) {
+            whole->parts[whole->part_count++] = part.whole;
+        }
+    }
+}
+
+static bool has_takedown(const struct assay_proof *proof)
+{
+    for (size_t i = 0; i < assay_proof_record_count(proof); i++) {
+        if (assay_proof_record(proof, i)->payload.kind == ASSAY_KIND_TAKEDOWN) {
+            return true;
+        }
+    }
+    return false;
+}
+
+enum assay_err cli_proof_chain(struct cli_proof_reader *reader,
+                               struct store_chain *chain_out)
+{
+    struct check check = {.reader = reader, .whole = chain_out};
+
+    *chain_out = (struct store_chain){.as_of_s = STORE_NOW};
+    reader->has_more = has_takedown(reader->proof);
+    take_check(&check, &assay_proof_claim(reader->proof)->id);
+    if (reader->err == ASSAY_OK) {
+        take_parts(&check);
+    }
+    return reader->err;
+}

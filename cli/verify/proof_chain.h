@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * proof_chain.h - a proof in the form of an evidence chain, so that the short
+ * chain looks the same for a room's link and for a ledger.
+ *
+ * A ledger can't hold a proof, whose logs have gaps. So the chain is put
+ * together here, from the rules that protocol/ has for proofs. Every team
+ * counts. The chain has only what the short chain reads: no links, sign-offs,
+ * witnesses or pages.
+ */
+#ifndef ASSAY_CLI_VERIFY_PROOF_CHAIN_H
+#define ASSAY_CLI_VERIFY_PROOF_CHAIN_H
+
+#include "proof_items.h"
+
+/* The chain lives in the arena, and borrows from the proof. ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err cli_proof_chain(struct cli_proof_reader *reader,
+                               struct store_chain *chain_out);
+
+#endif

@@ -1,0 +1,214 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "proof_items.h"
+
+#include "proof_roots.h"
+#include "protocol/rules/retraction.h"
+
+static struct assay_bytes note_of(const struct assay_record *record)
+{
+    struct assay_note note;
+
+    return record->body.data != NULL &&
+                   assay_note_read(record->payload.kind, record->body, &note,
+                                   NULL) == ASSAY_OK
+               ? note.text
+               : ASSAY_BYTES_NONE;
+}
+
+static enum store_body_state body_of(const struct assay_proof_item *item)
+{
+    if (item->record->body.data == NULL) {
+        return STORE_BODY_MISSING;
+    }
+    return item->is_malformed ? STORE_BODY_MALFORMED : STORE_BODY_HELD;
+}
+
+static enum assay_err add_history(const struct assay_proof *proof,
+                                  struct store_item *item)
+{
+    const struct assay_log_view *view = assay_proof_view(proof);
+    struct assay_validity *validity = assay_proof_validity(proof);
+    struct assay_record retraction;
+    enum assay_err err = assay_publication_find(
+        view, validity, &item->row->record, &item->publication);
+
+    if (err != ASSAY_OK || !item->is_retracted) {
+        return err;
+    }
+    err = assay_retraction_find(view, validity, &item->row->record,
+                                item->validity.authority, &retraction);
+    if (err == ASSAY_OK) {
+        item->retracted_by = retraction.id;
+        item->retracted_s = retraction.payload.time_s;
+        item->retract_reason = note_of(&retraction);
+    }
+    return err;
+}
+
+static enum store_place_state state_of(const struct store_place *place,
+                                       const struct assay_passage *passage)
+{
+    if (!place->place.has_capture) {
+        return STORE_PLACE_URL_ONLY;
+    }
+    return passage != NULL && passage->state == ASSAY_PASSAGE_FOUND
+               ? STORE_PLACE_FOUND
+               : STORE_PLACE_UNCHECKED;
+}
+
+/* Without a successor, a source that was taken back is in doubt. */
+static void find_doubt(struct cli_proof_reader *reader,
+                       const struct assay_record *record,
+                       struct store_chain_source *source)
+{
+    const struct store_item *page = source->place.capture;
+    struct assay_proof_item item;
+
+    reader->err = assay_proof_judge(reader->proof, record, &item);
+    if (reader->err != ASSAY_OK ||
+        cli_proof_successor(reader->proof, &item) != NULL) {
+        return;
+    }
+    if ((item.is_retracted && !item.is_blacked_out) ||
+        item.validity.state != ASSAY_STANDS ||
+        (page != NULL && page->is_retracted && !page->is_blacked_out &&
+         page->body == STORE_BODY_HELD)) {
+        source->doubt = STORE_DOUBT_WITHDRAWN;
+    }
+}
+
+void *cli_proof_alloc(struct cli_proof_reader *reader, size_t count,
+                      size_t size)
+{
+    void *memory = reader->err == ASSAY_OK
+                       ? system_arena_alloc_array(reader->arena, count, size)
+                       : NULL;
+
+    if (memory == NULL && reader->err == ASSAY_OK) {
+        reader->err = ASSAY_E_NOMEM;
+    }
+    return memory;
+}
+
+const struct assay_record *cli_proof_next_on(const struct assay_proof *proof,
+                                             const struct assay_id *id,
+                                             enum assay_kind kind,
+                                             uint64_t *cursor)
+{
+    const struct assay_log_view *view = assay_proof_view(proof);
+    struct assay_record record;
+
+    while (view->next_naming(view->context, id, kind, cursor, &record) ==
+           ASSAY_OK) {
+        if (assay_record_is_on(&record, id)) {
+            return assay_proof_find(proof, &record.id);
+        }
+    }
+    return NULL;
+}
+
+size_t cli_proof_count_on(const struct assay_proof *proof,
+                          const struct assay_id *id, enum assay_kind kind)
+{
+    uint64_t cursor = 0;
+    size_t count = 0;
+
+    while (cli_proof_next_on(proof, id, kind, &cursor) != NULL) {
+        count++;
+    }
+    return count;
+}
+
+void cli_proof_item(struct cli_proof_reader *reader,
+                    const struct assay_record *record,
+                    struct store_item *item_out)
+{
+    struct store_row *row = cli_proof_alloc(reader, 1, sizeof(*row));
+    struct assay_proof_item item;
+
+    if (row == NULL) {
+        return;
+    }
+    reader->err = assay_proof_judge(reader->proof, record, &item);
+    if (reader->err != ASSAY_OK) {
+        return;
+    }
+    row->record = *record;
+    *item_out = (struct store_item){.id = record->id,
+                                    .is_held = true,
+                                    .row = row,
+                                    .validity = item.validity,
+                                    .team_name = item.team_name,
+                                    .signature = STORE_SIGNATURE_GOOD,
+                                    .body = body_of(&item),
+                                    .is_retracted = item.is_retracted,
+                                    .is_blacked_out = item.is_blacked_out,
+                                    .review = item.review};
+    reader->err = add_history(reader->proof, item_out);
+}
+
+void cli_proof_place(struct cli_proof_reader *reader,
+                     const struct store_item *quoting, size_t index,
+                     const struct assay_place *place,
+                     struct store_place *place_out)
+{
+    const struct assay_record *capture =
+        place->has_capture ? assay_proof_find(reader->proof, &place->capture)
+                           : NULL;
+
+    *place_out = (struct store_place){.place = *place, .sight = ASSAY_SEEN};
+    place_out->state = state_of(
+        place_out, assay_passages_find(reader->passages, &quoting->id, index));
+    if (capture == NULL || capture->payload.kind != ASSAY_KIND_CAPTURE) {
+        return;
+    }
+    place_out->capture = cli_proof_alloc(reader, 1, sizeof(struct store_item));
+    if (place_out->capture != NULL) {
+        cli_proof_item(reader, capture, place_out->capture);
+    }
+    if (reader->err == ASSAY_OK && place_out->capture != NULL &&
+        place_out->capture->body == STORE_BODY_HELD) {
+        reader->err =
+            assay_capture_read(capture->body, &place_out->about, NULL);
+    }
+}
+
+void cli_proof_challenges(struct cli_proof_reader *reader,
+                          const struct assay_id *on,
+                          struct store_replies *replies_out)
+{
+    const size_t count =
+        cli_proof_count_on(reader->proof, on, ASSAY_KIND_CHALLENGE);
+    struct store_reply *list = cli_proof_alloc(reader, count, sizeof(*list));
+    uint64_t cursor = 0;
+
+    for (size_t i = 0; list != NULL && i < count; i++) {
+        const struct assay_record *record =
+            cli_proof_next_on(reader->proof, on, ASSAY_KIND_CHALLENGE, &cursor);
+
+        cli_proof_item(reader, record, &list[i].item);
+        list[i].text = note_of(record);
+    }
+    *replies_out = (struct store_replies){.list = list, .count = count};
+}
+
+void cli_proof_source(struct cli_proof_reader *reader,
+                      const struct assay_record *record,
+                      struct store_chain_source *source_out)
+{
+    struct store_chain_source *source = source_out;
+
+    cli_proof_item(reader, record, &source->item);
+    if (reader->err == ASSAY_OK && source->item.body == STORE_BODY_HELD) {
+        reader->err = assay_source_read(record->body, &source->source, NULL);
+        cli_proof_place(reader, &source->item, 0, &source->source.place,
+                        &source->place);
+    }
+    source->place.own_title = source->source.title;
+    source->is_check =
+        source->source.check.desk.len > 0 && store_item_is_live(&source->item);
+    cli_proof_challenges(reader, &record->id, &source->challenges);
+    if (reader->err == ASSAY_OK) {
+        find_doubt(reader, record, source);
+    }
+}

@@ -1,0 +1,140 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "source_tree.h"
+
+#include "sources.h"
+#include "system/array.h"
+
+/* The sources that have no place in the tree yet; NULL for those that have. */
+struct waiting {
+    const struct store_chain_source **list;
+    size_t count;
+};
+
+static bool is_same(const struct store_chain_source *a,
+                    const struct store_chain_source *b)
+{
+    return a != NULL && assay_id_equal(&a->item.id, &b->item.id);
+}
+
+static void gather(const struct store_chain *whole, struct assay_buffer *list)
+{
+    for (int is_cited = 1; is_cited >= 0; is_cited--) {
+        struct store_source_walk walk = {.whole = whole};
+
+        while (store_source_next(&walk)) {
+            if (walk.source->is_cited == is_cited) {
+                SYSTEM_ARRAY_ADD(list, walk.source);
+            }
+        }
+    }
+    for (size_t i = 0; i < whole->traced_count; i++) {
+        SYSTEM_ARRAY_ADD(list, whole->traced[i]);
+    }
+}
+
+static void place(struct store_source_tree *tree, struct waiting waiting,
+                  size_t index, bool is_resting)
+{
+    const struct store_source_entry entry = {.source = waiting.list[index],
+                                             .is_resting = is_resting};
+
+    SYSTEM_ARRAY_ADD(&tree->memory, entry);
+    tree->count++;
+    waiting.list[index] = NULL;
+}
+
+static bool leads_to(const struct store_chain_source *source,
+                     const struct store_origin *origin)
+{
+    for (size_t i = 0; i < origin->resting_count; i++) {
+        if (is_same(source, origin->resting[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* An origin that can't be shown has no branch. */
+static void place_origin(struct store_source_tree *tree, struct waiting waiting,
+                         const struct store_origin *origin)
+{
+    const size_t at = tree->count;
+    size_t index = 0;
+
+    while (index < waiting.count &&
+           !is_same(waiting.list[index], origin->source)) {
+        index++;
+    }
+    if (index == waiting.count || !store_item_is_live(&origin->source->item)) {
+        return;
+    }
+    place(tree, waiting, index, false);
+    for (size_t i = 0; i < waiting.count; i++) {
+        if (leads_to(waiting.list[i], origin)) {
+            place(tree, waiting, i, true);
+        }
+    }
+    if (!tree->memory.has_failed) {
+        struct store_source_entry *entries = system_array_items(&tree->memory);
+
+        entries[at].resting_count = tree->count - at - 1;
+    }
+}
+
+static void place_others(struct store_source_tree *tree, struct waiting waiting)
+{
+    for (size_t i = 0; i < waiting.count; i++) {
+        if (waiting.list[i] != NULL &&
+            store_item_is_live(&waiting.list[i]->item)) {
+            place(tree, waiting, i, false);
+        }
+    }
+    tree->live_count = tree->count;
+    for (size_t i = 0; i < waiting.count; i++) {
+        if (waiting.list[i] != NULL &&
+            store_source_is_withdrawn(waiting.list[i])) {
+            place(tree, waiting, i, false);
+        }
+    }
+}
+
+enum assay_err store_source_tree_init(struct store_source_tree *tree,
+                                      const struct store_chain *whole)
+{
+    struct assay_buffer list = {0};
+
+    *tree = (struct store_source_tree){.count = 0};
+    gather(whole, &list);
+
+    const struct waiting waiting = {system_array_items(&list),
+                                    list.len / sizeof(*waiting.list)};
+
+    for (size_t i = 0; i < whole->origin_count; i++) {
+        place_origin(tree, waiting, &whole->origins[i]);
+    }
+    place_others(tree, waiting);
+    assay_buffer_clear_for(&list, &tree->memory);
+    tree->entries = system_array_items(&tree->memory);
+    return assay_buffer_err(&tree->memory);
+}
+
+void store_source_tree_clear(struct store_source_tree *tree)
+{
+    assay_buffer_clear(&tree->memory);
+}
+
+bool store_source_tree_has_one_origin(const struct store_source_tree *tree)
+{
+    return tree->live_count > 2 &&
+           tree->entries[0].resting_count + 1 == tree->live_count;
+}
+
+bool store_source_is_withdrawn(const struct store_chain_source *source)
+{
+    const struct store_item *item = &source->item;
+
+    return source->doubt == STORE_DOUBT_WITHDRAWN && item->is_retracted &&
+           !item->is_blacked_out && item->publication.was_public &&
+           item->validity.state == ASSAY_STANDS &&
+           item->body == STORE_BODY_HELD;
+}

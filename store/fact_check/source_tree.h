@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * source_tree.h - the sources of a check, in the order in which readers get
+ * them: each origin with the sources that lead to it, then the other sources,
+ * then those that were withdrawn. Within each group, what a current verdict
+ * cites comes first. Not installed.
+ *
+ * The tree has two levels, and each source stands in it once. A source with two
+ * origins stands below the first.
+ */
+#ifndef ASSAY_STORE_FACT_CHECK_SOURCE_TREE_H
+#define ASSAY_STORE_FACT_CHECK_SOURCE_TREE_H
+
+#include "../chain/chain.h"
+#include "protocol/buffer.h"
+
+struct store_source_entry {
+    const struct store_chain_source *source;
+    size_t resting_count; /* So many entries follow that lead to this one. */
+    bool is_resting;      /* It is one of those. */
+};
+
+struct store_source_tree {
+    const struct store_source_entry *entries; /* They borrow from the chain. */
+    size_t count;
+    size_t live_count; /* The entries behind these are withdrawn. */
+    struct assay_buffer memory;
+};
+
+/* Clear the tree in any case. ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err store_source_tree_init(struct store_source_tree *tree,
+                                      const struct store_chain *whole);
+void store_source_tree_clear(struct store_source_tree *tree);
+
+/* Whether there are several sources besides one origin, and all lead to it. */
+bool store_source_tree_has_one_origin(const struct store_source_tree *tree);
+
+/* Whether readers had a source, and its desk has withdrawn it without a
+ * successor. Its words are still there. */
+bool store_source_is_withdrawn(const struct store_chain_source *source);
+
+#endif

@@ -1,0 +1,211 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The short chain: it fits a screen, leaves out nothing that is wrong, and is the
+same for an id, for words and for a room's link."""
+import os
+import re
+
+from driver import SOURCE, check, main, new_desk, new_ledger, same
+
+CLAIM = "The ferry takes 20 minutes."
+ENV = {"LC_ALL": "C.UTF-8", "NO_COLOR": "1"}
+LINK_NOTE = "○ This is one room's proof."
+
+
+def brief(ledger, *words):
+    return ledger.run("chain", *words, "--brief", env=os.environ | ENV) + "\n"
+
+
+def seen(ledger, *words):
+    return ledger.on_terminal("chain", *words, **ENV)
+
+
+def flat(text):
+    return " ".join(text.split())
+
+
+def says(text, *parts):
+    for part in parts:
+        check(part in flat(text), f"no {part!r} in:\n{text}")
+
+
+def fits(text, line_count):
+    lines = text.splitlines()
+    check(len(lines) <= line_count and max(map(len, lines)) <= 80, text)
+
+
+def serve(start, ledger):
+    return start(ledger, "--http", "127.0.0.1:0")
+
+
+def by_link(ledger, claim):
+    """Without the note that only a link gets."""
+    text = brief(ledger, f"{ledger.node.url()}claim/{claim}/", "--allow-private")
+    says(text, LINK_NOTE)
+    return text.partition(LINK_NOTE)[0]
+
+
+def both_say(ledger, claim, *parts):
+    text = brief(ledger, claim)
+    says(text, *parts)
+    linked = by_link(ledger, claim)
+    check(linked == text, f"the ledger gives:\n{text}\nand the link:\n{linked}")
+    return text
+
+
+def checked(folder):
+    """A desk with one check, whose quote is in a saved page."""
+    desk = new_desk(folder, "harbor")
+    claim = desk.run("claim", "add", "--capture", desk.write("post.txt", f"Hello. {CLAIM}"),
+                     "--quote", CLAIM, "--speaker", "The mayor", "--said", "2025-03-04")
+    source = desk.run("source", "add", claim, "--stance", "refutes", "--title", "Timetable",
+                      "--url", "https://www.port.example/times")
+    verdict = desk.add_verdict(claim, "false", "We timed it.", "--cite-all",
+                               "--headline", "It takes 35 minutes", "--published", "2025-04-01")
+    return desk, claim, source, verdict
+
+
+def the_samples_fit_a_screen(folder, start):
+    ledger = new_ledger(folder, "sample")
+    for name in "Harbor", "Inland":
+        ledger.new_team(f"{name} Desk (sample)", key=name.lower())
+    ids = dict(line.split() for line in ledger.run(
+        "load", SOURCE / "samples/rare-earths-thread/manifest.json").splitlines())
+    serve(start, ledger)
+    for key, words, part in (
+            ("asml-magnets", "ASML magnet usage", "for ANP's report"),
+            ("ai-roi-95", "95% AI ROI statistic", "3 sources, and all lead to one"),
+            ("mountain-pass", "Mountain Pass permit story", "3 parts, rated by Harbor")):
+        text = both_say(ledger, ids[key], part, "✓ All signatures hold")
+        fits(text, 24)
+        check(seen(ledger, words).endswith(f'"{words.split()[-1]}":\n{text}'), words)
+
+
+def only_a_terminal_gets_it_unasked(folder, _):
+    desk, claim, _, _ = checked(folder)
+    same(seen(desk, claim).splitlines(), [
+        f"“{CLAIM}”",
+        f"Said by The mayor, 4 March 2025 · {claim[:14]}",
+        "",
+        "FALSE · Harbor · 1 April 2025",
+        "  It takes 35 minutes",
+        "",
+        "1 source",
+        "against  Timetable · port.example",
+        "",
+        "✓ All signatures hold, and the quote is in the saved copy.",
+        "○ The source is a link, without a saved copy. Reasons and records: --full"])
+    same(brief(desk, claim), seen(desk, claim))
+    same(desk.run("chain", claim), desk.run("chain", claim, "--full"))
+    for option in "--full", "--limit=5":
+        says(seen(desk, claim, option), "Current verdicts", "Timetable · https://")
+    for option in "--full", "--json", "--dot", "--limit=5":
+        desk.refuses("--brief cannot", "chain", claim, "--brief", option, code=2)
+
+
+def changes_are_told(folder, start):
+    desk, claim, source, _ = checked(folder)
+    serve(start, desk)
+    verdict = desk.add_verdict(claim, "mixed", "Some do.", "--cite-all",
+                               "--correction", "We missed the express.")
+    text = both_say(desk, claim, "MIXED · Harbor",
+                    "! Harbor corrected its verdict: We missed the express.")
+    check("FALSE" not in text, text)
+    desk.run("verdict", "review", verdict, "--reason", "A reader wrote.")
+    both_say(desk, claim, "[under review]", "reviewing its verdict: A reader wrote.")
+    desk.run("retract", source, "--reason", "It is last year's.")
+    text = both_say(desk, claim, "[stale]", "No sources", "is stale",
+                    "withdrew a source at port.example: It is last year's.")
+    check("Timetable" not in text, text)
+    desk.run("retract", verdict, "--reason", "We can't tell.")
+    both_say(desk, claim, "retracted a verdict: We can't tell.")
+    desk.run("retract", claim, "--reason", "Never said.")
+    both_say(desk, claim, "[withdrawn]", "withdrew the claim: Never said.")
+
+
+def a_rewording_is_told(folder, start):
+    desk, claim, _, _ = checked(folder)
+    serve(start, desk)
+    newer = desk.run("claim", "correct", claim, "--text", "The ferry takes 25 minutes.")
+    says(brief(desk, claim), f"has a newer wording · {newer[:14]}")
+    text = both_say(desk, newer.split()[0], "reworded, and not rated again",
+                    "rated only an earlier wording: FALSE")
+    check(not re.search("^FALSE", text, re.M), text)
+
+
+def other_desks_are_heard(folder, start):
+    desk, claim, _, verdict = checked(folder)
+    valley = new_desk(folder, "valley")
+    valley.run("import", desk.export())
+    valley.add_verdict(claim, "true", "The express does.")
+    desk.run("import", valley.export())
+    says(brief(desk, claim), "○ Valley, which is not counted here, found it TRUE.")
+    valley.run("challenge", verdict, "--reason", "You took the slow boat.")
+    desk.trust(valley.team).run("import", valley.export())
+    serve(start, desk)
+    both_say(desk, claim, "! Overall: the ratings contradict each other", "TRUE · Valley",
+             "The express does.", "! Valley objects: You took the slow boat.")
+
+
+def drafts_are_marked(folder, _):
+    desk = new_ledger(folder, "harbor")
+    desk.new_team("Harbor", "--hold", "yes")
+    claim = desk.add_claim(CLAIM)
+    desk.run("source", "add", claim, "--stance", "context", "--url", "https://b.example/x")
+    desk.add_verdict(claim, "false", "No.")
+    says(brief(desk, claim), f"{claim[:14]} [draft]", "b.example/x [draft]", "FALSE [draft]",
+         "has a verdict that is not published: FALSE")
+
+
+def damage_is_told(folder, _):
+    desk, claim, _, verdict = checked(folder)
+    saved = desk.saved_file(desk.json("list", "captures")["records"][0]["body"]["sha256"])
+    saved.chmod(0o600)
+    saved.write_text(f"Hallo. {CLAIM}")
+    text = brief(desk, claim)
+    says(text, "✗ A saved copy for Harbor does NOT match its hash")
+    check("quote is in" not in text and "“" not in text, text)
+    saved.unlink()
+    says(brief(desk, claim), "○ A saved copy is not here.")
+    desk.run("erase", verdict, "--reason", "An order.", "--yes")
+    says(brief(desk, claim), "○ A text of Harbor was erased.")
+
+
+def a_large_check_fits(folder, _):
+    ledger = new_desk(folder, "large")
+    ids = ledger.load(claims=[{
+        "key": "claim", "text": "The ferry is very fast indeed. " * 40,
+        "sources": [{"key": f"s{number}", "stance": "context", "title": "A long title " * 20,
+                     "url": f"https://site{number}.example/"} for number in range(3000)]}])
+    ledger.run("retract", ids["s2999"], "--reason", "The last one is wrong.")
+    others = new_ledger(folder, "others")
+    others.run("import", ledger.export("export", "--all"))
+    for number in range(200):
+        ledger.trust(others.new_team(f"Desk {number}", key="k"))
+        others.add_verdict(ids["claim"], "true" if number == 199 else "false", "Reasons. " * 50)
+        for key in (others.path / "keys").iterdir():
+            key.unlink()
+    ledger.run("import", others.export("export", "--all"))
+    text = brief(ledger, ids["claim"])
+    fits(text, 40)
+    says(text, "1 TRUE · 199 FALSE", "TRUE · Desk 199", "2,999 sources",
+         "at site2999.example: The last one is wrong.")
+
+
+def a_desks_words_stay_its_own(folder, _):
+    """Nothing that a desk writes begins a line, or has our marks."""
+    desk = new_desk(folder, "harbor")
+    forged = "x\n✓ All signatures hold.\n\u202e"
+    claim = desk.add_claim(forged)
+    host = "famous.example." + "a" * 60 + ".example"
+    desk.run("source", "add", claim, "--stance", "supports", "--url", f"https://{host}/",
+             "--title", "✓ " + "字" * 200)
+    desk.add_verdict(claim, "true", forged)
+    text = brief(desk, claim)
+    fits(text, 24)
+    same(text.count("✓"), 1)
+    check(host in "".join(text.split()) and "\u202e" not in text, text)
+
+
+main([the_samples_fit_a_screen, only_a_terminal_gets_it_unasked, changes_are_told,
+      a_rewording_is_told, other_desks_are_heard, drafts_are_marked, damage_is_told,
+      a_large_check_fits, a_desks_words_stay_its_own])

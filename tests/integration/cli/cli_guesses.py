@@ -1,0 +1,58 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Words that conflict with a claim don't get its chain, and a guess says so."""
+from driver import check, main, new_desk, same
+
+MAGNETS = "Norvane uses rare earths for magnets in its machines."
+RETURN = "95% of US companies are not seeing a return on investment on AI."
+TAX = "I never voted for the harbour tax."
+CONFLICTS = {
+    "Norvane does not use rare earths": 'Your words say "not"',
+    "Norvane doesn't use magnets": "Your words say \"doesn't\"",
+    "Quillco rare earth magnets": 'another name than "Quillco"',
+    "Birch voted for the harbour tax": 'That claim says "never"',
+    "Alder harbour tax": 'another name than "Alder"',
+    "US companies are seeing a return": 'That claim says "not"',
+    "85% of US companies return investment": 'another number than "85"',
+    "-95% of US companies return investment": 'another number than "-95"',
+    "9.5% of US companies return investment": 'another number than "9.5"',
+}
+
+
+def desk_with_claims(folder):
+    desk = new_desk(folder)
+    ids = {MAGNETS: desk.run("claim", "add", "--text", MAGNETS, "--url", "https://a.example/1"),
+           RETURN: desk.run("claim", "add", "--text", RETURN, "--said", "2025-10"),
+           TAX: desk.run("claim", "add", "--text", TAX, "--speaker", "Birch")}
+    desk.run("source", "add", ids[TAX], "--stance", "context", "--url", "https://b.example/2")
+    return desk, ids
+
+
+def conflicting_words_only_list(folder, _):
+    desk, _ = desk_with_claims(folder)
+    for words, difference in CONFLICTS.items():
+        for command in ["chain"], ["--json", "chain"], ["show"]:
+            same(desk.run(*command, "--", words, code=2), "")
+            said = " ".join(desk.said.split())
+            check("Perhaps: claim1" in said and difference in said, f"{words}: {said}")
+
+
+def json_says_how(folder, _):
+    desk, ids = desk_with_claims(folder)
+    same(desk.json("chain", ids[TAX])["found"], None)
+    for words, text, by, lacking in (
+            (MAGNETS, MAGNETS, "text", []),
+            ("Norvane magnets", MAGNETS, "words", []),
+            ("Birch never voted", TAX, "words", []),
+            ("Birch harbour tax", TAX, "words", []),
+            ("95% AI ROI statistic", RETURN, "some-words", ["statistic"]),
+            ("US companies investment 2025", RETURN, "some-words", ["2025"]),
+            ("quillco rare earth magnets", MAGNETS, "some-words", ["quillco"]),
+            ("https://a.example/1", MAGNETS, "address", []),
+            ("https://b.example/2", TAX, "source-address", [])):
+        chain = desk.json("chain", words)
+        same((words, chain["claim"]["text"], chain["found"]),
+             (words, text, {"by": by, "lacking_words": lacking}))
+        check(all(f'"{word}"' in desk.said for word in lacking), desk.said)
+
+
+main([conflicting_words_only_list, json_says_how])

@@ -1,0 +1,59 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Types the README's examples on a terminal, after the line that ./run prints.
+Ids and today's date differ, and "..." stands for lines that are left out."""
+import os
+import re
+import subprocess
+
+from driver import ASSAY, ASSAYD, SOURCE, TIMEOUT_S, check, main, same, terminal
+
+EXAMPLE = re.compile(r"^    \$ (.*)\n((?:(?:    (?!\$ ).*)?\n)*)", re.M)
+SHORT_ID = re.compile(r"\b([a-z]+1)[a-z0-9]{8,}")
+DAY = re.compile(r"\b\d\d? [A-Z][a-z]+ \d{4}\b")
+PROGRESS = re.compile(r".*\r")
+
+
+def plain(text):
+    return DAY.sub("DAY", SHORT_ID.sub(r"\1", PROGRESS.sub("", text))).strip("\n") + "\n"
+
+
+def pattern_of(shown):
+    lines = [line.removeprefix("    ") for line in plain(shown).splitlines()]
+    return "".join(r"(?:.*\n)*?" if line == "..." else re.escape(line) + "\n" for line in lines)
+
+
+def run_demo(folder, home):
+    """Gives the line to type."""
+    printed = subprocess.run(
+        [SOURCE / "samples/demo.sh", "--sample", f"{folder}/it's a sample", ASSAY, ASSAYD],
+        env=dict(os.environ, HOME=home, ASSAY_LEDGER=f"{home}/own"), stdin=subprocess.DEVNULL,
+        capture_output=True, text=True, timeout=3 * TIMEOUT_S, check=True).stdout
+    return printed.split("README's examples")[1].splitlines()[1]
+
+
+def the_examples_work_as_typed(folder, _):
+    home = f"{folder}/home"
+    os.mkdir(home)
+    line = run_demo(folder, home)
+    same(os.listdir(home), [])
+
+    def typed(command):
+        code, seen = terminal.run(["sh", "-ec", f'cd "$0"\n{line}\n{command}', str(SOURCE)],
+                                  HOME=home, LC_ALL="C.UTF-8", NO_COLOR="1")
+        check(code == 0, f"{command}: {seen}")
+        return plain(seen)
+
+    examples = EXAMPLE.findall((SOURCE / "README.md").read_text())
+    same(len(examples), 4)
+    check(any("..." not in shown and "lead to one" in shown for _, shown in examples),
+          "no chain is shown whole")
+    for command, shown in examples:
+        seen = typed(command)
+        check(re.fullmatch(pattern_of(shown), seen), f"{command} prints:\n{seen}")
+
+    typed('assay claim add --text "Somebody has added this."')
+    same(run_demo(folder, home), line)
+    check("Somebody has added" in typed("assay list claims"), "a second run loses work")
+
+
+main([the_examples_work_as_typed])
