@@ -4,7 +4,6 @@ its readers do: each person has a computer, and where the page says claim1...
 the id that was printed last is put in."""
 import os
 import re
-import shlex
 import subprocess
 
 from driver import ASSAY, TIMEOUT_S, check, main, new_ledger, web
