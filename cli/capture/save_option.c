@@ -3,6 +3,7 @@
 
 #include "../hints.h"
 #include "../report.h"
+#include "../write/place_details.h"
 #include "sign_capture.h"
 #include "workflow/capture/fetch.h"
 
@@ -11,13 +12,22 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+/* A mistyped quote must not leave a local file published. */
+static enum cli_exit check_file(void *context, const struct assay_capture *page,
+                                const struct fmt_thread *thread)
+{
+    return cli_statement_try_quote(context, page, thread);
+}
+
 static enum cli_exit save(struct cli_statement *statement,
                           struct capture_job job, const char *name, int fd)
 {
     const struct cli_capture_input input = {.name = name,
                                             .fd = fd,
                                             .refuses_login = fd < 0,
-                                            .id_out = &statement->saved};
+                                            .id_out = &statement->saved,
+                                            .check = fd < 0 ? NULL : check_file,
+                                            .context = statement};
     enum cli_exit code =
         cli_signer_unlock(statement->context, &statement->signer);
 

@@ -18,6 +18,7 @@
 #include <stdio.h>
 
 struct run {
+    const struct cli_capture_input *input;
     struct cli_context *context;
     const struct cli_signer *signer;
     struct assay_id *id_out;
@@ -176,6 +177,19 @@ static bool is_login_wall(const struct run *run,
                                    &saved->parts[CAPTURE_DOCUMENT]));
 }
 
+static enum cli_exit check_and_sign(struct run *run,
+                                    const struct capture_saved *saved)
+{
+    const struct cli_capture_input *input = run->input;
+    const enum cli_exit code =
+        input->check == NULL
+            ? CLI_DONE
+            : input->check(input->context, &saved->parts[CAPTURE_DOCUMENT],
+                           &run->thread);
+
+    return code == CLI_DONE ? sign(run, saved) : code;
+}
+
 static bool take(void *context, const struct capture_saved *saved)
 {
     const struct assay_bytes url = saved->parts[CAPTURE_DOCUMENT].url;
@@ -203,7 +217,7 @@ static bool take(void *context, const struct capture_saved *saved)
         cli_note("%.*s was saved before.", (int)url.len, url.data);
         run->code = give_id(run, saved->earlier);
     } else {
-        run->code = run->signer->secret != NULL ? sign(run, saved)
+        run->code = run->signer->secret != NULL ? check_and_sign(run, saved)
                                                 : print_unsigned(run, saved);
     }
     if (run->code == CLI_DONE && run->is_live && run->thread.service == NULL) {
@@ -229,7 +243,8 @@ enum cli_exit cli_capture_run(struct cli_context *context,
                               struct capture_job job,
                               struct cli_capture_input input)
 {
-    struct run run = {.context = context,
+    struct run run = {.input = &input,
+                      .context = context,
                       .signer = signer,
                       .id_out = input.id_out,
                       .refuses_login = input.refuses_login,

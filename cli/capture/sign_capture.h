@@ -6,6 +6,7 @@
 #define ASSAY_CLI_CAPTURE_SIGN_CAPTURE_H
 
 #include "../write/signer.h"
+#include "formats/threads/thread.h"
 #include "workflow/capture/job.h"
 
 struct cli_capture_input {
@@ -14,6 +15,10 @@ struct cli_capture_input {
     bool is_web_archive;
     bool refuses_login;      /* Signs no page that only asks for one. */
     struct assay_id *id_out; /* Gets the page's id; NULL prints it. */
+    /* Can refuse a page before anything is signed; may be NULL. */
+    enum cli_exit (*check)(void *context, const struct assay_capture *page,
+                           const struct fmt_thread *thread);
+    void *context;
 };
 
 /* job has the options. If the signer has no secret, the bodies of the records

@@ -375,10 +375,10 @@ const struct cli_command cli_cmd_chain = {
     .options = options,
     .details =
         "The short chain has the claim, each desk's finding, the tree of "
-        "sources, and all that is not in order. The full chain adds where "
+        "sources, and what is not in order. The full chain adds where "
         "the claim was said, the reasons and sign-offs, and each record. "
-        "In both, every signature and "
-        "quote is checked.\n\n" CLI_RESOLVE_HELP
+        "Both check every signature, and every quote but those of "
+        "parts.\n\n" CLI_RESOLVE_HELP
         "\n\nFor a claim's page at any room, you need no ledger. The "
         "proof is fetched and checked; in full and with --json, it is shown as "
         "by "

@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../capture/save_option.h"
 #include "../query/search_options.h"
+#include "../report.h"
 #include "../write/place_details.h"
 
+#include "formats/quote/signed_words.h"
 #include "protocol/kinds/claim.h"
 
 static const struct cli_option options[] = {
@@ -66,6 +68,25 @@ static void write_body(struct cli_statement *statement, const char *text)
                       &statement->builder.writer);
 }
 
+/* The file's own words, which a typed quote only resembles, on one line. */
+static void write_quoted(struct cli_statement *statement, const char *typed)
+{
+    const struct assay_claim *claim = statement->said;
+    const struct assay_bytes words = fmt_signed_words(&claim->places[0]).exact;
+    char text[ASSAY_TEXT_MAX + 1];
+    size_t len = 0;
+
+    for (size_t i = 0; i < words.len && len < ASSAY_TEXT_MAX; i++) {
+        if (words.data[i] > ' ') {
+            text[len++] = (char)words.data[i];
+        } else if (len > 0 && text[len - 1] != ' ') {
+            text[len++] = ' ';
+        }
+    }
+    text[len] = '\0';
+    write_body(statement, len > 0 ? text : typed);
+}
+
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
@@ -81,10 +102,13 @@ static enum cli_exit run(struct cli_context *context,
     struct assay_claim claim;
     enum cli_exit exit_code;
 
-    /* With any other capture, an editor opens for a missing text. */
-    if (!cli_args_has(args, "text") && cli_args_has(args, "quote") &&
-        cli_save_option_has_file(args)) {
+    if (!cli_args_has(args, "text") && cli_save_option_has_file(args)) {
+        if (!cli_args_has(args, "quote")) {
+            cli_report("with a file, give the claim as a --quote or a --text.");
+            return CLI_USAGE;
+        }
         chosen.option = "quote";
+        chosen.write = write_quoted;
     }
     memset(&claim, 0, sizeof(claim));
     exit_code = read_options(args, &claim);

@@ -90,11 +90,11 @@ void cli_found_write_conflict(struct cli_term *term,
     if (keywords->claim_word.len > 0) {
         cli_put(term, CLI_PLAIN, "That claim says ");
         put_quoted(term, keywords->claim_word);
-        cli_put(term, CLI_PLAIN, ", and your words don't.");
+        cli_put(term, CLI_PLAIN, " where your words don't.");
     } else if (keywords->conflict == SEARCH_DIFFERS_NEGATION) {
         cli_put(term, CLI_PLAIN, "Your words say ");
         put_quoted(term, keywords->typed_word);
-        cli_put(term, CLI_PLAIN, ", and that claim doesn't.");
+        cli_put(term, CLI_PLAIN, " where that claim doesn't.");
     } else {
         cli_putf(term, CLI_PLAIN, "That claim has another %s than ",
                  keywords->conflict == SEARCH_DIFFERS_NAME ? "name" : "number");

@@ -280,6 +280,21 @@ static void write_part(struct cli_term *term, const struct store_chain *part,
     cli_brief_tags(term, &part->item);
 }
 
+static void put_tally_of_parts(struct cli_term *term,
+                               const struct store_chain *whole)
+{
+    struct findings all = {.count = 0};
+
+    for (size_t i = 0; i < whole->part_count; i++) {
+        struct finding finding = {.whole = whole->parts[i]};
+
+        while (next_finding(&finding)) {
+            all.ratings[finding.verdict->verdict.rating]++;
+        }
+    }
+    put_tally(term, &all);
+}
+
 static void write_parts(struct cli_term *term, const struct store_chain *whole)
 {
     const size_t count = whole->part_count;
@@ -295,6 +310,7 @@ static void write_parts(struct cli_term *term, const struct store_chain *whole)
         cli_brief_team(term, CLI_PLAIN, rater);
     }
     if (shown_count < count) {
+        put_tally_of_parts(term, whole);
         cli_dot(term);
         cli_putf(term, CLI_DIM, "%zu of them follow", shown_count);
     }

@@ -45,8 +45,10 @@ static const struct sentence {
     [CLI_PROBLEM_STALE] = {WARNING, "The verdict of ",
                            " is stale: a source is withdrawn or in doubt"},
     [CLI_PROBLEM_SOURCE_WITHDRAWN] = {WARNING, "", " withdrew a source"},
-    [CLI_PROBLEM_COPY_WITHDRAWN] = {WARNING, "The saved copy of a source of ",
+    [CLI_PROBLEM_COPY_WITHDRAWN] = {WARNING, "A saved copy for ",
                                     " was withdrawn"},
+    [CLI_PROBLEM_WITHDRAWN_ELSEWHERE] =
+        {WARNING, "Another check has withdrawn a source of ", ""},
     [CLI_PROBLEM_QUOTE_GONE] = {WARNING, "A newer copy of a source of ",
                                 " lacks the quote"},
     [CLI_PROBLEM_OBJECTION] = {WARNING, "", " objects"},
@@ -56,6 +58,8 @@ static const struct sentence {
     [CLI_PROBLEM_DATE] = {WARNING, "The date on a record of ", " is in doubt"},
     [CLI_PROBLEM_BLACKED_OUT] = {WARNING, "", " blacked out some words"},
     [CLI_PROBLEM_UNCOUNTED] = {GAP, "", ", which is not counted here, found"},
+    [CLI_PROBLEM_UNCOUNTED_OBJECTION] =
+        {GAP, "", ", which is not counted here, objects"},
     [CLI_PROBLEM_UNPUBLISHED] = {GAP, "",
                                  " has a verdict that is not published"},
     [CLI_PROBLEM_DRAFT] = {GAP, "", " has a draft, which readers don't get"},
@@ -67,6 +71,9 @@ static const struct sentence {
     [CLI_PROBLEM_UNCHECKED] = {GAP, "A quote or saved copy was not checked",
                                NULL},
     [CLI_PROBLEM_UNSAVED] = {GAP, "Where it was said, no copy was saved", NULL},
+    [CLI_PROBLEM_NESTED] = {GAP,
+                            "It has parts of its own, which were not checked",
+                            NULL},
     [CLI_PROBLEM_CUT] = {GAP, "There are too many records to check them all",
                          NULL}};
 
@@ -75,6 +82,41 @@ static void put_mark(struct cli_term *term, enum weight weight)
     static const char *const marks[] = {"\u2717 ", "! ", "\u25cb "};
 
     cli_put(term, weight == BAD ? CLI_BAD : CLI_WARN, marks[weight]);
+}
+
+static void put_target(struct cli_term *term, const struct store_item *target)
+{
+    const uint64_t kind =
+        target->is_held ? target->row->record.payload.kind : ASSAY_KIND_SOURCE;
+
+    if (kind != ASSAY_KIND_VERDICT) {
+        cli_put(term, CLI_PLAIN,
+                kind == ASSAY_KIND_CLAIM ? " to the claim" : " to a source");
+    } else if (target->rating == 0) {
+        cli_put(term, CLI_PLAIN, " to a verdict");
+    } else {
+        cli_put(term, CLI_PLAIN, " to the rating ");
+        cli_rating_heading(term, target->rating, ASSAY_BYTES_NONE);
+    }
+}
+
+static void put_others(struct cli_term *term, const struct cli_problem *problem)
+{
+    const char *lead = ", with ";
+    char number[FMT_NUMBER_MAX];
+
+    fmt_number(problem->count - 1, number);
+    cli_putf(term, CLI_PLAIN, " (and %s more", number);
+    for (enum assay_rating rating = ASSAY_RATING_TRUE;
+         rating <= ASSAY_RATING_COUNT; rating++) {
+        if (rating != problem->rating &&
+            (problem->ratings >> rating & 1) != 0) {
+            cli_put(term, CLI_PLAIN, lead);
+            cli_rating_heading(term, rating, ASSAY_BYTES_NONE);
+            lead = ", ";
+        }
+    }
+    cli_put(term, CLI_PLAIN, ")");
 }
 
 /* What tells the first case from others. */
@@ -86,6 +128,9 @@ static void put_subject(struct cli_term *term, enum cli_problem_kind kind,
     if (problem->rating != 0) {
         cli_put(term, CLI_PLAIN, kind == CLI_PROBLEM_UNCOUNTED ? " it " : ": ");
         cli_rating_heading(term, problem->rating, ASSAY_BYTES_NONE);
+    }
+    if (problem->target != NULL) {
+        put_target(term, problem->target);
     }
     if (site.len > 0) {
         cli_put(term, CLI_PLAIN, " at ");
@@ -106,7 +151,6 @@ static void write_problem(struct cli_term *term, enum cli_problem_kind kind,
 {
     const struct sentence *sentence = &sentences[kind];
     const enum cli_style style = sentence->weight == BAD ? CLI_BAD : CLI_PLAIN;
-    char number[FMT_NUMBER_MAX];
 
     put_mark(term, sentence->weight);
     cli_put(term, style, problem->is_of_part ? "In a part: " : "");
@@ -117,8 +161,7 @@ static void write_problem(struct cli_term *term, enum cli_problem_kind kind,
     }
     put_subject(term, kind, problem);
     if (problem->count > 1) {
-        fmt_number(problem->count - 1, number);
-        cli_putf(term, CLI_PLAIN, " (and %s more like this)", number);
+        put_others(term, problem);
     }
     if (problem->text.len > 0) {
         cli_put(term, CLI_PLAIN, ": ");

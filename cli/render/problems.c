@@ -8,6 +8,7 @@
 
 struct survey {
     struct cli_problems *problems;
+    const struct store_chain *asked;
     const struct store_chain *whole; /* The claim, or the part at hand. */
     bool is_of_part;
 };
@@ -17,6 +18,7 @@ static void add(const struct survey *survey, enum cli_problem_kind kind,
 {
     struct cli_problem *problem = &survey->problems->of[kind];
     const size_t count = problem->count + 1;
+    const unsigned ratings = problem->ratings | 1U << found.rating;
 
     if (count == 1 || (found.time_s > problem->time_s &&
                        survey->is_of_part == problem->is_of_part)) {
@@ -24,6 +26,7 @@ static void add(const struct survey *survey, enum cli_problem_kind kind,
         problem->is_of_part = survey->is_of_part;
     }
     problem->count = count;
+    problem->ratings = ratings;
 }
 
 static void add_if(const struct survey *survey, bool holds,
@@ -81,6 +84,7 @@ static void look_at_item(const struct survey *survey,
 }
 
 static void look_at_replies(const struct survey *survey,
+                            const struct store_item *on,
                             const struct store_replies *replies)
 {
     for (size_t i = 0; i < replies->count; i++) {
@@ -91,9 +95,11 @@ static void look_at_replies(const struct survey *survey,
         if (record->payload.kind == ASSAY_KIND_CHALLENGE &&
             assay_record_about(record, ASSAY_REL_REVIEWS) == NULL &&
             store_item_is_live(&reply->item) && !reply->item.is_waiting) {
-            add(survey, CLI_PROBLEM_OBJECTION,
-                (struct cli_problem){.item = &reply->item,
-                                     .text = reply->text});
+            add(survey,
+                reply->is_accepted ? CLI_PROBLEM_OBJECTION
+                                   : CLI_PROBLEM_UNCOUNTED_OBJECTION,
+                (struct cli_problem){
+                    .item = &reply->item, .text = reply->text, .target = on});
         }
     }
     add_if(survey, replies->more.count > 0, CLI_PROBLEM_CUT, NULL);
@@ -130,7 +136,27 @@ static enum cli_problem_kind problem_of_place(const struct store_place *place,
     return has_quote ? CLI_PROBLEM_UNCHECKED : CLI_PROBLEM_COUNT;
 }
 
-/* Nothing looks into the saved copies of parts. */
+static bool is_copy_withdrawn(const struct store_place *place)
+{
+    return place->capture != NULL && place->capture->is_retracted &&
+           !place->capture->is_blacked_out &&
+           place->capture->body == STORE_BODY_HELD;
+}
+
+static bool has_copy(const struct store_chain *chain,
+                     const struct store_item *capture)
+{
+    for (size_t i = 0; i < chain->place_count; i++) {
+        if (chain->places[i].capture != NULL &&
+            assay_id_equal(&chain->places[i].capture->id, &capture->id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Nothing looks into the saved copies of parts. Mostly, they are the claim's.
+ */
 static void look_at_place(const struct survey *survey,
                           const struct store_item *item,
                           const struct store_place *place)
@@ -141,12 +167,25 @@ static void look_at_place(const struct survey *survey,
     if (place->capture != NULL) {
         (void)look_at_record(survey, place->capture);
     }
-    if (survey->is_of_part || !store_item_is_live(item)) {
+    if (!store_item_is_live(item)) {
+        return;
+    }
+    if (is_copy_withdrawn(place)) {
+        add(survey, CLI_PROBLEM_COPY_WITHDRAWN,
+            (struct cli_problem){.item = item,
+                                 .text = place->capture->retract_reason});
+    }
+    if (survey->is_of_part) {
+        add_if(survey,
+               place->capture != NULL &&
+                   !has_copy(survey->asked, place->capture),
+               CLI_PROBLEM_UNCHECKED, item);
         return;
     }
     add_if(survey, kind != CLI_PROBLEM_COUNT, kind, item);
     survey->problems->quote_count += has_quote;
-    survey->problems->found_count += has_quote && kind == CLI_PROBLEM_COUNT;
+    survey->problems->found_count +=
+        has_quote && kind == CLI_PROBLEM_COUNT && !is_copy_withdrawn(place);
 }
 
 static void look_at_doubt(const struct survey *survey,
@@ -159,12 +198,10 @@ static void look_at_doubt(const struct survey *survey,
     if (store_source_is_withdrawn(source)) {
         found.text = item->retract_reason;
         add(survey, CLI_PROBLEM_SOURCE_WITHDRAWN, found);
-    } else if (source->doubt != STORE_DOUBT_NONE && store_item_is_live(item)) {
-        add(survey,
-            source->doubt == STORE_DOUBT_QUOTE_GONE
-                ? CLI_PROBLEM_QUOTE_GONE
-                : CLI_PROBLEM_COPY_WITHDRAWN,
-            found);
+    } else if (source->doubt == STORE_DOUBT_QUOTE_GONE) {
+        add(survey, CLI_PROBLEM_QUOTE_GONE, found);
+    } else if (source->doubt == STORE_DOUBT_WITHDRAWN_ELSEWHERE) {
+        add(survey, CLI_PROBLEM_WITHDRAWN_ELSEWHERE, found);
     }
 }
 
@@ -174,7 +211,7 @@ static void look_at_source(const struct survey *survey,
     look_at_item(survey, &source->item);
     look_at_place(survey, &source->item, &source->place);
     look_at_doubt(survey, source);
-    look_at_replies(survey, &source->challenges);
+    look_at_replies(survey, &source->item, &source->challenges);
     for (const struct store_trace *trace = source->traces; trace != NULL;
          trace = trace->next) {
         look_at_item(survey, &trace->item);
@@ -187,11 +224,12 @@ static enum cli_problem_kind
 why_left_out(const struct survey *survey, const struct store_chain *claim,
              const struct store_chain_verdict *verdict)
 {
-    if (!verdict->is_published || verdict->item.is_waiting) {
-        return CLI_PROBLEM_UNPUBLISHED;
-    }
     if (!verdict->is_accepted) {
-        return CLI_PROBLEM_UNCOUNTED;
+        return verdict->is_published ? CLI_PROBLEM_UNCOUNTED
+                                     : CLI_PROBLEM_COUNT;
+    }
+    if (!verdict->is_published) {
+        return CLI_PROBLEM_UNPUBLISHED;
     }
     if (assay_basis_has_changed(&verdict->item.basis)) {
         return CLI_PROBLEM_BASIS;
@@ -219,8 +257,8 @@ static void look_at_verdict(const struct survey *survey,
     }
     add_if(survey, verdict->stale_source != NULL, CLI_PROBLEM_STALE, item);
     add_if(survey, verdict->other_history != NULL, CLI_PROBLEM_HISTORIES, item);
-    look_at_replies(survey, &verdict->endorsements);
-    look_at_replies(survey, &verdict->challenges);
+    look_at_replies(survey, item, &verdict->endorsements);
+    look_at_replies(survey, item, &verdict->challenges);
 }
 
 static void look_at_claim(const struct survey *survey,
@@ -244,13 +282,29 @@ static void look_at_claim(const struct survey *survey,
         add_if(survey, claim->links[i].item.signature == STORE_SIGNATURE_BAD,
                CLI_PROBLEM_SIGNATURE, &claim->links[i].item);
     }
-    look_at_replies(survey, &claim->challenges);
+    look_at_replies(survey, &claim->item, &claim->challenges);
     add_if(survey, claim->standing.is_unsettled, CLI_PROBLEM_UNSETTLED, NULL);
     add_if(survey,
            claim->verdict_more.count + claim->source_more.count +
                    claim->link_more.count >
                0,
            CLI_PROBLEM_CUT, NULL);
+}
+
+/* A stranger can take the name of a desk, and must not speak for it. */
+static bool is_uncounted(const struct store_chain *whole,
+                         const struct store_item *item)
+{
+    for (size_t at = 0; at <= whole->joined_count; at++) {
+        const struct store_chain *chain = store_chain_at(whole, at);
+
+        for (size_t i = 0; i < chain->verdict_count; i++) {
+            if (&chain->verdicts[i].item == item) {
+                return !chain->verdicts[i].is_accepted;
+            }
+        }
+    }
+    return false;
 }
 
 static void on_event(void *context, const struct store_event *event)
@@ -268,6 +322,7 @@ static void on_event(void *context, const struct store_event *event)
 
     /* An earlier wording already says that there is a newer one. */
     if (event->kind >= STORE_EVENT_REWORDED &&
+        !is_uncounted(survey->whole, event->of) &&
         !(event->kind == STORE_EVENT_REWORDED && survey->whole->is_replaced)) {
         add(survey, kinds[event->kind],
             (struct cli_problem){.item = event->of,
@@ -298,6 +353,8 @@ static void look_at_check(struct survey survey)
            whole->has_too_many_joined || whole->has_more_traces ||
                whole->has_more_parts,
            CLI_PROBLEM_CUT, NULL);
+    add_if(&survey, survey.is_of_part && whole->part_count > 0,
+           CLI_PROBLEM_NESTED, NULL);
     store_history_each(whole, on_event, &survey);
 }
 
@@ -305,8 +362,9 @@ void cli_problems_find(const struct store_chain *whole,
                        struct cli_problems *problems_out)
 {
     *problems_out = (struct cli_problems){.quote_count = 0};
-    look_at_check((struct survey){problems_out, whole, false});
+    look_at_check((struct survey){problems_out, whole, whole, false});
     for (size_t i = 0; i < whole->part_count; i++) {
-        look_at_check((struct survey){problems_out, whole->parts[i], true});
+        look_at_check(
+            (struct survey){problems_out, whole, whole->parts[i], true});
     }
 }

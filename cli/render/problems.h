@@ -33,6 +33,7 @@ enum cli_problem_kind {
     CLI_PROBLEM_STALE,
     CLI_PROBLEM_SOURCE_WITHDRAWN,
     CLI_PROBLEM_COPY_WITHDRAWN,
+    CLI_PROBLEM_WITHDRAWN_ELSEWHERE,
     CLI_PROBLEM_QUOTE_GONE,
     CLI_PROBLEM_OBJECTION,
     CLI_PROBLEM_QUOTE_UNSURE,
@@ -40,6 +41,7 @@ enum cli_problem_kind {
     CLI_PROBLEM_BLACKED_OUT,
     /* What doesn't count, or is not known: */
     CLI_PROBLEM_UNCOUNTED,
+    CLI_PROBLEM_UNCOUNTED_OBJECTION,
     CLI_PROBLEM_UNPUBLISHED,
     CLI_PROBLEM_DRAFT,
     CLI_PROBLEM_MISSING,
@@ -49,6 +51,7 @@ enum cli_problem_kind {
     CLI_PROBLEM_COPY_MISSING,
     CLI_PROBLEM_UNCHECKED,
     CLI_PROBLEM_UNSAVED,
+    CLI_PROBLEM_NESTED, /* Nothing looks at the parts of a part. */
     CLI_PROBLEM_CUT,
     CLI_PROBLEM_COUNT
 };
@@ -63,7 +66,9 @@ struct cli_problem {
     struct assay_bytes text; /* The explanation. */
     struct assay_bytes url;
     enum assay_rating rating;
-    const struct assay_id *other; /* A claim. */
+    unsigned ratings;                /* Of all cases, as bits. */
+    const struct store_item *target; /* Of an objection. */
+    const struct assay_id *other;    /* A claim. */
 };
 
 struct cli_problems {

@@ -352,14 +352,13 @@ static void take_parts(const struct check *check)
             .reader = reader,
             .whole = cli_proof_alloc(reader, 1, sizeof(*part.whole))};
 
-        if (part.whole == NULL) {
+        if (part.whole == NULL || !is_direct(check, parts.by[i])) {
+            reader->has_more = true;
             return;
         }
         take_check(&part, &parts.list[i]->id);
         whole->has_rated_parts |= part.whole->up_to_date.check_count > 0;
-        if (is_direct(check, parts.by[i])) {
-            whole->parts[whole->part_count++] = part.whole;
-        }
+        whole->parts[whole->part_count++] = part.whole;
     }
 }
 
@@ -384,5 +383,6 @@ enum assay_err cli_proof_chain(struct cli_proof_reader *reader,
     if (reader->err == ASSAY_OK) {
         take_parts(&check);
     }
-    return reader->err;
+    reader->has_more |= reader->err == ASSAY_E_LIMIT;
+    return reader->err == ASSAY_E_LIMIT ? ASSAY_OK : reader->err;
 }

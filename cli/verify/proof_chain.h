@@ -13,7 +13,8 @@
 
 #include "proof_items.h"
 
-/* The chain lives in the arena, and borrows from the proof. ASSAY_E_NOMEM. */
+/* The chain lives in the arena, and borrows from the proof. It must not be used
+ * if the reader has_more. ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err cli_proof_chain(struct cli_proof_reader *reader,
                                struct store_chain *chain_out);

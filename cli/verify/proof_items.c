@@ -4,6 +4,10 @@
 #include "proof_roots.h"
 #include "protocol/rules/retraction.h"
 
+/* Room for some 10,000 sources. Parts that are joined share their records, so a
+ * small proof could otherwise take gigabytes. */
+#define MEMORY_MAX (64 << 20)
+
 static struct assay_bytes note_of(const struct assay_record *record)
 {
     struct assay_note note;
@@ -80,6 +84,10 @@ static void find_doubt(struct cli_proof_reader *reader,
 void *cli_proof_alloc(struct cli_proof_reader *reader, size_t count,
                       size_t size)
 {
+    reader->used += count * size;
+    if (reader->err == ASSAY_OK && reader->used > MEMORY_MAX) {
+        reader->err = ASSAY_E_LIMIT;
+    }
     void *memory = reader->err == ASSAY_OK
                        ? system_arena_alloc_array(reader->arena, count, size)
                        : NULL;
@@ -188,6 +196,7 @@ void cli_proof_challenges(struct cli_proof_reader *reader,
 
         cli_proof_item(reader, record, &list[i].item);
         list[i].text = note_of(record);
+        list[i].is_accepted = true;
     }
     *replies_out = (struct store_replies){.list = list, .count = count};
 }

@@ -15,11 +15,13 @@ struct cli_proof_reader {
     const struct assay_proof *proof;
     const struct assay_passages *passages;
     struct system_arena *arena;
+    size_t used; /* Bytes of the arena. */
     enum assay_err err;
     bool has_more; /* The proof shows something that a chain has no room for. */
 };
 
-/* Zeroed memory from the arena; NULL after an error. */
+/* Zeroed memory from the arena; NULL after an error. ASSAY_E_LIMIT once the
+ * chain is too large. */
 void *cli_proof_alloc(struct cli_proof_reader *reader, size_t count,
                       size_t size);
 

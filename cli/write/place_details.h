@@ -30,8 +30,14 @@
 enum cli_exit cli_statement_quote(struct cli_statement *statement,
                                   struct assay_place *place_out);
 
-/* The same with these options, too. The place names a quoted post; one that is
- * new has zeros for its id until cli_statement_put_post writes to *place_out.
+/* Whether those options fit a page that is not signed yet; reports why not. */
+enum cli_exit cli_statement_try_quote(const struct cli_statement *statement,
+                                      const struct assay_capture *capture,
+                                      const struct fmt_thread *thread);
+
+/* As cli_statement_quote, with these options, too. The place names a quoted
+ * post; one that is new has zeros for its id until cli_statement_put_post
+ * writes to *place_out.
  */
 enum cli_exit cli_statement_place(struct cli_statement *statement,
                                   struct assay_place *place_out);

@@ -182,6 +182,59 @@ static enum cli_exit place_texts(const struct cli_args *args,
     return exit_code;
 }
 
+static enum cli_exit check_options(const struct cli_args *args)
+{
+    const bool has_capture = cli_args_has(args, "capture");
+
+    if (!cli_args_has(args, "quote") &&
+        (cli_args_has(args, "prefix") || cli_args_has(args, "suffix"))) {
+        cli_report("--prefix and --suffix need a --quote");
+        return CLI_USAGE;
+    }
+    if (cli_args_has(args, "quote") && !has_capture &&
+        !cli_args_has(args, "url")) {
+        cli_report("--quote needs --capture or --url, to say where it is from");
+        return CLI_USAGE;
+    }
+    if (cli_args_has(args, "in-source") &&
+        (!has_capture || !cli_args_has(args, "quote"))) {
+        cli_report("--in-source needs a --capture and a --quote");
+        return CLI_USAGE;
+    }
+    return CLI_DONE;
+}
+
+enum cli_exit cli_statement_try_quote(const struct cli_statement *statement,
+                                      const struct assay_capture *capture,
+                                      const struct fmt_thread *thread)
+{
+    const struct cli_quoter quoter = {
+        .where = "--quote",
+        .is_in_source = cli_args_has(statement->args, "in-source")};
+    struct cli_posts posts = {.thread = *thread};
+    struct assay_place place = {.has_capture = true};
+    struct assay_buffer words = {0};
+    struct cli_quotable page = {0};
+    struct cli_post post = {0};
+    enum cli_exit code = check_options(statement->args);
+
+    if (code == CLI_DONE) {
+        code = place_texts(statement->args, &place);
+    }
+    if (code != CLI_DONE || place.exact.data == NULL) {
+        return code;
+    }
+    code = cli_quotable_open(&page, statement->context->ledger, capture);
+    if (code == CLI_DONE) {
+        code = cli_posts_settle(&posts, &page, &quoter, &place, &words, &post);
+    }
+    cli_quotable_close(&page);
+    cli_post_clear(&post);
+    assay_buffer_clear(&words);
+    assay_buffer_clear(&posts.folded); /* The thread is the caller's. */
+    return code;
+}
+
 enum cli_exit cli_statement_quote(struct cli_statement *statement,
                                   struct assay_place *place_out)
 {
@@ -192,23 +245,11 @@ enum cli_exit cli_statement_quote(struct cli_statement *statement,
     memset(&place, 0, sizeof(place));
     enum cli_exit exit_code =
         cli_builder_option(args, "url", FMT_TEXT_URL, &place.url);
+    if (exit_code == CLI_DONE) {
+        exit_code = check_options(args);
+    }
     if (exit_code != CLI_DONE) {
         return exit_code;
-    }
-    if (!cli_args_has(args, "quote") &&
-        (cli_args_has(args, "prefix") || cli_args_has(args, "suffix"))) {
-        cli_report("--prefix and --suffix need a --quote");
-        return CLI_USAGE;
-    }
-    if (cli_args_has(args, "quote") && capture == NULL &&
-        place.url.data == NULL) {
-        cli_report("--quote needs --capture or --url, to say where it is from");
-        return CLI_USAGE;
-    }
-    if (cli_args_has(args, "in-source") &&
-        (capture == NULL || !cli_args_has(args, "quote"))) {
-        cli_report("--in-source needs a --capture and a --quote");
-        return CLI_USAGE;
     }
     if (statement->has_saved) {
         place.capture = statement->saved;

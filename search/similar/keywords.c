@@ -4,6 +4,7 @@
 #include "../index/fields.h"
 #include "../words/terms.h"
 #include "protocol/reading/ascii.h"
+#include "protocol/text.h"
 #include "sentence.h"
 #include "system/array.h"
 
@@ -118,45 +119,129 @@ static bool has_token(const struct tokens *tokens,
     return false;
 }
 
-/* The index of the next token of a kind; tokens->count if there is none. */
-static size_t find_kind(const struct tokens *tokens, size_t from,
-                        unsigned kinds)
+/* The negation before a word in its clause; tokens->count if there is none. */
+static size_t negation_of(const struct tokens *tokens, size_t index)
 {
-    while (from < tokens->count && (tokens->list[from].kind & kinds) == 0) {
-        from++;
+    for (size_t i = index; i > 0 && !tokens->list[i].begins_clause; i--) {
+        if (tokens->list[i - 1].denies) {
+            return i - 1;
+        }
     }
-    return from;
+    return tokens->count;
 }
 
-/* Keywords may leave out the claim's negation, but not keep the word that it
- * denies. */
+static bool is_content(const struct search_token *token)
+{
+    return token->kind != 0 && token->kind != SEARCH_DIFFERS_NEGATION;
+}
+
+/* Whether a text has a word, and each time behind a negation, or each time not.
+ */
+static bool has_only(const struct tokens *tokens,
+                     const struct search_token *token, bool is_denied)
+{
+    bool has = false;
+
+    for (size_t i = 0; i < tokens->count; i++) {
+        if (tokens->list[i].stem != token->stem) {
+            continue;
+        }
+        if ((negation_of(tokens, i) < tokens->count) != is_denied) {
+            return false;
+        }
+        has = true;
+    }
+    return has;
+}
+
+static size_t first_negation(const struct tokens *tokens)
+{
+    size_t at = 0;
+
+    while (at < tokens->count && !tokens->list[at].denies) {
+        at++;
+    }
+    return at;
+}
+
+/* The typed negation that the claim lacks; typed->count if there is none. */
+static size_t find_typed_denial(const struct tokens *typed,
+                                const struct tokens *own)
+{
+    if (first_negation(own) == own->count) {
+        return first_negation(typed);
+    }
+    for (size_t i = 0; i < typed->count; i++) {
+        if (is_content(&typed->list[i]) &&
+            negation_of(typed, i) < typed->count &&
+            has_only(own, &typed->list[i], false)) {
+            return negation_of(typed, i);
+        }
+    }
+    return typed->count;
+}
+
+/* Keywords may leave out the claim's negation. They assert the opposite only if
+ * they keep the word right behind it, and one that the claim always denies. */
+static bool asserts_denied(const struct tokens *typed, const struct tokens *own,
+                           size_t negation)
+{
+    bool is_first = true;
+
+    for (size_t i = negation + 1;
+         i < own->count && negation_of(own, i) == negation; i++) {
+        if (!is_content(&own->list[i])) {
+            continue;
+        }
+        const bool is_typed = has_token(typed, &own->list[i]);
+
+        if (is_first && !is_typed) {
+            return false;
+        }
+        if (is_typed && has_only(own, &own->list[i], true)) {
+            return true;
+        }
+        is_first = false;
+    }
+    return false;
+}
+
 static void find_denial(const struct tokens *typed, const struct tokens *own,
                         struct search_keywords *keywords)
 {
-    const size_t in_typed = find_kind(typed, 0, SEARCH_DIFFERS_NEGATION);
-    size_t in_own = find_kind(own, 0, SEARCH_DIFFERS_NEGATION);
+    const size_t in_typed = find_typed_denial(typed, own);
 
-    if (in_typed < typed->count && in_own == own->count) {
+    if (in_typed < typed->count) {
         keywords->conflict = SEARCH_DIFFERS_NEGATION;
         keywords->typed_word = written(typed, in_typed);
     }
-    while (in_typed == typed->count && in_own < own->count) {
-        const size_t denied = find_kind(own, in_own + 1, ~0U);
-
-        if (denied < own->count && has_token(typed, &own->list[denied])) {
+    if (first_negation(typed) < typed->count) {
+        return;
+    }
+    for (size_t i = 0; keywords->conflict == 0 && i < own->count; i++) {
+        if (own->list[i].denies && asserts_denied(typed, own, i)) {
             keywords->conflict = SEARCH_DIFFERS_NEGATION;
-            keywords->claim_word = written(own, in_own);
-            return;
+            keywords->claim_word = written(own, i);
         }
-        in_own = find_kind(own, in_own + 1, SEARCH_DIFFERS_NEGATION);
     }
 }
 
+static bool is_year(const struct tokens *tokens, size_t index)
+{
+    const struct assay_bytes text = written(tokens, index);
+
+    return text.len == strlen("2025") && assay_text_is_date(text) &&
+           (assay_ascii_has(text, 0, "19") || assay_ascii_has(text, 0, "20"));
+}
+
+/* Whether the claim has a word of that sort which was not typed. */
 static bool has_untyped(const struct tokens *own, const struct tokens *typed,
-                        unsigned kind)
+                        size_t like)
 {
     for (size_t i = 0; i < own->count; i++) {
-        if (own->list[i].kind == kind && !has_token(typed, &own->list[i])) {
+        if (own->list[i].kind == typed->list[like].kind &&
+            is_year(own, i) == is_year(typed, like) &&
+            !has_token(typed, &own->list[i])) {
             return true;
         }
     }
@@ -188,7 +273,7 @@ static void find_stand_in(struct claim_words *claim, const struct tokens *typed,
         if ((kind == SEARCH_DIFFERS_NUMBER || kind == SEARCH_DIFFERS_NAME) &&
             !has_token(own, &typed->list[i]) &&
             !is_elsewhere(claim, typed, i) &&
-            (has_untyped(own, typed, kind) ||
+            (has_untyped(own, typed, i) ||
              (kind == SEARCH_DIFFERS_NAME && claim->has_speaker))) {
             keywords->conflict = kind;
             keywords->typed_word = written(typed, i);

@@ -13,15 +13,19 @@
 /* Folded: English, German, French, Spanish, Portuguese, Italian, Dutch, Polish,
  * Turkish, Indonesian, Russian, Arabic, Hindi, Chinese. */
 static const char negations[] =
-    " not no never none nobody nothing neither cannot without nicht kein keine "
-    "keinen keinem keiner nie niemals ohne ne pas jamais aucun aucune sans "
+    " not no never none nobody nothing neither cannot nicht kein keine "
+    "keinen keinem keiner nie niemals ne pas jamais aucun aucune "
     "nunca jamas ningun ninguna nao nenhum nenhuma non niet geen nooit nigdy "
-    "degil tidak bukan false fake untrue hoax myth falsch faux falso "
-    "mythos mythe mito debunked "
+    "degil tidak bukan "
     "не нет никогда "
     "لا لم لن ليس "
     "नहीं "
     "不 没 沒 未 ";
+
+/* These can turn a sentence round, too, but don't deny what follows them. */
+static const char weak_negations[] =
+    " without ohne sans false fake untrue hoax myth falsch faux falso "
+    "mythos mythe mito debunked ";
 
 static const char numbers[] =
     " zero one two three four five six seven eight nine ten eleven twelve "
@@ -60,7 +64,8 @@ static unsigned kind_of(struct assay_bytes lang, struct assay_bytes text,
 {
     size_t pos = word->begin;
 
-    if (take_contraction(text, word) || is_negation(lang, word)) {
+    if (take_contraction(text, word) || is_negation(lang, word) ||
+        search_word_is_in(word, weak_negations)) {
         return SEARCH_DIFFERS_NEGATION;
     }
     if (strpbrk(word->folded, "0123456789") != NULL ||
@@ -159,6 +164,8 @@ static struct search_token token_of(struct search_stemmers *stemmers,
     struct search_token token = {.kind = kind_of(lang, text, word)};
 
     token.mark = (struct search_mark){word->begin, word->end};
+    token.denies = token.kind == SEARCH_DIFFERS_NEGATION &&
+                   !search_word_is_in(word, weak_negations);
     if (token.kind == SEARCH_DIFFERS_NUMBER) {
         const uint64_t fraction = take_fraction(text, word);
 

@@ -15,6 +15,7 @@ struct search_token {
     unsigned kind;     /* An enum search_difference; 0 for a common word. */
     uint32_t currency; /* The sign beside a number; 0 without one. */
     bool begins_clause;
+    bool denies; /* A negation such as "not", unlike "without" or "hoax". */
     struct search_mark mark;
 };
 

@@ -143,7 +143,63 @@ def other_desks_are_heard(folder, start):
     desk.trust(valley.team).run("import", valley.export())
     serve(start, desk)
     both_say(desk, claim, "! Overall: the ratings contradict each other", "TRUE · Valley",
-             "The express does.", "! Valley objects: You took the slow boat.")
+             "The express does.", "! Valley objects to the rating FALSE: You took the slow boat.")
+
+
+def a_stranger_does_not_speak_for_a_desk(folder, _):
+    desk, claim, _, verdict = checked(folder)
+    for name, rating in ("one", "true"), ("two", "mixed"):
+        stranger = new_ledger(folder, name)
+        stranger.new_team("Harbor")
+        stranger.run("import", desk.export())
+        stranger.add_verdict(claim, "false", "No.")
+        stranger.add_verdict(claim, rating, "Yes.", "--correction", "Our FALSE was wrong.")
+        stranger.run("challenge", verdict, "--reason", "We object.")
+        desk.run("import", stranger.export())
+    text = brief(desk, claim)
+    says(text, "not counted here, found it TRUE (and 1 more, with MIXED)",
+         "not counted here, objects to the rating FALSE")
+    check("corrected" not in text and "!" not in text, text)
+
+
+def a_withdrawn_copy_gets_no_tick(folder, start):
+    desk, claim, _, _ = checked(folder)
+    serve(start, desk)
+    desk.run("retract", *desk.ids("captures"), "--reason", "It was doctored.")
+    both_say(desk, claim, "was withdrawn: It was doctored.", "✓ All signatures hold.")
+
+
+def parts_are_all_counted(folder, start):
+    desk = new_desk(folder, "harbor")
+    ratings = ["true"] * 4 + ["false"]
+    ids = desk.load(
+        claims=[{"key": "whole", "text": "All of it."}] + [
+            {"key": f"p{at}", "text": f"Part {at}.",
+             "verdicts": [{"rating": rating, "rationale": "So."}]}
+            for at, rating in enumerate(ratings)],
+        links=[{"from": f"p{at}", "relation": "part-of", "to": "whole"} for at in range(5)])
+    serve(start, desk)
+    both_say(desk, ids["whole"], "5 parts, rated by Harbor · 4 TRUE · 1 FALSE")
+    inner = desk.run("claim", "add", "--capture", desk.write("inner.txt", CLAIM), "--quote", CLAIM)
+    desk.run("link", inner, "part-of", ids["p0"])
+    says(brief(desk, ids["whole"]), "In a part: It has parts of its own")
+    says(brief(desk, ids["p0"]), "In a part: A quote or saved copy was not checked")
+    says(brief(desk, f"{desk.node.url()}claim/{ids['whole']}/", "--allow-private"),
+         "This is the proof of one claim", CLAIM)
+
+
+def a_proof_that_unfolds_is_told_in_full(folder, start):
+    """Each of the joined parts has all their sources."""
+    desk = new_desk(folder, "harbor")
+    sources = [{"stance": "context", "url": f"https://a.example/{at}"} for at in range(600)]
+    ids = desk.load(
+        claims=[{"key": "whole", "text": "All of it."}] + [
+            {"key": f"p{at}", "text": f"Part {at}.", "sources": [] if at else sources}
+            for at in range(40)],
+        links=[{"from": f"p{at}", "relation": relation, "to": to} for at in range(40)
+               for relation, to in (("part-of", "whole"), ("same-as", "p0")) if to != f"p{at}"])
+    says(brief(desk, f"{serve(start, desk).url()}claim/{ids['whole']}/", "--allow-private"),
+         "This is the proof of one claim")
 
 
 def drafts_are_marked(folder, _):
@@ -207,5 +263,7 @@ def a_desks_words_stay_its_own(folder, _):
 
 
 main([the_samples_fit_a_screen, only_a_terminal_gets_it_unasked, changes_are_told,
-      a_rewording_is_told, other_desks_are_heard, drafts_are_marked, damage_is_told,
+      a_rewording_is_told, other_desks_are_heard, a_stranger_does_not_speak_for_a_desk,
+      a_withdrawn_copy_gets_no_tick, parts_are_all_counted,
+      a_proof_that_unfolds_is_told_in_full, drafts_are_marked, damage_is_told,
       a_large_check_fits, a_desks_words_stay_its_own])

@@ -11,9 +11,10 @@ VERDICT = "verdict", "add", "new ferry", "--rating", "false", "--rationale", "It
 
 def begin(folder):
     desk = Ledger(folder)
+    wrapped = CLAIM.replace(" the ", " the\n")
     desk.run("init", "--name", "Harbor Desk")
-    desk.run("claim", "add", "--capture", desk.write("post.txt", f"Good news!\n\n{CLAIM}\n"),
-             "--quote", CLAIM)
+    desk.run("claim", "add", "--capture", desk.write("post.txt", f"Good news!\n\n{wrapped}\n"),
+             "--quote", CLAIM.lower())
     desk.run("source", "add", "new ferry", "--stance", "refutes", "--quote", "takes 35 minutes",
              "--capture", desk.write("times.html", "<p>The crossing takes 35 minutes."),
              "--url", "https://port.example/times", "--title", "Timetable")
@@ -48,10 +49,13 @@ def mistakes_with_files_are_named(folder, _):
     file = desk.write("post.txt", CLAIM)
     desk.refuses("there is no file post.text", "claim", "add", "--capture", "post.text",
                  "--quote", CLAIM, code=2)
-    desk.refuses("in place of the file", "claim", "add", "--capture", file,
+    desk.refuses("not in the saved copy", "claim", "add", "--capture", file,
                  "--quote", "Other words.", code=3)
-    desk.run("list", "claims", code=1)
-    capture, = desk.ids("captures")
+    desk.refuses("--quote or a --text", "claim", "add", "--capture", file, code=2)
+    desk.refuses("need a --quote", "claim", "add", "--capture", file, "--text", CLAIM,
+                 "--prefix", "x", code=2)
+    desk.run("list", "captures", code=1)
+    capture = desk.run("capture", file)
     desk.write(capture, "A file with the name of an id.")
     claim = desk.run("claim", "add", "--capture", capture, "--quote", CLAIM, "--text", "Fast.",
                      cwd=os.fspath(folder))

@@ -5,7 +5,15 @@ from driver import check, main, new_desk, same
 MAGNETS = "Norvane uses rare earths for magnets in its machines."
 RETURN = "95% of US companies are not seeing a return on investment on AI."
 TAX = "I never voted for the harbour tax."
+FEVER = "Vaccines do not cause autism, but they cause fever."
+TENDER = "The mayor signed the contract without a tender."
+BALLOTS = "Fake ballots were counted in Springfield."
+BRIDGE = "The bridge over the river cost 40 million."
 CONFLICTS = {
+    "vaccines do not cause fever": 'Your words say "not"',
+    "vaccines cause autism": 'That claim says "not"',
+    "The mayor never signed the contract": 'Your words say "never"',
+    "ballots not counted in Springfield": 'Your words say "not"',
     "Norvane does not use rare earths": 'Your words say "not"',
     "Norvane doesn't use magnets": "Your words say \"doesn't\"",
     "Quillco rare earth magnets": 'another name than "Quillco"',
@@ -23,6 +31,8 @@ def desk_with_claims(folder):
     ids = {MAGNETS: desk.run("claim", "add", "--text", MAGNETS, "--url", "https://a.example/1"),
            RETURN: desk.run("claim", "add", "--text", RETURN, "--said", "2025-10"),
            TAX: desk.run("claim", "add", "--text", TAX, "--speaker", "Birch")}
+    for text in FEVER, TENDER, BALLOTS, BRIDGE:
+        desk.run("claim", "add", "--text", text)
     desk.run("source", "add", ids[TAX], "--stance", "context", "--url", "https://b.example/2")
     return desk, ids
 
@@ -43,6 +53,12 @@ def json_says_how(folder, _):
             (MAGNETS, MAGNETS, "text", []),
             ("Norvane magnets", MAGNETS, "words", []),
             ("Birch never voted", TAX, "words", []),
+            ("vaccines cause fever", FEVER, "words", []),
+            ("vaccines do not cause autism", FEVER, "words", []),
+            ("mayor contract tender", TENDER, "words", []),
+            ("Springfield ballots", BALLOTS, "words", []),
+            ("Norvane magnets hoax", MAGNETS, "some-words", ["hoax"]),
+            ("bridge river cost 2019", BRIDGE, "some-words", ["2019"]),
             ("Birch harbour tax", TAX, "words", []),
             ("95% AI ROI statistic", RETURN, "some-words", ["statistic"]),
             ("US companies investment 2025", RETURN, "some-words", ["2025"]),
