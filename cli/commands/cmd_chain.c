@@ -179,6 +179,9 @@ static void tell_takedowns(const struct cli_context *context,
     for (size_t i = 0; i < chain->verdict_count; i++) {
         cli_cover_tell_takedown(context, view, &chain->verdicts[i].item.id);
     }
+    for (size_t i = 0; i < chain->source_count; i++) {
+        cli_cover_tell_takedown(context, view, &chain->sources[i].item.id);
+    }
 }
 
 static enum cli_exit walk(const struct request *request,

@@ -175,7 +175,7 @@ static void write_overall(struct cli_term *term,
     if (is_cut) {
         put_tally(term, findings);
         cli_dot(term);
-        cli_putf(term, CLI_DIM, "%zu of them follow", findings->shown_count);
+        cli_putf(term, CLI_DIM, "%zu shown", findings->shown_count);
         cli_end(term);
     }
 }
@@ -312,7 +312,7 @@ static void write_parts(struct cli_term *term, const struct store_chain *whole)
     if (shown_count < count) {
         put_tally_of_parts(term, whole);
         cli_dot(term);
-        cli_putf(term, CLI_DIM, "%zu of them follow", shown_count);
+        cli_putf(term, CLI_DIM, "%zu shown", shown_count);
     }
     for (size_t i = 0; i < shown_count; i++) {
         cli_node_begin(term, i + 1 == shown_count);

@@ -39,9 +39,8 @@ static const struct sentence {
     [CLI_PROBLEM_UNSETTLED] = {WARNING, "One desk has several current verdicts",
                                NULL},
     [CLI_PROBLEM_EARLIER] = {WARNING, "", " rated only an earlier wording"},
-    [CLI_PROBLEM_BASIS] = {WARNING, "",
-                           " relies on a check that was replaced or "
-                           "withdrawn"},
+    [CLI_PROBLEM_BASIS] = {WARNING, "The check that the verdict of ",
+                           " rests on was corrected, updated or withdrawn"},
     [CLI_PROBLEM_STALE] = {WARNING, "The verdict of ",
                            " is stale: a source is withdrawn or in doubt"},
     [CLI_PROBLEM_SOURCE_WITHDRAWN] = {WARNING, "", " withdrew a source"},
@@ -119,6 +118,14 @@ static void put_others(struct cli_term *term, const struct cli_problem *problem)
     cli_put(term, CLI_PLAIN, ")");
 }
 
+static const char *rating_lead(enum cli_problem_kind kind)
+{
+    if (kind == CLI_PROBLEM_BASIS) {
+        return ". That verdict says ";
+    }
+    return kind == CLI_PROBLEM_UNCOUNTED ? " it " : ": ";
+}
+
 /* What tells the first case from others. */
 static void put_subject(struct cli_term *term, enum cli_problem_kind kind,
                         const struct cli_problem *problem)
@@ -126,7 +133,7 @@ static void put_subject(struct cli_term *term, enum cli_problem_kind kind,
     const struct assay_bytes site = fmt_url_site(problem->url);
 
     if (problem->rating != 0) {
-        cli_put(term, CLI_PLAIN, kind == CLI_PROBLEM_UNCOUNTED ? " it " : ": ");
+        cli_put(term, CLI_PLAIN, rating_lead(kind));
         cli_rating_heading(term, problem->rating, ASSAY_BYTES_NONE);
     }
     if (problem->target != NULL) {
@@ -174,25 +181,15 @@ static void write_problem(struct cli_term *term, enum cli_problem_kind kind,
     cli_end(term);
 }
 
-static void put_quotes(struct cli_term *term,
-                       const struct cli_problems *problems)
-{
-    if (problems->found_count < problems->quote_count) {
-        cli_putf(term, CLI_PLAIN, "%zu of %zu quotes %s in the saved copies",
-                 problems->found_count, problems->quote_count,
-                 problems->found_count == 1 ? "is" : "are");
-    } else if (problems->found_count == 1) {
-        cli_put(term, CLI_PLAIN, "the quote is in the saved copy");
-    } else {
-        cli_putf(term, CLI_PLAIN, "the %zu quotes are in the saved copies",
-                 problems->found_count);
-    }
-}
-
-/* Beside a bad signature, a tick could pass for the last word. */
+/* Beside a bad signature, a tick could pass for the last word. So could
+ * one for some of the quotes. */
 static void write_sound(struct cli_term *term,
                         const struct cli_problems *problems)
 {
+    const size_t count = problems->found_count == problems->quote_count
+                             ? problems->found_count
+                             : 0;
+
     if (problems->of[CLI_PROBLEM_SIGNATURE].count > 0) {
         return;
     }
@@ -201,9 +198,11 @@ static void write_sound(struct cli_term *term,
             problems->of[CLI_PROBLEM_CUT].count > 0
                 ? "The signatures that were checked hold"
                 : "All signatures hold");
-    if (problems->found_count > 0) {
-        cli_put(term, CLI_PLAIN, ", and ");
-        put_quotes(term, problems);
+    if (count == 1) {
+        cli_put(term, CLI_PLAIN, ", and the quote is in the saved copy");
+    } else if (count > 1) {
+        cli_putf(term, CLI_PLAIN,
+                 ", and the %zu quotes are in the saved copies", count);
     }
     cli_put(term, CLI_PLAIN, ".");
     cli_end(term);

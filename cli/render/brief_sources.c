@@ -2,6 +2,7 @@
 #include "brief_sources.h"
 
 #include "brief_words.h"
+#include "chain_words.h"
 #include "formats/input/date_words.h"
 #include "formats/text/display.h"
 #include "formats/url/split.h"
@@ -59,14 +60,19 @@ static void put_name(struct cli_term *term, const struct store_place *place,
         cli_put_cut(term, CLI_PLAIN, address_of(place), room);
     } else if (site.len > 0) {
         cli_put_text(term, CLI_PLAIN, site, CLI_LINE);
+    } else if (cli_place_is_quoted(place)) {
+        cli_put(term, CLI_PLAIN, "a saved file: ");
+        cli_brief_text(term, CLI_PLAIN, cli_place_words(&place->place).exact,
+                       1);
     } else {
         cli_put(term, CLI_PLAIN,
                 place->capture != NULL ? "a saved file" : "an unusual address");
     }
 }
 
+/* That a source is not cited is news only if others are. */
 static void write_source(struct cli_term *term,
-                         const struct store_source_entry *entry)
+                         const struct store_source_entry *entry, bool has_cited)
 {
     const struct store_chain_source *source = entry->source;
     const struct assay_interview *interview = &source->place.place.interview;
@@ -89,6 +95,11 @@ static void write_source(struct cli_term *term,
     }
     cli_brief_tags(term, &source->item);
     cli_brief_tag(term, source->doubt != STORE_DOUBT_NONE, "in doubt");
+    cli_brief_tag(term, source->place.state == STORE_PLACE_BAD_BYTES,
+                  "copy changed");
+    cli_brief_tag(term, source->place.state == STORE_PLACE_ABSENT,
+                  "quote not found");
+    cli_brief_tag(term, has_cited && !source->is_cited, "not cited");
     cli_end(term);
 }
 
@@ -110,8 +121,7 @@ static void write_heading(struct cli_term *term,
     }
     if (shown_count < tree->live_count) {
         cli_dot(term);
-        cli_putf(term, CLI_DIM, "%zu of them follow",
-                 shown_count - has_one_origin);
+        cli_putf(term, CLI_DIM, "%zu shown", shown_count - has_one_origin);
     }
     cli_end(term);
 }
@@ -121,16 +131,20 @@ void cli_brief_sources(struct cli_term *term,
 {
     const size_t count =
         tree->live_count < shown_max ? tree->live_count : shown_max;
+    bool has_cited = false;
 
+    for (size_t i = 0; i < tree->live_count; i++) {
+        has_cited |= tree->entries[i].source->is_cited;
+    }
     write_heading(term, tree, count);
     for (size_t i = 0; i < count; i++) {
         if (tree->entries[i].is_resting) {
             cli_node_begin(term,
                            i + 1 == count || !tree->entries[i + 1].is_resting);
-            write_source(term, &tree->entries[i]);
+            write_source(term, &tree->entries[i], has_cited);
             cli_node_end(term);
         } else {
-            write_source(term, &tree->entries[i]);
+            write_source(term, &tree->entries[i], has_cited);
         }
     }
 }

@@ -241,7 +241,12 @@ static enum cli_exit tell_briefly(struct checking *checking)
     if (err != ASSAY_OK) {
         return cli_report_err("the proof", err, NULL);
     }
-    return fits ? cli_report_output() : tell_people(checking);
+    if (fits) {
+        return cli_report_output();
+    }
+    cli_note(
+        "The short chain can't show all of this proof, so here it is in full.");
+    return tell_people(checking);
 }
 
 static json_t *verdict_of(struct fmt_doc *doc,

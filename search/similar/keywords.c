@@ -164,12 +164,33 @@ static size_t first_negation(const struct tokens *tokens)
     return at;
 }
 
+/* A word like "without" that the claim lacks, right before one that it has;
+ * typed->count if there is none. */
+static size_t find_weak_denial(const struct tokens *typed,
+                               const struct tokens *own)
+{
+    for (size_t i = 0; i < own->count; i++) {
+        if (own->list[i].kind == SEARCH_DIFFERS_NEGATION) {
+            return typed->count;
+        }
+    }
+    for (size_t i = 0; i + 1 < typed->count; i++) {
+        if (typed->list[i].kind == SEARCH_DIFFERS_NEGATION &&
+            has_token(own, &typed->list[i + 1])) {
+            return i;
+        }
+    }
+    return typed->count;
+}
+
 /* The typed negation that the claim lacks; typed->count if there is none. */
 static size_t find_typed_denial(const struct tokens *typed,
                                 const struct tokens *own)
 {
     if (first_negation(own) == own->count) {
-        return first_negation(typed);
+        return first_negation(typed) < typed->count
+                   ? first_negation(typed)
+                   : find_weak_denial(typed, own);
     }
     for (size_t i = 0; i < typed->count; i++) {
         if (is_content(&typed->list[i]) &&
@@ -290,7 +311,10 @@ static enum assay_err find_conflict(struct claim_words *claim,
     const bool has_failed = typed.memory.has_failed || own.memory.has_failed;
 
     find_denial(&typed, &own, keywords);
-    find_stand_in(claim, &typed, &own, keywords);
+    /* A name alone, as from a check's reasons, stands in place of nothing. */
+    if (keywords->found > 0) {
+        find_stand_in(claim, &typed, &own, keywords);
+    }
     assay_buffer_clear(&typed.memory);
     assay_buffer_clear(&own.memory);
     return has_failed ? ASSAY_E_NOMEM : ASSAY_OK;

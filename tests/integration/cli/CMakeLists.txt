@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The commands, as people type them.
 assay_script_test(NAME cli_brief
-  COMMAND "${ASSAY_PYTHON3}" cli_brief.py LABELS asan TIMEOUT 600)
+  COMMAND "${ASSAY_PYTHON3}" cli_brief.py LABELS asan extra TIMEOUT 600)
 assay_script_test(NAME cli_colours
   COMMAND "${ASSAY_PYTHON3}" cli_colours.py)
 assay_script_test(NAME cli_completion

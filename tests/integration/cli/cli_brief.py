@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The short chain: it fits a screen, leaves out nothing that is wrong, and is the
 same for an id, for words and for a room's link."""
+import hashlib
 import os
 import re
 
@@ -226,6 +227,19 @@ def damage_is_told(folder, _):
     says(brief(desk, claim), "○ A text of Harbor was erased.")
 
 
+def a_source_from_a_file_tells_its_state(folder, _):
+    desk, claim, _, _ = checked(folder)
+    source = desk.run("source", "add", claim, "--stance", "refutes", "--quote", "takes 35 minutes",
+                      "--capture", desk.write("times.txt", "It takes 35 minutes."))
+    says(brief(desk, claim), "a saved file: takes 35 minutes [not cited]", "the 2 quotes are")
+    saved = desk.saved_file(hashlib.sha256(b"It takes 35 minutes.").hexdigest())
+    saved.chmod(0o600)
+    saved.write_text("It takes 20 minutes.")
+    says(brief(desk, claim), "a saved file [copy changed]", "✓ All signatures hold.")
+    desk.run("takedown", source, "--reason", "An order.")
+    says(seen(desk, claim), f"{source[:15]} is taken down")
+
+
 def a_large_check_fits(folder, _):
     ledger = new_desk(folder, "large")
     ids = ledger.load(claims=[{
@@ -266,4 +280,4 @@ main([the_samples_fit_a_screen, only_a_terminal_gets_it_unasked, changes_are_tol
       a_rewording_is_told, other_desks_are_heard, a_stranger_does_not_speak_for_a_desk,
       a_withdrawn_copy_gets_no_tick, parts_are_all_counted,
       a_proof_that_unfolds_is_told_in_full, drafts_are_marked, damage_is_told,
-      a_large_check_fits, a_desks_words_stay_its_own])
+      a_source_from_a_file_tells_its_state, a_large_check_fits, a_desks_words_stay_its_own])

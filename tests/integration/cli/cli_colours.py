@@ -56,7 +56,8 @@ def main():
                       "https://a.example/")
         assay("verdict", "add", claim, "--rating", "false", "--rationale",
               "It is wet.")
-        for words in (["chain", claim], ["show", claim], ["verify", claim]):
+        for words in (["chain", claim, "--full"], ["chain", claim, "--brief"],
+                      ["show", claim], ["verify", claim]):
             words = ["--ledger", folder + "/ledger", *words]
             coloured = on_terminal(words)
             assert COLOUR.search(coloured), (words, coloured)

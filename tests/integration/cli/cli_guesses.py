@@ -10,6 +10,7 @@ TENDER = "The mayor signed the contract without a tender."
 BALLOTS = "Fake ballots were counted in Springfield."
 BRIDGE = "The bridge over the river cost 40 million."
 CONFLICTS = {
+    "Norvane magnets without rare earths": 'Your words say "without"',
     "vaccines do not cause fever": 'Your words say "not"',
     "vaccines cause autism": 'That claim says "not"',
     "The mayor never signed the contract": 'Your words say "never"',
@@ -31,6 +32,7 @@ def desk_with_claims(folder):
     ids = {MAGNETS: desk.run("claim", "add", "--text", MAGNETS, "--url", "https://a.example/1"),
            RETURN: desk.run("claim", "add", "--text", RETURN, "--said", "2025-10"),
            TAX: desk.run("claim", "add", "--text", TAX, "--speaker", "Birch")}
+    desk.add_verdict(ids[RETURN], "false", "It is from a study by MIT.")
     for text in FEVER, TENDER, BALLOTS, BRIDGE:
         desk.run("claim", "add", "--text", text)
     desk.run("source", "add", ids[TAX], "--stance", "context", "--url", "https://b.example/2")
@@ -59,6 +61,7 @@ def json_says_how(folder, _):
             ("Springfield ballots", BALLOTS, "words", []),
             ("Norvane magnets hoax", MAGNETS, "some-words", ["hoax"]),
             ("bridge river cost 2019", BRIDGE, "some-words", ["2019"]),
+            ("MIT study", RETURN, "some-words", ["MIT", "study"]),
             ("Birch harbour tax", TAX, "words", []),
             ("95% AI ROI statistic", RETURN, "some-words", ["statistic"]),
             ("US companies investment 2025", RETURN, "some-words", ["2025"]),
