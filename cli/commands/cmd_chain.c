@@ -390,6 +390,6 @@ const struct cli_command cli_cmd_chain = {
         "cut. The last "
         "line of such a list gives a number for --after, which shows "
         "the rest. For several lists, give --after several times.",
-    .example = "assay chain \"ASML magnet usage\"",
+    .example = "assay chain claim1qxy...",
     .run = run,
 };

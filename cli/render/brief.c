@@ -245,7 +245,7 @@ static const struct store_item *sole_rater(const struct store_chain *whole)
     for (size_t i = 0; i < whole->part_count; i++) {
         const struct findings findings = findings_of(whole->parts[i]);
 
-        if (findings.count != 1) {
+        if (findings.shown_count != 1) {
             return NULL;
         }
         const struct store_item *item = &findings.shown[0].verdict->item;
@@ -264,14 +264,14 @@ static void write_part(struct cli_term *term, const struct store_chain *part,
 {
     const struct findings findings = findings_of(part);
 
-    if (findings.count == 0) {
+    if (findings.shown_count == 0) {
         cli_check_state_words(term, CLI_DIM, part);
-    } else if (findings.count > 1) {
+    } else if (findings.shown_count > 1) {
         put_tally(term, &findings);
     } else {
         put_rating(term, &findings.shown[0]);
     }
-    if (findings.count == 1 && names_team) {
+    if (findings.shown_count == 1 && names_team) {
         cli_dot(term);
         cli_brief_team(term, CLI_PLAIN, &findings.shown[0].verdict->item);
     }

@@ -170,7 +170,7 @@ static void look_at_place(const struct survey *survey,
     if (!store_item_is_live(item)) {
         return;
     }
-    if (is_copy_withdrawn(place)) {
+    if (place->capture != NULL && is_copy_withdrawn(place)) {
         add(survey, CLI_PROBLEM_COPY_WITHDRAWN,
             (struct cli_problem){.item = item,
                                  .text = place->capture->retract_reason});

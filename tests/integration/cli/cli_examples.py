@@ -317,6 +317,7 @@ def every_object_is_as_documented(folder, start):
     shell(folder, "assay link $(assay claim add --text 'Gulls fly backwards.' --as ivo) "
           f"translation-of {ids['claim1']} --as ivo")
     json("similar Gulls fly forwards")
+    json("chain Gulls fly backwards")
     unseen = set(json_form.read_table(page)) - seen
     check(unseen <= NOT_SEEN, f"no test has {unseen - NOT_SEEN}")
 

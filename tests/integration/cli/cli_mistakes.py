@@ -87,8 +87,7 @@ def a_wrong_id_is_explained(folder, start):
     with open(path, "w", encoding="ascii") as file:
         file.write("The harbour is closed.")
     check("assay verify" in message(desk, "show", path), "a file for a record")
-    check(f"assay capture {path}" in message(
-        desk, "claim", "add", "--text", "It is.", "--capture", path), "for a capture")
+    check(f"assay capture {path}" in message(desk, "room", "release", path), "for a capture")
     check("assay list claims" in message(desk, "chain", "claim1qqqqqqqqqqqq",
                                          code=1), "an unknown id")
 

@@ -82,7 +82,7 @@ static size_t make_all(struct assay_control *out)
     out[count++] = record;
     out[count++] = (struct assay_control){
         .type = ASSAY_CONTROL_PROGRESS,
-        .as.progress = {a_key(4), true, 40, 41, 42, 43, true}};
+        .as.progress = {a_key(4), true, 40, 41, 42, 43, true, true, {{44}}}};
     out[count++] = (struct assay_control){.type = ASSAY_CONTROL_ASK_CONDITIONS};
     out[count++] = (struct assay_control){
         .type = ASSAY_CONTROL_CONDITION,

@@ -142,7 +142,7 @@ async function editSource(desk, { record, stance, title, note, place }) {
     if (isMoved && !moved) throw problem("unsent");
     const said = {
       stance: values.stance,
-      title: values.title,
+      title: values.ownTitle,
       note: values.note,
       place: moved,
       showing: fields ? details() : undefined,
@@ -160,14 +160,14 @@ async function editSource(desk, { record, stance, title, note, place }) {
     "edit-source",
     {
       send,
-      values: { ...where.values, stance, title: title ?? "", note },
+      values: { ...where.values, stance, ownTitle: title ?? "", note },
       keep: `${record.id}/edit`,
     },
     where.fields,
     media,
     fields,
     choice("stance", "edit-source.stance", worded("source", STANCES)),
-    input("title", "source.title"),
+    input("ownTitle", "source.title"),
     textarea("note", "source.note", { "data-start": true }),
   );
 }

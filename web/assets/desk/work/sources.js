@@ -57,12 +57,14 @@ export function sourceForm(desk, live) {
 
   /** @type {import("../page/form.js").Plan["send"]} */
   async function send(values, progress) {
-    const { url, file, stance, title, note } = values;
+    const { url, file, stance, note } = values;
     if (!url && !file) throw problem("url", "url");
     if (!stance) throw problem("stance");
     try {
       const place = await placeOf(values, progress);
       if (!place) return;
+      // A saved copy has got the title already.
+      const title = place.capture ? undefined : values.title;
       await desk.source({ claim: live.data.id, stance, place, title, note });
     } catch (/** @type {any} */ error) {
       if (error.code === "capture-failed") more.setAttribute("open", "");
@@ -76,7 +78,6 @@ export function sourceForm(desk, live) {
   const more = folded(
     "source.more",
     placeFields(),
-    input("title", "source.title"),
     textarea("note", "source.note", { rows: 2 }),
   );
   // A phone's keyboard would scroll the rating out of view.
