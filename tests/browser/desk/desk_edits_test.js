@@ -141,12 +141,12 @@ await step("a new wording of a published check waits for an editor", async () =>
 
 await step("a published source is replaced in one step", async () => {
   await ann.press("check.sources", "edit-source.open");
-  await ann.fill({ "source.note": "It lists two piers." });
+  await ann.fill({ "source.title": "List of piers", "source.note": "It lists two piers." });
   await ann.press("edit-source.do");
   await ann.shownPage.getByText("It lists two piers.").waitFor();
   await ann.page.locator("dialog:has(iframe) .primary").click();
   await ann.page.locator("dialog").first().waitFor({ state: "detached" });
-  assert.match(await publicPage(), /It lists two piers/);
+  assert.match(await publicPage(), /List of piers[^]*It lists two piers/);
 });
 
 await step("a verdict on the new wording replaces the old one", async () => {
