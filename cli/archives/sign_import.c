@@ -308,12 +308,10 @@ static struct assay_verdict moved_verdict(const struct signing *signing)
 
 static struct assay_verdict verdict_of(const struct import_entry *entry)
 {
+    const struct fmt_check check = import_reasons_to_sign(entry);
     struct assay_verdict verdict = {.rating = 0};
 
-    fmt_check_to_body(&entry->check, fmt_verdict_fields, &verdict);
-    if (verdict.rationale.len == 0) {
-        verdict.rationale = assay_bytes_of(IMPORT_NO_RATIONALE);
-    }
+    fmt_check_to_body(&check, fmt_verdict_fields, &verdict);
     if (entry->difference != NULL && entry->difference->note.len > 0) {
         verdict.change = (struct assay_change){entry->difference->is_update
                                                    ? ASSAY_CAUSE_NEW_FACTS

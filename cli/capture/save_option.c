@@ -12,11 +12,14 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* A mistyped quote must not leave a local file published. */
+/* A mistyped option must not leave a local file published. */
 static enum cli_exit check_file(void *context, const struct assay_capture *page,
                                 const struct fmt_thread *thread)
 {
-    return cli_statement_try_quote(context, page, thread);
+    const enum cli_exit code = cli_statement_try_details(context);
+
+    return code == CLI_DONE ? cli_statement_try_quote(context, page, thread)
+                            : code;
 }
 
 static enum cli_exit save(struct cli_statement *statement,

@@ -168,9 +168,9 @@ static void write_original(struct store_view *view,
     store_chain_free(original);
 }
 
-static void tell_takedowns(const struct cli_context *context,
-                           struct store_view *view,
-                           const struct store_chain *chain)
+static void tell_takedowns_of(const struct cli_context *context,
+                              struct store_view *view,
+                              const struct store_chain *chain)
 {
     if (cli_cover_is_taken_down(context, view, NULL, &chain->item.id)) {
         cli_cover_tell_takedown(context, view, &chain->item.id);
@@ -181,6 +181,22 @@ static void tell_takedowns(const struct cli_context *context,
     }
     for (size_t i = 0; i < chain->source_count; i++) {
         cli_cover_tell_takedown(context, view, &chain->sources[i].item.id);
+    }
+}
+
+static void tell_takedowns(const struct cli_context *context,
+                           struct store_view *view,
+                           const struct store_chain *whole)
+{
+    tell_takedowns_of(context, view, whole);
+    if (cli_cover_is_taken_down(context, view, NULL, &whole->item.id)) {
+        return;
+    }
+    for (size_t i = 0; i < whole->joined_count; i++) {
+        tell_takedowns_of(context, view, &whole->joined[i]);
+    }
+    for (size_t i = 0; i < whole->part_count; i++) {
+        tell_takedowns_of(context, view, whole->parts[i]);
     }
 }
 

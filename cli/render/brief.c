@@ -280,19 +280,33 @@ static void write_part(struct cli_term *term, const struct store_chain *part,
     cli_brief_tags(term, &part->item);
 }
 
+/* Each part counts once. */
 static void put_tally_of_parts(struct cli_term *term,
                                const struct store_chain *whole)
 {
-    struct findings all = {.count = 0};
+    struct findings agreed = {.count = 0};
+    size_t differing_count = 0;
 
     for (size_t i = 0; i < whole->part_count; i++) {
-        struct finding finding = {.whole = whole->parts[i]};
+        const struct findings findings = findings_of(whole->parts[i]);
 
-        while (next_finding(&finding)) {
-            all.ratings[finding.verdict->verdict.rating]++;
+        if (findings.count == 0) {
+            continue;
+        }
+        const enum assay_rating rating =
+            findings.shown[0].verdict->verdict.rating;
+
+        if (findings.ratings[rating] == findings.count) {
+            agreed.ratings[rating]++;
+        } else {
+            differing_count++;
         }
     }
-    put_tally(term, &all);
+    put_tally(term, &agreed);
+    if (differing_count > 0) {
+        cli_dot(term);
+        cli_putf(term, CLI_WARN, "%zu rated differently", differing_count);
+    }
 }
 
 static void write_parts(struct cli_term *term, const struct store_chain *whole)

@@ -15,7 +15,7 @@
 static void put_stance(struct cli_term *term,
                        const struct store_source_entry *entry)
 {
-    switch (entry->source->source.stance) {
+    switch (store_source_stance(entry)) {
     case ASSAY_STANCE_SUPPORTS:
         cli_put_glued(term, CLI_GOOD, "for      ");
         break;
@@ -99,7 +99,7 @@ static void write_source(struct cli_term *term,
                   "copy changed");
     cli_brief_tag(term, source->place.state == STORE_PLACE_ABSENT,
                   "quote not found");
-    cli_brief_tag(term, has_cited && !source->is_cited, "not cited");
+    cli_brief_tag(term, has_cited && !entry->is_cited, "not cited");
     cli_end(term);
 }
 
@@ -134,7 +134,7 @@ void cli_brief_sources(struct cli_term *term,
     bool has_cited = false;
 
     for (size_t i = 0; i < tree->live_count; i++) {
-        has_cited |= tree->entries[i].source->is_cited;
+        has_cited |= tree->entries[i].is_cited;
     }
     write_heading(term, tree, count);
     for (size_t i = 0; i < count; i++) {

@@ -123,6 +123,14 @@ static void end_with_link(struct cli_term *term, struct assay_bytes url)
     cli_end(term);
 }
 
+static void write_headline(struct cli_term *term, struct assay_bytes headline)
+{
+    if (headline.len > 0) {
+        cli_put_text(term, CLI_BOLD, headline, CLI_LINE);
+        cli_end(term);
+    }
+}
+
 static void write_findings(struct cli_term *term,
                            const struct store_chain *chain, size_t *count)
 {
@@ -140,6 +148,7 @@ static void write_findings(struct cli_term *term,
                       "stale: a source is in doubt");
             put_state(term, verdict->part == ASSAY_PART_STALE, "not counted");
             end_with_link(term, verdict->verdict.review_url);
+            write_headline(term, verdict->verdict.headline);
         }
     }
     for (size_t i = 0; i < chain->source_count; i++) {

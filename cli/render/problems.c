@@ -159,7 +159,7 @@ static bool has_copy(const struct store_chain *chain,
  */
 static void look_at_place(const struct survey *survey,
                           const struct store_item *item,
-                          const struct store_place *place)
+                          const struct store_place *place, bool tells_reason)
 {
     const bool has_quote = assay_trace_quote(&place->place).len > 0;
     const enum cli_problem_kind kind = problem_of_place(place, has_quote);
@@ -173,7 +173,9 @@ static void look_at_place(const struct survey *survey,
     if (place->capture != NULL && is_copy_withdrawn(place)) {
         add(survey, CLI_PROBLEM_COPY_WITHDRAWN,
             (struct cli_problem){.item = item,
-                                 .text = place->capture->retract_reason});
+                                 .text = tells_reason
+                                             ? place->capture->retract_reason
+                                             : ASSAY_BYTES_NONE});
     }
     if (survey->is_of_part) {
         add_if(survey,
@@ -195,6 +197,10 @@ static void look_at_doubt(const struct survey *survey,
     struct cli_problem found = {.item = item,
                                 .url = store_place_url(&source->place)};
 
+    /* A stranger can take the name of a desk, and must not speak for it. */
+    if (!source->is_accepted && source->doubt == STORE_DOUBT_WITHDRAWN) {
+        return;
+    }
     if (store_source_is_withdrawn(source)) {
         found.text = item->retract_reason;
         add(survey, CLI_PROBLEM_SOURCE_WITHDRAWN, found);
@@ -209,7 +215,7 @@ static void look_at_source(const struct survey *survey,
                            const struct store_chain_source *source)
 {
     look_at_item(survey, &source->item);
-    look_at_place(survey, &source->item, &source->place);
+    look_at_place(survey, &source->item, &source->place, source->is_accepted);
     look_at_doubt(survey, source);
     look_at_replies(survey, &source->item, &source->challenges);
     for (const struct store_trace *trace = source->traces; trace != NULL;
@@ -266,7 +272,7 @@ static void look_at_claim(const struct survey *survey,
 {
     look_at_item(survey, &claim->item);
     for (size_t i = 0; i < claim->place_count; i++) {
-        look_at_place(survey, &claim->item, &claim->places[i]);
+        look_at_place(survey, &claim->item, &claim->places[i], true);
         add_if(survey,
                claim->places[i].state == STORE_PLACE_URL_ONLY &&
                    claim == survey->whole && !survey->is_of_part,
@@ -291,7 +297,6 @@ static void look_at_claim(const struct survey *survey,
            CLI_PROBLEM_CUT, NULL);
 }
 
-/* A stranger can take the name of a desk, and must not speak for it. */
 static bool is_uncounted(const struct store_chain *whole,
                          const struct store_item *item)
 {

@@ -251,8 +251,7 @@ static bool add_node(struct check *check, const struct assay_record *source,
     return check->reader->err == ASSAY_OK;
 }
 
-static void add_edges(struct check *check,
-                      const struct store_chain_source *source)
+static void add_edges(struct check *check, struct store_chain_source *source)
 {
     const struct assay_proof *proof = check->reader->proof;
     const struct assay_record *record =
@@ -269,9 +268,13 @@ static void add_edges(struct check *check,
         ends.count = ends.list[0] != NULL;
     }
     for (size_t i = 0; i < ends.count; i++) {
-        if (add_node(check, record, &from) &&
-            add_node(check, ends.list[i], &to)) {
-            check->graph.nodes[from]->reaches[to] = true;
+        if (!add_node(check, record, &from) ||
+            !add_node(check, ends.list[i], &to)) {
+            continue;
+        }
+        check->graph.nodes[from]->reaches[to] = true;
+        if (!store_item_is_live(&source->item)) {
+            store_source_replace(source, check->graph.nodes[to]->source);
         }
     }
 }

@@ -214,6 +214,7 @@ void cli_proof_source(struct cli_proof_reader *reader,
                         &source->place);
     }
     source->place.own_title = source->source.title;
+    source->is_accepted = true;
     source->is_check =
         source->source.check.desk.len > 0 && store_item_is_live(&source->item);
     cli_proof_challenges(reader, &record->id, &source->challenges);

@@ -117,6 +117,14 @@ static enum cli_exit check_needs(const struct cli_args *args)
     return CLI_DONE;
 }
 
+enum cli_exit cli_statement_try_details(const struct cli_statement *statement)
+{
+    struct assay_place place = {.has_capture = true};
+    const enum cli_exit code = check_needs(statement->args);
+
+    return code == CLI_DONE ? read_details(statement->args, &place) : code;
+}
+
 enum cli_exit cli_statement_place(struct cli_statement *statement,
                                   struct assay_place *place_out)
 {

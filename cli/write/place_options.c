@@ -9,15 +9,20 @@
 #include "store/refs.h"
 #include "workflow/capture/saved_thread.h"
 
+static struct cli_quoter quoter_of(const struct cli_statement *statement)
+{
+    return (struct cli_quoter){.where = "--quote",
+                               .is_in_source =
+                                   cli_args_has(statement->args, "in-source"),
+                               .speaker = statement->speaker};
+}
+
 static enum cli_exit settle_quote(struct cli_statement *statement,
                                   const struct store_row *row,
                                   struct cli_posts *posts,
                                   struct assay_place *place)
 {
-    const struct cli_quoter quoter = {
-        .where = "--quote",
-        .is_in_source = cli_args_has(statement->args, "in-source"),
-        .speaker = statement->speaker};
+    const struct cli_quoter quoter = quoter_of(statement);
     struct cli_quotable page = {0};
     struct assay_capture capture;
 
@@ -208,9 +213,7 @@ enum cli_exit cli_statement_try_quote(const struct cli_statement *statement,
                                       const struct assay_capture *capture,
                                       const struct fmt_thread *thread)
 {
-    const struct cli_quoter quoter = {
-        .where = "--quote",
-        .is_in_source = cli_args_has(statement->args, "in-source")};
+    const struct cli_quoter quoter = quoter_of(statement);
     struct cli_posts posts = {.thread = *thread};
     struct assay_place place = {.has_capture = true};
     struct assay_buffer words = {0};
@@ -218,6 +221,10 @@ enum cli_exit cli_statement_try_quote(const struct cli_statement *statement,
     struct cli_post post = {0};
     enum cli_exit code = check_options(statement->args);
 
+    if (code == CLI_DONE) {
+        code = cli_builder_option(statement->args, "url", FMT_TEXT_URL,
+                                  &place.url);
+    }
     if (code == CLI_DONE) {
         code = place_texts(statement->args, &place);
     }

@@ -104,8 +104,7 @@ const struct fmt_body_field fmt_verdict_fields[] = {
      .member = {MEMBER(assay_verdict, headline)},
      .manifest.name = "headline",
      .sheet.column = &fmt_columns[FMT_FIELD_HEADLINE],
-     .claimreview = {"name", "On import it becomes the first paragraph of the "
-                             "reasons, like any article's title."}},
+     .claimreview.name = "name"},
     {.name = "rationale",
      .type = FMT_BODY_TEXT,
      .form = FMT_TEXT_LONG,

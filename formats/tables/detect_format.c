@@ -211,6 +211,18 @@ void fmt_table_add_file(struct fmt_table *table, const char *name,
     fmt_table_clear(&part);
 }
 
+/* As in a browser, a bad byte costs only its character. */
+static void decode_page(struct assay_bytes page,
+                        const struct assay_charset *charset,
+                        struct assay_buffer *text)
+{
+    (void)assay_charset_decode(charset != NULL ? charset : declared_in(page),
+                               page, text);
+    for (size_t i = 0; i < text->len; i++) {
+        text->data[i] = text->data[i] != 0 ? text->data[i] : ' ';
+    }
+}
+
 void fmt_table_add_page(struct fmt_table *table, const char *url,
                         struct assay_bytes page,
                         const struct assay_charset *charset)
@@ -218,16 +230,27 @@ void fmt_table_add_page(struct fmt_table *table, const char *url,
     struct assay_buffer text = {0};
     struct fmt_table part;
 
-    /* As in a browser, a bad byte costs only its character. */
-    (void)assay_charset_decode(charset != NULL ? charset : declared_in(page),
-                               page, &text);
-    for (size_t i = 0; i < text.len; i++) {
-        text.data[i] = text.data[i] != 0 ? text.data[i] : ' ';
-    }
+    decode_page(page, charset, &text);
     fmt_table_init(&part);
     fmt_table_fail(&part, assay_buffer_err(&text));
     fmt_page_read_fetched(&part, assay_buffer_bytes(&text), url);
     fmt_join(table, url, &part);
     fmt_table_clear(&part);
     assay_buffer_clear(&text);
+}
+
+struct fmt_page_facts fmt_table_page_facts(struct fmt_table *table,
+                                           const char *url,
+                                           struct assay_bytes page,
+                                           const struct assay_charset *charset)
+{
+    struct assay_buffer text = {0};
+
+    decode_page(page, charset, &text);
+    fmt_table_fail(table, assay_buffer_err(&text));
+    const struct fmt_page_facts facts =
+        fmt_page_facts(table, assay_buffer_bytes(&text), url);
+
+    assay_buffer_clear(&text);
+    return facts;
 }

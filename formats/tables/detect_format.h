@@ -7,6 +7,7 @@
 #define ASSAY_FORMATS_TABLES_DETECT_FORMAT_H
 
 #include "map.h"
+#include "page_facts.h"
 #include "protocol/reading/charset.h"
 
 /* Fills an empty table, or sets its err. charset may be NULL. After a success,
@@ -28,5 +29,11 @@ void fmt_table_add_file(struct fmt_table *table, const char *name,
 void fmt_table_add_page(struct fmt_table *table, const char *url,
                         struct assay_bytes page,
                         const struct assay_charset *charset);
+
+/* What any fetched page says about itself. It adds no rows. */
+struct fmt_page_facts fmt_table_page_facts(struct fmt_table *table,
+                                           const char *url,
+                                           struct assay_bytes page,
+                                           const struct assay_charset *charset);
 
 #endif

@@ -227,10 +227,34 @@ static bool asserts_denied(const struct tokens *typed, const struct tokens *own,
     return false;
 }
 
+/* A word like "false" or "without" that is all that the typed words lack of the
+ * claim; own->count if there is none. */
+static size_t find_untyped_denial(const struct tokens *typed,
+                                  const struct tokens *own)
+{
+    size_t found = own->count;
+
+    for (size_t i = 0; i < typed->count; i++) {
+        if (typed->list[i].kind == SEARCH_DIFFERS_NEGATION) {
+            return own->count;
+        }
+    }
+    for (size_t i = 0; i < own->count; i++) {
+        if (own->list[i].kind == SEARCH_DIFFERS_NEGATION) {
+            found = i;
+        } else if (is_content(&own->list[i]) &&
+                   !has_token(typed, &own->list[i])) {
+            return own->count;
+        }
+    }
+    return found;
+}
+
 static void find_denial(const struct tokens *typed, const struct tokens *own,
                         struct search_keywords *keywords)
 {
     const size_t in_typed = find_typed_denial(typed, own);
+    const size_t untyped = find_untyped_denial(typed, own);
 
     if (in_typed < typed->count) {
         keywords->conflict = SEARCH_DIFFERS_NEGATION;
@@ -240,7 +264,8 @@ static void find_denial(const struct tokens *typed, const struct tokens *own,
         return;
     }
     for (size_t i = 0; keywords->conflict == 0 && i < own->count; i++) {
-        if (own->list[i].denies && asserts_denied(typed, own, i)) {
+        if (i == untyped ||
+            (own->list[i].denies && asserts_denied(typed, own, i))) {
             keywords->conflict = SEARCH_DIFFERS_NEGATION;
             keywords->claim_word = written(own, i);
         }
@@ -261,7 +286,7 @@ static bool has_untyped(const struct tokens *own, const struct tokens *typed,
 {
     for (size_t i = 0; i < own->count; i++) {
         if (own->list[i].kind == typed->list[like].kind &&
-            is_year(own, i) == is_year(typed, like) &&
+            (is_year(own, i) || !is_year(typed, like)) &&
             !has_token(typed, &own->list[i])) {
             return true;
         }

@@ -202,6 +202,13 @@ struct store_chain_source {
     enum store_doubt doubt;
     struct assay_id doubt_by; /* The retraction or the newer copy; the source
                                  itself if it fell. */
+    bool is_accepted;         /* Of a team that the asker accepts. */
+    /* The sources whose successor it is: the first, which leads to the next. */
+    const struct store_chain_source *replaced;
+    const struct store_chain_source *next_replaced;
+    /* It has no successor, but its desk entered it again. That version is
+     * retracted, too, or may not be read. */
+    bool has_later_version;
 };
 
 struct store_chain_verdict {

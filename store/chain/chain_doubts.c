@@ -59,6 +59,44 @@ static enum assay_err find_entered_again(struct store_chain_walk *walk,
     return err;
 }
 
+/* Of a record without words, only the saved page can be compared. */
+static bool may_be_same_evidence(const struct assay_source *old,
+                                 const struct assay_record *record)
+{
+    if (record->body.data != NULL) {
+        return assay_trace_is_same_evidence(old, record);
+    }
+    return old->place.has_capture
+               ? assay_record_names(record, ASSAY_REL_CAPTURE,
+                                    &old->place.capture)
+               : assay_record_about(record, ASSAY_REL_CAPTURE) == NULL;
+}
+
+static enum assay_err find_later_version(struct store_chain_walk *walk,
+                                         struct store_chain_source *source)
+{
+    const struct store_row *own = source->item.row;
+    const struct assay_id *claim =
+        assay_record_about(&own->record, ASSAY_REL_ON);
+    struct store_item item;
+    struct store_row row;
+    uint64_t lsn = own->lsn;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK && !source->has_later_version) {
+        err = store_refs_next(walk->view, claim, ASSAY_KIND_SOURCE, &lsn, &row);
+        if (err != ASSAY_OK ||
+            !may_be_same_evidence(&source->source, &row.record)) {
+            continue;
+        }
+        err = store_item_fill(walk->view, &row, false, &item);
+        source->has_later_version = err == ASSAY_OK &&
+                                    item.publication.was_public &&
+                                    is_same_team(&item, &source->item);
+    }
+    return assay_allow_not_found(err);
+}
+
 /* A source that was edited, or went with its whole check, says nothing about
  * its page. */
 static enum assay_err compare_with_sibling(struct store_chain_walk *walk,
@@ -184,7 +222,9 @@ enum assay_err store_chain_doubt(struct store_chain_walk *walk,
     if (is_withdrawn(item) || item->validity.state != ASSAY_STANDS) {
         source->doubt = STORE_DOUBT_WITHDRAWN;
         source->doubt_by = item->is_retracted ? item->retracted_by : item->id;
-        return ASSAY_OK;
+        return store_chain_can_read(item, ASSAY_KIND_SOURCE)
+                   ? find_later_version(walk, source)
+                   : ASSAY_OK;
     }
     /* A desk erases a copy that it may not keep, and stands by the source. */
     if (!store_item_is_live(item) || capture == NULL ||

@@ -161,7 +161,11 @@ static enum assay_err visit(struct graph *graph,
         store_chain_successor(graph->walk, &source->item, &successor);
 
     if (err == ASSAY_OK) {
-        return assay_allow_not_found(add_edge(graph, source, &successor, &to));
+        err = add_edge(graph, source, &successor, &to);
+        if (err == ASSAY_OK) {
+            store_source_replace(source, graph->sources.nodes[to]->source);
+        }
+        return assay_allow_not_found(err);
     }
     if (err == ASSAY_E_NOT_FOUND) {
         err = store_chain_doubt(graph->walk, source);

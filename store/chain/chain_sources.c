@@ -183,12 +183,14 @@ enum assay_err store_chain_source(struct store_chain_walk *walk,
         return ASSAY_OK;
     }
     err = read_source(walk, source);
-    if (err == ASSAY_OK && source->source.check.desk.data != NULL &&
-        !source->item.is_retracted &&
-        source->item.validity.state == ASSAY_STANDS &&
-        assay_record_is_on(&source->item.row->record, &walk->claim)) {
-        err = store_chain_is_accepted(walk, &source->item, &source->is_check);
+    if (err == ASSAY_OK && source->item.validity.state == ASSAY_STANDS) {
+        err =
+            store_chain_is_accepted(walk, &source->item, &source->is_accepted);
     }
+    source->is_check =
+        source->is_accepted && source->source.check.desk.data != NULL &&
+        !source->item.is_retracted &&
+        assay_record_is_on(&source->item.row->record, &walk->claim);
     return err == ASSAY_OK ? store_chain_challenges(walk, &source->item.id,
                                                     &source->challenges)
                            : err;

@@ -58,6 +58,17 @@ static bool rests_on(const struct store_source_graph *graph,
     return false;
 }
 
+/* Of several ends with one document, the first that is live stands for all. */
+static bool is_preferred(const struct store_source_graph *graph, size_t index,
+                         size_t to)
+{
+    const bool is_live = store_item_is_live(&graph->nodes[index]->source->item);
+
+    return is_live == store_item_is_live(&graph->nodes[to]->source->item)
+               ? index < to
+               : is_live;
+}
+
 static enum assay_err add_origin(const struct store_source_graph *graph,
                                  size_t at, struct system_arena *arena,
                                  struct store_chain *whole)
@@ -65,8 +76,9 @@ static enum assay_err add_origin(const struct store_source_graph *graph,
     const struct store_source_node *end = graph->nodes[at];
     struct store_origin origin = {.source = end->source};
 
-    for (size_t i = 0; i < at; i++) {
-        if (is_same_document(graph->nodes[i], end) && is_end(graph, i)) {
+    for (size_t i = 0; i < graph->count; i++) {
+        if (is_preferred(graph, i, at) &&
+            is_same_document(graph->nodes[i], end) && is_end(graph, i)) {
             return ASSAY_OK;
         }
     }
@@ -96,6 +108,13 @@ size_t store_source_graph_find(const struct store_source_graph *graph,
         at++;
     }
     return at;
+}
+
+void store_source_replace(struct store_chain_source *old,
+                          struct store_chain_source *successor)
+{
+    old->next_replaced = successor->replaced;
+    successor->replaced = old;
 }
 
 enum assay_err store_source_graph_end(struct store_source_graph *graph,

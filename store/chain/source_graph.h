@@ -29,6 +29,10 @@ struct store_source_graph {
 size_t store_source_graph_find(const struct store_source_graph *graph,
                                const struct assay_id *id);
 
+/* Notes that a source has taken the place of a retracted one. */
+void store_source_replace(struct store_chain_source *old,
+                          struct store_chain_source *successor);
+
 /* Makes the edges transitive, and lists the origins and the traced sources of
  * whole, in the arena. ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK

@@ -6,8 +6,10 @@
 
 /* The sources that have no place in the tree yet; NULL for those that have. */
 struct waiting {
+    const struct store_chain *whole;
     const struct store_chain_source **list;
     size_t count;
+    size_t traced_count; /* These come last. */
 };
 
 static bool is_same(const struct store_chain_source *a,
@@ -16,13 +18,41 @@ static bool is_same(const struct store_chain_source *a,
     return a != NULL && assay_id_equal(&a->item.id, &b->item.id);
 }
 
+/* Each joined claim that lists a source knows only of its own verdicts. */
+static bool is_cited_itself(const struct store_chain *whole,
+                            const struct store_chain_source *source)
+{
+    for (size_t at = 0; !source->is_cited && at < whole->joined_count; at++) {
+        const struct store_chain *chain = &whole->joined[at];
+
+        for (size_t i = 0; i < chain->source_count; i++) {
+            if (chain->sources[i].is_cited &&
+                is_same(&chain->sources[i], source)) {
+                return true;
+            }
+        }
+    }
+    return source->is_cited;
+}
+
+static bool is_cited(const struct store_chain *whole,
+                     const struct store_chain_source *source)
+{
+    const struct store_chain_source *old = source->replaced;
+
+    while (old != NULL && !is_cited_itself(whole, old)) {
+        old = old->next_replaced;
+    }
+    return old != NULL || is_cited_itself(whole, source);
+}
+
 static void gather(const struct store_chain *whole, struct assay_buffer *list)
 {
-    for (int is_cited = 1; is_cited >= 0; is_cited--) {
+    for (int are_cited = 1; are_cited >= 0; are_cited--) {
         struct store_source_walk walk = {.whole = whole};
 
         while (store_source_next(&walk)) {
-            if (walk.source->is_cited == is_cited) {
+            if (is_cited(whole, walk.source) == are_cited) {
                 SYSTEM_ARRAY_ADD(list, walk.source);
             }
         }
@@ -35,8 +65,11 @@ static void gather(const struct store_chain *whole, struct assay_buffer *list)
 static void place(struct store_source_tree *tree, struct waiting waiting,
                   size_t index, bool is_resting)
 {
-    const struct store_source_entry entry = {.source = waiting.list[index],
-                                             .is_resting = is_resting};
+    const struct store_source_entry entry = {
+        .source = waiting.list[index],
+        .is_resting = is_resting,
+        .is_cited = is_cited(waiting.whole, waiting.list[index]),
+        .is_traced = index + waiting.traced_count >= waiting.count};
 
     SYSTEM_ARRAY_ADD(&tree->memory, entry);
     tree->count++;
@@ -91,7 +124,7 @@ static void place_others(struct store_source_tree *tree, struct waiting waiting)
     }
     tree->live_count = tree->count;
     for (size_t i = 0; i < waiting.count; i++) {
-        if (waiting.list[i] != NULL &&
+        if (waiting.list[i] != NULL && !waiting.list[i]->has_later_version &&
             store_source_is_withdrawn(waiting.list[i])) {
             place(tree, waiting, i, false);
         }
@@ -106,8 +139,9 @@ enum assay_err store_source_tree_init(struct store_source_tree *tree,
     *tree = (struct store_source_tree){.count = 0};
     gather(whole, &list);
 
-    const struct waiting waiting = {system_array_items(&list),
-                                    list.len / sizeof(*waiting.list)};
+    const struct waiting waiting = {whole, system_array_items(&list),
+                                    list.len / sizeof(*waiting.list),
+                                    whole->traced_count};
 
     for (size_t i = 0; i < whole->origin_count; i++) {
         place_origin(tree, waiting, &whole->origins[i]);
@@ -127,6 +161,25 @@ bool store_source_tree_has_one_origin(const struct store_source_tree *tree)
 {
     return tree->live_count > 2 &&
            tree->entries[0].resting_count + 1 == tree->live_count;
+}
+
+enum assay_stance store_source_stance(const struct store_source_entry *entry)
+{
+    return entry->is_traced ? ASSAY_STANCE_CONTEXT
+                            : entry->source->source.stance;
+}
+
+bool store_source_is_cited_by(const struct store_chain_source *source,
+                              const struct assay_record *citing)
+{
+    const struct store_chain_source *old = source->replaced;
+
+    while (old != NULL &&
+           !assay_record_names(citing, ASSAY_REL_CITES, &old->item.id)) {
+        old = old->next_replaced;
+    }
+    return old != NULL ||
+           assay_record_names(citing, ASSAY_REL_CITES, &source->item.id);
 }
 
 bool store_source_is_withdrawn(const struct store_chain_source *source)

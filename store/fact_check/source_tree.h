@@ -2,8 +2,8 @@
 /*
  * source_tree.h - the sources of a check, in the order in which readers get
  * them: each origin with the sources that lead to it, then the other sources,
- * then those that were withdrawn. Within each group, what a current verdict
- * cites comes first. Not installed.
+ * then those that were withdrawn, each in its last version. Within each group,
+ * what a current verdict cites comes first. Not installed.
  *
  * The tree has two levels, and each source stands in it once. A source with two
  * origins stands below the first.
@@ -18,6 +18,8 @@ struct store_source_entry {
     const struct store_chain_source *source;
     size_t resting_count; /* So many entries follow that lead to this one. */
     bool is_resting;      /* It is one of those. */
+    bool is_cited;  /* It, or one that it replaced, by a current verdict. */
+    bool is_traced; /* It was entered for another claim. */
 };
 
 struct store_source_tree {
@@ -35,6 +37,14 @@ void store_source_tree_clear(struct store_source_tree *tree);
 
 /* Whether there are several sources besides one origin, and all lead to it. */
 bool store_source_tree_has_one_origin(const struct store_source_tree *tree);
+
+/* How a source bears on this claim. A traced one is context, whatever it says
+ * about its own claim. */
+enum assay_stance store_source_stance(const struct store_source_entry *entry);
+
+/* Whether a record cites a source, or one that it has replaced. */
+bool store_source_is_cited_by(const struct store_chain_source *source,
+                              const struct assay_record *citing);
 
 /* Whether readers had a source, and its desk has withdrawn it without a
  * successor. Its words are still there. */

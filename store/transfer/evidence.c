@@ -19,6 +19,7 @@ struct gathering {
     struct store_filter filter;
     struct store_lsn_set *evidence;
     bool follows_apart;
+    size_t asked_count; /* The first records: claims that bring all sources. */
 };
 
 /* RECORDS 12.7: "A proof MUST leave out a supervised record that still waits
@@ -185,6 +186,49 @@ static enum assay_err add_superseding(struct gathering *all,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+static bool is_asked(const struct gathering *all, uint64_t lsn)
+{
+    for (size_t at = 0; at < all->asked_count; at++) {
+        if (all->evidence->list[at] == lsn) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Adds what may have taken the place of a retracted source on another claim:
+ * its blacked-out copy, or the same evidence entered again. */
+static enum assay_err add_successors(struct gathering *all,
+                                     const struct assay_record *source)
+{
+    const struct assay_id *claim = assay_record_about(source, ASSAY_REL_ON);
+    struct assay_source old;
+    struct store_row row;
+    uint64_t cursor = 0;
+    enum assay_err err = store_refs_next(all->view, &source->id,
+                                         ASSAY_KIND_RETRACT, &cursor, &row);
+
+    if (err == ASSAY_OK) {
+        err = store_view_by_id(all->view, claim, &row);
+    }
+    if (err != ASSAY_OK || is_asked(all, row.lsn)) {
+        return assay_allow_not_found(err);
+    }
+    if (source->body.data == NULL ||
+        assay_source_read(source->body, &old, NULL) != ASSAY_OK) {
+        return add_naming(all, &source->id, ASSAY_KIND_SOURCE);
+    }
+    for (cursor = 0; err == ASSAY_OK;) {
+        err =
+            store_refs_next(all->view, claim, ASSAY_KIND_SOURCE, &cursor, &row);
+        if (err == ASSAY_OK &&
+            assay_trace_is_same_evidence(&old, &row.record)) {
+            err = add_picked(all, &row);
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
 static bool is_followed(void *context, const struct assay_record *link,
                         const struct assay_authority *by)
 {
@@ -267,8 +311,7 @@ static enum assay_err add_parts(struct gathering *all, uint64_t lsn)
     return assay_allow_not_found(err);
 }
 
-static enum assay_err look_at(struct gathering *all, uint64_t lsn,
-                              bool is_asked)
+static enum assay_err look_at(struct gathering *all, uint64_t lsn)
 {
     struct store_row row;
     uint64_t on = 0;
@@ -276,7 +319,7 @@ static enum assay_err look_at(struct gathering *all, uint64_t lsn,
 
     /* The evidence of another claim, unless joined, is not this one's. */
     if (err == ASSAY_OK &&
-        (is_asked || row.record.payload.kind != ASSAY_KIND_CLAIM)) {
+        (row.record.payload.kind != ASSAY_KIND_CLAIM || is_asked(all, lsn))) {
         on = row.record.payload.kind;
         err = add_named(all, &row.record.payload);
     }
@@ -289,8 +332,8 @@ static enum assay_err look_at(struct gathering *all, uint64_t lsn,
     if (err == ASSAY_OK && on == ASSAY_KIND_VERDICT) {
         err = add_superseding(all, &row.record.id);
     }
-    if (err != ASSAY_OK) {
-        return err;
+    if (err == ASSAY_OK && on == ASSAY_KIND_SOURCE) {
+        err = add_successors(all, &row.record);
     }
     for (uint64_t kind = assay_kind_next(0); err == ASSAY_OK && kind != 0;
          kind = assay_kind_next(kind)) {
@@ -306,7 +349,7 @@ enum assay_err store_evidence_gather(struct store_view *view,
                                      struct store_filter filter,
                                      struct store_lsn_set *evidence)
 {
-    struct gathering all = {view, filter, evidence, false};
+    struct gathering all = {view, filter, evidence, false, 0};
     struct store_row row;
     enum assay_err err = store_view_by_id(view, id, &row);
 
@@ -319,9 +362,9 @@ enum assay_err store_evidence_gather(struct store_view *view,
     for (size_t at = 0; err == ASSAY_OK && at < evidence->count; at++) {
         err = add_parts(&all, evidence->list[at]);
     }
-    const size_t asked_count = evidence->count;
+    all.asked_count = evidence->count;
     for (size_t at = 0; err == ASSAY_OK && at < evidence->count; at++) {
-        err = look_at(&all, evidence->list[at], at < asked_count);
+        err = look_at(&all, evidence->list[at]);
     }
     return err;
 }

@@ -127,6 +127,22 @@ static void write_content(struct web_html *xml, struct web_visit *visit,
     WEB_HTML(xml, "</div></content>\n");
 }
 
+/* What is true comes first. The brackets keep the rating away from it. */
+static void write_title(struct web_html *xml, struct web_visit *visit,
+                        const struct store_chain *chain)
+{
+    const struct store_chain_verdict *of = web_finding_verdict(visit, chain);
+
+    if (of == NULL || of->verdict.headline.len == 0 || chain->is_outdated) {
+        web_finding_news(xml, visit, chain);
+        return;
+    }
+    WEB_HTML(xml, "{} (",
+             web_excerpt(of->verdict.headline, WEB_HEADLINE_LEN_MAX));
+    web_finding_news(xml, visit, chain);
+    WEB_HTML(xml, ")");
+}
+
 static void write_entry(struct web_html *xml, struct web_visit *visit,
                         const struct entry *entry)
 {
@@ -136,7 +152,7 @@ static void write_entry(struct web_html *xml, struct web_visit *visit,
     const uint64_t first_s = store_date_in_list(chain, entry->published_s);
 
     WEB_HTML(xml, "<entry>\n<title>");
-    web_finding_news(xml, visit, chain);
+    write_title(xml, visit, chain);
     WEB_HTML(
         xml,
         "</title>\n<id>assay:{}</id>\n<link type='text/html' "

@@ -2,7 +2,6 @@
 #include "check_view.h"
 
 #include "../json/chain.h"
-#include "../pages/review.h"
 #include "entries.h"
 #include "protocol/kinds/ratings.h"
 #include "store/teams/profile.h"
@@ -204,17 +203,12 @@ enum assay_err web_desk_markup(struct web_desk_call *call)
 {
     const struct export_review_address address = {.room_url =
                                                       call->own.room.url};
-    struct assay_verdict verdict;
     struct store_row row;
     json_t *markup = NULL;
     enum assay_err err = web_desk_row(call, &row);
 
     if (err == ASSAY_OK) {
         err = export_claimreview(call->view, &row.record.id, &address, &markup);
-    }
-    if (err == ASSAY_OK &&
-        assay_verdict_read(row.record.body, &verdict, NULL) == ASSAY_OK) {
-        err = web_review_remove_marks(&verdict, markup);
     }
     if (markup != NULL) {
         fmt_doc_put(&call->doc, call->out, "markup", markup);

@@ -12,6 +12,7 @@
 #include "protocol/rules/names.h"
 #include "store/chain/answer.h"
 #include "store/lists.h"
+#include "store/refs.h"
 #include "store/teams/hosted.h"
 #include "store/teams/partners.h"
 #include "store/teams/profile.h"
@@ -241,6 +242,38 @@ static enum assay_err put_team(struct web_desk_call *call)
     return err;
 }
 
+static enum assay_err add_bylines(struct web_desk_call *call,
+                                  const struct store_log *log, json_t *list)
+{
+    struct store_row row;
+    uint64_t cursor = 0;
+    enum assay_err err;
+
+    while ((err = store_refs_next(call->view, &log->grant, ASSAY_KIND_BYLINE,
+                                  &cursor, &row)) == ASSAY_OK) {
+        if (row.log_lsn == log->log_lsn && !row.is_erased) {
+            fmt_doc_add(&call->doc, list, web_entry(call, &row));
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
+/* Each grant of the caller's key has bylines of its own. */
+static enum assay_err put_bylines(struct web_desk_call *call)
+{
+    const struct store_log_query query = {&call->me.team, &call->me.key};
+    json_t *list = web_desk_list(call, call->out, "bylines");
+    struct store_log log;
+    uint64_t after = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = store_log_next_of(call->view, &query, &after, &log);
+        err = err == ASSAY_OK ? add_bylines(call, &log, list) : err;
+    }
+    return assay_allow_not_found(err);
+}
+
 static enum assay_err put_reports(struct web_desk_call *call)
 {
     return web_entries_put_reports(call, NULL);
@@ -271,8 +304,9 @@ static enum assay_err put_desk_requests(struct web_desk_call *call)
 enum assay_err web_desk_overview(struct web_desk_call *call)
 {
     static const web_desk_fn parts[] = {
-        put_team,    put_nodes,         put_claims,   put_objections,
-        put_reports, put_desk_requests, put_requests, web_move_put};
+        put_team,       put_nodes,   put_claims,
+        put_objections, put_reports, put_desk_requests,
+        put_requests,   put_bylines, web_move_put};
     enum assay_err err = web_entries_put_waiting(call, NULL);
 
     for (size_t i = 0; err == ASSAY_OK && i < sizeof(parts) / sizeof(parts[0]);

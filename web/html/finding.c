@@ -4,6 +4,7 @@
 #include "formats/quote/cut.h"
 #include "protocol/reading/ascii.h"
 #include "store/fact_check/wordings.h"
+#include "verdict_walk.h"
 
 /* More than any preview shows. */
 #define TITLE_LEN_MAX 400
@@ -182,6 +183,19 @@ static void write_claim(struct web_html *html, const struct assay_claim *claim,
              claim->text.len > 0
                  ? WEB_SAY(key, web_excerpt(claim->text, len_max))
                  : web_word("text.gone", NULL));
+}
+
+const struct store_chain_verdict *
+web_finding_verdict(struct web_visit *visit, const struct store_chain *chain)
+{
+    struct web_verdict_walk walk = {.whole = chain,
+                                    .first = web_lead_of(visit, chain)};
+
+    if (walk.first == NULL &&
+        store_state_joint(chain)->standing == ASSAY_STANDING_CONTESTED) {
+        return NULL;
+    }
+    return web_verdict_next_current(&walk) ? walk.verdict : NULL;
 }
 
 struct web_value web_finding_dispute(const struct store_chain *chain)

@@ -11,6 +11,9 @@
 #include "store/fact_check/history.h"
 #include "store/fact_check/state.h"
 
+/* Where a headline is cut, except on its check's page. */
+#define WEB_HEADLINE_LEN_MAX 240
+
 struct web_finding {
     enum store_state state;
     enum assay_standing standing;
@@ -50,6 +53,11 @@ void web_finding_dissent(struct web_html *html,
 /* Whether a claim is shown in quotation marks: one of its places quotes these
  * very words, and they bring no marks of their own. */
 bool web_claim_needs_quotes(const struct assay_claim *claim);
+
+/* The verdict whose words say what is true; or NULL. In a room of several
+ * desks, none speaks for those that contradict it. */
+const struct store_chain_verdict *
+web_finding_verdict(struct web_visit *visit, const struct store_chain *chain);
 
 /* A sentence that stands for the reasons of a contested claim. */
 struct web_value web_finding_dispute(const struct store_chain *chain);

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * citations.h - the sources that a verdict or an objection cites, as links to
- * their entries on the same page.
+ * citations.h - the sources that a past verdict or an objection cites, as links
+ * to their entries on the same page.
  */
 #ifndef ASSAY_WEB_PAGES_CITATIONS_H
 #define ASSAY_WEB_PAGES_CITATIONS_H

@@ -9,7 +9,6 @@
 #include "formats/text/display.h"
 #include "history.h"
 #include "objections.h"
-#include "origins.h"
 #include "parts.h"
 #include "places.h"
 #include "related.h"
@@ -31,8 +30,8 @@ static void begin(struct web_page *page, const struct store_chain *chain)
     struct assay_buffer summary = {0};
     struct web_html plain = {
         .out = &title, .language = page->html.language, .is_unescaped = true};
-    struct web_verdict_walk walk = {.whole = chain,
-                                    .first = web_lead_of(page->visit, chain)};
+    const struct store_chain_verdict *verdict =
+        web_finding_verdict(page->visit, chain);
     web_finding_title(&plain, page->visit, chain);
     struct web_head head = {
         .title = web_text(assay_buffer_bytes(&title)),
@@ -45,13 +44,12 @@ static void begin(struct web_page *page, const struct store_chain *chain)
             chain->as_of_s == STORE_NOW && chain->item.body == STORE_BODY_HELD,
         .is_unlisted = chain->as_of_s != STORE_NOW || chain->item.is_retracted,
     };
-    if (walk.first == NULL &&
-        store_state_joint(chain)->standing == ASSAY_STANDING_CONTESTED) {
-        head.description = web_finding_dispute(chain);
-    } else if (web_verdict_next_current(&walk)) {
-        fmt_reasons_summary(&walk.verdict->verdict, &summary);
+    if (verdict != NULL) {
+        fmt_reasons_summary(&verdict->verdict, &summary);
         head.description =
             web_excerpt(assay_buffer_bytes(&summary), DESCRIPTION_LEN_MAX);
+    } else if (store_state_joint(chain)->standing == ASSAY_STANDING_CONTESTED) {
+        head.description = web_finding_dispute(chain);
     }
     json_t *review = head.is_unlisted ? NULL : web_review_of(page, chain);
     head.review = review;
@@ -155,6 +153,13 @@ static bool needs_full_width(const struct store_chain *chain)
     return count == 3 || count > 4;
 }
 
+static void write_finding(struct web_page *page,
+                          const struct store_chain *chain)
+{
+    web_sources_write(page, chain);
+    web_verdicts_write(page, chain);
+}
+
 static void write_evidence(struct web_page *page,
                            const struct store_chain *chain)
 {
@@ -169,10 +174,8 @@ static void write_evidence(struct web_page *page,
     }
     web_section_end(page, &objections);
     web_places_write(page, chain);
-    web_sources_write(page, chain);
     web_verdicts_write_past(page, chain);
     WEB_HTML(&page->html, "<section id='related'>");
-    web_origins_write(page, chain);
     web_related_write(page, chain);
     web_thread_links(page, chain);
     WEB_HTML(&page->html, "</section>\n");
@@ -223,11 +226,11 @@ void web_claim_write(struct web_page *page, const struct store_chain *chain)
     write_notices(page, chain);
     web_claim_header_write(page, chain);
     if (needs_full_width(chain)) {
-        web_verdicts_write(page, chain);
+        write_finding(page, chain);
         WEB_HTML(&page->html, "<div class='columns'><div>\n");
     } else {
         WEB_HTML(&page->html, "<div class='columns'><div>\n");
-        web_verdicts_write(page, chain);
+        write_finding(page, chain);
     }
     write_evidence(page, chain);
     WEB_HTML(&page->html, "</div>\n<aside>");

@@ -118,6 +118,12 @@ static void write_others(struct web_page *page, const struct store_chain *chain,
                  WEB_SAY(keys[web_lead_agreement(lead, other)],
                          web_item_desk(page, &other->item)));
         web_rating_badge(html, other->verdict.rating, other->item.word);
+        /* Nothing else at the top says what is true. */
+        if (lead == NULL && other->verdict.headline.len > 0) {
+            WEB_HTML(html, "<p dir='auto' lang='{}'>{}</p>",
+                     web_text(other->verdict.lang),
+                     web_text(other->verdict.headline));
+        }
         WEB_HTML(html, "</li>");
     }
     if (others.left_out > 0) {

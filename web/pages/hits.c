@@ -4,6 +4,7 @@
 #include "../html/finding.h"
 #include "../html/verdict_walk.h"
 #include "../room/search.h"
+#include "evidence.h"
 #include "formats/input/reasons.h"
 #include "parts.h"
 #include "places.h"
@@ -36,13 +37,16 @@ static void write_marked(struct web_html *html,
              web_string(snippet->is_cut_after ? " …" : ""));
 }
 
-static void write_headline(struct web_page *page, const struct search_hit *hit,
-                           enum web_hit_form form)
+/* Returns whether the link says what is true. */
+static bool write_link(struct web_page *page, const struct search_hit *hit,
+                       enum web_hit_form form)
 {
     struct web_html *html = &page->html;
     const struct store_chain *chain = hit->chain;
     WEB_HTML(html, "<a href='{~}claim/{}/' dir='auto'>",
              web_item_address(&chain->item));
+    const bool has_headline = web_part_true(page, chain);
+
     if (hit->snippet.field == SEARCH_FIELD_CLAIM &&
         hit->snippet.mark_count > 0) {
         struct web_finding finding = web_finding_of(page->visit, chain);
@@ -56,6 +60,7 @@ static void write_headline(struct web_page *page, const struct search_hit *hit,
                           form == WEB_HIT_BRIEF ? BRIEF_LEN_MAX : FULL_LEN_MAX);
     }
     WEB_HTML(html, "</a>");
+    return has_headline;
 }
 
 static void write_match(struct web_html *html, const struct search_hit *hit)
@@ -102,24 +107,37 @@ static void write_original(struct web_page *page,
     }
 }
 
-/* In a room of several desks, one must not speak for those that contradict it.
- */
 static void write_teaser(struct web_page *page, const struct store_chain *chain)
 {
     struct web_html *html = &page->html;
-    struct web_verdict_walk walk = {.whole = chain,
-                                    .first = web_lead_of(page->visit, chain)};
-    if (walk.first == NULL &&
-        store_state_joint(chain)->standing == ASSAY_STANDING_CONTESTED) {
-        WEB_HTML(html, "<p>{}</p>", web_finding_dispute(chain));
-    } else if (web_verdict_next_current(&walk)) {
-        const struct assay_verdict *verdict = &walk.verdict->verdict;
-        struct assay_buffer words = {0};
-        fmt_reasons_summary(verdict, &words);
+    const struct store_chain_verdict *of =
+        web_finding_verdict(page->visit, chain);
+    struct assay_buffer words = {0};
+
+    if (of != NULL) {
+        fmt_reasons_words(&of->verdict, &words);
         WEB_HTML(html, "<p dir='auto' lang='{}'>{}</p>",
-                 web_text(verdict->lang),
+                 web_text(of->verdict.lang),
                  web_excerpt(assay_buffer_bytes(&words), TEASER_LEN_MAX));
-        assay_buffer_clear_for(&words, html->out);
+    } else if (store_state_joint(chain)->standing == ASSAY_STANDING_CONTESTED) {
+        WEB_HTML(html, "<p>{}</p>", web_finding_dispute(chain));
+    }
+    assay_buffer_clear_for(&words, html->out);
+}
+
+/* The first picture in which the claim was made. It has the finding's band. */
+static void write_picture(struct web_page *page,
+                          const struct store_chain *chain)
+{
+    struct web_shown shown;
+
+    for (size_t i = 0; i < chain->place_count; i++) {
+        if (web_shown_of(page->visit, chain, &chain->item, &chain->places[i],
+                         &shown) &&
+            web_evidence_write_picture(page, chain, &shown,
+                                       web_word("shown.checked", NULL))) {
+            return;
+        }
     }
 }
 
@@ -184,11 +202,14 @@ static void write_hit(struct web_page *page, const struct search_hit *hit,
 {
     if (form == WEB_HIT_LEAD) {
         WEB_HTML(&page->html, "<li class='lead'>");
-        write_headline(page, hit, form);
-        write_teaser(page, hit->chain);
     } else {
         WEB_HTML(&page->html, "<li>");
-        write_headline(page, hit, form);
+    }
+    if (form != WEB_HIT_BRIEF) {
+        write_picture(page, hit->chain);
+    }
+    if (!write_link(page, hit, form) && form == WEB_HIT_LEAD) {
+        write_teaser(page, hit->chain);
     }
     if (form != WEB_HIT_BRIEF) {
         write_match(&page->html, hit);

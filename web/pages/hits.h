@@ -9,9 +9,9 @@
 #include "search/query/search.h"
 
 enum web_hit_form {
-    WEB_HIT_BRIEF, /* Finding and claim. */
-    WEB_HIT_FULL,  /* With desks, date and the words that were found. */
-    WEB_HIT_LEAD   /* In large type, with the beginning of a rationale. */
+    WEB_HIT_BRIEF, /* What is true, finding and claim. */
+    WEB_HIT_FULL,  /* With picture, desks, date and the words found. */
+    WEB_HIT_LEAD   /* In large type, with a headline or else a rationale. */
 };
 
 /* Searches the room. The caller frees the hits. NULL after a failure, which

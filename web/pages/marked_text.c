@@ -34,6 +34,8 @@ void web_margin_check(struct web_page *page, enum search_degree degree,
     const struct store_chain_verdict *verdicts[DESKS_MAX];
     const size_t count = web_verdict_teams(chain, DESKS_MAX, verdicts);
     const struct store_event notice = store_history_notice(chain, NULL);
+    const struct store_chain_verdict *leading =
+        web_finding_verdict(page->visit, chain);
     const bool is_checked = store_state_of(chain, chain) != STORE_STATE_NONE;
     const char *name = is_checked ? search_degree_name(degree) : "listed";
 
@@ -42,10 +44,8 @@ void web_margin_check(struct web_page *page, enum search_degree degree,
     if (store_state_is_part(chain)) {
         WEB_HTML(html, " · {thread.part}");
     }
-    WEB_HTML(html, "</small><a href='{~}claim/{}/' dir='auto'>",
-             web_item_address(&chain->item));
-    web_part_headline(page, chain, CLAIM_LEN_MAX);
-    WEB_HTML(html, "</a>");
+    WEB_HTML(html, "</small>");
+    web_part_check(page, chain, CLAIM_LEN_MAX);
     for (size_t i = 0; i < count; i++) {
         const struct store_item *item = &verdicts[i]->item;
 
@@ -55,6 +55,12 @@ void web_margin_check(struct web_page *page, enum search_degree degree,
         }
         if (verdicts[i]->stale_source != NULL) {
             WEB_HTML(html, " <b>{thread.stale}</b>");
+        }
+        if (verdicts[i] != leading && verdicts[i]->verdict.headline.len > 0) {
+            WEB_HTML(html, " – <bdi lang='{}'>{}</bdi>",
+                     web_text(verdicts[i]->verdict.lang),
+                     web_excerpt(verdicts[i]->verdict.headline,
+                                 WEB_HEADLINE_LEN_MAX));
         }
         WEB_HTML(html, "</small>");
     }
@@ -87,10 +93,9 @@ void web_summary_write(struct web_page *page, const struct web_summary *summary)
                            web_visit_chain(page->visit, &summary->claims[i],
                                            &options, &chain)) &&
             !store_state_is_part(chain)) {
-            WEB_HTML(&page->html, "<li><a href='{~}claim/{}/' dir='auto'>",
-                     web_item_address(&chain->item));
-            web_part_headline(page, chain, CLAIM_LEN_MAX);
-            WEB_HTML(&page->html, "</a></li>\n");
+            WEB_HTML(&page->html, "<li>");
+            web_part_check(page, chain, CLAIM_LEN_MAX);
+            WEB_HTML(&page->html, "</li>\n");
         }
         store_chain_free(chain);
     }

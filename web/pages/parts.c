@@ -2,6 +2,8 @@
 #include "parts.h"
 
 #include "../html/finding.h"
+#include "formats/quote/phrases.h"
+#include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "store/teams/profile.h"
 
@@ -130,6 +132,30 @@ void web_part_headline(struct web_page *page, const struct store_chain *chain,
     web_part_joined_headline(page, chain, chain, len_max);
 }
 
+bool web_part_true(struct web_page *page, const struct store_chain *chain)
+{
+    const struct store_chain_verdict *of =
+        web_finding_verdict(page->visit, chain);
+
+    if (of == NULL || of->verdict.headline.len == 0) {
+        return false;
+    }
+    WEB_HTML(&page->html, "<b class='headline' dir='auto' lang='{}'>{}</b> ",
+             web_text(of->verdict.lang),
+             web_excerpt(of->verdict.headline, WEB_HEADLINE_LEN_MAX));
+    return true;
+}
+
+void web_part_check(struct web_page *page, const struct store_chain *chain,
+                    size_t len_max)
+{
+    WEB_HTML(&page->html, "<a href='{~}claim/{}/' dir='auto'>",
+             web_item_address(&chain->item));
+    (void)web_part_true(page, chain);
+    web_part_headline(page, chain, len_max);
+    WEB_HTML(&page->html, "</a>");
+}
+
 void web_part_joined_headline(struct web_page *page,
                               const struct store_chain *whole,
                               const struct store_chain *chain, size_t len_max)
@@ -149,8 +175,9 @@ void web_part_prose(struct web_page *page, struct assay_bytes text)
     }
 }
 
-void web_part_edited(struct web_page *page, const struct assay_record *capture,
-                     const struct assay_capture *about)
+/* RECORDS 12.6: "Programs call a copy edited only if they can tell" */
+void web_part_copy(struct web_page *page, const struct assay_record *capture,
+                   const struct assay_capture *about, struct assay_bytes words)
 {
     if (assay_record_about(capture, ASSAY_REL_EDITED_FROM) == NULL) {
         return;
@@ -159,8 +186,11 @@ void web_part_edited(struct web_page *page, const struct assay_record *capture,
         WEB_HTML(&page->html, " {saved.still}");
     } else if (about->derived == ASSAY_DERIVED_CONVERTED) {
         WEB_HTML(&page->html, " {saved.converted}");
-    } else if (!assay_capture_is_media(about->media_type)) {
+    } else if (assay_ascii_has(about->media_type, 0, "image/") ||
+               assay_ascii_find(words, 0, FMT_BAR) < words.len) {
         WEB_HTML(&page->html, " <b>{saved.edited}</b>");
+    } else if (!assay_capture_is_media(about->media_type)) {
+        WEB_HTML(&page->html, " {saved.excerpt}");
     }
 }
 

@@ -34,7 +34,15 @@ bool web_id_read(struct assay_bytes text, enum assay_id_type type,
 void web_part_headline(struct web_page *page, const struct store_chain *chain,
                        size_t len_max);
 
-/* The same for a claim that is joined to whole. */
+/* What is true, in the words of web_finding_verdict; it goes before the claim.
+ * Returns false if that verdict has no headline. */
+bool web_part_true(struct web_page *page, const struct store_chain *chain);
+
+/* A link to a check, with both. */
+void web_part_check(struct web_page *page, const struct store_chain *chain,
+                    size_t len_max);
+
+/* The same as web_part_headline for a claim that is joined to whole. */
 void web_part_joined_headline(struct web_page *page,
                               const struct store_chain *whole,
                               const struct store_chain *chain, size_t len_max);
@@ -53,10 +61,10 @@ void web_part_dissent(struct web_html *html, const struct web_finding *finding);
 /* A paragraph with a record's text, if there is one. */
 void web_part_prose(struct web_page *page, struct assay_bytes text);
 
-/* A space and a sentence on how a copy was made, if the capture is one. Assay
- * can't edit a recording, so none is called edited. */
-void web_part_edited(struct web_page *page, const struct assay_record *capture,
-                     const struct assay_capture *about);
+/* A space and a sentence on how a copy was made, if the capture is one. words
+ * are those that the page has from it. */
+void web_part_copy(struct web_page *page, const struct assay_record *capture,
+                   const struct assay_capture *about, struct assay_bytes words);
 
 /* A link to the rest of a list of the chain, if the list was cut. */
 void web_part_more(struct web_page *page, const struct store_chain *chain,

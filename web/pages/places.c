@@ -82,7 +82,8 @@ static void write_saved(struct web_page *page, const struct store_place *place)
         WEB_HTML(&page->html, "{interview.own}");
     } else {
         WEB_HTML(&page->html, "{}", WEB_SAY("saved.on", web_day(saved_s)));
-        web_part_edited(page, &capture->row->record, &place->about);
+        web_part_copy(page, &capture->row->record, &place->about,
+                      assay_trace_quote(&place->place));
     }
     if (!store_item_is_live(capture)) {
         WEB_HTML(&page->html, " <b>{saved.withdrawn}</b>");
@@ -204,7 +205,7 @@ void web_place_link(struct web_page *page, const struct store_place *place)
     write_position(page, &place->place);
 }
 
-void web_place_quote(struct web_page *page, const struct store_place *place)
+bool web_place_quote(struct web_page *page, const struct store_place *place)
 {
     const char *state = assay_trace_quote(&place->place).len > 0
                             ? write_quote(page, place)
@@ -215,7 +216,7 @@ void web_place_quote(struct web_page *page, const struct store_place *place)
         state = NULL;
     }
     if (state == NULL && !is_saved) {
-        return;
+        return true;
     }
     WEB_HTML(&page->html, "<p class='small'>");
     if (state != NULL) {
@@ -229,6 +230,8 @@ void web_place_quote(struct web_page *page, const struct store_place *place)
     if (is_saved) {
         web_witnesses_write(page, place->capture);
     }
+    return state == NULL || strcmp(state, "found") == 0 ||
+           strcmp(state, "unchecked") == 0;
 }
 
 void web_places_write(struct web_page *page, const struct store_chain *chain)

@@ -15,8 +15,9 @@ void web_place_title(struct web_page *page, const struct store_place *place);
  * or the moment. */
 void web_place_link(struct web_page *page, const struct store_place *place);
 
-/* The quote within its passage, and what was saved. */
-void web_place_quote(struct web_page *page, const struct store_place *place);
+/* The quote within its passage, and what was saved. Returns false if the saved
+ * page lacks the quote, or the quote cuts a word in two. */
+bool web_place_quote(struct web_page *page, const struct store_place *place);
 
 /* The section "Where it was said". */
 void web_places_write(struct web_page *page, const struct store_chain *chain);

@@ -3,7 +3,6 @@
 
 #include "../html/verdict_walk.h"
 #include "formats/fields/fact_check.h"
-#include "formats/input/reasons.h"
 #include "formats/url/split.h"
 #include "protocol/reading/ascii.h"
 #include "store/fact_check/wordings.h"
@@ -82,30 +81,8 @@ json_t *web_review_of(struct web_page *page, const struct store_chain *chain)
     }
     web_page_is_ok(page, export_claimreview(page->visit->view, &own->item.id,
                                             &address, &review));
-    if (review != NULL) {
-        web_page_is_ok(page, web_review_remove_marks(&own->verdict, review));
-    }
     if (review != NULL && own->item.word.len == 0) {
         translate_rating(page, &own->verdict, review);
     }
     return review;
-}
-
-enum assay_err web_review_remove_marks(const struct assay_verdict *verdict,
-                                       json_t *review)
-{
-    struct assay_buffer words = {0};
-
-    if (verdict->is_commonmark) {
-        fmt_reasons_words(verdict, &words);
-    }
-    if (words.len > 0) {
-        words.has_failed |=
-            json_string_setn(json_object_get(review, "reviewBody"),
-                             (const char *)words.data, words.len) != 0;
-    }
-    const enum assay_err err = assay_buffer_err(&words);
-
-    assay_buffer_clear(&words);
-    return err;
 }

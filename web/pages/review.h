@@ -12,10 +12,4 @@
  * carries the markup. */
 json_t *web_review_of(struct web_page *page, const struct store_chain *chain);
 
-/* Makes the reasons in a verdict's exported markup plain text. An export keeps
- * the marks of CommonMark, since it may be imported again. ASSAY_E_NOMEM. */
-ASSAY_MUST_CHECK
-enum assay_err web_review_remove_marks(const struct assay_verdict *verdict,
-                                       json_t *review);
-
 #endif

@@ -29,10 +29,9 @@ static void write_claims(struct web_page *page, const struct assay_id *capture)
         struct store_chain *chain = NULL;
         if (web_page_is_ok(page, web_visit_chain(page->visit, &row.record.id,
                                                  &options, &chain))) {
-            WEB_HTML(&page->html, "<li><a href='{~}claim/{}/' dir='auto'>",
-                     web_item_address(&chain->item));
-            web_part_headline(page, chain, CLAIM_LEN_MAX);
-            WEB_HTML(&page->html, "</a></li>\n");
+            WEB_HTML(&page->html, "<li>");
+            web_part_check(page, chain, CLAIM_LEN_MAX);
+            WEB_HTML(&page->html, "</li>\n");
         }
         store_chain_free(chain);
     }
@@ -100,7 +99,7 @@ static void write_page(struct web_page *page, const struct assay_record *record,
                                       .is_unlisted = true});
     WEB_HTML(html, "<h1>{saved.title}</h1><p class='said'>{}",
              WEB_SAY("saved.on", web_day(saved_s)));
-    web_part_edited(page, record, capture);
+    web_part_copy(page, record, capture, text);
     WEB_HTML(html, "</p>\n<div class='columns'><div>"
                    "<p class='notice pinned'><b>{saved.warning}</b></p>");
     if (capture->title.len > 0) {

@@ -1,77 +1,285 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The tree stands between the finding and its reasons, so it has to be short.
+ * Each source takes a line, and a fold has its note, quote and saved copy. The
+ * later sources of a long list are in one more fold.
+ *
+ * A fold begins open if it has something that readers must not miss: a doubt,
+ * an objection, or a picture or recording that the desk has chosen to show.
+ */
 #include "sources.h"
 
+#include "../html/verdict_walk.h"
+#include "../json/chain.h"
 #include "evidence.h"
+#include "formats/url/split.h"
 #include "objections.h"
-#include "origins.h"
 #include "parts.h"
 #include "places.h"
-#include "store/fact_check/sources.h"
+#include "store/fact_check/source_tree.h"
 
-static void write_other_check(struct web_page *page,
-                              const struct store_chain_source *source)
+/* About a phone's screen. Fewer further sources are not worth a fold. */
+#define UNFOLDED_MAX 6
+#define FOLDED_MIN 3
+#define CITING_MAX 3
+
+/* Whether a fold is open is known only at its end, so its tag has room for the
+ * attribute. Returns where. */
+static size_t begin_fold(struct web_page *page, struct web_value summary)
 {
-    const struct assay_desk_check *check = &source->source.check;
-    struct web_value id = web_item_address(&source->item);
-    WEB_HTML(
-        &page->html,
-        "<div class='objection' data-record='{}'><b><a href='#{}'>{}</a></b>",
-        id, id,
-        WEB_SAY("source.check", web_name(check->desk), web_text(check->word)));
-    if (check->date.len > 0) {
-        WEB_HTML(&page->html, " <small>{}</small>", web_date(check->date));
-    }
-    WEB_HTML(&page->html, "<p class='small'>{}</p></div>\n",
-             WEB_SAY("source.unsigned", web_item_desk(page, &source->item)));
+    WEB_HTML(&page->html, "<details ");
+    const size_t attribute_at = page->html.out->len;
+
+    WEB_HTML(&page->html, "    ><summary>{}</summary>", summary);
+    return attribute_at;
 }
 
-static void write_source(struct web_page *page, const struct store_chain *whole,
+static void end_fold(struct web_page *page, size_t attribute_at, bool is_open)
+{
+    static const char open[] = {'o', 'p', 'e', 'n'};
+
+    WEB_HTML(&page->html, "</details>");
+    if (is_open && !page->html.out->has_failed) {
+        memcpy(page->html.out->data + attribute_at, open, sizeof(open));
+    }
+}
+
+static void write_title(struct web_page *page,
+                        const struct store_source_entry *entry)
+{
+    const struct store_place *place = &entry->source->place;
+    const enum assay_stance stance = store_source_stance(entry);
+
+    WEB_HTML(&page->html, "<p><b>{}</b> ",
+             stance == ASSAY_STANCE_CONTEXT && entry->resting_count > 0
+                 ? web_word("tree.origin", NULL)
+                 : web_word("stance", assay_stance_name(stance)));
+    web_place_link(page, place);
+    if (place->about.published.len > 0) {
+        WEB_HTML(&page->html, " <small>· {}</small>",
+                 web_date(place->about.published));
+    }
+    WEB_HTML(&page->html, "</p>");
+}
+
+/* The first desks whose current verdicts cite a source. */
+struct citing {
+    const struct store_item *verdicts[CITING_MAX];
+    size_t count;
+    bool has_more;
+};
+
+static void add_citing(struct citing *citing, const struct store_item *verdict)
+{
+    for (size_t i = 0; i < citing->count; i++) {
+        if (assay_id_equal(&citing->verdicts[i]->validity.authority->team,
+                           &verdict->validity.authority->team)) {
+            return;
+        }
+    }
+    if (citing->count < CITING_MAX) {
+        citing->verdicts[citing->count++] = verdict;
+    } else {
+        citing->has_more = true;
+    }
+}
+
+static void write_citing(struct web_page *page, struct web_verdict_walk walk,
                          const struct store_chain_source *source)
 {
-    struct web_value id = web_item_address(&source->item);
+    struct web_html *html = &page->html;
+    struct citing citing = {.count = 0};
+    size_t verdict_count = 0;
+
+    while (web_verdict_next(&walk)) {
+        const struct store_item *verdict = &walk.verdict->item;
+
+        if (!web_verdict_counts(walk.verdict)) {
+            continue;
+        }
+        verdict_count++;
+        if (store_source_is_cited_by(source, &verdict->row->record)) {
+            add_citing(&citing, verdict);
+        }
+    }
+    if (citing.count > 0 && verdict_count == 1) {
+        WEB_HTML(html, "<p class='small'>{tree.cited}</p>");
+    } else if (citing.count > 0) {
+        WEB_HTML(html, "<p class='small'>{tree.cited-by}");
+        for (size_t i = 0; i < citing.count; i++) {
+            WEB_HTML(html, "{} {}", web_string(i > 0 ? "," : ""),
+                     web_item_desk(page, citing.verdicts[i]));
+        }
+        WEB_HTML(html, "{}</p>", web_string(citing.has_more ? ", …" : ""));
+    }
+}
+
+static void write_traces(struct web_page *page,
+                         const struct store_chain_source *source)
+{
+    for (const struct store_trace *trace = source->traces; trace != NULL;
+         trace = trace->next) {
+        WEB_HTML(&page->html, "<div data-record='{}'><p><b>{origin.rests}</b> ",
+                 web_item_address(&trace->item));
+        if (store_item_is_live(&trace->basis->item)) {
+            web_place_link(page, &trace->basis->place);
+        } else {
+            WEB_HTML(&page->html, "{origin.gone}");
+        }
+        WEB_HTML(&page->html, " <small>· {}</small></p>",
+                 WEB_SAY("source.by", web_item_desk(page, &trace->item)));
+        web_part_prose(page, trace->note);
+        WEB_HTML(&page->html, "</div>");
+    }
+}
+
+/* Returns whether the fold is open. The note and quote of a traced source are
+ * about another claim. */
+static bool write_details(struct web_page *page,
+                          const struct store_chain *whole,
+                          const struct store_source_entry *entry)
+{
+    const struct store_chain_source *source = entry->source;
+    const size_t fold = begin_fold(page, web_word("tree.details", NULL));
+    bool is_open = false;
+
+    if (!entry->is_traced) {
+        web_part_prose(page, source->source.note);
+        is_open |= !web_place_quote(page, &source->place);
+        is_open |=
+            web_evidence_write(page, whole, &source->item, &source->place);
+    }
+    write_traces(page, source);
+    WEB_HTML(&page->html, "<p class='small'>{}</p>",
+             WEB_SAY("tree.by", web_item_desk(page, &source->item)));
+    is_open |= source->doubt != STORE_DOUBT_NONE;
+    end_fold(page, fold, is_open);
+    return is_open;
+}
+
+/* Leaves the list item open. Returns whether readers must not miss it. */
+static bool begin_source(struct web_page *page, struct web_verdict_walk walk,
+                         const struct store_source_entry *entry)
+{
+    const struct store_chain_source *source = entry->source;
+    const struct web_value id = web_item_address(&source->item);
+
+    WEB_HTML(&page->html, "<li id='{}' data-record='{}'>", id, id);
+    write_title(page, entry);
+    write_citing(page, walk, source);
+    const bool is_open = write_details(page, walk.whole, entry);
+    const size_t len = page->html.out->len;
+
+    web_objections_write(page, walk.whole, &source->challenges);
+    return is_open || page->html.out->len > len;
+}
+
+/* The entries are whole branches. Returns whether readers must not miss one. */
+static bool write_branches(struct web_page *page, struct web_verdict_walk walk,
+                           const struct store_source_entry *entries,
+                           size_t count)
+{
+    bool is_notable = false;
+
+    WEB_HTML(&page->html, "<ul class='tree'>");
+    for (size_t i = 0; i < count; i++) {
+        const struct store_source_entry *entry = &entries[i];
+
+        is_notable |= begin_source(page, walk, entry);
+        if (entry->resting_count > 0) {
+            WEB_HTML(&page->html, "<ul>");
+            continue;
+        }
+        WEB_HTML(&page->html, "</li>\n");
+        if (entry->is_resting && (i + 1 == count || !entry[1].is_resting)) {
+            WEB_HTML(&page->html, "</ul></li>\n");
+        }
+    }
+    WEB_HTML(&page->html, "</ul>\n");
+    return is_notable;
+}
+
+static size_t count_unfolded(const struct store_source_tree *tree)
+{
+    size_t count = UNFOLDED_MAX;
+
+    while (count < tree->live_count && tree->entries[count].is_resting) {
+        count++;
+    }
+    return count + FOLDED_MIN <= tree->live_count ? count : tree->live_count;
+}
+
+static void write_live(struct web_page *page, const struct store_chain *whole,
+                       const struct store_source_tree *tree)
+{
+    const struct web_verdict_walk walk = {
+        .whole = whole, .first = web_lead_of(page->visit, whole)};
+    const size_t unfolded = count_unfolded(tree);
+    const size_t rest = tree->live_count - unfolded;
+
+    WEB_HTML(&page->html, "<h2>{}</h2>\n",
+             store_source_tree_has_one_origin(tree)
+                 ? WEB_SAY("tree.one-origin", web_count(tree->live_count - 1))
+                 : WEB_SAY("tree.count", web_count(tree->live_count)));
+    write_branches(page, walk, tree->entries, unfolded);
+    if (rest > 0) {
+        const size_t fold =
+            begin_fold(page, WEB_SAY("tree.more", web_count(rest)));
+
+        end_fold(page, fold,
+                 write_branches(page, walk, tree->entries + unfolded, rest));
+    }
+}
+
+/* Its title or address may be why it was withdrawn. */
+static void write_withdrawn(struct web_page *page,
+                            const struct store_chain_source *source)
+{
+    const struct store_item *item = &source->item;
+    const struct web_value id = web_item_address(item);
+    const struct assay_bytes site =
+        fmt_url_site(store_place_url(&source->place));
+
     WEB_HTML(&page->html,
-             "<li id='{}' data-record='{}'>"
-             "<span>{}</span><div>",
+             "<li id='{}' data-record='{}' class='struck'>"
+             "<p><span>{}</span> <b>{}</b></p>",
              id, id,
-             web_word("stance", assay_stance_name(source->source.stance)));
-    web_place_link(page, &source->place);
-    WEB_HTML(&page->html, " <small>· {}</small>",
-             WEB_SAY("source.by", web_item_desk(page, &source->item)));
-    web_part_prose(page, source->source.note);
-    web_place_quote(page, &source->place);
-    web_evidence_write(page, whole, &source->item, &source->place);
-    web_origins_write_traces(page, source);
-    web_objections_write(page, whole, &source->challenges);
-    WEB_HTML(&page->html, "</div></li>\n");
+             site.len > 0 ? web_name(site) : web_word("tree.unnamed", NULL),
+             WEB_SAY("tree.withdrawn", web_item_desk(page, item),
+                     web_day(item->retracted_s)));
+    web_part_prose(page, item->retract_reason);
+    WEB_HTML(&page->html, "</li>\n");
+}
+
+static void write_tree(struct web_page *page, const struct store_chain *whole,
+                       const struct store_source_tree *tree)
+{
+    if (tree->live_count > 0) {
+        write_live(page, whole, tree);
+    } else if (tree->count > 0) {
+        WEB_HTML(&page->html, "<h2>{claim.sources}</h2>\n");
+    }
+    if (tree->count > tree->live_count) {
+        WEB_HTML(&page->html, "<ul class='tree'>");
+        for (size_t i = tree->live_count; i < tree->count; i++) {
+            write_withdrawn(page, tree->entries[i].source);
+        }
+        WEB_HTML(&page->html, "</ul>\n");
+    }
 }
 
 void web_sources_write(struct web_page *page, const struct store_chain *whole)
 {
-    struct web_section section =
-        web_section_begin(page, "claim.sources", "sources all");
-    struct store_source_walk walk = {.whole = whole};
-    while (store_source_next(&walk)) {
-        if (store_item_is_live(&walk.source->item)) {
-            write_source(page, whole, walk.source);
-        }
+    struct store_source_tree tree;
+
+    if (web_page_is_ok(page, store_source_tree_init(&tree, whole))) {
+        write_tree(page, whole, &tree);
     }
-    web_section_end(page, &section);
+    store_source_tree_clear(&tree);
     for (size_t i = 0; i <= whole->joined_count; i++) {
         const struct store_chain *chain = store_chain_at(whole, i);
+
         web_part_more(page, chain->item.is_waiting ? whole : chain,
                       &chain->source_more);
-    }
-}
-
-void web_sources_write_checks(struct web_page *page,
-                              const struct store_chain *whole)
-{
-    for (size_t at = 0; at <= whole->joined_count; at++) {
-        const struct store_chain *chain = store_chain_at(whole, at);
-        for (size_t i = 0; i < chain->source_count; i++) {
-            if (chain->sources[i].is_check) {
-                write_other_check(page, &chain->sources[i]);
-            }
-        }
     }
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * sources.h - the section "Sources" of a claim and those joined to it.
+ * sources.h - the tree of sources, below a claim's finding.
  */
 #ifndef ASSAY_WEB_PAGES_SOURCES_H
 #define ASSAY_WEB_PAGES_SOURCES_H
@@ -8,9 +8,5 @@
 #include "../html/layout.h"
 
 void web_sources_write(struct web_page *page, const struct store_chain *whole);
-
-/* The checks by other desks that sources report; for "What desks found". */
-void web_sources_write_checks(struct web_page *page,
-                              const struct store_chain *whole);
 
 #endif

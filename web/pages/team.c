@@ -28,22 +28,21 @@ static void write_heading(struct web_page *page, const struct assay_id *team,
     } else {
         WEB_HTML(html, "{team.unconfirmed} ");
     }
-    WEB_HTML(html, "</p></header>\n");
+    WEB_HTML(html, "</p><p class='said facts'>");
+    if (profile->url.len > 0) {
+        WEB_HTML(html, "<span><b>{team.site}</b> <a href='{}'>{}</a></span> ",
+                 web_url(profile->url), web_text(fmt_url_site(profile->url)));
+    }
+    WEB_HTML(html, "<span><b>{team.contact}</b> ");
+    web_part_contact(page, team);
+    WEB_HTML(html, "</span></p></header>\n");
 }
 
 static void write_about(struct web_page *page, const struct assay_id *team,
                         const struct assay_profile *profile)
 {
     struct web_html *html = &page->html;
-    WEB_HTML(html, "<h2>{team.about}</h2><ul class='rows'>"
-                   "<li><small>{team.contact}</small>");
-    web_part_contact(page, team);
-    WEB_HTML(html, "</li>\n");
-    if (profile->url.len > 0) {
-        WEB_HTML(html,
-                 "<li><small>{team.site}</small><a href='{}'>{}</a></li>\n",
-                 web_url(profile->url), web_text(fmt_url_site(profile->url)));
-    }
+    WEB_HTML(html, "<h2>{team.about}</h2><ul class='rows'>");
     if (profile->langs.count > 0) {
         WEB_HTML(html, "<li><small>{team.languages}</small>");
         for (size_t i = 0; i < profile->langs.count; i++) {

@@ -7,12 +7,10 @@
 #include "citations.h"
 #include "formats/url/split.h"
 #include "objections.h"
-#include "origins.h"
 #include "parts.h"
 #include "protocol/reading/ascii.h"
 #include "reasons.h"
 #include "related.h"
-#include "sources.h"
 #include "witnesses.h"
 
 #define WORDING_LEN_MAX 240
@@ -163,7 +161,10 @@ static void write_reasons(struct web_page *page,
     }
     write_origin(page, walk);
     write_endorsements(page, walk);
-    web_citations_write(page, walk->whole, &walk->verdict->item);
+    /* The tree of sources says what the current verdicts cite. */
+    if (!web_verdict_counts(walk->verdict)) {
+        web_citations_write(page, walk->whole, &walk->verdict->item);
+    }
 }
 
 /* A desk must not get rid of an objection by blacking out a word. */
@@ -220,8 +221,13 @@ static void write_moved(struct web_page *page,
 static void write_contents(struct web_page *page,
                            const struct web_verdict_walk *walk)
 {
+    const struct store_chain_source *stale = walk->verdict->stale_source;
+
     write_state(page, walk->verdict);
-    web_origins_write_stale(page, walk->verdict);
+    if (stale != NULL) {
+        WEB_HTML(&page->html, "<p class='notice'><b>{}</b></p>\n",
+                 web_word("stale", store_doubt_name(stale->doubt)));
+    }
     if (walk->chain->is_outdated) {
         write_notice(page, web_word("verdict.earlier", NULL), ASSAY_BYTES_NONE);
     }
@@ -268,6 +274,37 @@ static void write_verdict(struct web_page *page,
     WEB_HTML(html, "</article>\n");
 }
 
+static void write_reported_check(struct web_page *page,
+                                 const struct store_chain_source *source)
+{
+    const struct assay_desk_check *check = &source->source.check;
+    struct web_value id = web_item_address(&source->item);
+    WEB_HTML(
+        &page->html,
+        "<div class='objection' data-record='{}'><b><a href='#{}'>{}</a></b>",
+        id, id,
+        WEB_SAY("source.check", web_name(check->desk), web_text(check->word)));
+    if (check->date.len > 0) {
+        WEB_HTML(&page->html, " <small>{}</small>", web_date(check->date));
+    }
+    WEB_HTML(&page->html, "<p class='small'>{}</p></div>\n",
+             WEB_SAY("source.unsigned", web_item_desk(page, &source->item)));
+}
+
+/* The checks by other desks that sources report. */
+static void write_reported_checks(struct web_page *page,
+                                  const struct store_chain *whole)
+{
+    for (size_t at = 0; at <= whole->joined_count; at++) {
+        const struct store_chain *chain = store_chain_at(whole, at);
+        for (size_t i = 0; i < chain->source_count; i++) {
+            if (chain->sources[i].is_check) {
+                write_reported_check(page, &chain->sources[i]);
+            }
+        }
+    }
+}
+
 void web_verdicts_write(struct web_page *page, const struct store_chain *whole)
 {
     struct web_html *html = &page->html;
@@ -298,7 +335,7 @@ void web_verdicts_write(struct web_page *page, const struct store_chain *whole)
         const struct store_chain *chain = store_chain_at(whole, i);
         web_part_more(page, chain, &chain->verdict_more);
     }
-    web_sources_write_checks(page, whole);
+    write_reported_checks(page, whole);
     web_related_write_parts(page, whole);
 }
 

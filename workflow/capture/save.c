@@ -5,9 +5,7 @@
 #include "file.h"
 #include "formats/warc/content_coding.h"
 #include "formats/warc/warc_write.h"
-
-#include "protocol/reading/ascii.h"
-#include "protocol/text.h"
+#include "page_title.h"
 #include "store/captures/capture_stage.h"
 
 /* A body of a capture that has a media type alone. */
@@ -18,6 +16,7 @@ struct saving {
     const struct capture_job *job;
     const struct capture_web_page *page;
     struct capture_saved saved;
+    struct capture_page_title own;
 };
 
 /* Without a stage, it only counts. */
@@ -148,11 +147,20 @@ static enum assay_err store_all(struct saving *saving)
                : err;
 }
 
-static bool is_title(struct assay_bytes title)
+/* What the user or a browser has said goes first. */
+static enum assay_err add_title(struct saving *saving)
 {
-    return title.len > 0 && title.len <= ASSAY_TITLE_MAX &&
-           assay_ascii_until(title, 0, "\t\n") == title.len &&
-           assay_text_check(title, NULL) == ASSAY_OK;
+    struct assay_capture *document = &saving->saved.parts[CAPTURE_DOCUMENT];
+    const enum assay_err err = capture_page_title_read(
+        saving->page->document, document->media_type, &saving->own);
+
+    if (document->title.data == NULL && saving->own.title[0] != '\0') {
+        document->title = assay_bytes_of(saving->own.title);
+    }
+    if (document->published.data == NULL && saving->own.day[0] != '\0') {
+        document->published = assay_bytes_of(saving->own.day);
+    }
+    return err;
 }
 
 /* Fills in all that the records say but for their bytes. */
@@ -173,7 +181,7 @@ static void describe(struct saving *saving, const struct assay_capture *said)
     } else if (said->media_type.data == NULL && is_type(sent_type)) {
         document->media_type = sent_type;
     }
-    if (said->title.data == NULL && is_title(page->title)) {
+    if (said->title.data == NULL && capture_is_title(page->title)) {
         document->title = page->title;
     }
     document->has_captured_at = true;
@@ -201,11 +209,11 @@ enum capture_reason capture_save_page(struct capture_job *job,
 {
     const char *url = (const char *)page->document->url.data;
     struct saving saving = {
-        job,
-        page,
-        {.has = {true, page->answer_count > 0, page->picture.len > 0,
-                 page->screen.len > 0},
-         .is_one_of_many = page->is_one_of_many}};
+        .job = job,
+        .page = page,
+        .saved = {.has = {true, page->answer_count > 0, page->picture.len > 0,
+                          page->screen.len > 0},
+                  .is_one_of_many = page->is_one_of_many}};
     struct sink needed = {NULL, 0};
     enum assay_err err = job->has_budget ? measure(&saving, &needed) : ASSAY_OK;
 
@@ -219,6 +227,9 @@ enum capture_reason capture_save_page(struct capture_job *job,
         }
         describe(&saving, &job->said);
         err = store_all(&saving);
+    }
+    if (err == ASSAY_OK) {
+        err = add_title(&saving);
     }
     if (err == ASSAY_E_LIMIT) {
         return capture_fail(job, CAPTURE_UNPACKED_TOO_LARGE, url, "");

@@ -2,6 +2,7 @@
 #include "claimreview.h"
 
 #include "../stored_check.h"
+#include "formats/input/reasons.h"
 #include "formats/tables/claimreview_rows.h"
 #include "formats/text/json_dump.h"
 #include "formats/text/json_writer.h"
@@ -175,6 +176,21 @@ static void put_notice(struct fmt_doc *doc, json_t *review,
     fmt_doc_put(doc, review, "correction", correction);
 }
 
+/* A reviewBody is plain text. */
+static void put_body(struct fmt_doc *doc, json_t *review,
+                     const struct fmt_check *check)
+{
+    struct assay_buffer words = {0};
+
+    fmt_reasons_words(
+        &(struct assay_verdict){.rationale = check->texts[FMT_CHECK_RATIONALE],
+                                .is_commonmark = fmt_check_is_markdown(check)},
+        &words);
+    put(doc, review, "reviewBody", assay_buffer_bytes(&words));
+    doc->has_failed |= words.has_failed;
+    assay_buffer_clear(&words);
+}
+
 static json_t *review_of(struct markup *markup)
 {
     const struct fmt_check *check = &markup->held.check;
@@ -190,7 +206,7 @@ static json_t *review_of(struct markup *markup)
     fmt_doc_put(doc, review, "itemReviewed", claim_of(doc, check));
     fmt_doc_put(doc, review, "reviewRating", rating_of(markup));
     put(doc, review, "name", check->texts[FMT_CHECK_HEADLINE]);
-    put(doc, review, "reviewBody", check->texts[FMT_CHECK_RATIONALE]);
+    put_body(doc, review, check);
     put(doc, review, "inLanguage", check->texts[FMT_CHECK_LANG]);
     for (size_t i = 0; i < check->source_count; i++) {
         if (check->sources[i].is_cited) {

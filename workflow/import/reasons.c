@@ -2,11 +2,15 @@
 #include "reasons.h"
 
 #include "cells.h"
+#include "formats/input/reasons.h"
+#include "formats/tables/dictionary.h"
 #include "identity.h"
 #include "protocol/reading/ascii.h"
 
 #define ELLIPSIS "\u2026"
 #define EMPTY_LINE "\n\n"
+/* The rationale of a verdict whose row has no text. */
+#define NO_RATIONALE "Imported from the desk's archive."
 
 /* Of another desk's article, only the beginning is ours to publish. */
 #define EXCERPT_MAX 1000
@@ -70,6 +74,31 @@ static bool are_same_words(struct import_job *job, struct assay_bytes a,
            assay_bytes_equal(a, import_cells_shorten(table, b, ASSAY_TEXT_MAX));
 }
 
+/* ClaimReview has the reasons without their marks. */
+static bool are_held_words(struct import_job *job, struct assay_bytes words)
+{
+    const struct fmt_check *held = &job->held.check;
+    struct assay_buffer plain = {0};
+
+    if (are_same_words(job, words, import_reasons_words(job, held))) {
+        return true;
+    }
+    if (!fmt_check_is_markdown(held)) {
+        return false;
+    }
+    fmt_reasons_words(
+        &(struct assay_verdict){.rationale = held->texts[FMT_CHECK_RATIONALE],
+                                .is_commonmark = true},
+        &plain);
+    const bool are_same = are_same_words(
+        job, words,
+        join(job, held->texts[FMT_CHECK_HEADLINE], assay_buffer_bytes(&plain)));
+
+    fmt_table_fail(&job->table, assay_buffer_err(&plain));
+    assay_buffer_clear(&plain);
+    return are_same;
+}
+
 static bool has_held_text(struct import_job *job,
                           const struct import_entry *entry,
                           enum fmt_check_text text)
@@ -122,6 +151,23 @@ static void add_remark(struct import_job *job, struct import_entry *entry,
             : fmt_table_say(&job->table, "%s %s", entry->remark, remark);
 }
 
+/* Whether the reasons begin with a title that may lead as what is true. One
+ * that has the whole claim in it would lead with the rumour. */
+static bool has_leading_title(const struct import_entry *entry)
+{
+    const struct assay_bytes *texts = entry->check.texts;
+    char claim[FMT_DICTIONARY_KEY_SIZE];
+    char title[FMT_DICTIONARY_KEY_SIZE];
+
+    fmt_dictionary_key(texts[FMT_CHECK_CLAIM], claim);
+    fmt_dictionary_key(entry->title, title);
+    return entry->title.len > 0 && entry->title.len <= ASSAY_TITLE_MAX &&
+           assay_ascii_until(entry->title, 0, "\t") == entry->title.len &&
+           assay_bytes_equal(first_line(texts[FMT_CHECK_RATIONALE]),
+                             entry->title) &&
+           strstr(title, claim) == NULL;
+}
+
 /* Finds the headline for a row without that column, whose verdict has one. The
  * row may be of an older export, which has the headline as its first paragraph.
  */
@@ -132,10 +178,11 @@ static void find_headline(struct import_job *job, struct import_entry *entry)
     const struct assay_bytes text = texts[FMT_CHECK_RATIONALE];
     const struct assay_bytes first = first_line(text);
     const struct assay_bytes rest = without_title(text);
-    const bool is_headline =
-        assay_bytes_equal(first, held[FMT_CHECK_HEADLINE]) ||
-        assay_bytes_equal(first, entry->title);
+    const bool is_headline = assay_bytes_equal(first, held[FMT_CHECK_HEADLINE]);
 
+    if (!is_headline && entry->title.len > 0) {
+        return; /* import_reasons_to_sign decides. */
+    }
     if (!is_headline &&
         assay_bytes_equal(first, first_line(held[FMT_CHECK_RATIONALE]))) {
         if (entry->check.rating == job->held.check.rating) {
@@ -229,7 +276,7 @@ bool import_reasons_exist(const struct fmt_check *check)
 
     return check->texts[FMT_CHECK_HEADLINE].len > 0 ||
            (text.len > 0 &&
-            !assay_bytes_equal(text, assay_bytes_of(IMPORT_NO_RATIONALE)));
+            !assay_bytes_equal(text, assay_bytes_of(NO_RATIONALE)));
 }
 
 bool import_reasons_are_new(struct import_job *job,
@@ -245,8 +292,12 @@ bool import_reasons_are_new(struct import_job *job,
                !has_held_text(job, entry, FMT_CHECK_HEADLINE);
     }
     const struct assay_bytes held = import_reasons_words(job, &job->held.check);
-    if (lacks_only_headline(job, entry) ||
-        are_same_words(job, import_reasons_words(job, &entry->check), held)) {
+    const struct assay_bytes words = import_reasons_words(job, &entry->check);
+    /* A row that states its format may remove marks on purpose. */
+    const bool are_same = entry->check.texts[FMT_CHECK_FORMAT].len > 0
+                              ? are_same_words(job, words, held)
+                              : are_held_words(job, words);
+    if (are_same || lacks_only_headline(job, entry)) {
         return false;
     }
     const bool has_new_headline =
@@ -298,8 +349,7 @@ void import_reasons_merge(struct import_job *job, struct import_entry *entry)
     if (!entry->states_headline &&
         (headline.len > 0 || fmt_check_is_markdown(held))) {
         keeps_reasons |= lacks_only_headline(job, entry) ||
-                         are_same_words(job, texts[FMT_CHECK_RATIONALE],
-                                        import_reasons_words(job, held));
+                         are_held_words(job, texts[FMT_CHECK_RATIONALE]);
     }
     if (texts[FMT_CHECK_FORMAT].len == 0) {
         take_held(job, entry, FMT_CHECK_FORMAT);
@@ -307,6 +357,7 @@ void import_reasons_merge(struct import_job *job, struct import_entry *entry)
     if (keeps_reasons) {
         take_held(job, entry, FMT_CHECK_RATIONALE);
     }
+    entry->keeps_layout = has_held_text(job, entry, FMT_CHECK_RATIONALE);
     if (entry->states_headline || headline.len == 0) {
         return;
     }
@@ -315,9 +366,28 @@ void import_reasons_merge(struct import_job *job, struct import_entry *entry)
     } else {
         find_headline(job, entry);
     }
-    if (texts[FMT_CHECK_HEADLINE].len == 0) {
+    if (import_reasons_to_sign(entry).texts[FMT_CHECK_HEADLINE].len == 0) {
         add_remark(job, entry,
                    "The verdict loses its headline. To keep one, "
                    "give it in the column assay-headline.");
     }
+}
+
+struct fmt_check import_reasons_to_sign(const struct import_entry *entry)
+{
+    struct fmt_check check = entry->check;
+    struct assay_bytes *texts = check.texts;
+
+    if (texts[FMT_CHECK_HEADLINE].len == 0 && !entry->states_headline &&
+        !entry->keeps_layout && has_leading_title(entry)) {
+        const struct assay_bytes text = texts[FMT_CHECK_RATIONALE];
+
+        texts[FMT_CHECK_HEADLINE] = entry->title;
+        texts[FMT_CHECK_RATIONALE] = assay_ascii_slice(
+            text, entry->title.len + strlen(EMPTY_LINE), text.len);
+    }
+    if (texts[FMT_CHECK_RATIONALE].len == 0) {
+        texts[FMT_CHECK_RATIONALE] = assay_bytes_of(NO_RATIONALE);
+    }
+    return check;
 }

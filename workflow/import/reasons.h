@@ -3,19 +3,16 @@
  * reasons.h - the headline, rationale and format of a row, and how they differ
  * from those of the check in job->held.
  *
- * Only our own columns keep a headline apart. Any other title becomes the first
- * paragraph. Exports without these columns have the headline there, too, and so
- * have the verdicts that were imported from them. None of that may look like a
- * correction. So reasons are compared by their words, from the headline on, and
- * their layout is a separate question.
+ * A title becomes the headline. Verdicts that earlier versions imported have it
+ * as their first paragraph, and their exports have the headline there, too.
+ * None of that may look like a correction. So reasons are compared by their
+ * words, from the headline on, and their layout is a separate question: a row
+ * has its title as a first paragraph until it is signed.
  */
 #ifndef ASSAY_WORKFLOW_IMPORT_REASONS_H
 #define ASSAY_WORKFLOW_IMPORT_REASONS_H
 
 #include "job.h"
-
-/* The rationale of a verdict whose row has neither a text nor a title. */
-#define IMPORT_NO_RATIONALE "Imported from the desk's archive."
 
 /* Fills them in, once it is known whether the row is a verdict. */
 void import_reasons_make(struct import_job *job, struct import_entry *entry);
@@ -30,7 +27,7 @@ struct assay_bytes import_reasons_words(struct import_job *job,
 enum assay_rating import_reasons_rating(struct import_job *job,
                                         const struct import_entry *entry);
 
-/* Whether a check has more than IMPORT_NO_RATIONALE. */
+/* Whether a check has more than the sentence that stands in for reasons. */
 bool import_reasons_exist(const struct fmt_check *check);
 
 /* Whether the row has other words. is_strict is as in change.h. */
@@ -49,5 +46,8 @@ bool import_reasons_have_stale_headline(struct import_job *job,
 
 /* Takes from the held check what the row doesn't state. */
 void import_reasons_merge(struct import_job *job, struct import_entry *entry);
+
+/* The check as its verdict is signed. Borrows from the entry. */
+struct fmt_check import_reasons_to_sign(const struct import_entry *entry);
 
 #endif

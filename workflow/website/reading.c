@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "reading.h"
 
+#include "../capture/page_title.h"
 #include "formats/feeds/listing.h"
 #include "formats/tables/detect_format.h"
 #include "protocol/hash.h"
@@ -134,7 +135,7 @@ struct website_reading website_read_page(struct website_run *run,
     fmt_table_init(&table);
     fmt_table_add_page(
         &table, answer->url, page,
-        website_charset(fmt_http_field(answer->head, "content-type")));
+        capture_charset(fmt_http_field(answer->head, "content-type")));
     struct website_reading reading =
         website_read_table(&table, assay_bytes_of(answer->url));
     if (table.err != ASSAY_OK ||

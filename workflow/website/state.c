@@ -2,7 +2,6 @@
 #include "state.h"
 
 #include "formats/url/compare.h"
-#include "protocol/reading/headers.h"
 #include "store/captures/captures.h"
 #include "store/contents.h"
 #include "store/lists.h"
@@ -203,14 +202,6 @@ uint64_t website_key(struct assay_bytes url)
     const struct assay_id key = fmt_url_key(url, FMT_URL_PAGE);
 
     return website_print(key.hash);
-}
-
-const struct assay_charset *website_charset(struct assay_bytes media_type)
-{
-    const struct assay_bytes label =
-        assay_header_parameter(media_type, "charset");
-
-    return label.len > 0 ? assay_charset_find(label) : NULL;
 }
 
 uint64_t website_fact(struct website *site, enum website_fact fact)

@@ -107,9 +107,6 @@ uint64_t website_key(struct assay_bytes url);
 /* 63 bits of a hash, and never 0. */
 uint64_t website_print(const uint8_t hash[ASSAY_HASH_SIZE]);
 
-/* The character set in a media type; or NULL. */
-const struct assay_charset *website_charset(struct assay_bytes media_type);
-
 uint64_t website_fact(struct website *site, enum website_fact fact);
 void website_fact_set(struct website *site, enum website_fact fact,
                       uint64_t number);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "website.h"
 
+#include "../capture/page_title.h"
 #include "absences.h"
 #include "protocol/key.h"
 #include "protocol/text.h"
@@ -109,7 +110,7 @@ bool website_file(struct website *site, struct assay_bytes *bytes_out)
             site->file_print = website_print(hash);
         }
         website_fact_text(site, WEBSITE_FACT_FILE_PRINT, type, sizeof(type));
-        site->file_charset = website_charset(assay_bytes_of(type));
+        site->file_charset = capture_charset(assay_bytes_of(type));
         system_files_close(fd);
     }
     if (site->file_print != 0) {
@@ -178,7 +179,7 @@ static enum assay_err load_page(struct website *site,
         store_captures_read(site->ledger, parts->sha256, &site->page);
     article->url = (const char *)site->texts[0].data;
     article->page = site->page;
-    article->charset = website_charset(parts->media_type);
+    article->charset = capture_charset(parts->media_type);
     return err == ASSAY_E_CORRUPT ? ASSAY_E_NOT_FOUND : err;
 }
 

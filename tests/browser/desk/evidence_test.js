@@ -160,6 +160,12 @@ await step("a meme from a phone carries its finding, and the corrected one", asy
   await publish("There was a shark.", "true");
   await read(claim, "was a shark", "meme-corrected");
   assert.equal(await stamped(), "bg");
+  await reader.goto(inland.node.url);
+  assert.equal(await stamped(), "bg");
+  await reader.$eval(".claims .shown", (image) => image.decode());
+  await axe(reader);
+  await fits(reader);
+  await screenshot(reader, "evidence-front");
 });
 
 await step("readers get a video's still and its player, at the moment", async () => {
@@ -332,8 +338,8 @@ await step("600 words with six sources can be read and checked", async () => {
   assert.match(await reader.innerText(".reasons"), /<img src=x[^]*all of it: 2\*3\.[^]*10⁶ m²\./);
   assert.deepEqual(await texts(".reasons ul li:has-text('|')"), ["Year | Cases", "2024 | 7"]);
   assert.equal(await reader.locator(".reasons img").count(), 1);
-  const sources = (await texts(".all > li")).join("\n");
-  assert.equal(await reader.locator(".all > li").count(), 6);
+  const sources = (await texts(".tree > li:not(.struck)")).join("\n");
+  assert.equal(await reader.locator(".tree > li:not(.struck)").count(), 6);
   for (const words of ["· page 3", "The express", "Recording · at 0:03", "Picture · at 0:02", ann.t("saved.still"),
     "Phone call with Dr. Ida Roe, police statistician · 3 May 2025"]) {
     assert.ok(sources.includes(words), `${words} is not in ${sources}`);
@@ -368,8 +374,8 @@ await step("a changed link, picture or moment fails the check", async () => {
     [".reasons ol", "start", /1/, "7"],
     [".reasons img", "alt", /crimes/, "cats"],
     [".reasons img", "src", /\.png/, "-0.jpg"],
-    [".all audio", "src", /t=3/, "t=4"],
-    [".all a[href*=page]", "href", /3$/, "4"],
+    [".tree audio", "src", /t=3/, "t=4"],
+    [".tree a[href*=page]", "href", /3$/, "4"],
   ];
   for (const [selector, name, old, words] of changes) {
     await reader.reload();

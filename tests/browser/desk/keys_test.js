@@ -42,6 +42,7 @@ async function opensOnceWhenSlow(who, admit) {
     await page.waitForResponse("**/grants");
   }
   await held[0].continue();
+  assert.equal((await held[0].request().response()).ok(), false);
   await who.sees("today.title");
   await page.unroute("**/overview");
 }

@@ -179,6 +179,7 @@ await step("only the quoted words of a message go out", async () => {
     [quote, "found", null, null, null],
   );
   await staysInside(claim, "900123", "Zebulon", "Mia Quill", LINK);
+  assert.match(await (await fetch(`${harbor.node.url}claim/${claim}/`)).text(), /an edited copy/);
   await ann.press("saved.copy", "saved.original.open");
   await page.locator("dialog").last().getByText(LINK).waitFor();
 });

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 
 import { check, newLedger, startNode } from "../../driver/index.js";
-import { axe, fits, launch, newPage } from "../harness.js";
+import { axe, fits, launch, newPage, screenshot } from "../harness.js";
 import { checkAt, resultOf, save } from "../verify/story.js";
 
 const PHONE = { width: 390, height: 660 };
@@ -94,7 +94,7 @@ await check("title, card, list, feed and parts lead alike", async () => {
   assert.equal(await page.getAttribute(".verdicts article", "id"), own);
   assert.match(await page.getAttribute("[name=description]", "content"), /^Burglaries fell/);
   assert.equal(await page.getAttribute("[name=format-detection]", "content"), "telephone=no");
-  assert.ok((await get("feed.atom")).includes(`<title>${title}</title>`));
+  assert.ok((await get("feed.atom")).includes(`<title>Burglaries fell by a tenth, not by half (${title})</title>`));
   await page.goto(`${node.url}card/${ids.disputed}/`);
   assert.match(await textOf("#card"), /^False Burglaries.* Harbor Desk False.* Valley Facts Mostly true/);
   for (const url of [`${node.url}differ/`, urlOf("whole")]) {
@@ -102,6 +102,23 @@ await check("title, card, list, feed and parts lead alike", async () => {
     assert.match(await textOf("main"), /False Burglaries have halved since 2022. Valley Facts disagrees/);
   }
   assert.equal(await checkAt(page, urlOf("whole")), "passed");
+});
+
+await check("what is true leads in lists and beside a pasted sentence", async () => {
+  const expected = /There is no flood grant: the number is a scam False Call 202/;
+  for (const path of ["", "list/", "search/?q=flood", `team/${harbor.team}/`]) {
+    await page.goto(node.url + path);
+    assert.match(await textOf(`main .claims a[href*=${ids.agreed}]`), expected, path);
+    await axe(page);
+    await fits(page);
+    await screenshot(page, `list-${path.split("/")[0]}`);
+  }
+  await page.goto(`${node.url}thread/`);
+  await page.fill("main textarea", `${SAID}. Nobody talks about it.`);
+  await page.click("main form button");
+  assert.match(await textOf(".margin"), expected);
+  await screenshot(page, "list-margin");
+  assert.match(harbor.run("search", "flood"), /^ *There is no flood grant/m);
 });
 
 await check("only quoted words get quotation marks, and only once", async () => {

@@ -25,7 +25,7 @@ export async function checkAging({ page, node, ledger, as, ids }) {
     const next = await page.$eval("a[href*=after]", ({ href }) => href);
     assert.equal(await checkAt(page, next), "open page");
     await page.goto(first);
-    await page.$eval(".all a", (link) => link.append("0"));
+    await page.$eval(".tree a", (link) => link.append("0"));
     await page.press("#check a", "Enter");
     assert.equal(await resultOf(page), "failed page");
   });

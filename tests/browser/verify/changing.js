@@ -30,13 +30,14 @@ export async function changeEverything({ html, proof, isFile }) {
 
   const missed = [];
   let count = 0;
-  /** Puts nodes in the place of one. An earlier state is only left open. */
+  /** Puts nodes in the place of one. What an honest room may lack is only left open. */
   const attempt = (what, node, nodes, mayBeOlder) => {
     const mark = page.createComment("");
     node.replaceWith(mark);
     mark.after(...nodes);
     const found = compare(main);
-    if (!found.some((d) => d.isFailure || (mayBeOlder && d.code === "older"))) {
+    const isOpen = (d) => ["older", "withdrawn-unshown"].includes(d.code);
+    if (!found.some((d) => d.isFailure || (mayBeOlder && isOpen(d)))) {
       missed.push(`${what}: ${node.outerHTML ?? node.data}`);
     }
     nodes.forEach((each) => each.remove());

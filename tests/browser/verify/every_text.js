@@ -70,8 +70,8 @@ export async function checkEveryText({ browser, page, node, ledger, ids }) {
     assert.match(await page.innerText(".check-summary"), /not the history/);
     assert.match(await page.innerText("[data-step=finding]"), /Humbug/);
     assert.match(await page.innerText(".notice"), /corrected.*wrong speaker/s);
-    assert.match(await page.innerText(".all"), /This is an edited copy/);
-    assert.equal(await page.locator(".all > li").count(), 2);
+    assert.match(await page.textContent(".tree"), /It may be an excerpt/);
+    assert.equal(await page.locator(".tree > li:not(.struck)").count(), 2);
     await screenshot(page, "bridge");
     await axe(page);
     const viewport = page.viewportSize();
@@ -83,7 +83,7 @@ export async function checkEveryText({ browser, page, node, ledger, ids }) {
 
   await check("nothing hints at a draft's earlier wording", async () => {
     assert.equal(await checkAt(page, address("dam")), "passed");
-    assert.match(await page.innerText(".all"), /The keeper's log/);
+    assert.match(await page.textContent(".tree"), /The keeper's log/);
     const hints = new RegExp(`Tim|name out|corrected|wording|${ids.drafted}`);
     await page.reload();
     assert.doesNotMatch(await page.innerHTML(".columns > div"), hints);

@@ -155,6 +155,9 @@ def a_stranger_does_not_speak_for_a_desk(folder, _):
         stranger.run("import", desk.export())
         stranger.add_verdict(claim, "false", "No.")
         stranger.add_verdict(claim, rating, "Yes.", "--correction", "Our FALSE was wrong.")
+        source = stranger.run("source", "add", claim, "--stance", "refutes",
+                              "--url", "https://forged.example/")
+        stranger.run("retract", source, "--reason", "We forged it.")
         stranger.run("challenge", verdict, "--reason", "We object.")
         desk.run("import", stranger.export())
     text = brief(desk, claim)
@@ -181,6 +184,13 @@ def parts_are_all_counted(folder, start):
         links=[{"from": f"p{at}", "relation": "part-of", "to": "whole"} for at in range(5)])
     serve(start, desk)
     both_say(desk, ids["whole"], "5 parts, rated by Harbor · 4 TRUE · 1 FALSE")
+    inland = new_desk(folder, "inland")
+    desk.trust(inland.team)
+    inland.run("import", desk.export())
+    inland.add_verdict(ids["p0"], "true", "So.")
+    inland.add_verdict(ids["p1"], "false", "Not so.")
+    desk.run("import", inland.export())
+    both_say(desk, ids["whole"], "5 parts · 3 TRUE · 1 FALSE · 1 rated differently")
     inner = desk.run("claim", "add", "--capture", desk.write("inner.txt", CLAIM), "--quote", CLAIM)
     desk.run("link", inner, "part-of", ids["p0"])
     says(brief(desk, ids["whole"]), "In a part: It has parts of its own")
@@ -240,6 +250,19 @@ def a_source_from_a_file_tells_its_state(folder, _):
     says(seen(desk, claim), f"{source[:15]} is taken down")
 
 
+def a_joined_claims_sources_are_told(folder, _):
+    desk, claim, _, _ = checked(folder)
+    log = desk.run("source", "add", claim, "--stance", "refutes", "--url", "https://log.example/")
+    same_claim = desk.add_claim("The crossing lasts 20 minutes.")
+    desk.run("link", same_claim, "same-as", claim)
+    desk.add_verdict(same_claim, "false", "No.", "--cite", log)
+    check("not cited" not in brief(desk, claim), brief(desk, claim))
+    theirs = desk.run("source", "add", same_claim, "--stance", "context",
+                      "--url", "https://other.example/")
+    desk.run("takedown", theirs)
+    says(seen(desk, claim), f"{theirs[:15]} is taken down")
+
+
 def a_large_check_fits(folder, _):
     ledger = new_desk(folder, "large")
     ids = ledger.load(claims=[{
@@ -280,4 +303,5 @@ main([the_samples_fit_a_screen, only_a_terminal_gets_it_unasked, changes_are_tol
       a_rewording_is_told, other_desks_are_heard, a_stranger_does_not_speak_for_a_desk,
       a_withdrawn_copy_gets_no_tick, parts_are_all_counted,
       a_proof_that_unfolds_is_told_in_full, drafts_are_marked, damage_is_told,
-      a_source_from_a_file_tells_its_state, a_large_check_fits, a_desks_words_stay_its_own])
+      a_source_from_a_file_tells_its_state, a_joined_claims_sources_are_told,
+      a_large_check_fits, a_desks_words_stay_its_own])

@@ -54,6 +54,7 @@ def mistakes_with_files_are_named(folder, _):
     desk.refuses("--quote or a --text", "claim", "add", "--capture", file, code=2)
     desk.refuses("need a --quote", "claim", "add", "--capture", file, "--text", CLAIM,
                  "--prefix", "x", code=2)
+    desk.refuses("--page", "claim", "add", "--capture", file, "--quote", CLAIM, "--page", "x", code=2)
     desk.run("list", "captures", code=1)
     capture = desk.run("capture", file)
     desk.write(capture, "A file with the name of an id.")

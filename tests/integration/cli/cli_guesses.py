@@ -9,7 +9,12 @@ FEVER = "Vaccines do not cause autism, but they cause fever."
 TENDER = "The mayor signed the contract without a tender."
 BALLOTS = "Fake ballots were counted in Springfield."
 BRIDGE = "The bridge over the river cost 40 million."
+FLUORIDE = "It is false that fluoride weakens bones."
+BENCH = "The bench in the park cost 2000 euros."
 CONFLICTS = {
+    "fluoride weakens bones": 'That claim says "false"',
+    "mayor signed contract with a tender": 'That claim says "without"',
+    "bench park cost 5000 euros": 'another number than "5000"',
     "Norvane magnets without rare earths": 'Your words say "without"',
     "vaccines do not cause fever": 'Your words say "not"',
     "vaccines cause autism": 'That claim says "not"',
@@ -33,7 +38,7 @@ def desk_with_claims(folder):
            RETURN: desk.run("claim", "add", "--text", RETURN, "--said", "2025-10"),
            TAX: desk.run("claim", "add", "--text", TAX, "--speaker", "Birch")}
     desk.add_verdict(ids[RETURN], "false", "It is from a study by MIT.")
-    for text in FEVER, TENDER, BALLOTS, BRIDGE:
+    for text in FEVER, TENDER, BALLOTS, BRIDGE, FLUORIDE, BENCH:
         desk.run("claim", "add", "--text", text)
     desk.run("source", "add", ids[TAX], "--stance", "context", "--url", "https://b.example/2")
     return desk, ids

@@ -86,10 +86,19 @@ def starts_anew(check):
         each.is_withdrawn and not each.is_public for each in check.wordings[:at][-1:])
 
 
+def check_withdrawn_sources(check, page):
+    """The reason takes the place of the source, for as long as that could be shown."""
+    for source in (each for each in check.sources if each.reason):
+        expect(source.marker not in page, "a withdrawn source is shown", source.marker)
+        expect((source.reason in page) == check.may_show(source),
+               "a withdrawn source's reason is missing, or outlasts it", source.reason)
+
+
 def check_pages(check, get):
     """Every address that the check ever had leads to today's words and rating."""
     current = check.current()
     page = get(f"claim/{current.id}/")
+    check_withdrawn_sources(check, page)
     if not check.is_shown():
         finding = (headline_in(page) or [None])[0]
         if check.verdicts and not starts_anew(check):
@@ -98,7 +107,8 @@ def check_pages(check, get):
             expect(finding not in RATINGS.values(), "a rating outlasts its claim", finding)
         return
     check_headline(check, page, "on its page")
-    for part in check.counting() + [each for each in check.sources if check.may_show(each)]:
+    sources = [each for each in check.sources if check.may_show(each) and not each.reason]
+    for part in check.counting() + sources:
         expect(part.marker in page, "the page lacks a published text", part.marker)
     for verdict in check.standing()[-1:]:
         if check.may_show(verdict):

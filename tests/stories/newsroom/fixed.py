@@ -58,6 +58,9 @@ RARE = {
         drop, repost_article""",
     "a source rests on another": """
         add, source, source, approve, trace checker, trace checker raw, trace editor desk, drop 20""",
+    "a withdrawn source leaves its reason, until the check goes": """
+        add, source, approve, withdraw_source neighbour desk, withdraw_source editor 10,
+        withdraw_source editor desk 11, reword, take_down, show_again, hide, unhide, drop 1""",
     "a retracted check is hidden in all wordings":
         "add 30, approve, partner_judges 979, black_out editor desk 438, drop 753, hide root 79",
     "a dropped check is reworded again":

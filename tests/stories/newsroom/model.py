@@ -26,6 +26,7 @@ class Text:
         self.is_erased = False  # By a retraction, so everywhere.
         self.is_wiped = False  # By `assay erase`, so on Harbor's nodes.
         self.is_hidden = False
+        self.reason = None  # The marker in the public reason for withdrawing a source.
 
     @property
     def id(self):

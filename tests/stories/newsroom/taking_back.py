@@ -7,7 +7,7 @@ from stories.newsroom.audit import readers_view
 from stories.newsroom.model import EDITORS, Check
 from stories.newsroom.turn import action, any_check
 from stories.newsroom.world import expect, has_command
-from stories.newsroom.writing import clear_hour
+from stories.newsroom.writing import clear_hour, public_sources
 
 OPERATORS = ("operator", "operator", *EDITORS)
 
@@ -34,6 +34,17 @@ def withdraw(turn, check):
                     ["retract", verdict.id, "Wrong.", {"erase": erases}],
                     [forged.retraction(verdict.id, erases)], is_same=True, is_foreseen=True):
         verdict.is_withdrawn, verdict.is_erased = True, erases
+
+
+@action(0, fits=public_sources)
+def withdraw_source(turn, check):
+    """A published source. The odd variants erase it. Only fixed weeks have this, since the
+    model doesn't follow a withdrawn source through a black-out."""
+    source, reason, erases = public_sources(check)[-1], turn.model.marker(), turn.variant % 2 == 1
+    if turn.attempt(turn.is_editor,
+                    ["retract", source.id, "--reason", reason, *["--erase"] * erases],
+                    ["retract", source.id, reason, {"erase": erases}], is_same=True):
+        source.is_withdrawn, source.is_erased, source.reason = True, erases, reason
 
 
 @action(1.5, fits=any_check)

@@ -115,17 +115,77 @@ static void a_new_rating_inherits_no_reasons(void **state)
                         "|Imported from the desk's archive.|plain");
 }
 
-static void a_desks_own_headline_column_is_a_first_paragraph(void **state)
+#define OWN "Claim,Rating,Link,Headline,Explanation"
+#define FERRY "\nThe ferry is free.,False,https://harbor.example/1,"
+
+static void a_desks_own_title_becomes_the_headline(void **state)
+{
+    struct desk *desk = *state;
+    const char *sheet = OWN ",Format" FERRY "It costs,We paid.,markdown\n";
+
+    assert_string_equal(desk_import(desk, sheet, "own = yes"), "new");
+    assert_string_equal(reasons(desk), "It costs|We paid.|plain");
+    assert_string_equal(desk_import(desk, sheet, "own = yes"), "here");
+    assert_string_equal(
+        desk_import(desk, OWN FERRY "Not free,All pay.\n", "own = yes"),
+        "changed");
+    assert_string_equal(reasons(desk), "Not free|All pay.|plain");
+}
+
+static void a_title_alone_is_a_headline(void **state)
+{
+    struct desk *desk = *state;
+    const char *sheet = OWN FERRY "It costs,\n";
+
+    assert_string_equal(desk_import(desk, sheet, "own = yes"), "new");
+    assert_string_equal(reasons(desk),
+                        "It costs|Imported from the desk's archive.|plain");
+    desk->is_forced = true;
+    assert_string_equal(desk_import(desk, sheet, "own = yes"), "here");
+}
+
+static void a_title_with_the_whole_claim_does_not_lead(void **state)
 {
     struct desk *desk = *state;
 
     assert_string_equal(
         desk_import(desk,
-                    "Claim,Rating,Headline,Explanation,Format\n"
-                    "The ferry is free.,False,It costs,We paid.,markdown\n",
+                    OWN FERRY "Is it so? The Ferry is free | Harbor,No.\n",
                     "own = yes"),
         "new");
+    assert_string_equal(reasons(desk),
+                        "|Is it so? The Ferry is free | Harbor\n\nNo.|plain");
+}
+
+static void a_title_that_was_a_first_paragraph_stays_one(void **state)
+{
+    struct desk *desk = *state;
+
+    assert_string_equal(
+        desk_import(desk, OWN FERRY ",\"It costs\n\nWe paid.\"\n", "own = yes"),
+        "new");
+    assert_string_equal(
+        desk_import(desk, OWN FERRY "It costs,We paid.\n", "own = yes"),
+        "here");
+    assert_string_equal(
+        desk_import(
+            desk, OWN ",sources" FERRY "It costs,We paid.,https://a.example/\n",
+            "own = yes"),
+        "changed");
     assert_string_equal(reasons(desk), "|It costs\n\nWe paid.|plain");
+}
+
+static void reasons_without_their_marks_correct_nothing(void **state)
+{
+    struct desk *desk = *state;
+
+    assert_string_equal(desk_import(desk, new_sheet, ""), "new");
+    assert_string_equal(
+        desk_import(desk, OWN FERRY "It costs,We paid.\n", "own = yes"),
+        "here");
+    assert_string_equal(
+        desk_import(desk, NEW "false,We paid.,It costs,markdown\n", ""),
+        "changed");
 }
 
 static void as_evidence_both_forms_are_one_note(void **state)
@@ -253,7 +313,11 @@ int main(void)
         DESK_TEST(an_edited_old_export_keeps_headline_and_format),
         DESK_TEST(a_headline_is_changed_removed_and_added_in_its_cell),
         DESK_TEST(a_new_rating_inherits_no_reasons),
-        DESK_TEST(a_desks_own_headline_column_is_a_first_paragraph),
+        DESK_TEST(a_desks_own_title_becomes_the_headline),
+        DESK_TEST(a_title_alone_is_a_headline),
+        DESK_TEST(a_title_with_the_whole_claim_does_not_lead),
+        DESK_TEST(a_title_that_was_a_first_paragraph_stays_one),
+        DESK_TEST(reasons_without_their_marks_correct_nothing),
         DESK_TEST(as_evidence_both_forms_are_one_note),
         DESK_TEST(an_unknown_format_refuses_the_row),
         DESK_TEST(an_old_export_may_be_edited_in_both_parts),

@@ -102,6 +102,10 @@ export const reply = (kind, on, text, more = []) => ({
   about: [[RELATION.on, input.hex(on)], ...more],
 });
 
+/** @type {(grant: string, name: Typed) => Draft} */
+export const byline = (grant, name) =>
+  reply(KIND.byline, grant, input.required("name", input.name("name", name)));
+
 /** @type {(id: string, reason: Typed, erase?: boolean) => Draft} */
 export function retraction(id, reason, erase = false) {
   const erases = erase ? naming(RELATION.erases, id) : [];

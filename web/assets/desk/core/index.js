@@ -114,6 +114,8 @@ function writing(member) {
     /** @type {(id: string, reason: string) => Promise<string>} */
     review: async (id, reason) =>
       reasoned(KIND.challenge, id, reason, naming(RELATION.reviews, id)),
+    /** @param {string} name */
+    byline: async (name) => say(member, drafts.byline(member.me.grant, name)),
     /** @type {(id: string, text: string) => Promise<string>} */
     answer: async (id, text) => reasoned(KIND.carry, id, text),
   };

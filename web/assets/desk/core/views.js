@@ -59,7 +59,7 @@ export async function overview(member, { wholeImports } = {}) {
   /** @type {Record<string, Json[]>} */
   const { nodes, waiting, objections, requests, claims, reports } = all;
   expect(all.team.id === me.team);
-  [...nodes, ...waiting, ...objections].forEach(checkEntry);
+  [...nodes, ...waiting, ...objections, ...all.bylines].forEach(checkEntry);
   waiting.forEach(({ wording }) => wording && checkEntry(wording));
   waiting.forEach(openSentBack);
   reports.forEach(({ claim }) => claim && checkEntry(claim));

@@ -14,6 +14,7 @@ import { say, section, t } from "../page/words.js";
 import { badge, ownWord } from "../show/finding.js";
 import { roomAddress } from "../show/share.js";
 import { applyRule, askAndReopen, ruleField, ruleOf } from "./approval-rule.js";
+import { bylineSection } from "./byline.js";
 import { downloadSection } from "./download.js";
 import { deletionNotice, syncNotice } from "./key-risks.js";
 import { fileCard, keyCard, recoveryFileCard } from "./keyforms.js";
@@ -200,6 +201,7 @@ export async function settingsScreen(session) {
     columns(
       [
         await noticesSection(session),
+        live.part((overview) => bylineSection({ desk, overview })),
         live.part((overview) => deskSettings({ desk, overview })),
         downloadSection(session),
         operator,

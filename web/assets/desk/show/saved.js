@@ -2,6 +2,7 @@
 //
 // Saving pages and files, and showing them. A saved page never runs here: only
 // its text and its picture are shown.
+import { BAR } from "../core/blackout.js";
 import { isWebArchive } from "../core/captures.js";
 import { ignoring } from "../core/error.js";
 import { button, download, folded, quietButton } from "../page/controls.js";
@@ -102,7 +103,10 @@ async function openSaved(desk, id, title = "saved.copy") {
     button("saved.fetch", fetchFile),
   );
   const view = savedView(desk, saved, () => {});
-  const how = text.derived ?? (!isRecording(type) && "edited");
+  const isEdited = type.startsWith("image/") ||
+    saved.lines.some((/** @type {string} */ line) => line.includes(BAR));
+  const how = text.derived ??
+    (!isRecording(type) && (isEdited ? "edited" : "excerpt"));
   tell(title, {}, original && how && say(`saved.${how}`), view, tools);
 }
 

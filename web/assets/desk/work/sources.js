@@ -2,6 +2,7 @@
 //
 // Adding sources to a claim.
 import { STANCES } from "../../verify/kinds.js";
+import { isWebArchive } from "../core/captures.js";
 import {
   choice, folded, hotkey, input, quietButton, submit, textarea, worded,
 } from "../page/controls.js";
@@ -63,8 +64,9 @@ export function sourceForm(desk, live) {
     try {
       const place = await placeOf(values, progress);
       if (!place) return;
-      // A saved copy has got the title already.
-      const title = place.capture ? undefined : values.title;
+      // A saved copy has got the title already, unless an archive had its own.
+      const isArchive = file && await isWebArchive(file, file.name);
+      const title = place.capture && !isArchive ? undefined : values.title;
       await desk.source({ claim: live.data.id, stance, place, title, note });
     } catch (/** @type {any} */ error) {
       if (error.code === "capture-failed") more.setAttribute("open", "");

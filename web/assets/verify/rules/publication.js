@@ -84,9 +84,9 @@ function follow(from, next) {
 export const firstOriginalOf = (rules, record) =>
   follow(record, (at) => originalOf(rules, at));
 
-/** @type {(rules: Rules, verdict: SignedRecord) => SignedRecord} */
-export const newestCopyOf = (rules, verdict) =>
-  follow(verdict, (at) => rules.naming(at.id, KIND.verdict)
+/** @type {(rules: Rules, record: SignedRecord) => SignedRecord} */
+export const newestCopyOf = (rules, record) =>
+  follow(record, (at) => rules.naming(at.id, record.kind)
     .filter((copy) => originalOf(rules, copy) === at).sort(byId)[0]);
 
 /** @type {(rules: Rules, a: SignedRecord, b: SignedRecord) => boolean} */

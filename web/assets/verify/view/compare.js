@@ -16,8 +16,9 @@ import { readPage } from "./shown.js";
 
 /** @import { Quote } from "../quotes.js" */
 /** @import { SignedRecord } from "../record.js" */
-/** @import { Setting } from "./expected/page.js" */
+/** @import { Position, Setting } from "./expected/page.js" */
 /** @import { Difference } from "./match.js" */
+/** @import { Shown } from "./shown.js" */
 
 // A page is looked for among so many earlier states, fewer in a long proof.
 const STATES_MAX = 128;
@@ -88,10 +89,21 @@ function allowForCuts(differences, isLater) {
 }
 
 /**
+ * Which of several possible arrangements the page has chosen. The comparison
+ * fails if the proof doesn't allow it.
+ * @type {(shown: Shown[], parent?: string) => Position[]}
+ */
+const positionsOf = (shown, parent) =>
+  shown.filter(({ at, record }) => at.id === record).flatMap((each) => [
+    { id: each.at.id, parent, isFolded: !!each.at.closest("details") },
+    ...positionsOf(each.inner ?? [], each.at.id),
+  ]);
+
+/**
  * Returns a function that lists how a page differs from a proof.
  * @param {Uint8Array} proof It has been verified, and had these quotes.
  * @param {Quote[]} quotes
- * @param {Omit<Setting, "quotesOf">} setting
+ * @param {Omit<Setting, "quotesOf" | "positions">} setting
  * @returns {(main: Element, isLater?: boolean) => Difference[]}
  */
 export function comparer(proof, quotes, setting) {
@@ -108,9 +120,11 @@ export function comparer(proof, quotes, setting) {
   return (main, isLater = false) => {
     const shown = readPage(main);
     const { desk, lead } = main.querySelector("header")?.dataset ?? {};
+    const positions = positionsOf(shown);
     /** @param {number} count */
     function compare(count, ignoresMoves = false) {
-      const choices = JSON.stringify({ count, ignoresMoves, desk, lead });
+      const choices =
+        JSON.stringify({ count, ignoresMoves, desk, lead, positions });
       return allowForCuts(match(expected(choices), shown), isLater);
     }
     const differences = compare(0);

@@ -136,8 +136,12 @@ class Walk {
     if (heading && hasHeading !== left.size < parts.length) {
       this.#fail(hasHeading ? "words" : "left-out", { signed: heading });
     }
-    for (const { id } of [...left.values()].filter((p) => !p.isOptional)) {
-      this.#fail("record-left-out", { at: undefined, record: id });
+    for (const { id: record, isOptional, gap } of left.values()) {
+      if (gap) {
+        this.found.push({ code: gap, isFailure: false, record });
+      } else if (!isOptional) {
+        this.#fail("record-left-out", { at: undefined, record });
+      }
     }
   }
 

@@ -16,21 +16,24 @@
 
 const [OPEN, MIDDLE, CLOSE] = ["\uFDD0", "\uFDD1", "\uFDD2"];
 const MARKS = /[\uFDD0-\uFDD2]/g;
-const BLOCKS =
-  "article,blockquote,div,figcaption,figure,h1,h2,h3,h4,header,li,p,ul";
+const BLOCKS = "article,blockquote,details,div,figcaption,figure,h1,h2,h3,h4," +
+  "header,li,p,summary,ul";
 const KNOWN = `${BLOCKS},a,audio,b,bdi,i,img,mark,q,small,span,video`;
 const IN_REASONS = "a,blockquote,code,em,h4,hr,i,img,li,ol,p,pre,strong,ul";
 const CONCEALING = "[hidden],[style],[popover],[aria-hidden]," +
   "[aria-label]:not(ul),:is(.past,.struck):not([data-record])";
 // Other classes of the style sheet could hide or cover text.
-const CLASSES = new Set(`absent acts all check-wrong columns cut differ facts
+const CLASSES = new Set(`absent acts check-wrong columns cut differ facts
   false finding found headline kicker long misleading mixed notice objection
   open past picture prose said shown small sources struck tools true unchecked
-  verdicts witness claims minor claim desks dissent`.split(/\s+/));
+  verdicts witness claims minor claim desks dissent tree`.split(/\s+/));
 const OUTSIDE = "section#related,section#check,aside";
 
 /** @type {(mark: string, text?: string) => string} */
 export const marked = (mark, text = "") => OPEN + mark + MIDDLE + text + CLOSE;
+
+/** The lines before and behind what a reader has to open. */
+export const [FOLD, FOLD_END] = [marked("fold"), marked("end of fold")];
 
 /** @param {string} line */
 export const unmarked = (line) =>
@@ -132,6 +135,9 @@ function readBlock(at) {
   }
   if (isForeign(at) || markOf(at)) {
     return [{ at, text: marked("foreign") }];
+  }
+  if (at.matches("details")) {
+    return [{ at, text: FOLD }, ...readPage(at), { at, text: FOLD_END }];
   }
   const look = classesOf(at, (name) => name === "past" || name === "struck");
   return record ? [{ at, record, look, inner: readPage(at) }] : readPage(at);

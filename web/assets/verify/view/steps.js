@@ -131,7 +131,8 @@ const STEPS = [
   ["witnesses", ["receipt", "stamp"], tellWitnesses],
   ["page", ["headline", "words", "link", "state", "unproved", "left-out",
     "record-left-out", "unshown", "passage-unshown", "passage-unproved",
-    "older", "erased", "drawn", "recording", "histories", "stale"], () => []],
+    "older", "erased", "drawn", "recording", "histories", "stale",
+    "withdrawn-unshown"], () => []],
 ];
 
 /** @type {(say: Say, problem: Difference) => Element} */

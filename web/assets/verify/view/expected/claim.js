@@ -16,8 +16,8 @@ import { othersBeside, outsideCount, possibleLeads } from "./lead.js";
 import { objections } from "./objections.js";
 import { join, link, optional, required, signed } from "./page.js";
 import { places } from "./places.js";
-import { reportedChecks, sources } from "./sources.js";
-import { currentVerdicts, pastVerdicts } from "./verdicts.js";
+import { sources } from "./sources.js";
+import { currentVerdicts, pastVerdicts, reportedChecks } from "./verdicts.js";
 
 /** @import { SignedRecord } from "../../record.js" */
 /** @import { Item, Page } from "./page.js" */
@@ -173,17 +173,23 @@ function outsideLine(page) {
 /** @type {(page: Page) => Item[]} */
 function otherDesks(page) {
   const { rules, say, joint } = page;
-  const lines = othersBeside(rules, joint, page.lead).map((other) => {
+  const others = othersBeside(rules, joint, page.lead).map((other) => {
     const { verdict, agreement } = other;
     const words = say(`desk.${agreement}`, { name: page.deskName(verdict) });
-    return `${link(`#${idOf(verdict)}`, words)} ${page.badge(verdict)}`;
+    const line = `${link(`#${idOf(verdict)}`, words)} ${page.badge(verdict)}`;
+    const headline = !page.lead && signed(rules.bodyOf(verdict)?.headline);
+    return { lines: headline ? [line, headline] : [line] };
   });
   const more = say("desk.more");
   // A page with only some of the verdicts names the first among those.
   if (isPaged(page)) {
-    return [...Array(OTHERS_MAX).fill(optional(lines)), optional(more)];
+    const any = { options: [...others, { lines: [] }] };
+    return [...Array(OTHERS_MAX).fill(any), optional(more)];
   }
-  return [...lines.slice(0, OTHERS_MAX), lines.length > OTHERS_MAX && more];
+  return [
+    ...others.slice(0, OTHERS_MAX).flatMap(({ lines }) => lines),
+    others.length > OTHERS_MAX && more,
+  ];
 }
 
 /** @type {(page: Page) => Item[]} */
@@ -245,12 +251,12 @@ export function expectedOn(page) {
   return [
     ...notices(page),
     ...header(page),
+    ...sources(page),
     ...currentVerdicts(page),
     reportedChecks(page),
     claimParts(page),
     ...objections(page, page.claim, page.say("claim.objections")),
     ...places(page),
-    ...sources(page),
     pastVerdicts(page),
     ...outside.map((name) => optional(marked(`outside ${name}`))),
   ];

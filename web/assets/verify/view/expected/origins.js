@@ -5,6 +5,7 @@ import { idOf } from "../../id.js";
 import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
 import { subjectOf } from "../../rules/counting.js";
+import { newestCopyOf } from "../../rules/publication.js";
 import { signed } from "./page.js";
 import { placeLink } from "./places.js";
 
@@ -17,7 +18,7 @@ const DOUBTS = ["withdrawn", "quote-gone", "withdrawn-elsewhere"];
  * @param {Page} page
  * @param {SignedRecord} source
  */
-function tracesOn(page, source) {
+export function tracesOn(page, source) {
   const { rules } = page;
   return rules.repliesTo(source.id, KIND.carry)
     .filter((each) => rules.isAccepted(each) || rules.isSameTeam(each, source))
@@ -59,23 +60,39 @@ function restsOnWithdrawn(page, verdict) {
 }
 
 /**
- * Whether the proof rules out that a source has a successor. It has all sources
- * only of its own claims.
+ * Its desk's other sources on the same claim with the same evidence.
+ * @type {(page: Page, source: SignedRecord) => SignedRecord[]}
+ */
+export function otherVersions({ rules }, source) {
+  /** @param {SignedRecord} record */
+  function evidenceOf(record) {
+    const body = rules.bodyOf(record) ?? {};
+    const { exact = "" } = body.textQuote ?? body;
+    return JSON.stringify([body.stance, exact, body.capture ?? body.url]);
+  }
+  return rules.repliesTo(subjectOf(source) ?? "", KIND.source).filter((other) =>
+    other !== source && rules.isSameTeam(other, source) &&
+    rules.bodyOf(other) && evidenceOf(other) === evidenceOf(source));
+}
+
+/** @type {(page: Page, source: SignedRecord) => SignedRecord | undefined} */
+export function successorOf(page, source) {
+  const { rules } = page;
+  if (rules.isBlackedOut(source)) {
+    return [newestCopyOf(rules, source)].find((copy) => copy !== source);
+  }
+  return rules.isRetracted(source)
+    ? otherVersions(page, source).find((other) => page.speaks(other))
+    : undefined;
+}
+
+/**
+ * An older room's proof has all sources only of its own claims.
  * @type {(page: Page, source: SignedRecord) => boolean}
  */
-function lacksSuccessor(page, source) {
-  const { rules, joint } = page;
-  const claim = subjectOf(source) ?? "";
-  const [capture] = named(source, RELATION.capture);
-  /** @param {SignedRecord} other */
-  const isSamePage = (other) => (capture
-    ? named(other, RELATION.capture).includes(capture)
-    : rules.bodyOf(other)?.url === rules.bodyOf(source)?.url);
-  return joint.claims.some(({ id }) => id === claim) &&
-    !rules.repliesTo(claim, KIND.source).some((other) =>
-      page.speaks(other) && rules.isSameTeam(other, source) &&
-      isSamePage(other));
-}
+const lacksSuccessor = (page, source) =>
+  page.joint.claims.some(({ id }) => id === subjectOf(source)) &&
+  !successorOf(page, source);
 
 /** @type {(page: Page, verdict: SignedRecord) => boolean} */
 function isSurelyStale(page, verdict) {

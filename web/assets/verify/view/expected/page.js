@@ -27,9 +27,12 @@ import { possibleLeads } from "./lead.js";
  * Lines that follow each other. With a gap, they leave something open.
  * @typedef {{lines: Line[], gap?: string}} Option
  *
- * What stands for one record.
- * @typedef {{id: string, items: Item[], look?: string, isOptional?: boolean}}
- *   Part
+ * What stands for one record. With a gap, its absence leaves something open.
+ * @typedef {{id: string, items: Item[], look?: string, isOptional?: boolean,
+ *   gap?: string}} Part
+ *
+ * Where the page has put a record: within which other, and whether in a fold.
+ * @typedef {{id: string, parent?: string, isFolded: boolean}} Position
  *
  * Parts in any order. An empty list has no heading.
  * @typedef {{parts: Part[], heading?: string}} List
@@ -45,6 +48,7 @@ import { possibleLeads } from "./lead.js";
  * @property {Witnessed[]} witnessed
  * @property {string} [desk] The id of the team whose site the page says it is.
  * @property {string} [lead] The id of the verdict with which it leads.
+ * @property {Position[]} positions Of its verdicts and sources, in their order.
  */
 
 // An excerpt ends at a space if one is this near to its limit.

@@ -18,6 +18,7 @@ import { witnesses } from "./witnesses.js";
 /** @import { SignedRecord } from "../../record.js" */
 /** @import { Item, Page } from "./page.js" */
 
+const BAR = "█████";
 const TITLE_MAX = 160;
 const ADDRESS_MAX = 48;
 
@@ -66,11 +67,15 @@ export function placeLink(page, place) {
   ], " · ");
 }
 
-/** @type {(page: Page, about: Body) => string} */
-function howCopied({ say }, { derived, mediaType }) {
+/** @type {(page: Page, about: Body, place: Body) => string} */
+function howCopied({ say }, { derived, mediaType }, place) {
+  const { exact = "" } = place.textQuote ?? place;
   if (derived === "still") return say("saved.still");
   if (derived === "converted") return say("saved.converted");
-  return /^(video|audio)\//i.test(mediaType) ? "" : say("saved.edited");
+  if (/^image\//i.test(mediaType) || exact.includes(BAR)) {
+    return say("saved.edited");
+  }
+  return /^(video|audio)\//i.test(mediaType) ? "" : say("saved.excerpt");
 }
 
 /**
@@ -83,7 +88,8 @@ function footLines(page, place, states) {
   const saved = record && join([
     place.interview ? say("interview.own") : join([
       say("saved.on", { date: page.day(about.capturedAt ?? record.time) }),
-      named(record, RELATION.editedFrom).length > 0 && howCopied(page, about),
+      named(record, RELATION.editedFrom).length > 0 &&
+        howCopied(page, about, place),
     ]),
     !page.speaks(record) && say("saved.withdrawn"),
   ]);

@@ -1,55 +1,165 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// The sources on a claim's page.
-import { otherChecks } from "../../headline.js";
+// The lines of the tree of sources.
 import { idOf } from "../../id.js";
+import { KIND, RELATION } from "../../kinds.js";
+import { named } from "../../payload.js";
+import { subjectOf } from "../../rules/counting.js";
+import { wasPublic } from "../../rules/publication.js";
+import { FOLD, FOLD_END } from "../shown.js";
 import { sourcesOf } from "./citations.js";
 import { captureOf, evidence } from "./evidence.js";
 import { objections } from "./objections.js";
-import { traces } from "./origins.js";
-import { join, link, signed } from "./page.js";
+import { otherVersions, successorOf, traces } from "./origins.js";
+import { join, required, signed, siteOf } from "./page.js";
 import { placeLink, quoteAt } from "./places.js";
+import { reachedSources, treeOf } from "./tree.js";
 import { witnesses } from "./witnesses.js";
 
-/** @import { Item, List, Page } from "./page.js" */
+/** @import { SignedRecord } from "../../record.js" */
+/** @import { Item, List, Page, Part } from "./page.js" */
+/** @import { Entry } from "./tree.js" */
 
-/** @type {(page: Page) => List} */
-export function reportedChecks(page) {
+const CITING_MAX = 3;
+
+/** @type {(page: Page, entry: Entry, hasBranch: boolean) => string} */
+function title(page, { source, isTraced }, hasBranch) {
+  const body = page.rules.bodyOf(source) ?? {};
+  const stance = isTraced ? "context" : body.stance;
+  const isOrigin = stance === "context" && hasBranch;
+  const { published } = captureOf(page, body).about;
+  return join([
+    page.say(isOrigin ? "tree.origin" : `stance.${stance}`),
+    placeLink(page, body),
+    published && `· ${page.date(published)}`,
+  ]);
+}
+
+/**
+ * Names the desks in the order of their verdicts on the page.
+ * @type {(page: Page, source: SignedRecord) => Item}
+ */
+function citedBy(page, source) {
   const { rules, say } = page;
-  const parts = otherChecks(rules, page.joint.claims).map((source) => {
-    const { desk, word, date } = rules.bodyOf(source)?.check ?? {};
-    const id = idOf(source);
-    const words = signed(say("source.check", { name: desk, text: word }));
+  const current = new Map(page.joint.verdicts.map((it) => [idOf(it), it]));
+  const shown =
+    page.setting.positions.flatMap(({ id }) => current.get(id) ?? []);
+  /** @param {(cited: SignedRecord) => boolean} isMeant */
+  function lineFor(isMeant) {
+    const desks = shown
+      .filter((each) => page.held(named(each, RELATION.cites)).some(isMeant))
+      .filter((each, i, all) =>
+        all.findIndex((other) => rules.isSameTeam(other, each)) === i)
+      .map((each, i) => (i < CITING_MAX ? page.deskName(each) : "…"));
+    if (desks.length === 0) return [];
+    const names = desks.slice(0, CITING_MAX + 1).join(", ");
+    return [shown.length > 1
+      ? `${say("tree.cited-by")} ${names}`
+      : say("tree.cited")];
+  }
+  const lines =
+    lineFor((cited) => [cited, successorOf(page, cited)].includes(source));
+  // A room follows only so many successors.
+  return page.mayBeCut
+    ? { options: [{ lines }, { lines: lineFor((cited) => cited === source) }] }
+    : required(...lines);
+}
+
+/** @type {(page: Page, source: SignedRecord) => Item[]} */
+function ownDetails(page, source) {
+  const body = page.rules.bodyOf(source) ?? {};
+  return [
+    signed(body.note),
+    quoteAt(page, source, 0),
+    witnesses(page, captureOf(page, body).record),
+    evidence(page, source, body),
+  ];
+}
+
+/** @type {(page: Page, tree: Entry[], entry: Entry) => Part} */
+function partOf(page, tree, entry) {
+  const { source } = entry;
+  const branch = tree.filter(({ origin }) => origin === source);
+  const items = [
+    title(page, entry, branch.some(({ isShown }) => isShown)),
+    citedBy(page, source),
+    FOLD,
+    page.say("tree.details"),
+    ...(entry.isTraced ? [] : ownDetails(page, source)),
+    traces(page, source),
+    page.say("tree.by", { name: page.deskName(source) }),
+    FOLD_END,
+    ...objections(page, source),
+    { parts: branch.map((each) => partOf(page, [], each)) },
+  ];
+  return { id: idOf(source), items };
+}
+
+/** @type {(page: Page, source: SignedRecord) => boolean} */
+const mayHaveLaterVersion = (page, source) =>
+  otherVersions(page, source).length > 0 ||
+  page.rules.repliesTo(subjectOf(source) ?? "", KIND.source)
+    .some((other) => !page.rules.bodyOf(other));
+
+/**
+ * A room leaves one out if it hides a later version, which no proof shows.
+ * @type {(page: Page, all: SignedRecord[]) => List}
+ */
+function withdrawn(page, all) {
+  const { rules, say } = page;
+  const parts = all.flatMap((source) => {
+    const [body, retraction] =
+      [rules.bodyOf(source), rules.retractionOf(source)];
+    if (!body || !retraction || !rules.isWithdrawn(source) ||
+      !wasPublic(rules, source) || successorOf(page, source)) {
+      return [];
+    }
+    const site = siteOf(body.url ?? captureOf(page, body).about.url ?? "");
+    const by = { name: page.deskName(source), date: page.day(retraction.time) };
     const items = [
-      join([link(`#${id}`, words), date && page.date(date)]),
-      say("source.unsigned", { name: page.deskName(source) }),
+      `${signed(site) || say("tree.unnamed")} ${say("tree.withdrawn", by)}`,
+      signed(rules.bodyOf(retraction)?.reason),
     ];
-    return { id, items };
+    const isDue = sourcesOf(page).get(source)?.isOptional === false &&
+      !page.mayBeCut && !mayHaveLaterVersion(page, source);
+    const gap = isDue ? "withdrawn-unshown" : undefined;
+    return { id: idOf(source), look: "struck", items, isOptional: true, gap };
   });
   return { parts };
 }
 
+/** @type {(page: Page, tree: Entry[], hasWithdrawn: boolean) => Item} */
+function heading({ say }, tree, hasWithdrawn) {
+  const shown = tree.filter(({ isShown }) => isShown);
+  const count = shown.length;
+  if (count === 0) {
+    return (hasWithdrawn || tree.length > 0) && say("claim.sources");
+  }
+  return count > 2 && shown.filter(({ origin }) => !origin).length === 1
+    ? say("tree.one-origin", { count: count - 1 })
+    : say("tree.count", { count });
+}
+
 /** @type {(page: Page) => Item[]} */
 export function sources(page) {
-  const { rules, say } = page;
-  const all = [...sourcesOf(page)].filter(([source]) => page.speaks(source));
-  const parts = all.map(([source, { isOptional }]) => {
-    const body = rules.bodyOf(source) ?? {};
-    const by = say("source.by", { name: page.deskName(source) });
-    const items = [
-      say(`stance.${body.stance}`),
-      `${placeLink(page, body)} · ${by}`,
-      signed(body.note),
-      quoteAt(page, source, 0),
-      witnesses(page, captureOf(page, body).record),
-      evidence(page, source, body),
-      traces(page, source),
-      ...objections(page, source),
-    ];
-    return { id: idOf(source), isOptional, items };
+  const all = reachedSources(page);
+  const tree = treeOf(page, all);
+  const struck = withdrawn(page, all);
+  /** @param {boolean} isFolded */
+  const list = (isFolded) => ({
+    parts: tree.filter((each) => !each.origin && each.isFolded === isFolded)
+      .map((each) => partOf(page, tree, each)),
   });
+  const count = tree.filter(({ isFolded }) => isFolded).length;
+  const hasWithdrawn = struck.parts.some(({ id }) =>
+    page.setting.positions.some((each) => each.id === id));
   return [
-    { heading: say("claim.sources"), parts },
+    heading(page, tree, hasWithdrawn),
+    list(false),
+    ...(count > 0
+      ? [FOLD, page.say("tree.more", { count }), list(true), FOLD_END]
+      : []),
+    struck,
     ...page.more(page.joint.claims.length),
   ];
 }

@@ -2,7 +2,7 @@
 //
 // The verdicts on a claim's page.
 import { byId } from "../../collections.js";
-import { mustBeShown, publishedVerdicts } from "../../headline.js";
+import { mustBeShown, otherChecks, publishedVerdicts } from "../../headline.js";
 import { idOf } from "../../id.js";
 import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
@@ -183,7 +183,7 @@ function contents(page, verdict) {
     ...origin(page, verdict),
     endorsements(page, verdict),
     ...page.more(),
-    citations(page, verdict),
+    !page.joint.verdicts.includes(verdict) && citations(page, verdict),
   ];
 }
 
@@ -265,3 +265,19 @@ export const pastVerdicts = (page) => ({
     .filter((verdict) => !page.rules.isBlackedOut(verdict))
     .map((verdict) => partOf(page, verdict)),
 });
+
+/** @type {(page: Page) => List} */
+export function reportedChecks(page) {
+  const { rules, say } = page;
+  const parts = otherChecks(rules, page.joint.claims).map((source) => {
+    const { desk, word, date } = rules.bodyOf(source)?.check ?? {};
+    const id = idOf(source);
+    const words = signed(say("source.check", { name: desk, text: word }));
+    const items = [
+      join([link(`#${id}`, words), date && page.date(date)]),
+      say("source.unsigned", { name: page.deskName(source) }),
+    ];
+    return { id, items };
+  });
+  return { parts };
+}
