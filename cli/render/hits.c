@@ -126,7 +126,8 @@ static void end_with_link(struct cli_term *term, struct assay_bytes url)
 static void write_headline(struct cli_term *term, struct assay_bytes headline)
 {
     if (headline.len > 0) {
-        cli_put_text(term, CLI_BOLD, headline, CLI_LINE);
+        cli_put(term, CLI_DIM, "Why: ");
+        cli_put_text(term, CLI_PLAIN, headline, CLI_LINE);
         cli_end(term);
     }
 }

@@ -9,7 +9,6 @@ struct waiting {
     const struct store_chain *whole;
     const struct store_chain_source **list;
     size_t count;
-    size_t traced_count; /* These come last. */
 };
 
 static bool is_same(const struct store_chain_source *a,
@@ -56,20 +55,37 @@ static void gather(const struct store_chain *whole, struct assay_buffer *list)
                 SYSTEM_ARRAY_ADD(list, walk.source);
             }
         }
+        for (size_t i = 0; i < whole->traced_count; i++) {
+            if (is_cited(whole, whole->traced[i]) == are_cited) {
+                SYSTEM_ARRAY_ADD(list, whole->traced[i]);
+            }
+        }
     }
+}
+
+/* A trace may also lead to a source that is on a later page of the list. */
+static bool is_traced(const struct store_chain *whole,
+                      const struct store_chain_source *source)
+{
     for (size_t i = 0; i < whole->traced_count; i++) {
-        SYSTEM_ARRAY_ADD(list, whole->traced[i]);
+        if (whole->traced[i] == source) {
+            return !store_chain_has(
+                whole,
+                assay_record_about(&source->item.row->record, ASSAY_REL_ON));
+        }
     }
+    return false;
 }
 
 static void place(struct store_source_tree *tree, struct waiting waiting,
                   size_t index, bool is_resting)
 {
+    const struct store_chain_source *source = waiting.list[index];
     const struct store_source_entry entry = {
-        .source = waiting.list[index],
+        .source = source,
         .is_resting = is_resting,
-        .is_cited = is_cited(waiting.whole, waiting.list[index]),
-        .is_traced = index + waiting.traced_count >= waiting.count};
+        .is_cited = is_cited(waiting.whole, source),
+        .is_traced = is_traced(waiting.whole, source)};
 
     SYSTEM_ARRAY_ADD(&tree->memory, entry);
     tree->count++;
@@ -140,8 +156,7 @@ enum assay_err store_source_tree_init(struct store_source_tree *tree,
     gather(whole, &list);
 
     const struct waiting waiting = {whole, system_array_items(&list),
-                                    list.len / sizeof(*waiting.list),
-                                    whole->traced_count};
+                                    list.len / sizeof(*waiting.list)};
 
     for (size_t i = 0; i < whole->origin_count; i++) {
         place_origin(tree, waiting, &whole->origins[i]);

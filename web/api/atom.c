@@ -131,9 +131,9 @@ static void write_content(struct web_html *xml, struct web_visit *visit,
 static void write_title(struct web_html *xml, struct web_visit *visit,
                         const struct store_chain *chain)
 {
-    const struct store_chain_verdict *of = web_finding_verdict(visit, chain);
+    const struct store_chain_verdict *of = web_finding_headline(visit, chain);
 
-    if (of == NULL || of->verdict.headline.len == 0 || chain->is_outdated) {
+    if (of == NULL) {
         web_finding_news(xml, visit, chain);
         return;
     }

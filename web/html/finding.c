@@ -198,6 +198,17 @@ web_finding_verdict(struct web_visit *visit, const struct store_chain *chain)
     return web_verdict_next_current(&walk) ? walk.verdict : NULL;
 }
 
+const struct store_chain_verdict *
+web_finding_headline(struct web_visit *visit, const struct store_chain *chain)
+{
+    const struct store_chain_verdict *of = web_finding_verdict(visit, chain);
+
+    return of != NULL && of->verdict.headline.len > 0 &&
+                   store_state_of(chain, chain) == STORE_STATE_RATED
+               ? of
+               : NULL;
+}
+
 struct web_value web_finding_dispute(const struct store_chain *chain)
 {
     return web_word("claim",

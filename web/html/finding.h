@@ -59,6 +59,10 @@ bool web_claim_needs_quotes(const struct assay_claim *claim);
 const struct store_chain_verdict *
 web_finding_verdict(struct web_visit *visit, const struct store_chain *chain);
 
+/* The same, if its headline may go before the claim's words; else NULL. */
+const struct store_chain_verdict *
+web_finding_headline(struct web_visit *visit, const struct store_chain *chain);
+
 /* A sentence that stands for the reasons of a contested claim. */
 struct web_value web_finding_dispute(const struct store_chain *chain);
 

@@ -118,9 +118,11 @@ static void write_others(struct web_page *page, const struct store_chain *chain,
                  WEB_SAY(keys[web_lead_agreement(lead, other)],
                          web_item_desk(page, &other->item)));
         web_rating_badge(html, other->verdict.rating, other->item.word);
-        /* Nothing else at the top says what is true. */
+        /* Nothing else at the top says what is true. Without the label, the
+         * rating would seem to be about the headline. */
         if (lead == NULL && other->verdict.headline.len > 0) {
-            WEB_HTML(html, "<p dir='auto' lang='{}'>{}</p>",
+            WEB_HTML(html,
+                     "<p><small>{desk.why}</small> <bdi lang='{}'>{}</bdi></p>",
                      web_text(other->verdict.lang),
                      web_text(other->verdict.headline));
         }

@@ -27,6 +27,17 @@ struct row {
     bool has_margin; /* A mark that is not weak. */
 };
 
+/* Without the label, the rating above would seem to be about the headline. */
+static void write_why(struct web_html *html,
+                      const struct assay_verdict *verdict)
+{
+    if (verdict->headline.len > 0) {
+        WEB_HTML(html, "<small>{desk.why} <bdi lang='{}'>{}</bdi></small>",
+                 web_text(verdict->lang),
+                 web_excerpt(verdict->headline, WEB_HEADLINE_LEN_MAX));
+    }
+}
+
 void web_margin_check(struct web_page *page, enum search_degree degree,
                       const struct store_chain *chain)
 {
@@ -35,9 +46,10 @@ void web_margin_check(struct web_page *page, enum search_degree degree,
     const size_t count = web_verdict_teams(chain, DESKS_MAX, verdicts);
     const struct store_event notice = store_history_notice(chain, NULL);
     const struct store_chain_verdict *leading =
-        web_finding_verdict(page->visit, chain);
-    const bool is_checked = store_state_of(chain, chain) != STORE_STATE_NONE;
-    const char *name = is_checked ? search_degree_name(degree) : "listed";
+        web_finding_headline(page->visit, chain);
+    const enum store_state state = store_state_of(chain, chain);
+    const char *name =
+        state != STORE_STATE_NONE ? search_degree_name(degree) : "listed";
 
     WEB_HTML(html, "<li class='{}'><small>{}", web_string(name),
              web_word("thread.degree", name));
@@ -56,13 +68,10 @@ void web_margin_check(struct web_page *page, enum search_degree degree,
         if (verdicts[i]->stale_source != NULL) {
             WEB_HTML(html, " <b>{thread.stale}</b>");
         }
-        if (verdicts[i] != leading && verdicts[i]->verdict.headline.len > 0) {
-            WEB_HTML(html, " – <bdi lang='{}'>{}</bdi>",
-                     web_text(verdicts[i]->verdict.lang),
-                     web_excerpt(verdicts[i]->verdict.headline,
-                                 WEB_HEADLINE_LEN_MAX));
-        }
         WEB_HTML(html, "</small>");
+        if (state == STORE_STATE_RATED && verdicts[i] != leading) {
+            write_why(html, &verdicts[i]->verdict);
+        }
     }
     if (notice.kind != STORE_EVENT_NONE) {
         WEB_HTML(html, "<small><b>");

@@ -135,9 +135,9 @@ void web_part_headline(struct web_page *page, const struct store_chain *chain,
 bool web_part_true(struct web_page *page, const struct store_chain *chain)
 {
     const struct store_chain_verdict *of =
-        web_finding_verdict(page->visit, chain);
+        web_finding_headline(page->visit, chain);
 
-    if (of == NULL || of->verdict.headline.len == 0) {
+    if (of == NULL) {
         return false;
     }
     WEB_HTML(&page->html, "<b class='headline' dir='auto' lang='{}'>{}</b> ",

@@ -34,8 +34,8 @@ bool web_id_read(struct assay_bytes text, enum assay_id_type type,
 void web_part_headline(struct web_page *page, const struct store_chain *chain,
                        size_t len_max);
 
-/* What is true, in the words of web_finding_verdict; it goes before the claim.
- * Returns false if that verdict has no headline. */
+/* What is true, in the words of web_finding_headline; it goes before the claim.
+ * Returns false if there are none. */
 bool web_part_true(struct web_page *page, const struct store_chain *chain);
 
 /* A link to a check, with both. */

@@ -31,18 +31,30 @@ static bool has_bytes(const struct store_place *place)
            place->state != STORE_PLACE_NO_BYTES;
 }
 
-/* Returns the variant of the message "quote"; NULL without a passage. */
+/* This and the next two return the variant of the message "quote" that says
+ * what is known. */
+static const char *write_alone(struct web_page *page,
+                               const struct store_place *place,
+                               const char *state)
+{
+    WEB_HTML(&page->html, "<blockquote dir='auto'>{}</blockquote>\n",
+             web_text(assay_trace_quote(&place->place)));
+    return state;
+}
+
 static const char *write_passage(struct web_page *page,
-                                 const struct store_place *place,
-                                 bool *can_look)
+                                 const struct store_place *place)
 {
     struct web_passage passage;
     const enum assay_err err = web_passage_open(page->visit, place, &passage);
 
     page->passage_count++;
-    *can_look = err != ASSAY_E_REMOTE;
-    if (!*can_look || !web_page_is_ok(page, err)) {
-        return NULL;
+    if (err == ASSAY_E_REMOTE || err == ASSAY_E_CORRUPT) {
+        return write_alone(page, place,
+                           err == ASSAY_E_REMOTE ? "unchecked" : "damaged");
+    }
+    if (!web_page_is_ok(page, err)) {
+        return write_alone(page, place, "absent");
     }
     WEB_HTML(&page->html,
              "<blockquote dir='auto'>{}{}"
@@ -56,20 +68,15 @@ static const char *write_passage(struct web_page *page,
     return state;
 }
 
-/* Returns the variant of the message "quote" that says what is known. */
 static const char *write_quote(struct web_page *page,
                                const struct store_place *place)
 {
-    bool can_look = has_bytes(place) &&
-                    assay_reading_has_text(place->about.media_type) &&
-                    page->passage_count < PASSAGES_MAX;
-    const char *state = can_look ? write_passage(page, place, &can_look) : NULL;
-    if (state != NULL) {
-        return state;
-    }
-    WEB_HTML(&page->html, "<blockquote dir='auto'>{}</blockquote>\n",
-             web_text(assay_trace_quote(&place->place)));
-    return can_look ? "absent" : "unchecked";
+    const bool can_look = has_bytes(place) &&
+                          assay_reading_has_text(place->about.media_type) &&
+                          page->passage_count < PASSAGES_MAX;
+
+    return can_look ? write_passage(page, place)
+                    : write_alone(page, place, "unchecked");
 }
 
 static void write_saved(struct web_page *page, const struct store_place *place)

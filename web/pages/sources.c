@@ -114,9 +114,12 @@ static void write_citing(struct web_page *page, struct web_verdict_walk walk,
     }
 }
 
-static void write_traces(struct web_page *page,
+/* Returns whether the source rests on one that was withdrawn. */
+static bool write_traces(struct web_page *page,
                          const struct store_chain_source *source)
 {
+    bool has_withdrawn = false;
+
     for (const struct store_trace *trace = source->traces; trace != NULL;
          trace = trace->next) {
         WEB_HTML(&page->html, "<div data-record='{}'><p><b>{origin.rests}</b> ",
@@ -130,7 +133,9 @@ static void write_traces(struct web_page *page,
                  WEB_SAY("source.by", web_item_desk(page, &trace->item)));
         web_part_prose(page, trace->note);
         WEB_HTML(&page->html, "</div>");
+        has_withdrawn |= trace->basis->doubt == STORE_DOUBT_WITHDRAWN;
     }
+    return has_withdrawn;
 }
 
 /* Returns whether the fold is open. The note and quote of a traced source are
@@ -149,7 +154,7 @@ static bool write_details(struct web_page *page,
         is_open |=
             web_evidence_write(page, whole, &source->item, &source->place);
     }
-    write_traces(page, source);
+    is_open |= write_traces(page, source);
     WEB_HTML(&page->html, "<p class='small'>{}</p>",
              WEB_SAY("tree.by", web_item_desk(page, &source->item)));
     is_open |= source->doubt != STORE_DOUBT_NONE;
@@ -217,10 +222,6 @@ static void write_live(struct web_page *page, const struct store_chain *whole,
     const size_t unfolded = count_unfolded(tree);
     const size_t rest = tree->live_count - unfolded;
 
-    WEB_HTML(&page->html, "<h2>{}</h2>\n",
-             store_source_tree_has_one_origin(tree)
-                 ? WEB_SAY("tree.one-origin", web_count(tree->live_count - 1))
-                 : WEB_SAY("tree.count", web_count(tree->live_count)));
     write_branches(page, walk, tree->entries, unfolded);
     if (rest > 0) {
         const size_t fold =
@@ -251,13 +252,38 @@ static void write_withdrawn(struct web_page *page,
     WEB_HTML(&page->html, "</li>\n");
 }
 
+/* One page of a longer list can't give the number. */
+static void write_heading(struct web_page *page,
+                          const struct store_chain *whole,
+                          const struct store_source_tree *tree)
+{
+    bool is_counted = tree->live_count > 0;
+
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        const struct store_chain *chain = store_chain_at(whole, i);
+
+        is_counted &= chain->source_more.count == 0 &&
+                      chain->source_total <= chain->source_count;
+    }
+    if (!is_counted) {
+        WEB_HTML(&page->html, "<h2>{claim.sources}</h2>\n");
+    } else if (store_source_tree_has_one_origin(tree)) {
+        WEB_HTML(&page->html, "<h2>{}</h2>\n",
+                 WEB_SAY("tree.one-origin", web_count(tree->live_count - 1)));
+    } else {
+        WEB_HTML(&page->html, "<h2>{}</h2>\n",
+                 WEB_SAY("tree.count", web_count(tree->live_count)));
+    }
+}
+
 static void write_tree(struct web_page *page, const struct store_chain *whole,
                        const struct store_source_tree *tree)
 {
+    if (tree->count > 0) {
+        write_heading(page, whole, tree);
+    }
     if (tree->live_count > 0) {
         write_live(page, whole, tree);
-    } else if (tree->count > 0) {
-        WEB_HTML(&page->html, "<h2>{claim.sources}</h2>\n");
     }
     if (tree->count > tree->live_count) {
         WEB_HTML(&page->html, "<ul class='tree'>");

@@ -278,7 +278,7 @@ static enum assay_err load(struct store_ledger *ledger,
     }
     enum assay_err err = store_page_open(ledger, capture, &page);
     if (err != ASSAY_OK) {
-        return err == ASSAY_E_CORRUPT ? ASSAY_E_NOT_FOUND : err;
+        return err;
     }
     cut_out(&page.page, place, kept);
     store_page_close(&page);

@@ -41,7 +41,8 @@ struct web_passage {
 /*
  * Finds the passage of a place in a chain of this visit, whatever the chain's
  * options were. ASSAY_E_NOT_FOUND if the place has no quote, the saved page is
- * not here, or its text lacks the quote; ASSAY_E_NOMEM, ASSAY_E_IO.
+ * not here, or its text lacks the quote; ASSAY_E_CORRUPT if it is damaged;
+ * ASSAY_E_NOMEM, ASSAY_E_IO.
  */
 ASSAY_MUST_CHECK
 enum assay_err web_passage_open(struct web_visit *visit,

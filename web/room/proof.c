@@ -156,10 +156,14 @@ static void add_passage(struct making *making, const struct assay_id *id,
 
     /* Passages must not crowd out records. */
     if (out->len > out->cap / 2 || making->read_len > READ_MAX ||
-        place->text_quote.rule == 0 ||
-        !is_ok(making, web_passage_open(making->visit,
-                                        &(struct store_place){.place = *place},
-                                        &passage))) {
+        place->text_quote.rule == 0) {
+        return;
+    }
+    const enum assay_err err = web_passage_open(
+        making->visit, &(struct store_place){.place = *place}, &passage);
+
+    /* A damaged page costs only its passage. */
+    if (err == ASSAY_E_CORRUPT || !is_ok(making, err)) {
         return;
     }
     making->read_len += passage.page_len;

@@ -127,7 +127,7 @@ struct import_entry {
     struct assay_bytes body;     /* The rationale without the title. */
     struct assay_bytes headline; /* From assay-headline. */
     bool states_headline;        /* Or that the verdict has none. */
-    bool keeps_layout;           /* Its reasons are the held ones. */
+    bool keeps_layout;           /* Its title stays a paragraph. */
     bool is_rating_given;        /* Not guessed from the word. */
     bool has_no_speaker;         /* Not even the one of its earlier version. */
     struct assay_id keys[IMPORT_KEY_COUNT];

@@ -151,21 +151,52 @@ static void add_remark(struct import_job *job, struct import_entry *entry,
             : fmt_table_say(&job->table, "%s %s", entry->remark, remark);
 }
 
+/* Whether a title has the whole claim in it, or no other words than the claim.
+ * The site's name may follow a bar. */
+static bool repeats_claim(struct assay_bytes title, struct assay_bytes claim)
+{
+    char of_claim[FMT_DICTIONARY_KEY_SIZE];
+    char letters[FMT_DICTIONARY_KEY_SIZE];
+    bool has_own_word = false;
+
+    fmt_dictionary_key(claim, of_claim);
+    fmt_dictionary_key(title, letters);
+    if (strstr(letters, of_claim) != NULL) {
+        return true;
+    }
+    title.len = assay_ascii_until(title, 0, "|");
+    for (size_t at = 0; !has_own_word && at < title.len;) {
+        const size_t end = assay_ascii_until(title, at, " ");
+
+        fmt_dictionary_key(assay_ascii_slice(title, at, end), letters);
+        has_own_word = end - at > 1 && strstr(of_claim, letters) == NULL;
+        at = end + 1;
+    }
+    return !has_own_word;
+}
+
+static bool is_question(struct assay_bytes title)
+{
+    static const char *const marks[] = {"?", "？", "؟"};
+    bool has_mark = false;
+
+    for (size_t i = 0; i < sizeof(marks) / sizeof(marks[0]); i++) {
+        has_mark |= assay_ascii_find(title, 0, marks[i]) < title.len;
+    }
+    return has_mark;
+}
+
 /* Whether the reasons begin with a title that may lead as what is true. One
- * that has the whole claim in it would lead with the rumour. */
+ * that repeats the claim, or asks about it, would lead with the rumour. */
 static bool has_leading_title(const struct import_entry *entry)
 {
     const struct assay_bytes *texts = entry->check.texts;
-    char claim[FMT_DICTIONARY_KEY_SIZE];
-    char title[FMT_DICTIONARY_KEY_SIZE];
+    const struct assay_bytes title = entry->title;
 
-    fmt_dictionary_key(texts[FMT_CHECK_CLAIM], claim);
-    fmt_dictionary_key(entry->title, title);
-    return entry->title.len > 0 && entry->title.len <= ASSAY_TITLE_MAX &&
-           assay_ascii_until(entry->title, 0, "\t") == entry->title.len &&
-           assay_bytes_equal(first_line(texts[FMT_CHECK_RATIONALE]),
-                             entry->title) &&
-           strstr(title, claim) == NULL;
+    return title.len > 0 && title.len <= ASSAY_TITLE_MAX &&
+           assay_ascii_until(title, 0, "\t") == title.len &&
+           assay_bytes_equal(first_line(texts[FMT_CHECK_RATIONALE]), title) &&
+           !is_question(title) && !repeats_claim(title, texts[FMT_CHECK_CLAIM]);
 }
 
 /* Finds the headline for a row without that column, whose verdict has one. The
@@ -363,6 +394,10 @@ void import_reasons_merge(struct import_job *job, struct import_entry *entry)
     }
     if (keeps_reasons) {
         take_held(job, entry, FMT_CHECK_HEADLINE);
+    } else if (assay_bytes_equal(entry->title, headline) &&
+               assay_rating_side(entry->check.rating) !=
+                   assay_rating_side(held->rating)) {
+        entry->keeps_layout = true; /* It says what the old rating said. */
     } else {
         find_headline(job, entry);
     }

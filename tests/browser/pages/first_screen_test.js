@@ -118,7 +118,7 @@ await check("what is true leads in lists and beside a pasted sentence", async ()
   await page.click("main form button");
   assert.match(await textOf(".margin"), expected);
   await screenshot(page, "list-margin");
-  assert.match(harbor.run("search", "flood"), /^ *There is no flood grant/m);
+  assert.match(harbor.run("search", "flood"), /^ *Why: There is no flood grant/m);
 });
 
 await check("only quoted words get quotation marks, and only once", async () => {
@@ -156,6 +156,12 @@ await check("a review stands above the headline; a retraction ends the lead", as
   harbor.run("retract", own, "--reason=We misread them.");
   assert.equal(await checkAt(page, urlOf("disputed")), "passed");
   assert.match(await textOf("main header"), /^Fact check Another desk, Valley Facts, rates this claim: Mostly true.*Valley Facts rates it/);
+});
+
+await check("a withdrawn claim does not lead with its headline", async () => {
+  harbor.run("retract", ids.agreed, "--reason=Nobody said so.");
+  assert.match(await get("feed.atom"), /<title>Withdrawn – .*Call 202/);
+  assert.doesNotMatch(await get("feed.atom") + await get("corrections/"), /(<title>|"headline".*)There is no flood/);
 });
 
 await browser.close();

@@ -3,12 +3,13 @@
 // The tree of sources on a claim's page, and what the verifier makes of it.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
+import * as fs from "node:fs";
 import { join } from "node:path";
 
 import { check, newLedger, serve, source, startNode } from "../../driver/index.js";
 import { axe, fits, launch, newPage, screenshot } from "../harness.js";
 import { changeEverything } from "../verify/changing.js";
-import { checkAt, resultOf } from "../verify/story.js";
+import { checkAt, resultOf, save } from "../verify/story.js";
 import { load, runBesideServer } from "./newsroom.js";
 
 const PHONE = { width: 390, height: 800 };
@@ -51,7 +52,7 @@ async function failsAfter(claim, change) {
 await check("the sample's origin is within two screens, without scripts", async () => {
   const plain = await newPage(browser, { viewport: PHONE, javaScriptEnabled: false });
   await plain.goto(urlOf(sample["ai-roi-95"]));
-  assert.match(await plain.innerText(".desks"), /The 95% is from one small study/);
+  assert.match(await plain.innerText(".desks"), /Misleading\s+Why: The 95% is from one small study/);
   assert.equal(await plain.locator("h2").first().innerText(), "3 sources, and all lead to one");
   assert.match(await plain.innerText(".tree > li > p"), /^Origin The GenAI Divide .* mlq\.ai$/);
   assert.equal(await plain.locator(".tree > li > ul > li").count(), 3);
@@ -189,6 +190,11 @@ await check("an origin on another claim takes no side, also once it is edited", 
   const expected = /^2 sources Origin About study .* Against the claim About paper/;
   assert.match(await treeOf(claim), expected);
   assert.match(ledger.run("chain", claim, "--brief"), /^origin +About study/m);
+  await failsAfter(claim, () => {
+    const origin = document.querySelector(".tree > li");
+    origin.replaceWith(origin.querySelector("li"));
+    document.querySelector("h2").textContent = "One source";
+  });
   harbor("retract", study, "--reason=Edited.");
   addSource(other, "study", "--note=About the other claim, page 2.");
   assert.match(await treeOf(claim), expected);
@@ -206,6 +212,34 @@ await check("a long list is folded, unless there is an objection in the fold", a
     const objection = document.querySelector(".tree .objection");
     objection.previousElementSibling.append(objection);
   });
+});
+
+await check("a successor beyond the first page keeps its side and note", async () => {
+  const sources = Array.from({ length: 102 }, (_, i) => (
+    { key: `s${i}`, stance: "refutes", url: `https://paged.example/${i}` }));
+  const ids = load(ledger, { claims: [{ key: "paged", text: "More was written.", sources }] });
+  rate(harbor, ids.paged, ids.s0);
+  harbor("retract", ids.s0, "--reason=Edited.");
+  harbor("source", "add", ids.paged, "--stance=refutes", "--url=https://paged.example/0", "--note=Page 2.");
+  assert.match(await treeOf(ids.paged, "open page"), /^Sources .*Against the claim paged\.example\/0 Cited/);
+  assert.match(await htmlOf(ids.paged), /Page 2\./);
+});
+
+await check("a withdrawn origin and a damaged copy are not folded away", async () => {
+  const claim = addClaim("The water is unsafe.");
+  const [study, results] = [addSource(claim, "study"), "All samples met the limits."];
+  harbor("link", addSource(claim, "paper"), "rests-on", study);
+  harbor("retract", study, "--reason=The journal retracted it.");
+  save("results.txt", results);
+  addSource(claim, "lab", "--capture=results.txt", "--quote=met the limits");
+  const hash = createHash("sha256").update(results).digest("hex");
+  const [file] = fs.readdirSync(ledger.folder, { recursive: true })
+    .filter((name) => name.includes(hash.slice(8))).map((name) => join(ledger.folder, name));
+  fs.chmodSync(file, 0o600);
+  fs.writeFileSync(file, results.replace("All", "Few"));
+  const tree = await treeOf(claim, "open quotes");
+  assert.match(tree, /Rests on: A source that was withdrawn/);
+  assert.match(tree, /copy of the saved page is damaged/);
 });
 
 await check("every change to the tree fails", async () => {

@@ -144,17 +144,37 @@ static void a_title_alone_is_a_headline(void **state)
     assert_string_equal(desk_import(desk, sheet, "own = yes"), "here");
 }
 
-static void a_title_with_the_whole_claim_does_not_lead(void **state)
+static void a_title_that_repeats_the_claim_does_not_lead(void **state)
+{
+    static const char *const titles[] = {"Checked: The Ferry is free",
+                                         "Ferry is free! | Harbor",
+                                         "Does the ferry cost nothing?"};
+    struct desk *desk = *state;
+
+    for (size_t i = 0; i < sizeof(titles) / sizeof(titles[0]); i++) {
+        const char *sheet =
+            fmt_table_say(&desk->texts, OWN FERRY "%s,No.\n", titles[i]);
+
+        assert_string_equal(desk_import(desk, sheet, "own = yes"),
+                            i == 0 ? "new" : "changed");
+        assert_string_equal(desk_column(desk, "assay-headline"), "");
+    }
+}
+
+static void a_reversed_verdict_does_not_lead_with_its_old_title(void **state)
 {
     struct desk *desk = *state;
 
     assert_string_equal(
+        desk_import(desk, OWN FERRY "It costs,We paid.\n", "own = yes"), "new");
+    assert_string_equal(
         desk_import(desk,
-                    OWN FERRY "Is it so? The Ferry is free | Harbor,No.\n",
+                    OWN "\nThe ferry is free.,True,https://harbor.example/1,"
+                        "It costs,Nobody pays.\n",
                     "own = yes"),
-        "new");
-    assert_string_equal(reasons(desk),
-                        "|Is it so? The Ferry is free | Harbor\n\nNo.|plain");
+        "changed");
+    assert_string_equal(reasons(desk), "|It costs\n\nNobody pays.|plain");
+    ASSERT_CONTAINS(desk->import.job->entries[0].remark, "loses its headline");
 }
 
 static void a_title_that_was_a_first_paragraph_stays_one(void **state)
@@ -315,7 +335,8 @@ int main(void)
         DESK_TEST(a_new_rating_inherits_no_reasons),
         DESK_TEST(a_desks_own_title_becomes_the_headline),
         DESK_TEST(a_title_alone_is_a_headline),
-        DESK_TEST(a_title_with_the_whole_claim_does_not_lead),
+        DESK_TEST(a_title_that_repeats_the_claim_does_not_lead),
+        DESK_TEST(a_reversed_verdict_does_not_lead_with_its_old_title),
         DESK_TEST(a_title_that_was_a_first_paragraph_stays_one),
         DESK_TEST(reasons_without_their_marks_correct_nothing),
         DESK_TEST(as_evidence_both_forms_are_one_note),

@@ -178,7 +178,7 @@ function otherDesks(page) {
     const words = say(`desk.${agreement}`, { name: page.deskName(verdict) });
     const line = `${link(`#${idOf(verdict)}`, words)} ${page.badge(verdict)}`;
     const headline = !page.lead && signed(rules.bodyOf(verdict)?.headline);
-    return { lines: headline ? [line, headline] : [line] };
+    return { lines: headline ? [line, `${say("desk.why")} ${headline}`] : [line] };
   });
   const more = say("desk.more");
   // A page with only some of the verdicts names the first among those.

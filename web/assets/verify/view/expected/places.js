@@ -133,7 +133,7 @@ export function quoteAt(page, record, index) {
     const options = [{ lines }, { lines: without, gap: "passage-unshown" }];
     return { options, record: id };
   }
-  const states = quote ? ["unchecked", "absent"] : ["unchecked"];
+  const states = ["unchecked", "damaged", ...(quote ? ["absent"] : [])];
   const alone = [signed(exact), foot(...states)];
   const lines = [marks(exact), foot("found", "cut")];
   const hasProblem = quote?.state === "changed" ||

@@ -99,7 +99,8 @@ function partOf(page, tree, entry) {
 const mayHaveLaterVersion = (page, source) =>
   otherVersions(page, source).length > 0 ||
   page.rules.repliesTo(subjectOf(source) ?? "", KIND.source)
-    .some((other) => !page.rules.bodyOf(other));
+    .some((other) =>
+      !page.rules.bodyOf(other) && page.rules.isSameTeam(other, source));
 
 /**
  * A room leaves one out if it hides a later version, which no proof shows.
@@ -121,7 +122,7 @@ function withdrawn(page, all) {
       signed(rules.bodyOf(retraction)?.reason),
     ];
     const isDue = sourcesOf(page).get(source)?.isOptional === false &&
-      !page.mayBeCut && !mayHaveLaterVersion(page, source);
+      !mayHaveLaterVersion(page, source);
     const gap = isDue ? "withdrawn-unshown" : undefined;
     return { id: idOf(source), look: "struck", items, isOptional: true, gap };
   });
@@ -129,15 +130,16 @@ function withdrawn(page, all) {
 }
 
 /** @type {(page: Page, tree: Entry[], hasWithdrawn: boolean) => Item} */
-function heading({ say }, tree, hasWithdrawn) {
+function heading({ say, mayBeCut }, tree, hasWithdrawn) {
   const shown = tree.filter(({ isShown }) => isShown);
   const count = shown.length;
   if (count === 0) {
     return (hasWithdrawn || tree.length > 0) && say("claim.sources");
   }
-  return count > 2 && shown.filter(({ origin }) => !origin).length === 1
+  const line = count > 2 && shown.filter(({ origin }) => !origin).length === 1
     ? say("tree.one-origin", { count: count - 1 })
     : say("tree.count", { count });
+  return required(mayBeCut ? [line, say("claim.sources")] : line);
 }
 
 /** @type {(page: Page) => Item[]} */

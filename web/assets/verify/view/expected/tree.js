@@ -98,10 +98,13 @@ export function treeOf(page, all) {
   const positions = new Map(page.setting.positions.map((it) => [it.id, it]));
   const listed = sourcesOf(page);
   const originsOf = originFinder(page, all);
+  const own = [...listed.keys()].filter((it) => !listed.get(it)?.isOptional);
+  // A room follows only so many traces.
+  const needed = new Set(
+    page.mayBeCut ? own : reachedFrom(own, (it) => nextFrom(page, it)));
   const entries = all.filter((each) => page.speaks(each)).flatMap((source) => {
     const position = positions.get(idOf(source));
-    const isOptional = listed.get(source)?.isOptional ?? true;
-    return position || !isOptional
+    return position || needed.has(source)
       ? { source, position, origins: originsOf(source) }
       : [];
   });
