@@ -306,7 +306,7 @@ static void settle_removal(struct import_job *job, struct import_entry *entry)
         *entry = *removal;
         entry->questions = questions;
     } else if (removal->status == IMPORT_ROW_STATUS_REFUSED) {
-        import_entry_note(entry, removal->remark);
+        import_entry_add_remark(job, entry, removal->remark);
     }
     job->counts[IMPORT_ROW_STATUS_WAITING] +=
         import_entry_defers_removal(entry);

@@ -128,6 +128,15 @@ void import_entry_note(struct import_entry *entry, const char *remark)
     }
 }
 
+void import_entry_add_remark(struct import_job *job, struct import_entry *entry,
+                             const char *remark)
+{
+    entry->remark =
+        entry->remark == NULL
+            ? remark
+            : fmt_table_say(&job->table, "%s %s", entry->remark, remark);
+}
+
 void import_entry_refuse(struct import_entry *entry, const char *reason)
 {
     if (entry->status != IMPORT_ROW_STATUS_REFUSED) {

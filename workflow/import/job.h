@@ -245,6 +245,10 @@ void import_entry_decide(struct import_entry *entry,
 /* Keeps the first remark. */
 void import_entry_note(struct import_entry *entry, const char *remark);
 
+/* Adds to what the row's remark says already. */
+void import_entry_add_remark(struct import_job *job, struct import_entry *entry,
+                             const char *remark);
+
 /* Keeps the first reason. */
 void import_entry_refuse(struct import_entry *entry, const char *reason);
 

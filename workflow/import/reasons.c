@@ -141,16 +141,6 @@ static struct assay_bytes first_line(struct assay_bytes text)
     return assay_ascii_slice(text, 0, assay_ascii_until(text, 0, "\n"));
 }
 
-/* Adds to what the row's remark says already. */
-static void add_remark(struct import_job *job, struct import_entry *entry,
-                       const char *remark)
-{
-    entry->remark =
-        entry->remark == NULL
-            ? remark
-            : fmt_table_say(&job->table, "%s %s", entry->remark, remark);
-}
-
 /* Whether a title has the whole claim in it, or no other words than the claim.
  * The site's name may follow a bar. */
 static bool repeats_claim(struct assay_bytes title, struct assay_bytes claim)
@@ -229,8 +219,8 @@ static void find_headline(struct import_job *job, struct import_entry *entry)
             count_empty_lines(held[FMT_CHECK_RATIONALE])) {
             return;
         }
-        add_remark(job, entry,
-                   "The rationale's first paragraph is the new headline.");
+        import_entry_add_remark(
+            job, entry, "The rationale's first paragraph is the new headline.");
     }
     texts[FMT_CHECK_HEADLINE] = first;
     texts[FMT_CHECK_RATIONALE] = rest;
@@ -402,9 +392,9 @@ void import_reasons_merge(struct import_job *job, struct import_entry *entry)
         find_headline(job, entry);
     }
     if (import_reasons_to_sign(entry).texts[FMT_CHECK_HEADLINE].len == 0) {
-        add_remark(job, entry,
-                   "The verdict loses its headline. To keep one, "
-                   "give it in the column assay-headline.");
+        import_entry_add_remark(job, entry,
+                                "The verdict loses its headline. To keep one, "
+                                "give it in the column assay-headline.");
     }
 }
 

@@ -204,7 +204,7 @@ export async function besideOthers({ harbor, inland, ann, ida, claim }) {
     await keyboard.insertText(`${site}timetable`);
     await keys("Enter", "error.stance");
     await keys("Tab Tab Tab Enter");
-    await ida.reads("/timetable");
+    await ida.reads("Winter timetable");
     await keys("?", "shortcuts.off");
     await ida.look("shortcuts");
     await keys("Escape 6 w");
@@ -268,7 +268,7 @@ export async function planning({ harbor, inland, ann, ben, ida }) {
     await ben.press("approve.last");
     await ann.fill({ "source.url": `${site}express` });
     await ann.press("source.supports");
-    await ann.reads("/express");
+    await ann.reads("The morning express");
     for (let i = 0; i < 2; i++) await ben.page.waitForResponse(/version/);
     await ben.press("publish.do");
     await ben.sees("error.changed");

@@ -95,7 +95,7 @@ await step("a source is edited, and its author sees the real page", async () => 
   await ben.confirm("edit-source");
   await ben.press("judge.preview");
   await ben.shownPage.getByText("It lists the pier.").waitFor();
-  await ben.reads("/timetable");
+  await ben.reads("Winter timetable");
   await look(ben, "preview");
   await ben.press("dialog.close", "judge.send");
   await ben.sees("check.waiting");

@@ -47,7 +47,7 @@ async function write(who) {
   const claim = await startCheck(who);
   await who.fill({ "source.url": `${site}timetable` });
   await who.press("source.refutes");
-  await who.reads("/timetable");
+  await who.reads("Winter timetable");
   await rate(who, "false");
   await who.fill({ "judge.reasons": "It takes 35 minutes." });
   return claim;

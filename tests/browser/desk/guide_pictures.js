@@ -58,7 +58,7 @@ await picture(ann, "quote");
 const claim = await startCheck(ann);
 await ann.fill({ "source.url": `${site}timetable` });
 await ann.press("source.refutes");
-await ann.reads("/timetable");
+await ann.reads("Winter timetable");
 await rate(ann, "false");
 await ann.fill({ "judge.reasons": "The timetable gives 35 minutes." });
 await picture(ann, "judge");

@@ -42,7 +42,6 @@ async function opensOnceWhenSlow(who, admit) {
     await page.waitForResponse("**/grants");
   }
   await held[0].continue();
-  assert.equal((await held[0].request().response()).ok(), false);
   await who.sees("today.title");
   await page.unroute("**/overview");
 }
@@ -57,6 +56,7 @@ async function keepsDialogAfterLateRefusal(who, endGrant) {
   await who.press("profile");
   await who.field("profile.contact").waitFor();
   await held[0].continue();
+  assert.equal((await held[0].request().response()).ok(), false);
   await until("the next poll", () => held.length > 1);
   assert.equal(await page.locator("dialog[open]").count(), 1);
   await who.press("dialog.cancel");

@@ -22,6 +22,7 @@ async function read(claim, name) {
   await axe(reader);
   await fits(reader);
   await screenshot(reader, `origins-${name}`);
+  await reader.$$eval(".tree details", (all) => all.forEach((fold) => (fold.open = true)));
   return reader.innerText("main");
 }
 
@@ -72,7 +73,7 @@ await step("a trace outlives an edit, and goes out with the verdict", async () =
   await ann.fill({ "judge.reasons": "It takes 35 minutes." });
   await ann.press("publish.open");
   await ann.confirm("publish");
-  assert.match(await read(part, "traced"), /Rests on: .*timetable/);
+  assert.match(await read(part, "traced"), /Rests on: Winter timetable/);
 });
 
 await step("the whole is checked in parts, without the draft part", async () => {
@@ -97,7 +98,7 @@ await step("an edited study is no cause for doubt, a withdrawn one is", async ()
   await ann.page.getByRole("button", { name: ann.t("replace-source.do"), exact: true }).click();
   await ann.page.locator("dialog").first().waitFor({ state: "detached" });
   const text = await read(part, "edited");
-  assert.match(text, /Rests on: .*timetable/);
+  assert.match(text, /Rests on: Winter timetable/);
   assert.doesNotMatch(text, /This verdict rests/);
   await pressAt("timetable", "source.remove");
   await ann.page.getByRole("dialog").getByRole("textbox").fill("It was last year's.");

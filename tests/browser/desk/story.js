@@ -76,7 +76,7 @@ export async function checking(world) {
     world.claim = await startCheck(ann);
     await ann.paste(`${site}timetable`);
     await ann.press("source.refutes");
-    await ann.reads("/timetable");
+    await ann.reads("Winter timetable");
     await rate(ann, "false");
     await ann.field("judge.reasons").click();
     await ann.page.keyboard.insertText(REASONS);
@@ -183,7 +183,7 @@ export async function correcting({ inland, ann, ben, ida, claim }) {
     await ann.press("source.more", "source.passage", "source.context");
     await ann.fill({ "picker.find": "ARRIVES after" });
     await ann.confirm("passage");
-    await ann.reads("/express");
+    await ann.reads("The morning express");
     await ann.press("judge.send");
     await ann.sees("check.waiting");
     assert.equal(current(inland, claim)[0].rating, "false");

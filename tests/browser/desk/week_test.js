@@ -96,17 +96,17 @@ await step("the address is wrong, and then the speaker", async () => {
 });
 
 await step("one source has the wrong stance, and one is of another story", async () => {
-  for (const path of ["timetable", "express"]) {
+  for (const [path, title] of [["timetable", "Winter timetable"], ["express", "The morning express"]]) {
     await ben.fill({ "source.url": site + path });
     await ben.press("source.supports");
-    await ben.reads(`/${path}`);
+    await ben.reads(title);
   }
-  await ben.control("edit-source.open", sourceRow(ben, "/timetable")).click();
+  await ben.control("edit-source.open", sourceRow(ben, "Winter timetable")).click();
   await ben.press("source.refutes");
   await ben.confirm("edit-source");
-  await ben.control("source.remove", sourceRow(ben, "/express")).click();
+  await ben.control("source.remove", sourceRow(ben, "The morning express")).click();
   await ben.confirm("discard");
-  await sourceRow(ben, "/express").waitFor({ state: "detached" });
+  await sourceRow(ben, "The morning express").waitFor({ state: "detached" });
 });
 
 await step("the rating is forgotten, and so is the recovery file", async () => {

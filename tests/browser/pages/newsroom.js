@@ -106,6 +106,7 @@ function addCorrection({ as, ids }) {
   as("Coast")("carry", objection, "--note=The objection is right.");
   add(
     ...["--rating=misleading", "--supersedes", first],
+    "--headline=One small study does not speak for all companies",
     "--rationale=The claim turns a small study of generative AI into a " +
       "fact about all US companies. (Model-written sample.)",
     "--correction=We first rated this “mixed”.",

@@ -57,7 +57,8 @@ async function checkClaims(page, { ledger, ids }) {
     await page.click("text=Deutsch");
     await page.click("article h3 a");
     await page.waitForURL(`de/team/${ids.Coast}/`);
-    await has(page, "aside", /checks@coast.example.*Korrekturen.*95%/);
+    await has(page, "main header", /checks@coast.example/);
+    await has(page, "aside", /Korrekturen.*95%/);
   });
 }
 

@@ -91,6 +91,6 @@ export async function checkStates(browserPage, room) {
     const page = `${room.url}claim/${load(room.ledger, { claims }).claim}/`;
     const html = await (await fetch(page)).text();
     const [, more] = html.match(/href="([^"]*)">Show 1 more/);
-    await says(new URL(more, page), /Sources Contexttides.example\/100/);
+    await says(new URL(more, page), /Sources Context tides.example\/100/);
   });
 }

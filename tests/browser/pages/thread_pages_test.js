@@ -47,7 +47,7 @@ assert.match(await beside("95%"), /^Same words checked elsewhere.*Misleading/s);
 assert.match(await beside("a myth"), /^Perhaps related\s+ASML uses[^\n]*$/);
 await looksRight("thread-degrees");
 await paste(thread);
-assert.match(await beside("ASML (who"), /^Checked here\s+True/);
+assert.match(await beside("ASML (who"), /^Checked here\s+ASML's machines do have rare-earth magnets\s+True/);
 await looksRight("thread-pasted");
 await page.getByRole("link", { name: /ASML uses/ }).first().click();
 await page.getByRole("link", { name: "All checks of this thread" }).click();

@@ -66,7 +66,8 @@ def a_richer_form_completes_a_check_once(folder, _):
     takes(desk, poor, unchanged=1)
     takes(desk, sheet([row(1)]), unchanged=1)
     takes(desk, rich, name="rich", unchanged=1)
-    same(exported_column(desk, "rationale"), ["No, it isn't\n\nOnly on Sundays."])
+    same(exported_column(desk, "rationale"), ["Only on Sundays."])
+    same(exported_column(desk, "assay-headline"), ["No, it isn't"])
 
 
 def what_the_desk_removed_or_corrected_stays_so(folder, _):

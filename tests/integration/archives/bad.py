@@ -118,7 +118,7 @@ def formulas_and_html_stay_text(folder, _):
                        "--script")
     same(script.count("<"), 2)
     markup = json.loads(script[script.index("{"):script.rindex("<")])
-    same((markup["claimReviewed"], markup["reviewBody"]), (formula, title))
+    same((markup["claimReviewed"], markup["name"]), (formula, title))
 
 
 def long_values_are_shortened_or_refused(folder, _):

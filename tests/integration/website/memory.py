@@ -116,7 +116,7 @@ def a_checker_signs_the_correction_and_leaves_the_removal(desk):
     desk.options = ["--as", "cyd"]
     desk.put("/water", review(WATER, "True"))
     plan = desk.signs("corrected", words=["--force"], code=5)
-    assert "Only an editor" in str(plan)
+    assert "Only an editor" in str(plan), plan
     desk.by("ann", "endorse", plan["import"])
     same(desk.public("word")[WATER], "True")
     desk.options = ["--as", "ann", "--publish"]

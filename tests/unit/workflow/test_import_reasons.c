@@ -146,7 +146,7 @@ static void a_title_alone_is_a_headline(void **state)
 
 static void a_title_that_repeats_the_claim_does_not_lead(void **state)
 {
-    static const char *const titles[] = {"Checked: The Ferry is free",
+    static const char *const titles[] = {"Why people say the Ferry is free",
                                          "Ferry is free! | Harbor",
                                          "Does the ferry cost nothing?"};
     struct desk *desk = *state;

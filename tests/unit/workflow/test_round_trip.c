@@ -380,6 +380,8 @@ static void claimreview_loses_what_is_declared(void **state)
     assert_int_equal(
         export_claimreview(desk_view(desk), &verdict.id, &address, &review),
         ASSAY_OK);
+    /* This is what the row of rationale_format declares. */
+    sent.verdict.rationale = assay_bytes_of("We timed it.\nTwice.");
     assert_paths(review, fmt_claim_fields, &sent.claim);
     assert_paths(review, fmt_place_fields, sent.claim.places);
     assert_paths(review, fmt_source_fields, &sent.source);
@@ -393,9 +395,6 @@ static void claimreview_loses_what_is_declared(void **state)
         "new");
     assay_buffer_clear(&file);
     const struct full_check arrived = read_newest(hill);
-    /* This is what the headline's row declares. */
-    sent.verdict.rationale =
-        assay_bytes_of("It takes 35 minutes\n\nWe **timed** it.\n\nTwice.");
     compare(CLAIMREVIEW, &sent, &arrived);
 }
 

@@ -27,6 +27,10 @@ function prepared(html) {
     if (isAddress(href)) link.title = href;
     link.removeAttribute("href");
   }
+  // Whoever publishes has to see all that goes out.
+  for (const fold of page.querySelectorAll(".tree details, .tree + details")) {
+    fold.setAttribute("open", "");
+  }
   for (const logo of page.querySelectorAll(".room img")) {
     const address = new URL(logo.getAttribute("src") ?? "", base);
     logo.setAttribute("src", address.href);

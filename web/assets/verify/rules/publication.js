@@ -86,7 +86,7 @@ export const firstOriginalOf = (rules, record) =>
 
 /** @type {(rules: Rules, record: SignedRecord) => SignedRecord} */
 export const newestCopyOf = (rules, record) =>
-  follow(record, (at) => rules.naming(at.id, record.kind)
+  follow(record, (at) => rules.naming(at.id, Number(record.kind))
     .filter((copy) => originalOf(rules, copy) === at).sort(byId)[0]);
 
 /** @type {(rules: Rules, a: SignedRecord, b: SignedRecord) => boolean} */

@@ -178,7 +178,8 @@ function otherDesks(page) {
     const words = say(`desk.${agreement}`, { name: page.deskName(verdict) });
     const line = `${link(`#${idOf(verdict)}`, words)} ${page.badge(verdict)}`;
     const headline = !page.lead && signed(rules.bodyOf(verdict)?.headline);
-    return { lines: headline ? [line, `${say("desk.why")} ${headline}`] : [line] };
+    const why = headline ? [`${say("desk.why")} ${headline}`] : [];
+    return { lines: [line, ...why] };
   });
   const more = say("desk.more");
   // A page with only some of the verdicts names the first among those.

@@ -120,7 +120,7 @@ export function treeOf(page, all) {
       isShown: !!position,
       isFolded: !!position?.isFolded,
       origin: possible.find((each) => idOf(each) === position?.parent) ??
-        possible.find((each) => !page.mayBeCut && isSureOrigin(page, all, each)),
+        possible.find((it) => !page.mayBeCut && isSureOrigin(page, all, it)),
     };
   });
 }
