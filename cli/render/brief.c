@@ -290,7 +290,7 @@ static void put_tally_of_parts(struct cli_term *term,
     for (size_t i = 0; i < whole->part_count; i++) {
         const struct findings findings = findings_of(whole->parts[i]);
 
-        if (findings.count == 0) {
+        if (findings.shown_count == 0) {
             continue;
         }
         const enum assay_rating rating =

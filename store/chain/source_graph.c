@@ -58,15 +58,16 @@ static bool rests_on(const struct store_source_graph *graph,
     return false;
 }
 
-/* Of several ends with one document, the first that is live stands for all. */
+/* Of several ends with one document, the first that is not retracted stands for
+ * all. */
 static bool is_preferred(const struct store_source_graph *graph, size_t index,
                          size_t to)
 {
-    const bool is_live = store_item_is_live(&graph->nodes[index]->source->item);
+    const bool is_retracted = graph->nodes[index]->source->item.is_retracted;
 
-    return is_live == store_item_is_live(&graph->nodes[to]->source->item)
+    return is_retracted == graph->nodes[to]->source->item.is_retracted
                ? index < to
-               : is_live;
+               : !is_retracted;
 }
 
 static enum assay_err add_origin(const struct store_source_graph *graph,
