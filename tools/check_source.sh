@@ -46,7 +46,8 @@ check_text()
     printf '\342\200\255\n\342\200\256\n' >>"$work/bidi"
     printf '\342\201\246\n\342\201\247\n' >>"$work/bidi"
     printf '\342\201\250\n\342\201\251\n' >>"$work/bidi"
-    tr '\n' '\0' <"$work/ours" |
+    # A compressed picture has any three bytes by chance.
+    grep -v '\.png$' "$work/ours" | tr '\n' '\0' |
         xargs -0 -r grep -a -n -F -f "$work/bidi" /dev/null |
         sed 's/^\([^:]*:[0-9]*\):.*/\1: a bare bidi control; escape it/' ||
         true
