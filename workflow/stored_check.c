@@ -4,7 +4,6 @@
 #include "protocol/reading/ascii.h"
 #include "protocol/rules/article.h"
 #include "protocol/rules/review.h"
-#include "protocol/rules/same_words.h"
 #include "signed_article.h"
 #include "store/desk/gate.h"
 #include "store/desk/stage.h"
@@ -359,7 +358,7 @@ enum assay_err workflow_check_complete(struct store_view *view,
     enum assay_err err = workflow_check_reword(view, held, &wordings);
 
     /* A rating goes out only with the text that it was given for. */
-    if (err == ASSAY_OK && !assay_same_words(rated_text, held->claim.text)) {
+    if (err == ASSAY_OK && !assay_bytes_equal(rated_text, held->claim.text)) {
         held->claim.text = rated_text;
         held->check.texts[FMT_CHECK_CLAIM] = rated_text;
     }

@@ -6,7 +6,6 @@
 #include "brief_words.h"
 #include "chain_words.h"
 #include "formats/input/reasons.h"
-#include "protocol/rules/same_words.h"
 #include "store/fact_check/date.h"
 #include "store/fact_check/sources.h"
 #include "store/fact_check/state.h"
@@ -191,8 +190,8 @@ static void put_rating(struct cli_term *term, const struct finding *finding)
     cli_brief_tag(term, verdict->stale_source != NULL, "stale");
     cli_brief_tag(term, verdict->part == ASSAY_PART_REPEAT, "repeats a check");
     cli_brief_tag(term,
-                  !assay_same_words(finding->chain->claim.text,
-                                    finding->whole->claim.text),
+                  !assay_bytes_equal(finding->chain->claim.text,
+                                     finding->whole->claim.text),
                   "on another wording");
 }
 

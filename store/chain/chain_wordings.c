@@ -3,7 +3,6 @@
  * a rewording has left behind. */
 #include "../refs.h"
 #include "chain_walk.h"
-#include "protocol/rules/same_words.h"
 
 /* Earlier wordings that are searched for a verdict, if they are not joined. */
 #define UNJOINED_MAX 256
@@ -20,7 +19,8 @@ static bool has_same_text(const struct store_chain *whole,
 
         if (assay_id_equal(&copy->item.publication.origin,
                            &claim->item.publication.origin) &&
-            (copy == current || assay_same_words(text, current->claim.text))) {
+            (copy == current ||
+             (text.len > 0 && assay_bytes_equal(text, current->claim.text)))) {
             return true;
         }
     }

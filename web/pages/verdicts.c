@@ -9,7 +9,6 @@
 #include "objections.h"
 #include "parts.h"
 #include "protocol/reading/ascii.h"
-#include "protocol/rules/same_words.h"
 #include "reasons.h"
 #include "related.h"
 #include "witnesses.h"
@@ -106,7 +105,7 @@ static void write_origin(struct web_page *page,
                     web_desk_name(page, item->basis_team_name)));
     }
     if (claim->text.len > 0 &&
-        !assay_same_words(claim->text, walk->whole->claim.text)) {
+        !assay_bytes_equal(claim->text, walk->whole->claim.text)) {
         WEB_HTML(&page->html,
                  "<p class='small'>{verdict.wording} <a href='{~}claim/{}/'>"
                  "<bdi lang='{}'>{}</bdi></a></p>",

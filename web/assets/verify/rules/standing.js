@@ -7,7 +7,6 @@ import { joinedClaims } from "./joining.js";
 import {
   atNewestAddress, isSameButForBlackouts, newestCopyOf,
 } from "./publication.js";
-import { haveSameWords } from "./same-words.js";
 
 /** @import { SignedRecord } from "../record.js" */
 /** @import { Rules } from "./counting.js" */
@@ -124,7 +123,7 @@ function isOutdated(rules, joined, claim) {
   return ![...joined.keys()]
     .filter((copy) => isSameButForBlackouts(rules, claim, copy))
     .some((copy) =>
-      copy === current || haveSameWords(rules.bodyOf(copy)?.text, text));
+      copy === current || (!!text && rules.bodyOf(copy)?.text === text));
 }
 
 /**

@@ -13,7 +13,6 @@ import { surveyParts } from "../../rules/parts.js";
 import {
   hasOnlyMoved, isSameButForBlackouts, movedFrom, movedTo, publicTimeOf,
 } from "../../rules/publication.js";
-import { haveSameWords } from "../../rules/same-words.js";
 import { basisOf } from "../../rules/standing.js";
 import { citations } from "./citations.js";
 import { objections } from "./objections.js";
@@ -150,7 +149,7 @@ function origin(page, verdict) {
   const text = rules.bodyOf(claim)?.text;
   return [
     isRepeat !== undefined && required(names.map((name) => say(key, { name }))),
-    text && !haveSameWords(text, rules.bodyOf(page.claim)?.text) && join([
+    text && text !== rules.bodyOf(page.claim)?.text && join([
       say("verdict.wording"),
       page.claimLink(claim, excerpt(text, WORDING_MAX)),
     ]),
