@@ -141,7 +141,27 @@ static struct assay_bytes first_line(struct assay_bytes text)
     return assay_ascii_slice(text, 0, assay_ascii_until(text, 0, "\n"));
 }
 
-/* Whether a title has the whole claim in it, or no other words than the claim.
+/* Takes the first word off a text, in the form in which it is compared. */
+static void cut_word(struct assay_bytes *text,
+                     char word_out[FMT_DICTIONARY_KEY_SIZE])
+{
+    const size_t end = assay_ascii_until(*text, 0, " ");
+
+    fmt_dictionary_key(assay_ascii_slice(*text, 0, end), word_out);
+    *text = assay_ascii_slice(*text, end + 1, text->len);
+}
+
+static bool has_word(struct assay_bytes text, const char *word)
+{
+    char other[FMT_DICTIONARY_KEY_SIZE] = "";
+
+    while (text.len > 0 && strcmp(other, word) != 0) {
+        cut_word(&text, other);
+    }
+    return strcmp(other, word) == 0;
+}
+
+/* Whether a title has the whole claim in it, or nothing but words of the claim.
  * The site's name may follow a bar. */
 static bool repeats_claim(struct assay_bytes title, struct assay_bytes claim)
 {
@@ -155,12 +175,14 @@ static bool repeats_claim(struct assay_bytes title, struct assay_bytes claim)
         return true;
     }
     title.len = assay_ascii_until(title, 0, "|");
-    for (size_t at = 0; !has_own_word && at < title.len;) {
-        const size_t end = assay_ascii_until(title, at, " ");
-
-        fmt_dictionary_key(assay_ascii_slice(title, at, end), letters);
-        has_own_word = end - at > 1 && strstr(of_claim, letters) == NULL;
-        at = end + 1;
+    fmt_dictionary_key(title, letters);
+    /* Some scripts have no spaces between their words. */
+    if (strstr(of_claim, letters) != NULL) {
+        return true;
+    }
+    while (!has_own_word && title.len > 0) {
+        cut_word(&title, letters);
+        has_own_word = !has_word(claim, letters);
     }
     return !has_own_word;
 }

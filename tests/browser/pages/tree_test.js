@@ -201,6 +201,17 @@ await check("an origin on another claim takes no side, also once it is edited", 
   assert.doesNotMatch(await htmlOf(claim), /About the other claim/);
 });
 
+await check("an outdated copy of the article may be left out, though it is traced", async () => {
+  const claim = addClaim("The harbour is closed.");
+  const [older] = ["first", "second"].map((name) => {
+    save(`${name}.txt`, `The ${name} version.`);
+    return harbor("source", "add", claim, "--stance=context", "--note=The desk's article.",
+      `--capture=${name}.txt`, "--url=https://harbor.example/closed");
+  });
+  harbor("link", addSource(claim, "paper"), "rests-on", older);
+  assert.match(await treeOf(claim), /^2 sources/);
+});
+
 await check("a long list is folded, unless there is an objection in the fold", async () => {
   const sources = Array.from({ length: 20 }, (_, i) => (
     { key: `s${i}`, stance: "context", url: `https://many.example/${i}` }));

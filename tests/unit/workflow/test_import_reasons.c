@@ -146,9 +146,9 @@ static void a_title_alone_is_a_headline(void **state)
 
 static void a_title_that_repeats_the_claim_does_not_lead(void **state)
 {
-    static const char *const titles[] = {"Why people say the Ferry is free",
-                                         "Ferry is free! | Harbor",
-                                         "Does the ferry cost nothing?"};
+    static const char *const titles[] = {
+        "Why people say the Ferry is free", "Ferry is free! | Harbor",
+        "Free is the ferry", "Does the ferry cost nothing?"};
     struct desk *desk = *state;
 
     for (size_t i = 0; i < sizeof(titles) / sizeof(titles[0]); i++) {
@@ -159,6 +159,20 @@ static void a_title_that_repeats_the_claim_does_not_lead(void **state)
                             i == 0 ? "new" : "changed");
         assert_string_equal(desk_column(desk, "assay-headline"), "");
     }
+}
+
+static void a_part_of_a_word_repeats_nothing(void **state)
+{
+    struct desk *desk = *state;
+
+    assert_string_equal(
+        desk_import(desk,
+                    OWN "\nSugar is unsafe for children.,False,,"
+                        "Sugar is safe for children,We asked.\n",
+                    "own = yes\nanswer headlines always = import"),
+        "new");
+    assert_string_equal(desk_column(desk, "assay-headline"),
+                        "Sugar is safe for children");
 }
 
 static void a_reversed_verdict_does_not_lead_with_its_old_title(void **state)
@@ -336,6 +350,7 @@ int main(void)
         DESK_TEST(a_desks_own_title_becomes_the_headline),
         DESK_TEST(a_title_alone_is_a_headline),
         DESK_TEST(a_title_that_repeats_the_claim_does_not_lead),
+        DESK_TEST(a_part_of_a_word_repeats_nothing),
         DESK_TEST(a_reversed_verdict_does_not_lead_with_its_old_title),
         DESK_TEST(a_title_that_was_a_first_paragraph_stays_one),
         DESK_TEST(reasons_without_their_marks_correct_nothing),

@@ -98,13 +98,15 @@ export function treeOf(page, all) {
   const positions = new Map(page.setting.positions.map((it) => [it.id, it]));
   const listed = sourcesOf(page);
   const originsOf = originFinder(page, all);
-  const own = [...listed.keys()].filter((it) => !listed.get(it)?.isOptional);
+  /** @param {SignedRecord} source */
+  const isDue = (source) => !listed.get(source)?.isOptional;
+  const own = [...listed.keys()].filter(isDue);
   // A room follows only so many traces.
   const needed = new Set(
     page.mayBeCut ? own : reachedFrom(own, (it) => nextFrom(page, it)));
   const entries = all.filter((each) => page.speaks(each)).flatMap((source) => {
     const position = positions.get(idOf(source));
-    return position || needed.has(source)
+    return position || (needed.has(source) && isDue(source))
       ? { source, position, origins: originsOf(source) }
       : [];
   });
