@@ -16,7 +16,7 @@
 static enum cli_exit check_file(void *context, const struct assay_capture *page,
                                 const struct fmt_thread *thread)
 {
-    const enum cli_exit code = cli_statement_try_details(context);
+    const enum cli_exit code = cli_statement_try_details(context, page);
 
     return code == CLI_DONE ? cli_statement_try_quote(context, page, thread)
                             : code;

@@ -89,6 +89,16 @@ static enum cli_exit check_moment(const struct cli_place_file *file,
     return CLI_REFUSED;
 }
 
+enum cli_exit cli_place_try(const struct cli_place_file *file,
+                            const struct assay_place *place)
+{
+    if (place->has_moment && check_moment(file, place->moment_s) != CLI_DONE) {
+        return CLI_REFUSED;
+    }
+    return place->show != ASSAY_SHOW_NOTHING ? check_show(file, place)
+                                             : CLI_DONE;
+}
+
 enum cli_exit cli_place_check(const struct cli_place_file *file,
                               const struct assay_place *place,
                               struct cli_post *copy)
@@ -96,17 +106,13 @@ enum cli_exit cli_place_check(const struct cli_place_file *file,
     const bool has_quote =
         place->exact.data != NULL || place->text_quote.exact.data != NULL;
 
-    if (place->has_moment && check_moment(file, place->moment_s) != CLI_DONE) {
+    if (cli_place_try(file, place) != CLI_DONE) {
         return CLI_REFUSED;
     }
     if (place->interview.who.data != NULL && !has_quote) {
         cli_report("Readers see who was asked, but not what was said. To show "
                    "the words, use %squote.",
                    file->prefix);
-    }
-    if (place->show != ASSAY_SHOW_NOTHING &&
-        check_show(file, place) != CLI_DONE) {
-        return CLI_REFUSED;
     }
     const enum cli_exit code = cli_media_copy(file, place, copy);
 

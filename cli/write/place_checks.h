@@ -21,8 +21,12 @@ struct cli_place_file {
 };
 
 /* CLI_REFUSED, with a message, for a moment after the end, or a file that can't
- * be shown as asked. Warns of an interview without a quote. Fills in copy
- * as media_copy.h says. */
+ * be shown as asked. */
+enum cli_exit cli_place_try(const struct cli_place_file *file,
+                            const struct assay_place *place);
+
+/* The same, and warns of an interview without a quote. Fills in copy as
+ * media_copy.h says. */
 enum cli_exit cli_place_check(const struct cli_place_file *file,
                               const struct assay_place *place,
                               struct cli_post *copy);

@@ -117,12 +117,20 @@ static enum cli_exit check_needs(const struct cli_args *args)
     return CLI_DONE;
 }
 
-enum cli_exit cli_statement_try_details(const struct cli_statement *statement)
+enum cli_exit cli_statement_try_details(const struct cli_statement *statement,
+                                        const struct assay_capture *capture)
 {
+    const struct cli_place_file file = {.ledger = statement->context->ledger,
+                                        .capture = *capture,
+                                        .is_own = true,
+                                        .prefix = "--"};
     struct assay_place place = {.has_capture = true};
-    const enum cli_exit code = check_needs(statement->args);
+    enum cli_exit code = check_needs(statement->args);
 
-    return code == CLI_DONE ? read_details(statement->args, &place) : code;
+    if (code == CLI_DONE) {
+        code = read_details(statement->args, &place);
+    }
+    return code == CLI_DONE ? cli_place_try(&file, &place) : code;
 }
 
 enum cli_exit cli_statement_place(struct cli_statement *statement,

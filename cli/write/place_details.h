@@ -35,9 +35,9 @@ enum cli_exit cli_statement_try_quote(const struct cli_statement *statement,
                                       const struct assay_capture *capture,
                                       const struct fmt_thread *thread);
 
-/* Whether the options of CLI_PLACE_DETAIL_OPTIONS can be read; reports why not.
- */
-enum cli_exit cli_statement_try_details(const struct cli_statement *statement);
+/* The same for the options of CLI_PLACE_DETAIL_OPTIONS. */
+enum cli_exit cli_statement_try_details(const struct cli_statement *statement,
+                                        const struct assay_capture *capture);
 
 /* As cli_statement_quote, with these options, too. The place names a quoted
  * post; one that is new has zeros for its id until cli_statement_put_post

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """A first check from files: four commands, no id, and no sentence twice."""
+import json
 import os
 
 from driver import Ledger, check, main, new_desk, same
@@ -44,6 +45,18 @@ def a_person_can_stop_a_verdict_that_cites_nothing(folder, _):
     same(len(desk.ids("verdicts")), 3)
 
 
+def the_address_chooses_among_the_posts_of_a_file(folder, _):
+    desk = new_desk(folder)
+    posts = [{"id": number, "author": author, "text": CLAIM, "type": "comment", "children": [],
+              "created_at": "2025-03-04T10:00:00.000Z"} for number, author in ((2, "ann"), (3, "ben"))]
+    file = desk.write("thread.json", json.dumps(
+        {"id": 1, "type": "story", "title": "Ferries", "author": "cyd", "children": posts,
+         "created_at": "2025-03-04T09:00:00.000Z", "created_at_i": 1741078800}))
+    claim = desk.run("claim", "add", "--capture", file, "--quote", CLAIM,
+                     "--url", "https://news.ycombinator.com/item?id=3")
+    same(desk.json("chain", claim)["claim"]["speaker"], "ben")
+
+
 def mistakes_with_files_are_named(folder, _):
     desk = new_desk(folder)
     file = desk.write("post.txt", CLAIM)
@@ -55,6 +68,8 @@ def mistakes_with_files_are_named(folder, _):
     desk.refuses("need a --quote", "claim", "add", "--capture", file, "--text", CLAIM,
                  "--prefix", "x", code=2)
     desk.refuses("--page", "claim", "add", "--capture", file, "--quote", CLAIM, "--page", "x", code=2)
+    desk.refuses("needs a capture of a picture", "claim", "add", "--capture", file, "--text", CLAIM,
+                 "--show", "picture", code=3)
     desk.run("list", "captures", code=1)
     capture = desk.run("capture", file)
     desk.write(capture, "A file with the name of an id.")
@@ -65,4 +80,4 @@ def mistakes_with_files_are_named(folder, _):
 
 
 main([four_commands_make_a_check, a_person_can_stop_a_verdict_that_cites_nothing,
-      mistakes_with_files_are_named])
+      the_address_chooses_among_the_posts_of_a_file, mistakes_with_files_are_named])
