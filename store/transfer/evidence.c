@@ -209,7 +209,9 @@ static enum assay_err add_successors(struct gathering *all,
                                          ASSAY_KIND_RETRACT, &cursor, &row);
 
     if (err == ASSAY_OK) {
-        err = store_view_by_id(all->view, claim, &row);
+        /* A malformed source may be on nothing. */
+        err = claim != NULL ? store_view_by_id(all->view, claim, &row)
+                            : ASSAY_E_NOT_FOUND;
     }
     if (err != ASSAY_OK || is_asked(all, row.lsn)) {
         return assay_allow_not_found(err);

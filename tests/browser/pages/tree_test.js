@@ -6,9 +6,12 @@ import { createHash } from "node:crypto";
 import * as fs from "node:fs";
 import { join } from "node:path";
 
+import { formatId } from "../../../web/assets/verify/id.js";
+import { KIND, RELATION } from "../../../web/assets/verify/kinds.js";
 import { check, newLedger, serve, source, startNode } from "../../driver/index.js";
 import { axe, fits, launch, newPage, screenshot } from "../harness.js";
 import { changeEverything } from "../verify/changing.js";
+import { foundOtherDesk } from "../verify/samples.js";
 import { checkAt, resultOf, save } from "../verify/story.js";
 import { load, runBesideServer } from "./newsroom.js";
 
@@ -210,6 +213,15 @@ await check("an outdated copy of the article may be left out, though it is trace
   });
   harbor("link", addSource(claim, "paper"), "rests-on", older);
   assert.match(await treeOf(claim), /^2 sources/);
+});
+
+await check("a trace may lead to a retracted source that is on no claim", async () => {
+  const claim = addClaim("The lighthouse is dark.");
+  const far = foundOtherDesk(ledger);
+  const malformed = formatId("source", far(KIND.source, RELATION.cites, claim, { 6: 1 }));
+  harbor("link", addSource(claim, "paper"), "rests-on", malformed);
+  far(KIND.retract, RELATION.on, malformed, { 1: "It was malformed." });
+  assert.match(await treeOf(claim), /^One source Against the claim About paper/);
 });
 
 await check("a long list is folded, unless there is an objection in the fold", async () => {

@@ -21,7 +21,7 @@ const REPORT = `<title>Bridge report</title><h1>Findings</h1>
  * Founds a desk for what no command signs. The result signs and imports a
  * record with one relation, and returns its id in hexadecimal.
  */
-function foundOtherDesk(ledger) {
+export function foundOtherDesk(ledger) {
   const log = [];
   const add = (head, fields) => {
     const prev = log.slice(-1).map(({ id }) => id);
