@@ -256,8 +256,9 @@ await check("a withdrawn origin and a damaged copy are not folded away", async (
   save("results.txt", results);
   addSource(claim, "lab", "--capture=results.txt", "--quote=met the limits");
   const hash = createHash("sha256").update(results).digest("hex");
-  const [file] = fs.readdirSync(ledger.folder, { recursive: true })
-    .filter((name) => name.includes(hash.slice(8))).map((name) => join(ledger.folder, name));
+  const captures = join(ledger.folder, "captures");
+  const [file] = fs.readdirSync(captures, { recursive: true })
+    .filter((name) => name.includes(hash.slice(8))).map((name) => join(captures, name));
   fs.chmodSync(file, 0o600);
   fs.writeFileSync(file, results.replace("All", "Few"));
   const tree = await treeOf(claim, "open quotes");
