@@ -184,6 +184,8 @@ export async function correcting({ inland, ann, ben, ida, claim }) {
     await ann.fill({ "picker.find": "ARRIVES after" });
     await ann.confirm("passage");
     await ann.reads("The morning express");
+    // A poll may draw the source while the form is still sending it.
+    await until("the emptied form", async () => (await ann.field("source.url").inputValue()) === "");
     await ann.press("judge.send");
     await ann.sees("check.waiting");
     assert.equal(current(inland, claim)[0].rating, "false");
