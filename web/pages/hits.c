@@ -45,7 +45,7 @@ static bool write_link(struct web_page *page, const struct search_hit *hit,
     const struct store_chain *chain = hit->chain;
     WEB_HTML(html, "<a href='{~}claim/{}/' dir='auto'>",
              web_item_address(&chain->item));
-    const bool has_headline = web_part_true(page, chain);
+    const bool has_headline = web_part_what_is_true(page, chain);
 
     if (hit->snippet.field == SEARCH_FIELD_CLAIM &&
         hit->snippet.mark_count > 0) {

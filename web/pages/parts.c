@@ -132,7 +132,8 @@ void web_part_headline(struct web_page *page, const struct store_chain *chain,
     web_part_joined_headline(page, chain, chain, len_max);
 }
 
-bool web_part_true(struct web_page *page, const struct store_chain *chain)
+bool web_part_what_is_true(struct web_page *page,
+                           const struct store_chain *chain)
 {
     const struct store_chain_verdict *of =
         web_finding_headline(page->visit, chain);
@@ -151,7 +152,7 @@ void web_part_check(struct web_page *page, const struct store_chain *chain,
 {
     WEB_HTML(&page->html, "<a href='{~}claim/{}/' dir='auto'>",
              web_item_address(&chain->item));
-    (void)web_part_true(page, chain);
+    (void)web_part_what_is_true(page, chain);
     web_part_headline(page, chain, len_max);
     WEB_HTML(&page->html, "</a>");
 }

@@ -34,15 +34,7 @@ bool web_id_read(struct assay_bytes text, enum assay_id_type type,
 void web_part_headline(struct web_page *page, const struct store_chain *chain,
                        size_t len_max);
 
-/* What is true, in the words of web_finding_headline; it goes before the claim.
- * Returns false if there are none. */
-bool web_part_true(struct web_page *page, const struct store_chain *chain);
-
-/* A link to a check, with both. */
-void web_part_check(struct web_page *page, const struct store_chain *chain,
-                    size_t len_max);
-
-/* The same as web_part_headline for a claim that is joined to whole. */
+/* The same for a claim that is joined to whole. */
 void web_part_joined_headline(struct web_page *page,
                               const struct store_chain *whole,
                               const struct store_chain *chain, size_t len_max);
@@ -50,6 +42,15 @@ void web_part_joined_headline(struct web_page *page,
 /* A headline also names a desk that disagrees. A title doesn't, since the desks
  * are listed below it. */
 void web_part_title(struct web_page *page, const struct store_chain *chain,
+                    size_t len_max);
+
+/* The headline of the verdict that web_finding_headline gives; it goes before
+ * the claim. Returns false if there is none. */
+bool web_part_what_is_true(struct web_page *page,
+                           const struct store_chain *chain);
+
+/* A link to a check: what is true, the finding and the claim. */
+void web_part_check(struct web_page *page, const struct store_chain *chain,
                     size_t len_max);
 
 /* The pieces of a headline behind its badge, for a claim with marked words. */

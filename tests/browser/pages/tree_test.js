@@ -108,6 +108,8 @@ await check("a fetched page gives its title and day", async () => {
       "<meta property=article:published_time content=2025-03-14T23:30:00-05:00>",
     /Café audit & notes 127\S+ · 14 March 2025/],
     "/vague": ["<title>Vague</title><meta name=date content=03/04/2025>", /Vague 127\S+ Details/],
+    "/control": ["<title>a\x01b</title>", /claim 127\S+\/control Details/],
+    "/no-day": ["<title>No day</title><meta name=date content=2025-02-30>", /No day 127\S+ Details/],
     "/long": [`<title>${"long ".repeat(500)}</title>`, /claim 127\S+\/long Details/],
   };
   const site = await serve((request, response) => response
