@@ -157,7 +157,10 @@ struct store_view {
     store_mask_key_fn mask_key;      /* NULL unless it shares its names. */
     struct store_kept *masked_names; /* Left by a masked view for the next. */
     struct store_cached_answer cached[STORE_QUESTION_COUNT];
+    struct assay_id_entry *memo; /* Of view_memo.h. */
+    size_t memo_count;
     /* The rest is used only in the view that store_view_root gives. */
+    uint64_t rows_read;           /* From the database, since it began. */
     struct store_row_cache *rows; /* NULL until a view has masked this one. */
     /* As far as they were needed; none in a batch. */
     MDB_cursor *cursors[STORE_TABLE_COUNT];

@@ -9,6 +9,7 @@
 #include "protocol/check.h"
 #include "row_cache.h"
 #include "rows.h"
+#include "view_memo.h"
 
 /* What a row tells: its record's LSN, and where nothing moves, whose log it is
  * in, which it says twice, by the grant's id and LSN. */
@@ -64,6 +65,7 @@ static enum assay_err load_row(struct store_view *view, uint64_t lsn,
     struct store_raw_row raw;
     enum assay_err err = store_row_get(view, lsn, &raw);
 
+    store_view_root(view)->rows_read++;
     if (err == ASSAY_OK) {
         err = parse_row(view, &raw, id, &row_out->record);
     }
@@ -222,6 +224,7 @@ static void free_view(struct store_view *view)
     free(view->rows);
     assay_validity_free(view->validity);
     store_view_cache_clear(view);
+    store_view_memo_clear(view);
     free(view);
 }
 
@@ -358,6 +361,8 @@ void store_view_end(struct store_view *view)
     mdb_txn_abort(view->txn);
     view->txn = NULL;
     store_row_cache_empty(view->rows);
+    store_view_memo_clear(view);
+    view->rows_read = 0;
     rest(view);
     ASSAY_CHECK(pthread_rwlock_unlock(&ledger->map_lock) == 0);
 }
@@ -370,6 +375,11 @@ uint64_t store_view_as_of(const struct store_view *view)
 uint64_t store_view_commits(const struct store_view *view)
 {
     return mdb_txn_id(view->txn);
+}
+
+uint64_t store_view_rows_read(struct store_view *view)
+{
+    return store_view_root(view)->rows_read;
 }
 
 uint64_t store_view_last_lsn(const struct store_view *view)

@@ -6,7 +6,7 @@
 #ifndef ASSAY_WORKFLOW_TAKEDOWN_REASON_H
 #define ASSAY_WORKFLOW_TAKEDOWN_REASON_H
 
-#include "store/public/takedown.h"
+#include "store/chain/takedown.h"
 
 #include <jansson.h>
 

@@ -6,9 +6,9 @@
 #include "../write/statement.h"
 #include "../write/team.h"
 #include "formats/text/display.h"
+#include "store/chain/lineage.h"
 #include "store/fact_check/wordings.h"
 #include "store/public/cover.h"
-#include "store/public/lineage.h"
 #include "workflow/takedown_reason.h"
 
 #include <stdlib.h>

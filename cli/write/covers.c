@@ -4,10 +4,10 @@
 #include "../report.h"
 #include "formats/text/display.h"
 #include "protocol/rules/publication.h"
+#include "store/chain/lineage.h"
 #include "store/desk/node_rights.h"
 #include "store/keys/node_key.h"
 #include "store/log.h"
-#include "store/public/lineage.h"
 #include "store/refs.h"
 
 /* How far the clock of an honest signer may be ahead. */

@@ -9,12 +9,12 @@
  */
 #include "cover.h"
 
+#include "../chain/lineage.h"
 #include "../chain/stale_copy.h"
 #include "../desk/gate.h"
 #include "../erased.h"
 #include "../fact_check/parts.h"
 #include "../lists.h"
-#include "lineage.h"
 #include "protocol/rules/publication.h"
 
 struct question {
@@ -143,18 +143,39 @@ static void look_at_earlier(struct question *question,
     store_lineage_clear(&earlier);
 }
 
+static bool has_order(struct question *question, const struct assay_id *id)
+{
+    struct store_erased erased;
+
+    return store_visibility_has(question->visibility, STORE_CHOICE_HIDDEN,
+                                id) ||
+           (is_ok(question,
+                  store_erased_get(question->visibility->view, id, &erased)) &&
+            erased.order == STORE_ORDER_ERASE);
+}
+
 static void look_at_wordings(struct question *question,
                              const struct assay_id *claim)
 {
+    struct store_lineage *untouched = &question->visibility->untouched;
     struct store_lineage all;
+    bool has_orders = false;
 
+    if (store_lineage_has(untouched, claim)) {
+        return;
+    }
     is_ok(question, store_lineage_find(question->visibility->view, claim,
                                        STORE_ALL_WORDINGS, &all));
     for (size_t i = 0; i < all.count; i++) {
         look_for_takedowns(question, &all.entries[i].id);
+        has_orders |= all.count > 1 && has_order(question, &all.entries[i].id);
     }
-    if (all.count > 1) {
+    if (has_orders) {
         look_at_earlier(question, claim);
+    } else if (all.count > 1 && !question->has_met_takedown) {
+        store_lineage_clear(untouched);
+        *untouched = all;
+        return;
     }
     store_lineage_clear(&all);
 }

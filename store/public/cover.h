@@ -6,7 +6,7 @@
 #ifndef ASSAY_STORE_PUBLIC_COVER_H
 #define ASSAY_STORE_PUBLIC_COVER_H
 
-#include "takedown.h"
+#include "../chain/takedown.h"
 #include "visibility.h"
 
 /* Both can hold at once; undoing one leaves the other. */

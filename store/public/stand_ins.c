@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "stand_ins.h"
 
+#include "../chain/lineage.h"
 #include "../log.h"
 #include "../refs.h"
-#include "lineage.h"
 #include "system/array.h"
 
 struct listing {

@@ -7,8 +7,8 @@
 #ifndef ASSAY_STORE_PUBLIC_STAND_INS_H
 #define ASSAY_STORE_PUBLIC_STAND_INS_H
 
+#include "../chain/takedown.h"
 #include "protocol/buffer.h"
-#include "takedown.h"
 
 struct store_stand_in {
     struct store_takedown takedown;

@@ -16,6 +16,7 @@ void store_visibility_clear(struct store_visibility *visibility)
     store_teams_clear(&visibility->own);
     store_teams_clear(&visibility->chosen);
     assay_buffer_clear(&visibility->counted);
+    store_lineage_clear(&visibility->untouched);
 }
 
 bool store_visibility_is_ok(struct store_visibility *visibility,

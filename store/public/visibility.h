@@ -7,6 +7,7 @@
 #ifndef ASSAY_STORE_PUBLIC_VISIBILITY_H
 #define ASSAY_STORE_PUBLIC_VISIBILITY_H
 
+#include "../chain/lineage.h"
 #include "../teams/choices.h"
 #include "../teams/follows.h"
 #include "protocol/buffer.h"
@@ -32,10 +33,11 @@ struct store_visibility {
     bool has_own;
     bool has_hiding;
     bool hides_anything;
-    bool knows_covers; /* These four are cover.c's. */
+    bool knows_covers; /* These five are cover.c's. */
     bool may_cover;
     bool has_takedowns;
     struct assay_id uncovered[STORE_UNCOVERED_MAX];
+    struct store_lineage untouched; /* Wordings without any decision. */
     struct assay_id last_teams[STORE_LAST_TEAMS_MAX]; /* Those asked about, */
     unsigned last_shows[STORE_LAST_TEAMS_MAX];        /* and the answers. */
     struct store_teams own;

@@ -6,9 +6,9 @@
  */
 #include "prove.h"
 
+#include "../chain/lineage.h"
 #include "../desk/gate.h"
 #include "../internal.h"
-#include "../public/lineage.h"
 #include "../refs.h"
 #include "../teams/rooms.h"
 #include "evidence.h"

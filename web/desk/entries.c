@@ -6,9 +6,9 @@
 #include "../room/reports.h"
 #include "notes.h"
 #include "store/chain/answer.h"
+#include "store/chain/lineage.h"
 #include "store/fact_check/state.h"
 #include "store/public/cover.h"
-#include "store/public/lineage.h"
 #include "store/refs.h"
 #include "workflow/takedown_reason.h"
 

@@ -8,8 +8,8 @@
 #include "notes.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/publication.h"
+#include "store/chain/lineage.h"
 #include "store/lists.h"
-#include "store/public/lineage.h"
 #include "store/refs.h"
 
 /* How far back a request to take down is found, among the ledger's notes. */

@@ -2,9 +2,9 @@
 #include "takedowns.h"
 
 #include "protocol/record/envelope.h"
+#include "store/chain/lineage.h"
 #include "store/changes/takedowns.h"
 #include "store/public/cover.h"
-#include "store/public/lineage.h"
 #include "store/refs.h"
 #include "system/array.h"
 

@@ -6,7 +6,7 @@
 #ifndef ASSAY_WEB_ROOM_TAKEDOWNS_H
 #define ASSAY_WEB_ROOM_TAKEDOWNS_H
 
-#include "store/public/takedown.h"
+#include "store/chain/takedown.h"
 #include "store/public/visibility.h"
 #include "visit.h"
 

@@ -7,8 +7,8 @@
 #include "../room/visit.h"
 #include "paths.h"
 #include "protocol/reading/ascii.h"
+#include "store/chain/lineage.h"
 #include "store/public/cover.h"
-#include "store/public/lineage.h"
 
 #include <stdio.h>
 

@@ -4,9 +4,9 @@
 #include "identity.h"
 #include "protocol/hash.h"
 #include "protocol/kinds/erased_article.h"
+#include "store/chain/lineage.h"
 #include "store/desk/gate.h"
 #include "store/log.h"
-#include "store/public/lineage.h"
 #include "store/refs.h"
 #include "system/array.h"
 

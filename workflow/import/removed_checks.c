@@ -6,10 +6,10 @@
 #include "formats/quote/phrases.h"
 #include "identity.h"
 #include "protocol/kinds/erased_article.h"
+#include "store/chain/lineage.h"
 #include "store/handle.h"
 #include "store/lists.h"
 #include "store/public/cover.h"
-#include "store/public/lineage.h"
 
 /* Bytes by which mending a word or two changes a claim. */
 #define MENDED_MAX 16

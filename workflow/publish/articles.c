@@ -5,10 +5,10 @@
 #include "formats/url/split.h"
 #include "protocol/kinds/verdict.h"
 #include "protocol/rules/holding.h"
+#include "store/chain/lineage.h"
+#include "store/chain/takedown.h"
 #include "store/desk/stage.h"
 #include "store/log.h"
-#include "store/public/lineage.h"
-#include "store/public/takedown.h"
 #include "store/refs.h"
 #include "system/array.h"
 

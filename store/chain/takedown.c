@@ -3,9 +3,13 @@
 
 #include "../lists.h"
 #include "../refs.h"
+#include "lineage.h"
 #include "protocol/record/grant.h"
 #include "protocol/rules/decisions.h"
 #include "protocol/rules/retraction.h"
+
+static const struct store_list_query all = {.list = STORE_LIST_KIND,
+                                            .kind = ASSAY_KIND_TAKEDOWN};
 
 /* ASSAY_OK if a revocation or rotation names last good records, and none of
  * them has arrived. */
@@ -71,8 +75,6 @@ enum assay_err store_takedown_next(struct store_view *view,
                                    const struct assay_id *on,
                                    struct store_takedown *takedown)
 {
-    static const struct store_list_query all = {.list = STORE_LIST_KIND,
-                                                .kind = ASSAY_KIND_TAKEDOWN};
     const struct assay_authority *by = NULL;
     struct store_row row;
 
@@ -101,6 +103,39 @@ enum assay_err store_takedown_next(struct store_view *view,
             return err;
         }
     }
+}
+
+static enum assay_err find_by_team(struct store_view *view,
+                                   const struct assay_id *on,
+                                   const struct assay_id *team)
+{
+    struct store_takedown takedown = {0};
+    enum assay_err err;
+
+    do {
+        err = store_takedown_next(view, on, &takedown);
+    } while (err == ASSAY_OK && !assay_id_equal(&takedown.team, team));
+    return err;
+}
+
+enum assay_err store_takedown_of_verdict(struct store_view *view,
+                                         const struct assay_record *verdict,
+                                         const struct assay_id *team)
+{
+    const struct assay_id *claim = assay_record_about(verdict, ASSAY_REL_ON);
+    struct store_lineage wordings = {NULL, 0};
+    enum assay_err err = find_by_team(view, &verdict->id, team);
+
+    if (err != ASSAY_E_NOT_FOUND || claim == NULL) {
+        return err;
+    }
+    err = store_lineage_find(view, claim, STORE_ALL_WORDINGS, &wordings);
+    err = err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
+    for (size_t i = 0; err == ASSAY_E_NOT_FOUND && i < wordings.count; i++) {
+        err = find_by_team(view, &wordings.entries[i].id, team);
+    }
+    store_lineage_clear(&wordings);
+    return err;
 }
 
 bool store_takedown_fits(uint64_t kind)

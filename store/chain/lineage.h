@@ -7,8 +7,8 @@
  * there is no limit, so neither frees a wording by accident. Errors are the
  * view's and ASSAY_E_NOMEM. Not installed.
  */
-#ifndef ASSAY_STORE_PUBLIC_LINEAGE_H
-#define ASSAY_STORE_PUBLIC_LINEAGE_H
+#ifndef ASSAY_STORE_CHAIN_LINEAGE_H
+#define ASSAY_STORE_CHAIN_LINEAGE_H
 
 #include "../view.h"
 

@@ -3,16 +3,25 @@
 
 #include "../log.h"
 #include "../refs.h"
+#include "../view_memo.h"
 #include "protocol/rules/decisions.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/joining.h"
 #include "system/array.h"
+
+/* A wording next to another one. */
+struct neighbour {
+    struct assay_id id;
+    enum store_direction direction;
+    uint64_t linked_s;
+};
 
 struct walk {
     struct store_view *view;
     struct assay_validity *validity;
     enum store_direction direction;
     struct store_lineage *lineage;
+    struct assay_buffer neighbours; /* Of the wording at hand. */
     enum assay_err err;
 };
 
@@ -55,26 +64,14 @@ static bool counts(struct walk *walk, const struct assay_record *link,
 
 /* Setting two wordings apart can show one again, so it needs what a decision
  * needs. */
-static bool are_apart(struct walk *walk, const struct assay_id ends[2])
+static bool sets_apart(struct walk *walk, const struct assay_record *link,
+                       const struct assay_id ends[2])
 {
     const struct assay_authority *editor = NULL;
-    struct store_row link;
-    struct assay_id other;
-    uint64_t lsn = 0;
 
-    while (is_ok(walk, store_refs_next(walk->view, &ends[1], ASSAY_KIND_LINK,
-                                       &lsn, &link))) {
-        if (assay_joining_relation(&link.record, &ends[1], &other) ==
-                ASSAY_REL_APART &&
-            assay_id_equal(&other, &ends[0]) &&
-            counts(walk, &link.record, ends) &&
-            is_ok(walk, assay_decision_author(store_view_logs(walk->view),
-                                              walk->validity, &link.record,
-                                              &editor))) {
-            return true;
-        }
-    }
-    return false;
+    return counts(walk, link, ends) &&
+           is_ok(walk, assay_decision_author(store_view_logs(walk->view),
+                                             walk->validity, link, &editor));
 }
 
 static uint64_t published_at(struct walk *walk, const struct assay_record *link)
@@ -101,32 +98,78 @@ bool store_lineage_has(const struct store_lineage *lineage,
     return false;
 }
 
-static bool leads_on(const struct walk *walk, const struct assay_record *link,
-                     const struct assay_id *from)
+static void drop_neighbours(struct walk *walk, const struct assay_buffer *ids)
 {
-    const bool leads_back = assay_record_is_on(link, from);
+    struct neighbour *list = system_array_items(&walk->neighbours);
+    size_t kept = 0;
 
-    return walk->direction == STORE_ALL_WORDINGS ||
-           leads_back == (walk->direction == STORE_EARLIER);
+    for (size_t i = 0; i < walk->neighbours.len / sizeof(*list); i++) {
+        if (!system_array_has_id(system_array_items(ids),
+                                 ids->len / ASSAY_ID_SIZE, &list[i].id)) {
+            list[kept++] = list[i];
+        }
+    }
+    walk->neighbours.len = kept * sizeof(*list);
+}
+
+/* A claim may have thousands of other links, so the view keeps the answer. */
+static void read_neighbours(struct walk *walk, const struct assay_id *claim)
+{
+    struct assay_id ends[2] = {*claim};
+    struct assay_buffer apart = {0};
+    struct store_row link;
+    uint64_t lsn = 0;
+    size_t link_count = 0;
+
+    while (is_ok(walk, store_refs_next(walk->view, claim, ASSAY_KIND_LINK, &lsn,
+                                       &link))) {
+        const uint64_t relation =
+            assay_joining_relation(&link.record, claim, &ends[1]);
+
+        if (relation == ASSAY_REL_REPLACES &&
+            counts(walk, &link.record, ends)) {
+            const struct neighbour neighbour = {
+                ends[1],
+                assay_record_is_on(&link.record, claim) ? STORE_EARLIER
+                                                        : STORE_LATER,
+                published_at(walk, &link.record)};
+
+            SYSTEM_ARRAY_ADD(&walk->neighbours, neighbour);
+        } else if (relation == ASSAY_REL_APART &&
+                   sets_apart(walk, &link.record, ends)) {
+            SYSTEM_ARRAY_ADD(&apart, ends[1]);
+        }
+        link_count++;
+    }
+    drop_neighbours(walk, &apart);
+    assay_buffer_clear_for(&apart, &walk->neighbours);
+    if (is_ok(walk, assay_buffer_err(&walk->neighbours)) &&
+        (link_count > 1 || walk->neighbours.len > 0)) {
+        store_view_memo_put(walk->view, claim,
+                            assay_buffer_bytes(&walk->neighbours));
+    }
 }
 
 static void add_neighbours(struct walk *walk, size_t index)
 {
     struct store_lineage *lineage = walk->lineage;
-    struct assay_id ends[2] = {lineage->entries[index].id};
-    struct store_row link;
-    uint64_t lsn = 0;
+    const struct assay_id claim = lineage->entries[index].id;
 
-    while (is_ok(walk, store_refs_next(walk->view, &ends[0], ASSAY_KIND_LINK,
-                                       &lsn, &link))) {
-        if (assay_joining_relation(&link.record, &ends[0], &ends[1]) ==
-                ASSAY_REL_REPLACES &&
-            leads_on(walk, &link.record, &ends[0]) &&
-            !store_lineage_has(lineage, &ends[1]) &&
-            counts(walk, &link.record, ends) && !are_apart(walk, ends)) {
-            const struct store_lineage_entry entry = {
-                ends[1], index, published_at(walk, &link.record)};
+    walk->neighbours.len = 0;
+    if (!store_view_memo_get(walk->view, &claim, &walk->neighbours)) {
+        read_neighbours(walk, &claim);
+    }
+    const struct neighbour *list = system_array_items(&walk->neighbours);
 
+    for (size_t i = 0; is_ok(walk, assay_buffer_err(&walk->neighbours)) &&
+                       i < walk->neighbours.len / sizeof(*list);
+         i++) {
+        const struct store_lineage_entry entry = {list[i].id, index,
+                                                  list[i].linked_s};
+
+        if ((walk->direction == STORE_ALL_WORDINGS ||
+             walk->direction == list[i].direction) &&
+            !store_lineage_has(lineage, &entry.id)) {
             is_ok(walk,
                   SYSTEM_ARRAY_PUSH(lineage->entries, lineage->count, &entry));
         }
@@ -149,6 +192,7 @@ enum assay_err store_lineage_find(struct store_view *view,
     for (size_t i = 0; walk.err == ASSAY_OK && i < lineage_out->count; i++) {
         add_neighbours(&walk, i);
     }
+    assay_buffer_clear(&walk.neighbours);
     return walk.err;
 }
 
