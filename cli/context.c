@@ -551,6 +551,11 @@ enum cli_exit cli_context_own_teams(struct cli_context *context,
     return CLI_DONE;
 }
 
+const struct assay_id *cli_context_desk(const struct cli_context *context)
+{
+    return context->has_desk ? &context->desk : NULL;
+}
+
 enum cli_exit cli_context_counted(struct cli_context *context,
                                   struct store_view *view,
                                   struct assay_id **teams_out,
@@ -571,6 +576,11 @@ enum cli_exit cli_context_counted(struct cli_context *context,
                          ? store_counted_by_desk(view, &team, &counted)
                          : store_counted_at_home(view, &own, &counted));
     }
+    context->desk = team;
+    context->has_desk =
+        code == CLI_DONE &&
+        (store_teams_have(&own, &team) ||
+         store_counted_home(view, &own, &context->desk) == ASSAY_OK);
     store_teams_clear(&own);
     *teams_out = counted.ids;
     *count_out = counted.count;

@@ -47,6 +47,8 @@ struct cli_context {
     uint64_t now_s;              /* Unix time when the command began. */
     int unsigned_fd; /* Unless 0, a long write goes there, not into the ledger.
                       */
+    bool has_desk;   /* Set with the next by cli_context_counted. */
+    struct assay_id desk;
     struct cli_publishing publishing;
     struct cli_effect effect;
 };
@@ -135,5 +137,9 @@ enum cli_exit cli_context_counted(struct cli_context *context,
                                   struct store_view *view,
                                   struct assay_id **teams_out,
                                   size_t *count_out);
+
+/* After that: the desk whose checks lead. It is that of --team, or else the one
+ * at home; NULL if there are none or several. */
+const struct assay_id *cli_context_desk(const struct cli_context *context);
 
 #endif

@@ -22,6 +22,7 @@
 #include "numbers.h"
 #include "view.h"
 #include "view_cache.h"
+#include "view_memo.h"
 
 /* A new ledger has the first format. It gets the second with the first body
  * that was written to wait, since older programs would give that body to
@@ -157,8 +158,7 @@ struct store_view {
     store_mask_key_fn mask_key;      /* NULL unless it shares its names. */
     struct store_kept *masked_names; /* Left by a masked view for the next. */
     struct store_cached_answer cached[STORE_QUESTION_COUNT];
-    struct assay_id_entry *memo; /* Of view_memo.h. */
-    size_t memo_count;
+    struct store_memo_table memos[STORE_MEMO_SORT_COUNT];
     /* The rest is used only in the view that store_view_root gives. */
     uint64_t rows_read;           /* From the database, since it began. */
     struct store_row_cache *rows; /* NULL until a view has masked this one. */

@@ -224,7 +224,8 @@ static void free_view(struct store_view *view)
     free(view->rows);
     assay_validity_free(view->validity);
     store_view_cache_clear(view);
-    store_view_memo_clear(view);
+    store_view_memo_clear(view, STORE_MEMO_LINKS);
+    store_view_memo_clear(view, STORE_MEMO_WORDINGS);
     free(view);
 }
 
@@ -361,7 +362,7 @@ void store_view_end(struct store_view *view)
     mdb_txn_abort(view->txn);
     view->txn = NULL;
     store_row_cache_empty(view->rows);
-    store_view_memo_clear(view);
+    store_view_memo_clear(view, STORE_MEMO_WORDINGS);
     view->rows_read = 0;
     rest(view);
     ASSAY_CHECK(pthread_rwlock_unlock(&ledger->map_lock) == 0);

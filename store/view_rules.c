@@ -85,9 +85,7 @@ enum assay_err store_view_validity(struct store_view *view,
                                    struct assay_validity **validity_out)
 {
     /* Validity reads no bodies, so a mask makes no difference to it. */
-    while (view->base != NULL && view->base->last_lsn == view->last_lsn) {
-        view = view->base;
-    }
+    view = store_view_lowest(view);
     if (view->validity == NULL) {
         enum assay_err err = assay_validity_new(&view->logs, &view->validity);
 

@@ -4,6 +4,7 @@
 #include "protocol/reading/ascii.h"
 #include "protocol/rules/article.h"
 #include "protocol/rules/review.h"
+#include "protocol/rules/same_words.h"
 #include "signed_article.h"
 #include "store/desk/gate.h"
 #include "store/desk/stage.h"
@@ -262,32 +263,47 @@ static bool is_published(void *view, const struct store_row *row)
            shows;
 }
 
-/* Most checks never changed, and are not worth the walk over a chain. */
-static enum assay_err read_notice(struct store_view *view, bool is_reworded,
-                                  struct workflow_check *held)
+static bool counts_in(const struct store_chain *chain,
+                      const struct assay_id *verdict)
+{
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        if (assay_id_equal(&chain->verdicts[i].item.id, verdict)) {
+            return chain->verdicts[i].part != ASSAY_PART_NONE;
+        }
+    }
+    return false;
+}
+
+/* Takes the wording and the notice from the check's summary. */
+static enum assay_err follow_summary(struct store_view *view,
+                                     struct workflow_check *held)
 {
     const struct assay_id *team = &held->item.validity.authority->team;
     const struct store_chain_options options = {.own_teams = team,
                                                 .own_team_count = 1,
                                                 .ignores_trust = true,
-                                                .filter = {is_published, view}};
-    struct store_event notice = {.kind = STORE_EVENT_NONE};
+                                                .filter = {is_published, view},
+                                                .desk = team,
+                                                .is_for_list = true};
     struct store_chain *chain = NULL;
-    enum assay_err err = ASSAY_OK;
+    enum assay_err err =
+        store_chain_walk(view, NULL, &held->claim_id, &options, &chain);
 
-    if (is_reworded || held->item.review.is_open ||
-        assay_record_about(&held->row.record, ASSAY_REL_SUPERSEDES) != NULL) {
-        err = store_chain_walk(view, NULL, &held->claim_id, &options, &chain);
+    if (err != ASSAY_OK) {
+        return err;
     }
-    if (chain != NULL) {
-        notice = store_history_notice(chain, team);
-    }
+    const struct store_event notice = store_history_notice(chain, team);
+    const bool is_rated = chain->state != STORE_STATE_REPLACED &&
+                          counts_in(chain, &held->item.id);
+
     held->notice = notice.kind == STORE_EVENT_RETRACTED ? STORE_EVENT_CHANGED
                                                         : notice.kind;
     held->notice_s = notice.time_s;
     held->notice_text = notice.text;
+    held->claim_id = chain->shown->item.id;
     store_chain_free(chain);
-    return err;
+    return is_rated || !held->check.is_verdict ? read_claim(view, held)
+                                               : ASSAY_E_NOT_FOUND;
 }
 
 static enum assay_err next_in_log(struct store_view *view, uint64_t log_lsn,
@@ -353,19 +369,29 @@ enum assay_err workflow_check_reword(struct store_view *view,
 enum assay_err workflow_check_complete(struct store_view *view,
                                        struct workflow_check *held)
 {
-    const struct assay_bytes rated_text = held->claim.text;
-    struct store_wordings wordings;
-    enum assay_err err = workflow_check_reword(view, held, &wordings);
-
-    /* A rating goes out only with the text that it was given for. */
-    if (err == ASSAY_OK && !assay_bytes_equal(rated_text, held->claim.text)) {
-        held->claim.text = rated_text;
-        held->check.texts[FMT_CHECK_CLAIM] = rated_text;
+    if (held->item.basis.is_stale) {
+        return ASSAY_E_NOT_FOUND;
     }
+    const struct assay_bytes checked_text = held->claim.text;
+    struct store_wordings wordings;
+    enum assay_err err =
+        store_wordings_find(view, &held->claim_id, STORE_FOR_PUBLIC, &wordings);
 
+    held->notice = STORE_EVENT_NONE;
+    held->notice_s = 0;
+    held->notice_text = ASSAY_BYTES_NONE;
     held->sources.len = 0;
-    if (err == ASSAY_OK) {
-        err = read_notice(view, wordings.all.count > 1, held);
+    /* Most checks never changed, and are not worth the walk over a chain. */
+    if (err == ASSAY_OK &&
+        (wordings.all.count > 1 || held->item.review.is_open ||
+         assay_record_about(&held->row.record, ASSAY_REL_SUPERSEDES) != NULL)) {
+        err = follow_summary(view, held);
+    }
+    /* A reported check goes out only with the text that it was made for. */
+    if (err == ASSAY_OK && !held->check.is_verdict &&
+        !assay_same_words(checked_text, held->claim.text)) {
+        held->claim.text = checked_text;
+        held->check.texts[FMT_CHECK_CLAIM] = checked_text;
     }
     if (err == ASSAY_OK) {
         err = add_cited_elsewhere(view, &wordings.all, held);

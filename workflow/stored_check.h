@@ -48,9 +48,9 @@ enum assay_err workflow_check_reword(struct store_view *view,
                                      struct workflow_check *held,
                                      struct store_wordings *wordings_out);
 
-/* Makes a check that was read what readers get today: with the claim's current
- * wording, its notice, and the published sources that it cites or its team has
- * given. ASSAY_E_NOT_FOUND as above. */
+/* Makes a check that was read what readers get today: with the wording that
+ * is shown, its notice, and the published sources that it cites or its team has
+ * given. ASSAY_E_NOT_FOUND as above, and if its verdict doesn't count there. */
 ASSAY_MUST_CHECK
 enum assay_err workflow_check_complete(struct store_view *view,
                                        struct workflow_check *held);

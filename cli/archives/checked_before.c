@@ -119,6 +119,7 @@ void cli_earlier_show(struct cli_context *context, struct import_job *job,
         cli_context_counted(context, search.view, &own,
                             &search.asker.own_team_count) == CLI_DONE) {
         search.asker.own_teams = own;
+        search.asker.desk = cli_context_desk(context);
         look_up_all(&search);
     }
     store_view_end(search.view);

@@ -16,6 +16,7 @@
 #include "../write/input.h"
 #include "formats/text/display.h"
 #include "store/chain/chain.h"
+#include "store/public/check_chain.h"
 #include "web/json/chain.h"
 #include "workflow/capture/pdf_text.h"
 
@@ -152,7 +153,8 @@ static void write_original(struct store_view *view,
                            const struct store_chain *chain,
                            struct store_chain_options options)
 {
-    const struct search_asker asker = {.own_teams = options.own_teams,
+    const struct search_asker asker = {.desk = options.desk,
+                                       .own_teams = options.own_teams,
                                        .own_team_count =
                                            options.own_team_count};
     struct store_chain *original = NULL;
@@ -215,8 +217,9 @@ static enum cli_exit walk(const struct request *request,
         return code;
     }
     options->own_teams = own;
-    err = store_chain_walk(view, context->ledger, &request->found.id, options,
-                           &chain);
+    options->desk = cli_context_desk(context);
+    err = store_check_chain(view, context->ledger, &request->found.id, options,
+                            &chain);
     if (err == ASSAY_OK && chain->after_unknown != 0) {
         code = say_unknown(chain->after_unknown);
     } else if (err == ASSAY_OK) {

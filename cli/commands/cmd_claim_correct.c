@@ -6,6 +6,7 @@
 #include "../write/sign_publication.h"
 #include "formats/url/clean.h"
 #include "protocol/rules/holding.h"
+#include "protocol/rules/same_words.h"
 #include "store/fact_check/wordings.h"
 #include "store/refs.h"
 #include "web/item_id.h"
@@ -373,8 +374,8 @@ static void tell(const struct correction *correction,
             "To sign the same verdict for the new one: assay verdict add %s",
             id);
     } else if (correction->rated_text.len > 0 &&
-               !assay_bytes_equal(correction->rated_text,
-                                  correction->claim.text)) {
+               !assay_same_words(correction->rated_text,
+                                 correction->claim.text)) {
         cli_note(
             "The verdict was given for the old text, so readers see no rating "
             "beside the new one. To sign the same verdict for it: assay "

@@ -197,6 +197,7 @@ static enum cli_exit begin_view(struct session *session,
                                     &session->filter);
     }
     session->asker.own_teams = *own_out;
+    session->asker.desk = cli_context_desk(session->context);
     return code;
 }
 

@@ -10,6 +10,7 @@
 #include "protocol/date.h"
 #include "protocol/kinds/ratings.h"
 #include "protocol/kinds/verdict.h"
+#include "store/chain/basis.h"
 #include "store/fact_check/wordings.h"
 #include "store/view_rules.h"
 #include "web/item_id.h"
@@ -255,6 +256,29 @@ static enum cli_exit take_earlier(struct cli_statement *statement,
     return CLI_DONE;
 }
 
+/* Whether the team has put its own claim in the place of another team's. */
+static bool takes_over(const struct store_chain *ours,
+                       const struct store_chain *theirs,
+                       const struct assay_id *team)
+{
+    for (size_t i = 0; i < ours->link_count; i++) {
+        const struct store_chain_link *link = &ours->links[i];
+
+        if (link->relation != ASSAY_REL_REPLACES || !link->is_outward ||
+            !store_item_is_live(&link->item) ||
+            !assay_id_equal(&link->item.validity.authority->team, team)) {
+            continue;
+        }
+        for (size_t n = 0; n < ours->joined_count; n++) {
+            if (assay_id_equal(&ours->joined[n].item.id, &link->other.id) &&
+                ours->joined[n].current == theirs->current) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 static enum cli_exit take_all_earlier(struct cli_statement *statement,
                                       const struct assay_id *claim)
 {
@@ -276,15 +300,15 @@ static enum cli_exit take_all_earlier(struct cli_statement *statement,
         struct said *said = statement->said;
 
         said->needs_rating = true;
-        fmt_id_short(ASSAY_ID_CLAIM,
-                     store_wordings_current(first, first)->item.id.hash, 0,
-                     text);
+        fmt_id_short(ASSAY_ID_CLAIM, first->current->item.id.hash, 0, text);
         cli_note("This claim has a corrected wording. See: assay chain %s",
                  text);
     }
     for (size_t at = 0; at <= first->joined_count; at++) {
         const struct store_chain *chain = store_chain_at(first, at);
-        const bool is_same_claim = store_wordings_have(first, chain);
+        const bool is_same_claim =
+            store_wordings_have(first, chain) ||
+            takes_over(first, chain, &statement->signer.team);
 
         for (size_t i = 0; code == CLI_DONE && i < chain->verdict_count; i++) {
             code = take_earlier(statement, &chain->verdicts[i], is_same_claim);
@@ -299,24 +323,18 @@ static enum assay_err find_obstacle(const struct cli_statement *statement,
                                     const struct assay_id *basis,
                                     const char **why_out)
 {
-    struct assay_validity *validity = NULL;
-    const struct assay_authority us = {.team = statement->signer.team};
-    const struct assay_record trial = {
-        .payload = {.kind = ASSAY_KIND_VERDICT,
-                    .about = {{ASSAY_REL_RESTS_ON, *basis}},
-                    .about_count = 1}};
-    struct assay_basis found;
-    enum assay_err err = store_view_validity(statement->view, &validity);
+    enum store_basis_obstacle obstacle = STORE_BASIS_FITS;
+    static const char *const reasons[] = {
+        [STORE_BASIS_IS_OWN] =
+            "is your own team's. Name another team's verdict",
+        [STORE_BASIS_HAS_CHANGED] =
+            "was replaced or withdrawn. Name a current verdict",
+        [STORE_BASIS_IS_TAKEN_DOWN] =
+            "was taken down. Leave out --rests-on, and give your own reasons"};
+    const enum assay_err err = store_basis_check(
+        statement->view, basis, &statement->signer.team, &obstacle);
 
-    if (err == ASSAY_OK) {
-        err = assay_basis_find(store_view_logs(statement->view), validity,
-                               &trial, &us, &found);
-    }
-    if (err == ASSAY_OK && found.state == ASSAY_BASIS_NONE) {
-        *why_out = "is your own team's. Name another team's verdict";
-    } else if (err == ASSAY_OK && assay_basis_has_changed(&found)) {
-        *why_out = "was replaced or withdrawn. Name a current verdict";
-    }
+    *why_out = reasons[obstacle];
     return err;
 }
 

@@ -488,6 +488,7 @@ enum cli_exit cli_resolve_text(struct cli_context *context,
                                              &search->asker.own_team_count);
 
     search->asker.own_teams = search->own_teams;
+    search->asker.desk = cli_context_desk(context);
     if (code == CLI_DONE) {
         code = find_matches(&choice);
     }

@@ -100,6 +100,7 @@ static enum cli_exit begin_view(struct cli_search *search,
                                    &search->asker.own_team_count);
     }
     search->asker.own_teams = search->own_teams;
+    search->asker.desk = cli_context_desk(context);
     return code;
 }
 

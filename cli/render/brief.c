@@ -6,6 +6,7 @@
 #include "brief_words.h"
 #include "chain_words.h"
 #include "formats/input/reasons.h"
+#include "protocol/rules/same_words.h"
 #include "store/fact_check/date.h"
 #include "store/fact_check/sources.h"
 #include "store/fact_check/state.h"
@@ -99,7 +100,7 @@ static bool next_finding(struct finding *at)
     while (at->chain_index <= at->whole->joined_count) {
         at->chain = store_chain_at(at->whole, at->chain_index);
         if (at->index == at->chain->verdict_count ||
-            !store_state_shares_ratings(at->whole, at->chain)) {
+            !at->chain->shares_ratings) {
             at->chain_index++;
             at->index = 0;
             continue;
@@ -161,12 +162,12 @@ static void write_overall(struct cli_term *term,
                           const struct store_chain *chain,
                           const struct findings *findings)
 {
-    const struct assay_joint *joint = store_state_joint(chain);
+    const struct assay_joint *joint = &chain->summary.joint;
     const bool is_contested = joint->standing == ASSAY_STANDING_CONTESTED;
     const bool is_cut = findings->count > findings->shown_count;
 
-    if (findings->count == 0 || is_contested || is_cut ||
-        joint->repeat_count > 0) {
+    if (findings->count == 0 || store_state_is_lost(chain) || is_contested ||
+        is_cut || joint->repeat_count > 0) {
         cli_put(term, CLI_WARN, is_contested ? "! " : "");
         cli_put(term, CLI_PLAIN, "Overall: ");
         cli_check_state_words(term, CLI_PLAIN, chain);
@@ -190,8 +191,8 @@ static void put_rating(struct cli_term *term, const struct finding *finding)
     cli_brief_tag(term, verdict->stale_source != NULL, "stale");
     cli_brief_tag(term, verdict->part == ASSAY_PART_REPEAT, "repeats a check");
     cli_brief_tag(term,
-                  !assay_bytes_equal(finding->chain->claim.text,
-                                     finding->whole->claim.text),
+                  !assay_same_words(finding->chain->claim.text,
+                                    finding->whole->claim.text),
                   "on another wording");
 }
 

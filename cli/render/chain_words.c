@@ -257,16 +257,21 @@ void cli_check_state_words(struct cli_term *term, enum cli_style style,
     static const char *const reasons[STORE_STATE_NONE + 1] = {
         [STORE_STATE_WITHDRAWN] = "no verdict counts",
         [STORE_STATE_REWORDED] = "reworded, and not rated again",
+        [STORE_STATE_BASIS_CHANGED] = "the check that it rests on has changed",
         [STORE_STATE_RETRACTED] = "the verdict was retracted",
         [STORE_STATE_TAKEN_DOWN] = "the verdict was taken down",
         [STORE_STATE_IN_PARTS] = "checked in parts",
         [STORE_STATE_ERASED] = "erased"};
-    const struct assay_joint *joint =
-        chain->is_outdated ? &chain->joint : store_state_joint(chain);
-    const char *reason = reasons[store_state_of(chain, chain)];
+    const struct assay_joint *joint = chain->state == STORE_STATE_REPLACED
+                                          ? &chain->joint
+                                          : &chain->summary.joint;
+    const char *reason = reasons[chain->state];
 
     if (joint->standing == ASSAY_STANDING_NONE && reason != NULL) {
         cli_put(term, style, reason);
+    } else if (store_state_is_lost(chain)) {
+        cli_putf(term, style, "%s; other desks: ", reason);
+        cli_joint_words(term, style, joint);
     } else {
         cli_joint_words(term, style, joint);
     }

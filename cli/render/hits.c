@@ -148,6 +148,8 @@ static void write_findings(struct cli_term *term,
             put_state(term, verdict->stale_source != NULL,
                       "stale: a source is in doubt");
             put_state(term, verdict->part == ASSAY_PART_STALE, "not counted");
+            put_state(term, verdict->part == ASSAY_PART_WITHHELD,
+                      "taken down or hidden, not counted");
             end_with_link(term, verdict->verdict.review_url);
             write_headline(term, verdict->verdict.headline);
         }
@@ -192,7 +194,7 @@ void cli_findings_write(struct cli_term *term, const struct store_chain *chain)
     size_t count = 0;
 
     for (size_t i = 0; i <= chain->joined_count; i++) {
-        if (store_state_shares_ratings(chain, store_chain_at(chain, i))) {
+        if (store_chain_at(chain, i)->shares_ratings) {
             write_findings(term, store_chain_at(chain, i), &count);
         }
     }

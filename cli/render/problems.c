@@ -241,6 +241,7 @@ why_left_out(const struct survey *survey, const struct store_chain *claim,
         return CLI_PROBLEM_BASIS;
     }
     return claim != survey->whole && claim->is_outdated &&
+                   claim->state == STORE_STATE_REPLACED &&
                    verdict->part != ASSAY_PART_NONE
                ? CLI_PROBLEM_EARLIER
                : CLI_PROBLEM_COUNT;

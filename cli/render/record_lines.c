@@ -7,6 +7,7 @@
 #include "protocol/kinds/verdict.h"
 #include "protocol/rules/trace.h"
 #include "render_tree.h"
+#include "store/chain/takedown.h"
 #include "store/fact_check/date.h"
 #include "web/item_id.h"
 #include "web/json/fields.h"
@@ -251,5 +252,13 @@ void cli_record_lines(struct cli_term *term, struct store_view *view,
     }
     cli_end(term);
     cli_render_faults(term, item, 0);
+    if (record->payload.kind == ASSAY_KIND_VERDICT &&
+        item->validity.authority != NULL &&
+        store_takedown_of_verdict(
+            view, record, &item->validity.authority->team) == ASSAY_OK) {
+        cli_put(term, CLI_WARN, "! ");
+        cli_put(term, CLI_PLAIN, "taken down by its team");
+        cli_end(term);
+    }
     cli_node_end(term);
 }

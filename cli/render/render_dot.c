@@ -595,7 +595,7 @@ static void write_part(struct graph *graph, const struct store_chain *part)
         cli_end(&label.term);
     }
     for (size_t i = 0; i <= part->joined_count; i++) {
-        if (store_state_shares_ratings(part, store_chain_at(part, i))) {
+        if (store_chain_at(part, i)->shares_ratings) {
             label_ratings(&label, store_chain_at(part, i));
         }
     }

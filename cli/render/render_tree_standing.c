@@ -100,8 +100,8 @@ static void write_warnings(struct cli_term *term,
     if (chain->has_too_many_joined) {
         cli_put(term, CLI_WARN, "! ");
         cli_putf(term, CLI_PLAIN,
-                 "more than %d claims are linked as the same, so only this one "
-                 "is counted",
+                 "more than %d claims are linked as the same, so other desks' "
+                 "links are not counted",
                  ASSAY_JOINED_MAX);
         cli_end(term);
     }
@@ -142,7 +142,7 @@ void cli_tree_part(struct cli_tree *tree, const struct store_chain *part,
     cli_node_begin(term, is_last);
     cli_tree_says(tree, CLI_PLAIN, "", part->claim.text);
     for (size_t i = 0; i <= part->joined_count; i++) {
-        if (store_state_shares_ratings(part, store_chain_at(part, i))) {
+        if (store_chain_at(part, i)->shares_ratings) {
             write_current(tree, store_chain_at(part, i));
         }
     }

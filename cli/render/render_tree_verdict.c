@@ -64,7 +64,7 @@ static void write_status(struct cli_tree *tree,
         cli_dot(term);
         cli_put(term, CLI_WARN, "\u25cb ");
         cli_put(term, CLI_PLAIN,
-                verdict->part == ASSAY_PART_STALE
+                verdict->part != ASSAY_PART_NONE
                     ? "not counted overall"
                     : "its team has a verdict on the corrected wording");
     }

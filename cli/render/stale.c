@@ -5,6 +5,8 @@
 #include "origin_words.h"
 #include "store/contents.h"
 #include "store/desk/stale.h"
+#include "store/public/changed_checks.h"
+#include "system/array.h"
 #include "system/files.h"
 #include "web/item_id.h"
 #include "web/json/chain.h"
@@ -28,34 +30,138 @@ static void add_cause(struct cli_page *page,
                 "stale_source", web_doubt_json(&page->doc, source));
 }
 
+static void add_change(struct cli_page *page,
+                       const struct store_changed_check *check)
+{
+    static const struct {
+        const char *what;
+        const char *command;
+    } words[] = {
+        [STORE_CHECK_COPY_WITHHELD] =
+            {"it repeats words that another desk has removed, so readers don't "
+             "get it. Black them out, or give your own reasons",
+             "verdict add"},
+        [STORE_CHECK_WORDS_REMOVED] =
+            {"the claim's words were removed by its desk, or fell with a "
+             "revoked key. See what is left",
+             "chain"},
+        [STORE_CHECK_WITHDRAWN] = {"the claim's desk has withdrawn it. See why",
+                                   "chain"},
+        [STORE_CHECK_REWORDED] =
+            {"the claim's desk has reworded it. Readers get your rating with "
+             "the old words. To rate the new ones alike",
+             "verdict add"},
+        [STORE_CHECK_UNRATED] = {"the claim was reworded, so readers get no "
+                                 "rating. To rate the new words alike",
+                                 "verdict add"},
+        [STORE_CHECK_HIDDEN] = {
+            "it is hidden with an earlier wording. To show the newest",
+            "hide --undo"}};
+    char id[ASSAY_ID_TEXT_MAX];
+
+    if (page->list != NULL) {
+        json_t *entry = json_array_get(page->list, page->count - 1);
+
+        fmt_doc_put_word(&page->doc, entry, "change",
+                         store_check_change_name(check->change));
+        fmt_doc_put_id(&page->doc, entry, "newest_wording", ASSAY_ID_CLAIM,
+                       check->change != STORE_CHECK_UNCHANGED
+                           ? check->wording.hash
+                           : NULL);
+    } else if (check->change != STORE_CHECK_UNCHANGED) {
+        fmt_id_short(ASSAY_ID_CLAIM, check->wording.hash, 0, id);
+        cli_put(&page->term, CLI_WARN, "! changed: ");
+        cli_putf(&page->term, CLI_PLAIN, "%s: assay %s %s",
+                 words[check->change].what, words[check->change].command, id);
+        cli_end(&page->term);
+    }
+}
+
+/* Stale verdicts and changed checks, merged: the newest first. */
+struct listing {
+    struct store_stale_search stale;
+    struct store_row stale_row; /* The next; with an LSN of 0 at the end. */
+    struct assay_buffer changed;
+    size_t changed_index;
+    uint64_t last_lsn;
+};
+
+static enum assay_err next_stale(struct listing *listing)
+{
+    const enum assay_err err =
+        store_stale_next(&listing->stale, &listing->stale_row);
+
+    if (err != ASSAY_OK) {
+        listing->stale_row.lsn = 0;
+    }
+    return assay_allow_not_found(err);
+}
+
+/* With an LSN of 0 at the end. */
+static struct store_changed_check next_changed(struct listing *listing)
+{
+    const struct store_changed_check *list =
+        system_array_items(&listing->changed);
+
+    for (; listing->changed_index < listing->changed.len / sizeof(*list);
+         listing->changed_index++) {
+        if (listing->last_lsn == 0 ||
+            list[listing->changed_index].verdict_lsn < listing->last_lsn) {
+            return list[listing->changed_index];
+        }
+    }
+    return (struct store_changed_check){.verdict_lsn = 0};
+}
+
+/* ASSAY_E_NOT_FOUND at the end of the list, and of the page. */
+static enum assay_err add_next(struct cli_page *page, struct listing *listing)
+{
+    struct store_changed_check check = next_changed(listing);
+    const bool is_stale = listing->stale_row.lsn >= check.verdict_lsn;
+    struct store_row row;
+
+    if (listing->stale_row.lsn > check.verdict_lsn) {
+        check =
+            (struct store_changed_check){.verdict_lsn = listing->stale_row.lsn};
+    }
+    if (check.verdict_lsn == 0 || page->count == page->limit) {
+        page->next = check.verdict_lsn != 0 ? listing->last_lsn : 0;
+        return ASSAY_E_NOT_FOUND;
+    }
+    listing->last_lsn = check.verdict_lsn;
+    enum assay_err err = store_view_by_lsn(page->view, check.verdict_lsn, &row);
+
+    if (err == ASSAY_OK) {
+        err = cli_page_add(page, &row);
+    }
+    if (err == ASSAY_OK) {
+        add_cause(page, is_stale ? listing->stale.source : NULL);
+        add_change(page, &check);
+    }
+    return err == ASSAY_OK && is_stale ? next_stale(listing) : err;
+}
+
 static enum assay_err fill_page(struct cli_page *page,
                                 struct store_ledger *ledger,
                                 const struct assay_id *teams, size_t count)
 {
-    struct store_stale_search search = {.view = page->view,
+    struct listing listing = {.stale = {.view = page->view,
                                         .ledger = ledger,
                                         .teams = teams,
                                         .team_count = count,
-                                        .cursor_lsn = page->after};
-    struct store_row row;
-    enum assay_err err = ASSAY_OK;
+                                        .cursor_lsn = page->after},
+                              .last_lsn = page->after};
+    enum assay_err err =
+        store_changed_checks_list(page->view, teams, count, &listing.changed);
 
-    while (err == ASSAY_OK) {
-        const uint64_t last = search.cursor_lsn;
-
-        err = store_stale_next(&search, &row);
-        if (err == ASSAY_OK && page->count == page->limit) {
-            page->next = last;
-            break;
-        }
-        if (err == ASSAY_OK) {
-            err = cli_page_add(page, &row);
-        }
-        if (err == ASSAY_OK) {
-            add_cause(page, search.source);
-        }
+    if (err == ASSAY_OK) {
+        err = next_stale(&listing);
     }
-    store_stale_clear(&search);
+    while (err == ASSAY_OK) {
+        err = add_next(page, &listing);
+    }
+    store_stale_clear(&listing.stale);
+    assay_buffer_clear(&listing.changed);
     return err;
 }
 

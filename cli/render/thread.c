@@ -51,7 +51,7 @@ static void write_quoted(struct cli_term *term, enum cli_style style,
 
 static void write_check(struct cli_term *term, const struct search_hit *hit)
 {
-    if (store_state_of(hit->chain, hit->chain) != STORE_STATE_RATED) {
+    if (hit->chain->state != STORE_STATE_RATED) {
         cli_dot(term);
         cli_check_state_words(term, CLI_PLAIN, hit->chain);
     }
@@ -75,14 +75,13 @@ static void write_mark(struct writing *writing,
 {
     struct cli_term *term = writing->term;
     const bool shows_rating = search_degree_shows_rating(mark->degree);
-    struct search_hit hit = {.chain = NULL};
+    const struct search_hit *hit = NULL;
     const char *label = looks[mark->degree].label;
 
     if (shows_rating && writing->err == ASSAY_OK) {
         writing->err = search_marks_hit(writing->marks, mark, &hit);
     }
-    if (hit.chain != NULL &&
-        store_state_of(hit.chain, hit.chain) == STORE_STATE_NONE) {
+    if (hit != NULL && hit->chain->state == STORE_STATE_NONE) {
         label = "Listed as a claim";
     }
     cli_put(term, shows_rating ? CLI_BOLD : CLI_DIM, label);
@@ -92,12 +91,11 @@ static void write_mark(struct writing *writing,
         cli_dot(term);
         cli_put(term, CLI_WARN, "taken down or hidden");
     }
-    if (hit.chain != NULL) {
-        write_check(term, &hit);
+    if (hit != NULL) {
+        write_check(term, hit);
     }
     cli_end(term);
     write_quoted(term, CLI_DIM, mark->claim_text);
-    search_hit_clear(&hit);
 }
 
 /* The punctuation behind a mark stays on its line. */

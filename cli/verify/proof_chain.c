@@ -2,9 +2,10 @@
 #include "proof_chain.h"
 
 #include "proof_roots.h"
-#include "protocol/proof/wordings.h"
+#include "protocol/proof/proof_form.h"
 #include "protocol/rules/histories.h"
 #include "store/chain/source_graph.h"
+#include "store/chain/summary.h"
 #include "system/array.h"
 
 #include <stdlib.h>
@@ -20,11 +21,60 @@ struct check {
     struct store_chain *whole;
     struct assay_buffer voices; /* struct assay_voice */
     struct store_source_graph graph;
+    bool is_summary; /* Only claims and verdicts are wanted. */
 };
 
 static struct store_chain *chain_at(const struct check *check, size_t index)
 {
     return index == 0 ? check->whole : &check->whole->joined[index - 1];
+}
+
+static bool is_desks(const struct assay_proof *proof,
+                     const struct store_item *item)
+{
+    const struct assay_id *desk = assay_proof_desk(proof);
+
+    return desk != NULL && item->validity.authority != NULL &&
+           assay_id_equal(&item->validity.authority->team, desk);
+}
+
+/* A proof doesn't tell whether a withheld verdict is hidden or erased. */
+static void note_loss(const struct assay_proof *proof,
+                      struct store_chain *chain,
+                      const struct store_chain_verdict *verdict)
+{
+    const struct store_item *item = &verdict->item;
+    enum store_state loss = STORE_STATE_NONE;
+
+    if (!item->publication.was_public) {
+        return;
+    }
+    if (item->is_blacked_out) {
+        loss = STORE_STATE_ERASED;
+    } else if (item->is_retracted || !verdict->is_published) {
+        loss = STORE_STATE_RETRACTED;
+    } else if (item->body != STORE_BODY_HELD) {
+        loss = STORE_STATE_TAKEN_DOWN;
+    }
+    store_summary_note_loss(chain, loss, is_desks(proof, item));
+}
+
+static void add_voice(struct check *check, size_t claim_index,
+                      const struct assay_proof_verdict *from,
+                      const struct store_item *item)
+{
+    const struct assay_proof *proof = check->reader->proof;
+    const struct assay_asker asker = {.view = assay_proof_view(proof),
+                                      .validity = assay_proof_validity(proof),
+                                      .desk = assay_proof_desk(proof)};
+    struct assay_voice voice =
+        assay_joint_voice(&from->finding, &from->basis, claim_index);
+
+    if (is_desks(proof, item)) {
+        check->reader->err = store_summary_own_voice(
+            &asker, chain_at(check, claim_index), item, &voice);
+    }
+    SYSTEM_ARRAY_ADD(&check->voices, voice);
 }
 
 static void take_verdict(struct check *check, size_t claim_index,
@@ -40,21 +90,22 @@ static void take_verdict(struct check *check, size_t claim_index,
         .is_current = from->finding.is_current,
         .is_superseded = from->finding.is_superseded};
     cli_proof_item(reader, from->item.record, &verdict->item);
-    cli_proof_challenges(reader, &from->finding.id, &verdict->challenges);
+    if (!check->is_summary) {
+        cli_proof_challenges(reader, &from->finding.id, &verdict->challenges);
+    }
     verdict->item.rating = from->verdict.rating;
     verdict->item.word = from->word;
     verdict->item.basis = from->basis;
-    chain_at(check, claim_index)->has_retracted |=
-        from->item.is_retracted && !from->item.is_blacked_out;
-    if (!verdict->is_current) {
+    note_loss(reader->proof, chain_at(check, claim_index), verdict);
+    if (reader->err == ASSAY_OK && assay_proof_has_voice(reader->proof, from)) {
+        add_voice(check, claim_index, from, &verdict->item);
+    }
+    if (!verdict->is_current || check->is_summary) {
         return;
     }
-    const struct assay_voice voice =
-        assay_joint_voice(&from->finding, &from->basis, claim_index);
     const enum cli_proof_doubt doubt =
         cli_proof_doubt(reader->proof, &check->joined, from->item.record);
 
-    SYSTEM_ARRAY_ADD(&check->voices, voice);
     verdict->stale_source =
         doubt == CLI_PROOF_WITHDRAWN ? &withdrawn_source : NULL;
     reader->has_more |= doubt == CLI_PROOF_WITHDRAWN_OR_EDITED;
@@ -159,49 +210,37 @@ static void take_claim(struct check *check, size_t index)
     struct store_chain *chain = chain_at(check, index);
 
     chain->as_of_s = STORE_NOW;
-    chain->is_replaced = joined->is_replaced;
-    chain->replaced_by = joined->replaced_by;
-    chain->is_outdated =
-        assay_wordings_is_outdated(reader->proof, &check->joined, index);
-    check->whole->has_outdated |= chain->is_outdated;
     cli_proof_item(reader, record, &chain->item);
     if (reader->err == ASSAY_OK && chain->item.body == STORE_BODY_HELD) {
         reader->err = assay_claim_read(record->body, &chain->claim, NULL);
     }
     chain->places = cli_proof_alloc(reader, chain->claim.place_count,
                                     sizeof(*chain->places));
-    for (size_t i = 0; chain->places != NULL && i < chain->claim.place_count;
+    for (size_t i = 0; !check->is_summary && chain->places != NULL &&
+                       i < chain->claim.place_count;
          i++) {
         cli_proof_place(reader, &chain->item, i, &chain->claim.places[i],
                         &chain->places[chain->place_count++]);
     }
-    cli_proof_challenges(reader, &record->id, &chain->challenges);
+    if (!check->is_summary) {
+        cli_proof_challenges(reader, &record->id, &chain->challenges);
+    }
     if (reader->err == ASSAY_OK) {
         take_verdicts(check, index);
     }
-    if (reader->err == ASSAY_OK) {
+    if (reader->err == ASSAY_OK && !check->is_summary) {
         take_sources(reader, chain);
     }
 }
 
 static void weigh(struct check *check)
 {
-    struct assay_voice *voices = system_array_items(&check->voices);
-    const size_t count = check->voices.len / sizeof(*voices);
-
-    check->whole->joint = assay_joint_of(voices, count, &check->joined);
-    for (size_t i = 0; i < count; i++) {
-        const struct store_chain *chain =
-            chain_at(check, voices[i].claim_index);
-
-        for (size_t j = 0; j < chain->verdict_count; j++) {
-            if (assay_id_equal(&chain->verdicts[j].item.id, &voices[i].id)) {
-                chain->verdicts[j].part = voices[i].part;
-            }
-        }
-    }
-    check->reader->err = assay_proof_joint_up_to_date(
-        check->reader->proof, &check->joined, &check->whole->up_to_date);
+    store_summary_weigh(&(struct store_weighing){
+        .whole = check->whole,
+        .joined = &check->joined,
+        .voices = system_array_items(&check->voices),
+        .voice_count = check->voices.len / sizeof(struct assay_voice),
+        .desk = assay_proof_desk(check->reader->proof)});
 }
 
 static struct store_chain_source *find_listed(const struct check *check,
@@ -309,7 +348,7 @@ static void take_check(struct check *check, const struct assay_id *claim)
 
     reader->err = cli_proof_joined(reader->proof, claim, &check->joined);
     if (reader->err == ASSAY_OK) {
-        whole->has_too_many_joined = check->joined.has_too_many;
+
         whole->joined_count = check->joined.count - 1;
         whole->joined =
             cli_proof_alloc(reader, whole->joined_count, sizeof(*whole));
@@ -360,7 +399,11 @@ static void take_parts(const struct check *check)
             return;
         }
         take_check(&part, &parts.list[i]->id);
-        whole->has_rated_parts |= part.whole->up_to_date.check_count > 0;
+        if (reader->err != ASSAY_OK) {
+            return;
+        }
+        store_summary_finish(part.whole);
+        whole->has_rated_parts |= part.whole->summary.joint.check_count > 0;
         whole->parts[whole->part_count++] = part.whole;
     }
 }
@@ -381,11 +424,38 @@ enum assay_err cli_proof_chain(struct cli_proof_reader *reader,
     struct check check = {.reader = reader, .whole = chain_out};
 
     *chain_out = (struct store_chain){.as_of_s = STORE_NOW};
-    reader->has_more = has_takedown(reader->proof);
+    reader->has_more =
+        has_takedown(reader->proof) || cli_proof_is_partial(reader->proof);
     take_check(&check, &assay_proof_claim(reader->proof)->id);
     if (reader->err == ASSAY_OK) {
         take_parts(&check);
     }
+    if (reader->err == ASSAY_OK) {
+        store_summary_finish(chain_out);
+    }
     reader->has_more |= reader->err == ASSAY_E_LIMIT;
     return reader->err == ASSAY_E_LIMIT ? ASSAY_OK : reader->err;
+}
+
+bool cli_proof_is_partial(const struct assay_proof *proof)
+{
+    return assay_proof_has_id(proof, ASSAY_PROOF_PARTIAL,
+                              &assay_proof_claim(proof)->id);
+}
+
+enum assay_err cli_proof_summary(struct cli_proof_reader *reader,
+                                 const struct assay_id *claim,
+                                 bool has_rated_parts,
+                                 struct store_chain *chain_out)
+{
+    struct check check = {
+        .reader = reader, .whole = chain_out, .is_summary = true};
+
+    *chain_out = (struct store_chain){.as_of_s = STORE_NOW,
+                                      .has_rated_parts = has_rated_parts};
+    take_check(&check, claim);
+    if (reader->err == ASSAY_OK) {
+        store_summary_finish(chain_out);
+    }
+    return reader->err;
 }

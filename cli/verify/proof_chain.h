@@ -19,4 +19,15 @@ ASSAY_MUST_CHECK
 enum assay_err cli_proof_chain(struct cli_proof_reader *reader,
                                struct store_chain *chain_out);
 
+/* The same for any claim of the proof, but with no more than its summary needs.
+ * ASSAY_E_LIMIT if even that is too large. */
+ASSAY_MUST_CHECK
+enum assay_err cli_proof_summary(struct cli_proof_reader *reader,
+                                 const struct assay_id *claim,
+                                 bool has_rated_parts,
+                                 struct store_chain *chain_out);
+
+/* Whether its maker has left out some of other desks' records. */
+bool cli_proof_is_partial(const struct assay_proof *proof);
+
 #endif

@@ -10,6 +10,9 @@
 #include "store/chain/chain.h"
 #include "system/arena.h"
 
+/* For a reader's arena. */
+#define CLI_PROOF_BLOCK_SIZE 65536
+
 /* Set the first three. After an error, the functions below do nothing more. */
 struct cli_proof_reader {
     const struct assay_proof *proof;

@@ -274,7 +274,8 @@ enum assay_err cli_proof_joined(const struct assay_proof *proof,
                                 struct assay_joined *joined_out)
 {
     const struct assay_asker asker = {.view = assay_proof_view(proof),
-                                      .validity = assay_proof_validity(proof)};
+                                      .validity = assay_proof_validity(proof),
+                                      .desk = assay_proof_desk(proof)};
 
     return assay_joining_find(&asker, claim, joined_out);
 }
@@ -288,4 +289,27 @@ bool cli_proof_roots_have(const struct cli_proof_roots *roots,
         }
     }
     return false;
+}
+
+enum assay_err cli_proof_has_rated_parts(const struct assay_proof *proof,
+                                         const struct assay_id *claim,
+                                         bool *has_out)
+{
+    struct cli_proof_roots parts = {.count = 0};
+    struct assay_joint joint = {.check_count = 0};
+    struct assay_joined joined;
+    enum assay_err err = cli_proof_joined(proof, claim, &joined);
+
+    if (err == ASSAY_OK) {
+        err = cli_proof_parts(proof, &joined, &parts);
+    }
+    for (size_t i = 0;
+         err == ASSAY_OK && joint.check_count == 0 && i < parts.count; i++) {
+        err = cli_proof_joined(proof, &parts.list[i]->id, &joined);
+        if (err == ASSAY_OK) {
+            err = assay_proof_joint_up_to_date(proof, &joined, &joint);
+        }
+    }
+    *has_out = joint.check_count > 0;
+    return err;
 }

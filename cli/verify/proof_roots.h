@@ -64,4 +64,10 @@ enum assay_err cli_proof_joined(const struct assay_proof *proof,
 bool cli_proof_roots_have(const struct cli_proof_roots *roots,
                           const struct assay_record *record);
 
+/* Whether a part of a claim, at any depth, has a rating. ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err cli_proof_has_rated_parts(const struct assay_proof *proof,
+                                         const struct assay_id *claim,
+                                         bool *has_out);
+
 #endif

@@ -5,7 +5,9 @@
 
 #include "../render/chain_words.h"
 #include "../render/witness_words.h"
+#include "cli/render/chain_words.h"
 #include "passages.h"
+#include "proof_chain.h"
 #include "proof_roots.h"
 #include "protocol/kind_row.h"
 #include "protocol/kinds/capture.h"
@@ -25,7 +27,6 @@ struct telling {
     const struct assay_passages *passages;
     const struct assay_log_view *view;
     struct assay_joined joined;
-    struct assay_joint joint;
     struct assay_proof_verdict *verdicts; /* Of the claim at hand. */
     size_t verdict_count;
     struct assay_standing_result standing;
@@ -529,31 +530,40 @@ static enum assay_err write_claim(struct telling *telling,
     return err;
 }
 
-/* A rating of an earlier text is no finding about today's. */
-static enum assay_err write_finding(const struct telling *telling)
+static void write_summary(struct cli_term *term,
+                          const struct store_chain *chain)
 {
-    struct cli_term *term = telling->term;
-    struct assay_joint joint = telling->joint;
+    const struct store_chain_verdict *lead = chain->summary.lead;
 
-    if (!assay_wordings_is_outdated(telling->proof, &telling->joined, 0)) {
-        const enum assay_err err = assay_proof_joint_up_to_date(
-            telling->proof, &telling->joined, &joint);
-
-        if (err != ASSAY_OK) {
-            return err;
-        }
-    }
     cli_gap_line(term);
     cli_put(term, CLI_BOLD, "What desks found: ");
-    if (joint.check_count == 0 && telling->joint.check_count > 0) {
-        cli_put(term, CLI_PLAIN, "reworded, and not rated again");
-    } else if (joint.check_count == 0 && telling->has_rated_parts) {
-        cli_put(term, CLI_PLAIN, "checked in parts");
-    } else {
-        cli_joint_words(term, CLI_PLAIN, &joint);
-    }
+    cli_check_state_words(term, CLI_PLAIN, chain);
     cli_end(term);
-    return ASSAY_OK;
+    if (lead != NULL && chain->joint.team_count > 1) {
+        cli_put(term, CLI_BOLD, "The proof leads with: ");
+        cli_rating_heading(term, lead->item.rating, lead->item.word);
+        cli_dot(term);
+        cli_put_text(term, CLI_PLAIN, lead->item.team_name, CLI_LINE);
+        cli_end(term);
+    }
+}
+
+static enum assay_err write_finding(const struct telling *telling)
+{
+    struct system_arena arena;
+    struct cli_proof_reader reader = {.proof = telling->proof, .arena = &arena};
+    struct store_chain chain;
+
+    system_arena_init(&arena, CLI_PROOF_BLOCK_SIZE);
+    const enum assay_err err =
+        cli_proof_summary(&reader, &telling->joined.claims[0].id,
+                          telling->has_rated_parts, &chain);
+
+    if (err == ASSAY_OK) {
+        write_summary(telling->term, &chain);
+    }
+    system_arena_clear(&arena);
+    return err == ASSAY_E_LIMIT ? ASSAY_OK : err;
 }
 
 static enum assay_err write_evidence(struct telling *telling, size_t index)
@@ -584,40 +594,13 @@ static enum assay_err write_evidence(struct telling *telling, size_t index)
     return err;
 }
 
-/* Finds what the verdicts on a part's current text amount to. */
-static enum assay_err weigh_part(const struct assay_proof *proof,
-                                 const struct assay_record *part,
-                                 struct assay_joined *joined_out,
-                                 struct assay_joint *joint_out)
-{
-    const enum assay_err err = cli_proof_joined(proof, &part->id, joined_out);
-
-    return err == ASSAY_OK
-               ? assay_proof_joint_up_to_date(proof, joined_out, joint_out)
-               : err;
-}
-
-static enum assay_err find_rated_parts(struct telling *telling)
-{
-    struct cli_proof_roots parts = {.count = 0};
-    struct assay_joined joined;
-    struct assay_joint joint = {.check_count = 0};
-    enum assay_err err =
-        cli_proof_parts(telling->proof, &telling->joined, &parts);
-
-    for (size_t i = 0;
-         err == ASSAY_OK && joint.check_count == 0 && i < parts.count; i++) {
-        err = weigh_part(telling->proof, parts.list[i], &joined, &joint);
-    }
-    telling->has_rated_parts = joint.check_count > 0;
-    return err;
-}
-
 /* Writes the claim at hand, and those joined to it. */
 static enum assay_err write_check(struct telling *telling)
 {
     struct cli_term *term = telling->term;
-    enum assay_err err = find_rated_parts(telling);
+    enum assay_err err =
+        cli_proof_has_rated_parts(telling->proof, &telling->joined.claims[0].id,
+                                  &telling->has_rated_parts);
 
     for (size_t i = 0; err == ASSAY_OK && i < telling->joined.count; i++) {
         const struct assay_id claim = telling->joined.claims[i].id;
@@ -643,8 +626,8 @@ static enum assay_err write_part(struct telling *telling,
                                  const struct cli_proof_roots *parts,
                                  size_t index)
 {
-    const enum assay_err err = weigh_part(telling->proof, parts->list[index],
-                                          &telling->joined, &telling->joint);
+    const enum assay_err err = cli_proof_joined(
+        telling->proof, &parts->list[index]->id, &telling->joined);
 
     cli_gap_line(telling->term);
     cli_putf(telling->term, CLI_BOLD, "Part %zu of %zu", index + 1,
@@ -666,7 +649,7 @@ enum assay_err cli_proof_tell(struct cli_term *term,
     };
     struct cli_proof_roots parts = {.count = 0};
     enum assay_err err =
-        assay_proof_joint(proof, &telling.joined, &telling.joint);
+        cli_proof_joined(proof, &assay_proof_claim(proof)->id, &telling.joined);
 
     if (err == ASSAY_OK) {
         err = cli_proof_parts(proof, &telling.joined, &parts);
@@ -676,6 +659,14 @@ enum assay_err cli_proof_tell(struct cli_term *term,
     }
     for (size_t i = 0; err == ASSAY_OK && i < parts.count; i++) {
         err = write_part(&telling, &parts, i);
+    }
+    if (err == ASSAY_OK && cli_proof_is_partial(proof)) {
+        cli_gap_line(term);
+        cli_put(term, CLI_WARN, "! ");
+        cli_put(term, CLI_PLAIN,
+                "The claim has too much evidence for a proof, so some of other "
+                "desks' records are left out.");
+        cli_end(term);
     }
     return err == ASSAY_OK ? write_objections(&telling) : err;
 }

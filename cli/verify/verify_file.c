@@ -8,6 +8,7 @@
 #include "receipts.h"
 #include "scratch.h"
 #include "store/chain/chain.h"
+#include "store/fact_check/state.h"
 #include "store/lists.h"
 #include "store/transfer/transfer.h"
 #include "verify.h"
@@ -196,6 +197,9 @@ static void add_standing(struct output *output, const struct store_chain *chain)
                 chain->has_too_many_joined
                     ? json_null()
                     : web_joint_json(doc, &chain->joint));
+    fmt_doc_put_word(doc, object, "check_state",
+                     store_state_name(chain->state));
+    fmt_doc_put(doc, object, "lead", web_lead_json(doc, chain));
     for (size_t i = 0; i < chain->verdict_count; i++) {
         const struct store_chain_verdict *verdict = &chain->verdicts[i];
         json_t *entry;

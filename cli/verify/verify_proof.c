@@ -16,6 +16,8 @@
 #include "formats/text/display.h"
 #include "passages.h"
 #include "proof_chain.h"
+#include "proof_roots.h"
+#include "store/fact_check/state.h"
 #include "store/transfer/transfer.h"
 #include "system/files.h"
 #include "verify.h"
@@ -26,8 +28,6 @@
 static const char head[] = "\x82\x6d"
                            "assay-records\x02";
 #define HEAD_LEN (sizeof(head) - 1)
-
-#define ARENA_BLOCK_SIZE 65536
 
 struct checking {
     const struct cli_args *args;
@@ -229,7 +229,7 @@ static enum cli_exit tell_briefly(struct checking *checking)
                                       .arena = &arena};
     struct store_chain chain;
 
-    system_arena_init(&arena, ARENA_BLOCK_SIZE);
+    system_arena_init(&arena, CLI_PROOF_BLOCK_SIZE);
     enum assay_err err = cli_proof_chain(&reader, &chain);
     const bool fits = !reader.has_more && !has_fault(checking) &&
                       !cli_receipts_have_late(&checking->receipts);
@@ -267,6 +267,31 @@ static json_t *verdict_of(struct fmt_doc *doc,
     return object;
 }
 
+/* Both are null if the proof is too large for a chain. */
+static enum assay_err put_summary(struct fmt_doc *doc, json_t *object,
+                                  const struct assay_proof *proof)
+{
+    struct system_arena arena;
+    struct cli_proof_reader reader = {.proof = proof, .arena = &arena};
+    struct store_chain chain;
+    bool has_rated_parts = false;
+
+    system_arena_init(&arena, CLI_PROOF_BLOCK_SIZE);
+    enum assay_err err = cli_proof_has_rated_parts(
+        proof, &assay_proof_claim(proof)->id, &has_rated_parts);
+
+    if (err == ASSAY_OK) {
+        err = cli_proof_summary(&reader, &assay_proof_claim(proof)->id,
+                                has_rated_parts, &chain);
+    }
+    fmt_doc_put_word(doc, object, "check_state",
+                     err == ASSAY_OK ? store_state_name(chain.state) : NULL);
+    fmt_doc_put(doc, object, "lead",
+                err == ASSAY_OK ? web_lead_json(doc, &chain) : json_null());
+    system_arena_clear(&arena);
+    return err == ASSAY_E_LIMIT ? ASSAY_OK : err;
+}
+
 /* The claim as a file of records gives it, too. */
 static enum assay_err add_claim(struct fmt_doc *doc, json_t *claims,
                                 const struct assay_proof *proof)
@@ -292,6 +317,7 @@ static enum assay_err add_claim(struct fmt_doc *doc, json_t *claims,
         fmt_doc_put(doc, object, "joint_standing",
                     joined.has_too_many ? json_null()
                                         : web_joint_json(doc, &joint));
+        err = put_summary(doc, object, proof);
     }
     for (size_t i = 0; i < count; i++) {
         if (verdicts[i].finding.is_current) {

@@ -9,6 +9,7 @@
 #include "../rules/profile.h"
 #include "../rules/retraction.h"
 #include "../rules/team_name.h"
+#include "proof_form.h"
 #include "proof_read.h"
 #include "wordings.h"
 
@@ -19,6 +20,8 @@ struct assay_proof {
     struct assay_proof_set set;
     struct assay_validity *validity;
     const struct assay_record *claim;
+    bool has_desk;
+    struct assay_id desk;
 };
 
 enum assay_err assay_proof_open(struct assay_bytes file,
@@ -44,6 +47,8 @@ enum assay_err assay_proof_open(struct assay_bytes file,
         assay_proof_free(proof);
         return err;
     }
+    proof->has_desk = assay_proof_next_id(proof, ASSAY_PROOF_DESK, &(size_t){0},
+                                          &proof->desk);
     *proof_out = proof;
     return ASSAY_OK;
 }
@@ -83,6 +88,44 @@ bool assay_proof_next_item(const struct assay_proof *proof, const char *word,
         }
     }
     return false;
+}
+
+bool assay_proof_next_id(const struct assay_proof *proof, const char *word,
+                         size_t *cursor, struct assay_id *id_out)
+{
+    struct assay_cbor_reader reader;
+    struct assay_bytes value;
+
+    while (assay_proof_next_item(proof, word, cursor, &value)) {
+        assay_cbor_reader_init(&reader, value);
+        const struct assay_bytes id =
+            assay_cbor_read_bytes(&reader, ASSAY_ID_SIZE);
+
+        if (id.len == ASSAY_ID_SIZE) {
+            memcpy(id_out->hash, id.data, id.len);
+            return true;
+        }
+    }
+    return false;
+}
+
+bool assay_proof_has_id(const struct assay_proof *proof, const char *word,
+                        const struct assay_id *id)
+{
+    struct assay_id named;
+    size_t cursor = 0;
+
+    while (assay_proof_next_id(proof, word, &cursor, &named)) {
+        if (assay_id_equal(&named, id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+const struct assay_id *assay_proof_desk(const struct assay_proof *proof)
+{
+    return proof->has_desk ? &proof->desk : NULL;
 }
 
 const struct assay_record *assay_proof_claim(const struct assay_proof *proof)
@@ -187,6 +230,7 @@ static enum assay_err find(const struct assay_proof *proof,
         .stands = item->validity.state == ASSAY_STANDS,
         .is_accepted = authority != NULL,
         .is_retracted = item->is_retracted,
+        .is_blacked_out = item->is_blacked_out,
         .is_erased = verdict->verdict.rating == 0,
         .about = item->record->payload.about,
         .about_count = item->record->payload.about_count,
@@ -222,8 +266,14 @@ static enum assay_err find_word_and_basis(const struct assay_proof *proof,
     if (verdict->word.data == NULL) {
         verdict->word = now.profile.words[verdict->verdict.rating];
     }
-    return assay_basis_find(&proof->set.view, proof->validity,
-                            verdict->item.record, of, &verdict->basis);
+    err = assay_basis_find(&proof->set.view, proof->validity,
+                           verdict->item.record, of, &verdict->basis);
+    if (err == ASSAY_OK && verdict->basis.is_repeat &&
+        assay_proof_has_id(proof, ASSAY_PROOF_STALE,
+                           &verdict->item.record->id)) {
+        verdict->basis.is_stale = true;
+    }
+    return err;
 }
 
 static enum assay_err fill_verdict(const struct assay_proof *proof,
@@ -303,6 +353,22 @@ enum assay_err assay_proof_verdicts_on(
     return ASSAY_OK;
 }
 
+bool assay_proof_has_voice(const struct assay_proof *proof,
+                           const struct assay_proof_verdict *verdict)
+{
+    const struct assay_record *record = verdict->item.record;
+    bool waits = false;
+
+    if (verdict->finding.is_current) {
+        return true;
+    }
+    return assay_joint_has_voice(&verdict->finding) &&
+           assay_record_about(record, ASSAY_REL_EDITED_FROM) == NULL &&
+           assay_holding_waits(&proof->set.view, proof->validity, record,
+                               &waits) == ASSAY_OK &&
+           !waits;
+}
+
 static enum assay_err add_voices(const struct assay_proof *proof,
                                  const struct assay_joined *joined,
                                  size_t index, struct assay_buffer *voices)
@@ -317,7 +383,7 @@ static enum assay_err add_voices(const struct assay_proof *proof,
         const struct assay_voice voice =
             assay_joint_voice(&verdicts[i].finding, &verdicts[i].basis, index);
 
-        if (verdicts[i].finding.is_current) {
+        if (assay_proof_has_voice(proof, &verdicts[i])) {
             assay_buffer_add(
                 voices,
                 (struct assay_bytes){(const uint8_t *)&voice, sizeof(voice)});
@@ -332,7 +398,8 @@ enum assay_err assay_proof_joint(const struct assay_proof *proof,
                                  struct assay_joint *joint_out)
 {
     const struct assay_asker asker = {.view = &proof->set.view,
-                                      .validity = proof->validity};
+                                      .validity = proof->validity,
+                                      .desk = assay_proof_desk(proof)};
     struct assay_buffer voices = {0};
     struct assay_joined joined;
     enum assay_err err = assay_joining_find(&asker, &proof->claim->id, &joined);

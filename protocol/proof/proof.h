@@ -64,6 +64,15 @@ void assay_proof_free(struct assay_proof *proof);
 bool assay_proof_next_item(const struct assay_proof *proof, const char *word,
                            size_t *cursor, struct assay_bytes *value_out);
 
+/* The same for items whose value is an id; others are passed over. */
+bool assay_proof_next_id(const struct assay_proof *proof, const char *word,
+                         size_t *cursor, struct assay_id *id_out);
+bool assay_proof_has_id(const struct assay_proof *proof, const char *word,
+                        const struct assay_id *id);
+
+/* The team whose check the proof's maker shows; NULL if it names none. */
+const struct assay_id *assay_proof_desk(const struct assay_proof *proof);
+
 /* The claim that it is about, which is among its records. */
 const struct assay_record *assay_proof_claim(const struct assay_proof *proof);
 
@@ -103,6 +112,10 @@ enum assay_err assay_proof_verdicts_on(
     const struct assay_proof *proof, const struct assay_id *claim,
     struct assay_proof_verdict **verdicts_out, size_t *count_out,
     struct assay_standing_result *standing_out);
+
+/* Whether one of those verdicts has a voice in the joint standing. */
+bool assay_proof_has_voice(const struct assay_proof *proof,
+                           const struct assay_proof_verdict *verdict);
 
 /* The claims that are joined to the proof's claim, and their joint standing, if
  * every team counts. ASSAY_E_NOMEM is the only error. */

@@ -17,6 +17,9 @@
 #define ASSAY_PROOF_ROOM "room"
 #define ASSAY_PROOF_UNCOUNTED "uncounted"
 #define ASSAY_PROOF_WITHHELD "withheld"
+#define ASSAY_PROOF_DESK "desk"
+#define ASSAY_PROOF_STALE "stale"
+#define ASSAY_PROOF_PARTIAL "partial"
 #define ASSAY_PROOF_END "end"
 
 /* The longest text that an item begins with; those not known are shorter, too.

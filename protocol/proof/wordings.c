@@ -4,6 +4,7 @@
 #include "../kinds/claim.h"
 #include "../rules/decisions.h"
 #include "../rules/publication.h"
+#include "../rules/same_words.h"
 
 /* A link, seen from one of its claims. */
 struct edge {
@@ -154,8 +155,7 @@ bool assay_wordings_is_outdated(const struct assay_proof *proof,
         const struct assay_id its_origin = publication_of(proof, copy).origin;
 
         if (assay_id_equal(&its_origin, &origin) &&
-            (copy == current ||
-             (text.len > 0 && assay_bytes_equal(text_of(copy), text)))) {
+            (copy == current || assay_same_words(text_of(copy), text))) {
             return false;
         }
     }

@@ -15,17 +15,6 @@ struct descent {
     struct assay_id team;        /* and its team. */
 };
 
-static enum assay_rating rating_of(const struct assay_record *record)
-{
-    struct assay_verdict verdict;
-
-    if (record->body.data == NULL || assay_body_is_malformed(record) ||
-        assay_verdict_read(record->body, &verdict, NULL) != ASSAY_OK) {
-        return (enum assay_rating)0;
-    }
-    return verdict.rating;
-}
-
 static enum assay_err find_state(const struct descent *descent,
                                  const struct assay_validity_result *result,
                                  enum assay_basis_state *state_out)
@@ -49,6 +38,31 @@ static enum assay_err find_state(const struct descent *descent,
     return err;
 }
 
+/* RECORDS 9.7: "A basis that was signed again with the same rating is judged by
+ * its newest version." */
+static enum assay_err move_to_newest(struct descent *descent,
+                                     struct assay_validity_result *result_out)
+{
+    struct assay_record *verdict = &descent->verdict;
+    enum assay_err err =
+        assay_publication_follow(descent->view, descent->validity, verdict);
+
+    if (err == ASSAY_OK) {
+        err = assay_validity_of(descent->validity, verdict, result_out);
+    }
+    if (err != ASSAY_OK || result_out->authority == NULL) {
+        return err;
+    }
+    const enum assay_rating rating = assay_review_rating_of(verdict);
+
+    err = assay_review_follow_rating(
+        descent->view, descent->validity, result_out->authority,
+        rating != 0 ? rating : descent->rating, verdict);
+    return err == ASSAY_OK
+               ? assay_validity_of(descent->validity, verdict, result_out)
+               : err;
+}
+
 /* Moves on to the basis of the verdict that was reached. */
 static enum assay_err step(struct descent *descent, struct assay_basis *basis)
 {
@@ -64,15 +78,7 @@ static enum assay_err step(struct descent *descent, struct assay_basis *basis)
     enum assay_err err =
         descent->view->load(descent->view->context, &id, &descent->verdict);
     if (err == ASSAY_OK) {
-        err = assay_publication_follow(descent->view, descent->validity,
-                                       &descent->verdict);
-    }
-    if (err == ASSAY_OK) {
-        err = assay_review_follow_moves(descent->view, descent->validity,
-                                        &descent->verdict);
-    }
-    if (err == ASSAY_OK) {
-        err = assay_validity_of(descent->validity, &descent->verdict, &result);
+        err = move_to_newest(descent, &result);
     }
     if (err != ASSAY_OK || result.authority == NULL) {
         *basis = (struct assay_basis){.state = ASSAY_BASIS_UNKNOWN,
@@ -85,9 +91,10 @@ static enum assay_err step(struct descent *descent, struct assay_basis *basis)
         assay_id_equal(&result.authority->team, &descent->team)) {
         return ASSAY_OK;
     }
-    const enum assay_rating rating = rating_of(&descent->verdict);
+    const enum assay_rating rating = assay_review_rating_of(&descent->verdict);
     descent->team = result.authority->team;
     basis->id = id;
+    basis->newest = descent->verdict.id;
     basis->team = descent->team;
     basis->origin = descent->team;
     basis->is_repeat = rating == 0 || rating == descent->rating;
@@ -125,8 +132,8 @@ enum assay_err assay_basis_find(const struct assay_log_view *view,
 
     if (record->payload.kind == ASSAY_KIND_VERDICT &&
         assay_record_about(record, ASSAY_REL_RESTS_ON) != NULL) {
-        struct descent descent = {view, validity, rating_of(record), *record,
-                                  of->team};
+        struct descent descent = {
+            view, validity, assay_review_rating_of(record), *record, of->team};
 
         err = descend(&descent, &basis);
     }

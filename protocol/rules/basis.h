@@ -33,6 +33,7 @@ struct assay_basis {
     struct assay_id team;   /* Unless the basis is unknown. */
     struct assay_id origin; /* Of a repeat: the team that made the check, or the
                                id of the verdict that is not held. */
+    struct assay_id newest; /* The version by which it is judged, if known. */
 };
 
 /* The basis of a record that is spoken under of; zeros if it is no verdict or

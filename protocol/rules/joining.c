@@ -7,6 +7,15 @@
 
 #include <stdlib.h>
 
+/*
+ * The search reads the links of each claim once, into a list of ways, and goes
+ * through that list three times: for the claim's wordings, with the desk's own
+ * links, and with all links. So other desks' links come last, and a limit drops
+ * only them.
+ */
+
+enum rank { RANK_WORDING, RANK_DESK, RANK_OTHER };
+
 /* A link that counts, seen from one of its claims. */
 struct edge {
     uint64_t cursor;
@@ -16,18 +25,45 @@ struct edge {
     struct assay_record link;
 };
 
+/* From a joined claim to a neighbour. */
+struct way {
+    size_t from;
+    struct assay_id to;
+    enum rank rank;
+    bool replaces;
+};
+
+/* A claim that a team has set apart. */
+struct parting {
+    struct assay_id claim;
+    struct assay_id team;
+};
+
 struct search {
     const struct assay_asker *asker;
-    struct assay_joined joined;
-    /* Sorted ids: set apart from the first claim, and from the one at hand. */
+    struct assay_joined *joined;
+    struct assay_buffer ways;
+    /* Sorted partings: from the first claim, and from the one at hand. */
     struct assay_buffer apart_first;
     struct assay_buffer apart;
 };
 
-static bool has_id(const struct assay_buffer *ids, const struct assay_id *id)
+static int compare_partings(const void *a, const void *b)
 {
-    return ids->len > 0 && bsearch(id, ids->data, ids->len / ASSAY_ID_SIZE,
-                                   ASSAY_ID_SIZE, assay_id_compare) != NULL;
+    return memcmp(a, b, sizeof(struct parting));
+}
+
+/* By a team, or with NULL by any. */
+static bool has_parting(const struct assay_buffer *partings,
+                        const struct assay_id *claim,
+                        const struct assay_id *team)
+{
+    const struct parting wanted = {*claim, team != NULL ? *team : *claim};
+
+    return partings->len > 0 &&
+           bsearch(&wanted, partings->data, partings->len / sizeof(wanted),
+                   sizeof(wanted),
+                   team != NULL ? compare_partings : assay_id_compare) != NULL;
 }
 
 /* Who speaks in a record that stands and is neither retracted nor another
@@ -79,9 +115,12 @@ static enum assay_err next_edge(const struct assay_asker *asker,
                                 struct edge *edge)
 {
     for (;;) {
-        enum assay_err err = asker->view->next_naming(
-            asker->view->context, claim, ASSAY_KIND_LINK, &edge->cursor,
-            &edge->link);
+        void *view = asker->view->context;
+        enum assay_err err =
+            asker->next_link != NULL
+                ? asker->next_link(view, claim, &edge->cursor, &edge->link)
+                : asker->view->next_naming(view, claim, ASSAY_KIND_LINK,
+                                           &edge->cursor, &edge->link);
 
         if (err != ASSAY_OK) {
             return err;
@@ -105,124 +144,203 @@ static enum assay_err next_edge(const struct assay_asker *asker,
 
 static enum assay_err find_apart(const struct assay_asker *asker,
                                  const struct assay_id *claim,
-                                 struct assay_buffer *ids)
+                                 struct assay_buffer *partings)
 {
     struct edge edge = {.cursor = 0};
-    enum assay_err err = next_edge(asker, claim, parts, &edge);
+    enum assay_err err;
 
-    ids->len = 0;
-    while (err == ASSAY_OK) {
-        assay_buffer_add(ids,
-                         (struct assay_bytes){edge.other.hash, ASSAY_ID_SIZE});
-        err = next_edge(asker, claim, parts, &edge);
+    partings->len = 0;
+    while ((err = next_edge(asker, claim, parts, &edge)) == ASSAY_OK) {
+        const struct parting parting = {edge.other, edge.by->team};
+
+        assay_buffer_add(
+            partings,
+            (struct assay_bytes){(const uint8_t *)&parting, sizeof(parting)});
     }
-    if (ids->len > 0) {
-        qsort(ids->data, ids->len / ASSAY_ID_SIZE, ASSAY_ID_SIZE,
-              assay_id_compare);
+    if (partings->len > 0) {
+        qsort(partings->data, partings->len / sizeof(struct parting),
+              sizeof(struct parting), compare_partings);
     }
-    return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(ids) : err;
+    return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(partings) : err;
+}
+
+static bool is_parted_by(const struct search *search,
+                         const struct assay_id *claim,
+                         const struct assay_id *team)
+{
+    return has_parting(&search->apart_first, claim, team) ||
+           has_parting(&search->apart, claim, team);
+}
+
+/* RECORDS 9.6: "Only its own team, or the desk that asks, can cut an own link"
+ */
+static bool is_cut(const struct search *search, const struct edge *edge,
+                   enum rank rank)
+{
+    const struct assay_id *desk = search->asker->desk;
+
+    if (rank == RANK_OTHER) {
+        return is_parted_by(search, &edge->other, NULL);
+    }
+    return is_parted_by(search, &edge->other, &edge->by->team) ||
+           (desk != NULL && is_parted_by(search, &edge->other, desk));
+}
+
+/* Reads a claim, and whether it is of the team of a link. ASSAY_E_NOT_FOUND for
+ * any other record. */
+static enum assay_err read_claim(const struct assay_asker *asker,
+                                 const struct assay_id *id,
+                                 const struct edge *edge,
+                                 struct assay_record *claim_out,
+                                 bool *is_linkers_out)
+{
+    struct assay_validity_result result;
+    enum assay_err err = asker->view->load(asker->view->context, id, claim_out);
+
+    if (err == ASSAY_OK && claim_out->payload.kind != ASSAY_KIND_CLAIM) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    if (err == ASSAY_OK) {
+        err = assay_validity_of(asker->validity, claim_out, &result);
+    }
+    *is_linkers_out = err == ASSAY_OK && result.authority != NULL &&
+                      assay_id_equal(&result.authority->team, &edge->by->team);
+    return err;
+}
+
+static enum rank rank_of(const struct assay_asker *asker,
+                         const struct edge *edge, bool owns_both)
+{
+    if (owns_both && edge->relation == ASSAY_REL_REPLACES) {
+        return RANK_WORDING;
+    }
+    return asker->desk != NULL && assay_id_equal(asker->desk, &edge->by->team)
+               ? RANK_DESK
+               : RANK_OTHER;
 }
 
 /* RECORDS 9.6: "A claim MUST be replaced only if the link is by the claim's own
  * team, and the new claim is joined to it, stands and is not retracted." */
-static enum assay_err note_replacement(const struct assay_asker *asker,
-                                       const struct edge *edge,
-                                       const struct assay_record *better,
-                                       struct assay_joined_claim *claim)
+static enum assay_err add_way(struct search *search, size_t from,
+                              const struct edge *edge)
 {
+    const struct assay_asker *asker = search->asker;
+    const struct assay_id *id = &search->joined->claims[from].id;
     const struct assay_authority *upholder = NULL;
-    struct assay_validity_result result;
-    struct assay_record record;
-    enum assay_err err =
-        asker->view->load(asker->view->context, &claim->id, &record);
+    struct assay_record claim;
+    bool owns_this = false;
+    bool owns_other = false;
+    enum assay_err err = read_claim(asker, id, edge, &claim, &owns_this);
 
     if (err == ASSAY_OK) {
-        err = assay_validity_of(asker->validity, &record, &result);
+        err = read_claim(asker, &edge->other, edge, &claim, &owns_other);
     }
-    if (err == ASSAY_OK && result.authority != NULL &&
-        assay_id_equal(&result.authority->team, &edge->by->team)) {
-        err = find_upholder(asker, better, &upholder);
+    if (err == ASSAY_OK && owns_this &&
+        assay_record_names(&edge->link, ASSAY_REL_REPLACES, id)) {
+        err = find_upholder(asker, &claim, &upholder);
     }
-    if (upholder != NULL &&
-        (!claim->is_replaced ||
-         assay_id_compare(&better->id, &claim->replaced_by) < 0)) {
-        claim->is_replaced = true;
-        claim->replaced_by = better->id;
+    const struct way way = {from, edge->other,
+                            rank_of(asker, edge, owns_this && owns_other),
+                            upholder != NULL};
+
+    if (err == ASSAY_OK && !is_cut(search, edge, way.rank)) {
+        assay_buffer_add(
+            &search->ways,
+            (struct assay_bytes){(const uint8_t *)&way, sizeof(way)});
+    }
+    return assay_allow_not_found(err);
+}
+
+static enum assay_err add_claim(struct search *search,
+                                const struct assay_id *claim, enum rank rank)
+{
+    const size_t index = search->joined->count++;
+    struct edge edge = {.cursor = 0};
+    enum assay_err err =
+        find_apart(search->asker, claim,
+                   index == 0 ? &search->apart_first : &search->apart);
+
+    search->joined->claims[index] =
+        (struct assay_joined_claim){.id = *claim, .is_own = rank != RANK_OTHER};
+    while (err == ASSAY_OK &&
+           (err = next_edge(search->asker, claim, joins, &edge)) == ASSAY_OK) {
+        err = add_way(search, index, &edge);
+    }
+    return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(&search->ways) : err;
+}
+
+static struct way way_at(const struct search *search, size_t index)
+{
+    struct way way;
+
+    memcpy(&way, search->ways.data + index * sizeof(way), sizeof(way));
+    return way;
+}
+
+static enum assay_err follow_ways(struct search *search, enum rank rank)
+{
+    struct assay_joined *joined = search->joined;
+    const size_t own_count = joined->count;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && !joined->has_too_many &&
+                       i < search->ways.len / sizeof(struct way);
+         i++) {
+        const struct way way = way_at(search, i);
+
+        if (way.rank > rank ||
+            assay_joining_index(joined, &way.to) < joined->count) {
+            continue;
+        }
+        joined->has_too_many =
+            joined->count == ASSAY_JOINED_ALL_MAX ||
+            (rank == RANK_OTHER &&
+             joined->count - own_count == ASSAY_JOINED_MAX - 1);
+        if (!joined->has_too_many) {
+            err = add_claim(search, &way.to, rank);
+        } else if (rank == RANK_OTHER) {
+            joined->count = own_count;
+        }
     }
     return err;
 }
 
-static void add(struct assay_joined *joined, const struct assay_id *claim)
+static void note_replacements(const struct search *search)
 {
-    if (assay_joining_index(joined, claim) < joined->count) {
-        return;
-    }
-    if (joined->count == ASSAY_JOINED_MAX) {
-        joined->has_too_many = true;
-    } else {
-        joined->claims[joined->count++].id = *claim;
-    }
-}
+    for (size_t i = 0; i < search->ways.len / sizeof(struct way); i++) {
+        const struct way way = way_at(search, i);
+        struct assay_joined_claim *claim = &search->joined->claims[way.from];
 
-static enum assay_err follow(struct search *search, const struct edge *edge,
-                             struct assay_joined_claim *from)
-{
-    const struct assay_log_view *view = search->asker->view;
-    struct assay_record other;
-
-    if (has_id(&search->apart_first, &edge->other) ||
-        has_id(&search->apart, &edge->other)) {
-        return ASSAY_OK;
-    }
-    enum assay_err err = view->load(view->context, &edge->other, &other);
-    if (err != ASSAY_OK || other.payload.kind != ASSAY_KIND_CLAIM) {
-        return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
-    }
-    add(&search->joined, &other.id);
-    return assay_record_names(&edge->link, ASSAY_REL_REPLACES, &from->id)
-               ? note_replacement(search->asker, edge, &other, from)
-               : ASSAY_OK;
-}
-
-static enum assay_err visit(struct search *search, size_t index)
-{
-    struct assay_joined_claim *claim = &search->joined.claims[index];
-    struct edge edge = {.cursor = 0};
-    enum assay_err err =
-        find_apart(search->asker, &claim->id,
-                   index == 0 ? &search->apart_first : &search->apart);
-
-    while (err == ASSAY_OK) {
-        err = next_edge(search->asker, &claim->id, joins, &edge);
-        if (err == ASSAY_OK) {
-            err = follow(search, &edge, claim);
+        if (way.replaces &&
+            (!claim->is_replaced ||
+             assay_id_compare(&way.to, &claim->replaced_by) < 0)) {
+            claim->is_replaced = true;
+            claim->replaced_by = way.to;
         }
     }
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
 enum assay_err assay_joining_find(const struct assay_asker *asker,
                                   const struct assay_id *claim,
                                   struct assay_joined *joined_out)
 {
-    struct search search = {.asker = asker};
-    struct assay_joined *joined = &search.joined;
-    enum assay_err err = ASSAY_OK;
+    const struct assay_id first = *claim;
+    struct search search = {.asker = asker, .joined = joined_out};
 
-    add(joined, claim);
-    for (size_t i = 0; err == ASSAY_OK && i < joined->count; i++) {
-        err = visit(&search, i);
-        if (joined->has_too_many) {
-            joined->count = 1;
-        }
+    joined_out->count = 0;
+    joined_out->has_too_many = false;
+    enum assay_err err = add_claim(&search, &first, RANK_WORDING);
+
+    for (enum rank rank = RANK_WORDING; err == ASSAY_OK && rank <= RANK_OTHER;
+         rank++) {
+        err = follow_ways(&search, rank);
     }
+    note_replacements(&search);
+    qsort(joined_out->claims + 1, joined_out->count - 1,
+          sizeof(joined_out->claims[0]), assay_id_compare);
+    assay_buffer_clear(&search.ways);
     assay_buffer_clear(&search.apart_first);
     assay_buffer_clear(&search.apart);
-    if (err == ASSAY_OK) {
-        qsort(joined->claims + 1, joined->count - 1, sizeof(joined->claims[0]),
-              assay_id_compare);
-        *joined_out = *joined;
-    }
     return err;
 }
 

@@ -16,6 +16,10 @@ extern "C" {
  * RECORDS 9.6: "more than 64 claims" */
 #define ASSAY_JOINED_MAX 64
 
+/* With a claim's wordings and the desk's own links, which always count first.
+ * RECORDS 9.6: "256 claims at most" */
+#define ASSAY_JOINED_ALL_MAX 256
+
 struct assay_asker {
     const struct assay_log_view *view;
     struct assay_validity *validity;
@@ -23,19 +27,26 @@ struct assay_asker {
     bool (*accepts)(void *context, const struct assay_record *link,
                     const struct assay_authority *by);
     void *context;
+    const struct assay_id *desk; /* The team that asks; or NULL. */
+    /* As the view's next_naming for links, but it may skip those that neither
+     * join nor separate. May be NULL. */
+    enum assay_err (*next_link)(void *view_context, const struct assay_id *id,
+                                uint64_t *cursor,
+                                struct assay_record *link_out);
 };
 
 struct assay_joined_claim {
     struct assay_id id;
     bool is_replaced;
     struct assay_id replaced_by;
+    bool is_own; /* Wordings and the desk's own links lead to it. */
 };
 
 struct assay_joined {
     /* The claim that was asked for, then the others by id. */
-    struct assay_joined_claim claims[ASSAY_JOINED_MAX];
+    struct assay_joined_claim claims[ASSAY_JOINED_ALL_MAX];
     size_t count;
-    bool has_too_many; /* Then only the first is listed. */
+    bool has_too_many; /* Then only its own are listed. */
 };
 
 /* Finds the claims that are joined to a claim that is held. Time is n log n in

@@ -3,7 +3,13 @@
 
 #include <stdlib.h>
 
-_Static_assert(ASSAY_JOINED_MAX <= 64, "a set of claims is one uint64_t");
+/* For each joined claim, the index of its replacement, or NO_CLAIM. */
+struct successors {
+    size_t count;
+    uint16_t next[ASSAY_JOINED_ALL_MAX];
+};
+
+#define NO_CLAIM UINT16_MAX
 
 static int compare_teams(const void *a, const void *b)
 {
@@ -22,33 +28,50 @@ static int compare_checks(const void *a, const void *b)
     return order != 0 ? order : (int)first->rating - (int)second->rating;
 }
 
-/* The set of claims that replace one, step by step; empty if they go round. */
-static uint64_t successors_of(const struct assay_joined *joined, size_t index)
+static void find_successors(const struct assay_joined *joined,
+                            struct successors *successors)
 {
-    uint64_t set = 0;
+    successors->count = joined != NULL ? joined->count : 0;
+    for (size_t i = 0; i < successors->count; i++) {
+        const struct assay_joined_claim *claim = &joined->claims[i];
+        const size_t next =
+            claim->is_replaced
+                ? assay_joining_index(joined, &claim->replaced_by)
+                : joined->count;
 
-    while (joined != NULL && joined->claims[index].is_replaced) {
-        index = assay_joining_index(joined, &joined->claims[index].replaced_by);
-        if (index == joined->count || (set >> index & 1) != 0) {
-            return 0;
-        }
-        set |= UINT64_C(1) << index;
+        successors->next[i] = next < joined->count ? (uint16_t)next : NO_CLAIM;
     }
-    return set;
+}
+
+/* Whether a later wording is judged. False if the replacements go round. */
+static bool is_judged_later(const struct successors *successors,
+                            const bool *is_judged, size_t index)
+{
+    bool is_found = false;
+
+    for (size_t step = 0; step < successors->count; step++) {
+        index = successors->next[index];
+        if (index == NO_CLAIM) {
+            return is_found;
+        }
+        is_found |= is_judged[index];
+    }
+    return false;
 }
 
 static void count_team(struct assay_voice *voices, size_t count,
-                       const struct assay_joined *joined,
+                       const struct successors *successors,
                        struct assay_joint *joint)
 {
-    size_t parts[ASSAY_PART_STALE + 1] = {0};
-    uint64_t judged = 0;
+    size_t parts[ASSAY_PART_WITHHELD + 1] = {0};
+    bool is_judged[ASSAY_JOINED_ALL_MAX] = {false};
 
     for (size_t i = 0; i < count; i++) {
-        judged |= UINT64_C(1) << voices[i].claim_index;
+        is_judged[voices[i].claim_index] = true;
     }
     for (size_t i = 0; i < count; i++) {
-        if ((successors_of(joined, voices[i].claim_index) & judged) != 0) {
+        if (!voices[i].never_gives_way &&
+            is_judged_later(successors, is_judged, voices[i].claim_index)) {
             voices[i].part = ASSAY_PART_NONE;
         }
         parts[voices[i].part]++;
@@ -68,8 +91,8 @@ static void count_checks(struct assay_voice *voices, size_t count,
 
     qsort(voices, count, sizeof(*voices), compare_checks);
     for (size_t i = 0; i < count; i++) {
-        if (voices[i].part == ASSAY_PART_NONE ||
-            voices[i].part == ASSAY_PART_STALE ||
+        if ((voices[i].part != ASSAY_PART_CHECK &&
+             voices[i].part != ASSAY_PART_REPEAT) ||
             (last != NULL && compare_checks(last, &voices[i]) == 0)) {
             continue;
         }
@@ -109,6 +132,11 @@ static enum assay_standing standing_of(const struct assay_joint *joint)
                : ASSAY_STANDING_CONTESTED;
 }
 
+bool assay_joint_has_voice(const struct assay_finding *finding)
+{
+    return assay_standing_supersedes(finding) && !finding->is_superseded;
+}
+
 struct assay_voice assay_joint_voice(const struct assay_finding *finding,
                                      const struct assay_basis *basis,
                                      size_t claim_index)
@@ -124,6 +152,9 @@ struct assay_voice assay_joint_voice(const struct assay_finding *finding,
         voice.origin = basis->origin;
         voice.part = basis->is_stale ? ASSAY_PART_STALE : ASSAY_PART_REPEAT;
     }
+    if (finding->is_erased || finding->is_retracted) {
+        voice.part = ASSAY_PART_NONE;
+    }
     return voice;
 }
 
@@ -131,14 +162,16 @@ struct assay_joint assay_joint_of(struct assay_voice *voices, size_t count,
                                   const struct assay_joined *joined)
 {
     struct assay_joint joint = {.standing = ASSAY_STANDING_NONE};
+    struct successors successors;
 
     if (count == 0) {
         return joint;
     }
+    find_successors(joined, &successors);
     qsort(voices, count, sizeof(*voices), compare_teams);
     for (size_t first = 0, end = 1; end <= count; end++) {
         if (end == count || compare_teams(&voices[first], &voices[end]) != 0) {
-            count_team(voices + first, end - first, joined, &joint);
+            count_team(voices + first, end - first, &successors, &joint);
             first = end;
         }
     }
@@ -171,6 +204,8 @@ const char *assay_part_name(enum assay_part part)
         return "repeat";
     case ASSAY_PART_STALE:
         return "stale";
+    case ASSAY_PART_WITHHELD:
+        return "withheld";
     }
     return NULL;
 }

@@ -19,17 +19,19 @@ enum assay_part {
     ASSAY_PART_NONE, /* Not current, or its team has judged a better wording. */
     ASSAY_PART_CHECK,
     ASSAY_PART_REPEAT,
-    ASSAY_PART_STALE
+    ASSAY_PART_STALE,
+    ASSAY_PART_WITHHELD /* Taken down or hidden, but the asker can read it. */
 };
 
-/* One current verdict. */
+/* One verdict that is current, or would be if its body were there. */
 struct assay_voice {
     struct assay_id id;
     struct assay_id team;
     struct assay_id origin; /* Who made the check. */
     enum assay_rating rating;
     enum assay_part part;
-    size_t claim_index; /* Among the joined claims. */
+    size_t claim_index;   /* Among the joined claims. */
+    bool never_gives_way; /* To its team's verdict on a later wording. */
 };
 
 struct assay_joint {
@@ -41,6 +43,11 @@ struct assay_joint {
     size_t ratings[ASSAY_RATING_COUNT + 1]; /* Checks, by enum assay_rating. */
     size_t origin_count; /* Who made the checks: one may have made several. */
 };
+
+/* Whether a verdict has a voice; one without a body must also be no draft and
+ * no blacked-out copy. It then has no part, but its team's verdicts on earlier
+ * wordings still give way to it. */
+bool assay_joint_has_voice(const struct assay_finding *finding);
 
 struct assay_voice assay_joint_voice(const struct assay_finding *finding,
                                      const struct assay_basis *basis,
@@ -59,7 +66,7 @@ struct assay_summary {
 
 struct assay_summary assay_joint_summary(const struct assay_joint *joint);
 
-/* "check", "repeat", "stale"; NULL for none. */
+/* "check", "repeat", "stale", "withheld"; NULL for none. */
 const char *assay_part_name(enum assay_part part);
 
 #ifdef __cplusplus

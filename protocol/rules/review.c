@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "review.h"
 
+#include "../kinds/body.h"
 #include "../kinds/team.h"
+#include "../kinds/verdict.h"
 #include "endorsement.h"
 #include "holding.h"
 #include "publication.h"
@@ -172,6 +174,92 @@ static enum assay_err find_move(struct search *search,
         }
     }
     return is_found ? assay_allow_not_found(err) : err;
+}
+
+/* What the verdicts that supersede one have come to. */
+struct versions {
+    enum assay_rating rating; /* That is looked for. */
+    size_t count;
+    size_t newest_count;   /* Of those that are not superseded themselves. */
+    bool has_other_rating; /* One of these has. */
+    struct assay_id next;  /* The smallest id of the newest, or else of all. */
+};
+
+static enum assay_err add_version(const struct search *search,
+                                  struct versions *versions)
+{
+    const struct assay_record *version = &search->found;
+    bool is_superseded = false;
+    const enum assay_err err =
+        assay_review_is_superseded(search->view, search->validity, version,
+                                   search->by, NULL, &is_superseded);
+    const size_t peer_count =
+        is_superseded ? versions->count : versions->newest_count;
+
+    if ((!is_superseded || versions->newest_count == 0) &&
+        (peer_count == 0 ||
+         assay_id_compare(&version->id, &versions->next) < 0)) {
+        versions->next = version->id;
+    }
+    versions->count++;
+    if (!is_superseded) {
+        versions->newest_count++;
+        versions->has_other_rating |=
+            assay_review_rating_of(version) != versions->rating;
+    }
+    return err;
+}
+
+static enum assay_err find_versions(struct search *search,
+                                    struct versions *versions)
+{
+    enum assay_err err = ASSAY_OK;
+
+    search->cursor = 0;
+    while (err == ASSAY_OK &&
+           (err = find_superseder(search, NULL)) == ASSAY_OK) {
+        err = add_version(search, versions);
+    }
+    return versions->count > 0 ? assay_allow_not_found(err) : err;
+}
+
+enum assay_rating assay_review_rating_of(const struct assay_record *record)
+{
+    struct assay_verdict verdict;
+
+    if (record->body.data == NULL || assay_body_is_malformed(record) ||
+        assay_verdict_read(record->body, &verdict, NULL) != ASSAY_OK) {
+        return (enum assay_rating)0;
+    }
+    return verdict.rating;
+}
+
+enum assay_err assay_review_follow_rating(const struct assay_log_view *view,
+                                          struct assay_validity *validity,
+                                          const struct assay_authority *of,
+                                          enum assay_rating rating,
+                                          struct assay_record *verdict)
+{
+    struct assay_record version = *verdict;
+    struct search search = {.view = view,
+                            .validity = validity,
+                            .verdict = &version,
+                            .team = &of->team};
+
+    for (size_t step = 0; rating != 0 && step < ASSAY_ORIGINALS_MAX; step++) {
+        struct versions versions = {.rating = rating};
+        enum assay_err err = find_versions(&search, &versions);
+
+        if (err != ASSAY_OK || versions.has_other_rating) {
+            return assay_allow_not_found(err);
+        }
+        err = view->load(view->context, &versions.next,
+                         versions.newest_count > 0 ? verdict : &version);
+        if (err != ASSAY_OK || versions.newest_count > 0) {
+            return err;
+        }
+    }
+    return ASSAY_OK;
 }
 
 enum assay_err assay_review_find(const struct assay_log_view *view,

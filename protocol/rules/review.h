@@ -5,6 +5,7 @@
 #ifndef ASSAY_PROTOCOL_RULES_REVIEW_H
 #define ASSAY_PROTOCOL_RULES_REVIEW_H
 
+#include "../kinds/verdict.h"
 #include "validity.h"
 
 #ifdef __cplusplus
@@ -46,6 +47,18 @@ ASSAY_MUST_CHECK
 enum assay_err assay_review_follow_moves(const struct assay_log_view *view,
                                          struct assay_validity *validity,
                                          struct assay_record *verdict);
+
+/* The rating of a verdict; 0 if it can't be read. */
+enum assay_rating assay_review_rating_of(const struct assay_record *record);
+
+/* Replaces a verdict that is spoken under of by its newest version, if all its
+ * newest versions have the rating. Errors as above. */
+ASSAY_MUST_CHECK
+enum assay_err assay_review_follow_rating(const struct assay_log_view *view,
+                                          struct assay_validity *validity,
+                                          const struct assay_authority *of,
+                                          enum assay_rating rating,
+                                          struct assay_record *verdict);
 
 #ifdef __cplusplus
 }

@@ -119,6 +119,12 @@ static enum assay_standing standing_of(const struct tally *tally)
     return tally->is_one_side ? ASSAY_STANDING_CLOSE : ASSAY_STANDING_CONTESTED;
 }
 
+bool assay_standing_supersedes(const struct assay_finding *finding)
+{
+    return finding->stands && finding->is_published &&
+           (!finding->is_retracted || finding->is_blacked_out);
+}
+
 enum assay_err assay_standing_of(struct assay_finding *findings, size_t count,
                                  struct assay_standing_result *result_out)
 {
@@ -136,8 +142,8 @@ enum assay_err assay_standing_of(struct assay_finding *findings, size_t count,
     for (size_t i = 0; i < count; i++) {
         /* RECORDS 9.4: "A verdict MUST supersede only verdicts of the same team
          * on the same claim, and only if it is itself published, stands and is
-         * not retracted." */
-        if (counts(sorted[i].finding)) {
+         * not retracted, except by a black-out." */
+        if (assay_standing_supersedes(sorted[i].finding)) {
             supersede(sorted, count, sorted[i].finding);
         }
     }

@@ -34,9 +34,10 @@ struct assay_finding {
     bool is_erased;                  /* No body is held, or it is malformed. */
     const struct assay_about *about; /* Its supersedes are read from here. */
     size_t about_count;
-    bool is_superseded; /* Out: by a published, standing, unretracted verdict
-                           of the same team. */
-    bool is_current;    /* Out: it counts. Only of accepted teams do. */
+    bool is_superseded;  /* Out: by a published, standing, unretracted verdict
+                            of the same team. */
+    bool is_current;     /* Out: it counts. Only of accepted teams do. */
+    bool is_blacked_out; /* Retracted, but only to remove words from it. */
 };
 
 struct assay_standing_result {
@@ -51,6 +52,9 @@ struct assay_standing_result {
 ASSAY_MUST_CHECK
 enum assay_err assay_standing_of(struct assay_finding *findings, size_t count,
                                  struct assay_standing_result *result_out);
+
+/* Whether the verdicts that it names with supersedes are superseded. */
+bool assay_standing_supersedes(const struct assay_finding *finding);
 
 /* An endorsement of a verdict, as the caller found it. */
 struct assay_signoff {

@@ -37,28 +37,54 @@ struct assay_bytes search_marking_text(const struct search_marking *marking,
 static bool has_successor(const struct store_chain *chain)
 {
     return chain->is_replaced &&
-           (chain->item.is_waiting ||
-            !store_wordings_current(chain, chain)->item.is_waiting);
+           (chain->shown != chain || chain->state == STORE_STATE_REPLACED) &&
+           (chain->item.is_waiting || !chain->current->item.is_waiting);
+}
+
+static struct search_marked_claim judge(struct search_marking *marking,
+                                        const struct store_row *claim)
+{
+    struct search_hit hit = {.chain =
+                                 search_filter_chain(&marking->filter, claim)};
+    struct search_marked_claim judged = {.lsn = claim->lsn};
+
+    if (search_filter_pass(&marking->filter, &hit) != 0 &&
+        !has_successor(hit.chain)) {
+        judged.is_listed = true;
+        judged.is_rated = store_state_is_rated(hit.chain);
+        judged.text = hit.chain->claim.text;
+    }
+    for (size_t i = 0; hit.chain != NULL && i < hit.chain->joined_count; i++) {
+        const struct store_chain *joined = &hit.chain->joined[i];
+        const uint64_t lsn = joined->item.row->lsn;
+
+        if (joined->current == hit.chain->current && has_successor(joined)) {
+            marking->judged[lsn % SEARCH_MARKED_MAX] =
+                (struct search_marked_claim){.lsn = lsn};
+        }
+    }
+    search_hit_clear(&hit);
+    return judged;
 }
 
 bool search_marking_add(struct search_marking *marking,
                         const struct store_row *claim,
                         struct search_claim_mark mark)
 {
+    struct search_marked_claim *judged =
+        &marking->judged[claim->lsn % SEARCH_MARKED_MAX];
     struct search_marks *marks = marking->marks;
-    struct search_hit hit = {.chain =
-                                 search_filter_chain(&marking->filter, claim)};
-    const bool is_listed = search_filter_pass(&marking->filter, &hit) != 0 &&
-                           !has_successor(hit.chain);
 
-    if (is_listed) {
+    if (judged->lsn != claim->lsn) {
+        *judged = judge(marking, claim);
+    }
+    if (judged->is_listed) {
         mark.post = marking->post_index;
         mark.claim = claim->record.id;
-        mark.is_rated = store_state_is_rated(hit.chain);
-        mark.claim_text = hit.chain->claim.text;
+        mark.is_rated = judged->is_rated;
+        mark.claim_text = judged->text;
         search_marking_is_ok(
             marking, SYSTEM_ARRAY_PUSH(marks->list, marks->count, &mark));
     }
-    search_hit_clear(&hit);
-    return is_listed;
+    return judged->is_listed;
 }

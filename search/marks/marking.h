@@ -10,10 +10,22 @@
 #include "marks.h"
 #include "split.h"
 
+/* Claims whose state is remembered: a chat forwards one rumour many times. */
+#define SEARCH_MARKED_MAX 512
+
+struct search_marked_claim {
+    uint64_t lsn;
+    bool is_listed;
+    bool is_rated;
+    struct assay_bytes text;
+};
+
 struct search_marking {
     struct search_marks *marks;
     struct search_filter filter;
     struct assay_buffer own_captures; /* Ids of those that are of this file. */
+
+    struct search_marked_claim judged[SEARCH_MARKED_MAX];
 
     /* The present post. */
     size_t post_index;

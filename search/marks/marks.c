@@ -2,6 +2,7 @@
 #include "marks.h"
 
 #include "../index/update.h"
+#include "../query/hits.h"
 #include "overlaps.h"
 #include "proposals.h"
 #include "protocol/reading/ascii.h"
@@ -15,6 +16,9 @@
 /* Claims of this file or address that are looked for in every post. Any others
  * are still found by their words. */
 #define KNOWN_MAX 1000
+
+/* Chains that are kept for the marks that follow. */
+#define HITS_MAX 32
 
 struct work {
     struct search_marking marking;
@@ -121,6 +125,7 @@ static void mark_posts(struct search_index *index, void *context)
     struct search_marks *marks = work->marking.marks;
 
     marks->count = 0;
+    memset(work->marking.judged, 0, sizeof(work->marking.judged));
     search_filter_begin(&work->marking.filter, index);
     if (!marks->is_file_only) {
         marks->is_behind = search_index_read(index, marks->view,
@@ -141,6 +146,10 @@ enum assay_err search_marks_find(struct search_marks *marks)
     const enum search_fallback fallback =
         marks->asker.has_budget ? SEARCH_FALLBACK_QUICK : SEARCH_FALLBACK_ANY;
     enum assay_err err = check_length(&work.marking);
+
+    marks->filters.spares_links = true;
+    marks->hits = calloc(HITS_MAX, sizeof(*marks->hits));
+    err = marks->hits == NULL ? ASSAY_E_NOMEM : err;
 
     if (err == ASSAY_OK) {
         err = know_by_file(&work);
@@ -166,6 +175,11 @@ enum assay_err search_marks_find(struct search_marks *marks)
 
 void search_marks_clear(struct search_marks *marks)
 {
+    for (size_t i = 0; marks->hits != NULL && i < HITS_MAX; i++) {
+        search_hit_clear(&marks->hits[i]);
+    }
+    free(marks->hits);
+    marks->hits = NULL;
     free(marks->list);
     marks->list = NULL;
     marks->count = 0;
@@ -214,9 +228,22 @@ struct search_tally search_marks_tally(const struct search_marks *marks)
 
 enum assay_err search_marks_hit(const struct search_marks *marks,
                                 const struct search_claim_mark *mark,
-                                struct search_hit *hit_out)
+                                const struct search_hit **hit_out)
 {
-    return search_hit_read(marks->view, &marks->asker, &mark->claim, hit_out);
+    struct search_hit *hit = &marks->hits[mark->claim.hash[0] % HITS_MAX];
+    enum assay_err err = ASSAY_OK;
+
+    if (hit->chain == NULL ||
+        !assay_id_equal(&hit->chain->item.id, &mark->claim)) {
+        search_hit_clear(hit);
+        err = search_hit_read(marks->view, &marks->asker, &mark->claim, hit);
+    }
+    if (err == ASSAY_OK) {
+        *hit_out = hit;
+    } else {
+        search_hit_clear(hit);
+    }
+    return err;
 }
 
 const char *search_degree_name(enum search_degree degree)

@@ -47,7 +47,8 @@ struct search_marks {
 
     struct search_claim_mark *list; /* In reading order. */
     size_t count;
-    bool is_behind; /* The index lacks records so far. */
+    bool is_behind;          /* The index lacks records so far. */
+    struct search_hit *hits; /* Those of search_marks_hit. */
 };
 
 /* A stretch of a post's text, with all the marks that overlap there or none. */
@@ -77,11 +78,12 @@ struct search_tally {
 
 struct search_tally search_marks_tally(const struct search_marks *marks);
 
-/* Reads the claim of a mark; clear the hit in any case. The view's errors. */
+/* Lends the hit of a mark's claim until the next call. The errors of
+ * search_hit_read. */
 ASSAY_MUST_CHECK
 enum assay_err search_marks_hit(const struct search_marks *marks,
                                 const struct search_claim_mark *mark,
-                                struct search_hit *hit_out);
+                                const struct search_hit **hit_out);
 
 static inline bool search_degree_shows_rating(enum search_degree degree)
 {

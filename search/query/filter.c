@@ -5,6 +5,7 @@
 #include "store/fact_check/history.h"
 #include "store/fact_check/wordings.h"
 #include "store/handle.h"
+#include "store/public/check_chain.h"
 #include "store/teams/trust.h"
 #include "system/array.h"
 
@@ -71,6 +72,8 @@ static enum assay_err walk(struct search_filter *filter,
 {
     const struct search_asker *asker = filter->asker;
     const struct store_chain_options options = {.page_max = page_max,
+                                                .desk = asker->desk,
+                                                .is_for_list = true,
                                                 .own_teams = asker->own_teams,
                                                 .own_team_count =
                                                     asker->own_team_count};
@@ -78,8 +81,8 @@ static enum assay_err walk(struct search_filter *filter,
     const enum assay_err err =
         asker->chain != NULL
             ? asker->chain(asker->context, claim, &options, &chain)
-            : store_chain_walk(filter->view, store_view_ledger(filter->view),
-                               claim, &options, &chain);
+            : store_check_chain(filter->view, store_view_ledger(filter->view),
+                                claim, &options, &chain);
 
     if (err != ASSAY_OK) {
         store_chain_free(chain);
@@ -274,15 +277,28 @@ static uint32_t own_date(struct store_view *view,
     return first;
 }
 
+/* Whether only the desk's verdict dates a check. It is on the first page. */
+static bool is_dated_by_desk(const struct search_query *query,
+                             const struct store_chain *chain)
+{
+    return chain->summary.is_own && chain->summary.lead != NULL &&
+           query->team == NULL && query->rating == 0 && !query->is_corrected;
+}
+
 static struct dating dating_of(const struct search_filter *filter,
                                const struct store_chain *chain)
 {
+    const struct store_summary *summary = &chain->summary;
     struct dating dating = {0, 0};
 
-    if (!offer_verdicts(filter, chain, &dating) &&
-        !offer_desk_checks(filter, chain, &dating) &&
-        filter->query->rating == 0 &&
-        search_filter_has_team(filter, &chain->item)) {
+    if (is_dated_by_desk(filter->query, chain) &&
+        summary->lead_claim == chain) {
+        offer(filter, &dating, &summary->lead->item,
+              summary->lead->item.rating);
+    } else if (!offer_verdicts(filter, chain, &dating) &&
+               !offer_desk_checks(filter, chain, &dating) &&
+               filter->query->rating == 0 &&
+               search_filter_has_team(filter, &chain->item)) {
         dating.date = own_date(filter->view, chain);
         dating.lsn = search_filter_has_date(filter, dating.date)
                          ? chain->item.row->lsn
@@ -443,9 +459,34 @@ bool search_filter_has_team(const struct search_filter *filter,
             assay_id_equal(&author->team, filter->query->team));
 }
 
+bool search_filter_has_standing(const struct search_filter *filter,
+                                const struct store_chain *chain)
+{
+    const unsigned wanted = filter->query->standings;
+
+    return wanted == 0 ||
+           (wanted & SEARCH_STANDING_BIT(chain->joint.standing)) != 0;
+}
+
 bool search_filter_has_date(const struct search_filter *filter, uint64_t date_s)
 {
     return admits_date(filter->query, date_s);
+}
+
+/* Whether the query may find something behind the first page of a list. */
+static bool needs_more(const struct search_query *query,
+                       const struct store_chain *chain)
+{
+    const bool has_words = query->words.len + query->url.len > 0;
+
+    return (chain->verdict_more.count > 0 &&
+            (has_words || !is_dated_by_desk(query, chain))) ||
+           (chain->source_more.count > 0 &&
+            (has_words || chain->joint.standing == ASSAY_STANDING_NONE ||
+             query->team != NULL || query->rating != 0)) ||
+           (chain->link_more.count > 0 &&
+            (has_words || !query->spares_links)) ||
+           (chain->challenges.more.count > 0 && has_words);
 }
 
 struct store_chain *search_filter_chain(struct search_filter *filter,
@@ -460,10 +501,7 @@ struct store_chain *search_filter_chain(struct search_filter *filter,
     struct store_chain *chain = NULL;
     enum assay_err err = walk(filter, &claim->record.id, 0, &chain);
 
-    if (chain != NULL && chain->verdict_more.count + chain->source_more.count +
-                                 chain->link_more.count +
-                                 chain->challenges.more.count >
-                             0) {
+    if (chain != NULL && needs_more(filter->query, chain)) {
         store_chain_free(chain);
         err = walk(filter, &claim->record.id, LONG_PAGE, &chain);
     }
@@ -479,9 +517,7 @@ uint64_t search_filter_pass(const struct search_filter *filter,
 
     if (chain == NULL || !lists_claim(filter, chain) ||
         !admits_claim(query, &chain->claim) ||
-        (query->standings != 0 &&
-         (query->standings & SEARCH_STANDING_BIT(chain->joint.standing)) ==
-             0) ||
+        !search_filter_has_standing(filter, chain) ||
         (query->is_corrected && !is_corrected(filter, chain))) {
         return 0;
     }

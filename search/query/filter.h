@@ -48,6 +48,8 @@ bool search_filter_counts(const struct search_filter *filter,
 /* Whether a record is of the query's team, and a date within its time. */
 bool search_filter_has_team(const struct search_filter *filter,
                             const struct store_item *item);
+bool search_filter_has_standing(const struct search_filter *filter,
+                                const struct store_chain *chain);
 bool search_filter_has_date(const struct search_filter *filter,
                             uint64_t date_s);
 

@@ -293,27 +293,93 @@ static struct search_position position_of(struct search_matcher *matcher,
         hit->chain->item.row->lsn};
 }
 
-/* A claim with a better wording stands back, if that one is a hit too. */
+/* Of joined claims, a list has the desk's own check before another desk's, and
+ * the wording that is shown before any other. */
+static int rank_of(const struct store_chain *chain)
+{
+    return (chain->summary.is_own ? 2 : 0) + (chain->shown == chain ? 1 : 0);
+}
+
+static bool has_verdict_of_desk(const struct store_chain *whole,
+                                const struct store_chain *claim)
+{
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        const struct store_chain *wording = store_chain_at(whole, i);
+
+        if (wording->desk_states != 0 && wording->current == claim->current) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a hit goes before a joined claim, as its own chain can tell. */
+static bool goes_before(const struct store_chain *hit,
+                        const struct store_chain *joined)
+{
+    if (hit->shown != hit) {
+        return false;
+    }
+    if (hit->summary.is_own && !joined->is_own) {
+        return !has_verdict_of_desk(hit, joined);
+    }
+    return joined->shown != joined &&
+           (hit->summary.is_own || joined->current == hit->current);
+}
+
+static bool yields_to(struct search_matcher *matcher,
+                      const struct store_chain *chain,
+                      struct search_position position,
+                      const struct store_chain *joined)
+{
+    /* Another desk's link must not fold two of the desk's checks into one. */
+    if (joined == chain || goes_before(chain, joined) ||
+        (chain->summary.is_own && !joined->is_own)) {
+        return false;
+    }
+    struct search_hit other = {
+        .chain = search_filter_chain(&matcher->filter, joined->item.row)};
+    const struct search_position its = position_of(matcher, &other);
+    bool yields = its.tie != 0 && other.chain != NULL;
+
+    if (yields) {
+        const int lead = rank_of(other.chain) - rank_of(chain);
+
+        yields =
+            lead != 0 ? lead > 0 : search_position_compare(&its, &position) > 0;
+    }
+    search_hit_clear(&other);
+    return yields;
+}
+
+/* Each try costs a chain, so the likely ones come first. */
 static bool yields_to_joined(struct search_matcher *matcher,
                              const struct store_chain *chain,
                              struct search_position position)
 {
-    bool yields = false;
+    const struct store_chain *rated = chain->summary.lead_claim;
+    bool yields =
+        yields_to(matcher, chain, position, chain->shown) ||
+        (rated != NULL && yields_to(matcher, chain, position, rated->shown));
 
     for (size_t i = 0; i < chain->joined_count && !yields; i++) {
-        struct search_hit other = {
-            .chain = search_filter_chain(&matcher->filter,
-                                         chain->joined[i].item.row)};
-        const struct search_position its = position_of(matcher, &other);
-
-        if (its.tie != 0 && other.chain != NULL) {
-            yields = other.chain->is_replaced != chain->is_replaced
-                         ? chain->is_replaced
-                         : search_position_compare(&its, &position) > 0;
-        }
-        search_hit_clear(&other);
+        yields = yields_to(matcher, chain, position, &chain->joined[i]);
     }
     return yields;
+}
+
+bool search_matcher_rules_out(const struct search_matcher *matcher,
+                              const struct store_chain *chain, bool is_hit,
+                              const struct store_chain *joined)
+{
+    const struct search_query *query = matcher->filter.query;
+
+    if (joined->current == chain->current &&
+        (!search_filter_has_standing(&matcher->filter, chain) ||
+         (query->is_corrected && joined->is_replaced))) {
+        return !chain->has_too_many_joined;
+    }
+    return is_hit && query->is_joined_once && goes_before(chain, joined);
 }
 
 static bool matches(struct search_pattern *pattern,

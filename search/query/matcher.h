@@ -59,4 +59,10 @@ void search_matcher_quoting(struct search_matcher *matcher,
                             const struct assay_id *capture,
                             struct assay_buffer *lsns);
 
+/* Whether a chain that was tried shows that one of its joined claims is no hit,
+ * which spares that claim's own chain. */
+bool search_matcher_rules_out(const struct search_matcher *matcher,
+                              const struct store_chain *chain, bool is_hit,
+                              const struct store_chain *joined);
+
 #endif

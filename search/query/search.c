@@ -84,6 +84,19 @@ static bool has_words_itself(struct search_matcher *matcher,
            SEARCH_MATCH_NONE;
 }
 
+static void judge_joined(struct search *search, const struct store_chain *chain,
+                         bool is_hit)
+{
+    for (size_t i = 0; chain != NULL && i < chain->joined_count; i++) {
+        const uint64_t lsn = chain->joined[i].item.row->lsn;
+
+        if (search_matcher_rules_out(&search->matcher, chain, is_hit,
+                                     &chain->joined[i])) {
+            search->judged[lsn % JUDGED_MAX] = (struct judged){.lsn = lsn};
+        }
+    }
+}
+
 static bool is_hit(struct search *search,
                    const struct search_candidate *candidate,
                    struct search_hit *hit)
@@ -111,8 +124,11 @@ static bool is_hit(struct search *search,
     }
     struct judged *judged = &search->judged[row.lsn % JUDGED_MAX];
     if (judged->lsn != row.lsn || is_at(search, judged->position, proposed)) {
-        *judged =
-            (struct judged){row.lsn, search_matcher_claim(matcher, &row, hit)};
+        const struct search_position position =
+            search_matcher_claim(matcher, &row, hit);
+
+        judge_joined(search, hit->chain, position.tie != 0);
+        *judged = (struct judged){row.lsn, position};
     }
     return is_at(search, judged->position, proposed);
 }

@@ -31,13 +31,14 @@ struct search_asker {
     /* Teams that count besides the trust list; with chain, all that count. */
     const struct assay_id *own_teams;
     size_t own_team_count;
+    const struct assay_id *desk; /* Whose checks lead; or NULL. */
     void *context;
     /* Whether a claim may be a hit, and whether any other record may lead to
      * one. Of a team that counts, it may refuse only drafts, and what the
      * operator hides. May be NULL. */
     bool (*shows)(void *context, const struct store_row *row);
-    /* In place of store_chain_walk; ASSAY_E_NOT_FOUND leaves the claim out. May
-     * be NULL. */
+    /* In place of store_check_chain; ASSAY_E_NOT_FOUND leaves the claim out.
+     * May be NULL. */
     enum assay_err (*chain)(void *context, const struct assay_id *claim,
                             const struct store_chain_options *options,
                             struct store_chain **chain_out);
@@ -78,6 +79,7 @@ struct search_query {
     bool with_erased;  /* Also published claims that were dropped and erased. */
     bool with_pages;   /* Also saved pages. Never for the public. */
     bool spares_model; /* Similar claims by meaning only for a stored claim. */
+    bool spares_links; /* The spread may count only the first links. */
     enum search_sort sort;
     struct assay_bytes after; /* next of the page before. */
     size_t limit;             /* 0: 20. */

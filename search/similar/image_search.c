@@ -2,6 +2,7 @@
 #include "image_search.h"
 
 #include "../query/hits.h"
+#include "store/public/check_chain.h"
 #include "store/refs.h"
 
 #define LIMIT_DEFAULT 5
@@ -38,6 +39,7 @@ static enum assay_err add_claim(struct listing *listing, struct store_row *row)
 {
     const struct search_filter *filter = &listing->filter;
     const struct store_chain_options options = {
+        .desk = filter->asker->desk,
         .own_teams = filter->asker->own_teams,
         .own_team_count = filter->asker->own_team_count};
     const struct assay_id *on = assay_record_about(&row->record, ASSAY_REL_ON);
@@ -51,7 +53,8 @@ static enum assay_err add_claim(struct listing *listing, struct store_row *row)
     }
     listing->has_claim = true;
     if (!is_listed(listing->hits, claim)) {
-        err = store_chain_walk(filter->view, NULL, claim, &options, &hit.chain);
+        err =
+            store_check_chain(filter->view, NULL, claim, &options, &hit.chain);
     }
     if (search_filter_pass(filter, &hit) == 0) {
         store_chain_free(hit.chain);

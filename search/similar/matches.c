@@ -3,6 +3,7 @@
 
 #include "../query/filter.h"
 #include "../query/hits.h"
+#include "store/public/check_chain.h"
 #include "store/teams/trust.h"
 #include "system/array.h"
 
@@ -58,8 +59,10 @@ static enum assay_err is_decided(struct search *search,
                                  const struct store_chain *other,
                                  bool *is_decided_out)
 {
-    struct assay_asker asker = {store_view_logs(search->view), NULL, accepts,
-                                search};
+    struct assay_asker asker = {.view = store_view_logs(search->view),
+                                .validity = NULL,
+                                .accepts = accepts,
+                                .context = search};
     const struct store_chain *chain = search->match.claim.chain;
     struct assay_joined others = {.count = other->joined_count + 1};
     enum assay_err err = store_view_validity(search->view, &asker.validity);
@@ -232,15 +235,17 @@ enum assay_err search_match_find_with(struct store_view *view,
                                       struct search_match_outcome *outcome,
                                       struct search_match *match_out)
 {
-    const struct store_chain_options options = {
-        .own_teams = asker->own_teams, .own_team_count = asker->own_team_count};
+    const struct store_chain_options options = {.desk = asker->desk,
+                                                .own_teams = asker->own_teams,
+                                                .own_team_count =
+                                                    asker->own_team_count};
     struct search search = {.view = view, .asker = asker, .outcome = outcome};
 
     if (outcome->is_unmatched) {
         return ASSAY_E_NOT_FOUND;
     }
-    enum assay_err err = store_chain_walk(view, NULL, claim, &options,
-                                          &search.match.claim.chain);
+    enum assay_err err = store_check_chain(view, NULL, claim, &options,
+                                           &search.match.claim.chain);
 
     if (err == ASSAY_OK) {
         err = find_other(&search);

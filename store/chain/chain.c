@@ -4,7 +4,9 @@
 #include "../row_cache.h"
 #include "../teams/trust.h"
 #include "chain_walk.h"
+#include "links.h"
 #include "protocol/check.h"
+#include "summary.h"
 #include "system/array.h"
 
 #include <stdlib.h>
@@ -160,6 +162,21 @@ bool store_chain_accepts(const struct store_chain_walk *walk,
     return system_array_has_id(walk->options->own_teams,
                                walk->options->own_team_count, team) ||
            (!walk->options->ignores_trust && store_trust_has(walk->view, team));
+}
+
+struct assay_asker store_chain_asker(const struct store_chain_walk *walk)
+{
+    return (struct assay_asker){.view = store_view_logs(walk->view),
+                                .validity = walk->validity,
+                                .desk = walk->options->desk,
+                                .next_link = store_links_next_record};
+}
+
+bool store_chain_is_desks(const struct store_chain_walk *walk,
+                          const struct store_item *item)
+{
+    return walk->options->desk != NULL && item->validity.authority != NULL &&
+           assay_id_equal(&item->validity.authority->team, walk->options->desk);
 }
 
 bool store_chain_picks(struct store_chain_walk *walk, const struct assay_id *id)
@@ -374,6 +391,7 @@ static enum assay_err take_all(struct store_chain_walk *walk)
         err = take_missing(walk);
     }
     if (err == ASSAY_OK) {
+        store_summary_finish(walk->chain);
         find_unknown_cursor(walk);
     }
     return err;
@@ -457,6 +475,13 @@ void store_chain_free(struct store_chain *chain)
         system_arena_clear(&memory->arena);
         free(memory);
     }
+}
+
+const struct store_chain *store_chain_current(const struct store_chain *whole,
+                                              const struct store_chain *claim)
+{
+    (void)whole;
+    return claim->current;
 }
 
 bool store_chain_has(const struct store_chain *whole,

@@ -244,6 +244,32 @@ struct store_chain_link {
     struct assay_bytes note;
 };
 
+/* The state of a check. The first that fits holds. */
+enum store_state {
+    STORE_STATE_REPLACED,  /* Another wording than the one that is shown. */
+    STORE_STATE_WITHDRAWN, /* The claim was retracted. */
+    STORE_STATE_RATED,
+    STORE_STATE_REWORDED,      /* Only an earlier text was rated. */
+    STORE_STATE_BASIS_CHANGED, /* The desk's borrowed verdict is stale. */
+    STORE_STATE_RETRACTED,
+    STORE_STATE_TAKEN_DOWN, /* The verdict is hidden or taken down. */
+    STORE_STATE_ERASED,     /* The verdict or the claim. */
+    STORE_STATE_IN_PARTS,   /* Only its parts were rated. */
+    STORE_STATE_ELSEWHERE,  /* Checked by a desk that has not signed it. */
+    STORE_STATE_NONE
+};
+
+/* What every page, list, export and command says of a check (RECORDS 9.10). */
+struct store_summary {
+    struct assay_joint joint; /* Of the verdicts on the words that are shown. */
+    /* The desk's verdict, if it has one rating there; and its claim. */
+    const struct store_chain_verdict *lead;
+    const struct store_chain *lead_claim;
+    /* It is the desk's own check: only that desk's verdicts give the state. */
+    bool is_own;
+    struct assay_id desk;
+};
+
 struct store_chain {
     struct store_item item; /* The claim's. */
     struct assay_claim claim;
@@ -279,7 +305,7 @@ struct store_chain {
      * no links, missing ids or joined claims, and may have shorter pages. */
     struct store_chain *joined;
     size_t joined_count;
-    bool has_too_many_joined; /* Then none is listed or counted. */
+    bool has_too_many_joined; /* Then other desks' links don't count. */
     struct assay_joint joint; /* Over this claim and those joined to it. */
     struct assay_joint alone; /* If it has joined claims: without them. */
     bool is_replaced;         /* By a better wording. */
@@ -293,8 +319,20 @@ struct store_chain {
     bool has_withheld; /* The filter leaves one out. */
     bool has_unjoined; /* Without a joint standing: one is on an earlier wording
                           that is not joined. */
+    /* Where the desk's verdicts on this claim stand: a bit for each state. */
+    unsigned desk_states;
+    bool has_verdict_elsewhere; /* One on another claim supersedes them. */
+    bool is_own;                /* As in struct assay_joined_claim. */
+    /* The wording that replaces it in the end, or else itself. */
+    const struct store_chain *current;
+    /* The wording with which its check is shown: the current one, unless
+     * another desk has reworded what the desk has rated. */
+    const struct store_chain *shown;
+    enum store_state state; /* Under this claim's words. */
+    bool shares_ratings;    /* They may stand beside the first claim's words. */
 
     /* The rest is of this claim together with those joined to it. */
+    struct store_summary summary;
     const struct store_chain_source *
         *traced; /* Sources that only traces bring into this page. */
     size_t traced_count;
@@ -327,7 +365,14 @@ struct store_chain_options {
     /* The records that lists have. A verdict that is left out does not count,
      * but still supersedes; sign-offs and cited sources always stay. */
     struct store_filter filter;
-    bool finds_witnesses; /* And two histories. */
+    bool finds_witnesses;        /* And two histories. */
+    const struct assay_id *desk; /* Whose check leads; or NULL. */
+    /* The verdicts that it picks are listed, but don't count. Zeros pick none.
+     */
+    struct store_filter withheld;
+    /* For a list of checks: a count of 1 more link or challenge stands for any,
+     * and the desk's sources don't come before others. */
+    bool is_for_list;
 };
 
 /*

@@ -5,6 +5,7 @@
 #include "protocol/rules/endorsement.h"
 #include "protocol/rules/holding.h"
 #include "stale_copy.h"
+#include "summary.h"
 #include "system/array.h"
 
 #define FIRST_CAP 4
@@ -175,12 +176,30 @@ static enum assay_err make_finding(struct store_chain_walk *walk,
         .rating = item->rating,
         .stands = item->validity.state == ASSAY_STANDS,
         .is_retracted = item->is_retracted,
+        .is_blacked_out = item->is_blacked_out,
         .is_erased = item->body != STORE_BODY_HELD,
     };
     if (item->validity.authority != NULL) {
         finding->team = item->validity.authority->team;
     }
     return store_chain_is_accepted(walk, item, &finding->is_accepted);
+}
+
+static struct assay_voice voice_of(struct store_chain_walk *walk,
+                                   const struct store_item *item,
+                                   const struct assay_finding *finding)
+{
+    const struct store_filter withheld = walk->options->withheld;
+    struct assay_voice voice =
+        assay_joint_voice(finding, &item->basis, walk->claim_index);
+
+    if (!finding->is_accepted) {
+        voice.part = ASSAY_PART_NONE;
+    } else if (withheld.picks != NULL && item->publication.was_public &&
+               !finding->is_erased && store_filter_picks(withheld, item->row)) {
+        voice.part = ASSAY_PART_WITHHELD;
+    }
+    return voice;
 }
 
 /* Takes the verdict of an item into account; whether it is kept is up to the
@@ -211,8 +230,12 @@ static enum assay_err see(struct store_chain_walk *walk,
     seen->is_listed =
         !is_stale && store_filter_picks(walk->options->filter, item->row);
     err = make_finding(walk, item, finding);
+    seen->may_speak =
+        finding->is_accepted && item->publication.was_public &&
+        assay_record_about(&item->row->record, ASSAY_REL_EDITED_FROM) == NULL;
     finding->is_accepted = finding->is_accepted && seen->is_listed;
-    seen->voice = assay_joint_voice(finding, &item->basis, walk->claim_index);
+    seen->voice = voice_of(walk, item, finding);
+    seen->is_desks = store_chain_is_desks(walk, item);
     if (err == ASSAY_OK) {
         err = copy_supersedes(walk, &item->row->record.payload, finding);
     }
@@ -227,19 +250,23 @@ static void note_loss(struct store_chain_walk *walk,
     const bool is_retracted =
         item->is_retracted || seen->signoffs_count < seen->signoffs_needed;
     const bool is_erased = item->body == STORE_BODY_ERASED;
+    const bool is_shown =
+        seen->is_listed && seen->voice.part != ASSAY_PART_WITHHELD;
+    enum store_state loss = STORE_STATE_TAKEN_DOWN;
 
-    if ((seen->is_listed && !is_retracted && !is_erased) ||
+    if ((is_shown && !is_retracted && !is_erased) ||
         !item->publication.was_public ||
         !store_chain_accepts(walk, &item->validity.authority->team)) {
         return;
     }
     if (is_retracted && !item->is_blacked_out) {
-        walk->chain->has_retracted = true;
+
+        loss = STORE_STATE_RETRACTED;
     } else if (is_erased || item->is_blacked_out) {
-        walk->chain->has_erased = true;
-    } else {
-        walk->chain->has_withheld = true;
+
+        loss = STORE_STATE_ERASED;
     }
+    store_summary_note_loss(walk->chain, loss, seen->is_desks);
 }
 
 /* Counts the sign-offs of the finding that was seen last, and counts it. */

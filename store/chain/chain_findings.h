@@ -25,6 +25,8 @@ struct store_chain_seen {
     struct store_chain_endorsers endorsers; /* Only with item. */
     uint32_t signoffs_needed;
     uint32_t signoffs_count;
+    bool may_speak; /* Without its body, too: see assay_joint_has_voice. */
+    bool is_desks;
     bool is_listed;           /* The filter picks it. */
     struct assay_voice voice; /* If it turns out to be current. */
 };

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "../refs.h"
 #include "chain_walk.h"
+#include "links.h"
 #include "protocol/rules/holding.h"
+#include "summary.h"
 
 /* Entries of a list that the joined claims have together, at most. */
 #define JOINED_ENTRIES_MAX 256
@@ -18,8 +19,8 @@ static bool is_replaced_draft(struct store_chain_walk *walk,
                             &walk->named.record, &waits) != ASSAY_OK) {
         return false;
     }
-    while (waits && store_refs_next(walk->view, claim, ASSAY_KIND_LINK, &cursor,
-                                    &walk->named) == ASSAY_OK) {
+    while (waits && store_links_next(walk->view, claim, &cursor,
+                                     &walk->named) == ASSAY_OK) {
         const struct assay_id link = walk->named.record.id;
 
         if (assay_record_names(&walk->named.record, ASSAY_REL_REPLACES,
@@ -86,28 +87,15 @@ static enum assay_err take_others(struct store_chain_walk *walk,
     return err;
 }
 
-static void leave_out(struct store_chain *chain, const struct assay_id *verdict)
+static struct store_weighing weighing_of(struct store_chain_walk *walk,
+                                         const struct assay_joined *joined)
 {
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        if (assay_id_equal(&chain->verdicts[i].item.id, verdict)) {
-            chain->verdicts[i].part = ASSAY_PART_NONE;
-        }
-    }
-}
-
-static void weigh(struct store_chain_walk *walk,
-                  const struct assay_joined *joined)
-{
-    struct assay_voice *voices = (void *)walk->voices.data;
-    const size_t count = walk->voices.len / sizeof(*voices);
-
-    walk->chain->joint = assay_joint_of(voices, count, joined);
-    for (size_t i = 0; i < count; i++) {
-        if (voices[i].part == ASSAY_PART_NONE) {
-            leave_out(chain_at(walk->chain, voices[i].claim_index),
-                      &voices[i].id);
-        }
-    }
+    return (struct store_weighing){.whole = walk->chain,
+                                   .joined = joined,
+                                   .voices = (void *)walk->voices.data,
+                                   .voice_count = walk->voices.len /
+                                                  sizeof(struct assay_voice),
+                                   .desk = walk->options->desk};
 }
 
 /* Whether a current verdict in these pages is the review at an address. */
@@ -154,44 +142,34 @@ static bool may_be_joined(const struct store_chain_walk *walk)
     return chain->link_more.count > 0 || walk->options->after_count > 0;
 }
 
-static enum assay_err join(struct store_chain_walk *walk)
+static enum assay_err join(struct store_chain_walk *walk,
+                           struct assay_joined *joined_out)
 {
-    const struct assay_asker asker = {store_view_logs(walk->view),
-                                      walk->validity, accepts, walk};
-    struct store_chain *first = walk->chain;
-    struct assay_joined joined;
-    enum assay_err err = assay_joining_find(&asker, &first->item.id, &joined);
+    const struct store_weighing alone = weighing_of(walk, NULL);
+    struct assay_asker asker = store_chain_asker(walk);
 
-    if (err == ASSAY_OK) {
-        first->alone = first->joint;
-        err = take_others(walk, &joined);
-    }
-    if (err != ASSAY_OK) {
-        return err;
-    }
-    weigh(walk, &joined);
-    first->has_too_many_joined = joined.has_too_many;
-    for (size_t i = 0; i < joined.count; i++) {
-        struct store_chain *chain = chain_at(first, i);
+    asker.accepts = accepts;
+    asker.context = walk;
+    walk->chain->alone = assay_joint_of(alone.voices, alone.voice_count, NULL);
+    const enum assay_err err =
+        assay_joining_find(&asker, &walk->chain->item.id, joined_out);
 
-        chain->joint = first->joint;
-        chain->is_replaced = joined.claims[i].is_replaced;
-        chain->replaced_by = joined.claims[i].replaced_by;
-    }
-    return ASSAY_OK;
+    return err == ASSAY_OK ? take_others(walk, joined_out) : err;
 }
 
 enum assay_err store_chain_joined(struct store_chain_walk *walk)
 {
-    enum assay_err err = ASSAY_OK;
+    const bool joins = may_be_joined(walk);
+    struct assay_joined joined;
+    const enum assay_err err = joins ? join(walk, &joined) : ASSAY_OK;
 
-    weigh(walk, NULL);
-    if (may_be_joined(walk)) {
-        err = join(walk);
+    if (err != ASSAY_OK) {
+        return err;
     }
-    if (err == ASSAY_OK) {
-        drop_signed_checks(walk->chain);
-        err = store_chain_wordings(walk);
-    }
-    return err;
+    const struct store_weighing weighing =
+        weighing_of(walk, joins ? &joined : NULL);
+
+    store_summary_weigh(&weighing);
+    drop_signed_checks(walk->chain);
+    return store_chain_wordings(walk);
 }

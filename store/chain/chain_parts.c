@@ -3,9 +3,10 @@
  * The parts of a claim (RECORDS 9.9), breadth first. Each claim is walked once,
  * however many links lead to it, so circles end.
  */
-#include "../refs.h"
 #include "chain_walk.h"
+#include "links.h"
 #include "protocol/rules/trace.h"
+#include "summary.h"
 
 /* Entries of a part's lists. All its verdicts count, listed or not. */
 #define PART_PAGE_MAX 16
@@ -55,7 +56,7 @@ static bool is_chain_of(const struct store_chain *chain,
         const struct store_chain *joined = store_chain_at(chain, i);
 
         if (assay_id_equal(&joined->item.id, claim)) {
-            return store_chain_current(chain, joined) == chain;
+            return joined->shown == chain;
         }
     }
     return false;
@@ -81,9 +82,8 @@ static enum assay_err find_chain(struct queue *queue,
         return ASSAY_E_NOMEM;
     }
     enum assay_err err = walk_part(queue->walk, *claim, part);
-    if (err == ASSAY_OK && part->is_replaced) {
-        err = walk_part(queue->walk, store_chain_current(part, part)->item.id,
-                        part);
+    if (err == ASSAY_OK && part->shown != part) {
+        err = walk_part(queue->walk, part->shown->item.id, part);
     }
     if (err == ASSAY_OK) {
         queue->chains[queue->count++] = part;
@@ -141,9 +141,8 @@ static enum assay_err follow_links(struct queue *queue,
     uint64_t lsn = 0;
     enum assay_err err = ASSAY_OK;
 
-    while (err == ASSAY_OK &&
-           (err = store_refs_next(walk->view, claim, ASSAY_KIND_LINK, &lsn,
-                                  &row)) == ASSAY_OK) {
+    while (err == ASSAY_OK && (err = store_links_next(walk->view, claim, &lsn,
+                                                      &row)) == ASSAY_OK) {
         const struct assay_id *part = assay_trace_part(&row.record, claim);
 
         if (part == NULL || !store_filter_picks(walk->options->filter, &row)) {
@@ -163,10 +162,9 @@ static bool has_rated_part(const struct store_chain *whole)
 {
     for (size_t i = 0; i < whole->part_count; i++) {
         const struct store_chain *part = whole->parts[i];
-        const struct assay_joint *joint =
-            part->has_outdated ? &part->up_to_date : &part->joint;
 
-        if (joint->standing != ASSAY_STANDING_NONE || part->has_rated_parts) {
+        if (part->summary.joint.standing != ASSAY_STANDING_NONE ||
+            part->has_rated_parts) {
             return true;
         }
     }
@@ -194,6 +192,9 @@ enum assay_err store_chain_parts(struct store_chain_walk *walk)
         for (size_t i = 0; i < queue.count; i++) {
             queue.chains[i]->has_rated_parts = has_rated_part(queue.chains[i]);
         }
+    }
+    for (size_t i = 1; i < queue.count; i++) {
+        store_summary_finish(queue.chains[i]);
     }
     return err;
 }

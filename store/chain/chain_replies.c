@@ -67,6 +67,9 @@ static enum assay_err gather(struct store_chain_walk *walk,
             list->more.count++;
             list->more.next_lsn =
                 list->count > 0 ? list->rows[list->count - 1]->lsn : 0;
+            if (walk->options->is_for_list) {
+                return ASSAY_OK;
+            }
             continue;
         }
         err = add_row(walk, list);

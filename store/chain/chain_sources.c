@@ -123,6 +123,45 @@ static bool has_item(const struct source_items *items, size_t count,
     return false;
 }
 
+/* Other desks' sources must not push the desk's own off the first page. */
+static enum assay_err list_desks(struct store_chain_walk *walk,
+                                 struct store_id_list *ids)
+{
+    const struct assay_authority *by = NULL;
+    uint64_t lsn = walk->chain->source_more.next_lsn;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t count = 0; err == ASSAY_OK && count < walk->page_max;) {
+        const struct assay_record *source = &walk->row.record;
+
+        err = store_refs_next(walk->view, &walk->claim, ASSAY_KIND_SOURCE, &lsn,
+                              &walk->row);
+        if (err == ASSAY_OK && assay_record_is_on(source, &walk->claim) &&
+            assay_validity_authority(walk->validity, assay_record_log(source),
+                                     &by) == ASSAY_OK &&
+            by != NULL && assay_id_equal(&by->team, walk->options->desk) &&
+            store_filter_picks(walk->options->filter, &walk->row)) {
+            err = store_id_list_add(ids, walk->scratch, &source->id);
+            count++;
+        }
+    }
+    store_id_list_sort(ids);
+    return assay_allow_not_found(err);
+}
+
+/* Whether other desks' sources fill a part of a page that is cut. */
+static bool is_crowded(const struct store_chain_walk *walk,
+                       const struct source_items *items)
+{
+    bool has_others = false;
+
+    for (size_t i = 0; i < items->count; i++) {
+        has_others |= !store_chain_is_desks(walk, &items->list[i]);
+    }
+    return has_others && walk->options->desk != NULL &&
+           !walk->options->is_for_list && walk->chain->source_more.count > 0;
+}
+
 /* Those that are cited and not in the page. */
 static enum assay_err take_cited(struct store_chain_walk *walk,
                                  const struct store_id_list *cites,
@@ -285,6 +324,9 @@ enum assay_err store_chain_sources(struct store_chain_walk *walk)
         err = count_all(walk, after, items.count);
     }
     page_count = items.count;
+    if (err == ASSAY_OK && after == 0 && is_crowded(walk, &items)) {
+        err = list_desks(walk, &cites);
+    }
     if (err == ASSAY_OK) {
         err = take_cited(walk, &cites, &items);
     }

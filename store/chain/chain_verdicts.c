@@ -2,11 +2,14 @@
 #include "../refs.h"
 #include "chain_findings.h"
 #include "protocol/check.h"
+#include "summary.h"
+#include "system/array.h"
 
 #include <stdlib.h>
 
 /* Where a verdict stands in the list. */
 enum place_in_list {
+    PLACE_DESKS, /* Current, and of the desk that asks. */
     PLACE_CURRENT,
     PLACE_PUBLISHED,
     PLACE_WAITING,
@@ -20,10 +23,11 @@ struct rank {
     size_t index; /* Into the findings. */
 };
 
-static enum place_in_list place_of(const struct assay_finding *finding)
+static enum place_in_list place_of(const struct assay_finding *finding,
+                                   const struct store_chain_seen *seen)
 {
     if (finding->is_current) {
-        return PLACE_CURRENT;
+        return seen->is_desks ? PLACE_DESKS : PLACE_CURRENT;
     }
     if (!finding->stands) {
         return PLACE_FALLEN;
@@ -59,7 +63,7 @@ static int compare_lsn(const void *lsn, const void *seen)
 static bool supersedes(const struct assay_finding *by,
                        const struct assay_finding *finding)
 {
-    if (!by->stands || !by->is_published || by->is_retracted ||
+    if (!assay_standing_supersedes(by) ||
         !assay_id_equal(&by->team, &finding->team)) {
         return false;
     }
@@ -71,15 +75,24 @@ static bool supersedes(const struct assay_finding *by,
     return false;
 }
 
-/* Finds which verdict supersedes one that is superseded: of several, the one
- * with the smallest id. */
+/* Pages don't list a verdict that is blacked out, so that comes last. */
+static bool comes_before(const struct assay_finding *a,
+                         const struct assay_finding *b)
+{
+    if (a->is_blacked_out != b->is_blacked_out) {
+        return b->is_blacked_out;
+    }
+    return assay_id_compare(&a->id, &b->id) < 0;
+}
+
+/* Finds which verdict supersedes one that is superseded. */
 static enum assay_err
 find_superseder(struct store_chain_walk *walk,
                 const struct store_chain_findings *findings,
                 const struct assay_finding *finding, struct assay_id *by_out)
 {
+    const struct assay_finding *first = NULL;
     uint64_t lsn = 0;
-    bool is_found = false;
 
     for (;;) {
         const struct store_chain_seen *seen;
@@ -97,10 +110,9 @@ find_superseder(struct store_chain_walk *walk,
         }
         by = &findings->list[seen - findings->seen];
         if (supersedes(by, finding) &&
-            (!is_found ||
-             memcmp(by->id.hash, by_out->hash, ASSAY_ID_SIZE) < 0)) {
+            (first == NULL || comes_before(by, first))) {
             *by_out = by->id;
-            is_found = true;
+            first = by;
         }
     }
 }
@@ -277,7 +289,6 @@ static enum assay_err fill_verdict(struct store_chain_walk *walk,
     verdict->is_accepted = finding->is_accepted;
     verdict->is_published = finding->is_published && !verdict->item.is_waiting;
     verdict->is_current = finding->is_current;
-    verdict->part = finding->is_current ? seen->voice.part : ASSAY_PART_NONE;
     if (verdict->item.basis.state != ASSAY_BASIS_NONE &&
         !store_chain_picks(walk, &verdict->item.basis.id)) {
         verdict->item.basis_team_name = ASSAY_BYTES_NONE;
@@ -350,7 +361,8 @@ static enum assay_err rank_and_fill(struct store_chain_walk *walk,
     }
     for (size_t i = 0; i < findings->count; i++) {
         if (findings->seen[i].is_listed) {
-            ranks[count++] = (struct rank){place_of(&findings->list[i]), i};
+            ranks[count++] = (struct rank){
+                place_of(&findings->list[i], &findings->seen[i]), i};
         }
     }
     qsort(ranks, count, sizeof(*ranks), compare_ranks);
@@ -359,19 +371,39 @@ static enum assay_err rank_and_fill(struct store_chain_walk *walk,
     return err;
 }
 
+static enum assay_err hear_desk(struct store_chain_walk *walk,
+                                struct store_chain_seen *seen)
+{
+    const struct assay_asker asker = store_chain_asker(walk);
+    struct store_item item;
+    enum assay_err err = ASSAY_OK;
+
+    if (seen->item == NULL) {
+        err = store_item_find(walk->view, &seen->voice.id, &walk->row, &item);
+    }
+    return err == ASSAY_OK
+               ? store_summary_own_voice(
+                     &asker, walk->chain,
+                     seen->item != NULL ? seen->item : &item, &seen->voice)
+               : err;
+}
+
 static enum assay_err add_voices(struct store_chain_walk *walk,
                                  const struct store_chain_findings *findings)
 {
-    for (size_t i = 0; i < findings->count; i++) {
-        const struct assay_voice *voice = &findings->seen[i].voice;
+    enum assay_err err = ASSAY_OK;
 
-        if (findings->list[i].is_current) {
-            assay_buffer_add(
-                &walk->voices,
-                (struct assay_bytes){(const uint8_t *)voice, sizeof(*voice)});
+    for (size_t i = 0; err == ASSAY_OK && i < findings->count; i++) {
+        const struct assay_finding *finding = &findings->list[i];
+        struct store_chain_seen *seen = &findings->seen[i];
+
+        if (finding->is_current ||
+            (seen->may_speak && assay_joint_has_voice(finding))) {
+            err = seen->is_desks ? hear_desk(walk, seen) : ASSAY_OK;
+            SYSTEM_ARRAY_ADD(&walk->voices, seen->voice);
         }
     }
-    return assay_buffer_err(&walk->voices);
+    return err == ASSAY_OK ? assay_buffer_err(&walk->voices) : err;
 }
 
 enum assay_err store_chain_verdicts(struct store_chain_walk *walk)

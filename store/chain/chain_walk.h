@@ -130,6 +130,13 @@ struct assay_bytes store_chain_note(const struct store_item *item);
 bool store_chain_accepts(const struct store_chain_walk *walk,
                          const struct assay_id *team);
 
+/* The rules as this walk asks them, but for accepts and context. */
+struct assay_asker store_chain_asker(const struct store_chain_walk *walk);
+
+/* Whether an item is of the desk that asks. */
+bool store_chain_is_desks(const struct store_chain_walk *walk,
+                          const struct store_item *item);
+
 /* Whether the filter picks a record; not if that can't be read. */
 bool store_chain_picks(struct store_chain_walk *walk,
                        const struct assay_id *id);
@@ -229,8 +236,7 @@ enum assay_err store_chain_check(struct store_chain_walk *walk);
 ASSAY_MUST_CHECK
 enum assay_err store_chain_witnesses(struct store_chain_walk *walk);
 
-/* Once claims are joined: finds the wordings whose text is outdated, and what
- * the verdicts amount to without them. It changes the walk's voices. */
+/* Once claims are joined: looks for a verdict on a wording that is not. */
 ASSAY_MUST_CHECK
 enum assay_err store_chain_wordings(struct store_chain_walk *walk);
 

@@ -3,53 +3,10 @@
  * a rewording has left behind. */
 #include "../refs.h"
 #include "chain_walk.h"
+#include "links.h"
 
 /* Earlier wordings that are searched for a verdict, if they are not joined. */
 #define UNJOINED_MAX 256
-
-/* A text that is gone may have said anything, unless it has a blacked-out copy.
- */
-static bool has_same_text(const struct store_chain *whole,
-                          const struct store_chain *claim,
-                          const struct store_chain *current)
-{
-    for (size_t i = 0; i <= whole->joined_count; i++) {
-        const struct store_chain *copy = store_chain_at(whole, i);
-        const struct assay_bytes text = copy->claim.text;
-
-        if (assay_id_equal(&copy->item.publication.origin,
-                           &claim->item.publication.origin) &&
-            (copy == current ||
-             (text.len > 0 && assay_bytes_equal(text, current->claim.text)))) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static bool is_outdated(const struct store_chain *whole,
-                        const struct store_chain *claim)
-{
-    const struct store_chain *current = store_chain_current(whole, claim);
-
-    if (whole->has_too_many_joined) {
-        return claim->is_replaced;
-    }
-    return !current->item.is_waiting && !has_same_text(whole, claim, current);
-}
-
-static void weigh_up_to_date(struct store_chain_walk *walk)
-{
-    struct assay_voice *voices = (void *)walk->voices.data;
-    const size_t count = walk->voices.len / sizeof(*voices);
-
-    for (size_t i = 0; i < count; i++) {
-        if (store_chain_at(walk->chain, voices[i].claim_index)->is_outdated) {
-            voices[i].part = ASSAY_PART_NONE;
-        }
-    }
-    walk->chain->up_to_date = assay_joint_of(voices, count, NULL);
-}
 
 /* Moves to the next record of a kind on a claim, whatever the filter says. */
 static enum assay_err next_on(struct store_chain_walk *walk,
@@ -60,7 +17,10 @@ static enum assay_err next_on(struct store_chain_walk *walk,
     enum assay_err err;
 
     do {
-        err = store_refs_next(walk->view, claim, kind, cursor, &walk->row);
+        err =
+            kind == ASSAY_KIND_LINK
+                ? store_links_next(walk->view, claim, cursor, &walk->row)
+                : store_refs_next(walk->view, claim, kind, cursor, &walk->row);
     } while (err == ASSAY_OK && !assay_record_is_on(&walk->row.record, claim));
     return err == ASSAY_OK
                ? store_item_fill(walk->view, &walk->row, false, item_out)
@@ -125,40 +85,12 @@ static enum assay_err find_unjoined(struct store_chain_walk *walk)
     return assay_allow_not_found(err);
 }
 
-const struct store_chain *store_chain_current(const struct store_chain *whole,
-                                              const struct store_chain *claim)
-{
-    const struct store_chain *at = claim;
-
-    for (size_t step = 0; at->is_replaced && step < whole->joined_count;
-         step++) {
-        const struct assay_id *next = &at->replaced_by;
-
-        for (size_t i = 0; i <= whole->joined_count; i++) {
-            if (assay_id_equal(&store_chain_at(whole, i)->item.id, next)) {
-                at = store_chain_at(whole, i);
-            }
-        }
-    }
-    return at->is_replaced ? claim : at;
-}
-
 enum assay_err store_chain_wordings(struct store_chain_walk *walk)
 {
-    struct store_chain *whole = walk->chain;
+    const struct store_chain *whole = walk->chain;
 
-    whole->is_outdated = is_outdated(whole, whole);
-    whole->has_outdated = whole->is_outdated;
-    for (size_t i = 0; i < whole->joined_count; i++) {
-        whole->joined[i].is_outdated = is_outdated(whole, &whole->joined[i]);
-        whole->has_outdated |= whole->joined[i].is_outdated;
-    }
-    if (whole->has_outdated) {
-        weigh_up_to_date(walk);
-    }
-    if (whole->joint.standing != ASSAY_STANDING_NONE ||
-        whole->item.validity.authority == NULL) {
-        return ASSAY_OK;
-    }
-    return find_unjoined(walk);
+    return whole->joint.standing != ASSAY_STANDING_NONE ||
+                   whole->item.validity.authority == NULL
+               ? ASSAY_OK
+               : find_unjoined(walk);
 }

@@ -2,6 +2,7 @@
 /* What is known of one record. */
 #include "chain.h"
 
+#include "basis.h"
 #include "names.h"
 #include "protocol/kinds/body.h"
 #include "protocol/rules/holding.h"
@@ -87,8 +88,7 @@ static enum assay_err fill_verdict(struct store_view *view,
                                 &item->review);
     }
     if (err == ASSAY_OK && of != NULL) {
-        err = assay_basis_find(store_view_logs(view), validity, record, of,
-                               &item->basis);
+        err = store_basis_find(view, record, of, &item->basis);
     }
     if (item->basis.state > ASSAY_BASIS_UNKNOWN) {
         item->basis_team_name = store_team_name(view, &item->basis.team);

@@ -4,6 +4,7 @@
 #include "../log.h"
 #include "../refs.h"
 #include "../view_memo.h"
+#include "links.h"
 #include "protocol/rules/decisions.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/joining.h"
@@ -112,17 +113,15 @@ static void drop_neighbours(struct walk *walk, const struct assay_buffer *ids)
     walk->neighbours.len = kept * sizeof(*list);
 }
 
-/* A claim may have thousands of other links, so the view keeps the answer. */
+/* Each record of a check asks, so the view keeps the answer. */
 static void read_neighbours(struct walk *walk, const struct assay_id *claim)
 {
     struct assay_id ends[2] = {*claim};
     struct assay_buffer apart = {0};
     struct store_row link;
     uint64_t lsn = 0;
-    size_t link_count = 0;
 
-    while (is_ok(walk, store_refs_next(walk->view, claim, ASSAY_KIND_LINK, &lsn,
-                                       &link))) {
+    while (is_ok(walk, store_links_next(walk->view, claim, &lsn, &link))) {
         const uint64_t relation =
             assay_joining_relation(&link.record, claim, &ends[1]);
 
@@ -139,13 +138,12 @@ static void read_neighbours(struct walk *walk, const struct assay_id *claim)
                    sets_apart(walk, &link.record, ends)) {
             SYSTEM_ARRAY_ADD(&apart, ends[1]);
         }
-        link_count++;
     }
     drop_neighbours(walk, &apart);
     assay_buffer_clear_for(&apart, &walk->neighbours);
     if (is_ok(walk, assay_buffer_err(&walk->neighbours)) &&
-        (link_count > 1 || walk->neighbours.len > 0)) {
-        store_view_memo_put(walk->view, claim,
+        walk->neighbours.len > 0) {
+        store_view_memo_put(walk->view, STORE_MEMO_WORDINGS, claim,
                             assay_buffer_bytes(&walk->neighbours));
     }
 }
@@ -154,9 +152,12 @@ static void add_neighbours(struct walk *walk, size_t index)
 {
     struct store_lineage *lineage = walk->lineage;
     const struct assay_id claim = lineage->entries[index].id;
+    struct assay_bytes known;
 
     walk->neighbours.len = 0;
-    if (!store_view_memo_get(walk->view, &claim, &walk->neighbours)) {
+    if (store_view_memo_get(walk->view, STORE_MEMO_WORDINGS, &claim, &known)) {
+        assay_buffer_add(&walk->neighbours, known);
+    } else {
         read_neighbours(walk, &claim);
     }
     const struct neighbour *list = system_array_items(&walk->neighbours);

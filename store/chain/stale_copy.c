@@ -7,9 +7,6 @@
 #include "protocol/rules/publication.h"
 #include "protocol/rules/retraction.h"
 
-/* Bars are made of this character. */
-#define BLOCK "█"
-
 /* A body begins with the head of a map, and the random salt. */
 #define SALT_END (3 + ASSAY_SALT_SIZE)
 
@@ -57,7 +54,8 @@ static bool was_blacked_out(struct comparison *comparison)
 static bool has_same_bars(struct assay_bytes a, struct assay_bytes b)
 {
     for (size_t pos = SALT_END; pos < a.len && pos < b.len; pos++) {
-        if (assay_ascii_has(a, pos, BLOCK) != assay_ascii_has(b, pos, BLOCK)) {
+        if (assay_ascii_has(a, pos, STORE_BAR) !=
+            assay_ascii_has(b, pos, STORE_BAR)) {
             return false;
         }
     }

@@ -10,6 +10,9 @@
 
 #include "../view.h"
 
+/* The bars of a black-out are made of this character. */
+#define STORE_BAR "█"
+
 /* Any record may be asked about. Errors are the view's and ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err store_copy_is_stale(struct store_view *view,

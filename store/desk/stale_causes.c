@@ -7,10 +7,10 @@
 #include "protocol/kinds/capture.h"
 #include "system/array.h"
 
-#define MEMO_NAME "stale-causes"
-
 /* The memo is written when that spares reading so many records. */
 #define SPARED_MIN 64
+
+#define KINDS_MAX 4
 
 /* Each says yes after an error, which the search then meets again. */
 typedef bool (*is_cause_fn)(struct store_view *view,
@@ -60,13 +60,13 @@ static bool may_retract_evidence(struct store_view *view,
 }
 
 static bool may_have_fallen(struct store_view *view,
-                            const struct store_row *source)
+                            const struct store_row *row)
 {
     struct assay_validity *validity = NULL;
     struct assay_validity_result result;
 
     return store_view_validity(view, &validity) != ASSAY_OK ||
-           assay_validity_of(validity, &source->record, &result) != ASSAY_OK ||
+           assay_validity_of(validity, &row->record, &result) != ASSAY_OK ||
            result.state != ASSAY_STANDS;
 }
 
@@ -75,6 +75,44 @@ static bool has_basis(struct store_view *view, const struct store_row *verdict)
     (void)view;
     return assay_record_about(&verdict->record, ASSAY_REL_RESTS_ON) != NULL;
 }
+
+static bool may_retract_claim(struct store_view *view,
+                              const struct store_row *retraction)
+{
+    const struct assay_id *on =
+        assay_record_about(&retraction->record, ASSAY_REL_ON);
+    struct store_row row;
+
+    return on != NULL && (store_view_by_id(view, on, &row) != ASSAY_OK ||
+                          row.record.payload.kind == ASSAY_KIND_CLAIM);
+}
+
+static bool rewords(struct store_view *view, const struct store_row *link)
+{
+    (void)view;
+    return assay_record_about(&link->record, ASSAY_REL_REPLACES) != NULL;
+}
+
+static const struct sort {
+    const char *memo;
+    enum assay_kind falling; /* The kind whose fall is a cause. */
+    struct {
+        enum assay_kind kind;
+        is_cause_fn is_cause; /* NULL: all are. */
+    } kinds[KINDS_MAX];
+} sorts[] = {
+    [STORE_CAUSES_OF_DOUBTS] = {"stale-causes",
+                                ASSAY_KIND_SOURCE,
+                                {{ASSAY_KIND_CAPTURE, may_share_address},
+                                 {ASSAY_KIND_RETRACT, may_retract_evidence},
+                                 {ASSAY_KIND_VERDICT, has_basis}}},
+    [STORE_CAUSES_OF_CHANGES] = {"change-causes",
+                                 ASSAY_KIND_CLAIM,
+                                 {{ASSAY_KIND_LINK, rewords},
+                                  {ASSAY_KIND_RETRACT, may_retract_claim},
+                                  {ASSAY_KIND_TAKEDOWN, NULL},
+                                  {ASSAY_KIND_VERDICT, has_basis}}},
+};
 
 static bool has_kind(struct store_view *view, enum assay_kind kind,
                      uint64_t after_lsn)
@@ -96,7 +134,7 @@ static enum assay_err add_kind(struct store_view *view, enum assay_kind kind,
     enum assay_err err;
 
     while ((err = store_list_next(view, &query, &lsn, &row)) == ASSAY_OK) {
-        if (is_cause(view, &row)) {
+        if (is_cause == NULL || is_cause(view, &row)) {
             SYSTEM_ARRAY_ADD(lsns, lsn);
         }
     }
@@ -110,50 +148,48 @@ static bool picks_all(void *context, const struct store_row *row)
     return true;
 }
 
-static enum assay_err list_causes(struct store_view *view, uint64_t after_lsn,
+static enum assay_err list_causes(struct store_view *view,
+                                  const struct sort *sort, uint64_t after_lsn,
                                   struct assay_buffer *lsns)
 {
     const bool uses_memo = after_lsn == 0 && view->as_of_s == STORE_NOW &&
                            !view->is_batch && !view->is_trial;
     const uint64_t known_lsn =
-        uses_memo ? store_lsn_memo_load(view, MEMO_NAME, lsns) : 0;
+        uses_memo ? store_lsn_memo_load(view, sort->memo, lsns) : 0;
     const uint64_t from = uses_memo ? known_lsn : after_lsn;
-    enum assay_err err =
-        add_kind(view, ASSAY_KIND_CAPTURE, may_share_address, from, lsns);
+    enum assay_err err = ASSAY_OK;
 
-    if (err == ASSAY_OK) {
-        err = add_kind(view, ASSAY_KIND_RETRACT, may_retract_evidence, from,
+    for (size_t i = 0;
+         err == ASSAY_OK && i < KINDS_MAX && sort->kinds[i].kind != 0; i++) {
+        err = add_kind(view, sort->kinds[i].kind, sort->kinds[i].is_cause, from,
                        lsns);
     }
-    if (err == ASSAY_OK) {
-        err = add_kind(view, ASSAY_KIND_VERDICT, has_basis, from, lsns);
-    }
-    /* The end of a grant reaches sources of any age. */
+    /* The end of a grant reaches records of any age. */
     if (err == ASSAY_OK && (has_kind(view, ASSAY_KIND_REVOKE, after_lsn) ||
                             has_kind(view, ASSAY_KIND_ROTATE, after_lsn))) {
-        err =
-            add_kind(view, ASSAY_KIND_SOURCE, may_have_fallen, known_lsn, lsns);
+        err = add_kind(view, sort->falling, may_have_fallen, known_lsn, lsns);
     }
     if (err == ASSAY_OK && uses_memo &&
         view->last_lsn - known_lsn >= SPARED_MIN) {
-        store_lsn_memo_save(view, MEMO_NAME, lsns);
+        store_lsn_memo_save(view, sort->memo, lsns);
     }
     return err;
 }
 
-enum assay_err store_stale_causes(struct store_view *view, uint64_t after_lsn,
+enum assay_err store_stale_causes(struct store_view *view,
+                                  enum store_causes sort, uint64_t after_lsn,
                                   struct assay_buffer *lsns)
 {
     const struct store_filter all = {picks_all, NULL};
     struct store_view *unmasked = NULL;
 
     if (view->mask.picks == NULL || view->is_trial) {
-        return list_causes(view, after_lsn, lsns);
+        return list_causes(view, &sorts[sort], after_lsn, lsns);
     }
     /* All desks of a ledger share the memo. */
     enum assay_err err = store_view_mask(view, view->as_of_s, all, &unmasked);
     if (err == ASSAY_OK) {
-        err = list_causes(unmasked, after_lsn, lsns);
+        err = list_causes(unmasked, &sorts[sort], after_lsn, lsns);
     }
     store_view_end(unmasked);
     return err;

@@ -9,12 +9,21 @@
 #include "../view.h"
 #include "protocol/buffer.h"
 
-/* Lists, as uint64_t, the LSNs after one: of captures that share an address, of
- * retractions of sources and captures, of sources that fell, and of verdicts
- * with a basis. What can't be read yet is listed, too. With after_lsn 0, a memo
- * spares the records that were read before. A mask is ignored. */
+enum store_causes {
+    /* Captures that share an address, retractions of sources and captures,
+     * sources that fell, and verdicts with a basis. */
+    STORE_CAUSES_OF_DOUBTS,
+    /* Rewordings, retractions of claims, takedowns, claims that fell, and
+     * verdicts with a basis. */
+    STORE_CAUSES_OF_CHANGES
+};
+
+/* Lists their LSNs after one, as uint64_t. What can't be read yet is listed,
+ * too. With after_lsn 0, a memo spares the records that were read before. A
+ * mask is ignored. */
 ASSAY_MUST_CHECK
-enum assay_err store_stale_causes(struct store_view *view, uint64_t after_lsn,
+enum assay_err store_stale_causes(struct store_view *view,
+                                  enum store_causes sort, uint64_t after_lsn,
                                   struct assay_buffer *lsns);
 
 #endif

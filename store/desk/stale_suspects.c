@@ -163,7 +163,8 @@ enum assay_err store_stale_suspects(struct store_view *view, uint64_t after_lsn,
         err = store_lsn_set_init(&search.copies, last_lsn);
     }
     if (err == ASSAY_OK) {
-        err = store_stale_causes(view, after_lsn, &causes);
+        err = store_stale_causes(view, STORE_CAUSES_OF_DOUBTS, after_lsn,
+                                 &causes);
     }
     const uint64_t *lsns = system_array_items(&causes);
     for (size_t i = 0; err == ASSAY_OK && i < causes.len / sizeof(*lsns); i++) {

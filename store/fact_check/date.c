@@ -84,8 +84,14 @@ enum assay_err store_date_find(struct store_view *view,
 
 uint64_t store_date_in_list(const struct store_chain *whole, uint64_t listed_s)
 {
+    const struct store_summary *summary = &whole->summary;
     uint64_t newest_s = 0;
 
+    if (summary->is_own && summary->lead != NULL) {
+        return summary->lead_claim == whole
+                   ? listed_s
+                   : store_date_of(&summary->lead->item).time_s;
+    }
     for (size_t i = 0;
          whole->standing.current_count == 0 && i <= whole->joined_count; i++) {
         const struct store_chain *claim = store_chain_at(whole, i);

@@ -24,8 +24,9 @@ enum assay_err store_date_find(struct store_view *view,
                                const struct assay_record *record,
                                struct store_date *date_out);
 
-/* The date to show for a claim that a list has at listed_s. A wording without a
- * verdict of its own has that of the newest on an earlier wording. */
+/* The date to show for a claim that a list has at listed_s. The desk's own
+ * check has that of its verdict. Any other wording without a verdict has that
+ * of the newest on an earlier wording. */
 uint64_t store_date_in_list(const struct store_chain *whole, uint64_t listed_s);
 
 #endif

@@ -499,6 +499,9 @@ struct store_event store_history_notice(const struct store_chain *whole,
 {
     struct noticing noticing = {.whole = whole, .team = team};
 
+    if (team == NULL && whole->summary.is_own) {
+        noticing.team = &whole->summary.desk;
+    }
     store_history_each(whole, notice, &noticing);
     return noticing.last;
 }

@@ -54,8 +54,7 @@ static bool is_later_of_team(const struct store_item *item,
 
 static const struct store_chain *check_of(const struct store_source_walk *walk)
 {
-    return store_chain_current(walk->whole,
-                               store_chain_at(walk->whole, walk->chain_index));
+    return store_chain_at(walk->whole, walk->chain_index)->current;
 }
 
 /* Each version of a check has its copy of the desk's article. Readers get the

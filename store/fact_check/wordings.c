@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "wordings.h"
 
+#include "../chain/links.h"
 #include "../log.h"
 #include "protocol/rules/holding.h"
 
@@ -76,8 +77,11 @@ enum assay_err store_wordings_find(struct store_view *view,
     if (err == ASSAY_OK) {
         err = store_view_validity(view, &asking.validity);
     }
-    const struct assay_asker asker = {store_view_logs(view), asking.validity,
-                                      rewords, &asking};
+    const struct assay_asker asker = {.view = store_view_logs(view),
+                                      .validity = asking.validity,
+                                      .accepts = rewords,
+                                      .context = &asking,
+                                      .next_link = store_links_next_record};
     if (err == ASSAY_OK) {
         err = assay_joining_find(&asker, claim, &wordings_out->all);
     }
@@ -112,18 +116,11 @@ enum assay_err store_wordings_public(struct store_view *view,
     return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
 }
 
-const struct store_chain *
-store_wordings_current(const struct store_chain *whole,
-                       const struct store_chain *claim)
-{
-    return store_chain_current(whole, claim);
-}
-
 bool store_wordings_have_changed(const struct store_chain *whole)
 {
     return !assay_id_equal(
         &store_wordings_first(whole, whole)->item.publication.origin,
-        &store_wordings_current(whole, whole)->item.publication.origin);
+        &whole->current->item.publication.origin);
 }
 
 bool store_wordings_is_dropped_later(const struct store_chain *whole)
@@ -152,14 +149,14 @@ static bool is_older(const struct store_row *a, const struct store_row *b)
 const struct store_chain *store_wordings_first(const struct store_chain *whole,
                                                const struct store_chain *claim)
 {
-    const struct store_chain *current = store_wordings_current(whole, claim);
+    const struct store_chain *current = claim->current;
     const struct store_chain *first = current;
 
     for (size_t i = 0; i <= whole->joined_count; i++) {
         const struct store_chain *other = store_chain_at(whole, i);
 
         if (other->is_replaced && !other->item.is_waiting &&
-            store_wordings_current(whole, other) == current &&
+            other->current == current &&
             (first == current || is_older(other->item.row, first->item.row))) {
             first = other;
         }
@@ -170,6 +167,5 @@ const struct store_chain *store_wordings_first(const struct store_chain *whole,
 bool store_wordings_have(const struct store_chain *whole,
                          const struct store_chain *claim)
 {
-    return store_wordings_current(whole, claim) ==
-           store_wordings_current(whole, whole);
+    return claim->current == whole->current;
 }

@@ -29,12 +29,6 @@ enum assay_err store_wordings_public(struct store_view *view,
                                      const struct assay_id *claim,
                                      struct assay_id *public_out);
 
-/* The same answers from a chain that was walked. claim is whole itself, or one
- * of its joined claims. */
-const struct store_chain *
-store_wordings_current(const struct store_chain *whole,
-                       const struct store_chain *claim);
-
 /* Whether readers had another wording. A black-out is no change. */
 bool store_wordings_have_changed(const struct store_chain *whole);
 

@@ -15,6 +15,7 @@
 #include "../erased.h"
 #include "../fact_check/parts.h"
 #include "../lists.h"
+#include "borrowed_words.h"
 #include "protocol/rules/publication.h"
 
 struct question {
@@ -276,6 +277,17 @@ static void look_for_staleness(struct question *question,
     }
 }
 
+static void look_at_basis(struct question *question,
+                          const struct assay_record *record)
+{
+    struct assay_id basis;
+
+    if (store_borrows_removed_words(question->visibility, record, &basis)) {
+        set_hidden(&question->cover, &basis, record->payload.time_s);
+        question->cover.is_borrowed = true;
+    }
+}
+
 static void look_at(struct question *question,
                     const struct assay_record *record)
 {
@@ -296,6 +308,7 @@ static void look_at(struct question *question,
     }
     look_for_staleness(question, record);
     look_at_originals(question, record);
+    look_at_basis(question, record);
     for (size_t index = 0; index < record->payload.about_count; index++) {
         const struct assay_about *about = &record->payload.about[index];
 
@@ -345,7 +358,13 @@ bool store_cover_find(struct store_visibility *visibility,
     struct question question = {.visibility = visibility};
     struct assay_id *slot = slot_of(visibility, &record->id);
 
-    if (store_cover_is_possible(visibility) &&
+    /* A basis can fall in a ledger without any decision. */
+    const bool may_borrow =
+        !visibility->ignores_covers &&
+        record->payload.kind == ASSAY_KIND_VERDICT &&
+        assay_record_about(record, ASSAY_REL_RESTS_ON) != NULL;
+
+    if ((store_cover_is_possible(visibility) || may_borrow) &&
         !assay_id_equal(slot, &record->id)) {
         (void)find_team(visibility, record, &question.team);
         walk(&question, record);

@@ -17,6 +17,7 @@ struct store_cover {
     struct assay_id hidden;         /* The record or team that was named. */
     uint64_t hidden_s;
     bool is_stale_copy; /* Hidden by the rule of ../chain/stale_copy.h. */
+    bool is_borrowed;   /* Hidden by the rule of borrowed_words.h. */
 };
 
 /* Whether either holds: for the record itself, for what it is on, or through

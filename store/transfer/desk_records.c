@@ -46,9 +46,11 @@ static enum assay_err add_evidence(struct gathering *all,
 
     store_lsn_set_empty(&all->found);
     if (err == ASSAY_OK) {
-        err = store_evidence_gather(all->view, &row->record.id,
-                                    (struct store_filter){may_read, all},
-                                    &all->found);
+        err = store_evidence_gather(
+            all->view, &row->record.id,
+            &(struct store_evidence_choice){
+                .filter = (struct store_filter){may_read, all}},
+            &all->found);
     }
     for (size_t at = 0; err == ASSAY_OK && at < all->found.count; at++) {
         err = store_lsn_set_add(all->evidence, all->found.list[at]);

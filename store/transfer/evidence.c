@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "evidence.h"
 
+#include "../chain/links.h"
 #include "../chain/picture.h"
+#include "../log.h"
 #include "../refs.h"
 #include "protocol/kind_row.h"
 #include "protocol/rules/holding.h"
@@ -16,7 +18,7 @@
 
 struct gathering {
     struct store_view *view;
-    struct store_filter filter;
+    struct store_evidence_choice choice;
     struct store_lsn_set *evidence;
     bool follows_apart;
     size_t asked_count; /* The first records: claims that bring all sources. */
@@ -61,10 +63,32 @@ static enum assay_err add_picked(struct gathering *all,
     const enum assay_err err =
         would_mislead(all->view, &row->record, &misleads);
 
-    if (err != ASSAY_OK || misleads || !store_filter_picks(all->filter, row)) {
+    if (err != ASSAY_OK || misleads ||
+        !store_filter_picks(all->choice.filter, row)) {
         return err;
     }
     return store_lsn_set_add(all->evidence, row->lsn);
+}
+
+/* Whether a record is another team's, and changes nothing of the desk's check.
+ */
+static bool may_be_left_out(const struct gathering *all,
+                            const struct assay_record *record)
+{
+    const uint64_t kind = record->payload.kind;
+    const bool is_extra =
+        kind == ASSAY_KIND_SOURCE ||
+        (kind == ASSAY_KIND_CHALLENGE &&
+         assay_record_about(record, ASSAY_REL_REVIEWS) == NULL) ||
+        (kind == ASSAY_KIND_LINK && !store_links_gives_shape(record)) ||
+        (kind == ASSAY_KIND_VERDICT && all->choice.others_max == 0);
+    struct store_log log;
+
+    return is_extra && all->choice.desk != NULL &&
+           all->choice.others_max != SIZE_MAX &&
+           store_log_find(all->view, assay_record_log(record), &log) ==
+               ASSAY_OK &&
+           !assay_id_equal(&log.team, all->choice.desk);
 }
 
 /* Adds the records of one kind that name id. */
@@ -73,12 +97,16 @@ static enum assay_err add_naming(struct gathering *all,
 {
     struct store_row row;
     uint64_t cursor = 0;
+    size_t other_count = 0;
     enum assay_err err = store_refs_next(all->view, id, kind, &cursor, &row);
 
     while (err == ASSAY_OK) {
         /* What else rests on a study is no evidence for this claim. */
-        if (assay_trace_basis(&row.record) == NULL ||
-            assay_record_is_on(&row.record, id)) {
+        const bool is_evidence = assay_trace_basis(&row.record) == NULL ||
+                                 assay_record_is_on(&row.record, id);
+
+        if (is_evidence && (!may_be_left_out(all, &row.record) ||
+                            other_count++ < all->choice.others_max)) {
             err = add_picked(all, &row);
         }
         if (err == ASSAY_OK) {
@@ -241,7 +269,7 @@ static bool is_followed(void *context, const struct assay_record *link,
     return (all->follows_apart ||
             assay_record_about(link, ASSAY_REL_APART) == NULL) &&
            store_view_by_id(all->view, &link->id, &row) == ASSAY_OK &&
-           store_filter_picks(all->filter, &row);
+           store_filter_picks(all->choice.filter, &row);
 }
 
 /* Adds the claims that any reader may see as joined, whichever teams count. */
@@ -250,6 +278,8 @@ static enum assay_err add_joined(struct gathering *all,
 {
     struct assay_asker asker = {.view = store_view_logs(all->view),
                                 .accepts = is_followed,
+                                .desk = all->choice.desk,
+                                .next_link = store_links_next_record,
                                 .context = all};
     struct assay_joined joined = {.count = 0};
     struct store_row row;
@@ -281,12 +311,12 @@ static enum assay_err add_part(struct gathering *all, struct store_row *link,
 
     if (err != ASSAY_OK || item.is_waiting || item.is_retracted ||
         item.validity.state != ASSAY_STANDS ||
-        !store_filter_picks(all->filter, link)) {
+        !store_filter_picks(all->choice.filter, link)) {
         return err;
     }
     err = store_view_by_id(all->view, part, &row);
     if (err != ASSAY_OK || row.record.payload.kind != ASSAY_KIND_CLAIM ||
-        !store_filter_picks(all->filter, &row)) {
+        !store_filter_picks(all->choice.filter, &row)) {
         return assay_allow_not_found(err);
     }
     err = store_lsn_set_add(all->evidence, row.lsn);
@@ -301,8 +331,8 @@ static enum assay_err add_parts(struct gathering *all, uint64_t lsn)
     enum assay_err err = store_view_by_lsn(all->view, lsn, &claim);
 
     while (err == ASSAY_OK && all->evidence->count < CLAIMS_MAX &&
-           (err = store_refs_next(all->view, &claim.record.id, ASSAY_KIND_LINK,
-                                  &cursor, &link)) == ASSAY_OK) {
+           (err = store_links_next(all->view, &claim.record.id, &cursor,
+                                   &link)) == ASSAY_OK) {
         const struct assay_id *part =
             assay_trace_part(&link.record, &claim.record.id);
 
@@ -348,10 +378,10 @@ static enum assay_err look_at(struct gathering *all, uint64_t lsn)
 
 enum assay_err store_evidence_gather(struct store_view *view,
                                      const struct assay_id *id,
-                                     struct store_filter filter,
+                                     const struct store_evidence_choice *choice,
                                      struct store_lsn_set *evidence)
 {
-    struct gathering all = {view, filter, evidence, false, 0};
+    struct gathering all = {view, *choice, evidence, false, 0};
     struct store_row row;
     enum assay_err err = store_view_by_id(view, id, &row);
 

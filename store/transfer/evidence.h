@@ -8,6 +8,14 @@
 #include "../lsn_set.h"
 #include "../view.h"
 
+struct store_evidence_choice {
+    struct store_filter filter;
+    const struct assay_id *desk; /* Whose check it is; may be NULL. */
+    /* With a desk: at most so many sources, objections and links of other teams
+     * come for each record, unless one is named. With 0, no verdicts either. */
+    size_t others_max;
+};
+
 /*
  * Adds a record and all that bears on it to an empty set, the record first:
  * what it names, what names it, and so on. Of another claim, which is there
@@ -18,7 +26,7 @@
 ASSAY_MUST_CHECK
 enum assay_err store_evidence_gather(struct store_view *view,
                                      const struct assay_id *id,
-                                     struct store_filter filter,
+                                     const struct store_evidence_choice *choice,
                                      struct store_lsn_set *evidence);
 
 /* Adds the byline of a grant's member, if there is one. */

@@ -317,7 +317,9 @@ enum assay_err store_export_record(struct store_view *view,
     }
     if (err == ASSAY_OK) {
         err = store_evidence_gather(
-            view, id, (struct store_filter){is_uncovered, &masked.room},
+            view, id,
+            &(struct store_evidence_choice){
+                .filter = (struct store_filter){is_uncovered, &masked.room}},
             &evidence);
     }
     if (err == ASSAY_OK) {

@@ -6,9 +6,11 @@
  */
 #include "prove.h"
 
+#include "../chain/basis.h"
 #include "../chain/lineage.h"
 #include "../desk/gate.h"
 #include "../internal.h"
+#include "../log.h"
 #include "../refs.h"
 #include "../teams/rooms.h"
 #include "evidence.h"
@@ -37,6 +39,7 @@ struct maker {
     enum assay_err (*add_subject)(struct maker *maker,
                                   const struct assay_id *subject);
     const struct store_prove_options *options;
+    struct store_evidence_choice choice;
     struct store_view *view;
     struct assay_validity *validity;
     struct store_lsn_set records;
@@ -271,8 +274,8 @@ static enum assay_err add_evidence(struct maker *maker,
 {
     struct store_witness_search search = {
         .view = maker->view, .accepts = is_counted, .context = maker};
-    enum assay_err err = store_evidence_gather(
-        maker->view, claim, maker->options->filter, &maker->records);
+    enum assay_err err = store_evidence_gather(maker->view, claim,
+                                               &maker->choice, &maker->records);
 
     if (err == ASSAY_OK) {
         err = add_fallen_grants(maker, claim);
@@ -407,6 +410,34 @@ static enum assay_err gather(struct maker *maker,
     return err;
 }
 
+static void write_id(struct maker *maker, const char *word,
+                     const struct assay_id *id)
+{
+    assay_proof_write_word(&maker->writer.out, word);
+    assay_cbor_write_bytes(&maker->writer.out,
+                           (struct assay_bytes){id->hash, ASSAY_ID_SIZE});
+}
+
+/* The proof may lack the takedown of a basis, and lacks its rating. */
+static enum assay_err write_if_stale(struct maker *maker,
+                                     const struct assay_record *record)
+{
+    struct assay_validity_result by = {.authority = NULL};
+    struct assay_basis basis = {.is_stale = false};
+    enum assay_err err = ASSAY_OK;
+
+    if (assay_record_about(record, ASSAY_REL_RESTS_ON) != NULL) {
+        err = assay_validity_of(maker->validity, record, &by);
+    }
+    if (err == ASSAY_OK && by.authority != NULL) {
+        err = store_basis_find(maker->view, record, by.authority, &basis);
+    }
+    if (basis.is_stale && basis.state == ASSAY_BASIS_HOLDS) {
+        write_id(maker, ASSAY_PROOF_STALE, &record->id);
+    }
+    return err;
+}
+
 static enum assay_err write_records(struct maker *maker)
 {
     struct store_row row;
@@ -419,6 +450,7 @@ static enum assay_err write_records(struct maker *maker)
         }
         if (err == ASSAY_OK) {
             assay_proof_write_record(&maker->writer, &row.record);
+            err = write_if_stale(maker, &row.record);
         }
         if (err == ASSAY_OK && maker->options->add_items != NULL) {
             maker->options->add_items(maker->options->filter.context,
@@ -645,6 +677,12 @@ static enum assay_err make(struct maker *maker, const struct assay_id *subject,
     if (err == ASSAY_OK) {
         err = write_rooms(maker);
     }
+    if (maker->options->desk != NULL) {
+        write_id(maker, ASSAY_PROOF_DESK, maker->options->desk);
+    }
+    if (maker->choice.desk != NULL && maker->choice.others_max != SIZE_MAX) {
+        write_id(maker, ASSAY_PROOF_PARTIAL, subject);
+    }
     if (err == ASSAY_OK) {
         err = store_prove_write_receipts(maker->view, &maker->receipts,
                                          &maker->writer);
@@ -653,16 +691,20 @@ static enum assay_err make(struct maker *maker, const struct assay_id *subject,
                            : err;
 }
 
+/* Finds the team of a claim. */
 static enum assay_err check_claim(struct store_view *view,
-                                  const struct assay_id *claim)
+                                  const struct assay_id *claim,
+                                  struct store_log *log_out)
 {
     struct store_row row;
-    enum assay_err err = store_view_by_id(view, claim, &row);
+    const enum assay_err err = store_view_by_id(view, claim, &row);
 
-    if (err == ASSAY_OK && row.record.payload.kind != ASSAY_KIND_CLAIM) {
-        return ASSAY_E_AUTH;
+    if (err != ASSAY_OK) {
+        return err;
     }
-    return err;
+    return row.record.payload.kind == ASSAY_KIND_CLAIM
+               ? store_log_find(view, assay_record_log(&row.record), log_out)
+               : ASSAY_E_AUTH;
 }
 
 static enum assay_err prove(struct maker maker, const struct assay_id *subject,
@@ -697,11 +739,23 @@ enum assay_err store_prove_with(struct store_view *view,
                                 const struct store_prove_options *options,
                                 struct store_proof *proof_out)
 {
-    const struct maker maker = {
+    /* All of other desks' material, as much as a page has, and none. */
+    static const size_t others_max[] = {SIZE_MAX, 100, 0};
+    struct maker maker = {
         .add_subject = add_evidence, .options = options, .view = view};
-    enum assay_err err = check_claim(view, claim);
+    struct store_log log;
+    enum assay_err err = check_claim(view, claim, &log);
 
-    return err == ASSAY_OK ? prove(maker, claim, proof_out) : err;
+    err = err == ASSAY_OK ? ASSAY_E_LIMIT : err;
+    for (size_t i = 0;
+         err == ASSAY_E_LIMIT && i < sizeof(others_max) / sizeof(*others_max);
+         i++) {
+        maker.choice = (struct store_evidence_choice){
+            options->filter, options->desk != NULL ? options->desk : &log.team,
+            others_max[i]};
+        err = prove(maker, claim, proof_out);
+    }
+    return err;
 }
 
 enum assay_err store_prove_contact(struct store_view *view,

@@ -37,6 +37,7 @@ struct store_prove_options {
     /* Whose receipts it has, and whose rooms it names for a second opinion. */
     const struct assay_id *teams;
     size_t team_count;
+    const struct assay_id *desk; /* Whose check it shows; may be NULL. */
 };
 
 /* The same with options. */

@@ -5,6 +5,7 @@
 #include "../internal.h"
 #include "../public/cover.h"
 #include "../refs.h"
+#include "../teams/counted.h"
 
 /* A part is a check of its own. If it or a verdict on it is hidden or taken
  * down, the proof of the whole must not bring it back. */
@@ -37,7 +38,19 @@ static bool is_not_taken_down(void *context, const struct store_row *row)
     struct store_cover cover;
 
     (void)store_cover_find(room, &row->record, &cover);
-    return !cover.is_taken_down && room->err == ASSAY_OK;
+    return !cover.is_taken_down && !cover.is_borrowed && room->err == ASSAY_OK;
+}
+
+/* False also for a user who can't read the keys. */
+static bool find_desk(struct store_view *view, struct assay_id *desk_out)
+{
+    struct store_teams own = {NULL, 0};
+    const bool is_found =
+        store_own_teams(view->ledger, view, &own) == ASSAY_OK &&
+        store_counted_home(view, &own, desk_out) == ASSAY_OK;
+
+    store_teams_clear(&own);
+    return is_found;
 }
 
 enum assay_err store_prove(struct store_view *view,
@@ -49,7 +62,9 @@ enum assay_err store_prove(struct store_view *view,
         view->ledger, view, &(struct store_teams){0}, 0, &teams);
     struct store_visibility room = {
         .ledger = view->ledger, .view = view, .ignores_hidden_teams = true};
+    struct assay_id desk;
     const struct store_prove_options options = {
+        .desk = find_desk(view, &desk) ? &desk : NULL,
         .filter = {links_no_covered_part, &room},
         .teams = teams.ids,
         .team_count = teams.count};

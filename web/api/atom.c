@@ -101,12 +101,11 @@ static void write_verdict(struct web_html *xml,
     assay_buffer_clear_for(&words, xml->out);
 }
 
-static void write_content(struct web_html *xml, struct web_visit *visit,
-                          const struct store_chain *whole,
+static void write_content(struct web_html *xml, const struct store_chain *whole,
                           const struct store_event *notice)
 {
     struct web_verdict_walk walk = {.whole = whole,
-                                    .first = web_lead_of(visit, whole)};
+                                    .first = whole->summary.lead};
     size_t count = 0;
 
     WEB_HTML(
@@ -119,7 +118,8 @@ static void write_content(struct web_html *xml, struct web_visit *visit,
                  web_excerpt(notice->text, RATIONALE_LEN_MAX));
     }
     while (count < VERDICTS_MAX && web_verdict_next(&walk)) {
-        if (!walk.chain->is_outdated && web_verdict_counts(walk.verdict)) {
+        if (walk.chain->state != STORE_STATE_REPLACED &&
+            web_verdict_counts(walk.verdict)) {
             write_verdict(xml, walk.verdict);
             count++;
         }
@@ -128,18 +128,17 @@ static void write_content(struct web_html *xml, struct web_visit *visit,
 }
 
 /* What is true comes first. The brackets keep the rating away from it. */
-static void write_title(struct web_html *xml, struct web_visit *visit,
-                        const struct store_chain *chain)
+static void write_title(struct web_html *xml, const struct store_chain *chain)
 {
-    const struct store_chain_verdict *of = web_finding_headline(visit, chain);
+    const struct store_chain_verdict *of = web_finding_headline(chain);
 
     if (of == NULL) {
-        web_finding_news(xml, visit, chain);
+        web_finding_news(xml, chain);
         return;
     }
     WEB_HTML(xml, "{} (",
              web_excerpt(of->verdict.headline, WEB_HEADLINE_LEN_MAX));
-    web_finding_news(xml, visit, chain);
+    web_finding_news(xml, chain);
     WEB_HTML(xml, ")");
 }
 
@@ -152,20 +151,20 @@ static void write_entry(struct web_html *xml, struct web_visit *visit,
     const uint64_t first_s = store_date_in_list(chain, entry->published_s);
 
     WEB_HTML(xml, "<entry>\n<title>");
-    write_title(xml, visit, chain);
+    write_title(xml, chain);
     WEB_HTML(
         xml,
         "</title>\n<id>assay:{}</id>\n<link type='text/html' "
         "href='{/}claim/{}/'/>\n",
         web_id(ASSAY_ID_CLAIM, &store_wordings_first(chain, chain)->item.id),
-        web_id(ASSAY_ID_CLAIM, &store_wordings_current(chain, chain)->item.id));
+        web_id(ASSAY_ID_CLAIM, &chain->shown->item.id));
     write_time(xml, "published", first_s < last_s ? first_s : last_s);
     write_time(xml, "updated", last_s);
     for (size_t i = 0; i < chain->claim.topics.count; i++) {
         WEB_HTML(xml, "<category term='{}'/>\n",
                  web_text(chain->claim.topics.items[i]));
     }
-    write_content(xml, visit, chain, &notice);
+    write_content(xml, chain, &notice);
     WEB_HTML(xml, "</entry>\n");
 }
 
@@ -245,6 +244,28 @@ static enum assay_err move_to_claim(struct store_view *view,
     return ASSAY_E_NOT_FOUND;
 }
 
+/* Takes the chain over. Another desk's rewording must not stand for ours. */
+static enum assay_err add_entry(struct feed *feed, struct store_chain *chain)
+{
+    if (chain->shown != chain && chain->shown != chain->current) {
+        const struct assay_id shown = chain->shown->item.id;
+
+        store_chain_free(chain);
+        const enum assay_err err = web_visit_chain(
+            feed->visit, &shown, &(struct store_chain_options){0}, &chain);
+
+        if (err != ASSAY_OK) {
+            return assay_allow_not_found(err);
+        }
+    }
+    const struct store_item *dated =
+        chain->verdict_count > 0 ? &chain->verdicts[0].item : &chain->item;
+
+    feed->entries[feed->count++] =
+        (struct entry){chain, store_date_of(dated).time_s};
+    return ASSAY_OK;
+}
+
 /* Adds the check that a record changes, unless it is there. */
 static enum assay_err add_subject(struct feed *feed, struct store_row *row)
 {
@@ -268,14 +289,9 @@ static enum assay_err add_subject(struct feed *feed, struct store_row *row)
     if (err == ASSAY_OK && has_passed && (is_shown || chain->has_retracted) &&
         was_in_feed(chain, feed->query.team) &&
         !store_wordings_is_dropped_later(chain)) {
-        feed->entries[feed->count++] =
-            (struct entry){chain, store_date_of(chain->verdict_count > 0
-                                                    ? &chain->verdicts[0].item
-                                                    : &chain->item)
-                                      .time_s};
-    } else {
-        store_chain_free(chain);
+        return add_entry(feed, chain);
     }
+    store_chain_free(chain);
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 

@@ -6,6 +6,7 @@
 #include "protocol/date.h"
 #include "store/fact_check/date.h"
 #include "store/fact_check/state.h"
+#include "web/json/chain.h"
 #include "workflow/export/claimreview.h"
 
 #include <strings.h>
@@ -143,7 +144,7 @@ static enum assay_err add_all(struct reviews *reviews,
     enum assay_err err = ASSAY_OK;
 
     for (size_t i = 0; err == ASSAY_OK && i < chain->verdict_count; i++) {
-        if (chain->verdicts[i].part != ASSAY_PART_NONE) {
+        if (web_verdict_counts(&chain->verdicts[i])) {
             err = add_verdict(reviews, &chain->verdicts[i]);
         }
     }
@@ -165,7 +166,7 @@ enum assay_err web_google_claim(struct web_call *call,
 
     *claim_out = NULL;
     for (size_t i = 0; err == ASSAY_OK && i <= whole->joined_count; i++) {
-        if (store_state_shares_ratings(whole, store_chain_at(whole, i))) {
+        if (store_chain_at(whole, i)->shares_ratings) {
             err = add_all(&reviews, store_chain_at(whole, i));
         }
     }

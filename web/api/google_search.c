@@ -100,7 +100,8 @@ static enum assay_err take_hit(struct listing *listing,
 {
     json_t *claim = NULL;
 
-    if (hit->closeness > SEARCH_CLOSE || hit->chain->is_outdated ||
+    if (hit->closeness > SEARCH_CLOSE ||
+        hit->chain->state == STORE_STATE_REPLACED ||
         (hit->differences & SEARCH_DIFFERS_NEGATION) != 0) {
         return ASSAY_OK;
     }

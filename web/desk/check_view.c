@@ -4,6 +4,7 @@
 #include "../json/chain.h"
 #include "entries.h"
 #include "protocol/kinds/ratings.h"
+#include "store/public/check_chain.h"
 #include "store/teams/profile.h"
 #include "workflow/export/claimreview.h"
 #include "workflow/same_verdict.h"
@@ -70,7 +71,7 @@ static enum assay_err put_keepable(struct web_desk_call *call,
     for (size_t at = 0; at <= whole->joined_count; at++) {
         const struct store_chain *chain = store_chain_at(whole, at);
 
-        if (!chain->is_outdated) {
+        if (!chain->is_outdated && chain->shown == chain->current) {
             continue;
         }
         for (size_t i = 0; err == ASSAY_OK && i < chain->verdict_count; i++) {
@@ -139,6 +140,7 @@ enum assay_err web_desk_chain(struct web_desk_call *call)
 {
     const struct store_chain_options options = {.page_max = PAGE_MAX,
                                                 .check_captures = true,
+                                                .desk = &call->me.team,
                                                 .own_teams = call->counted.ids,
                                                 .own_team_count =
                                                     call->counted.count};
@@ -147,8 +149,8 @@ enum assay_err web_desk_chain(struct web_desk_call *call)
     enum assay_err err = find_wordings(call, &wordings);
 
     if (err == ASSAY_OK) {
-        err = store_chain_walk(call->view, call->desk->ledger,
-                               &wordings.all.claims[0].id, &options, &chain);
+        err = store_check_chain(call->view, call->desk->ledger,
+                                &wordings.all.claims[0].id, &options, &chain);
     }
     if (err != ASSAY_OK) {
         return err;

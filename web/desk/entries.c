@@ -8,6 +8,7 @@
 #include "store/chain/answer.h"
 #include "store/chain/lineage.h"
 #include "store/fact_check/state.h"
+#include "store/public/check_chain.h"
 #include "store/public/cover.h"
 #include "store/refs.h"
 #include "workflow/takedown_reason.h"
@@ -315,11 +316,12 @@ json_t *web_entry_of_chain(struct web_desk_call *call,
                 web_standing_json(&call->doc, &chain->standing));
     fmt_doc_put(&call->doc, entry, "elsewhere", elsewhere_of(call, chain));
     fmt_doc_put_word(&call->doc, entry, "check_state",
-                     store_state_name(store_state_of(chain, chain)));
+                     store_state_name(chain->state));
+    fmt_doc_put(&call->doc, entry, "lead", web_lead_json(&call->doc, chain));
     web_entry_put_hidden(call, entry, &chain->item.id);
     add_verdicts(call, chain, verdicts);
     for (size_t i = 0; i < chain->joined_count; i++) {
-        if (store_state_shares_ratings(chain, &chain->joined[i])) {
+        if (chain->joined[i].shares_ratings) {
             add_verdicts(call, &chain->joined[i], verdicts);
         }
     }
@@ -336,11 +338,13 @@ json_t *web_entry_of_chain(struct web_desk_call *call,
 json_t *web_entry_of_claim(struct web_desk_call *call,
                            const struct assay_id *claim)
 {
-    const struct store_chain_options options = {
-        .own_teams = call->counted.ids, .own_team_count = call->counted.count};
+    const struct store_chain_options options = {.desk = &call->me.team,
+                                                .own_teams = call->counted.ids,
+                                                .own_team_count =
+                                                    call->counted.count};
     struct store_chain *chain = NULL;
 
-    if (store_chain_walk(call->view, NULL, claim, &options, &chain) !=
+    if (store_check_chain(call->view, NULL, claim, &options, &chain) !=
         ASSAY_OK) {
         call->doc.has_failed = true;
         return NULL;

@@ -29,6 +29,7 @@ static const struct {
     [WEB_INBOX_PUBLISH] = {"publish", "today", PUBLISHERS, false},
     [WEB_INBOX_REPORT] = {"report", "today", EVERYBODY, false},
     [WEB_INBOX_OBJECTION] = {"objection", "today", PUBLISHERS, true},
+    [WEB_INBOX_CHANGED] = {"changed", "today", PUBLISHERS, true},
     [WEB_INBOX_CONTRADICTION] = {"contradiction", "today", PUBLISHERS, true},
     [WEB_INBOX_STALE] = {"stale", "today", PUBLISHERS, true},
     [WEB_INBOX_PARTNER] = {"partner", "partners", EDITORS, false},
@@ -43,6 +44,7 @@ static const struct web_inbox_source sources[] = {
     {web_inbox_add_objections, WEB_INBOX_UNTIL_WRITE},
     {web_inbox_add_contradictions, WEB_INBOX_MAY_LAG},
     {web_inbox_add_stale, WEB_INBOX_MAY_LAG},
+    {web_inbox_add_changed, WEB_INBOX_MAY_LAG},
     {web_inbox_add_joins, WEB_INBOX_UNCACHED},
     {web_inbox_add_partners, WEB_INBOX_UNCACHED},
     {web_inbox_add_reports, WEB_INBOX_UNCACHED},
@@ -105,6 +107,27 @@ static int compare_items(const void *left, const void *right)
                                 : strcmp(a->key, b->key);
 }
 
+/* One act of a partner can change a check, its basis and who agrees with it. */
+static bool is_told_otherwise(const struct web_inbox *inbox, size_t kept,
+                              size_t index)
+{
+    const struct web_inbox_item *item = &inbox->items[index];
+
+    if (item->kind != WEB_INBOX_CONTRADICTION &&
+        item->kind != WEB_INBOX_STALE) {
+        return false;
+    }
+    for (size_t i = 0; i < kept; i++) {
+        const struct web_inbox_item *other = &inbox->items[i];
+
+        if (other->kind == WEB_INBOX_CHANGED &&
+            assay_id_equal(&other->claim, &item->claim)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void keep_open(const struct web_desk_call *call, struct web_inbox *inbox)
 {
     size_t counts[WEB_INBOX_KIND_COUNT] = {0};
@@ -113,7 +136,8 @@ static void keep_open(const struct web_desk_call *call, struct web_inbox *inbox)
     for (size_t i = 0; i < inbox->count; i++) {
         const struct web_inbox_item item = inbox->items[i];
 
-        if (counts[item.kind] < WEB_INBOX_KIND_MAX && !is_done(call, &item)) {
+        if (counts[item.kind] < WEB_INBOX_KIND_MAX &&
+            !is_told_otherwise(inbox, kept, i) && !is_done(call, &item)) {
             counts[item.kind]++;
             inbox->items[kept++] = item;
         }

@@ -9,8 +9,10 @@
 #include "news.h"
 #include "overview.h"
 #include "store/desk/stale.h"
+#include "store/public/changed_checks.h"
 #include "store/teams/hosted.h"
 #include "store/teams/partners.h"
+#include "system/array.h"
 #include "workflow/conditions.h"
 #include "workflow/notices/channels.h"
 #include "workflow/website/website.h"
@@ -177,6 +179,41 @@ enum assay_err web_inbox_add_stale(struct web_desk_call *call,
     }
     store_stale_clear(&search);
     return assay_allow_not_found(err);
+}
+
+/* The desk's own rewording waits without a notice: it has just made it. */
+static enum assay_err add_changed(const struct store_changed_check *check,
+                                  const struct store_row *verdict,
+                                  struct web_inbox *inbox)
+{
+    const struct web_inbox_item item = {
+        .kind = WEB_INBOX_CHANGED,
+        .order = verdict->lsn,
+        .subject = verdict->record.id,
+        .claim = check->wording,
+        .is_quiet = check->change >= STORE_CHECK_UNRATED,
+        .cause = store_check_change_name(check->change)};
+
+    return web_inbox_add(inbox, &item, assay_bytes_of(item.cause));
+}
+
+enum assay_err web_inbox_add_changed(struct web_desk_call *call,
+                                     struct web_inbox *inbox)
+{
+    struct assay_buffer checks = {0};
+    struct store_row row;
+    enum assay_err err =
+        store_changed_checks_list(call->view, &call->me.team, 1, &checks);
+    const struct store_changed_check *list = system_array_items(&checks);
+
+    for (size_t i = 0; err == ASSAY_OK && i < checks.len / sizeof(*list); i++) {
+        err = store_view_by_lsn(call->view, list[i].verdict_lsn, &row);
+        if (err == ASSAY_OK) {
+            err = add_changed(&list[i], &row, inbox);
+        }
+    }
+    assay_buffer_clear(&checks);
+    return err;
 }
 
 enum assay_err web_inbox_add_joins(struct web_desk_call *call,

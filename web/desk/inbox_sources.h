@@ -21,6 +21,8 @@ enum assay_err web_inbox_add_contradictions(struct web_desk_call *call,
                                             struct web_inbox *inbox);
 enum assay_err web_inbox_add_stale(struct web_desk_call *call,
                                    struct web_inbox *inbox);
+enum assay_err web_inbox_add_changed(struct web_desk_call *call,
+                                     struct web_inbox *inbox);
 enum assay_err web_inbox_add_joins(struct web_desk_call *call,
                                    struct web_inbox *inbox);
 enum assay_err web_inbox_add_partners(struct web_desk_call *call,

@@ -5,8 +5,10 @@
 #include "protocol/rules/holding.h"
 #include "search/query/unsettled.h"
 #include "store/fact_check/history.h"
+#include "store/public/check_chain.h"
 #include "store/refs.h"
 #include "system/array.h"
+#include "web/json/chain.h"
 
 /* Entries of each of the two groups. */
 #define GROUP_MAX 50
@@ -96,11 +98,6 @@ static bool differ(enum assay_rating ours, enum assay_rating theirs)
             assay_rating_side(ours) != assay_rating_side(theirs));
 }
 
-static bool counts(const struct store_chain_verdict *verdict)
-{
-    return verdict->is_current && verdict->part != ASSAY_PART_NONE;
-}
-
 /* What a chain says of another team's verdict and of the desk. */
 struct reading {
     const struct store_chain_verdict *theirs;
@@ -119,7 +116,8 @@ static void find_ours(const struct web_desk_call *call,
     for (size_t i = 0; i < claim->verdict_count; i++) {
         const struct store_chain_verdict *one = &claim->verdicts[i];
 
-        if (counts(one) && web_desk_is_ours(call, &one->item.row->record)) {
+        if (web_verdict_counts(one) &&
+            web_desk_is_ours(call, &one->item.row->record)) {
             reading->ours = one;
             reading->claim = claim;
         }
@@ -156,8 +154,9 @@ static void add_theirs(struct news *news, const struct assay_id *id,
             assay_record_about(&row->record, ASSAY_REL_ON);
 
         reading.theirs = &claim->verdicts[i];
-        if (counts(reading.theirs) && row->record.body.data != NULL &&
-            on != NULL && assay_id_equal(on, id) &&
+        if (web_verdict_counts(reading.theirs) &&
+            row->record.body.data != NULL && on != NULL &&
+            assay_id_equal(on, id) &&
             !web_desk_is_ours(news->call, &row->record)) {
             add_reading(news,
                         store_history_unmoved(claim, reading.theirs)->item.row,
@@ -184,6 +183,7 @@ static enum assay_err look_at(struct news *news, const struct assay_id *claim)
 {
     struct web_desk_call *call = news->call;
     const struct store_chain_options options = {.page_max = PAGE_MAX,
+                                                .desk = &call->me.team,
                                                 .own_teams = call->counted.ids,
                                                 .own_team_count =
                                                     call->counted.count};
@@ -194,7 +194,7 @@ static enum assay_err look_at(struct news *news, const struct assay_id *claim)
         return ASSAY_OK;
     }
     enum assay_err err =
-        store_chain_walk(call->view, NULL, claim, &options, &chain);
+        store_check_chain(call->view, NULL, claim, &options, &chain);
 
     for (size_t i = 0; err == ASSAY_OK && i <= chain->joined_count; i++) {
         find_ours(call, store_chain_at(chain, i), &reading);

@@ -12,6 +12,7 @@
 #include "search/query/hits.h"
 #include "search/similar/matches.h"
 #include "store/lists.h"
+#include "store/public/check_chain.h"
 
 /* Claims of one list that are compared, at a few milliseconds each. */
 #define CLAIMS_MAX 100
@@ -33,7 +34,8 @@ static bool is_readable(void *context, const struct store_row *row)
 
 static struct search_asker asker_of(const struct web_desk_call *call)
 {
-    return (struct search_asker){.own_teams = call->counted.ids,
+    return (struct search_asker){.desk = &call->me.team,
+                                 .own_teams = call->counted.ids,
                                  .own_team_count = call->counted.count,
                                  .has_budget = true};
 }
@@ -186,12 +188,14 @@ static json_t *entry_of_pictured(struct web_desk_call *call,
                                  const struct assay_id *claim)
 {
     const struct search_asker asker = asker_of(call);
-    const struct store_chain_options options = {
-        .own_teams = asker.own_teams, .own_team_count = asker.own_team_count};
+    const struct store_chain_options options = {.desk = asker.desk,
+                                                .own_teams = asker.own_teams,
+                                                .own_team_count =
+                                                    asker.own_team_count};
     struct search_hit hit = {.chain = NULL};
     json_t *entry = NULL;
 
-    if (store_chain_walk(call->view, NULL, claim, &options, &hit.chain) ==
+    if (store_check_chain(call->view, NULL, claim, &options, &hit.chain) ==
             ASSAY_OK &&
         search_original_find(call->view, &asker, hit.chain, &hit.original) ==
             ASSAY_OK) {

@@ -157,7 +157,7 @@ static struct facts facts_of(const struct listing *listing,
             note_wording(&facts, store_chain_at(whole, at));
         }
     }
-    if (store_state_of(whole, whole) == STORE_STATE_WITHDRAWN ||
+    if (whole->state == STORE_STATE_WITHDRAWN ||
         whole->item.validity.state != ASSAY_STANDS) {
         memset(facts.is_in, 0, sizeof(facts.is_in));
         is_in[WITHDRAWN] = true;
@@ -171,11 +171,15 @@ static struct facts facts_of(const struct listing *listing,
     return facts;
 }
 
-static bool is_current_wording(struct web_desk_call *call,
-                               const struct assay_id *claim)
+static bool is_listed_wording(struct web_desk_call *call,
+                              const struct store_chain *chain)
 {
+    const struct assay_id *claim = &chain->item.id;
     struct store_wordings wordings;
 
+    if (chain->shown != chain->current) {
+        return chain->shown == chain;
+    }
     return web_entries_wordings(call, claim, &wordings) == ASSAY_OK &&
            assay_id_equal(&wordings.current, claim);
 }
@@ -211,7 +215,7 @@ static void add_hit(const struct listing *listing, const struct search_hit *hit,
             facts.is_in[i] && strcmp(listing->state, state_names[i]) == 0;
     }
     if (!has_state || !facts.has_person ||
-        !is_current_wording(call, &hit->chain->item.id)) {
+        !is_listed_wording(call, hit->chain)) {
         return;
     }
     json_t *entry = web_entry_of_chain(call, hit->chain);
@@ -250,7 +254,8 @@ static uint64_t time_of(const json_t *in, const char *name)
 enum assay_err web_desk_work(struct web_desk_call *call)
 {
     const json_t *in = call->in;
-    const struct search_asker asker = {.own_teams = call->counted.ids,
+    const struct search_asker asker = {.desk = &call->me.team,
+                                       .own_teams = call->counted.ids,
                                        .own_team_count = call->counted.count,
                                        .has_budget = true};
     struct listing listing = {

@@ -5,6 +5,7 @@
 #include "invitations.h"
 #include "protocol/kinds/body.h"
 #include "protocol/rules/holding.h"
+#include "store/chain/basis.h"
 #include "store/desk/stage.h"
 #include "store/teams/access_entries.h"
 #include "store/teams/invitation.h"
@@ -136,6 +137,27 @@ static enum assay_err check_reach(struct web_desk_call *call,
     return ASSAY_OK;
 }
 
+/* The new verdict would repeat what its basis's desk keeps from readers. A
+ * black-out's copy is no new verdict. */
+static enum assay_err check_basis(struct web_desk_call *call,
+                                  const struct assay_record *record)
+{
+    const struct assay_id *basis =
+        assay_record_about(record, ASSAY_REL_RESTS_ON);
+    enum store_basis_obstacle obstacle = STORE_BASIS_FITS;
+    enum assay_err err = ASSAY_OK;
+
+    if (basis != NULL && record->payload.kind == ASSAY_KIND_VERDICT &&
+        assay_record_about(record, ASSAY_REL_EDITED_FROM) == NULL) {
+        err = store_basis_check(call->view, basis, &call->me.team, &obstacle);
+    }
+    return obstacle == STORE_BASIS_IS_TAKEN_DOWN
+               ? web_desk_refuse(call, WEB_FORBIDDEN,
+                                 "The check that this verdict rests on was "
+                                 "taken down. Write your own.")
+               : err;
+}
+
 static enum assay_err check_author(struct web_desk_call *call,
                                    const struct assay_record *record)
 {
@@ -149,14 +171,14 @@ static enum assay_err check_author(struct web_desk_call *call,
             call, WEB_FORBIDDEN,
             "The key may not sign this record for your desk.");
     }
-    if (by->role != ASSAY_ROLE_EDITOR) {
-        const enum assay_err err = check_reach(call, by, record);
+    enum assay_err err = check_basis(call, record);
 
-        if (err != ASSAY_OK) {
-            return err;
-        }
+    if (err == ASSAY_OK && by->role != ASSAY_ROLE_EDITOR) {
+        err = check_reach(call, by, record);
     }
-    return kind == ASSAY_KIND_ROTATE ? ASSAY_OK : check_place(call, record);
+    return err != ASSAY_OK || kind == ASSAY_KIND_ROTATE
+               ? err
+               : check_place(call, record);
 }
 
 static enum assay_err put(struct web_desk_call *call,

@@ -7,6 +7,7 @@
 #include "store/desk/schedule.h"
 #include "store/fact_check/wordings.h"
 #include "store/lists.h"
+#include "web/room/current_wording.h"
 
 /* A check on one side. */
 struct state {
@@ -20,20 +21,20 @@ static enum assay_err read_page(struct web_comparison *comparison,
                                 struct web_effect_side *side,
                                 struct state *state)
 {
-    const struct store_chain_options options = {0};
+    const struct store_chain_options options = {.is_for_list = true};
     struct web_html plain = {.out = &state->headline,
                              .language =
                                  web_language_find(comparison->request->lang),
                              .is_unescaped = true};
     struct store_chain *chain = NULL;
     enum assay_err err =
-        web_visit_chain(&side->visit, &state->page, &options, &chain);
+        web_current_wording_chain(&side->visit, &state->page, &options, &chain);
 
     if (err != ASSAY_OK) {
         return err;
     }
     state->has_page = true;
-    web_finding_news(&plain, &side->visit, chain);
+    web_finding_news(&plain, chain);
     for (size_t i = 0; err == ASSAY_OK && i < chain->joined_count; i++) {
         err = store_lsn_set_add(&comparison->claims,
                                 chain->joined[i].item.row->lsn);

@@ -28,7 +28,9 @@ const char *web_finding_sign(const struct web_finding *finding)
 static void add_chain(struct web_finding *finding,
                       const struct store_chain *chain)
 {
-    for (size_t i = 0; !chain->is_outdated && i < chain->verdict_count; i++) {
+    for (size_t i = 0;
+         chain->state != STORE_STATE_REPLACED && i < chain->verdict_count;
+         i++) {
         const struct store_chain_verdict *verdict = &chain->verdicts[i];
         if (verdict->part == ASSAY_PART_CHECK && finding->word.len == 0) {
             finding->word = verdict->item.word;
@@ -85,23 +87,21 @@ static bool contains(struct assay_bytes text, struct assay_bytes words)
     return false;
 }
 
-struct web_finding web_finding_of(struct web_visit *visit,
-                                  const struct store_chain *chain)
+struct web_finding web_finding_of(const struct store_chain *chain)
 {
-    return web_finding_under(visit, chain, chain);
+    return web_finding_under(chain, chain);
 }
 
-struct web_finding web_finding_under(struct web_visit *visit,
-                                     const struct store_chain *whole,
+struct web_finding web_finding_under(const struct store_chain *whole,
                                      const struct store_chain *claim)
 {
-    const struct assay_joint *joint = store_state_joint(whole);
+    const struct assay_joint *joint = &whole->summary.joint;
     struct web_finding finding = {
-        .state = store_state_of(whole, claim),
+        .state = claim->state,
         .standing = joint->standing,
         .summary = assay_joint_summary(joint),
     };
-    const struct store_chain_verdict *lead = web_lead_of(visit, whole);
+    const struct store_chain_verdict *lead = whole->summary.lead;
 
     if (lead != NULL && finding.state == STORE_STATE_RATED) {
         return led_by(whole, lead);
@@ -186,25 +186,26 @@ static void write_claim(struct web_html *html, const struct assay_claim *claim,
 }
 
 const struct store_chain_verdict *
-web_finding_verdict(struct web_visit *visit, const struct store_chain *chain)
+web_finding_verdict(const struct store_chain *chain)
 {
     struct web_verdict_walk walk = {.whole = chain,
-                                    .first = web_lead_of(visit, chain)};
+                                    .first = chain->summary.lead};
 
-    if (walk.first == NULL &&
-        store_state_joint(chain)->standing == ASSAY_STANDING_CONTESTED) {
+    if (store_state_is_lost(chain) ||
+        (walk.first == NULL &&
+         chain->summary.joint.standing == ASSAY_STANDING_CONTESTED)) {
         return NULL;
     }
     return web_verdict_next_current(&walk) ? walk.verdict : NULL;
 }
 
 const struct store_chain_verdict *
-web_finding_headline(struct web_visit *visit, const struct store_chain *chain)
+web_finding_headline(const struct store_chain *chain)
 {
-    const struct store_chain_verdict *of = web_finding_verdict(visit, chain);
+    const struct store_chain_verdict *of = web_finding_verdict(chain);
 
     return of != NULL && of->verdict.headline.len > 0 &&
-                   store_state_of(chain, chain) == STORE_STATE_RATED
+                   chain->state == STORE_STATE_RATED
                ? of
                : NULL;
 }
@@ -212,7 +213,7 @@ web_finding_headline(struct web_visit *visit, const struct store_chain *chain)
 struct web_value web_finding_dispute(const struct store_chain *chain)
 {
     return web_word("claim",
-                    assay_joint_summary(store_state_joint(chain)).desk_count > 1
+                    assay_joint_summary(&chain->summary.joint).desk_count > 1
                         ? "contested"
                         : "unsettled");
 }
@@ -236,12 +237,11 @@ void web_rating_badge(struct web_html *html, enum assay_rating rating,
     web_finding_badge(html, &one);
 }
 
-static void write_title(struct web_html *html, struct web_visit *visit,
-                        const struct store_chain *whole,
+static void write_title(struct web_html *html, const struct store_chain *whole,
                         const struct store_chain *chain)
 {
     struct web_html bare = *html;
-    struct web_finding finding = web_finding_under(visit, whole, chain);
+    struct web_finding finding = web_finding_under(whole, chain);
     bare.is_text_only = true;
     if (chain->as_of_s != STORE_NOW) {
         WEB_HTML(&bare, "{} ",
@@ -256,18 +256,16 @@ static void write_title(struct web_html *html, struct web_visit *visit,
     }
 }
 
-void web_finding_title(struct web_html *html, struct web_visit *visit,
-                       const struct store_chain *chain)
+void web_finding_title(struct web_html *html, const struct store_chain *chain)
 {
-    write_title(html, visit, chain, chain);
+    write_title(html, chain, chain);
 }
 
-void web_finding_news(struct web_html *html, struct web_visit *visit,
-                      const struct store_chain *chain)
+void web_finding_news(struct web_html *html, const struct store_chain *chain)
 {
     const struct store_event notice = store_history_notice(chain, NULL);
 
-    write_title(html, visit, chain, store_wordings_current(chain, chain));
+    write_title(html, chain, chain->shown);
     if (notice.kind != STORE_EVENT_NONE) {
         WEB_HTML(html, " – ");
         web_event_words(html, &notice);

@@ -27,12 +27,10 @@ struct web_finding {
 };
 
 /* Over the claim and those joined to it. Borrows from the chain's view. */
-struct web_finding web_finding_of(struct web_visit *visit,
-                                  const struct store_chain *chain);
+struct web_finding web_finding_of(const struct store_chain *chain);
 
 /* The same under the words of one of those claims. */
-struct web_finding web_finding_under(struct web_visit *visit,
-                                     const struct store_chain *whole,
+struct web_finding web_finding_under(const struct store_chain *whole,
                                      const struct store_chain *claim);
 
 /* Writes "3 desks: false", "False", "Desks differ", "Not checked yet". */
@@ -57,11 +55,11 @@ bool web_claim_needs_quotes(const struct assay_claim *claim);
 /* The verdict whose words say what is true; or NULL. In a room of several
  * desks, none speaks for those that contradict it. */
 const struct store_chain_verdict *
-web_finding_verdict(struct web_visit *visit, const struct store_chain *chain);
+web_finding_verdict(const struct store_chain *chain);
 
 /* The same, if its headline may go before the claim's words; else NULL. */
 const struct store_chain_verdict *
-web_finding_headline(struct web_visit *visit, const struct store_chain *chain);
+web_finding_headline(const struct store_chain *chain);
 
 /* A sentence that stands for the reasons of a contested claim. */
 struct web_value web_finding_dispute(const struct store_chain *chain);
@@ -72,13 +70,11 @@ void web_rating_badge(struct web_html *html, enum assay_rating rating,
 
 /* Writes the finding and then the claim, without elements: for titles, link
  * previews and feeds. A long claim is cut. */
-void web_finding_title(struct web_html *html, struct web_visit *visit,
-                       const struct store_chain *chain);
+void web_finding_title(struct web_html *html, const struct store_chain *chain);
 
 /* The same for a check as it is today: with the current wording, and with a
  * review or the last change. */
-void web_finding_news(struct web_html *html, struct web_visit *visit,
-                      const struct store_chain *chain);
+void web_finding_news(struct web_html *html, const struct store_chain *chain);
 
 /* The day of an event, in words. */
 struct web_value web_event_day(const struct store_event *event);

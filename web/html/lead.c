@@ -52,32 +52,6 @@ static void insert(struct web_others *others,
     }
 }
 
-const struct store_chain_verdict *web_lead_of(struct web_visit *visit,
-                                              const struct store_chain *whole)
-{
-    const struct assay_id *desk = web_visit_desk(visit);
-    const struct store_chain_verdict *lead = NULL;
-    struct web_verdict_walk walk = {.whole = whole};
-
-    if (desk == NULL || store_state_of(whole, whole) != STORE_STATE_RATED) {
-        return NULL;
-    }
-    while (web_verdict_next_current(&walk)) {
-        const struct store_chain_verdict *own = walk.verdict;
-
-        if (!assay_id_equal(team_of(own), desk)) {
-            continue;
-        }
-        if (lead != NULL && lead->verdict.rating != own->verdict.rating) {
-            return NULL;
-        }
-        if (lead == NULL) {
-            lead = own;
-        }
-    }
-    return lead;
-}
-
 size_t web_lead_count_outside(struct web_visit *visit,
                               const struct store_chain *whole)
 {
@@ -87,7 +61,7 @@ size_t web_lead_count_outside(struct web_visit *visit,
     size_t count = 0;
 
     if (desk == NULL || !has_all_verdicts(whole) ||
-        store_state_of(whole, whole) != STORE_STATE_RATED) {
+        whole->state != STORE_STATE_RATED) {
         return 0;
     }
     while (web_verdict_next_current(&walk)) {

@@ -26,11 +26,6 @@ struct web_others {
     size_t left_out;
 };
 
-/* NULL if the room is not one desk's, or that desk has no current verdict or
- * several with different ratings. */
-const struct store_chain_verdict *web_lead_of(struct web_visit *visit,
-                                              const struct store_chain *whole);
-
 /* How many other desks rate a claim, up to 2, if the room's desk doesn't. 0 in
  * any other case, and in a room of several desks. */
 size_t web_lead_count_outside(struct web_visit *visit,

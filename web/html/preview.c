@@ -70,7 +70,7 @@ static void plan_init(struct plan *plan, struct web_page *page,
     WEB_HTML(&plain, "{}", web_page_title(page));
     plan->card.site_name = assay_buffer_bytes(&plan->name);
     if (chain != NULL) {
-        const struct web_finding finding = web_finding_of(page->visit, chain);
+        const struct web_finding finding = web_finding_of(chain);
 
         plain.out = &plan->words;
         web_finding_words(&plain, &finding);

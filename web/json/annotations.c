@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "annotations.h"
 
+#include "chain.h"
 #include "protocol/kinds/ratings.h"
 #include "protocol/reading/ascii.h"
 #include "search/query/hits.h"
@@ -124,9 +125,7 @@ static void add_verdicts(struct fmt_doc *doc, const struct store_chain *whole,
         for (size_t i = 0; i < chain->verdict_count; i++) {
             const struct store_chain_verdict *verdict = &chain->verdicts[i];
 
-            if (store_state_shares_ratings(whole, chain) &&
-                verdict->part != ASSAY_PART_NONE &&
-                verdict->part != ASSAY_PART_STALE) {
+            if (chain->shares_ratings && web_verdict_counts(verdict)) {
                 fmt_doc_add(doc, bodies, verdict_body(doc, &verdict->item));
                 is_reviewed |= verdict->item.review.is_open;
                 is_stale |= verdict->stale_source != NULL;
@@ -148,7 +147,7 @@ static json_t *bodies_json(const struct writing *writing,
                            const char *claim)
 {
     struct fmt_doc *doc = writing->doc;
-    struct search_hit hit = {.chain = NULL};
+    const struct search_hit *hit = NULL;
     json_t *bodies = fmt_doc_list(doc);
     json_t *link =
         json_pack("{ssss}", "type", "SpecificResource", "purpose", "linking");
@@ -166,11 +165,10 @@ static json_t *bodies_json(const struct writing *writing,
         return bodies;
     }
     if (search_marks_hit(writing->marks, mark, &hit) == ASSAY_OK) {
-        add_verdicts(doc, hit.chain, bodies);
+        add_verdicts(doc, hit->chain, bodies);
     } else {
         doc->has_failed = true;
     }
-    search_hit_clear(&hit);
     return bodies;
 }
 

@@ -434,20 +434,34 @@ static void put_origins(struct fmt_stream *out, const struct store_chain *chain)
     fmt_stream_bool(out, "has_more_traces", chain->has_more_traces);
 }
 
+static void put_lead(struct fmt_stream *out, const char *key,
+                     const struct store_chain *chain)
+{
+    const struct store_chain_verdict *lead = chain->summary.lead;
+
+    if (lead == NULL) {
+        fmt_stream_null(out, key);
+        return;
+    }
+    fmt_stream_object(out, key);
+    fmt_stream_id(out, "id", ASSAY_ID_VERDICT, lead->item.id.hash);
+    fmt_stream_word(out, "rating", assay_rating_name(lead->item.rating));
+    fmt_stream_end(out);
+}
+
 static void put_part(struct fmt_stream *out, const char *key,
                      const struct store_chain *part)
 {
     fmt_stream_object(out, key);
     put_claim(out, "claim", part);
-    fmt_stream_word(out, "check_state",
-                    store_state_name(store_state_of(part, part)));
-    put_joint(out, "joint_standing", store_state_joint(part));
+    fmt_stream_word(out, "check_state", store_state_name(part->state));
+    put_joint(out, "joint_standing", &part->summary.joint);
     fmt_stream_list(out, "verdicts");
     for (size_t at = 0; at <= part->joined_count; at++) {
         const struct store_chain *chain = store_chain_at(part, at);
 
         for (size_t i = 0; i < chain->verdict_count; i++) {
-            if (store_state_shares_ratings(part, chain) &&
+            if (chain->shares_ratings &&
                 web_verdict_counts(&chain->verdicts[i])) {
                 put_verdict(out, NULL, &chain->verdicts[i]);
             }
@@ -502,13 +516,23 @@ static void put_chain(struct fmt_stream *out, const char *key,
     } else {
         put_joint(out, "joint_standing", &chain->joint);
     }
-    fmt_stream_word(out, "check_state",
-                    store_state_name(store_state_of(chain, chain)));
+    fmt_stream_word(out, "check_state", store_state_name(chain->state));
+    put_lead(out, "lead", chain);
+    fmt_stream_id(out, "shown_wording", ASSAY_ID_CLAIM,
+                  chain->shown->item.id.hash);
     put_lists(out, chain);
     put_parts(out, chain);
     put_origins(out, chain);
     fmt_stream_null(out, "found"); /* Only assay chain takes words. */
     fmt_stream_end(out);
+}
+
+json_t *web_lead_json(struct fmt_doc *doc, const struct store_chain *chain)
+{
+    struct fmt_stream out = {.doc = doc};
+
+    put_lead(&out, NULL, chain);
+    return out.tree;
 }
 
 json_t *web_standing_json(struct fmt_doc *doc,

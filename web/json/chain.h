@@ -11,6 +11,7 @@
 #include "store/chain/chain.h"
 
 /* The object that says where a claim stands. */
+json_t *web_lead_json(struct fmt_doc *doc, const struct store_chain *chain);
 json_t *web_standing_json(struct fmt_doc *doc,
                           const struct assay_standing_result *standing);
 

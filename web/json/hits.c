@@ -146,7 +146,7 @@ static json_t *claim_json(struct fmt_doc *doc, struct store_view *view,
         fmt_doc_add_text(doc, topics, chain->claim.topics.items[i]);
     }
     for (size_t i = 0; i <= chain->joined_count; i++) {
-        if (store_state_shares_ratings(chain, store_chain_at(chain, i))) {
+        if (store_chain_at(chain, i)->shares_ratings) {
             add_verdicts(doc, verdicts, view, store_chain_at(chain, i));
         }
         add_checks(doc, checks, store_chain_at(chain, i));
@@ -161,11 +161,11 @@ static json_t *claim_json(struct fmt_doc *doc, struct store_view *view,
                      chain->item.is_retracted ||
                          chain->item.validity.state != ASSAY_STANDS);
     fmt_doc_put(doc, claim, "joint_standing",
-                web_joint_json(doc, chain->is_outdated
+                web_joint_json(doc, chain->state == STORE_STATE_REPLACED
                                         ? &chain->joint
-                                        : store_state_joint(chain)));
-    fmt_doc_put_word(doc, claim, "check_state",
-                     store_state_name(store_state_of(chain, chain)));
+                                        : &chain->summary.joint));
+    fmt_doc_put_word(doc, claim, "check_state", store_state_name(chain->state));
+    fmt_doc_put(doc, claim, "lead", web_lead_json(doc, chain));
     fmt_doc_put(doc, claim, "verdicts", verdicts);
     fmt_doc_put(doc, claim, "other_checks", checks);
     fmt_doc_put(doc, claim, "quotes", quotes_json(doc, chain));
@@ -179,7 +179,7 @@ static json_t *original_json(struct fmt_doc *doc, struct store_view *view,
     json_t *verdicts = fmt_doc_list(doc);
 
     for (size_t i = 0; i <= chain->joined_count; i++) {
-        if (store_state_shares_ratings(chain, store_chain_at(chain, i))) {
+        if (store_chain_at(chain, i)->shares_ratings) {
             add_verdicts(doc, verdicts, view, store_chain_at(chain, i));
         }
     }

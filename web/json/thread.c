@@ -27,7 +27,7 @@ static json_t *checks_json(struct fmt_doc *doc,
 
     for (size_t i = 0; i < marks->count; i++) {
         const struct search_claim_mark *mark = &marks->list[i];
-        struct search_hit hit;
+        const struct search_hit *hit = NULL;
 
         assay_id_format(ASSAY_ID_CLAIM, mark->claim.hash, id);
         if (!search_degree_shows_rating(mark->degree) ||
@@ -37,11 +37,10 @@ static json_t *checks_json(struct fmt_doc *doc,
         fmt_doc_put_null(doc, seen, id);
         if (search_marks_hit(marks, mark, &hit) == ASSAY_OK) {
             fmt_doc_add(doc, checks,
-                        web_json_hit(doc, marks->view, &hit, false));
+                        web_json_hit(doc, marks->view, hit, false));
         } else {
             doc->has_failed = true;
         }
-        search_hit_clear(&hit);
     }
     json_decref(seen);
     return checks;

@@ -59,7 +59,7 @@ static void write_check(struct web_page *page, const struct store_chain *chain)
     struct web_html *html = &page->html;
     const struct store_event last = store_history_notice(chain, NULL);
     struct web_verdict_walk walk = {.whole = chain,
-                                    .first = web_lead_of(page->visit, chain)};
+                                    .first = chain->summary.lead};
     size_t count = 0;
     WEB_HTML(html, "<h1 dir='auto'>");
     web_part_title(page, chain, CLAIM_LEN_MAX);

@@ -30,9 +30,8 @@ static void begin(struct web_page *page, const struct store_chain *chain)
     struct assay_buffer summary = {0};
     struct web_html plain = {
         .out = &title, .language = page->html.language, .is_unescaped = true};
-    const struct store_chain_verdict *verdict =
-        web_finding_verdict(page->visit, chain);
-    web_finding_title(&plain, page->visit, chain);
+    const struct store_chain_verdict *verdict = web_finding_verdict(chain);
+    web_finding_title(&plain, chain);
     struct web_head head = {
         .title = web_text(assay_buffer_bytes(&title)),
         .description = web_word(chain->has_rated_parts ? "claim.in-parts"
@@ -48,7 +47,7 @@ static void begin(struct web_page *page, const struct store_chain *chain)
         fmt_reasons_summary(&verdict->verdict, &summary);
         head.description =
             web_excerpt(assay_buffer_bytes(&summary), DESCRIPTION_LEN_MAX);
-    } else if (store_state_joint(chain)->standing == ASSAY_STANDING_CONTESTED) {
+    } else if (chain->summary.joint.standing == ASSAY_STANDING_CONTESTED) {
         head.description = web_finding_dispute(chain);
     }
     json_t *review = head.is_unlisted ? NULL : web_review_of(page, chain);
@@ -74,19 +73,40 @@ static bool rewords(const struct store_chain *chain,
                           &link->item.validity.authority->team);
 }
 
+/* Another desk has reworded what this one has rated. */
+static void write_correction(struct web_page *page,
+                             const struct store_chain *chain)
+{
+    const struct assay_claim *claim = &chain->current->claim;
+    struct web_html *html = &page->html;
+
+    WEB_HTML(html, "<div class='notice'><b>{}</b>",
+             WEB_SAY("claim.corrected-by", web_item_desk(page, &chain->item)));
+    web_part_prose(page, claim->text);
+    WEB_HTML(html, "<p class='small'>");
+    if (claim->speaker.len > 0) {
+        WEB_HTML(html, "{claim.said-by} {} ", web_name(claim->speaker));
+    }
+    if (claim->said.len > 0) {
+        WEB_HTML(html, "{}", web_date(claim->said));
+    }
+    WEB_HTML(html, "</p>");
+}
+
 static void write_rewording(struct web_page *page,
                             const struct store_chain *chain)
 {
     struct web_html *html = &page->html;
 
-    if (chain->is_replaced) {
+    if (chain->shown == chain && chain->current != chain) {
+        write_correction(page, chain);
+    } else if (chain->is_replaced) {
         WEB_HTML(html,
                  "<div class='notice'><b>{claim.replaced}</b> "
                  "<a href='{~}claim/{}/'>{claim.new-wording}</a>",
-                 web_id(ASSAY_ID_CLAIM,
-                        chain->has_too_many_joined
-                            ? &chain->replaced_by
-                            : &store_wordings_current(chain, chain)->item.id));
+                 web_id(ASSAY_ID_CLAIM, chain->current == chain
+                                            ? &chain->replaced_by
+                                            : &chain->current->item.id));
     } else if (store_wordings_have_changed(chain)) {
         WEB_HTML(html,
                  "<div class='notice'><b>{change.reworded}</b>, {}. "

@@ -105,8 +105,7 @@ static void write_others(struct web_page *page, const struct store_chain *chain,
     const struct web_others others = web_lead_others(chain, lead);
     struct web_html *html = &page->html;
 
-    if (others.count == 0 ||
-        store_state_of(chain, chain) != STORE_STATE_RATED) {
+    if (others.count == 0 || chain->state != STORE_STATE_RATED) {
         return;
     }
     WEB_HTML(html, "<ul class='desks'>");
@@ -137,7 +136,7 @@ static void write_others(struct web_page *page, const struct store_chain *chain,
 void web_claim_header_write(struct web_page *page,
                             const struct store_chain *chain)
 {
-    const struct store_chain_verdict *lead = web_lead_of(page->visit, chain);
+    const struct store_chain_verdict *lead = chain->summary.lead;
     struct web_html *html = &page->html;
 
     begin(page, lead);

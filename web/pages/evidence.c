@@ -39,8 +39,7 @@ static void write_by(struct web_html *html, const struct store_chain *whole,
                      const struct store_chain_verdict *lead)
 {
     const struct store_chain_verdict *verdicts[DESKS_MAX] = {lead};
-    const struct assay_claim *claim =
-        &store_wordings_current(whole, whole)->claim;
+    const struct assay_claim *claim = &whole->shown->claim;
     const struct web_value text = web_excerpt(claim->text, QUOTE_LEN_MAX);
     const size_t count =
         lead != NULL ? 1 : web_verdict_teams(whole, DESKS_MAX, verdicts);
@@ -62,7 +61,7 @@ static void write_by(struct web_html *html, const struct store_chain *whole,
 static struct stamp stamp_of(const struct web_page *page,
                              const struct store_chain *whole)
 {
-    const struct web_finding finding = web_finding_of(page->visit, whole);
+    const struct web_finding finding = web_finding_of(whole);
     struct stamp stamp = {.sign = web_finding_sign(&finding)};
     struct web_html plain = {.out = &stamp.words,
                              .language = page->html.language,
@@ -98,7 +97,7 @@ static void write_stamped(struct web_page *page,
     assay_hasher_end(&hasher, hash);
     sodium_bin2hex(version, sizeof(version), hash, VERSION_LEN);
     WEB_HTML(&page->html, "?v={}' data-by='", web_string(version));
-    write_by(&page->html, whole, web_lead_of(page->visit, whole));
+    write_by(&page->html, whole, whole->summary.lead);
     stamp_clear(&stamp, page->html.out);
 }
 
@@ -175,7 +174,7 @@ static struct web_value description_of(const struct web_shown *shown)
 static void write_player(struct web_page *page, const struct store_chain *whole,
                          const struct web_shown *shown)
 {
-    const struct web_finding finding = web_finding_of(page->visit, whole);
+    const struct web_finding finding = web_finding_of(whole);
     const struct web_value tag =
         web_string(shown->player->is_video ? "video" : "audio");
     struct web_html *html = &page->html;

@@ -49,7 +49,7 @@ static bool write_link(struct web_page *page, const struct search_hit *hit,
 
     if (hit->snippet.field == SEARCH_FIELD_CLAIM &&
         hit->snippet.mark_count > 0) {
-        struct web_finding finding = web_finding_of(page->visit, chain);
+        struct web_finding finding = web_finding_of(chain);
         web_finding_badge(html, &finding);
         web_part_claim_begin(html, &chain->claim);
         write_marked(html, &hit->snippet);
@@ -110,8 +110,7 @@ static void write_original(struct web_page *page,
 static void write_teaser(struct web_page *page, const struct store_chain *chain)
 {
     struct web_html *html = &page->html;
-    const struct store_chain_verdict *of =
-        web_finding_verdict(page->visit, chain);
+    const struct store_chain_verdict *of = web_finding_verdict(chain);
     struct assay_buffer words = {0};
 
     if (of != NULL) {
@@ -119,7 +118,7 @@ static void write_teaser(struct web_page *page, const struct store_chain *chain)
         WEB_HTML(html, "<p dir='auto' lang='{}'>{}</p>",
                  web_text(of->verdict.lang),
                  web_excerpt(assay_buffer_bytes(&words), TEASER_LEN_MAX));
-    } else if (store_state_joint(chain)->standing == ASSAY_STANDING_CONTESTED) {
+    } else if (chain->summary.joint.standing == ASSAY_STANDING_CONTESTED) {
         WEB_HTML(html, "<p>{}</p>", web_finding_dispute(chain));
     }
     assay_buffer_clear_for(&words, html->out);

@@ -45,9 +45,8 @@ void web_margin_check(struct web_page *page, enum search_degree degree,
     const struct store_chain_verdict *verdicts[DESKS_MAX];
     const size_t count = web_verdict_teams(chain, DESKS_MAX, verdicts);
     const struct store_event notice = store_history_notice(chain, NULL);
-    const struct store_chain_verdict *leading =
-        web_finding_headline(page->visit, chain);
-    const enum store_state state = store_state_of(chain, chain);
+    const struct store_chain_verdict *leading = web_finding_headline(chain);
+    const enum store_state state = chain->state;
     const char *name =
         state != STORE_STATE_NONE ? search_degree_name(degree) : "listed";
 
@@ -134,7 +133,7 @@ static void write_summary(struct web_page *page,
 static void write_mark(const struct row *row,
                        const struct search_claim_mark *mark)
 {
-    struct search_hit hit;
+    const struct search_hit *hit = NULL;
 
     if (!search_degree_shows_rating(mark->degree)) {
         WEB_HTML(&row->page->html,
@@ -145,9 +144,8 @@ static void write_mark(const struct row *row,
         return;
     }
     if (web_page_is_ok(row->page, search_marks_hit(row->marks, mark, &hit))) {
-        web_margin_check(row->page, mark->degree, hit.chain);
+        web_margin_check(row->page, mark->degree, hit->chain);
     }
-    search_hit_clear(&hit);
 }
 
 /* Returns how many of the row's marks were left out. */

@@ -121,7 +121,7 @@ static void write_rated(struct web_html *html,
 void web_part_title(struct web_page *page, const struct store_chain *chain,
                     size_t len_max)
 {
-    const struct web_finding finding = web_finding_of(page->visit, chain);
+    const struct web_finding finding = web_finding_of(chain);
 
     write_rated(&page->html, &finding, &chain->claim, len_max);
 }
@@ -135,8 +135,7 @@ void web_part_headline(struct web_page *page, const struct store_chain *chain,
 bool web_part_what_is_true(struct web_page *page,
                            const struct store_chain *chain)
 {
-    const struct store_chain_verdict *of =
-        web_finding_headline(page->visit, chain);
+    const struct store_chain_verdict *of = web_finding_headline(chain);
 
     if (of == NULL) {
         return false;
@@ -161,8 +160,7 @@ void web_part_joined_headline(struct web_page *page,
                               const struct store_chain *whole,
                               const struct store_chain *chain, size_t len_max)
 {
-    const struct web_finding finding =
-        web_finding_under(page->visit, whole, chain);
+    const struct web_finding finding = web_finding_under(whole, chain);
 
     write_rated(&page->html, &finding, &chain->claim, len_max);
     web_part_dissent(&page->html, &finding);

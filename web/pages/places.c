@@ -107,7 +107,7 @@ static void write_picture(struct web_page *page,
                           const struct store_chain *chain,
                           const struct store_place *place)
 {
-    struct web_finding finding = web_finding_of(page->visit, chain);
+    struct web_finding finding = web_finding_of(chain);
     struct assay_id shown;
     if (page->is_file || !has_bytes(place) || !place->has_picture ||
         !web_page_picture_choose(page->visit, &place->picture, &shown)) {
@@ -243,7 +243,7 @@ bool web_place_quote(struct web_page *page, const struct store_place *place)
 
 void web_places_write(struct web_page *page, const struct store_chain *chain)
 {
-    struct web_finding finding = web_finding_of(page->visit, chain);
+    struct web_finding finding = web_finding_of(chain);
     if (chain->place_count == 0 || chain->item.body != STORE_BODY_HELD) {
         return;
     }

@@ -28,6 +28,12 @@ static void write_joined(struct web_page *page, const struct store_chain *whole,
              web_item_desk(page, &joined->item));
 }
 
+/* Another desk's new wording stands at the top of the page. */
+static bool is_correction(const struct store_chain *joined)
+{
+    return joined->state == STORE_STATE_REPLACED && !joined->is_outdated;
+}
+
 static bool is_joined(const struct store_chain *whole,
                       const struct assay_id *id)
 {
@@ -42,9 +48,10 @@ static bool is_joined(const struct store_chain *whole,
 static void write_link(struct web_page *page,
                        const struct store_chain_link *link, bool with_headline)
 {
-    /* A desk's site looks through the verdicts for its own, and for dissent. */
+    /* A desk's site looks through the verdicts for dissent. */
     const struct store_chain_options options = {
-        .page_max = web_visit_desk(page->visit) != NULL ? 0 : 1};
+        .page_max = web_visit_desk(page->visit) != NULL ? 0 : 1,
+        .is_for_list = true};
     struct store_chain *other = NULL;
     if (with_headline &&
         web_page_is_ok(page, web_visit_chain(page->visit, &link->other.id,
@@ -83,7 +90,8 @@ void web_related_write(struct web_page *page, const struct store_chain *whole)
     size_t count = 0;
     for (size_t i = 0; i < whole->joined_count; i++) {
         if (!whole->joined[i].item.is_waiting &&
-            !whole->joined[i].item.is_blacked_out) {
+            !whole->joined[i].item.is_blacked_out &&
+            !is_correction(&whole->joined[i])) {
             write_joined(page, whole, &whole->joined[i]);
         }
     }

@@ -14,6 +14,14 @@ find_own(struct web_page *page, const struct store_chain *chain)
     const struct store_chain_verdict *own = NULL;
     struct web_verdict_walk walk = {.whole = chain};
 
+    if (chain->shown != chain) {
+        return NULL;
+    }
+    if (chain->summary.lead != NULL &&
+        store_wordings_have(chain, chain->summary.lead_claim)) {
+        return chain->summary.lead;
+    }
+
     while (web_verdict_next_current(&walk)) {
         const struct store_chain_verdict *verdict = walk.verdict;
 
@@ -28,7 +36,7 @@ find_own(struct web_page *page, const struct store_chain *chain)
             own = verdict;
         }
     }
-    return chain->is_replaced ? NULL : own;
+    return own;
 }
 
 /* A desk may name the claim's page as its article, in any language. */

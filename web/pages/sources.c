@@ -217,8 +217,8 @@ static size_t count_unfolded(const struct store_source_tree *tree)
 static void write_live(struct web_page *page, const struct store_chain *whole,
                        const struct store_source_tree *tree)
 {
-    const struct web_verdict_walk walk = {
-        .whole = whole, .first = web_lead_of(page->visit, whole)};
+    const struct web_verdict_walk walk = {.whole = whole,
+                                          .first = whole->summary.lead};
     const size_t unfolded = count_unfolded(tree);
     const size_t rest = tree->live_count - unfolded;
 

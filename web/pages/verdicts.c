@@ -9,6 +9,7 @@
 #include "objections.h"
 #include "parts.h"
 #include "protocol/reading/ascii.h"
+#include "protocol/rules/same_words.h"
 #include "reasons.h"
 #include "related.h"
 #include "witnesses.h"
@@ -105,7 +106,7 @@ static void write_origin(struct web_page *page,
                     web_desk_name(page, item->basis_team_name)));
     }
     if (claim->text.len > 0 &&
-        !assay_bytes_equal(claim->text, walk->whole->claim.text)) {
+        !assay_same_words(claim->text, walk->whole->claim.text)) {
         WEB_HTML(&page->html,
                  "<p class='small'>{verdict.wording} <a href='{~}claim/{}/'>"
                  "<bdi lang='{}'>{}</bdi></a></p>",
@@ -228,7 +229,8 @@ static void write_contents(struct web_page *page,
         WEB_HTML(&page->html, "<p class='notice'><b>{}</b></p>\n",
                  web_word("stale", store_doubt_name(stale->doubt)));
     }
-    if (walk->chain->is_outdated) {
+    if (walk->chain->is_outdated &&
+        walk->chain->state == STORE_STATE_REPLACED) {
         write_notice(page, web_word("verdict.earlier", NULL), ASSAY_BYTES_NONE);
     }
     if (walk->verdict->item.body == STORE_BODY_HELD) {
@@ -310,7 +312,7 @@ void web_verdicts_write(struct web_page *page, const struct store_chain *whole)
     struct web_html *html = &page->html;
     const struct assay_joint *joint = &whole->joint;
     struct web_verdict_walk walk = {.whole = whole,
-                                    .first = web_lead_of(page->visit, whole)};
+                                    .first = whole->summary.lead};
     if (joint->standing == ASSAY_STANDING_NONE) {
         WEB_HTML(html, "<h2>{claim.found-none}</h2><p>{}</p>\n",
                  web_word(whole->has_rated_parts ? "claim.in-parts"

@@ -7,16 +7,17 @@
  * this limit is reached shows no rating, and links to the next wording. */
 #define STEPS_MAX 256
 
-/* False if the chain's claim is the current wording. */
+/* False if the chain's claim is the wording that is shown. */
 static bool find_next(const struct store_chain *chain,
                       struct assay_id *next_out)
 {
-    if (!chain->is_replaced || chain->as_of_s != STORE_NOW) {
+    if (chain->as_of_s != STORE_NOW) {
         return false;
     }
-    *next_out = chain->has_too_many_joined
-                    ? chain->replaced_by
-                    : store_wordings_current(chain, chain)->item.id;
+    const bool leads_on =
+        chain->shown == chain && chain->state == STORE_STATE_REPLACED;
+
+    *next_out = leads_on ? chain->replaced_by : chain->shown->item.id;
     return !assay_id_equal(next_out, &chain->item.id);
 }
 

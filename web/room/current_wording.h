@@ -8,7 +8,7 @@
 
 #include "visit.h"
 
-/* As web_visit_chain, for the wording that replaces the claim today. A look at
+/* As web_visit_chain, for the wording with which the check is shown. A look at
  * the past stays with the claim. */
 ASSAY_MUST_CHECK
 enum assay_err

@@ -317,6 +317,7 @@ enum assay_err web_proof_make(struct web_visit *visit,
     struct store_prove_options options = {.filter = {belongs, &making},
                                           .add_items = add_items};
 
+    options.desk = web_visit_desk(visit);
     options.teams = web_visit_teams(visit, &options.team_count);
     return make(&making, claim, is_shown, &options, out);
 }

@@ -185,7 +185,7 @@ static bool is_current(struct web_visit *visit, const struct store_chain *whole,
                        const struct store_item *item,
                        const struct store_place *place)
 {
-    const struct store_chain *current = store_wordings_current(whole, whole);
+    const struct store_chain *current = whole->shown;
 
     return store_item_is_live(&current->item) &&
            (item != &whole->item || has_place(current, place)) &&

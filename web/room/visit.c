@@ -208,6 +208,7 @@ enum assay_err web_visit_chain(struct web_visit *visit,
     }
     ours.own_teams = web_visit_teams(visit, &ours.own_team_count);
     ours.ignores_trust = true;
+    ours.desk = web_visit_desk(visit);
     ours.filter = (struct store_filter){shows, visit->visibility};
     if (shows_id(visit->visibility, claim, ASSAY_KIND_CLAIM)) {
         err = store_chain_walk(visit->view, visit->room->ledger, claim, &ours,

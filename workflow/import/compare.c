@@ -2,6 +2,7 @@
 #include "compare.h"
 
 #include "known_checks.h"
+#include "protocol/rules/same_words.h"
 #include "reasons.h"
 #include "rewrites.h"
 
@@ -54,7 +55,7 @@ static bool rates_new_text(const struct import_job *job,
                              held->claim.text) &&
            store_view_by_id(view, on, &row) == ASSAY_OK &&
            assay_claim_read(row.record.body, &rated, NULL) == ASSAY_OK &&
-           !assay_bytes_equal(rated.text, held->claim.text);
+           !assay_same_words(rated.text, held->claim.text);
 }
 
 void import_compare_keep_out(struct import_entry *entry)

@@ -24,3 +24,5 @@ assay_script_test(NAME publishing_stale
   COMMAND "${ASSAY_PYTHON3}" -B stale.py)
 assay_released_test(NAME publishing_origins_released
   COMMAND "${ASSAY_PYTHON3}" -B origins.py)
+assay_script_test(NAME publishing_same_words
+  COMMAND sh ../../browser/run.sh same_words.js)

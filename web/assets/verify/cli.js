@@ -61,7 +61,8 @@ function* describeWitnesses({ witnessed, histories }) {
  * @param {import("./index.js").Chain} chain
  */
 function* describeFinding(chain) {
-  const { standing, outdatedVerdicts, reasonsForNone } = chain.headline;
+  const { standing, outdatedVerdicts, reasonsForNone, leadRating } =
+    chain.headline;
   const isReplaced = reasonsForNone.includes("replaced");
   if (isReplaced) {
     yield "Its desk has reworded this claim since.";
@@ -70,6 +71,9 @@ function* describeFinding(chain) {
     yield "Standing: none (reworded, not rated again)";
   } else {
     yield `Standing: ${standing}`;
+  }
+  if (leadRating && chain.headline.desks > 1) {
+    yield `The proof leads with: ${leadRating}`;
   }
   for (const { id, body, team } of countedVerdicts(chain)) {
     const current = isReplaced ? "for the new wording, " : "";

@@ -8,7 +8,7 @@ import { subjectOf } from "./rules/counting.js";
 import { wordOf } from "./rules/names.js";
 import { surveyParts } from "./rules/parts.js";
 import { wasPublic } from "./rules/publication.js";
-import { basisOf, tallyOf } from "./rules/standing.js";
+import { basisOf, desksVerdicts, tallyOf } from "./rules/standing.js";
 
 /** @import { SignedRecord } from "./record.js" */
 /** @import { Rules } from "./rules/counting.js" */
@@ -69,25 +69,56 @@ const mayBeReworded = (rules, claim) =>
   rules.repliesTo(claim.id, KIND.link)
     .some((link) => named(link, RELATION.replaces).length > 0);
 
+/** @type {(rules: Rules, past: SignedRecord[]) => string[]} */
+function lossesOf(rules, past) {
+  if (past.some((each) => !rules.isBlackedOut(each) &&
+    (rules.isRetracted(each) || !rules.isPublished(each)))) {
+    return ["retracted"];
+  }
+  const isGone = past.some((each) =>
+    rules.withheld.has(each.id) || rules.isBlackedOut(each));
+  return isGone ? ["taken-down", "erased"] : [];
+}
+
 /**
- * Each state of store/fact_check/state.h that fits. A proof does not tell
+ * Why the desk's own check has no rating, whatever other desks have found.
+ * @type {(rules: Rules, joint: Joint) => string[]}
+ */
+function ownReasons(rules, { own = [], verdicts, stale, outdated }) {
+  /** @param {string[]} claims */
+  function reasonsOn(claims) {
+    const past = claims.flatMap((id) => rules.repliesTo(id, KIND.verdict))
+      .filter((each) => rules.isDesks(each) && wasPublic(rules, each));
+    if (past.some((each) => verdicts.includes(each))) return ["reworded"];
+    if (past.some((each) => stale.includes(each))) return ["basis-changed"];
+    const losses = lossesOf(rules, past);
+    const isBare = past.some(({ body }) => !body);
+    return losses.length === 0 && isBare ? ["taken-down", "erased"] : losses;
+  }
+  const today = reasonsOn(own.filter((id) => !outdated.has(id)));
+  return [today, reasonsOn(own)].find((it) => it.length > 0) ?? ["reworded"];
+}
+
+/**
+ * Each state of store/chain/chain.h that fits. A proof does not tell
  * whether missing words were hidden or erased.
  * @type {(rules: Rules, joint: Joint) => string[]}
  */
-function reasonsForNone(rules, { claims, verdicts, outdated }) {
+function reasonsForNone(rules, joint) {
+  const { claims, verdicts, outdated } = joint;
   if (outdated.has(claims[0].id)) {
     return ["replaced"];
+  }
+  if (joint.own) {
+    return ownReasons(rules, joint);
   }
   const isEarlierRated = verdicts.length > 0;
   const past = claims.filter(({ id }) => !isEarlierRated || !outdated.has(id))
     .flatMap(({ id }) => rules.repliesTo(id, KIND.verdict))
     .filter((each) => rules.isAccepted(each) && wasPublic(rules, each));
-  if (past.some((each) => !rules.isBlackedOut(each) &&
-    (rules.isRetracted(each) || !rules.isPublished(each)))) {
-    return ["retracted"];
-  }
-  if (past.some((v) => rules.withheld.has(v.id) || rules.isBlackedOut(v))) {
-    return ["taken-down", "erased"];
+  const losses = lossesOf(rules, past);
+  if (losses.length > 0) {
+    return losses;
   }
   const parts = surveyParts(rules, claims[0]);
   const unsplit = otherChecks(rules, claims).length > 0 ? "elsewhere" : "none";
@@ -108,14 +139,21 @@ function reasonsForNone(rules, { claims, verdicts, outdated }) {
 export function headlineOf(rules, joint) {
   const { claims: [claim], outdated } = joint;
   const isOutdated = outdated.has(claim.id);
+  const desks = desksVerdicts(rules, joint);
+  const isLost = !!joint.own && desks.length === 0;
+  const isWithdrawn = !isOutdated && rules.isWithdrawn(claim);
+  const deskRatings = new Set(desks.map((each) => rules.bodyOf(each)?.rating));
   const fitting = joint.verdicts.filter((verdict) =>
-    !isOutdated && !outdated.has(subjectOf(verdict) ?? ""));
+    !isOutdated && !isLost && !outdated.has(subjectOf(verdict) ?? ""));
   const { standing, ratings, voices } = tallyOf(rules, fitting);
   return {
     standing,
     ratings,
     ...summaryOf(voices),
-    isWithdrawn: !isOutdated && rules.isWithdrawn(claim),
+    isWithdrawn,
+    /** @type {string | undefined} That of the desk which the proof names. */
+    leadRating:
+      deskRatings.size === 1 && !isWithdrawn ? [...deskRatings][0] : undefined,
     ownWords: fitting
       .filter((verdict) => !basisOf(rules, verdict)?.isRepeat)
       .flatMap((verdict) => wordOf(rules, verdict) ?? []),

@@ -122,6 +122,8 @@ const ROWS = {
     const theirs = item.subject;
     return headOf(item, "", [said(deskOf(theirs)), " ", finding([theirs])]);
   },
+  changed: (_, item) =>
+    headOf(item, finding([item.subject]), t(`check-change.${item.cause}`)),
   stale(_, item) {
     const doubt = item.cause && { cause: item.cause };
     const words = staleWords({ stale_source: doubt });

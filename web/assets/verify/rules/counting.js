@@ -24,6 +24,14 @@ export const blacksOut = (retraction) =>
   [RELATION.erases, RELATION.editedFrom].every((relation) =>
     named(retraction, relation).includes(subjectOf(retraction) ?? ""));
 
+/**
+ * Items of another form are passed over.
+ * @type {(proof: Proof, word: string) => string[]}
+ */
+const idsOf = (proof, word) => extrasOf(proof, word)
+  .filter((value) => value instanceof Uint8Array && value.length === 32)
+  .map(asHex);
+
 /** Answers all questions about the records of one proof. */
 export class Rules extends Authority {
   #naming;
@@ -38,6 +46,9 @@ export class Rules extends Authority {
     this.ignoresMoves = ignoresMoves;
     this.uncounted = new Set(extrasOf(proof, "uncounted").map(asHex));
     this.withheld = new Set(extrasOf(proof, "withheld").map(asHex));
+    this.stale = new Set(idsOf(proof, "stale"));
+    /** @type {string | undefined} The team whose check the proof shows. */
+    this.desk = idsOf(proof, "desk").at(0);
     this.#naming = indexBy(proof.records.values(), ({ kind, auth, about }) =>
       [...about, ...(kind === KIND.profile ? [{ id: auth }] : [])].map(
         ({ id }) => `${kind} ${id}`,
@@ -64,6 +75,11 @@ export class Rules extends Authority {
   isSameTeam(a, b) {
     const team = this.authorOf(a)?.team;
     return team !== undefined && team === this.authorOf(b)?.team;
+  }
+
+  /** @param {SignedRecord} record */
+  isDesks(record) {
+    return !!this.desk && this.authorOf(record)?.team.id === this.desk;
   }
 
   /**
@@ -156,23 +172,42 @@ export class Rules extends Authority {
   }
 
   /**
-   * The verdicts, on any claim, with which a team takes one back.
-   * @type {(verdict: SignedRecord) => SignedRecord[]}
+   * Whether a verdict supersedes those that it names. A black-out leaves that.
+   * @param {SignedRecord} verdict
    */
-  correctionsOf = remembered((verdict) =>
-    this.naming(verdict.id, KIND.verdict).filter(
-      (newer) =>
-        named(newer, RELATION.supersedes).includes(verdict.id) &&
-        this.isSameTeam(newer, verdict) &&
-        this.isUpheld(newer) &&
-        this.isPublished(newer),
-    ),
-  );
+  supersedes(verdict) {
+    return this.stateOf(verdict) === "stands" && !this.isWithdrawn(verdict) &&
+      this.isPublished(verdict);
+  }
+
+  /** @type {(verdict: SignedRecord) => SignedRecord[]} */
+  #versionsAfter = remembered((verdict) =>
+    this.naming(verdict.id, KIND.verdict).filter((newer) =>
+      named(newer, RELATION.supersedes).includes(verdict.id) &&
+      this.isSameTeam(newer, verdict) && this.supersedes(newer)));
+
+  /**
+   * The verdicts, on any claim, with which a team takes one back.
+   * @param {SignedRecord} verdict
+   */
+  correctionsOf(verdict) {
+    return this.#versionsAfter(verdict).filter((it) => !this.isRetracted(it));
+  }
+
+  /**
+   * The one that supersedes a verdict on its claim; a blacked-out one comes last.
+   * @type {(verdict: SignedRecord) => SignedRecord | undefined}
+   */
+  supersederOf(verdict) {
+    return this.#versionsAfter(verdict)
+      .filter((newer) => subjectOf(newer) === subjectOf(verdict))
+      .sort((a, b) => +this.isRetracted(a) - +this.isRetracted(b) || byId(a, b))
+      .at(0);
+  }
 
   /** @param {SignedRecord} verdict */
   isSuperseded(verdict) {
-    const claims = this.correctionsOf(verdict).map(subjectOf);
-    return claims.includes(subjectOf(verdict) ?? "");
+    return this.supersederOf(verdict) !== undefined;
   }
 
   /**

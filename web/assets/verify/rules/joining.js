@@ -7,7 +7,9 @@ import { named } from "../payload.js";
 /** @import { SignedRecord } from "../record.js" */
 /** @import { Rules } from "./counting.js" */
 
-const JOINED_MAX = 64;
+const [JOINED_MAX, ALL_MAX] = [64, 256];
+// Ways are followed in this order, so a limit drops other desks' links first.
+const [WORDING, DESK, OTHER] = [0, 1, 2];
 const { on, sameAs, replaces, apart } = RELATION;
 
 /** @type {(rules: Rules, record: SignedRecord) => boolean} */
@@ -44,32 +46,85 @@ export const linksOf = (rules, claim, relations) =>
   edgesOf(rules, claim, relations)
     .filter(({ link }) => rules.isAccepted(link) && isInForce(rules, link));
 
+/** @type {(rules: Rules, link: SignedRecord, ends: SignedRecord[]) => number} */
+function rankOf(rules, link, ends) {
+  if (named(link, replaces).length > 0 &&
+    ends.every((claim) => rules.isSameTeam(link, claim))) {
+    return WORDING;
+  }
+  return rules.isDesks(link) ? DESK : OTHER;
+}
+
 /**
- * The joined claims, the given one first, each with the claim that replaces it.
+ * The ways from a claim to its neighbours, unless a link cuts them.
+ * @param {Rules} rules
+ * @param {SignedRecord} from
+ * @param {ReturnType<typeof linksOf>} apartFirst
+ */
+function waysFrom(rules, from, apartFirst) {
+  const partings = [...apartFirst, ...linksOf(rules, from.id, [apart])];
+  return linksOf(rules, from.id, [sameAs, replaces]).flatMap((edge) => {
+    const { link, other: to } = edge;
+    const rank = rankOf(rules, link, [from, to]);
+    const isCut = partings.some((it) => it.other === to && (rank === OTHER ||
+      rules.isSameTeam(it.link, link) || rules.isDesks(it.link)));
+    const isBetter = named(link, replaces).includes(from.id) &&
+      rules.isSameTeam(link, from) && isInForce(rules, to);
+    return isCut ? [] : [{ from, to, rank, isBetter }];
+  });
+}
+
+/**
+ * The joined claims, the given one first, each with the claim that replaces it;
+ * and those of them to which wordings and the desk's own links lead.
  * @param {Rules} rules
  * @param {SignedRecord} first
- * @returns {Map<SignedRecord, SignedRecord | undefined>}
  */
-export function joinedClaims(rules, first) {
+export function join(rules, first) {
   const apartFirst = linksOf(rules, first.id, [apart]);
-  const joined = new Map().set(first, undefined);
-  for (const claim of joined.keys()) {
-    const barred = [...apartFirst, ...linksOf(rules, claim.id, [apart])];
-    const setApart = new Set(barred.map(({ other }) => other));
-    const links = linksOf(rules, claim.id, [sameAs, replaces]);
-    for (const { link, other } of links.filter((l) => !setApart.has(l.other))) {
-      joined.set(other, joined.get(other));
-      const isBetter =
-        named(link, replaces).includes(claim.id) &&
-        rules.isSameTeam(link, claim) &&
-        isInForce(rules, other);
-      if (isBetter && other.id <= (joined.get(claim) ?? other).id) {
-        joined.set(claim, other);
-      }
+  const ways = waysFrom(rules, first, apartFirst);
+  /** @type {(claims: Set<SignedRecord>, rank: number, max: number) => boolean} */
+  function follow(claims, rank, max) {
+    for (const way of ways) {
+      if (way.rank > rank || claims.has(way.to)) continue;
+      if (claims.size >= max) return false;
+      claims.add(way.to);
+      ways.push(...waysFrom(rules, way.to, apartFirst));
     }
-    if (joined.size > JOINED_MAX) {
-      return new Map([[first, undefined]]);
+    return true;
+  }
+  const own = new Set([first]);
+  const isWhole = follow(own, WORDING, ALL_MAX) && follow(own, DESK, ALL_MAX);
+  const all = new Set(own);
+  const max = Math.min(ALL_MAX, own.size + JOINED_MAX - 1);
+  const claims = isWhole && follow(all, OTHER, max) ? all : own;
+  /** @type {Map<SignedRecord, SignedRecord | undefined>} */
+  const joined = new Map([...claims].map((claim) => [claim, undefined]));
+  for (const { from, to, isBetter } of ways) {
+    if (isBetter && claims.has(from) && claims.has(to) &&
+      to.id <= (joined.get(from) ?? to).id) {
+      joined.set(from, to);
     }
   }
-  return joined;
+  return { joined, own };
+}
+
+/** @type {(rules: Rules, first: SignedRecord) => ReturnType<typeof join>["joined"]} */
+export const joinedClaims = (rules, first) => join(rules, first).joined;
+
+/**
+ * The claims that replace one, step by step; none if they go in a circle.
+ * @param {ReturnType<typeof joinedClaims>} joined
+ * @param {SignedRecord} claim
+ */
+export function successorsOf(joined, claim) {
+  /** @type {Set<SignedRecord>} */
+  const all = new Set();
+  for (let next = joined.get(claim); next; next = joined.get(next)) {
+    if (all.has(next)) {
+      return [];
+    }
+    all.add(next);
+  }
+  return [...all];
 }

@@ -4,7 +4,7 @@
 import { RELATION } from "../kinds.js";
 import { subjectOf } from "./counting.js";
 import { joinedClaims, linksOf } from "./joining.js";
-import { jointOf, successorsOf } from "./standing.js";
+import { jointOf } from "./standing.js";
 
 /** @import { SignedRecord } from "../record.js" */
 /** @import { Rules } from "./counting.js" */
@@ -21,8 +21,7 @@ export function partsOf(rules, whole) {
     .flatMap(({ id }) => linksOf(rules, id, [RELATION.partOf]))
     .filter(({ link, other }) =>
       rules.bodyOf(link) && subjectOf(link) === other.id && !joined.has(other))
-    .map(({ other }) =>
-      successorsOf(joinedClaims(rules, other), other).at(-1) ?? other)
+    .map(({ other }) => jointOf(rules, other).wordings.shownOf(other))
     .filter((part) => rules.isUpheld(part) && rules.bodyOf(part));
   return [...new Set(parts)];
 }

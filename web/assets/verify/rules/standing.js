@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // What the verdicts amount to (records.md, 9.4 and 9.7).
+import { byId } from "../collections.js";
 import { KIND, RELATION, SIDES } from "../kinds.js";
 import { named } from "../payload.js";
-import { joinedClaims } from "./joining.js";
-import {
-  atNewestAddress, isSameButForBlackouts, newestCopyOf,
-} from "./publication.js";
+import { subjectOf } from "./counting.js";
+import { join, successorsOf } from "./joining.js";
+import { newestCopyOf, wasPublic } from "./publication.js";
+import { Wordings } from "./wordings.js";
 
 /** @import { SignedRecord } from "../record.js" */
 /** @import { Rules } from "./counting.js" */
@@ -15,6 +16,7 @@ import {
 /** @typedef {{team?: string, origin?: string, rating: string}} Voice */
 
 const BASIS_STEPS_MAX = 8;
+const VERSIONS_MAX = 64;
 
 /** @type {(ratings: string[]) => Standing} */
 function weigh(ratings) {
@@ -33,6 +35,22 @@ const currentOn = (rules, { id }) =>
   rules.repliesTo(id, KIND.verdict).filter((each) => rules.isCurrent(each));
 
 /**
+ * The newest version of a verdict, if all its newest versions have the rating.
+ * @type {(rules: Rules, verdict: SignedRecord, rating?: string) => SignedRecord}
+ */
+function newestWith(rules, verdict, rating) {
+  let at = verdict;
+  for (let step = 0; rating && at && step < VERSIONS_MAX; step++) {
+    const all = rules.correctionsOf(at).sort(byId);
+    const newest = all.filter((each) => rules.correctionsOf(each).length === 0);
+    if (newest.some((each) => rules.bodyOf(each)?.rating !== rating)) break;
+    if (newest.length > 0) return newest[0];
+    [at] = all;
+  }
+  return verdict;
+}
+
+/**
  * The other team's verdict that one rests on; only its id if it isn't there.
  * @param {Rules} rules
  * @param {SignedRecord} verdict
@@ -47,7 +65,8 @@ function stepFrom(rules, verdict, rating) {
   if (record?.kind !== KIND.verdict || rules.isSameTeam(record, verdict)) {
     return undefined;
   }
-  const copy = atNewestAddress(rules, newestCopyOf(rules, record));
+  const first = newestCopyOf(rules, record);
+  const copy = newestWith(rules, first, rules.bodyOf(first)?.rating ?? rating);
   const isRepeat = (rules.bodyOf(copy)?.rating ?? rating) === rating;
   const holds = rules.isUpheld(copy) && rules.correctionsOf(copy).length === 0;
   return { id, record, copy, isRepeat, holds };
@@ -64,6 +83,9 @@ function originOf(rules, verdict) {
     const basis = stepFrom(rules, at, rating);
     if (!basis?.isRepeat) {
       break;
+    }
+    if (rules.stale.has(verdict.id)) {
+      return undefined;
     }
     if (!basis.copy || !basis.holds) {
       return basis.holds ? basis.id : undefined;
@@ -88,43 +110,11 @@ export function basisOf(rules, verdict) {
 }
 
 /**
- * The claims that replace one, step by step; none if they go in a circle.
- * @param {ReturnType<typeof joinedClaims>} joined
- * @param {SignedRecord} claim
- */
-export function successorsOf(joined, claim) {
-  /** @type {SignedRecord[]} */
-  const all = [];
-  for (let next = joined.get(claim); next; next = joined.get(next)) {
-    if (all.includes(next)) {
-      return [];
-    }
-    all.push(next);
-  }
-  return all;
-}
-
-/**
  * The standing of a claim by its own verdicts.
  * @type {(rules: Rules, claim: SignedRecord) => Standing}
  */
 export const standingOf = (rules, claim) =>
   weigh(currentOn(rules, claim).map((each) => rules.bodyOf(each)?.rating));
-
-/**
- * Whether the current wording has another text, for all that is known.
- * @param {Rules} rules
- * @param {ReturnType<typeof joinedClaims>} joined
- * @param {SignedRecord} claim
- */
-function isOutdated(rules, joined, claim) {
-  const current = successorsOf(joined, claim).at(-1) ?? claim;
-  const text = rules.bodyOf(current)?.text;
-  return ![...joined.keys()]
-    .filter((copy) => isSameButForBlackouts(rules, claim, copy))
-    .some((copy) =>
-      copy === current || (!!text && rules.bodyOf(copy)?.text === text));
-}
 
 /**
  * @param {Rules} rules
@@ -145,24 +135,73 @@ export function tallyOf(rules, verdicts) {
 }
 
 /**
+ * Whether earlier wordings' verdicts give way to one, even without its body.
+ * @type {(rules: Rules, verdict: SignedRecord) => boolean}
+ */
+const hasVoice = (rules, verdict) => rules.isCurrent(verdict) ||
+  (rules.isAccepted(verdict) && rules.supersedes(verdict) &&
+    !rules.isSuperseded(verdict) && !rules.isWaiting(verdict) &&
+    named(verdict, RELATION.editedFrom).length === 0);
+
+/**
+ * The current verdicts on a claim that don't give way to a later wording's.
+ * @param {Rules} rules
+ * @param {ReturnType<typeof join>["joined"]} joined
+ * @param {SignedRecord} claim
+ */
+function lastingOn(rules, joined, claim) {
+  /** @param {SignedRecord} verdict */
+  const teamOf = (verdict) => rules.authorOf(verdict)?.team;
+  const moved = new Set(successorsOf(joined, claim)
+    .flatMap(({ id }) => rules.repliesTo(id, KIND.verdict))
+    .filter((each) => hasVoice(rules, each)).map(teamOf));
+  // Another desk's links must not choose between the desk's verdicts.
+  return currentOn(rules, claim).filter((verdict) =>
+    (rules.isDesks(verdict) && !rules.isDesks(claim)
+      ? rules.correctionsOf(verdict).length === 0
+      : !moved.has(teamOf(verdict))));
+}
+
+/**
  * The standing over all joined claims, in which an echo is not a second check.
+ * `outdated` has the claims whose ratings are not about the first one's words,
+ * and `own` those on which the desk's verdicts alone give the state.
  * @param {Rules} rules
  * @param {SignedRecord} first
  */
 export function jointOf(rules, first) {
-  const joined = joinedClaims(rules, first);
-  /** @param {SignedRecord} verdict */
-  const teamOf = (verdict) => rules.authorOf(verdict)?.team;
-  const verdicts = [...joined.keys()].flatMap((claim) => {
-    const later = successorsOf(joined, claim).map((c) => currentOn(rules, c));
-    const moved = new Set(later.flat().map(teamOf));
-    return currentOn(rules, claim).filter(
-      (verdict) => !moved.has(teamOf(verdict)) && originOf(rules, verdict),
-    );
-  });
+  const { joined, own } = join(rules, first);
   const claims = [...joined.keys()];
+  const lasting = claims.flatMap((claim) => lastingOn(rules, joined, claim));
+  const verdicts = lasting.filter((verdict) => originOf(rules, verdict));
+  const rated = claims.filter(({ id }) =>
+    verdicts.some((each) => rules.isDesks(each) && subjectOf(each) === id));
+  const wordings = new Wordings(rules, joined, rated);
   const outdated = new Set(claims
-    .filter((claim) => isOutdated(rules, joined, claim))
+    .filter((claim) => wordings.hasOtherWords(first, claim))
     .map(({ id }) => id));
-  return { ...tallyOf(rules, verdicts), claims, outdated };
+  const shown = wordings.shownOf(first);
+  const isOwn = (shown === wordings.currentOf(first) || wordings.isKept(first)) &&
+    [...own].flatMap(({ id }) => rules.repliesTo(id, KIND.verdict))
+      .some((each) => rules.isDesks(each) && wasPublic(rules, each));
+  return {
+    ...tallyOf(rules, verdicts),
+    claims,
+    outdated,
+    wordings,
+    own: isOwn ? [...own].map(({ id }) => id) : undefined,
+    stale: lasting.filter((verdict) => !verdicts.includes(verdict)),
+  };
+}
+
+/**
+ * The desk's verdicts on the words that are shown.
+ * @type {(rules: Rules, joint: Joint) => SignedRecord[]}
+ */
+export function desksVerdicts(rules, { claims, verdicts, outdated, own }) {
+  return verdicts.filter((verdict) => {
+    const on = subjectOf(verdict) ?? "";
+    return rules.isDesks(verdict) && (own?.includes(on) ?? true) &&
+      !outdated.has(on) && !outdated.has(claims[0].id);
+  });
 }

@@ -5,12 +5,12 @@ import { toUtf8 } from "../../bytes.js";
 import { idOf } from "../../id.js";
 import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
-import { joinedClaims } from "../../rules/joining.js";
+import { joinedClaims, successorsOf } from "../../rules/joining.js";
 import { partsOf, surveyParts } from "../../rules/parts.js";
 import {
   isSameButForBlackouts, originalOf, publicTimeOf, wasPublic,
 } from "../../rules/publication.js";
-import { jointOf, successorsOf } from "../../rules/standing.js";
+import { jointOf } from "../../rules/standing.js";
 import { marked, tidy } from "../shown.js";
 import { othersBeside, outsideCount, possibleLeads } from "./lead.js";
 import { objections } from "./objections.js";
@@ -54,12 +54,32 @@ function rewordingNotes(page, isReplaced) {
   });
 }
 
+/**
+ * Another desk has reworded what this one has rated.
+ * @type {(page: Page, current: SignedRecord) => Item[]}
+ */
+function correction(page, current) {
+  const { text, speaker, said } = page.rules.bodyOf(current) ?? {};
+  return [
+    page.say("claim.corrected-by", { name: page.deskName(page.claim) }),
+    signed(text),
+    join([
+      speaker && `${page.say("claim.said-by")} ${signed(speaker)}`,
+      said && page.date(said),
+    ]),
+    ...rewordingNotes(page, true),
+  ];
+}
+
 /** @type {(page: Page) => Item[]} */
 function rewording(page) {
   const { rules, say, claim } = page;
   const joined = joinedClaims(rules, claim);
   /** @param {SignedRecord} wording */
   const currentOf = (wording) => successorsOf(joined, wording).at(-1);
+  if (currentOf(claim) && page.joint.wordings.shownOf(claim) === claim) {
+    return correction(page, page.joint.wordings.currentOf(claim));
+  }
   if (joined.get(claim)) {
     const next = page.claimLink(
       currentOf(claim) ?? claim, say("claim.new-wording"));

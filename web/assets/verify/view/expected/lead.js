@@ -6,7 +6,7 @@ import { byId } from "../../collections.js";
 import { RATING_SIDES } from "../../kinds.js";
 import { formatId } from "../../id.js";
 import { subjectOf } from "../../rules/counting.js";
-import { basisOf } from "../../rules/standing.js";
+import { basisOf, desksVerdicts } from "../../rules/standing.js";
 
 /** @import { SignedRecord } from "../../record.js" */
 /** @import { Rules } from "../../rules/counting.js" */
@@ -15,8 +15,10 @@ import { basisOf } from "../../rules/standing.js";
 const AGREEMENTS = ["disagrees", "is-basis", "rates", "agrees"];
 
 /** @type {(rules: Rules, joint: Joint) => SignedRecord[]} */
-function onTodaysText(rules, { claims: [claim], verdicts, outdated }) {
-  if (outdated.has(claim.id) || rules.isWithdrawn(claim)) {
+function onTodaysText(rules, joint) {
+  const { claims: [claim], verdicts, outdated } = joint;
+  const isLost = joint.own && desksVerdicts(rules, joint).length === 0;
+  if (outdated.has(claim.id) || rules.isWithdrawn(claim) || isLost) {
     return [];
   }
   return verdicts.filter((each) => !outdated.has(subjectOf(each) ?? ""));
@@ -60,8 +62,10 @@ export function outsideCount(rules, joint, desk) {
  * @type {(rules: Rules, joint: Joint, desk?: string) => SignedRecord[]}
  */
 export function possibleLeads(rules, joint, desk) {
+  const desks = desksVerdicts(rules, joint);
   const own = onTodaysText(rules, joint)
-    .filter((each) => desk && teamOf(rules, each) === desk);
+    .filter((each) => desk && teamOf(rules, each) === desk)
+    .filter((each) => !rules.isDesks(each) || desks.includes(each));
   const ratings = new Set(own.map((each) => rules.bodyOf(each)?.rating));
   return ratings.size === 1 ? own : [];
 }

@@ -4,11 +4,10 @@
 import { idOf } from "../../id.js";
 import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
-import { joinedClaims } from "../../rules/joining.js";
+import { joinedClaims, successorsOf } from "../../rules/joining.js";
 import {
   isSameButForBlackouts, movedFrom, movedTo,
 } from "../../rules/publication.js";
-import { successorsOf } from "../../rules/standing.js";
 import { citations } from "./citations.js";
 import { signed } from "./page.js";
 

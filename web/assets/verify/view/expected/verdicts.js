@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The verdicts on a claim's page.
-import { byId } from "../../collections.js";
 import { mustBeShown, otherChecks, publishedVerdicts } from "../../headline.js";
 import { idOf } from "../../id.js";
 import { KIND, RELATION } from "../../kinds.js";
@@ -13,6 +12,7 @@ import { surveyParts } from "../../rules/parts.js";
 import {
   hasOnlyMoved, isSameButForBlackouts, movedFrom, movedTo, publicTimeOf,
 } from "../../rules/publication.js";
+import { haveSameWords } from "../../rules/same-words.js";
 import { basisOf } from "../../rules/standing.js";
 import { citations } from "./citations.js";
 import { objections } from "./objections.js";
@@ -75,9 +75,7 @@ function state(page, verdict) {
     signed(rules.bodyOf(record)?.reason),
   ];
   const retraction = rules.retractionOf(verdict);
-  const [newer] = rules.correctionsOf(verdict)
-    .filter((each) => subjectOf(each) === subjectOf(verdict))
-    .sort(byId);
+  const newer = rules.supersederOf(verdict);
   const review = rules.reviewOf(verdict);
   if (retraction) {
     return notice("verdict.retracted", retraction);
@@ -149,7 +147,7 @@ function origin(page, verdict) {
   const text = rules.bodyOf(claim)?.text;
   return [
     isRepeat !== undefined && required(names.map((name) => say(key, { name }))),
-    text && text !== rules.bodyOf(page.claim)?.text && join([
+    text && !haveSameWords(text, rules.bodyOf(page.claim)?.text) && join([
       say("verdict.wording"),
       page.claimLink(claim, excerpt(text, WORDING_MAX)),
     ]),
@@ -187,6 +185,11 @@ function contents(page, verdict) {
   ];
 }
 
+/** @type {(page: Page, verdict: SignedRecord) => boolean} */
+const isOnEarlier = ({ joint }, verdict) => joint.claims.some((claim) =>
+  claim.id === subjectOf(verdict) && joint.outdated.has(claim.id) &&
+  joint.wordings.isOutdated(claim));
+
 /** @type {Lines} */
 function belowByline(page, verdict) {
   const { rules, say } = page;
@@ -203,7 +206,7 @@ function belowByline(page, verdict) {
   return [
     ...state(page, verdict),
     staleNotice(page, verdict),
-    page.joint.outdated.has(subjectOf(verdict) ?? "") && say("verdict.earlier"),
+    isOnEarlier(page, verdict) && say("verdict.earlier"),
     ...(rating ? contents(page, verdict) : [say("text.gone")]),
     ...objections(page, verdict),
   ];

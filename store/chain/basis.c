@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "basis.h"
+
+#include "../view_memo.h"
+#include "takedown.h"
+
+static enum assay_err find(struct store_view *view,
+                           const struct assay_record *verdict,
+                           const struct assay_id *team,
+                           struct assay_basis *basis_out)
+{
+    const struct assay_authority of = {.team = *team};
+    struct assay_validity *validity = NULL;
+    const enum assay_err err = store_view_validity(view, &validity);
+
+    return err == ASSAY_OK ? assay_basis_find(store_view_logs(view), validity,
+                                              verdict, &of, basis_out)
+                           : err;
+}
+
+/* ASSAY_OK if a basis is taken down, or one that it repeats in turn. */
+static enum assay_err find_takedown(struct store_view *view,
+                                    struct assay_basis basis)
+{
+    struct store_row row;
+
+    for (int step = 0; step < ASSAY_BASIS_STEPS_MAX &&
+                       basis.state == ASSAY_BASIS_HOLDS && basis.is_repeat;
+         step++) {
+        const struct assay_id team = basis.team;
+        enum assay_err err = store_view_by_id(view, &basis.newest, &row);
+
+        if (err == ASSAY_OK) {
+            err = store_takedown_of_verdict(view, &row.record, &team);
+        }
+        if (err != ASSAY_E_NOT_FOUND) {
+            return err;
+        }
+        err = find(view, &row.record, &team, &basis);
+        if (err != ASSAY_OK) {
+            return err;
+        }
+    }
+    return ASSAY_E_NOT_FOUND;
+}
+
+/* A room masks what is taken down, so the ratings are read beneath the mask. A
+ * verdict that differs from its basis is its desk's own, and stays. */
+enum assay_err store_basis_find(struct store_view *view,
+                                const struct assay_record *verdict,
+                                const struct assay_authority *of,
+                                struct assay_basis *basis_out)
+{
+    struct store_view *unmasked = store_view_lowest(view);
+    struct assay_basis whole;
+    enum assay_err err = find(view, verdict, &of->team, basis_out);
+
+    if (err != ASSAY_OK || basis_out->state != ASSAY_BASIS_HOLDS) {
+        return err;
+    }
+    whole = *basis_out;
+    if (unmasked != view) {
+        err = find(unmasked, verdict, &of->team, &whole);
+    }
+    if (err == ASSAY_OK && whole.is_repeat) {
+        err = find_takedown(unmasked, whole);
+        basis_out->is_stale |= err == ASSAY_OK;
+    }
+    return assay_allow_not_found(err);
+}
+
+enum assay_err store_basis_check(struct store_view *view,
+                                 const struct assay_id *basis,
+                                 const struct assay_id *team,
+                                 enum store_basis_obstacle *obstacle_out)
+{
+    const struct assay_record trial = {
+        .payload = {.kind = ASSAY_KIND_VERDICT,
+                    .about = {{ASSAY_REL_RESTS_ON, *basis}},
+                    .about_count = 1}};
+    struct assay_basis found;
+    enum assay_err err = find(view, &trial, team, &found);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    found.is_repeat = true;
+    err = find_takedown(view, found);
+    if (err == ASSAY_OK) {
+        *obstacle_out = STORE_BASIS_IS_TAKEN_DOWN;
+    } else if (found.state == ASSAY_BASIS_NONE) {
+        *obstacle_out = STORE_BASIS_IS_OWN;
+    } else {
+        *obstacle_out = assay_basis_has_changed(&found)
+                            ? STORE_BASIS_HAS_CHANGED
+                            : STORE_BASIS_FITS;
+    }
+    return assay_allow_not_found(err);
+}

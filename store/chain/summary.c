@@ -1,0 +1,503 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "summary.h"
+
+#include "protocol/rules/same_words.h"
+
+#include <stdlib.h>
+
+/*
+ * The work has four steps, and each reads only what the earlier ones have set:
+ *
+ * 1. The voices of all desks give the joint standing, and each verdict's part.
+ * 2. Each claim gets its current wording, and the one that the desk shows.
+ * 3. The verdicts on the shown words give the summary's standing and lead.
+ * 4. The state comes from the desk's own verdicts if it ever had one in the
+ *    check, and otherwise from everybody's.
+ */
+
+#define RATED_BIT STORE_STATE_BIT(STORE_STATE_RATED)
+
+static struct store_chain *chain_at(struct store_chain *whole, size_t index)
+{
+    return index == 0 ? whole : &whole->joined[index - 1];
+}
+
+static bool is_of(const struct store_item *item, const struct assay_id *team)
+{
+    return team != NULL && item->validity.authority != NULL &&
+           assay_id_equal(&item->validity.authority->team, team);
+}
+
+static bool counts(enum assay_part part)
+{
+    return part == ASSAY_PART_CHECK || part == ASSAY_PART_REPEAT;
+}
+
+static unsigned states_of(enum assay_part part)
+{
+    if (part == ASSAY_PART_STALE) {
+        return STORE_STATE_BIT(STORE_STATE_BASIS_CHANGED);
+    }
+    return counts(part) ? RATED_BIT : 0;
+}
+
+static void take_parts(const struct store_weighing *weighing)
+{
+    for (size_t at = 0; at < weighing->voice_count; at++) {
+        const struct assay_voice *voice = &weighing->voices[at];
+        struct store_chain *claim =
+            chain_at(weighing->whole, voice->claim_index);
+
+        for (size_t i = 0; i < claim->verdict_count; i++) {
+            if (assay_id_equal(&claim->verdicts[i].item.id, &voice->id)) {
+                claim->verdicts[i].part = voice->part;
+            }
+        }
+        if (weighing->desk != NULL &&
+            assay_id_equal(&voice->team, weighing->desk)) {
+            claim->desk_states |= states_of(voice->part);
+        }
+    }
+}
+
+/* The wording that replaces one; NULL if none does among the joined. */
+static const struct store_chain *next_of(const struct store_chain *whole,
+                                         const struct store_chain *claim)
+{
+    if (!claim->is_replaced) {
+        return NULL;
+    }
+    if (assay_id_equal(&claim->replaced_by, &whole->item.id)) {
+        return whole;
+    }
+    /* The others are sorted by id, with which a chain begins. */
+    return whole->joined_count == 0
+               ? NULL
+               : bsearch(&claim->replaced_by, whole->joined,
+                         whole->joined_count, sizeof(*whole), assay_id_compare);
+}
+
+/* The claim itself if its replacements go round. */
+static const struct store_chain *current_of(const struct store_chain *whole,
+                                            const struct store_chain *claim)
+{
+    const struct store_chain *at = claim;
+
+    for (size_t step = 0; step <= whole->joined_count; step++) {
+        const struct store_chain *next = next_of(whole, at);
+
+        if (next == NULL) {
+            return at;
+        }
+        at = next;
+    }
+    return claim;
+}
+
+static bool are_copies(const struct store_chain *a, const struct store_chain *b)
+{
+    return assay_id_equal(&a->item.publication.origin,
+                          &b->item.publication.origin);
+}
+
+static bool has_same_text(const struct store_chain *a,
+                          const struct store_chain *b)
+{
+    return assay_same_words(a->claim.text, b->claim.text);
+}
+
+static bool has_same_statement(const struct store_chain *a,
+                               const struct store_chain *b)
+{
+    return has_same_text(a, b) &&
+           assay_bytes_equal(a->claim.speaker, b->claim.speaker) &&
+           assay_bytes_equal(a->claim.said, b->claim.said);
+}
+
+/* A text that is gone may have said anything, unless it has a blacked-out copy.
+ */
+static bool
+is_same(const struct store_chain *whole, const struct store_chain *claim,
+        const struct store_chain *other,
+        bool (*fits)(const struct store_chain *a, const struct store_chain *b))
+{
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        const struct store_chain *copy = store_chain_at(whole, i);
+
+        if (are_copies(copy, claim) && (copy == other || fits(copy, other))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_outdated(const struct store_chain *whole,
+                        const struct store_chain *claim)
+{
+    if (claim->is_replaced && next_of(whole, claim) == NULL) {
+        return true;
+    }
+    return !claim->current->item.is_waiting &&
+           !is_same(whole, claim, claim->current, has_same_text);
+}
+
+/* The first wording from a claim on that the desk has rated, or else an earlier
+ * one; NULL if there is none. */
+static const struct store_chain *rated_wording(const struct store_chain *whole,
+                                               const struct store_chain *claim)
+{
+    const struct store_chain *at = claim;
+
+    for (size_t step = 0; at != NULL && step <= whole->joined_count; step++) {
+        if ((at->desk_states & RATED_BIT) != 0) {
+            return at;
+        }
+        at = next_of(whole, at);
+    }
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        at = store_chain_at(whole, i);
+        if ((at->desk_states & RATED_BIT) != 0 &&
+            at->current == claim->current) {
+            return at;
+        }
+    }
+    return NULL;
+}
+
+/* RECORDS 9.10: "It follows another team's replacements only while the
+ * statement stays the same." */
+static const struct store_chain *shown_of(const struct store_weighing *weighing,
+                                          const struct store_chain *claim)
+{
+    const struct store_chain *whole = weighing->whole;
+    const struct store_chain *at = rated_wording(whole, claim);
+
+    while (at != NULL && at != at->current) {
+        const struct store_chain *next = next_of(whole, at);
+
+        if (!is_of(&at->item, weighing->desk) && !next->item.is_waiting &&
+            !is_same(whole, at, next, has_same_statement)) {
+            return at;
+        }
+        at = next;
+    }
+    return claim->current;
+}
+
+static void find_wordings(const struct store_weighing *weighing)
+{
+    struct store_chain *whole = weighing->whole;
+    const struct assay_joined *joined = weighing->joined;
+
+    for (size_t i = 0; joined != NULL && i < joined->count; i++) {
+        struct store_chain *claim = chain_at(whole, i);
+
+        claim->is_replaced = joined->claims[i].is_replaced;
+        claim->replaced_by = joined->claims[i].replaced_by;
+    }
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        struct store_chain *claim = chain_at(whole, i);
+
+        claim->joint = whole->joint;
+        claim->is_own = joined == NULL || joined->claims[i].is_own;
+        claim->current = current_of(whole, claim);
+        claim->is_outdated = is_outdated(whole, claim);
+        whole->has_outdated |= claim->is_outdated;
+    }
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        chain_at(whole, i)->shown = shown_of(weighing, chain_at(whole, i));
+    }
+}
+
+/* Whether the desk keeps a claim's statement, which another desk has reworded.
+ */
+static bool is_kept(const struct store_chain *whole,
+                    const struct store_chain *claim,
+                    const struct store_chain *shown)
+{
+    if (shown->is_replaced && next_of(whole, shown) == NULL) {
+        return (claim->desk_states & RATED_BIT) != 0 &&
+               !is_of(&claim->item, &whole->summary.desk);
+    }
+    return shown != shown->current &&
+           is_same(whole, claim, shown, has_same_statement);
+}
+
+/* Whether the ratings on a claim are not about the words that are shown. */
+static bool has_other_words(const struct store_chain *whole,
+                            const struct store_chain *claim)
+{
+    if (claim->current != whole->current) {
+        return claim->is_outdated && !is_kept(whole, claim, claim->shown);
+    }
+    if (is_kept(whole, whole, whole->shown)) {
+        return claim != whole && !is_kept(whole, claim, whole->shown);
+    }
+    return claim->is_outdated || is_kept(whole, claim, claim->shown);
+}
+
+static struct assay_joint weigh_without(const struct store_weighing *weighing,
+                                        const bool *is_left_out)
+{
+    struct assay_voice *voices = weighing->voices;
+    size_t count = 0;
+
+    for (size_t i = 0; i < weighing->voice_count; i++) {
+        if (!is_left_out[voices[i].claim_index]) {
+            const struct assay_voice first = voices[count];
+
+            voices[count++] = voices[i];
+            voices[i] = first;
+        }
+    }
+    return assay_joint_of(voices, count, NULL);
+}
+
+static void weigh_shown_words(const struct store_weighing *weighing)
+{
+    struct store_chain *whole = weighing->whole;
+    bool is_left_out[ASSAY_JOINED_ALL_MAX];
+
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        is_left_out[i] = store_chain_at(whole, i)->is_outdated;
+    }
+    whole->up_to_date = weigh_without(weighing, is_left_out);
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        struct store_chain *claim = chain_at(whole, i);
+
+        is_left_out[i] = has_other_words(whole, claim);
+        claim->state = is_left_out[i] ? STORE_STATE_REPLACED : STORE_STATE_NONE;
+        claim->shares_ratings = i == 0 || !(is_left_out[0] || is_left_out[i]);
+    }
+    whole->summary.joint = weigh_without(weighing, is_left_out);
+}
+
+/* What is left of the desk's verdicts on the check's own claims. A rating for
+ * words that another desk has replaced is no part of that desk's new check. */
+static unsigned desk_states_of(const struct store_chain *whole,
+                               bool with_other_words)
+{
+    unsigned states = 0;
+
+    if (whole->shown != whole->current &&
+        !is_kept(whole, whole, whole->shown)) {
+        return 0;
+    }
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        const struct store_chain *claim = store_chain_at(whole, i);
+
+        if (claim->is_own &&
+            (with_other_words || claim->state != STORE_STATE_REPLACED)) {
+            states |= claim->desk_states;
+        }
+    }
+    return states;
+}
+
+static bool has_verdict_elsewhere(const struct store_chain *whole)
+{
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        const struct store_chain *claim = store_chain_at(whole, i);
+
+        if (claim->has_verdict_elsewhere && claim->current == whole->current) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* False if the verdict contradicts the lead. */
+static bool offer_lead(struct store_summary *summary,
+                       const struct store_chain *claim,
+                       const struct store_chain_verdict *verdict)
+{
+    if (!counts(verdict->part) || !is_of(&verdict->item, &summary->desk)) {
+        return true;
+    }
+    if (summary->lead == NULL) {
+        summary->lead = verdict;
+        summary->lead_claim = claim;
+    }
+    return summary->lead->item.rating == verdict->item.rating;
+}
+
+static void find_lead(struct store_chain *whole)
+{
+    struct store_summary *summary = &whole->summary;
+    bool is_one_rating = true;
+
+    summary->is_own =
+        desk_states_of(whole, true) != 0 ||
+        (whole->shown == whole->current && has_verdict_elsewhere(whole));
+    for (size_t at = 0; at <= whole->joined_count; at++) {
+        const struct store_chain *claim = store_chain_at(whole, at);
+        const bool may_lead =
+            claim->shares_ratings && (claim->is_own || !summary->is_own);
+
+        for (size_t i = 0; may_lead && i < claim->verdict_count; i++) {
+            is_one_rating &= offer_lead(summary, claim, &claim->verdicts[i]);
+        }
+    }
+    if (!is_one_rating) {
+        summary->lead = NULL;
+    }
+}
+
+/* A desk that has carried on in its own words shows these at the old address.
+ */
+static void follow_verdict(struct store_chain *whole)
+{
+    if (!has_verdict_elsewhere(whole) || rated_wording(whole, whole) != NULL) {
+        return;
+    }
+    for (size_t i = 0; i < whole->joined_count; i++) {
+        const struct store_chain *claim = &whole->joined[i];
+
+        if (claim->is_own && (claim->desk_states & RATED_BIT) != 0) {
+            whole->shown = claim->shown;
+            return;
+        }
+    }
+}
+
+static enum store_state first_of(unsigned states)
+{
+    enum store_state state = STORE_STATE_RATED;
+
+    while (state < STORE_STATE_NONE && (states & STORE_STATE_BIT(state)) == 0) {
+        state++;
+    }
+    return state;
+}
+
+static enum store_state own_state_of(const struct store_chain *whole)
+{
+    const unsigned today = desk_states_of(whole, false);
+    const enum store_state ever = first_of(desk_states_of(whole, true));
+
+    if (today != 0) {
+        return first_of(today);
+    }
+    return ever == STORE_STATE_RATED || ever == STORE_STATE_NONE
+               ? STORE_STATE_REWORDED
+               : ever;
+}
+
+static unsigned losses_of(const struct store_chain *claim)
+{
+    unsigned states = 0;
+
+    states |= claim->has_retracted ? STORE_STATE_BIT(STORE_STATE_RETRACTED) : 0;
+    states |= claim->has_withheld ? STORE_STATE_BIT(STORE_STATE_TAKEN_DOWN) : 0;
+    states |= claim->has_erased ? STORE_STATE_BIT(STORE_STATE_ERASED) : 0;
+    states |=
+        claim->has_rated_parts ? STORE_STATE_BIT(STORE_STATE_IN_PARTS) : 0;
+    for (size_t i = 0; i < claim->source_count; i++) {
+        if (claim->sources[i].is_check) {
+            states |= STORE_STATE_BIT(STORE_STATE_ELSEWHERE);
+        }
+    }
+    return states;
+}
+
+/* If an earlier text is rated, today's may have lost a verdict of its own. */
+static enum store_state joint_state_of(const struct store_chain *whole,
+                                       const struct store_chain *claim)
+{
+    const bool is_earlier_rated = whole->joint.standing != ASSAY_STANDING_NONE;
+    unsigned states = 0;
+
+    if (whole->summary.joint.standing != ASSAY_STANDING_NONE) {
+        return STORE_STATE_RATED;
+    }
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        const struct store_chain *other = store_chain_at(whole, i);
+
+        states |= is_earlier_rated && other->is_outdated ? 0 : losses_of(other);
+    }
+    if (is_earlier_rated) {
+        return first_of(states) <= STORE_STATE_ERASED ? first_of(states)
+                                                      : STORE_STATE_REWORDED;
+    }
+    if (claim->item.body == STORE_BODY_ERASED) {
+        states |= STORE_STATE_BIT(STORE_STATE_ERASED);
+    }
+    return states == 0 && whole->has_unjoined ? STORE_STATE_REWORDED
+                                              : first_of(states);
+}
+
+static enum store_state state_of(const struct store_chain *whole,
+                                 const struct store_chain *claim)
+{
+    if (claim->state == STORE_STATE_REPLACED) {
+        return STORE_STATE_REPLACED;
+    }
+    if (claim->item.is_retracted && !claim->item.is_blacked_out) {
+        return STORE_STATE_WITHDRAWN;
+    }
+    return whole->summary.is_own ? own_state_of(whole)
+                                 : joint_state_of(whole, claim);
+}
+
+enum assay_err store_summary_own_voice(const struct assay_asker *asker,
+                                       struct store_chain *claim,
+                                       const struct store_item *verdict,
+                                       struct assay_voice *voice)
+{
+    bool is_superseded = false;
+
+    if (is_of(&claim->item, asker->desk)) {
+        return ASSAY_OK;
+    }
+    const enum assay_err err = assay_review_is_superseded(
+        asker->view, asker->validity, &verdict->row->record,
+        verdict->validity.authority, NULL, &is_superseded);
+
+    voice->never_gives_way = !is_superseded;
+    if (is_superseded) {
+        voice->part = ASSAY_PART_NONE;
+        claim->has_verdict_elsewhere = true;
+    }
+    return err;
+}
+
+void store_summary_note_loss(struct store_chain *claim, enum store_state loss,
+                             bool is_desks)
+{
+    claim->has_retracted |= loss == STORE_STATE_RETRACTED;
+    claim->has_withheld |= loss == STORE_STATE_TAKEN_DOWN;
+    claim->has_erased |= loss == STORE_STATE_ERASED;
+    if (is_desks && loss != STORE_STATE_NONE) {
+        claim->desk_states |= STORE_STATE_BIT(loss);
+    }
+}
+
+void store_summary_weigh(const struct store_weighing *weighing)
+{
+    struct store_chain *whole = weighing->whole;
+
+    whole->has_too_many_joined =
+        weighing->joined != NULL && weighing->joined->has_too_many;
+    whole->joint = assay_joint_of(weighing->voices, weighing->voice_count,
+                                  weighing->joined);
+    if (weighing->desk != NULL) {
+        whole->summary.desk = *weighing->desk;
+    }
+    take_parts(weighing);
+    find_wordings(weighing);
+    weigh_shown_words(weighing);
+    if (weighing->desk != NULL) {
+        find_lead(whole);
+    }
+}
+
+void store_summary_finish(struct store_chain *whole)
+{
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        chain_at(whole, i)->state = state_of(whole, chain_at(whole, i));
+    }
+    if (whole->state != STORE_STATE_RATED) {
+        whole->summary.lead = NULL;
+    }
+    follow_verdict(whole);
+}
