@@ -104,6 +104,8 @@ static const struct {
                      "program assay did not run or did not end."},
     {"published, publish-failed", "A scheduled publication was carried out, or "
                                   "it failed and the node tries again."},
+    {"publish-waiting", "A scheduled publication is due, and this node first "
+                        "has to sync with its desk's server."},
     {"ledger-not-writable, ledger-writable",
      "The ledger cannot be written, usually because the disk is full; the node "
      "waits and tries again. Then: it can be written again."},

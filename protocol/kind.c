@@ -147,6 +147,7 @@ static const struct relation_word relation_words[] = {
     {ASSAY_REL_REPEATS, "repeats"},
     {ASSAY_REL_REPLACES, "replaces"},
     {ASSAY_REL_APART, "apart"},
+    {ASSAY_REL_CANCELS, "cancels"},
 };
 
 #define ROW_COUNT (sizeof(rows) / sizeof(rows[0]))

@@ -69,7 +69,8 @@ enum assay_relation {
     ASSAY_REL_TRANSLATION_OF = 19,
     ASSAY_REL_REPEATS = 20,
     ASSAY_REL_REPLACES = 21, /* The same claim, worded better. */
-    ASSAY_REL_APART = 22     /* Not the same claim, though it looks so. */
+    ASSAY_REL_APART = 22,    /* Not the same claim, though it looks so. */
+    ASSAY_REL_CANCELS = 40   /* A planned publish record that it stops. */
 };
 
 /* Whether this version knows the kind: the numbers above have gaps. */

@@ -72,6 +72,7 @@ static void on_said(struct node_peers *peers, struct node_link *link,
     if (said->type == ASSAY_SESSION_SYNCED) {
         node_states_note(peers->states, link, link->state);
         node_catch_up_synced(&peers->catch_up, link);
+        node_schedules_synced(&peers->schedules, link, said->is_equal);
         node_waits_synced(peers->waits, link,
                           said->is_equal ? NULL : "the records still differ");
     } else if (said->type == ASSAY_SESSION_BLOB) {
@@ -82,7 +83,7 @@ static void on_said(struct node_peers *peers, struct node_link *link,
 }
 
 /* Tells the owner. */
-static void tell(const struct node_peers *peers)
+static void tell(struct node_peers *peers)
 {
     struct node_records_news news = node_records_take_news(peers->records);
     struct node_sync_result result;
@@ -95,6 +96,9 @@ static void tell(const struct node_peers *peers)
     }
     if (news.has_nodes) {
         node_neighbours_learn(peers->neighbours, news.nodes);
+    }
+    if (news.has_schedules) {
+        node_schedules_note(&peers->schedules);
     }
     if (news.capture_lsn != 0) {
         node_captures_late(peers->captures, news.capture_lsn);
@@ -126,9 +130,11 @@ static void work(struct node_peers *peers)
     const uint64_t catch_up_ms =
         peers->is_stopping ? UINT64_MAX : node_catch_up_work(&peers->catch_up);
     const uint64_t recovery_ms = node_recovery_work(peers->recovery);
+    const uint64_t schedules_ms = node_schedules_work(&peers->schedules);
     const uint64_t others_ms[] = {desks_ms,
                                   catch_up_ms,
                                   recovery_ms,
+                                  schedules_ms,
                                   node_mirrors_work(peers->mirrors),
                                   node_receipts_work(peers->receipts),
                                   node_neighbours_work(peers->neighbours),
@@ -257,6 +263,9 @@ enum assay_err node_peers_new(const struct node_peers_config *config,
         node_peers_free(peers);
         return err;
     }
+    peers->schedules = (struct node_schedules){.given = &peers->with.given,
+                                               .links = peers->links,
+                                               .neighbours = peers->neighbours};
     node_peers_configure(peers);
     ASSAY_CHECK(uv_prepare_start(&peers->before_sleep, before_sleep) == 0);
     *peers_out = peers;

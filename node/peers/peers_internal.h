@@ -14,6 +14,7 @@
 #include "receipts.h"
 #include "records.h"
 #include "recovery.h"
+#include "schedules.h"
 #include "states.h"
 
 struct node_peers {
@@ -33,6 +34,7 @@ struct node_peers {
     struct node_receipts *receipts;
     struct node_catch_up catch_up;
     struct node_recovery *recovery;
+    struct node_schedules schedules;
     bool is_stopping;
     void (*done)(void *context);
     char text[NODE_PLACE_TEXT_MAX]; /* Both are lent by node_peers_at. */

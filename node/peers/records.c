@@ -165,7 +165,8 @@ static void fetch_named(struct node_records *records, struct node_link *link,
          i++) {
         const struct assay_id *id = &record->payload.about[i].id;
 
-        if (node_is_missing(records->given->ledger, id) &&
+        if (record->payload.about[i].relation != ASSAY_REL_CANCELS &&
+            node_is_missing(records->given->ledger, id) &&
             assay_session_fetch(session, id) != ASSAY_OK) {
             if (record->payload.kind == ASSAY_KIND_PUBLISH &&
                 link->data != NULL) {
@@ -186,6 +187,17 @@ static bool changes_teams(const struct assay_record *record)
     return record->payload.seq == 1 || assay_kind_is_authority(kind) ||
            kind == ASSAY_KIND_DESK || kind == ASSAY_KIND_RETRACT ||
            kind == ASSAY_KIND_SEPARATION;
+}
+
+/* Notes a record or body that is new in the ledger. A stopped schedule may be
+ * set again by a retraction. */
+static void note_new(struct node_records *records,
+                     const struct assay_record *record)
+{
+    records->news.has_schedules |=
+        record->payload.kind == ASSAY_KIND_SCHEDULE ||
+        record->payload.kind == ASSAY_KIND_RETRACT;
+    node_publishing_note(&records->publishing, record);
 }
 
 /* Tells neighbours of a record that came by a comparison or on request. */
@@ -255,7 +267,7 @@ static void on_settled(void *context, const struct store_arrival *arrival,
         note_late_body(records, arrival, record);
     }
     if (is_new) {
-        node_publishing_note(&records->publishing, record);
+        note_new(records, record);
     }
     if (is_new && records->batch.announced <= ANNOUNCE_MAX) {
         node_publishing_send(&records->publishing, record, arrival->source);
@@ -350,7 +362,7 @@ static void on_foreign(void *context, struct store_view *view,
         if (store_view_by_lsn(view, lsn, &row) != ASSAY_OK) {
             continue;
         }
-        node_publishing_note(&records->publishing, &row.record);
+        note_new(records, &row.record);
         node_publishing_welcome(&records->publishing, view, &row.record);
         node_publishing_send(&records->publishing, &row.record, 0);
         if (row.record.body.data != NULL &&
@@ -362,7 +374,7 @@ static void on_foreign(void *context, struct store_view *view,
         is_refresh_due |= changes_teams(&row.record);
     }
     if (are_many) {
-        records->publishing.due_s = 0;
+        records->news.has_schedules = true;
         node_links_compare(records->links, 0);
     }
     if (is_refresh_due) {
@@ -582,7 +594,7 @@ enum assay_err node_records_new(const struct node_given *given,
         return ASSAY_E_NOMEM;
     }
     *records = (struct node_records){
-        .given = given, .links = links, .publishing = {given, links, 0}};
+        .given = given, .links = links, .publishing = {given, links}};
     err = open_policy(records);
     if (err == ASSAY_OK) {
         err = open_all(records);
@@ -619,11 +631,9 @@ struct node_records_news node_records_take_news(struct node_records *records)
 
 uint64_t node_records_work(struct node_records *records)
 {
-    uint64_t hour_ms = node_publishing_work(&records->publishing);
     uint64_t broadcast_ms = node_broadcast_work(records->broadcast);
     uint64_t due_ms = catch_up(records);
 
-    due_ms = hour_ms < due_ms ? hour_ms : due_ms;
     return broadcast_ms < due_ms ? broadcast_ms : due_ms;
 }
 

@@ -21,6 +21,7 @@ struct node_records_counts {
 /* What has happened since it was last taken. */
 struct node_records_news {
     bool has_grown;        /* The ledger has new records. */
+    bool has_schedules;    /* A schedule may have been set. */
     uint64_t capture_lsn;  /* The oldest capture whose body came late; or 0. */
     enum assay_err failed; /* The ledger is damaged; else ASSAY_OK. */
     bool has_nodes;

@@ -1,21 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "send_published.h"
 
-#include "../process/clock.h"
 #include "protocol/messages/gossip.h"
 #include "protocol/rules/holding.h"
-#include "store/desk/schedule.h"
 #include "store/teams/hosted.h"
 #include "system/array.h"
 
 #include <stdlib.h>
-
-/* While an hour is set, the clock is read this often: somebody may set the
- * clock, and the machine may sleep. */
-#define LOOK_MS 250
-
-/* After a failure, such as a full disk. */
-#define RETRY_S 10
 
 /* The broadcast takes these records for sent, or has never seen them. */
 static void send_released(struct node_links *links, const struct assay_id *id,
@@ -99,7 +90,7 @@ bool node_publishing_is_released(struct store_view *view,
     return find_release(view, record, &publish);
 }
 
-void node_publishing_note(struct node_publishing *publishing,
+void node_publishing_note(const struct node_publishing *publishing,
                           const struct assay_record *record)
 {
     switch (record->payload.kind) {
@@ -111,70 +102,15 @@ void node_publishing_note(struct node_publishing *publishing,
          * peer that lacks it lets none of the key's work stand. */
         node_links_compare(publishing->links, 0);
         break;
-    case ASSAY_KIND_SCHEDULE:
-    case ASSAY_KIND_RETRACT: /* A stopped schedule may be set again. */
-        publishing->due_s = 0;
+    case ASSAY_KIND_RETRACT:
+        /* A cancellation is a draft too, and partners need it by the hour. */
+        if (assay_record_about(record, ASSAY_REL_CANCELS) != NULL) {
+            node_links_compare(publishing->links, 0);
+        }
         break;
     default:
         break;
     }
-}
-
-/* Carries out a schedule if it is due. Returns when to look at it again. */
-static uint64_t keep(const struct node_given *given,
-                     const struct store_schedule *schedule, uint64_t now_s)
-{
-    char id[ASSAY_ID_TEXT_MAX];
-    struct node_log_line line;
-
-    if (schedule->at_s > now_s) {
-        return schedule->at_s;
-    }
-    enum assay_err err =
-        store_schedule_keep(given->ledger, &schedule->id, now_s);
-    assay_id_format(ASSAY_ID_RECORD, schedule->id.hash, id);
-    if (err == ASSAY_OK) {
-        node_log_event(given->log, NODE_LOG_INFO, "published", "schedule", id);
-    }
-    if (err == ASSAY_OK || err == ASSAY_E_NOT_FOUND) {
-        return UINT64_MAX;
-    }
-    node_log_begin(&line, given->log, NODE_LOG_ERROR, "publish-failed");
-    node_log_text(&line, "schedule", id);
-    node_log_err(&line, err);
-    node_log_end(&line);
-    return now_s + RETRY_S;
-}
-
-/* Returns when to look again. */
-static uint64_t keep_all(const struct node_given *given, uint64_t now_s)
-{
-    struct store_schedule schedule;
-    uint64_t due_s = UINT64_MAX;
-    uint64_t cursor = 0;
-    enum assay_err err;
-
-    while ((err = store_schedule_next(given->ledger, &cursor, &schedule)) ==
-           ASSAY_OK) {
-        uint64_t at_s = keep(given, &schedule, now_s);
-
-        due_s = at_s < due_s ? at_s : due_s;
-    }
-    return err == ASSAY_E_NOT_FOUND ? due_s : now_s + 1;
-}
-
-uint64_t node_publishing_work(struct node_publishing *publishing)
-{
-    uint64_t now_s = node_clock_wall_s();
-
-    /* While the node catches up, a cancellation may be on its way. */
-    if (publishing->due_s <= now_s &&
-        !node_links_are_withholding(publishing->links)) {
-        publishing->due_s = keep_all(publishing->given, now_s);
-    }
-    return publishing->due_s == UINT64_MAX
-               ? UINT64_MAX
-               : (node_clock_ms() / LOOK_MS + 1) * LOOK_MS;
 }
 
 void node_publishing_welcome(const struct node_publishing *publishing,

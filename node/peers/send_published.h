@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * send_published.h - sends the texts of drafts to the neighbours once they are
- * published, and runs the schedules.
+ * published.
  */
 #ifndef ASSAY_NODE_PEERS_SEND_PUBLISHED_H
 #define ASSAY_NODE_PEERS_SEND_PUBLISHED_H
@@ -11,11 +11,10 @@
 struct node_publishing {
     const struct node_given *given;
     struct node_links *links;
-    uint64_t due_s; /* Unix time of the next look at schedules; 0: now. */
 };
 
 /* Notes a record or body that is new in the ledger. */
-void node_publishing_note(struct node_publishing *publishing,
+void node_publishing_note(const struct node_publishing *publishing,
                           const struct assay_record *record);
 
 /* If a record is a publish record, sends what it releases to the neighbours,
@@ -28,10 +27,6 @@ void node_publishing_send(const struct node_publishing *publishing,
 /* Whether a record is sent with its publish record, and not by itself. */
 bool node_publishing_is_released(struct store_view *view,
                                  const struct assay_record *record);
-
-/* Publishes what is due. Returns when to call again, by node_clock_ms. No view
- * may be open. */
-uint64_t node_publishing_work(struct node_publishing *publishing);
 
 /* For a record that was written here. Gossip can't carry a membership whose
  * name stays in the desk, and the new member's own node waits for it. */

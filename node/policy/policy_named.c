@@ -186,6 +186,16 @@ bool node_named_next_spent(struct node_named *named, struct assay_id *team_out)
     return true;
 }
 
+/* As a rule, no node ever has a publish record that was cancelled. */
+static bool cancels(struct store_view *view, uint64_t lsn,
+                    const struct assay_id *id)
+{
+    struct store_row row;
+
+    return store_view_by_lsn(view, lsn, &row) == ASSAY_OK &&
+           assay_record_names(&row.record, ASSAY_REL_CANCELS, id);
+}
+
 bool node_named_has_reason(const struct node_reasons *reasons,
                            struct node_id_set *spent, struct store_view *view,
                            const struct assay_id *id)
@@ -200,7 +210,8 @@ bool node_named_has_reason(const struct node_reasons *reasons,
     }
     for (size_t i = 0; i < count; i++) {
         if (find_reason(reasons, view, lsns[i], &team) &&
-            node_id_set_find(spent, &team) == NULL) {
+            node_id_set_find(spent, &team) == NULL &&
+            !cancels(view, lsns[i], id)) {
             return true;
         }
     }

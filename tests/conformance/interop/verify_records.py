@@ -54,7 +54,7 @@ RELATIONS = {
     11: "supervised-by", 12: "reviews", 13: "edited-from", 14: "moves-to",
     15: "post-of",
     16: "same-as", 17: "contradicts", 18: "part-of", 19: "translation-of",
-    20: "repeats", 21: "replaces", 22: "apart",
+    20: "repeats", 21: "replaces", 22: "apart", 40: "cancels",
 }
 STANCES = {1: "supports", 2: "refutes", 3: "context"}
 ROLES = {1: "checker", 2: "editor", 3: "archivist"}

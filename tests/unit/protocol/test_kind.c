@@ -42,6 +42,7 @@ static const struct {
     {13, "edited-from"},
     {14, "moves-to"},
     {15, "post-of"},
+    {40, "cancels"},
 };
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))

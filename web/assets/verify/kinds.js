@@ -55,6 +55,7 @@ export const RELATION = {
   repeats: 20,
   replaces: 21,
   apart: 22,
+  cancels: 40,
 };
 
 // In these lists, the first word has the number 1.

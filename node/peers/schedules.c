@@ -1,0 +1,272 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "schedules.h"
+
+#include "../process/clock.h"
+#include "protocol/kinds/roster.h"
+#include "protocol/rules/holding.h"
+#include "store/desk/schedule.h"
+#include "store/teams/hosted.h"
+#include "store/view_rules.h"
+
+/* While an hour is set, the clock is read this often: somebody may set the
+ * clock, and the machine may sleep. */
+#define LOOK_MS 250
+
+/* After a failure, such as a full disk, and while the server is away. */
+#define RETRY_S 10
+
+/* Two ledgers may differ for good, as when one refuses a record of another
+ * team. After so many comparisons, a cancellation would have come. */
+#define UNEQUAL_MAX 3
+
+/* More than a desk has. */
+#define SERVERS_MAX 32
+
+/* How surely a node is its desk's server. */
+enum rank { BY_MEMBER, BY_ROOT, HOSTING, WITH_ADDRESS };
+
+struct servers {
+    struct assay_key keys[SERVERS_MAX];
+    size_t count;
+};
+
+static enum rank rank_of(const struct assay_desk_node *node)
+{
+    if (assay_desk_address(&node->record).len > 0) {
+        return WITH_ADDRESS;
+    }
+    return node->by->is_root ? BY_ROOT : BY_MEMBER;
+}
+
+static enum assay_err next_node(struct store_view *view,
+                                const struct assay_id *team,
+                                struct assay_desk_node *node)
+{
+    struct assay_validity *validity = NULL;
+    const enum assay_err err = store_view_validity(view, &validity);
+
+    return err == ASSAY_OK
+               ? assay_desk_next(store_view_logs(view), validity, team, node)
+               : err;
+}
+
+/* A node that lives for one sync has no list of peers, and may dial any. */
+static bool dials(const struct node_schedules *schedules,
+                  const struct assay_desk_node *node)
+{
+    return !assay_key_equal(&node->key, &schedules->given->key->pair.key) &&
+           (schedules->given->is_alone || rank_of(node) == WITH_ADDRESS ||
+            node_neighbours_is_kept(schedules->neighbours, &node->key));
+}
+
+static enum assay_err add_servers(const struct node_schedules *schedules,
+                                  struct store_view *view,
+                                  const struct assay_id *team,
+                                  struct servers *servers)
+{
+    enum rank own = store_hosted_has(view, team) ? HOSTING : BY_MEMBER;
+    struct assay_desk_node node = {.cursor = 0};
+    enum assay_err err;
+
+    while ((err = next_node(view, team, &node)) == ASSAY_OK) {
+        if (assay_key_equal(&node.key, &schedules->given->key->pair.key) &&
+            rank_of(&node) > own) {
+            own = rank_of(&node);
+        }
+    }
+    /* Of several servers with an address, each stands in for the others. */
+    if (err != ASSAY_E_NOT_FOUND || own == WITH_ADDRESS) {
+        return assay_allow_not_found(err);
+    }
+    node.cursor = 0;
+    while ((err = next_node(view, team, &node)) == ASSAY_OK) {
+        if (rank_of(&node) >= own && dials(schedules, &node) &&
+            servers->count < SERVERS_MAX) {
+            servers->keys[servers->count++] = node.key;
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
+static enum assay_err find_servers(const struct node_schedules *schedules,
+                                   const struct store_schedule *schedule,
+                                   struct servers *servers_out)
+{
+    const struct assay_authority *by = NULL;
+    struct store_view *view = NULL;
+    struct store_row row;
+    enum assay_err err =
+        store_view_begin(schedules->given->ledger, STORE_NOW, &view);
+
+    servers_out->count = 0;
+    if (err == ASSAY_OK) {
+        err = store_view_by_lsn(view, schedule->lsn, &row);
+    }
+    if (err == ASSAY_OK) {
+        err = store_view_authority(view, assay_record_log(&row.record), &by);
+    }
+    if (err == ASSAY_OK && by != NULL) {
+        err = add_servers(schedules, view, &by->team, servers_out);
+    }
+    store_view_end(view);
+    return err;
+}
+
+static bool is_among(const struct servers *servers, const struct assay_key *key)
+{
+    for (size_t i = 0; i < servers->count; i++) {
+        if (assay_key_equal(&servers->keys[i], key)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Returns when to look at the schedule again. */
+static uint64_t publish(const struct node_given *given,
+                        const struct store_schedule *schedule, uint64_t now_s)
+{
+    char id[ASSAY_ID_TEXT_MAX];
+    struct node_log_line line;
+    enum assay_err err =
+        store_schedule_keep(given->ledger, &schedule->id, now_s);
+
+    assay_id_format(ASSAY_ID_RECORD, schedule->id.hash, id);
+    if (err == ASSAY_OK) {
+        node_log_event(given->log, NODE_LOG_INFO, "published", "schedule", id);
+    }
+    if (err == ASSAY_OK || err == ASSAY_E_NOT_FOUND) {
+        return UINT64_MAX;
+    }
+    node_log_begin(&line, given->log, NODE_LOG_ERROR, "publish-failed");
+    node_log_text(&line, "schedule", id);
+    node_log_err(&line, err);
+    node_log_end(&line);
+    return now_s + RETRY_S;
+}
+
+/* Asks the servers that are connected for a comparison. Any other begins with
+ * one when it connects. */
+static void ask(struct node_schedules *schedules,
+                const struct store_schedule *schedule,
+                const struct servers *servers)
+{
+    char id[ASSAY_ID_TEXT_MAX];
+    struct node_log_line line;
+
+    for (size_t i = 0; i < servers->count; i++) {
+        const struct node_link *link =
+            node_links_to(schedules->links, &servers->keys[i]);
+        struct assay_session *session =
+            link == NULL ? NULL : node_peer_session(link->peer);
+
+        if (session != NULL) {
+            assay_session_sync(session);
+        }
+    }
+    schedules->is_waiting = true;
+    if (schedule->at_s <= schedules->asked_s &&
+        schedule->lsn <= schedules->asked_lsn) {
+        return; /* It is in the log. */
+    }
+    if (schedule->lsn > schedules->asked_lsn) {
+        schedules->asked_lsn = schedule->lsn;
+    }
+    node_log_begin(&line, schedules->given->log, NODE_LOG_INFO,
+                   "publish-waiting");
+    assay_id_format(ASSAY_ID_RECORD, schedule->id.hash, id);
+    node_log_text(&line, "schedule", id);
+    assay_id_format(ASSAY_ID_NODE, servers->keys[0].bytes, id);
+    node_log_text(&line, "node", id);
+    node_log_end(&line);
+}
+
+/* Returns when to look at the schedule again. */
+static uint64_t look_at(struct node_schedules *schedules,
+                        const struct store_schedule *schedule, uint64_t now_s)
+{
+    struct servers servers;
+
+    if (schedule->at_s > now_s) {
+        return schedule->at_s;
+    }
+    if (find_servers(schedules, schedule, &servers) != ASSAY_OK) {
+        return now_s + 1;
+    }
+    if (servers.count == 0) {
+        return publish(schedules->given, schedule, now_s);
+    }
+    ask(schedules, schedule, &servers);
+    return now_s + RETRY_S;
+}
+
+/* Returns when to look again. */
+static uint64_t look(struct node_schedules *schedules, uint64_t now_s)
+{
+    struct store_schedule schedule;
+    uint64_t due_s = UINT64_MAX;
+    uint64_t cursor = 0;
+    enum assay_err err;
+
+    schedules->is_waiting = false;
+    while ((err = store_schedule_next(schedules->given->ledger, &cursor,
+                                      &schedule)) == ASSAY_OK) {
+        uint64_t at_s = look_at(schedules, &schedule, now_s);
+
+        due_s = at_s < due_s ? at_s : due_s;
+    }
+    if (schedules->is_waiting) {
+        schedules->asked_s = now_s;
+    } else {
+        schedules->unequal_count = 0;
+    }
+    return err == ASSAY_E_NOT_FOUND ? due_s : now_s + 1;
+}
+
+void node_schedules_note(struct node_schedules *schedules)
+{
+    schedules->due_s = 0;
+}
+
+void node_schedules_synced(struct node_schedules *schedules,
+                           const struct node_link *link, bool is_equal)
+{
+    const bool is_settled =
+        is_equal || schedules->unequal_count + 1 >= UNEQUAL_MAX;
+    struct store_schedule schedule;
+    struct servers servers;
+    uint64_t cursor = 0;
+    bool is_server = false;
+
+    while (schedules->is_waiting &&
+           store_schedule_next(schedules->given->ledger, &cursor, &schedule) ==
+               ASSAY_OK) {
+        if (schedule.at_s > schedules->asked_s ||
+            find_servers(schedules, &schedule, &servers) != ASSAY_OK ||
+            !is_among(&servers, link->node)) {
+            continue;
+        }
+        is_server = true;
+        if (is_settled) {
+            (void)publish(schedules->given, &schedule, node_clock_wall_s());
+        }
+    }
+    if (is_server) {
+        schedules->unequal_count =
+            is_settled ? 0 : schedules->unequal_count + 1;
+    }
+}
+
+uint64_t node_schedules_work(struct node_schedules *schedules)
+{
+    uint64_t now_s = node_clock_wall_s();
+
+    /* While the node catches up, a cancellation may be on its way. */
+    if (schedules->due_s <= now_s &&
+        !node_links_are_withholding(schedules->links)) {
+        schedules->due_s = look(schedules, now_s);
+    }
+    return schedules->due_s == UINT64_MAX
+               ? UINT64_MAX
+               : (node_clock_ms() / LOOK_MS + 1) * LOOK_MS;
+}

@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * schedules.h - carries out the schedules that are due.
+ *
+ * A laptop may have been off while somebody cancelled a schedule. So a node
+ * that has a server first compares ledgers with that server, after the hour.
+ * Its servers are the other nodes of the desk that it dials, unless it ranks
+ * above them (docs/fact-checkers/publishing.md). A node without a server
+ * doesn't wait.
+ *
+ * A node that waits still answers comparisons, so two nodes that list each
+ * other both go on as soon as they meet.
+ */
+#ifndef ASSAY_NODE_PEERS_SCHEDULES_H
+#define ASSAY_NODE_PEERS_SCHEDULES_H
+
+#include "neighbours.h"
+
+/* Set the first three, and the rest to zero. */
+struct node_schedules {
+    const struct node_given *given;
+    struct node_links *links;
+    const struct node_neighbours *neighbours;
+
+    uint64_t due_s;       /* Unix time of the next look; 0: now. */
+    uint64_t asked_s;     /* When a look last asked for a comparison, */
+    uint64_t asked_lsn;   /* and the newest schedule that it was for. */
+    bool is_waiting;      /* The last look has asked. */
+    size_t unequal_count; /* Comparisons since then that left differences. */
+};
+
+/* The ledger may have a new schedule. */
+void node_schedules_note(struct node_schedules *schedules);
+
+/* A comparison with a peer has ended. No view may be open. */
+void node_schedules_synced(struct node_schedules *schedules,
+                           const struct node_link *link, bool is_equal);
+
+/* Publishes what is due. Returns when to call again, by node_clock_ms. No view
+ * may be open. */
+uint64_t node_schedules_work(struct node_schedules *schedules);
+
+#endif
