@@ -12,12 +12,52 @@ bool assay_holding_is_relation(uint64_t relation)
 {
     return relation == ASSAY_REL_HELD_FOR ||
            relation == ASSAY_REL_RELEASED_BY ||
-           relation == ASSAY_REL_SUPERVISED_BY;
+           relation == ASSAY_REL_SUPERVISED_BY || relation == ASSAY_REL_CANCELS;
 }
 
 bool assay_holding_may_release(const struct assay_authority *by)
 {
     return by->role == ASSAY_ROLE_EDITOR || by->signoffs == 0;
+}
+
+/* RECORDS 12.3: "A publish record MUST release nothing if a standing retraction
+ * with an earlier time names it with cancels, and the retraction's author is an
+ * editor of its team, or signed it and needs no sign-offs." */
+enum assay_err assay_holding_is_cancelled(const struct assay_log_view *view,
+                                          struct assay_validity *validity,
+                                          const struct assay_record *publish,
+                                          bool *is_cancelled_out)
+{
+    const struct assay_authority *of = NULL;
+    struct assay_validity_result by;
+    struct assay_record retraction;
+    uint64_t cursor = 0;
+    bool is_cancelled = false;
+    /* The maker of a proof has applied this rule. */
+    enum assay_err err = view->load_step == NULL ? ASSAY_OK : ASSAY_E_NOT_FOUND;
+
+    while (err == ASSAY_OK && !is_cancelled) {
+        err = view->next_naming(view->context, &publish->id, ASSAY_KIND_RETRACT,
+                                &cursor, &retraction);
+        if (err != ASSAY_OK ||
+            retraction.payload.time_s >= publish->payload.time_s ||
+            !assay_record_names(&retraction, ASSAY_REL_CANCELS, &publish->id)) {
+            continue;
+        }
+        err = assay_validity_of(validity, &retraction, &by);
+        if (err == ASSAY_OK) {
+            err = assay_validity_authority(validity, assay_record_log(publish),
+                                           &of);
+        }
+        is_cancelled = err == ASSAY_OK && by.state == ASSAY_STANDS &&
+                       of != NULL && assay_holding_may_release(by.authority) &&
+                       assay_validity_may_retract(by.authority, publish, of);
+    }
+    if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND && err != ASSAY_E_AUTH) {
+        return err;
+    }
+    *is_cancelled_out = is_cancelled;
+    return ASSAY_OK;
 }
 
 enum assay_err assay_holding_next_release(const struct assay_log_view *view,
@@ -28,13 +68,14 @@ enum assay_err assay_holding_next_release(const struct assay_log_view *view,
 {
     const struct assay_authority *of = NULL;
     struct assay_validity_result by;
+    bool is_void = true;
     enum assay_err err =
         assay_validity_authority(validity, assay_record_log(record), &of);
 
     if (err == ASSAY_E_AUTH || (err == ASSAY_OK && of == NULL)) {
         return ASSAY_E_NOT_FOUND;
     }
-    while (err == ASSAY_OK) {
+    while (err == ASSAY_OK && is_void) {
         err = view->next_naming(view->context, &record->id, ASSAY_KIND_PUBLISH,
                                 cursor, publish_out);
         if (err == ASSAY_OK) {
@@ -47,7 +88,8 @@ enum assay_err assay_holding_next_release(const struct assay_log_view *view,
             assay_id_equal(&by.authority->team, &of->team) &&
             assay_holding_may_release(by.authority) &&
             assay_record_names(publish_out, ASSAY_REL_RELEASES, &record->id)) {
-            break;
+            err = assay_holding_is_cancelled(view, validity, publish_out,
+                                             &is_void);
         }
     }
     return err;

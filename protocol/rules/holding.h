@@ -22,6 +22,14 @@ bool assay_holding_is_relation(uint64_t relation);
 /* Whether publish records count that are signed under a grant. */
 bool assay_holding_may_release(const struct assay_authority *by);
 
+/* Whether a retraction has cancelled a publish record before its time (section
+ * 12.3). Never in a proof. */
+ASSAY_MUST_CHECK
+enum assay_err assay_holding_is_cancelled(const struct assay_log_view *view,
+                                          struct assay_validity *validity,
+                                          const struct assay_record *publish,
+                                          bool *is_cancelled_out);
+
 /* Moves to the next publish record that releases a record. Begin with a cursor
  * of 0. ASSAY_E_NOT_FOUND at the end, with anything in *publish_out. */
 ASSAY_MUST_CHECK

@@ -166,7 +166,8 @@ static enum assay_err touch_named(struct store_view *view,
         if (has_effect) {
             err = store_view_by_id(view, &about->id, &named);
             changes->is_all |=
-                err == ASSAY_OK && changes_all(named.record.payload.kind);
+                err == ASSAY_OK && (changes_all(named.record.payload.kind) ||
+                                    about->relation == ASSAY_REL_CANCELS);
         }
         err = assay_allow_not_found(err);
     }

@@ -55,6 +55,32 @@ static enum assay_err take_kept(struct listing *listing,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_E_CORRUPT : err;
 }
 
+/* A cancellation that arrives after its publish records makes their drafts wait
+ * again. */
+static enum assay_err take_cancelled(struct listing *listing,
+                                     const struct assay_payload *retraction)
+{
+    struct store_row publish;
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < retraction->about_count; i++) {
+        const struct assay_payload *named = &publish.record.payload;
+
+        err = retraction->about[i].relation == ASSAY_REL_CANCELS
+                  ? store_view_by_id(listing->view, &retraction->about[i].id,
+                                     &publish)
+                  : ASSAY_E_NOT_FOUND;
+        for (size_t at = 0; err == ASSAY_OK && at < named->about_count; at++) {
+            err = store_view_by_id(listing->view, &named->about[at].id, &row);
+            err = err == ASSAY_OK ? take(listing, &row)
+                                  : assay_allow_not_found(err);
+        }
+        err = assay_allow_not_found(err);
+    }
+    return err;
+}
+
 /* Every record that was written to wait names its team. Notes and unfinished
  * verdicts are never released. */
 static enum assay_err take_new(struct listing *listing,
@@ -70,6 +96,9 @@ static enum assay_err take_new(struct listing *listing,
         do {
             err = store_refs_next(listing->view, team, kind, &lsn, &row);
             err = err == ASSAY_OK ? take(listing, &row) : err;
+            if (err == ASSAY_OK && kind == ASSAY_KIND_RETRACT) {
+                err = take_cancelled(listing, &row.record.payload);
+            }
         } while (err == ASSAY_OK);
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;

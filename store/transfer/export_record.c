@@ -37,6 +37,33 @@ static enum assay_err add_takedowns(struct selection *selection,
     return assay_allow_not_found(err);
 }
 
+/* A publish record may come along with its log, and would count without the
+ * retraction that cancels it. */
+static enum assay_err add_cancellations(struct selection *selection,
+                                        const struct assay_id *id)
+{
+    struct store_row publish;
+    struct store_row row;
+    uint64_t lsn = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_refs_next(selection->view, id, ASSAY_KIND_PUBLISH, &lsn,
+                                  &publish)) == ASSAY_OK) {
+        for (uint64_t cursor = 0; err == ASSAY_OK;) {
+            err = store_refs_next(selection->view, &publish.record.id,
+                                  ASSAY_KIND_RETRACT, &cursor, &row);
+            if (err == ASSAY_OK &&
+                assay_record_names(&row.record, ASSAY_REL_CANCELS,
+                                   &publish.record.id)) {
+                err = store_lsn_set_add(selection->evidence, row.lsn);
+            }
+        }
+        err = assay_allow_not_found(err);
+    }
+    return assay_allow_not_found(err);
+}
+
 /* Adds what published the evidence or took it down, and the names that its
  * authors chose. */
 static enum assay_err gather_releases(struct selection *selection)
@@ -50,6 +77,9 @@ static enum assay_err gather_releases(struct selection *selection)
         if (err == ASSAY_OK) {
             err =
                 store_evidence_release(selection->view, &row.record, evidence);
+        }
+        if (err == ASSAY_OK) {
+            err = add_cancellations(selection, &row.record.id);
         }
         if (err == ASSAY_OK) {
             err = add_takedowns(selection, &row.record.id);

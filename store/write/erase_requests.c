@@ -145,10 +145,12 @@ enum assay_err store_erase_note(struct store_batch *batch,
     uint64_t kind = row->record.payload.kind;
     enum assay_err err = store_erase_list_obey(batch, &row->record.id);
 
-    /* A profile can end the supervision of members. */
-    batch->has_ending |= kind == ASSAY_KIND_REVOKE ||
-                         kind == ASSAY_KIND_ROTATE ||
-                         kind == ASSAY_KIND_PROFILE;
+    /* A profile can end the supervision of members, and a cancellation puts
+     * drafts back within their reach. */
+    batch->has_ending |=
+        kind == ASSAY_KIND_REVOKE || kind == ASSAY_KIND_ROTATE ||
+        kind == ASSAY_KIND_PROFILE ||
+        assay_record_about(&row->record, ASSAY_REL_CANCELS) != NULL;
     if (err == ASSAY_OK && batch->has_wanted) {
         err = store_erase_meet(batch, row);
     }
