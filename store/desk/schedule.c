@@ -6,10 +6,12 @@
 #include "../teams/restored.h"
 #include "../write/batch.h"
 #include "../write/batch_end.h"
-#include "protocol/kinds/plan.h"
 #include "protocol/record/grant.h"
 #include "stage.h"
 #include "system/array.h"
+
+/* A schedule is on a claim, and a sign-off is two steps away from that. */
+#define CHECK_STEPS_MAX 2
 
 /* Stops the schedule if a record of its plan releases something dropped. */
 static enum assay_err check_released(struct store_view *view,
@@ -184,6 +186,81 @@ bool store_schedule_releases(struct store_view *view,
                              const struct assay_id *id)
 {
     return store_schedule_names(view, schedule, ASSAY_REL_RELEASES, id);
+}
+
+/* Adds the publish records of a schedule that is the retracted record, or would
+ * publish it. */
+static enum assay_err add_cancelled(struct store_view *view,
+                                    const struct store_row *row,
+                                    const struct assay_record *retracted,
+                                    struct store_cancelled *cancelled)
+{
+    struct store_schedule schedule;
+    struct assay_record planned;
+    struct assay_plan plan;
+    enum assay_err err = store_schedule_of(view, row, &schedule);
+
+    if (err != ASSAY_OK || schedule.state == STORE_SCHEDULE_OVER ||
+        !assay_plan_read(&row->record, &plan) ||
+        (!assay_id_equal(&schedule.id, &retracted->id) &&
+         !store_schedule_releases(view, &schedule, &retracted->id))) {
+        return err;
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < plan.count; i++) {
+        err = assay_record_parse(plan.items[i].envelope, plan.items[i].body,
+                                 &planned, NULL);
+        if (err == ASSAY_OK && planned.payload.kind == ASSAY_KIND_PUBLISH &&
+            cancelled->count < ASSAY_PLAN_MAX) {
+            cancelled->ids[cancelled->count++] = planned.id;
+        }
+    }
+    return err;
+}
+
+static enum assay_err add_cancelled_on(struct store_view *view,
+                                       const struct assay_id *on,
+                                       const struct assay_record *retracted,
+                                       struct store_cancelled *cancelled)
+{
+    struct store_row row;
+    uint64_t cursor = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_refs_next(view, on, ASSAY_KIND_SCHEDULE, &cursor,
+                                  &row)) == ASSAY_OK) {
+        err = add_cancelled(view, &row, retracted, cancelled);
+    }
+    return assay_allow_not_found(err);
+}
+
+enum assay_err store_schedule_cancelled(struct store_view *view,
+                                        const struct store_row *row,
+                                        struct store_cancelled *cancelled_out)
+{
+    struct store_cancelled cancelled = {.count = 0};
+    struct assay_id id = row->record.id;
+    struct store_row step;
+    enum assay_err err = ASSAY_OK;
+
+    for (int i = 0; err == ASSAY_OK && i <= CHECK_STEPS_MAX; i++) {
+        err = add_cancelled_on(view, &id, &row->record, &cancelled);
+        if (err == ASSAY_OK) {
+            err = store_view_by_id(view, &id, &step);
+        }
+        const struct assay_id *on =
+            err == ASSAY_OK ? assay_record_about(&step.record, ASSAY_REL_ON)
+                            : NULL;
+        if (on == NULL) {
+            break;
+        }
+        id = *on;
+    }
+    err = assay_allow_not_found(err);
+    if (err == ASSAY_OK) {
+        *cancelled_out = cancelled;
+    }
+    return err;
 }
 
 enum assay_err store_schedule_next(struct store_ledger *ledger,

@@ -7,6 +7,7 @@
 #define ASSAY_STORE_DESK_SCHEDULE_H
 
 #include "../view.h"
+#include "protocol/kinds/plan.h"
 
 enum store_schedule_state {
     STORE_SCHEDULE_OVER, /* Carried out, cancelled, or without a plan. */
@@ -52,6 +53,20 @@ bool store_schedule_names(struct store_view *view,
 bool store_schedule_releases(struct store_view *view,
                              const struct store_schedule *schedule,
                              const struct assay_id *id);
+
+/* The planned publish records that a retraction names with cancels. */
+struct store_cancelled {
+    struct assay_id ids[ASSAY_PLAN_MAX];
+    size_t count;
+};
+
+/* Finds those that a retraction of this record stops: of the record itself if
+ * it is a schedule, else of the schedules on its check that would publish it.
+ * The view's errors; ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err store_schedule_cancelled(struct store_view *view,
+                                        const struct store_row *row,
+                                        struct store_cancelled *cancelled_out);
 
 /* Finds the next schedule that is set, after *cursor_lsn (begin with 0);
  * ASSAY_E_NOT_FOUND. */

@@ -27,6 +27,25 @@ static enum assay_err find_log(struct web_desk_call *call,
     return err == ASSAY_OK ? store_log_find(call->view, &grant, log_out) : err;
 }
 
+static enum assay_err put_cancels(struct web_desk_call *call,
+                                  const struct store_row *row,
+                                  const struct store_stage *stage,
+                                  json_t *entry)
+{
+    struct store_cancelled cancelled = {.count = 0};
+    const enum assay_err err =
+        stage->waits && web_desk_is_ours(call, &row->record)
+            ? store_schedule_cancelled(call->view, row, &cancelled)
+            : ASSAY_OK;
+
+    fmt_doc_put_ids(&call->doc, entry, "cancels");
+    for (size_t i = 0; i < cancelled.count; i++) {
+        fmt_doc_add_id(&call->doc, entry, "cancels", ASSAY_ID_RECORD,
+                       cancelled.ids[i].hash);
+    }
+    return err;
+}
+
 static enum assay_err add_record(struct web_desk_call *call,
                                  const struct assay_id *id, json_t *list)
 {
@@ -57,8 +76,12 @@ static enum assay_err add_record(struct web_desk_call *call,
         store_picture_find(call->view, &item, &other) == ASSAY_OK;
     fmt_doc_put_id(&call->doc, entry, "picture", ASSAY_ID_CAPTURE,
                    has_picture ? other.hash : NULL);
+    err = assay_allow_not_found(err);
+    if (err == ASSAY_OK) {
+        err = put_cancels(call, &row, &stage, entry);
+    }
     fmt_doc_add(&call->doc, list, entry);
-    return assay_allow_not_found(err);
+    return err;
 }
 
 static enum assay_err put_rewordings(struct web_desk_call *call,

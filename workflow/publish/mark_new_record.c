@@ -3,6 +3,7 @@
 
 #include "protocol/rules/holding.h"
 #include "reach.h"
+#include "store/desk/schedule.h"
 #include "store/desk/stage.h"
 #include "store/fact_check/verdicts.h"
 
@@ -36,6 +37,25 @@ static void name_release(struct store_view *view,
     }
 }
 
+/* A node that misses the retraction carries out the plan all the same. The plan
+ * stays in the desk, so the envelope tells other nodes what to withhold. */
+static enum assay_err name_cancelled(struct store_view *view,
+                                     const struct store_row *draft,
+                                     struct store_draft *retraction)
+{
+    struct store_cancelled cancelled = {.count = 0};
+    const enum assay_err err =
+        store_schedule_cancelled(view, draft, &cancelled);
+
+    for (size_t i = 0;
+         i < cancelled.count && retraction->about_count + 1 < ASSAY_LIST_MAX;
+         i++) {
+        retraction->about[retraction->about_count++] =
+            (struct assay_about){ASSAY_REL_CANCELS, cancelled.ids[i]};
+    }
+    return err;
+}
+
 static enum assay_err look_at(struct store_view *view,
                               const struct assay_id *team,
                               const struct assay_about *about,
@@ -57,6 +77,10 @@ static enum assay_err look_at(struct store_view *view,
     if (err == ASSAY_OK && needs_release &&
         !assay_kind_is_authority(row.record.payload.kind)) {
         err = store_stage_of(view, &row, &stage);
+    }
+    if (err == ASSAY_OK && stage.waits && record->kind == ASSAY_KIND_RETRACT &&
+        about->relation == ASSAY_REL_ON) {
+        err = name_cancelled(view, &row, record);
     }
     if (err != ASSAY_OK) {
         return err;

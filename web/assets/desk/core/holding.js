@@ -40,8 +40,8 @@ const needsEditor = ({ role, signoffs }, kind) =>
   !PERSONAL.includes(kind);
 
 /**
- * Adds held-for and released-by to a draft. Also gives a way to the entries
- * that it names.
+ * Adds held-for, released-by and cancels to a draft. Also gives a way to the
+ * entries that it names.
  * @param {Batch} batch
  * @param {Draft} draft
  */
@@ -53,7 +53,12 @@ export async function mark(batch, draft, mustWait = false) {
     .filter((entry) => entry.released_by && entry.speaker?.team !== me.team)
     .map((entry) => entry.released_by)
     .slice(0, Math.max(0, LIST_MAX - 1 - ids.length));
-  const about = [...draft.about, ...naming(RELATION.releasedBy, releases)];
+  const stopped = draft.kind === KIND.retract ? entries[0]?.cancels : [];
+  const about = [
+    ...draft.about,
+    ...naming(RELATION.releasedBy, releases),
+    ...naming(RELATION.cancels, stopped),
+  ];
   const isHeld =
     mustWait ||
     INSIDE.includes(draft.kind) ||
