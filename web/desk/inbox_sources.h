@@ -14,6 +14,15 @@ enum assay_err web_inbox_add_drafts(struct web_desk_call *call,
 enum assay_err web_inbox_add_take_downs(struct web_desk_call *call,
                                         struct web_inbox *inbox);
 
+/* Checks that a node published though they were cancelled: inbox_cancelled.c.
+ */
+enum assay_err web_inbox_add_cancelled(struct web_desk_call *call,
+                                       struct web_inbox *inbox);
+
+/* Whether a draft is part of such a check. */
+bool web_inbox_is_cancelled(struct store_view *view,
+                            const struct assay_id *draft);
+
 /* From outside the desk: inbox_outside.c. */
 enum assay_err web_inbox_add_objections(struct web_desk_call *call,
                                         struct web_inbox *inbox);

@@ -2,8 +2,11 @@
 //
 // What waits for whom, and how each item leaves the inbox.
 import assert from "node:assert/strict";
+import fs from "node:fs";
 
-import { allowFetching, check, newHost, until } from "../../driver/index.js";
+import {
+  Clock, Ledger, allowFetching, check, newHost, startNode, until,
+} from "../../driver/index.js";
 import { client, draft, foundAt, hire, newKey, report, servePage } from "./support.js";
 
 const site = await servePage(`<script type="application/ld+json">${JSON.stringify({
@@ -67,6 +70,40 @@ await check("a draft goes to the editor, back to its author, and out", async () 
   await has(ben, "reworded");
   await ann.withdraw(wording, "Dropped.", { all: true });
   await has(ann);
+});
+
+await check("a cancelled check that a laptop publishes has one row", async () => {
+  const desk = await foundAt(host, "Hours", 0);
+  const [editor, checker] = [desk.ann, await hire(desk, "Cem", "checker")];
+  const plans = [];
+  for (const text of ["The quay is closed.", "The ferry is late."]) {
+    const made = await draft(checker, text);
+    await editor.chain(made.claim);
+    const at = Math.floor(Date.now() / 1000) + 3600;
+    plans.push({ ...made, ...(await editor.approve(made.verdict, { at })) });
+  }
+  // A copy of the server asks nobody, like a laptop with an older version.
+  const laptop = new Ledger("laptop", { env: new Clock(7200).env });
+  const filter = (path) => !path.endsWith(".sock");
+  fs.cpSync(host.ledger.folder, laptop.folder, { recursive: true, filter });
+  await editor.retract(plans[0].schedule, "The source has recanted.");
+  await checker.withdraw(plans[1].verdict, "Stopped.");
+  await has(editor, "stopped", "approval");
+  const node = await startNode(laptop);
+  await until("the laptop", () => laptop.json("stats").kinds.publish >= 2);
+  await node.stop();
+  laptop.run("export", "--all", "-o", `${laptop.folder}.assay`);
+  host.ledger.run("import", `${laptop.folder}.assay`);
+
+  await has(editor, "cancelled", "cancelled");
+  await has(checker);
+  const { items } = await editor.inbox();
+  assert.deepEqual(items.map(({ claim, cause }) => [claim.id, cause]),
+    [[plans[1].claim, "public"], [plans[0].claim, "withheld"]]);
+  const page = async ({ claim }) => (await fetch(`${host.url}claim/${claim}/`)).status;
+  assert.deepEqual([await page(plans[0]), await page(plans[1])], [404, 200]);
+  for (const item of items) await editor.markDone(item);
+  await has(editor);
 });
 
 await check("what would wait for nobody falls to the editors", async () => {

@@ -108,6 +108,8 @@ function conditionRow(_, item) {
 /** @type {Record<string, Row>} */
 const ROWS = {
   "take-down": takeDownRow,
+  cancelled: (_, item) =>
+    [headOf(item, ""), prose(t(`inbox.cancelled.${item.cause}`))],
   join: joinRow,
   report: (session, item) =>
     [headOf(item, ""), item.report && reportRow(session, item.report)],

@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The checks that a node has published without knowing of their cancellation.
+ * Older nodes show them, whatever this one does. */
+#include "inbox_sources.h"
+
+#include "entries.h"
+#include "protocol/rules/holding.h"
+#include "store/desk/stage.h"
+#include "store/lists.h"
+#include "store/refs.h"
+
+/* How far back a cancellation is found, among the ledger's retractions. */
+#define RETRACTIONS_MAX 20000
+
+static bool is_withheld(struct store_view *view,
+                        const struct assay_record *publish)
+{
+    struct assay_validity *validity = NULL;
+    bool is_cancelled = false;
+
+    return store_view_validity(view, &validity) == ASSAY_OK &&
+           assay_holding_is_cancelled(store_view_logs(view), validity, publish,
+                                      &is_cancelled) == ASSAY_OK &&
+           is_cancelled;
+}
+
+/* False once the desk has published the same on purpose. The planned sign-off
+ * may stay behind then. */
+static bool names_draft(struct store_view *view,
+                        const struct assay_payload *publish)
+{
+    struct store_stage stage;
+    struct store_row row;
+
+    for (size_t i = 0; i < publish->about_count; i++) {
+        if (store_stage_find(view, &publish->about[i].id, &row, &stage) ==
+                ASSAY_OK &&
+            stage.waits && row.record.payload.kind != ASSAY_KIND_ENDORSE) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* NULL if the publish record has not come, or has done no harm. */
+static const char *cause_of(struct web_desk_call *call,
+                            const struct assay_id *id)
+{
+    struct store_row publish;
+
+    if (store_view_by_id(call->view, id, &publish) != ASSAY_OK ||
+        publish.record.payload.kind != ASSAY_KIND_PUBLISH ||
+        !web_desk_is_ours(call, &publish.record)) {
+        return NULL;
+    }
+    if (!is_withheld(call->view, &publish.record)) {
+        return "public";
+    }
+    return names_draft(call->view, &publish.record.payload) ? "withheld" : NULL;
+}
+
+static bool has_row(const struct web_inbox *inbox, const struct assay_id *claim)
+{
+    for (size_t i = 0; i < inbox->count; i++) {
+        if (inbox->items[i].kind == WEB_INBOX_CANCELLED &&
+            assay_id_equal(&inbox->items[i].claim, claim)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum assay_err add_retraction(struct web_desk_call *call,
+                                     const struct store_row *row,
+                                     struct web_inbox *inbox)
+{
+    const struct assay_payload *payload = &row->record.payload;
+    struct web_inbox_item item = {.kind = WEB_INBOX_CANCELLED,
+                                  .order = row->lsn,
+                                  .subject = row->record.id};
+    struct web_wording wording;
+
+    for (size_t i = 0; item.cause == NULL && i < payload->about_count; i++) {
+        if (payload->about[i].relation == ASSAY_REL_CANCELS) {
+            item.known_as = &payload->about[i].id;
+            item.cause = cause_of(call, item.known_as);
+        }
+    }
+    if (item.cause == NULL || !web_desk_is_ours(call, &row->record) ||
+        !web_entry_find_wording(call, row, &wording) ||
+        has_row(inbox, &wording.current)) {
+        return ASSAY_OK;
+    }
+    item.claim = wording.current;
+    return web_inbox_add(inbox, &item, assay_bytes_of(item.cause));
+}
+
+enum assay_err web_inbox_add_cancelled(struct web_desk_call *call,
+                                       struct web_inbox *inbox)
+{
+    const struct store_list_query query = {.list = STORE_LIST_KIND,
+                                           .kind = ASSAY_KIND_RETRACT,
+                                           .newest_first = true};
+    struct store_row row;
+    uint64_t cursor = 0;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < RETRACTIONS_MAX; i++) {
+        err = store_list_next(call->view, &query, &cursor, &row);
+        if (err == ASSAY_OK) {
+            err = add_retraction(call, &row, inbox);
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
+bool web_inbox_is_cancelled(struct store_view *view,
+                            const struct assay_id *draft)
+{
+    struct store_row publish;
+    uint64_t cursor = 0;
+
+    while (store_refs_next(view, draft, ASSAY_KIND_PUBLISH, &cursor,
+                           &publish) == ASSAY_OK) {
+        if (is_withheld(view, &publish.record)) {
+            return true;
+        }
+    }
+    return false;
+}
