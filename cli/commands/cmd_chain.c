@@ -11,6 +11,7 @@
 #include "../render/render_dot.h"
 #include "../render/render_tree.h"
 #include "../report.h"
+#include "../verify/undecided.h"
 #include "../verify/verify_proof.h"
 #include "../write/covers.h"
 #include "../write/input.h"
@@ -222,6 +223,7 @@ static enum cli_exit walk(const struct request *request,
     } else if (err == ASSAY_OK) {
         capture_pdf_check_chain(context->ledger, chain);
         err = render(request, chain);
+        cli_undecided_warn_of(view, chain);
     }
     if (err == ASSAY_OK && code == CLI_DONE &&
         (request->form == FORM_FULL || request->form == FORM_BRIEF)) {

@@ -14,6 +14,7 @@
 #include "../interrupt.h"
 #include "../report.h"
 #include "../restored.h"
+#include "../verify/undecided.h"
 #include "protocol/kinds/ratings.h"
 #include "store/contents.h"
 #include "store/transfer/desk_file.h"
@@ -30,6 +31,8 @@ struct job {
     struct store_import_report report;
     struct cli_watch watch;
     uint64_t durable; /* Records added by the batches that are durable. */
+    struct cli_undecided before;
+    struct cli_undecided after;
 };
 
 static bool show_progress(void *context,
@@ -52,9 +55,10 @@ static void tell_refused(void *context, uint64_t offset,
     cli_report_refused(NULL, offset, id, err, rule);
 }
 
-static enum cli_exit summarise(const char *path,
-                               const struct store_import_report *report)
+static enum cli_exit summarise(const struct job *job)
 {
+    const struct store_import_report *report = &job->report;
+
     (void)printf("%" PRIu64 " record%s read: %" PRIu64 " added, %" PRIu64
                  " already here, %" PRIu64 " refused, %" PRIu64 " incomplete\n",
                  report->records, report->records == 1 ? "" : "s",
@@ -68,14 +72,16 @@ static enum cli_exit summarise(const char *path,
     if (report->is_cut) {
         cli_report("%s is incomplete. Its records up to byte %" PRIu64
                    " were imported. Get the file again.",
-                   path, report->cut_offset);
+                   job->path, report->cut_offset);
     }
     if (report->early > 0) {
         cli_report("%" PRIu64 " record%s on earlier records that are missing "
                    "here. Import those first, then this file again.",
                    report->early, report->early == 1 ? " depends" : "s depend");
     }
-    return report->is_cut || report->early > 0 || report->refused > 0
+    cli_undecided_warn(&job->after);
+    return report->is_cut || report->early > 0 || report->refused > 0 ||
+                   job->after.count > job->before.count
                ? CLI_REFUSED
                : CLI_DONE;
 }
@@ -89,14 +95,17 @@ static enum assay_err read_file(struct store_ledger *ledger, struct job *job)
 {
     struct store_import_hooks hooks = {
         .context = job, .refused = tell_refused, .progress = show_progress};
+    enum assay_err err = cli_undecided_find(ledger, &job->before);
 
+    if (err != ASSAY_OK) {
+        return err;
+    }
     cli_watch_begin(&job->watch, NULL);
     store_ledger_watch(ledger, &job->watch.store);
-    enum assay_err err =
-        store_import(ledger, job->fd, 0, job->now_s, &hooks, &job->report);
+    err = store_import(ledger, job->fd, 0, job->now_s, &hooks, &job->report);
     store_ledger_watch(ledger, NULL);
     cli_watch_end(&job->watch);
-    return err;
+    return err == ASSAY_OK ? cli_undecided_find(ledger, &job->after) : err;
 }
 
 static enum cli_exit report_failure(const struct job *job, enum assay_err err)
@@ -126,8 +135,7 @@ static enum cli_exit add_to_ledger(struct cli_context *context, struct job *job)
         return code;
     }
     enum assay_err err = read_file(context->ledger, job);
-    return err == ASSAY_OK ? summarise(job->path, &job->report)
-                           : report_failure(job, err);
+    return err == ASSAY_OK ? summarise(job) : report_failure(job, err);
 }
 
 /* The ledger appears only when the whole file is in it. */
@@ -151,7 +159,7 @@ static enum cli_exit fill_ledger(const char *folder, struct store_fresh *fresh,
         return report_failure(job, err);
     }
     cli_note("Created a new ledger at %s.", folder);
-    return summarise(job->path, &job->report);
+    return summarise(job);
 }
 
 static bool lacks_database(const char *folder)

@@ -10,6 +10,7 @@
 #include "store/chain/chain.h"
 #include "store/lists.h"
 #include "store/transfer/transfer.h"
+#include "undecided.h"
 #include "verify.h"
 #include "verify_proof.h"
 #include "web/json/chain.h"
@@ -35,6 +36,7 @@ struct output {
     json_t *document; /* NULL: for people. */
     json_t *faults;   /* Lent by the document, as claims is. */
     json_t *claims;
+    struct cli_undecided undecided;
 };
 
 void cli_verify_add_fault(struct fmt_doc *doc, json_t *faults, uint64_t offset,
@@ -383,7 +385,12 @@ static enum assay_err tell_people(struct output *output,
     }
     cli_term_open(term, stdout, NULL);
     write_report(term, report, &bodiless);
-    if (report->records > 0) {
+    if (output->undecided.count > 0) {
+        cli_verify_mark(term, CLI_STEP_BAD);
+        cli_putf(term, CLI_PLAIN, "%s. Get a complete file.",
+                 output->undecided.sentence);
+        cli_end(term);
+    } else if (report->records > 0) {
         err = write_claims(output, ledger, report);
     }
     cli_term_close(term);
@@ -407,7 +414,16 @@ static enum assay_err put_answer(struct output *output,
     cli_verify_put_report(&output->doc, output->document,
                           report->is_proof ? "record" : "ledger", report);
     cli_bodiless_put(&output->doc, output->document, &bodiless);
-    err = tell_standings(output, ledger, report, &has_more);
+    if (output->undecided.count > 0) {
+        fmt_doc_put_bool(&output->doc, output->document, "is_good", false);
+        cli_verify_add_fault(&output->doc, output->faults, 0,
+                             &output->undecided.missing,
+                             output->undecided.sentence);
+        put_proved(output, ASSAY_ID_RECORD,
+                   report->is_proof ? &report->proved : NULL);
+    } else {
+        err = tell_standings(output, ledger, report, &has_more);
+    }
     fmt_doc_put_bool(&output->doc, output->document, "has_more_claims",
                      has_more);
     return err;
@@ -441,6 +457,9 @@ static enum cli_exit read_file(struct output *output,
         err = ASSAY_E_STOPPED;
     }
     if (err == ASSAY_OK) {
+        err = cli_undecided_find(ledger, &output->undecided);
+    }
+    if (err == ASSAY_OK) {
         err = output->document == NULL ? tell_people(output, ledger, &report)
                                        : put_answer(output, ledger, &report);
     }
@@ -454,7 +473,7 @@ static enum cli_exit read_file(struct output *output,
     if (err != ASSAY_OK) {
         return cli_report_err(path, err, NULL);
     }
-    return is_good(&report) ? CLI_DONE : CLI_NO;
+    return is_good(&report) && output->undecided.count == 0 ? CLI_DONE : CLI_NO;
 }
 
 static enum cli_exit read_apart(struct output *output, int fd, const char *path,

@@ -18,6 +18,7 @@ struct origins {
     struct place hold;
     struct place site;
     struct place words[ASSAY_RATING_COUNT + 1];
+    struct place missing; /* The last record without its body. */
 };
 
 struct search {
@@ -89,8 +90,9 @@ static void lay_record(struct search *search, const struct assay_record *record)
     const struct place place = {search->root, record->payload.seq, record->id};
     struct assay_profile said;
 
-    if (record->body.data != NULL &&
-        assay_profile_read(record->body, &said, NULL) == ASSAY_OK) {
+    if (record->body.data == NULL) {
+        (void)follows(&place, &search->origins.missing);
+    } else if (assay_profile_read(record->body, &said, NULL) == ASSAY_OK) {
         lay_over(&said, &place, &search->origins, &search->profile);
     }
 }
@@ -142,6 +144,16 @@ static enum assay_err lay_roots(struct search *search, struct assay_id grant)
     }
 }
 
+static enum assay_err lay_team(struct search *search,
+                               const struct assay_id *team)
+{
+    struct assay_id grant;
+    const enum assay_err err =
+        assay_validity_root(search->validity, team, &grant);
+
+    return err == ASSAY_OK ? lay_roots(search, grant) : err;
+}
+
 enum assay_err assay_profile_find(const struct assay_log_view *view,
                                   struct assay_validity *validity,
                                   const struct assay_id *team,
@@ -158,12 +170,8 @@ enum assay_err assay_profile_find_at(const struct assay_log_view *view,
 {
     struct search search = {
         .view = view, .validity = validity, .until_s = time_s};
-    struct assay_id grant;
-    enum assay_err err = assay_validity_root(validity, team, &grant);
+    const enum assay_err err = lay_team(&search, team);
 
-    if (err == ASSAY_OK) {
-        err = lay_roots(&search, grant);
-    }
     if (err != ASSAY_OK) {
         return err;
     }
@@ -173,5 +181,25 @@ enum assay_err assay_profile_find_at(const struct assay_log_view *view,
     for (size_t i = 0; i <= ASSAY_RATING_COUNT; i++) {
         then_out->word_from[i] = search.origins.words[i].id;
     }
+    return ASSAY_OK;
+}
+
+enum assay_err assay_profile_missing_hold(const struct assay_log_view *view,
+                                          struct assay_validity *validity,
+                                          const struct assay_id *team,
+                                          uint64_t time_s,
+                                          struct assay_id *id_out)
+{
+    struct search search = {
+        .view = view, .validity = validity, .until_s = time_s};
+    const enum assay_err err = lay_team(&search, team);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (!follows(&search.origins.missing, &search.origins.hold)) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    *id_out = search.origins.missing.id;
     return ASSAY_OK;
 }

@@ -40,6 +40,15 @@ enum assay_err assay_profile_find_at(const struct assay_log_view *view,
                                      uint64_t time_s,
                                      struct assay_profile_now *then_out);
 
+/* Finds the last founding or profile record that lacks its body and may have
+ * set hold as of time_s. ASSAY_E_NOT_FOUND if hold is known. */
+ASSAY_MUST_CHECK
+enum assay_err assay_profile_missing_hold(const struct assay_log_view *view,
+                                          struct assay_validity *validity,
+                                          const struct assay_id *team,
+                                          uint64_t time_s,
+                                          struct assay_id *id_out);
+
 #ifdef __cplusplus
 }
 #endif

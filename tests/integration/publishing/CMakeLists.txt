@@ -24,3 +24,9 @@ assay_script_test(NAME publishing_stale
   COMMAND "${ASSAY_PYTHON3}" -B stale.py)
 assay_released_test(NAME publishing_origins_released
   COMMAND "${ASSAY_PYTHON3}" -B origins.py)
+assay_script_test(NAME publishing_cancelled
+  COMMAND "${ASSAY_PYTHON3}" -B cancelled.py)
+assay_released_test(NAME publishing_cancelled_released
+  COMMAND "${ASSAY_PYTHON3}" -B cancelled.py)
+assay_script_test(NAME publishing_missing_bodies
+  COMMAND "${ASSAY_PYTHON3}" -B missing_bodies.py)
