@@ -127,6 +127,7 @@ function(assay_script_test)
   set_property(TEST ${arg_NAME} APPEND PROPERTY ENVIRONMENT
     "PYTHON3=${ASSAY_PYTHON3}" "PYTHONDONTWRITEBYTECODE=1"
     "PYTHONPATH=${PROJECT_SOURCE_DIR}/tests:${PROJECT_SOURCE_DIR}/tests/conformance/interop"
+    "ASSAY_COUNT_ROWS=$<TARGET_FILE:assay_count_rows>"
     "ASSAY_SET_CLOCK=$<TARGET_FILE:assay_set_clock>"
     "ASSAY_SOURCE_DIR=${PROJECT_SOURCE_DIR}"
     "ASSAY_BINARY_DIR=${PROJECT_BINARY_DIR}")

@@ -160,7 +160,6 @@ struct store_view {
     struct store_cached_answer cached[STORE_QUESTION_COUNT];
     struct store_memo_table memos[STORE_MEMO_SORT_COUNT];
     /* The rest is used only in the view that store_view_root gives. */
-    uint64_t rows_read;           /* From the database, since it began. */
     struct store_row_cache *rows; /* NULL until a view has masked this one. */
     /* As far as they were needed; none in a batch. */
     MDB_cursor *cursors[STORE_TABLE_COUNT];

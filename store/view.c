@@ -65,7 +65,6 @@ static enum assay_err load_row(struct store_view *view, uint64_t lsn,
     struct store_raw_row raw;
     enum assay_err err = store_row_get(view, lsn, &raw);
 
-    store_view_root(view)->rows_read++;
     if (err == ASSAY_OK) {
         err = parse_row(view, &raw, id, &row_out->record);
     }
@@ -363,7 +362,6 @@ void store_view_end(struct store_view *view)
     view->txn = NULL;
     store_row_cache_empty(view->rows);
     store_view_memo_clear(view, STORE_MEMO_WORDINGS);
-    view->rows_read = 0;
     rest(view);
     ASSAY_CHECK(pthread_rwlock_unlock(&ledger->map_lock) == 0);
 }
@@ -376,11 +374,6 @@ uint64_t store_view_as_of(const struct store_view *view)
 uint64_t store_view_commits(const struct store_view *view)
 {
     return mdb_txn_id(view->txn);
-}
-
-uint64_t store_view_rows_read(struct store_view *view)
-{
-    return store_view_root(view)->rows_read;
 }
 
 uint64_t store_view_last_lsn(const struct store_view *view)

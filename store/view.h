@@ -75,10 +75,6 @@ uint64_t store_view_as_of(const struct store_view *view);
  * being made it may be one less than what that says. */
 uint64_t store_view_commits(const struct store_view *view);
 
-/* How many records it has fetched from the database, together with the views
- * that mask it: a measure of work that doesn't depend on the machine. */
-uint64_t store_view_rows_read(struct store_view *view);
-
 /* The last LSN that the view shows; 0 in an empty ledger. */
 uint64_t store_view_last_lsn(const struct store_view *view);
 

@@ -10,3 +10,5 @@ assay_label(extra room_choices room_evidence room_following room_own_site)
 assay_needs(chromium room_pictures)
 assay_needs(ffmpeg room_evidence)
 assay_needs(haproxy room_mirrors)
+assay_script_test(NAME room_viral LABELS extra TIMEOUT 900
+  COMMAND "${ASSAY_PYTHON3}" -B viral.py)

@@ -136,10 +136,8 @@ class Check:
         return [each for each in self.verdicts if not each.is_withdrawn]
 
     def last_readable(self):
-        """A verdict supersedes only on its own wording (records.md, 9.4). If it is
-        hidden, that of an earlier wording still counts there."""
-        last_on = {each.wording: each for each in self.standing()}
-        return [each for each in last_on.values() if self.may_show(each)][-1:]
+        """If the last verdict is hidden, no earlier one counts (records.md, 9.7)."""
+        return [each for each in self.standing()[-1:] if self.may_show(each)]
 
     def counting(self):
         """A retracted or erased claim stays joined (records.md, 9.6)."""
@@ -158,8 +156,13 @@ class Check:
 
     def is_headline(self, words):
         current = [check.current() for check in self.joined]
-        verdicts = [each for each in self.counting() if each.wording in current]
-        if self.counting() and not verdicts:
+        counting = self.counting()
+        if any(check.verdicts for check in self.joined):  # Then no other desk's stands in.
+            counting = [each for each in counting if each.desk == "harbor"]
+        verdicts = [each for each in counting if each.wording in current]
+        if verdicts:
+            verdicts = [each for each in self.counting() if each.wording in current]
+        if counting and not verdicts:
             return words in (self.headlines_without_verdict(current)
                              or ["Reworded, not rated again"])
         desks = {each.desk for each in verdicts}

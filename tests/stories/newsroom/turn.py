@@ -18,6 +18,7 @@ import json
 from stories.newsroom import forged
 from stories.newsroom.audit import check_rooms, readers_view
 from stories.newsroom.dry_runs import run_foreseen
+from stories.newsroom.laws import Laws
 from stories.newsroom.model import EDITORS, MEMBERS, RATINGS, Text
 from stories.newsroom.world import expect
 
@@ -205,6 +206,7 @@ class Week:
         self.sheet = None
         self.proofs = {}  # By check, those that a reader has saved.
         self.separations = []
+        self.laws = Laws(world)
 
     def play(self, step):
         chosen = ACTIONS[step.action]
@@ -217,4 +219,5 @@ class Week:
         self.world.settle()
         self.world.wait_for_files()
         self.played.add(step.action)
+        self.laws.check()
         check_rooms(self.world, self.model)

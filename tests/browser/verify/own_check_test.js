@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Whatever a partner does to a claim, a desk's check of it has one state and one
+// rating on all surfaces and in both verifiers, and the desk is told.
+import assert from "node:assert/strict";
+import fs from "node:fs";
+import { join } from "node:path";
+
+import { verify } from "../../../web/assets/verify/index.js";
+import { check, getJson, newLedger, scratch, startNode } from "../../driver/index.js";
+import { launch, newPage } from "../harness.js";
+import { checkAt } from "./story.js";
+
+const [harbor, inland] = ["harbor", "inland"].map((name) => newLedger(name));
+const teams = [harbor.newTeam("Harbor"), inland.newTeam("Inland")];
+inland.run("trust", "add", teams[0]);
+harbor.run("trust", "add", teams[1]);
+
+function pass(from, to) {
+  const file = join(scratch, `${++pass.count}.assay`);
+  from.run("export", "--all", "-o", file);
+  to.run("import", file);
+}
+pass.count = 0;
+
+const THEIRS = "The pupil Quillwort was at home that evening.";
+const OURS = "We saw the invoice.";
+const rate = (desk, claim, rating, reasons, ...more) =>
+  desk.run("verdict", "add", claim, "--rating", rating, "--rationale", reasons, ...more);
+const reword = (desk, claim, ...options) => desk.run("claim", "correct", claim, ...options);
+const retract = (desk, id, ...more) => desk.run("retract", id, "--reason=Wrong.", ...more);
+const borrow = (reasons) => (it) => rate(inland, it.claim, "false", reasons, "--rests-on", it.basis);
+const ownClaim = (it) => {
+  it.claim = inland.run("claim", "add", "--text", it.text);
+  return rate(inland, it.claim, "true", OURS);
+};
+
+// Harbor enters a claim and rates it false. Inland then does `ours`, by default a
+// rating of true; Harbor `theirs`; and Inland `last`. The result is Inland's state,
+// its rating, and why "list stale" has the check.
+const STORIES = {
+  "a full stop": {
+    theirs: (it) => harbor.run("verdict", "add", reword(harbor, it.claim, "--text", `${it.text}.`)),
+    result: ["rated", "true"],
+  },
+  "other words": {
+    theirs: (it) =>
+      harbor.run("verdict", "add", reword(harbor, it.claim, "--text=No bridge was built")),
+    result: ["rated", "true", "reworded"],
+    shows: "No bridge was built",
+  },
+  "another speaker": {
+    theirs: (it) => reword(harbor, it.claim, "--speaker=Bob Other"),
+    result: ["rated", "true", "reworded"],
+    shows: "Bob Other",
+  },
+  "other words, which the desk follows": {
+    theirs: (it) => (it.next = reword(harbor, it.claim, "--text=A ferry was built")),
+    last: (it) => inland.run("verdict", "add", it.next),
+    result: ["rated", "true"],
+    text: "A ferry was built",
+  },
+  "more rewordings than can be joined": {
+    theirs(it) {
+      for (let i = 0, id = it.claim; i < 66; i++) id = reword(harbor, id, `--text=Step ${i}`);
+    },
+    result: ["rated", "true", "reworded"],
+  },
+  "a link to the desk's other check": {
+    ours(it) {
+      it.other = harbor.run("claim", "add", "--text=The pier is open");
+      pass(harbor, inland);
+      rate(inland, it.other, "false", "It is shut.");
+      return rate(inland, it.claim, "true", OURS);
+    },
+    theirs: (it) => harbor.run("link", it.other, "replaces", it.claim),
+    result: ["rated", "true", "reworded"],
+  },
+  "links that part the desk's wordings and join its checks": {
+    ours(it) {
+      const verdict = ownClaim(it);
+      it.next = reword(inland, it.claim, "--topic=roads");
+      it.other = inland.run("claim", "add", "--text=The tunnel is open");
+      rate(inland, it.other, "false", "It is shut.");
+      return verdict;
+    },
+    theirs(it) {
+      harbor.run("link", it.next, "apart", it.claim);
+      harbor.run("link", it.other, "same-as", it.next);
+    },
+    result: ["rated", "true"],
+  },
+  "a withdrawn claim": {
+    theirs: (it) => retract(harbor, it.claim, "--all"),
+    result: ["withdrawn", null, "withdrawn"],
+  },
+  "a claim that is taken down": {
+    theirs: (it) => harbor.run("takedown", it.claim),
+    result: ["rated", "true", "words-removed"],
+    text: null,
+  },
+  "the desk's own words for such a claim": {
+    theirs: (it) => harbor.run("takedown", it.claim),
+    last(it) {
+      const own = inland.run("claim", "add", "--text=A bridge was costly");
+      inland.run("link", own, "replaces", it.claim);
+      inland.run("verdict", "add", own);
+    },
+    result: ["rated", "true"],
+    text: "A bridge was costly",
+  },
+  "the desk's retraction": {
+    last: (it) => retract(inland, it.verdict),
+    result: ["retracted", null],
+  },
+  "a hidden correction on a later wording": {
+    ours: ownClaim,
+    last(it) {
+      const next = reword(inland, it.claim, "--speaker=Ann Other");
+      inland.run("hide", rate(inland, next, "false", "No.", "--correction=We erred."));
+    },
+    result: ["taken-down", null],
+  },
+  "the desk's own rewording": {
+    ours: ownClaim,
+    last: (it) => reword(inland, it.claim, "--text=A pupil built it"),
+    result: ["reworded", null, "unrated"],
+    text: "A pupil built it",
+  },
+  "a basis that is signed again": {
+    ours: borrow(OURS),
+    theirs: (it) => rate(harbor, it.claim, "false", "No, it was.", "--correction=A comma."),
+    result: ["rated", "false"],
+  },
+  "a basis with another rating": {
+    ours: borrow(OURS),
+    theirs: (it) => rate(harbor, it.claim, "true", "It was.", "--correction=We erred."),
+    result: ["basis-changed", null, null],
+  },
+  "a basis that is taken down": {
+    ours: borrow(OURS),
+    theirs: (it) => harbor.run("takedown", it.basis),
+    result: ["basis-changed", null, null],
+    shows: OURS,
+  },
+  "a takedown of a verdict from which the desk differs": {
+    ours: (it) => rate(inland, it.claim, "true", OURS, "--rests-on", it.basis),
+    theirs: (it) => harbor.run("takedown", it.basis),
+    result: ["rated", "true"],
+  },
+  ...Object.fromEntries(Object.entries({
+    "taken down": (it) => harbor.run("takedown", it.basis),
+    erased: (it) => retract(harbor, it.basis, "--erase"),
+    "blacked out": (it) => harbor.run("blackout", it.claim, "--words=Quillwort"),
+  }).map(([how, theirs]) => [`a copy of words that are ${how}`, {
+    ours: borrow(`As Harbor says: ${THEIRS}`),
+    theirs,
+    result: ["taken-down", null, "copy-withheld"],
+    lacks: "Quillwort",
+  }])),
+  "a black-out of words that were not copied": {
+    ours: borrow(OURS),
+    theirs: (it) => harbor.run("blackout", it.claim, "--words=Quillwort"),
+    result: ["rated", "false"],
+    lacks: "Quillwort",
+  },
+  "a copy that the desk blacks out, too": {
+    ours: borrow(THEIRS),
+    theirs: (it) => harbor.run("blackout", it.claim, "--words=Quillwort"),
+    last: (it) => inland.run("blackout", it.claim, "--words=Quillwort"),
+    result: ["rated", "false"],
+    lacks: "Quillwort",
+  },
+};
+
+const plays = Object.entries(STORIES).map(([name, story], i) => {
+  const text = `Bridge number${i}x cost 50 million`;
+  const claim = harbor.run("claim", "add", "--text", text);
+  return { name, story, text, claim, basis: rate(harbor, claim, "false", THEIRS) };
+});
+pass(harbor, inland);
+for (const it of plays) it.verdict = it.story.ours?.(it) ?? rate(inland, it.claim, "true", OURS);
+pass(inland, harbor);
+for (const it of plays) it.story.theirs?.(it);
+pass(harbor, inland);
+for (const it of plays) it.story.last?.(it);
+
+const node = await startNode(inland, { config: "requests-per-second = 10000" });
+const browser = await launch();
+const page = await newPage(browser);
+const get = async (path) => (await fetch(node.url + path)).text();
+const messages = await getJson(`${node.url}assets/messages/en.json`);
+const exported = JSON.parse(inland.run("export", "--feed", teams[1], "--url", node.url))
+  .dataFeedElement.map(({ item }) => item[0]);
+const stale = inland.json("list", "stale", "--limit=100").records;
+const [feed, list] = [await get("feed.atom"), await get("checks/")];
+const summaryOf = ({ check_state: state, lead }) => [state, lead?.rating ?? null];
+const badgeIn = (html) => /class="finding[^>]*>(.*?)</.exec(html)?.[1];
+
+async function expectAgreement(shown, [state, rating], words, hasText) {
+  const proof = new Uint8Array(
+    await (await fetch(`${node.url}api/v1/claims/${shown}/proof`)).arrayBuffer());
+  const file = join(scratch, "proof");
+  fs.writeFileSync(file, proof);
+  assert.deepEqual({
+    room: summaryOf(await getJson(`${node.url}api/v1/claims/${shown}/chain.json`)),
+    command: summaryOf(inland.json("chain", shown)),
+    verifier: summaryOf(inland.json("verify", file).claims[0]),
+    browser: [state, (await verify(proof)).chain.headline.leadRating ?? null],
+  }, Object.fromEntries(
+    ["room", "command", "verifier", "browser"].map((name) => [name, [state, rating]])));
+  assert.equal(await checkAt(page, `${node.url}claim/${shown}/`), "passed",
+    await page.textContent("#check"));
+  const entry = feed.split("<entry>").find((each) => each.includes(`claim/${shown}/`));
+  const row = list.split("<li").find((each) => each.includes(`claim/${shown}/`));
+  assert.ok(!rating || !hasText || (entry && row), "it is not listed");
+  assert.ok(!entry || entry.includes(`<title>${words} –`), entry);
+  assert.ok(!row || badgeIn(row) === words, row);
+}
+
+for (const { name, story, claim, verdict, ...it } of plays) {
+  await check(name, async () => {
+    const [state, rating, change] = story.result;
+    const words = messages[rating ? `rating.${rating}` : `finding.${state}`];
+    const text = story.text === undefined ? it.text : story.text;
+    const html = await get(`claim/${claim}/`);
+    const [, shown] = /api\/v1\/claims\/(\w+)\/proof/.exec(html);
+
+    const [title] = /<title>.*/.exec(html);
+    assert.ok(title.startsWith(`<title>${words} –`), title);
+    assert.ok(title.includes(text ?? messages["text.gone"]), title);
+    assert.equal(badgeIn(await get(`card/${claim}/`)), words);
+    assert.ok(html.includes(story.shows ?? "") && !html.includes(story.lacks ?? "\0"));
+    assert.equal(stale.find(({ id }) => id === verdict)?.change, change);
+    assert.deepEqual(
+      exported.filter(({ url }) => url.includes(shown))
+        .map((each) => [each.reviewRating.alternateName, each.claimReviewed.replace(/\.$/, "")]),
+      rating && text ? [[words, text]] : []);
+    await expectAgreement(shown, story.result, words, text !== null);
+  });
+}
+
+await check("no verdict can rest on one that is taken down", () => {
+  const { claim, basis } = plays.find(({ name }) => name === "a basis that is taken down");
+  assert.throws(() => borrow(OURS)({ claim, basis }), /was taken down/);
+});
+
+await check("no script failed", () => assert.deepEqual(page.problems, []));
+await browser.close();
+await node.stop();

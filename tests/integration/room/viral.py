@@ -1,0 +1,108 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A viral claim costs in proportion to its material, and takedowns of other
+checks add little. The measure is the records that a program fetches."""
+
+import os
+import struct
+import time
+
+from driver import Node, check, main, new_desk, new_ledger, until
+from driver.programs import SOURCE, preloading
+
+LIBRARY = os.environ.get(
+    "ASSAY_COUNT_ROWS", f"{SOURCE}/build/debug/tests/driver/libassay_count_rows.so")
+TEXT = "Sample Person will close the harbour bridge."
+FULL = {"repeats": 3000, "sources": 3000, "desks": 200, "places": 60}
+
+
+def add_ordinary_checks(desk, count):
+    return desk.load(claims=[
+        {"key": f"c{i}", "text": f"Rumour number {i} is about the ferry.",
+         "sources": [{"stance": "refutes", "url": f"https://ferry.example/{i}"}],
+         "verdicts": [{"rating": "false", "rationale": "It is not so."}]} for i in range(count)])
+
+
+def add_viral_claim(desk, share):
+    """With a share of the full material. Gives the claim's newest wording."""
+    size = {name: int(count * share) for name, count in FULL.items()}
+    claim = desk.load(
+        claims=[{"key": "c", "text": TEXT,
+                 "verdicts": [{"rating": "false", "rationale": "It stays open."}],
+                 "sources": [{"stance": "context", "url": f"https://social.example/s/{i}"}
+                             for i in range(size["sources"])]},
+                *({"key": f"r{i}", "text": f"Shut for good, says post {i}."}
+                  for i in range(size["repeats"]))],
+        links=[{"from": f"r{i}", "to": "c", "relation": "repeats"}
+               for i in range(size["repeats"])])["c"]
+    others = new_ledger(desk.folder, f"{desk.path.name}-others").trust(desk.team)
+    others.run("import", desk.export("export", claim))
+    for i in range(size["desks"]):
+        desk.trust(others.new_team(f"Desk{i}"))
+        others.by(f"desk{i}", "verdict", "add", claim, "--rating=false", "--rationale=No.")
+    desk.run("import", others.export())
+    for i in range(size["places"]):
+        claim = desk.run("claim", "correct", claim, "--add-place",
+                         "--url", f"https://social.example/p/{i}")
+    return claim
+
+
+def requests_for(claim):
+    chat = "".join(f"14/03/2026, 09:10 - Sender {i}: {TEXT}\n" for i in range(50))
+    return {"page": [f"/claim/{claim}/"], "front page": ["/"], "search": ["/search/?q=bridge"],
+            "marks": ["/api/v1/thread", "POST", chat.encode()],
+            "proof": [f"/api/v1/claims/{claim}/proof"]}
+
+
+class Counter:
+    def __init__(self, desk):
+        self.path = desk.write("rows", bytes(8))
+        self.env = preloading(LIBRARY, ASSAY_TEST_ROWS=str(self.path))
+
+    def read(self):
+        with open(self.path, "rb") as file:
+            return struct.unpack("=Q", file.read())[0]
+
+    def is_still(self):
+        before = self.read()
+        time.sleep(0.2)
+        return self.read() == before
+
+
+def rows_of(desk, claim):
+    """Each request is the first of a new node."""
+    desk.run("search", "bridge")
+    counter, rows = Counter(desk), {}
+    for name, request in requests_for(claim).items():
+        node = Node(desk, desk.configure("[http]", "listen = 127.0.0.1:0"), env=counter.env).ready()
+        until(counter.is_still, "the node rests")
+        before = counter.read()
+        status, body = node.get(*request)
+        rows[name] = counter.read() - before
+        check(status == 200 and b"bridge" in body, f"{name} lacks the claim")
+        node.end()
+    before = counter.read()
+    desk.copy("blacked").run("blackout", claim, "--words", "Sample Person", env=counter.env)
+    rows["black-out"] = counter.read() - before
+    return rows
+
+
+def the_cost_follows_the_material(folder):
+    rows = {}
+    for share in 0.1, 1:
+        desk = new_desk(folder, f"desk{share}".replace(".", ""))
+        unrelated = add_ordinary_checks(desk, 12)["c0"]
+        claim = add_viral_claim(desk, share)
+        if share == 1:
+            rows["no takedown"] = rows_of(desk, claim)
+        desk.run("takedown", unrelated)
+        rows[share] = rows_of(desk, claim)
+    for name, full in rows[1].items():
+        tenth, without = rows[0.1][name], rows["no takedown"][name]
+        print(f"{name}: {tenth} rows for a tenth, {full} for all, {without} without a takedown")
+    for name, full in rows[1].items():
+        check(0 < full <= 12 * rows[0.1][name], f"{name} grows faster than its material")
+        check(full <= 1.1 * rows["no takedown"][name], f"an unrelated takedown slows {name}")
+
+
+if __name__ == "__main__":
+    main([the_cost_follows_the_material])
