@@ -12,6 +12,7 @@
 #include "store/fact_check/verdicts.h"
 #include "store/fact_check/wordings.h"
 #include "store/log.h"
+#include "store/public/own_chain.h"
 #include "store/refs.h"
 
 #define NOTE_START "Found \""
@@ -254,15 +255,6 @@ static enum assay_err add_sources_on(struct store_view *view,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-static bool is_published(void *view, const struct store_row *row)
-{
-    bool shows = false;
-
-    return store_gate_shows(view, STORE_ANYBODY, &row->record, &shows) ==
-               ASSAY_OK &&
-           shows;
-}
-
 static bool counts_in(const struct store_chain *chain,
                       const struct assay_id *verdict)
 {
@@ -279,15 +271,8 @@ static enum assay_err follow_summary(struct store_view *view,
                                      struct workflow_check *held)
 {
     const struct assay_id *team = &held->item.validity.authority->team;
-    const struct store_chain_options options = {.own_teams = team,
-                                                .own_team_count = 1,
-                                                .ignores_trust = true,
-                                                .filter = {is_published, view},
-                                                .desk = team,
-                                                .is_for_list = true};
     struct store_chain *chain = NULL;
-    enum assay_err err =
-        store_chain_walk(view, NULL, &held->claim_id, &options, &chain);
+    enum assay_err err = store_own_chain(view, &held->claim_id, team, &chain);
 
     if (err != ASSAY_OK) {
         return err;

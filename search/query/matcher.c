@@ -327,6 +327,34 @@ static bool goes_before(const struct store_chain *hit,
            (hit->summary.is_own || joined->current == hit->current);
 }
 
+static bool rules_out(const struct search_matcher *matcher,
+                      const struct store_chain *chain, bool is_hit,
+                      const struct store_chain *joined)
+{
+    const struct search_query *query = matcher->filter.query;
+
+    if (joined->current == chain->current &&
+        (!search_filter_has_standing(&matcher->filter, chain) ||
+         (query->is_corrected && joined->is_replaced))) {
+        return !chain->has_too_many_joined;
+    }
+    return is_hit && query->is_joined_once && goes_before(chain, joined);
+}
+
+/* A chain that was tried spares those of the joined claims that are no hits. */
+static void judge_joined(struct search_matcher *matcher,
+                         const struct store_chain *chain, bool is_hit)
+{
+    for (size_t i = 0; chain != NULL && i < chain->joined_count; i++) {
+        const uint64_t lsn = chain->joined[i].item.row->lsn;
+
+        if (rules_out(matcher, chain, is_hit, &chain->joined[i])) {
+            matcher->judged[lsn % SEARCH_JUDGED_MAX] =
+                (struct search_judged){.lsn = lsn};
+        }
+    }
+}
+
 static bool yields_to(struct search_matcher *matcher,
                       const struct store_chain *chain,
                       struct search_position position,
@@ -342,6 +370,7 @@ static bool yields_to(struct search_matcher *matcher,
     const struct search_position its = position_of(matcher, &other);
     bool yields = its.tie != 0 && other.chain != NULL;
 
+    judge_joined(matcher, other.chain, yields);
     if (yields) {
         const int lead = rank_of(other.chain) - rank_of(chain);
 
@@ -366,20 +395,6 @@ static bool yields_to_joined(struct search_matcher *matcher,
         yields = yields_to(matcher, chain, position, &chain->joined[i]);
     }
     return yields;
-}
-
-bool search_matcher_rules_out(const struct search_matcher *matcher,
-                              const struct store_chain *chain, bool is_hit,
-                              const struct store_chain *joined)
-{
-    const struct search_query *query = matcher->filter.query;
-
-    if (joined->current == chain->current &&
-        (!search_filter_has_standing(&matcher->filter, chain) ||
-         (query->is_corrected && joined->is_replaced))) {
-        return !chain->has_too_many_joined;
-    }
-    return is_hit && query->is_joined_once && goes_before(chain, joined);
 }
 
 static bool matches(struct search_pattern *pattern,
@@ -461,6 +476,7 @@ struct search_position search_matcher_claim(struct search_matcher *matcher,
     hit->chain = search_filter_chain(&matcher->filter, claim);
     const struct search_position position = position_of(matcher, hit);
 
+    judge_joined(matcher, hit->chain, position.tie != 0);
     return position.tie != 0 && matcher->filter.query->is_joined_once &&
                    yields_to_joined(matcher, hit->chain, position)
                ? NO_HIT

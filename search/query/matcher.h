@@ -25,12 +25,21 @@ struct search_position {
 #define SEARCH_ADDRESS_KEY(field)                                              \
     ((uint64_t)(SEARCH_FIELD_SOURCE + 1 - (field)))
 
+/* Claims whose position is remembered, since each is proposed several times. */
+#define SEARCH_JUDGED_MAX 512
+
+struct search_judged {
+    uint64_t lsn;
+    struct search_position position;
+};
+
 struct search_matcher {
     struct search_filter filter;
     struct search_pattern pattern;
     struct search_loose loose;
     char address[SEARCH_ADDRESS_KEY_SIZE]; /* Empty: none is asked for. */
     enum search_sort sort; /* BEST only with words or an address. */
+    struct search_judged judged[SEARCH_JUDGED_MAX];
 };
 
 /* Below, equal to or above zero; it fits qsort. */
@@ -58,11 +67,5 @@ bool search_matcher_subject(struct search_matcher *matcher,
 void search_matcher_quoting(struct search_matcher *matcher,
                             const struct assay_id *capture,
                             struct assay_buffer *lsns);
-
-/* Whether a chain that was tried shows that one of its joined claims is no hit,
- * which spares that claim's own chain. */
-bool search_matcher_rules_out(const struct search_matcher *matcher,
-                              const struct store_chain *chain, bool is_hit,
-                              const struct store_chain *joined);
 
 #endif

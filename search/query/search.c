@@ -10,9 +10,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-/* Claims whose position is remembered, since each is proposed several times. */
-#define JUDGED_MAX 512
-
 /* With so many hits, the words have no typing error. */
 #define ENOUGH_HITS 5
 
@@ -20,18 +17,12 @@
 static const char sort_letters[] = "rnws";
 static const char *const sort_names[] = {"best", "newest", "spread", "speaker"};
 
-struct judged {
-    uint64_t lsn;
-    struct search_position position;
-};
-
 struct search {
     struct search_matcher matcher;
     struct search_position after;
     size_t limit;
     size_t counted; /* Hits from the first page on. */
     struct search_hits *hits;
-    struct judged judged[JUDGED_MAX];
 };
 
 static void write_cursor(enum search_sort sort, struct search_position position,
@@ -84,19 +75,6 @@ static bool has_words_itself(struct search_matcher *matcher,
            SEARCH_MATCH_NONE;
 }
 
-static void judge_joined(struct search *search, const struct store_chain *chain,
-                         bool is_hit)
-{
-    for (size_t i = 0; chain != NULL && i < chain->joined_count; i++) {
-        const uint64_t lsn = chain->joined[i].item.row->lsn;
-
-        if (search_matcher_rules_out(&search->matcher, chain, is_hit,
-                                     &chain->joined[i])) {
-            search->judged[lsn % JUDGED_MAX] = (struct judged){.lsn = lsn};
-        }
-    }
-}
-
 static bool is_hit(struct search *search,
                    const struct search_candidate *candidate,
                    struct search_hit *hit)
@@ -122,13 +100,13 @@ static bool is_hit(struct search *search,
     if (row.lsn != candidate->lsn && has_words_itself(matcher, &row)) {
         return false;
     }
-    struct judged *judged = &search->judged[row.lsn % JUDGED_MAX];
+    struct search_judged *judged =
+        &matcher->judged[row.lsn % SEARCH_JUDGED_MAX];
     if (judged->lsn != row.lsn || is_at(search, judged->position, proposed)) {
         const struct search_position position =
             search_matcher_claim(matcher, &row, hit);
 
-        judge_joined(search, hit->chain, position.tie != 0);
-        *judged = (struct judged){row.lsn, position};
+        *judged = (struct search_judged){row.lsn, position};
     }
     return is_at(search, judged->position, proposed);
 }
@@ -204,7 +182,7 @@ static void find(struct search_index *index, void *context)
                                            wants_typos, search};
 
     search_hits_empty(search->hits);
-    memset(search->judged, 0, sizeof(search->judged));
+    memset(matcher->judged, 0, sizeof(matcher->judged));
     search_filter_begin(&matcher->filter, index);
     search->hits->is_behind = search_index_read(
         index, filter->view, filter->asker->has_budget,

@@ -2,13 +2,14 @@
 #include "changed_checks.h"
 
 #include "../chain/summary.h"
-#include "../desk/gate.h"
+
 #include "../desk/stale_causes.h"
 #include "../handle.h"
 #include "../lsn_set.h"
 #include "../refs.h"
 #include "../view_memo.h"
 #include "cover.h"
+#include "own_chain.h"
 #include "system/array.h"
 
 /*
@@ -123,34 +124,19 @@ static enum store_check_change change_of(struct store_visibility *room,
     return by_other_desk(room, claim);
 }
 
-static bool is_public(void *view, const struct store_row *row)
-{
-    bool shows = false;
-
-    return store_gate_shows(view, STORE_ANYBODY, &row->record, &shows) ==
-               ASSAY_OK &&
-           shows;
-}
-
 static enum assay_err judge(struct store_view *view,
                             const struct store_item *verdict,
                             struct store_changed_check *check)
 {
     const struct assay_id *team = &verdict->validity.authority->team;
-    const struct store_chain_options options = {.own_teams = team,
-                                                .own_team_count = 1,
-                                                .ignores_trust = true,
-                                                .filter = {is_public, view},
-                                                .desk = team,
-                                                .is_for_list = true};
     struct store_visibility room = {.ledger = store_view_ledger(view),
                                     .view = store_view_lowest(view),
                                     .team = team,
                                     .ignores_hidden_teams = true};
     struct store_chain *claim = NULL;
-    const enum assay_err err = store_chain_walk(
-        view, NULL, assay_record_about(&verdict->row->record, ASSAY_REL_ON),
-        &options, &claim);
+    const enum assay_err err = store_own_chain(
+        view, assay_record_about(&verdict->row->record, ASSAY_REL_ON), team,
+        &claim);
 
     if (err != ASSAY_OK) {
         return err == ASSAY_E_AUTH ? ASSAY_OK : assay_allow_not_found(err);

@@ -213,7 +213,7 @@ async function expectAgreement(shown, [state, rating], words, hasText) {
     await page.textContent("#check"));
   const entry = feed.split("<entry>").find((each) => each.includes(`claim/${shown}/`));
   const row = list.split("<li").find((each) => each.includes(`claim/${shown}/`));
-  assert.ok(!rating || !hasText || (entry && row), "it is not listed");
+  assert.ok(!rating || !hasText || (entry && row), `in the feed: ${!!entry}; in the list: ${!!row}`);
   assert.ok(!entry || entry.includes(`<title>${words} –`), entry);
   assert.ok(!row || badgeIn(row) === words, row);
 }
