@@ -147,6 +147,11 @@ static const struct relation_word relation_words[] = {
     {ASSAY_REL_REPEATS, "repeats"},
     {ASSAY_REL_REPLACES, "replaces"},
     {ASSAY_REL_APART, "apart"},
+    {ASSAY_REL_REMOVES, "removes"},
+    {ASSAY_REL_REMOVES_RATING, "removes-rating"},
+    {ASSAY_REL_SAW, "saw"},
+    {ASSAY_REL_DESPITE, "despite"},
+    {ASSAY_REL_ADMITS, "admits"},
 };
 
 #define ROW_COUNT (sizeof(rows) / sizeof(rows[0]))

@@ -69,7 +69,12 @@ enum assay_relation {
     ASSAY_REL_TRANSLATION_OF = 19,
     ASSAY_REL_REPEATS = 20,
     ASSAY_REL_REPLACES = 21, /* The same claim, worded better. */
-    ASSAY_REL_APART = 22     /* Not the same claim, though it looks so. */
+    ASSAY_REL_APART = 22,    /* Not the same claim, though it looks so. */
+    ASSAY_REL_REMOVES = 32,  /* The claim of a check that goes as a whole. */
+    ASSAY_REL_REMOVES_RATING = 33, /* The claim whose verdicts go. */
+    ASSAY_REL_SAW = 34,     /* The last record of a log that a removal saw. */
+    ASSAY_REL_DESPITE = 35, /* A removal that its signer knows of. */
+    ASSAY_REL_ADMITS = 36   /* A late record that it lets out. */
 };
 
 /* Whether this version knows the kind: the numbers above have gaps. */

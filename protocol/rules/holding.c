@@ -12,7 +12,8 @@ bool assay_holding_is_relation(uint64_t relation)
 {
     return relation == ASSAY_REL_HELD_FOR ||
            relation == ASSAY_REL_RELEASED_BY ||
-           relation == ASSAY_REL_SUPERVISED_BY;
+           relation == ASSAY_REL_SUPERVISED_BY ||
+           (relation >= ASSAY_REL_REMOVES && relation <= ASSAY_REL_DESPITE);
 }
 
 bool assay_holding_may_release(const struct assay_authority *by)

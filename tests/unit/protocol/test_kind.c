@@ -42,6 +42,11 @@ static const struct {
     {13, "edited-from"},
     {14, "moves-to"},
     {15, "post-of"},
+    {32, "removes"},
+    {33, "removes-rating"},
+    {34, "saw"},
+    {35, "despite"},
+    {36, "admits"},
 };
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))

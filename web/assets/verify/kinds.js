@@ -55,6 +55,11 @@ export const RELATION = {
   repeats: 20,
   replaces: 21,
   apart: 22,
+  removes: 32,
+  removesRating: 33,
+  saw: 34,
+  despite: 35,
+  admits: 36,
 };
 
 // In these lists, the first word has the number 1.
