@@ -3,6 +3,7 @@
 
 #include "../erased.h"
 #include "../local.h"
+#include "../order_terms.h"
 #include "../refs.h"
 #include "../teams/choices.h"
 #include "../teams/counted.h"
@@ -274,7 +275,7 @@ static enum assay_err get_erased(struct store_view *view,
 }
 
 /* Another team's record is hidden while it is hidden or erased here. The
- * reasons are the operator's. */
+ * reasons are the operator's; only the order's terms travel. */
 static enum assay_err get_foreign(struct store_view *view,
                                   struct store_decision *decision)
 {
@@ -290,7 +291,9 @@ static enum assay_err get_foreign(struct store_view *view,
     }
     decision->at_s = both[both[1].at_s > both[0].at_s].at_s;
     decision->is_on = both[0].is_on || both[1].is_on;
-    decision->value = ASSAY_BYTES_NONE;
+    decision->value =
+        store_order_terms_read(both[both[1].is_on && !both[0].is_on].value)
+            .line;
     return errs[0] == ASSAY_OK ? ASSAY_OK : errs[1];
 }
 

@@ -15,6 +15,8 @@
 #include "../erased.h"
 #include "../fact_check/parts.h"
 #include "../lists.h"
+#include "../order_terms.h"
+#include "late.h"
 #include "protocol/rules/publication.h"
 
 struct question {
@@ -100,14 +102,32 @@ static void look_for_hiding(struct question *question,
     }
 }
 
-/* An operator's decision passes to the wordings that were published after it.
- * It ends at a wording about which the operator has decided since. */
+static bool is_kept(const struct store_order_terms *terms,
+                    const struct assay_id *wording)
+{
+    struct assay_id kept;
+
+    for (size_t i = 0; store_order_terms_kept(terms, i, &kept); i++) {
+        if (assay_id_equal(&kept, wording)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* An operator's decision passes to the later wordings that it has not kept; one
+ * without terms, to those published after it. It ends at a wording about which
+ * the operator has decided since. */
 static void inherit(struct question *question,
                     const struct store_lineage *earlier, size_t index,
-                    uint64_t at_s)
+                    uint64_t at_s, struct assay_bytes reason)
 {
     const struct store_lineage_entry *entries = earlier->entries;
-    bool passes = at_s <= entries[index].linked_s;
+    const struct store_order_terms terms = store_order_terms_read(reason);
+    const bool has_terms = terms.reach != STORE_ORDER_BY_CLOCK;
+    bool passes = has_terms
+                      ? !is_kept(&terms, &entries[entries[index].from_index].id)
+                      : at_s <= entries[index].linked_s;
 
     for (size_t at = index; passes && at != 0;) {
         at = entries[at].from_index;
@@ -116,6 +136,7 @@ static void inherit(struct question *question,
     }
     if (passes) {
         set_hidden(&question->cover, &entries[index].id, at_s);
+        question->cover.is_late |= has_terms;
     }
 }
 
@@ -133,11 +154,12 @@ static void look_at_earlier(struct question *question,
 
         if (store_visibility_has(visibility, STORE_CHOICE_HIDDEN, id)) {
             inherit(question, &earlier, i,
-                    store_visibility_decided_at(visibility, id));
+                    store_visibility_decided_at(visibility, id),
+                    store_visibility_reason(visibility, id));
         }
         if (is_ok(question, store_erased_get(visibility->view, id, &erased)) &&
             erased.order == STORE_ORDER_ERASE) {
-            inherit(question, &earlier, i, erased.at_s);
+            inherit(question, &earlier, i, erased.at_s, erased.reason);
         }
     }
     store_lineage_clear(&earlier);
@@ -276,6 +298,15 @@ static void look_for_staleness(struct question *question,
     }
 }
 
+static void note_lateness(struct store_cover *cover, struct store_late late)
+{
+    cover->is_late |= late.needs_editor || late.needs_operator;
+    cover->needs_editor |= late.needs_editor;
+    if (late.needs_operator) {
+        set_hidden(cover, &late.erased, late.erased_s);
+    }
+}
+
 static void look_at(struct question *question,
                     const struct assay_record *record)
 {
@@ -296,12 +327,17 @@ static void look_at(struct question *question,
     }
     look_for_staleness(question, record);
     look_at_originals(question, record);
+    note_lateness(&question->cover,
+                  store_late_find(question->visibility, record));
     for (size_t index = 0; index < record->payload.about_count; index++) {
         const struct assay_about *about = &record->payload.about[index];
 
         if (assay_relation_is_link(about->relation)) {
             look_for_hiding(question, &about->id);
             look_at_wordings(question, &about->id);
+            note_lateness(
+                &question->cover,
+                store_late_find_claim(question->visibility, &about->id));
         }
     }
 }
@@ -349,14 +385,16 @@ bool store_cover_find(struct store_visibility *visibility,
         !assay_id_equal(slot, &record->id)) {
         (void)find_team(visibility, record, &question.team);
         walk(&question, record);
-        if (!question.has_met_takedown && !question.cover.is_hidden) {
+        if (!question.has_met_takedown && !question.cover.is_hidden &&
+            !question.cover.is_late) {
             *slot = record->id;
         }
     }
     if (cover_out != NULL) {
         *cover_out = question.cover;
     }
-    return question.cover.is_taken_down || question.cover.is_hidden;
+    return question.cover.is_taken_down || question.cover.is_hidden ||
+           question.cover.is_late;
 }
 
 bool store_cover_find_id(struct store_visibility *visibility,
@@ -402,11 +440,13 @@ bool store_cover_is_possible(struct store_visibility *visibility)
         visibility->knows_covers = true;
         visibility->has_takedowns = store_visibility_is_ok(
             visibility, store_list_next(view, &takedowns, &lsn, &row));
-        visibility->may_cover =
-            visibility->has_takedowns ||
-            store_visibility_hides_anything(visibility) ||
-            store_visibility_is_ok(visibility,
-                                   store_erased_next(view, &erased));
+        visibility->has_removals = store_late_is_possible(visibility);
+        visibility->has_erasures = store_visibility_is_ok(
+            visibility, store_erased_next(view, &erased));
+        visibility->may_cover = visibility->has_takedowns ||
+                                visibility->has_removals ||
+                                visibility->has_erasures ||
+                                store_visibility_hides_anything(visibility);
     }
     return visibility->may_cover;
 }

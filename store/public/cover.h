@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * cover.h - whether a record is taken down or hidden in a room, and by what.
- * Failures are noted in the visibility. Not installed.
+ * cover.h - whether a record is taken down, hidden or late in a room, and by
+ * what. Failures are noted in the visibility. Not installed.
  */
 #ifndef ASSAY_STORE_PUBLIC_COVER_H
 #define ASSAY_STORE_PUBLIC_COVER_H
@@ -9,7 +9,7 @@
 #include "../chain/takedown.h"
 #include "visibility.h"
 
-/* Both can hold at once; undoing one leaves the other. */
+/* Several can hold at once; undoing one leaves the others. */
 struct store_cover {
     bool is_taken_down;
     struct store_takedown takedown; /* Of several, the oldest. */
@@ -17,9 +17,11 @@ struct store_cover {
     struct assay_id hidden;         /* The record or team that was named. */
     uint64_t hidden_s;
     bool is_stale_copy; /* Hidden by the rule of ../chain/stale_copy.h. */
+    bool is_late;       /* A removal or an operator's order had not seen it. */
+    bool needs_editor;  /* It was a signed removal (late.h). */
 };
 
-/* Whether either holds: for the record itself, for what it is on, or through
+/* Whether any holds: for the record itself, for what it is on, or through
  * another wording. It does not ask whether the room would show the record
  * otherwise. cover_out may be NULL. */
 bool store_cover_find(struct store_visibility *visibility,

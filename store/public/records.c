@@ -360,7 +360,7 @@ static bool is_kept_by_verdict(struct store_visibility *visibility,
 
     if (record->payload.kind != ASSAY_KIND_CLAIM ||
         !store_cover_find(visibility, record, &cover) || cover.is_hidden ||
-        !is_published(visibility, record)) {
+        cover.is_late || !is_published(visibility, record)) {
         return false;
     }
     while (store_visibility_is_ok(

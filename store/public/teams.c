@@ -7,6 +7,7 @@
 #include "../teams/own_teams_cache.h"
 #include "../teams/trust.h"
 #include "../view_cache.h"
+#include "protocol/id_table.h"
 #include "system/array.h"
 
 #define SHOWS_BOTH (STORE_SHOWS_VERDICTS | STORE_SHOWS_OBJECTIONS)
@@ -17,6 +18,14 @@ void store_visibility_clear(struct store_visibility *visibility)
     store_teams_clear(&visibility->chosen);
     assay_buffer_clear(&visibility->counted);
     store_lineage_clear(&visibility->untouched);
+    store_visibility_forget_judged(visibility);
+}
+
+void store_visibility_forget_judged(struct store_visibility *visibility)
+{
+    for (; visibility->judged_count > 0; visibility->judged_count--) {
+        free(assay_id_table_pop(&visibility->judged));
+    }
 }
 
 bool store_visibility_is_ok(struct store_visibility *visibility,
@@ -50,31 +59,41 @@ bool store_visibility_is_room_of(struct store_visibility *visibility,
            !store_hosted_is_guest(visibility->view, team);
 }
 
-uint64_t store_visibility_decided_at(struct store_visibility *visibility,
-                                     const struct assay_id *id)
+static struct store_decision last_decision(struct store_visibility *visibility,
+                                           const struct assay_id *id)
 {
     struct store_view *view = visibility->view;
     struct store_decision last = {.sort = STORE_DECISION_HIDDEN, .id = *id};
+    struct store_decision heard = last;
     struct assay_id desk = {{0}};
-    uint64_t at_s = 0;
 
     if (store_visibility_is_ok(
-            visibility, store_choice_last(view, STORE_CHOICE_HIDDEN, &last))) {
-        if (last.is_on) {
-            return last.at_s;
-        }
-        at_s = last.at_s;
+            visibility, store_choice_last(view, STORE_CHOICE_HIDDEN, &last)) &&
+        last.is_on) {
+        return last;
     }
     while (store_visibility_is_ok(visibility,
                                   store_heard_next_desk(view, &desk))) {
         if (store_visibility_is_ok(visibility,
-                                   store_heard_get(view, &desk, &last)) &&
-            last.at_s > at_s &&
+                                   store_heard_get(view, &desk, &heard)) &&
+            store_decision_is_later(&heard, &last) &&
             store_visibility_is_room_of(visibility, &desk)) {
-            at_s = last.at_s;
+            last = heard;
         }
     }
-    return at_s;
+    return last;
+}
+
+uint64_t store_visibility_decided_at(struct store_visibility *visibility,
+                                     const struct assay_id *id)
+{
+    return last_decision(visibility, id).at_s;
+}
+
+struct assay_bytes store_visibility_reason(struct store_visibility *visibility,
+                                           const struct assay_id *id)
+{
+    return last_decision(visibility, id).value;
 }
 
 /* What another node of a desk hides is hidden in that desk's room alone. */

@@ -21,6 +21,8 @@
 /* Enough for the teams on one page. */
 #define STORE_LAST_TEAMS_MAX 64
 
+struct assay_id_entry;
+
 /* Set ledger, view and team, and leave the rest zero. */
 struct store_visibility {
     struct store_ledger *ledger;
@@ -33,11 +35,15 @@ struct store_visibility {
     bool has_own;
     bool has_hiding;
     bool hides_anything;
-    bool knows_covers; /* These five are cover.c's. */
+    bool knows_covers; /* These seven are cover.c's. */
     bool may_cover;
     bool has_takedowns;
+    bool has_removals;
+    bool has_erasures;
     struct assay_id uncovered[STORE_UNCOVERED_MAX];
     struct store_lineage untouched; /* Wordings without any decision. */
+    struct assay_id_entry *judged;  /* late.c's; each entry is malloc'ed. */
+    size_t judged_count;
     struct assay_id last_teams[STORE_LAST_TEAMS_MAX]; /* Those asked about, */
     unsigned last_shows[STORE_LAST_TEAMS_MAX];        /* and the answers. */
     struct store_teams own;
@@ -46,6 +52,8 @@ struct store_visibility {
 };
 
 void store_visibility_clear(struct store_visibility *visibility);
+
+void store_visibility_forget_judged(struct store_visibility *visibility);
 
 /* What the room shows of a team, as bits of enum store_shows. */
 unsigned store_visibility_of_team(struct store_visibility *visibility,
@@ -66,6 +74,10 @@ bool store_visibility_is_room_of(struct store_visibility *visibility,
 /* When an operator last hid this very record, or showed it again; else 0. */
 uint64_t store_visibility_decided_at(struct store_visibility *visibility,
                                      const struct assay_id *id);
+
+/* The stored reason of that decision, which the view lends. */
+struct assay_bytes store_visibility_reason(struct store_visibility *visibility,
+                                           const struct assay_id *id);
 
 /* Whether a list has an entry for the id. */
 bool store_visibility_has(struct store_visibility *visibility,
