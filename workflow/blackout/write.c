@@ -5,6 +5,8 @@
 #include "notes.h"
 #include "store/chain/chain.h"
 #include "store/fact_check/verdicts.h"
+#include "store/fact_check/wordings.h"
+#include "store/public/removal.h"
 
 #define REASON "Words were blacked out."
 #define REPLACED "A later verdict has replaced it."
@@ -167,8 +169,22 @@ static void retract_revived(struct blackout *blackout,
     store_lsn_set_clear(&revived);
 }
 
+/* A check that is only a draft has nothing to protect from late edits. */
+static void mark_removal(struct blackout *blackout, struct store_view *view,
+                         struct store_draft *retraction)
+{
+    struct assay_id published;
+
+    if (blackout_is_ok(blackout, store_wordings_public(view, &blackout->claim,
+                                                       &published))) {
+        blackout_is_ok(blackout, store_removal_mark(view, &blackout->by,
+                                                    &published, retraction));
+    }
+}
+
+/* The last retraction stands for the whole black-out. */
 static void erase(struct blackout *blackout, struct store_batch *batch,
-                  const struct blackout_part *part)
+                  const struct blackout_part *part, bool is_last)
 {
     struct store_draft record =
         reply(blackout, ASSAY_KIND_RETRACT, part->id, part->is_draft);
@@ -179,6 +195,9 @@ static void erase(struct blackout *blackout, struct store_batch *batch,
     }
     add_about(blackout, &record, ASSAY_REL_ERASES, part->id);
     add_about(blackout, &record, ASSAY_REL_EDITED_FROM, part->id);
+    if (is_last) {
+        mark_removal(blackout, store_batch_view(batch), &record);
+    }
     sign_text(blackout, &record, assay_bytes_of(REASON));
 }
 
@@ -198,11 +217,15 @@ enum assay_err blackout_write(struct blackout *blackout,
                               struct store_batch *batch)
 {
     struct assay_buffer note = {0};
+    size_t end = blackout->part_count;
 
+    while (end > 0 && !blackout->parts[end - 1].is_erased) {
+        end--;
+    }
     copy_all(blackout, batch, false);
-    for (size_t i = 0; i < blackout->part_count; i++) {
+    for (size_t i = 0; i < end; i++) {
         if (blackout->parts[i].is_erased) {
-            erase(blackout, batch, &blackout->parts[i]);
+            erase(blackout, batch, &blackout->parts[i], i + 1 == end);
         }
     }
     /* An erasure spares the notes that its author writes after it. */

@@ -41,6 +41,7 @@ static bool leads_outside(struct store_view *view,
 
         if (!assay_id_equal(id, claim) &&
             link->about[i].relation != ASSAY_REL_EDITED_FROM &&
+            link->about[i].relation != ASSAY_REL_DESPITE &&
             (store_stage_find(view, id, &row, &stage) != ASSAY_OK ||
              stage.waits)) {
             return false;

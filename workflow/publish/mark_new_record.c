@@ -5,6 +5,7 @@
 #include "reach.h"
 #include "store/desk/stage.h"
 #include "store/fact_check/verdicts.h"
+#include "store/public/removal.h"
 
 /* What the records that a new one names mean for it. */
 struct named {
@@ -93,7 +94,10 @@ enum assay_err publish_mark(struct store_view *view,
         return err;
     }
     for (size_t i = 0, count = record->about_count; i < count; i++) {
-        err = look_at(view, &author->team, &record->about[i], record, &named);
+        err = assay_holding_is_relation(record->about[i].relation)
+                  ? ASSAY_OK
+                  : look_at(view, &author->team, &record->about[i], record,
+                            &named);
         if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
             return err;
         }
@@ -115,5 +119,7 @@ enum assay_err publish_mark(struct store_view *view,
             (struct assay_about){ASSAY_REL_HELD_FOR, author->team};
         *mark_out = PUBLISH_MARK_DRAFT;
     }
-    return ASSAY_OK;
+    return author->needs_editor
+               ? ASSAY_OK
+               : store_removal_acknowledge(view, &author->team, record);
 }

@@ -28,8 +28,8 @@ enum publish_mark {
 };
 
 /* Adds held-for to an unsigned record if it is a draft, released-by for other
- * teams' records that it names, and a verdict's earlier versions. The view's
- * errors; ASSAY_E_NOMEM. */
+ * teams' records that it names, a verdict's earlier versions, and the removals
+ * that the author knows of. The view's errors; ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK enum assay_err
 publish_mark(struct store_view *view, const struct publish_author *author,
              struct store_draft *record, enum publish_mark *mark_out);
