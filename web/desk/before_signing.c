@@ -7,6 +7,7 @@
 #include "store/desk/last_good.h"
 #include "store/fact_check/parts.h"
 #include "store/fact_check/verdicts.h"
+#include "store/public/removal.h"
 #include "store/teams/profile.h"
 #include "workflow/import/erasure_marks.h"
 #include "workflow/publish/publish_draft.h"
@@ -143,6 +144,35 @@ static enum assay_err read_last(struct web_desk_call *call,
     return err;
 }
 
+static void put_named(struct web_desk_call *call, const char *name,
+                      const struct store_draft *record, uint64_t relation)
+{
+    fmt_doc_put_ids(&call->doc, call->out, name);
+    for (size_t i = 0; i < record->about_count; i++) {
+        if (record->about[i].relation == relation) {
+            fmt_doc_add_id(&call->doc, call->out, name, ASSAY_ID_RECORD,
+                           record->about[i].id.hash);
+        }
+    }
+}
+
+/* Puts what the first retraction names if it removes a check or a rating. */
+static enum assay_err put_removal(struct web_desk_call *call,
+                                  const struct assay_id *subject,
+                                  bool takes_all)
+{
+    struct store_draft record = {.kind = ASSAY_KIND_RETRACT};
+    const enum assay_err err =
+        takes_all
+            ? store_removal_mark(call->unmasked, &call->me, subject, &record)
+            : ASSAY_OK;
+
+    put_named(call, "removes", &record, ASSAY_REL_REMOVES);
+    put_named(call, "removes_rating", &record, ASSAY_REL_REMOVES_RATING);
+    put_named(call, "saw", &record, ASSAY_REL_SAW);
+    return err;
+}
+
 enum assay_err web_desk_end(struct web_desk_call *call)
 {
     json_t *heads = web_desk_list(call, call->out, "heads");
@@ -157,6 +187,35 @@ enum assay_err web_desk_end(struct web_desk_call *call)
         fmt_doc_add(&call->doc, heads, web_entry_of(call, &log.heads[i].id));
     }
     fmt_doc_put_bool(&call->doc, call->out, "holds", holds);
+    if (err == ASSAY_OK) {
+        err = store_removal_may_exist(call->unmasked, &call->me.team);
+        fmt_doc_put_bool(&call->doc, call->out, "has_removals",
+                         err == ASSAY_OK);
+        err = assay_allow_not_found(err);
+    }
+    return err;
+}
+
+enum assay_err web_desk_removals(struct web_desk_call *call)
+{
+    const json_t *ids = json_object_get(call->in, "ids");
+    struct store_draft record = {.kind = ASSAY_KIND_PUBLISH};
+    struct assay_id id = {{0}};
+    enum assay_err err = json_is_array(ids) ? ASSAY_OK : ASSAY_E_MALFORMED;
+
+    if (json_array_size(ids) > ASSAY_LIST_MAX) {
+        return ASSAY_E_LIMIT;
+    }
+    while (err == ASSAY_OK && record.about_count < json_array_size(ids)) {
+        err = web_desk_id(json_array_get(ids, record.about_count), id.hash);
+        record.about[record.about_count++] =
+            (struct assay_about){ASSAY_REL_ON, id};
+    }
+    if (err == ASSAY_OK) {
+        err =
+            store_removal_acknowledge(call->unmasked, &call->me.team, &record);
+    }
+    put_named(call, "despite", &record, ASSAY_REL_DESPITE);
     return err;
 }
 
@@ -251,6 +310,9 @@ enum assay_err web_desk_parts(struct web_desk_call *call)
     }
     if (err == ASSAY_OK) {
         err = put_parts(call, "records", &parts.own);
+    }
+    if (err == ASSAY_OK) {
+        err = put_removal(call, &row.record.id, takes_all);
     }
     store_parts_clear(&parts);
     return err == ASSAY_OK ? put_revived(call, &row.record) : err;

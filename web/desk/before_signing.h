@@ -10,6 +10,7 @@
 
 /* The calls of these names. */
 enum assay_err web_desk_end(struct web_desk_call *call);
+enum assay_err web_desk_removals(struct web_desk_call *call);
 enum assay_err web_desk_log(struct web_desk_call *call);
 enum assay_err web_desk_records(struct web_desk_call *call);
 enum assay_err web_desk_bundle(struct web_desk_call *call);

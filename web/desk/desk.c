@@ -103,6 +103,7 @@ static const struct route {
     {"pictured", web_desk_pictured, 0},
     {"prepare", web_desk_prepare, CHANGES},
     {"records", web_desk_records, 0},
+    {"removals", web_desk_removals, 0},
     {"restore", web_desk_restore, OPEN},
     {"restore-part", web_desk_restore_part, OPEN | RAW},
     {"save", web_desk_save, CHANGES},

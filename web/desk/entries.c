@@ -255,6 +255,7 @@ void web_entry_put_hidden(struct web_desk_call *call, json_t *entry,
     (void)store_cover_find_id(visit.visibility, claim, &cover);
     fmt_doc_put_bool(&call->doc, entry, "is_hidden", cover.is_hidden);
     fmt_doc_put_bool(&call->doc, entry, "is_taken_down", cover.is_taken_down);
+    fmt_doc_put_bool(&call->doc, entry, "is_late", cover.needs_editor);
     web_visit_end(&visit);
 }
 

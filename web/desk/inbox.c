@@ -20,6 +20,7 @@ static const struct {
     bool may_be_done;
 } kinds[WEB_INBOX_KIND_COUNT] = {
     [WEB_INBOX_TAKE_DOWN] = {"take-down", "today", EDITORS, true},
+    [WEB_INBOX_LATE] = {"late", "today", EDITORS, true},
     [WEB_INBOX_STOPPED] = {"stopped", "today", PUBLISHERS, false},
     [WEB_INBOX_JOIN] = {"join", "today", EDITORS, false},
     [WEB_INBOX_SENT_BACK] = {"sent-back", "today", AUTHOR, false},
@@ -40,6 +41,7 @@ static const struct {
 static const struct web_inbox_source sources[] = {
     {web_inbox_add_drafts, WEB_INBOX_UNTIL_WRITE},
     {web_inbox_add_take_downs, WEB_INBOX_UNTIL_WRITE},
+    {web_inbox_add_late, WEB_INBOX_MAY_LAG},
     {web_inbox_add_objections, WEB_INBOX_UNTIL_WRITE},
     {web_inbox_add_contradictions, WEB_INBOX_MAY_LAG},
     {web_inbox_add_stale, WEB_INBOX_MAY_LAG},

@@ -27,6 +27,7 @@
 /* The most urgent first. */
 enum web_inbox_kind {
     WEB_INBOX_TAKE_DOWN,
+    WEB_INBOX_LATE,
     WEB_INBOX_STOPPED,
     WEB_INBOX_JOIN,
     WEB_INBOX_SENT_BACK,

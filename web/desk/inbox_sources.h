@@ -14,6 +14,15 @@ enum assay_err web_inbox_add_drafts(struct web_desk_call *call,
 enum assay_err web_inbox_add_take_downs(struct web_desk_call *call,
                                         struct web_inbox *inbox);
 
+/* From colleagues who had not seen a removal: inbox_late.c. */
+enum assay_err web_inbox_add_late(struct web_desk_call *call,
+                                  struct web_inbox *inbox);
+
+/* The records of such an item that an editor can let out; else an empty list.
+ */
+json_t *web_inbox_late_records(struct web_desk_call *call,
+                               const struct web_inbox_item *item);
+
 /* From outside the desk: inbox_outside.c. */
 enum assay_err web_inbox_add_objections(struct web_desk_call *call,
                                         struct web_inbox *inbox);

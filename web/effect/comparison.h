@@ -26,6 +26,7 @@ struct web_comparison {
     bool has_erased;
     bool has_withdrawn;
     bool has_released;
+    bool has_taken_down;
 };
 
 /* Adds an entry to one of the effect's lists and lends it. NULL if the list is

@@ -5,6 +5,7 @@
 #include "comparison.h"
 #include "store/log.h"
 #include "store/public/cover.h"
+#include "store/public/late_list.h"
 #include "store/view_rules.h"
 #include "system/array.h"
 #include "workflow/blackout/blackout.h"
@@ -169,6 +170,32 @@ static bool is_down(struct web_effect_side *side, const struct store_item *item)
            cover.is_taken_down;
 }
 
+static bool needs_editor(struct web_effect_side *side,
+                         const struct store_item *item)
+{
+    struct store_cover cover;
+
+    return store_cover_find(side->visit.visibility, &item->row->record,
+                            &cover) &&
+           cover.needs_editor;
+}
+
+/* A late record that is let out is published as far as readers can tell. */
+static enum assay_err list_let_out(struct web_comparison *comparison,
+                                   uint64_t lsn)
+{
+    struct store_view *view = comparison->after.visit.view;
+    struct store_item shown;
+    struct store_row row;
+    const enum assay_err err = item_at(view, lsn, &row, &shown);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    list(comparison, "records", "published", view, &shown);
+    return touch(comparison, &row);
+}
+
 /* The record may be a neighbour's, so it is listed as readers have it. */
 static enum assay_err compare_cover(struct web_comparison *comparison,
                                     const struct store_item *item)
@@ -189,6 +216,8 @@ static enum assay_err compare_cover(struct web_comparison *comparison,
     if (err != ASSAY_OK) {
         return err;
     }
+    comparison->has_taken_down |=
+        !was_down && item->row->record.payload.kind == ASSAY_KIND_CLAIM;
     list(comparison, "records", was_down ? "shown-again" : "taken-down",
          open->visit.view, &shown);
     return touch(comparison, &row);
@@ -211,6 +240,11 @@ static enum assay_err compare_record(struct web_comparison *comparison,
     }
     const char *change = change_of(&before, &after);
 
+    if (change == NULL && !after.is_waiting &&
+        needs_editor(&comparison->before, &after) &&
+        !needs_editor(&comparison->after, &after)) {
+        return list_let_out(comparison, lsn);
+    }
     if (change == NULL) {
         return compare_cover(comparison, &after);
     }
@@ -345,6 +379,34 @@ static enum assay_err list_remainders(struct web_comparison *comparison,
     return err;
 }
 
+/* The files may be a neighbour's, so they are listed as readers have them. */
+static enum assay_err list_files(struct web_comparison *comparison)
+{
+    struct web_visit *visit = &comparison->after.visit;
+    struct assay_buffer files = {0};
+    struct store_item item;
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < comparison->claims.count; i++) {
+        err = store_view_by_lsn(visit->view, comparison->claims.list[i], &row);
+        if (err == ASSAY_OK) {
+            store_late_list_files(visit->visibility, &row.record.id, &files);
+            err = visit->visibility->err;
+        }
+    }
+    const struct assay_id *ids = system_array_items(&files);
+
+    for (size_t i = 0; err == ASSAY_OK && i < files.len / sizeof(*ids); i++) {
+        err = store_item_find(visit->view, &ids[i], &row, &item);
+        if (err == ASSAY_OK) {
+            list(comparison, "stays", "words", visit->view, &item);
+        }
+    }
+    assay_buffer_clear(&files);
+    return err;
+}
+
 enum assay_err web_effect_stays(struct web_comparison *comparison,
                                 const struct store_parts *parts)
 {
@@ -359,6 +421,9 @@ enum assay_err web_effect_stays(struct web_comparison *comparison,
     if (err == ASSAY_OK) {
         err = list_left(comparison, view, &parts->shared,
                         removes ? "shared" : "draft");
+    }
+    if (err == ASSAY_OK && comparison->has_taken_down) {
+        err = list_files(comparison);
     }
     if (err == ASSAY_OK && comparison->has_erased && parts->own.count > 0) {
         err = count_reports(comparison, &parts->own);

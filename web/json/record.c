@@ -2,6 +2,7 @@
 #include "record.h"
 
 #include "fields.h"
+#include "store/order_terms.h"
 
 #include <stdlib.h>
 
@@ -61,7 +62,8 @@ static void put_erasure(struct fmt_stream *out, const char *key,
     fmt_stream_id(out, "by", ASSAY_ID_RECORD,
                   erasure->has_by ? erasure->by.hash : NULL);
     fmt_stream_time(out, "at", erasure->at_s);
-    fmt_stream_text(out, "reason", erasure->reason);
+    fmt_stream_text(out, "reason",
+                    store_order_terms_read(erasure->reason).reason);
     fmt_stream_end(out);
 }
 

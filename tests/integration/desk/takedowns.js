@@ -208,4 +208,41 @@ await check("the app has a reason that was given at the command line", async () 
   }
 });
 
+await check("a late edit waits in the inbox, and one on purpose doesn't", async () => {
+  const office = await newDesk("Reef Desk", { signoffs: 0 });
+  const { ann: editor, ledger: server } = office;
+  const cy = await hire(office, "Cy", "editor", 0);
+  const claim = await editor.claim({ text: "Yara sank the ferry." });
+  const verdict = await judge(editor, claim, "No.");
+  const laptop = newLedger("reef-laptop");
+  laptop.run("trust", "add", office.team);
+  const key = laptop.run("key", "new", "--name", "bo");
+  await editor.admit(office.root, { key, name: "Bo" }, { role: "editor", signoffs: 0 });
+  const carry = (from, to) => {
+    const file = `${from.folder}.assay`;
+    from.run("export", "--all", "-o", file);
+    to.run("import", file);
+  };
+  carry(server, laptop);
+  laptop.run("--as", "bo", "verdict", "add", claim, "--rating", "true",
+    "--rationale", "zzoffline", "--supersedes", verdict, "--publish");
+  await editor.withdraw(verdict, "Private.", { all: true, erase: true });
+  carry(laptop, server);
+  const page = () => text(`claim/${claim}/`, office.node);
+  const rows = async () =>
+    (await cy.inbox()).items.filter(({ kind }) => kind === "late");
+  const [row, ...more] = await until("the row", async () =>
+    (await rows()).length > 0 && rows());
+  assert.deepEqual([row.cause, row.claim.id, more], ["editor", claim, []]);
+  assert.ok(!(await page()).includes("zzoffline"));
+  const ids = row.late.map(({ id }) => id);
+  await cy.agreeing(await cy.effect((acts) => acts.letOut(ids))).letOut(ids);
+  await until("the edit", async () => (await page()).includes("zzoffline"));
+  await editor.withdraw(ids[0], "Wrong.", { all: true, erase: true });
+  await judge(cy, claim, "zzpurpose");
+  await until("the verdict", async () => (await page()).includes("zzpurpose"));
+  await until("an empty inbox", async () => (await rows()).length === 0);
+  await office.node.stop();
+});
+
 await node.stop();

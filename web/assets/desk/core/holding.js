@@ -111,12 +111,15 @@ function checkRight({ me }, { kind, about }, on) {
 
 /**
  * Signs a record that the member may write, and returns its id.
- * @type {(batch: Batch, draft: Draft) => Promise<string>}
+ * @param {Batch} batch
+ * @param {Draft} draft
+ * @param {Draft["about"]} more Is named, but doesn't make the record wait.
  */
-export async function add(batch, draft) {
+export async function add(batch, draft, more = []) {
   const marked = await mark(batch, draft);
   checkRight(batch.member, draft, marked.named(RELATION.on)[0]);
-  return batch.sign(marked.draft);
+  const about = [...marked.draft.about, ...more].slice(0, LIST_MAX);
+  return batch.sign({ ...marked.draft, about });
 }
 
 /**

@@ -13,8 +13,8 @@ export const inboxCalls = (member) => ({
   /** @returns {Promise<{count: number, items: Json[]}>} */
   async inbox({ countOnly = false } = {}) {
     const inbox = await member.call("inbox", { count_only: countOnly });
-    for (const { claim, subject } of inbox.items) {
-      [claim, subject].filter(Boolean).forEach(checkEntry);
+    for (const { claim, subject, late = [] } of inbox.items) {
+      [claim, subject, ...late].filter(Boolean).forEach(checkEntry);
     }
     return inbox;
   },

@@ -21,7 +21,7 @@ import { place } from "./quotes.js";
 import { regrant } from "./regrant.js";
 import { keyOf } from "./seal.js";
 import { changeSite, siteOf } from "./site.js";
-import { showAgain, takeDown } from "./takedowns.js";
+import { letOut, showAgain, takeDown } from "./takedowns.js";
 import { asRoot, found, isSpare, revoke, rotate } from "./team.js";
 import { acceptLoss } from "./turns.js";
 import * as views from "./views.js";
@@ -102,6 +102,7 @@ function writing(member) {
     withdraw: withdraw.bind(null, member),
     takeDown: takeDown.bind(null, member),
     showAgain: showAgain.bind(null, member),
+    letOut: letOut.bind(null, member),
     /**
      * @param {string} id
      * @param {string} reason
@@ -178,11 +179,11 @@ const managing = (member) => ({
 function acting(member) {
   const { verdict, approve, publish, reword, editSource, withdraw, retract } =
     writing(member);
-  const { takeDown, showAgain } = writing(member);
+  const { takeDown, showAgain, letOut } = writing(member);
   const { revoke } = managing(member);
   return {
     verdict, approve, publish, reword, editSource, withdraw, retract, revoke,
-    takeDown, showAgain,
+    takeDown, showAgain, letOut,
   };
 }
 

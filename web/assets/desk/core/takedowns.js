@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// Takes a check down, and shows it again (records.md, 15.2).
-import { KIND, isAuthorityKind } from "../../verify/kinds.js";
-import { heldFor, note, reply, retraction } from "./drafts.js";
+// Takes a check down, and shows it again (records.md, 15.2); lets out late
+// records (15.5).
+import { KIND, RELATION, isAuthorityKind } from "../../verify/kinds.js";
+import { heldFor, naming, note, reply, retraction } from "./drafts.js";
 import { need } from "./error.js";
 import { add, waits } from "./holding.js";
 import { text } from "./input.js";
@@ -14,6 +15,8 @@ import { chain } from "./views.js";
 /** @import { Member } from "./member.js" */
 
 const SHOWN_AGAIN = "Shown again.";
+// The rest of a publish record's room is for the removals.
+const ADMITS_MAX = 32;
 const DECISIONS = ["takedown", "separation", "move", "site"];
 
 /** @param {Member} member */
@@ -80,5 +83,20 @@ export const showAgain = (member, id) =>
     const all = await takedownsOf(member, await entryOf(member.call, id));
     need(all.length > 0, "already", "Your desk has not taken this down.");
     for (const one of all) await add(batch, retraction(one.id, SHOWN_AGAIN));
+    return batch.records[0].id;
+  });
+
+/**
+ * Lets out late records. Gives the id of the first publish record.
+ * @type {(member: Member, ids: string[]) => Promise<string>}
+ */
+export const letOut = (member, ids) =>
+  write(member, ["letOut", ids], async (batch) => {
+    need(member.me.may_publish, "forbidden", "Ask an editor.");
+    need(ids.length > 0, "already", "No late record waits.");
+    for (const left = [...ids]; left.length > 0; ) {
+      const about = naming(RELATION.admits, left.splice(0, ADMITS_MAX));
+      await batch.sign({ kind: KIND.publish, body: {}, about });
+    }
     return batch.records[0].id;
   });

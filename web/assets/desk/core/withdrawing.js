@@ -4,7 +4,8 @@
 // proposes the parts; the client signs only for those of its own team.
 import { fromHex } from "../../verify/bytes.js";
 import { formatId } from "../../verify/id.js";
-import { retraction } from "./drafts.js";
+import { RELATION } from "../../verify/kinds.js";
+import { naming, retraction } from "./drafts.js";
 import { expect, need } from "./error.js";
 import { checkEntry, recordOf } from "./evidence.js";
 import { add, isFinal, mayRetract } from "./holding.js";
@@ -49,6 +50,16 @@ function erasure(id, reason, parts) {
 }
 
 /**
+ * What makes a retraction the removal of a check or rating (records.md, 15.5).
+ * @param {Json} parts
+ */
+const removalOf = ({ removes, removes_rating: rating, saw }) => [
+  ...naming(RELATION.removes, removes),
+  ...naming(RELATION.removesRating, rating),
+  ...naming(RELATION.saw, saw),
+];
+
+/**
  * Gives the id of the first retraction.
  * @param {Member} member
  * @param {string} id
@@ -58,8 +69,9 @@ function erasure(id, reason, parts) {
 export const withdraw = (member, id, reason, options = {}) =>
   write(member, ["withdraw", id, reason, options], async (batch) => {
     const { erase = false, all = false, along = [] } = options;
+    const answer = await member.call("parts", { id, all });
     /** @type {{records: Json[], revived: Json[]}} */
-    const { records, revived } = await member.call("parts", { id, all });
+    const { records, revived } = answer;
     const [first, ...parts] = records;
     need(first && !isFinal(first), "invalid", "This can't be withdrawn.");
     expect(hex(first.id) === hex(id));
@@ -80,6 +92,7 @@ export const withdraw = (member, id, reason, options = {}) =>
     ];
     need(drafts.length > 0, "already", "This was withdrawn already.");
     batch.aim = { subject: id };
-    for (const draft of drafts) await add(batch, draft);
+    await add(batch, drafts[0], all ? removalOf(answer) : []);
+    for (const draft of drafts.slice(1)) await add(batch, draft);
     return batch.records[0].id;
   });

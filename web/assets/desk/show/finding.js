@@ -101,6 +101,7 @@ export function checkedRow(claim, ...facts) {
     ...facts,
     claim.is_taken_down && h("mark", "", t("takedown.mark")),
     claim.is_hidden && h("mark", "", t("check.hidden")),
+    claim.is_late && h("mark", "", t("check.late")),
     other && t("source.check", { name: other.desk, text: other.desk_word }),
     verdicts.some(({ rests_on }) => rests_on?.is_stale) &&
       h("mark", "", t("check.stale")),

@@ -63,6 +63,7 @@ function row(team, claim) {
       h("b", "", t(`all.state.${state}`))),
     claim.is_taken_down && h("mark", "", t("takedown.mark")),
     claim.is_hidden && h("mark", "", t("check.hidden")),
+    claim.is_late && h("mark", "", t("check.late")),
     ...(isDone ? [] : notesOf(claim, "on-it").map(onIt)),
     ...[...authors, ...(claim.body?.topics ?? [])].map(said),
     day(claim.dated.slice(0, "YYYY-MM-DD".length)),

@@ -121,6 +121,7 @@ function heading(session, check) {
   const page = publicAddress(session.overview, "claim", publicId(check));
   const isInside = state.is_waiting && !check.chain.last_published;
   const { is_hidden: isHidden, is_taken_down: isDown } = check.chain;
+  const isLate = check.chain.is_late;
   const facts = byline(
     claim.speaker && t("check.speaker", { name: claim.speaker }),
     claim.said && day(claim.said),
@@ -128,7 +129,8 @@ function heading(session, check) {
     isInside && t("check.inside"),
     isHidden && h("mark", "", t("check.hidden")),
     isDown && h("mark", "", t("takedown.mark")),
-    !isInside && !isHidden && !isDown && link("check.page", page),
+    isLate && h("mark", "", t("check.late")),
+    !isInside && !isHidden && !isDown && !isLate && link("check.page", page),
     rewordButton(session, check),
   );
   return [headline(t("check.title"), mark, claim), h("p", "said", facts)];

@@ -12,7 +12,7 @@ import { authorOf, claimRow, deskOf, finding } from "../show/finding.js";
 import { objectionView } from "./objections.js";
 import { staleWords } from "./origins.js";
 import { reportRow } from "./reports.js";
-import { takeDown } from "./takedown.js";
+import { letOut, takeDown } from "./takedown.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
@@ -64,6 +64,16 @@ function takeDownRow(session, item) {
 }
 
 /** @type {Row} */
+function lateRow(session, item) {
+  const open = () => letOut(session.desk, item.late);
+  return [
+    colleagueRow(session, item),
+    h("p", "small", t(`late.${item.cause}`)),
+    item.late.length > 0 && acts(button("let-out.do", open)),
+  ];
+}
+
+/** @type {Row} */
 function joinRow(session, item) {
   const request = session.overview.requests.find(
     (/** @type {Json} */ { key }) => key === item.member,
@@ -108,6 +118,7 @@ function conditionRow(_, item) {
 /** @type {Record<string, Row>} */
 const ROWS = {
   "take-down": takeDownRow,
+  late: lateRow,
   join: joinRow,
   report: (session, item) =>
     [headOf(item, ""), item.report && reportRow(session, item.report)],

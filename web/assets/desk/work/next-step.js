@@ -29,7 +29,8 @@ function publishedStep(session, check) {
       sameVerdictButton(session, check, old));
     return { state: t("step.reworded"), controls: [keep, correct] };
   }
-  if (check.chain.is_hidden || check.chain.is_taken_down) {
+  const { chain } = check;
+  if (chain.is_hidden || chain.is_taken_down || chain.is_late) {
     return { state: t("step.unseen"), controls: correct };
   }
   const open = () => share(session, publicId(check), verdict);

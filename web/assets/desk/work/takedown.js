@@ -5,7 +5,7 @@ import { FIRST, button, quietButton, textarea } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { acts, byline, h, list, said } from "../page/dom.js";
 import { language, section, t, when } from "../page/words.js";
-import { effectView, recordLine } from "../show/effect.js";
+import { effectView, recordLine, staysView } from "../show/effect.js";
 import { authorOf } from "../show/finding.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -26,7 +26,7 @@ export async function takeDown(desk, id, asked = "") {
     "takedown",
     { send, values: { reason: asked }, keep: `${id}/takedown` },
     textarea("reason", "takedown.reason", { ...FIRST, rows: 2 }),
-    effectView(trial.effect),
+    effectView(trial.effect, staysView(trial.effect)),
   );
 }
 
@@ -35,6 +35,26 @@ async function showAgain(desk, id) {
   const trial = await desk.effect((d) => d.showAgain(id), { lang: language });
   const send = () => desk.agreeing(trial).showAgain(id);
   return ask("show-again", { send }, effectView(trial.effect));
+}
+
+/** @type {(desk: Desk, late: Json[]) => Promise<unknown>} */
+export async function letOut(desk, late) {
+  const ids = late.map(({ id }) => id);
+  const trial = await desk.effect((d) => d.letOut(ids), { lang: language });
+  const send = () => desk.agreeing(trial).letOut(ids);
+  // A name may stand anywhere in a text, so none is shortened.
+  const rows = late
+    .filter(({ body }) => body)
+    .map((entry) => {
+      const { text, headline, rationale, reason, note } = entry.body;
+      const texts = [text, headline, rationale, reason, note].filter(Boolean);
+      return [
+        recordLine(entry),
+        texts.map((words) => h("p", "", said(words))),
+        byline(said(authorOf(entry)), when(entry.time)),
+      ];
+    });
+  return ask("let-out", { send }, list("rows", rows), effectView(trial.effect));
 }
 
 /** @param {Json} takedown */
