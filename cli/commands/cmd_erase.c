@@ -5,6 +5,7 @@
 #include "../write/targets.h"
 
 #include "../write/covers.h"
+#include "../write/orders.h"
 #include "protocol/rules/holding.h"
 #include "store/captures/captures.h"
 #include "store/handle.h"
@@ -68,17 +69,56 @@ static enum cli_exit find_targets(struct cli_context *context,
 
 static enum assay_err erase(struct store_batch *batch,
                             const struct assay_id *id,
+                            enum store_order_reach reach,
                             struct assay_bytes reason)
 {
-    const enum assay_err err = import_marks_leave(batch, id);
+    struct assay_buffer stored = {0};
+    enum assay_err err =
+        cli_order_reason(store_batch_view(batch), id, reach, reason, &stored);
 
-    return err == ASSAY_OK ? store_batch_erase(batch, id, NULL, reason) : err;
+    if (err == ASSAY_OK) {
+        err = import_marks_leave(batch, id);
+    }
+    if (err == ASSAY_OK) {
+        err = store_batch_erase(batch, id, NULL, assay_buffer_bytes(&stored));
+    }
+    assay_buffer_clear(&stored);
+    return err;
+}
+
+/* A claim that was erased alone keeps its order, which has to reach further. */
+static enum assay_err widen_order(struct store_batch *batch,
+                                  const struct assay_id *id)
+{
+    struct store_view *view = store_batch_view(batch);
+    struct assay_buffer stored = {0};
+    struct store_erased order;
+    enum assay_err err = store_erased_get(view, id, &order);
+
+    if (err != ASSAY_OK || order.order != STORE_ORDER_ERASE) {
+        return err;
+    }
+    const struct store_order_terms terms = store_order_terms_read(order.reason);
+
+    if (terms.reach == STORE_ORDER_WORDINGS) {
+        err = cli_order_reason(view, id, STORE_ORDER_RECORDS, terms.reason,
+                               &stored);
+        order.reason = assay_buffer_bytes(&stored);
+        order.at_s++;
+        err = err == ASSAY_OK ? store_erase_list_take(batch, &order) : err;
+    }
+    assay_buffer_clear(&stored);
+    return err;
 }
 
 static enum cli_exit change(struct cli_context *context,
-                            const struct cli_targets *targets, bool is_undo,
+                            const struct cli_targets *targets,
+                            const struct cli_args *args,
                             struct assay_bytes reason)
 {
+    const bool is_undo = cli_args_has(args, "undo");
+    const enum store_order_reach reach =
+        cli_args_has(args, "all") ? STORE_ORDER_RECORDS : STORE_ORDER_WORDINGS;
     struct store_batch *batch = NULL;
     enum assay_err err = ASSAY_OK;
     enum cli_exit code = cli_context_batch(context, &batch);
@@ -88,8 +128,11 @@ static enum cli_exit change(struct cli_context *context,
     }
     for (size_t i = 0; i < targets->count && err == ASSAY_OK; i++) {
         err = is_undo ? store_erase_list_lift(batch, &targets->ids[i], reason)
-                      : erase(batch, &targets->ids[i], reason);
+                      : erase(batch, &targets->ids[i], reach, reason);
         err = err == ASSAY_E_EXISTS ? ASSAY_OK : err; /* Done meanwhile. */
+    }
+    if (err == ASSAY_OK && !is_undo && reach == STORE_ORDER_RECORDS) {
+        err = widen_order(batch, &targets->named);
     }
     return cli_context_batch_end(context, batch, cli_context_err(context, err));
 }
@@ -175,7 +218,7 @@ static enum cli_exit run(struct cli_context *context,
         code = cli_cover_spare_successors(context, &targets.named);
     }
     if (code == CLI_DONE) {
-        code = change(context, &targets, is_undo, assay_bytes_of(reason.value));
+        code = change(context, &targets, args, assay_bytes_of(reason.value));
     }
     code = cli_input_text_end(&reason, code);
     if (code == CLI_DONE) {
@@ -202,10 +245,11 @@ const struct cli_command cli_cmd_erase = {
         "still be checked, and your reason is kept. The saved copies of a page "
         "are deleted too, unless another capture uses them. This ledger won't "
         "accept the text again until you use --undo. Later wordings of a claim "
-        "are hidden, and later imports skip its article.\n\nIf an editor of "
-        "the record's desk has added this node, the desk's other nodes erase "
-        "the text, too, but keep a hidden copy for seven days. Other ledgers "
-        "keep it. To erase it in your other ledgers, see assay erasures. To "
-        "ask all ledgers to erase it, use assay retract --erase.",
+        "are hidden, with --all also its desk's records that arrive later, and "
+        "later imports skip its article.\n\nIf an editor of the record's desk "
+        "has added this node, the desk's other nodes erase the text, too, but "
+        "keep a hidden copy for seven days. Other ledgers keep it. To erase it "
+        "in your other ledgers, see assay erasures. To ask all ledgers to "
+        "erase it, use assay retract --erase.",
     .example = "assay erase claim1qqqqqqqq --reason \"Court order 12/34\"",
     .run = run};

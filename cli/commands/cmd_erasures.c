@@ -8,6 +8,7 @@
 #include "../terminal/term.h"
 #include "formats/text/display.h"
 #include "store/erasure/notes.h"
+#include "store/order_terms.h"
 #include "store/write/erase_aside.h"
 
 #include <inttypes.h>
@@ -90,7 +91,8 @@ static void write_entry(struct cli_term *term, const struct shown *shown)
     }
     cli_end(term);
     cli_node_begin(term, true);
-    cli_put_text(term, CLI_PLAIN, entry->reason, CLI_LINE);
+    cli_put_text(term, CLI_PLAIN, store_order_terms_read(entry->reason).reason,
+                 CLI_LINE);
     if (shown->aside_until_s > 0) {
         put_time(term, "kept aside until ", shown->aside_until_s);
     }
@@ -111,7 +113,8 @@ static json_t *entry_of(struct fmt_doc *doc, const struct shown *shown)
     fmt_doc_put_id(doc, object, "by", ASSAY_ID_RECORD,
                    entry->has_by ? entry->by.hash : NULL);
     fmt_doc_put_time(doc, object, "at", entry->at_s);
-    fmt_doc_put_text(doc, object, "reason", entry->reason);
+    fmt_doc_put_text(doc, object, "reason",
+                     store_order_terms_read(entry->reason).reason);
     if (shown->aside_until_s > 0) {
         fmt_doc_put_time(doc, object, "aside_until", shown->aside_until_s);
     } else {

@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../report.h"
 #include "../write/covers.h"
+#include "../write/orders.h"
 #include "../write/room_choice.h"
+#include "formats/text/display.h"
 #include "store/chain/lineage.h"
 #include "store/fact_check/wordings.h"
 #include "store/lists.h"
+#include "store/public/late_list.h"
 #include "store/refs.h"
 #include "system/array.h"
 #include "web/item_id.h"
@@ -94,7 +97,53 @@ static void warn_of_others(struct cli_context *context,
     web_visit_end(&visit);
 }
 
-/* A later wording is hidden without an entry of its own. */
+static void tell_of_threads(struct cli_context *context,
+                            const struct assay_id *id)
+{
+    struct store_visibility room = {.ledger = context->ledger};
+    struct assay_buffer files = {0};
+    char text[ASSAY_ID_TEXT_MAX];
+
+    if (cli_context_view(context, STORE_NOW, &room.view) == CLI_DONE) {
+        store_late_list_files(&room, id, &files);
+    }
+    const struct assay_id *ids = system_array_items(&files);
+
+    for (size_t i = 0; i < files.len / sizeof(*ids); i++) {
+        fmt_id_short(ASSAY_ID_CAPTURE, ids[i].hash, 0, text);
+        cli_note("The claim's words stay in a saved file or thread. To hide "
+                 "that, too: assay hide %s",
+                 text);
+    }
+    assay_buffer_clear(&files);
+    store_view_end(room.view);
+    store_visibility_clear(&room);
+}
+
+static enum cli_exit put_order(struct cli_context *context,
+                               const struct assay_id *id,
+                               const struct assay_bytes *reason)
+{
+    struct assay_buffer stored = {0};
+    struct store_view *view = NULL;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+
+    if (code == CLI_DONE) {
+        code = cli_context_err(
+            context,
+            cli_order_reason(view, id, STORE_ORDER_WORDINGS, *reason, &stored));
+    }
+    store_view_end(view);
+    if (code == CLI_DONE) {
+        const struct assay_bytes value = assay_buffer_bytes(&stored);
+
+        code = cli_choose(context, STORE_CHOICE_HIDDEN, id, &value);
+    }
+    assay_buffer_clear(&stored);
+    return code;
+}
+
+/* A later wording or a late record is hidden without an entry of its own. */
 static enum cli_exit show_again(struct cli_context *context,
                                 const struct assay_id *id)
 {
@@ -115,7 +164,8 @@ static enum cli_exit show_again(struct cli_context *context,
         code = cli_context_err(
             context, store_view_by_id(store_batch_view(batch), id, &row));
     }
-    if (code == CLI_DONE && row.record.payload.kind != ASSAY_KIND_CLAIM) {
+    if (code == CLI_DONE && row.record.payload.kind != ASSAY_KIND_CLAIM &&
+        !cover.is_late) {
         code = CLI_NO;
     }
     if (code == CLI_DONE) {
@@ -145,16 +195,14 @@ static enum cli_exit hide_one(struct cli_context *context,
         const struct store_cover cover = cli_cover_of(context, wording);
 
         if (cover.is_hidden && !assay_id_equal(&cover.hidden, wording)) {
-            code = cli_choose(context, STORE_CHOICE_HIDDEN, wording, reason);
+            code = put_order(context, wording, reason);
         }
     }
     store_lineage_clear(&later);
     if (code == CLI_DONE) {
         code = cli_cover_spare_successors(context, id);
     }
-    return code == CLI_DONE
-               ? cli_choose(context, STORE_CHOICE_HIDDEN, id, reason)
-               : code;
+    return code == CLI_DONE ? put_order(context, id, reason) : code;
 }
 
 /* Today's wordings with their drafts, and those that a retraction has cut off.
@@ -197,10 +245,9 @@ static enum cli_exit choose_wordings(struct cli_context *context,
     store_view_end(view);
     for (size_t i = 0; code == CLI_DONE && i < all.count; i++) {
         const struct assay_id *wording = &all.entries[i].id;
-        const enum cli_exit one =
-            reason == NULL
-                ? show_again(context, wording)
-                : cli_choose(context, STORE_CHOICE_HIDDEN, wording, reason);
+        const enum cli_exit one = reason == NULL
+                                      ? show_again(context, wording)
+                                      : put_order(context, wording, reason);
 
         result = one == CLI_DONE ? CLI_DONE : result;
         code = one == CLI_NO ? CLI_DONE : one;
@@ -247,6 +294,9 @@ static enum cli_exit run(struct cli_context *context,
                      "still get it.");
         (void)cli_cover_warn_if_local(context, &id);
     }
+    if (code == CLI_DONE && !undoes) {
+        tell_of_threads(context, &id);
+    }
     if (undoes && cli_cover_of(context, &id).is_taken_down) {
         cli_note("Its desk has taken it down, so readers still don't see it. "
                  "See: assay help takedown");
@@ -270,7 +320,7 @@ const struct cli_command cli_cmd_hide = {
     .options = options,
     .details = "The record leaves pages, feeds, search, cards, the API and "
                "static files, with everything that is said about it. Hiding a "
-               "claim also hides wordings of it that are published later. If "
+               "claim also hides wordings of it that arrive later. If "
                "an editor of its desk has added this node, the desk's other "
                "nodes hide it, too. It stays in the ledger, and peers still "
                "get it. To delete its text, use assay erase. For a signed "

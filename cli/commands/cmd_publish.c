@@ -2,6 +2,7 @@
 #include "../archives/import_commands.h"
 #include "../report.h"
 #include "../terminal/lines.h"
+#include "../write/admit.h"
 #include "../write/sign_publication.h"
 #include "../write/team.h"
 #include "store/desk/stage.h"
@@ -110,6 +111,12 @@ static enum cli_exit run_one(struct cli_context *context,
     struct cli_signer signer = {.secret = NULL};
     struct store_view *view = NULL;
     struct assay_id subject;
+    const bool is_late = cli_args_has(args, "late");
+
+    if (is_late && cli_args_has(args, "at")) {
+        cli_report("late records can't be scheduled. Leave --at out.");
+        return CLI_USAGE;
+    }
     enum cli_exit code = cli_publication_options(context, args);
 
     if (code == CLI_DONE) {
@@ -119,15 +126,18 @@ static enum cli_exit run_one(struct cli_context *context,
         code = cli_context_view(context, STORE_NOW, &view);
     }
     if (code == CLI_DONE) {
-        code = find_subject(view, cli_args_positional(args, 0), &signer.team,
-                            &subject);
+        code = is_late ? cli_context_record(view, cli_args_positional(args, 0),
+                                            0, &subject)
+                       : find_subject(view, cli_args_positional(args, 0),
+                                      &signer.team, &subject);
     }
     store_view_end(view);
     if (code == CLI_DONE) {
         code = cli_signer_unlock(context, &signer);
     }
     if (code == CLI_DONE) {
-        code = publish(context, &signer, &subject);
+        code = is_late ? cli_admit(context, &signer, &subject)
+                       : publish(context, &signer, &subject);
     }
     cli_signer_clear(&signer);
     return code;
@@ -136,6 +146,8 @@ static enum cli_exit run_one(struct cli_context *context,
 static const struct cli_option options[] = {
     {"at", "TIME", "publish at this time, such as 2035-10-09T06:00:00Z", false,
      false},
+    {"late", NULL, "let out the check's edits that a removal had not seen",
+     false, false},
     CLI_EFFECT_OPTIONS,
     {0},
 };
@@ -164,8 +176,11 @@ const struct cli_command cli_cmd_publish = {
         "and approvals. Withdrawn and replaced drafts stay in the desk. "
         "Publishing can't be undone.\n\nWith --at, the command prints the id "
         "of the scheduled publication; \"assay retract\" cancels it. A desk "
-        "node must be running at that time.\n\nWith the id of an import, the "
-        "command publishes all its checks.",
+        "node must be running at that time.\n\nAn edit that a colleague made "
+        "without knowing of \"assay retract --all\" or \"assay blackout\" is "
+        "late, and readers don't get it. \"assay room list\" lists such "
+        "records, and --late lets out all those of a check.\n\nWith the id of "
+        "an import, the command publishes all its checks.",
     .example = "assay publish claim1qqqqqqqq",
     .run = run,
 };

@@ -8,6 +8,7 @@
 #include "../write/targets.h"
 #include "protocol/kind_row.h"
 #include "store/fact_check/verdicts.h"
+#include "store/public/removal.h"
 #include "store/refs.h"
 #include "store/write/erase_aside.h"
 #include "store/write/trial.h"
@@ -244,6 +245,12 @@ static enum cli_exit write_all(struct cli_context *context,
                    : draft_one(withdrawal, batch,
                                &withdrawal->revived[i - targets->count],
                                "A later verdict has replaced it.", false);
+        if (code == CLI_DONE && i == 0 && withdrawal->takes_all) {
+            code = cli_context_err(
+                context, store_removal_mark(store_batch_view(batch),
+                                            &withdrawal->by, &targets->named,
+                                            &withdrawal->builder.store));
+        }
         if (code == CLI_DONE) {
             code = cli_signer_put(context, batch, &withdrawal->signer,
                                   &withdrawal->builder.store, &id);
@@ -346,9 +353,10 @@ const struct cli_command cli_cmd_retract = {
         "deleted, too, unless another capture uses it.\n\n--all also withdraws "
         "what belongs to it: a claim's other wordings, your team's verdicts, "
         "sign-offs and answers, and the sources and saved pages that nothing "
-        "else uses. The command shows what changes for readers, and what "
-        "stays. With the id of an import, the "
-        "command withdraws all its checks; --all then adds their later "
+        "else uses. If an editor does so, a colleague's edit that arrives "
+        "later waits for an editor (see assay room list). The command shows "
+        "what changes for readers, and what stays. With the id of an import, "
+        "the command withdraws all its checks; --all then adds their later "
         "wordings and corrections.",
     .example = "assay retract claim1qqqqqqqq --reason \"Entered twice.\"",
     .run = run};

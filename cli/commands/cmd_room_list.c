@@ -3,7 +3,10 @@
 #include "../render/json.h"
 #include "../report.h"
 #include "../terminal/lines.h"
+#include "store/order_terms.h"
+#include "store/public/late_list.h"
 #include "store/public/visibility.h"
+#include "system/array.h"
 #include "web/json/record.h"
 #include "web/room/domain.h"
 #include "workflow/takedown_reason.h"
@@ -71,12 +74,14 @@ static json_t *records_of(struct fmt_doc *doc,
 
     while (store_visibility_is_ok(
         visibility, store_choice_next(visibility->view, which, &entry))) {
+        const struct assay_bytes reason =
+            store_order_terms_read(entry.value).reason;
         json_t *object = fmt_doc_object(doc);
 
         web_record_put_id(doc, object, "id", visibility->view, &entry.id);
         fmt_doc_put_time(doc, object, "since", entry.since_s);
         fmt_doc_put_text(doc, object, "reason",
-                         entry.value.len > 0 ? entry.value : ASSAY_BYTES_NONE);
+                         reason.len > 0 ? reason : ASSAY_BYTES_NONE);
         fmt_doc_add(doc, list, object);
     }
     return list;
@@ -104,6 +109,42 @@ static json_t *takedowns_of(struct fmt_doc *doc,
         fmt_doc_add(doc, list, object);
     }
     return list;
+}
+
+/* Other desks' late records are for their own editors. */
+static json_t *late_of(struct fmt_doc *doc, struct store_visibility *visibility)
+{
+    struct assay_buffer found = {0};
+    json_t *list = fmt_doc_list(doc);
+
+    for (size_t i = 0; i < visibility->own.count; i++) {
+        store_late_list_team(visibility, &visibility->own.ids[i], &found);
+    }
+    const struct store_late_item *items = system_array_items(&found);
+
+    for (size_t i = 0; i < found.len / sizeof(*items); i++) {
+        if (!items[i].is_bare) {
+            json_t *object = fmt_doc_object(doc);
+
+            web_record_put_id(doc, object, "id", visibility->view,
+                              &items[i].id);
+            fmt_doc_put_bool(doc, object, "needs_editor",
+                             items[i].needs_editor);
+            fmt_doc_add(doc, list, object);
+        }
+    }
+    assay_buffer_clear(&found);
+    return list;
+}
+
+static void print_late(struct cli_term *term, const json_t *record)
+{
+    cli_put(term, CLI_PLAIN,
+            json_is_true(json_object_get(record, "needs_editor"))
+                ? "let it out: assay publish ID --late"
+                : "show it: assay hide ID --undo");
+    cli_dot(term);
+    cli_put(term, CLI_PLAIN, "remove it: assay retract ID --erase");
 }
 
 static void print_team(struct cli_term *term, const json_t *team)
@@ -173,12 +214,18 @@ static void print_list(struct cli_term *term, const char *heading,
 static void print_all(const json_t *document)
 {
     const json_t *takedowns = json_object_get(document, "taken_down");
+    const json_t *late = json_object_get(document, "late");
     struct cli_term term;
 
     cli_term_open(&term, stdout, NULL);
     print_list(&term, "Teams", json_object_get(document, "teams"), print_team);
     if (json_array_size(takedowns) > 0) {
         print_list(&term, "Taken down", takedowns, print_takedown);
+    }
+    if (json_array_size(late) > 0) {
+        print_list(&term,
+                   "Late edits of removed checks, which readers don't get",
+                   late, print_late);
     }
     print_list(&term, "Hidden", json_object_get(document, "hidden"),
                print_record);
@@ -206,6 +253,7 @@ static enum cli_exit run(struct cli_context *context,
     fmt_doc_put(&doc, document, "released",
                 records_of(&doc, &visibility, STORE_CHOICE_RELEASED));
     fmt_doc_put(&doc, document, "taken_down", takedowns_of(&doc, &visibility));
+    fmt_doc_put(&doc, document, "late", late_of(&doc, &visibility));
     if (visibility.err != ASSAY_OK || doc.has_failed) {
         code = cli_report_err("the reading room",
                               doc.has_failed ? ASSAY_E_NOMEM : visibility.err,

@@ -56,6 +56,9 @@ static const struct group reasons[] = {
     {"shared", "These would stay, because other records use them:",
      "These stay, because other records use them:",
      "To remove one anyway, run the command with its id."},
+    {"words", "The claim's words would stay in these saved files and threads:",
+     "The claim's words stay in these saved files and threads:",
+     "To take one down, in all checks that quote it: assay takedown CAPTURE"},
     {"other-desk", "These would stay, because they are another desk's:",
      "These stay, because they are another desk's:",
      "Ask that desk, or take one off your own pages with assay takedown or "

@@ -2,6 +2,7 @@
 #include "render_tree.h"
 
 #include "chain_words.h"
+#include "store/order_terms.h"
 
 static bool is_set(const struct assay_id *id)
 {
@@ -144,7 +145,7 @@ static void put_erasure(struct cli_term *term, const struct store_item *item,
                    id_chars);
         cli_put(term, CLI_PLAIN, " requested");
     }
-    put_reason(term, item->erasure.reason);
+    put_reason(term, store_order_terms_read(item->erasure.reason).reason);
 }
 
 static void put_body(struct cli_term *term, const struct store_item *item,

@@ -99,6 +99,10 @@ void cli_cover_tell_takedown(const struct cli_context *context,
         cli_note(
             "%s is taken down, so readers don't see it. See: assay room list",
             text);
+    } else if (cover.is_late) {
+        cli_note("Readers don't see %s: its check was removed by somebody who "
+                 "had not seen it. See: assay room list",
+                 text);
     } else if (cover.is_stale_copy) {
         cli_note("Readers don't see %s: it is a blacked-out copy, and another "
                  "node changed the original meanwhile. If that was a second "
@@ -142,7 +146,7 @@ static bool is_covered(const struct cli_context *context,
 {
     const struct store_cover cover = cli_cover_of(context, id);
 
-    return cover.is_taken_down || cover.is_hidden;
+    return cover.is_taken_down || cover.is_hidden || cover.is_late;
 }
 
 /* Whether the ledger's newest record is covered, or publishes one that is. */
@@ -175,7 +179,8 @@ void cli_cover_tell_unseen(struct cli_context *context)
         (publishing->released_count > 0 || publishing->has_public) &&
         is_newest_covered(context)) {
         cli_note("Published, but readers won't see it: the check is taken down "
-                 "or hidden. Peers get it. See: assay room list");
+                 "or hidden, or has a late edit. Peers get it. See: assay room "
+                 "list");
         *publishing = (struct cli_publishing){0};
     }
 }

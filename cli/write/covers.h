@@ -30,8 +30,8 @@ void cli_cover_tell_takedown(const struct cli_context *context,
  * usual note. */
 void cli_cover_tell_unseen(struct cli_context *context);
 
-/* An operator's decision covers the wordings published from its time on. This
- * moves the command's clock past those that have just replaced a claim. */
+/* On older nodes, a decision covers the wordings published from its time on.
+ * This moves the command's clock past those that have just replaced a claim. */
 enum cli_exit cli_cover_spare_successors(struct cli_context *context,
                                          const struct assay_id *id);
 

@@ -7,6 +7,7 @@
 #include "protocol/kinds/team.h"
 #include "protocol/rules/holding.h"
 #include "record_builder.h"
+#include "store/public/removal.h"
 #include "store/write/batch_end.h"
 #include "visibility.h"
 
@@ -184,6 +185,10 @@ enum cli_exit cli_publication_release(struct cli_context *context,
         record->grant_id = signer->grant;
         record->time_s = at_s != 0 ? at_s : context->now_s;
         err = publish_next_record(store_batch_view(batch), plan, &next, record);
+        if (err == ASSAY_OK) {
+            err = store_removal_acknowledge(store_batch_view(batch),
+                                            &signer->team, record);
+        }
         if (err == ASSAY_OK) {
             err = store_author_write(batch, record, signer->secret->bytes,
                                      publish_out, NULL);

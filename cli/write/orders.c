@@ -1,0 +1,89 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "orders.h"
+
+#include "store/handle.h"
+#include "store/log.h"
+#include "store/public/cover.h"
+#include "store/public/removal.h"
+#include "system/array.h"
+
+/* A wording that is late for another removal is not public. */
+static enum assay_err keep_successors(struct store_view *view,
+                                      const struct assay_id *claim,
+                                      const struct assay_id *team,
+                                      struct assay_buffer *kept)
+{
+    struct store_visibility room = {
+        .ledger = store_view_ledger(view), .view = view, .team = team};
+    struct store_lineage later;
+    struct store_cover cover;
+
+    store_visibility_is_ok(
+        &room, store_lineage_find(view, claim, STORE_LATER, &later));
+    for (size_t i = 1; i < later.count && later.entries[i].from_index == 0;
+         i++) {
+        if (!store_cover_find_id(&room, &later.entries[i].id, &cover) ||
+            !cover.is_late) {
+            SYSTEM_ARRAY_ADD(kept, later.entries[i].id);
+        }
+    }
+    store_lineage_clear(&later);
+    store_visibility_clear(&room);
+    return room.err;
+}
+
+/* An id stands for its log up to that record. */
+static enum assay_err keep_records(struct store_view *view,
+                                   const struct assay_id *claim,
+                                   const struct assay_id *team,
+                                   struct assay_buffer *kept)
+{
+    struct store_lineage_entry only = {.id = *claim};
+    struct store_lsn_set records = {0};
+    struct store_row row;
+    enum assay_err err = store_removal_gather(
+        view, &(struct store_lineage){&only, 1}, team, &records);
+
+    for (size_t i = records.count; err == ASSAY_OK && i > 0; i--) {
+        err = store_view_by_lsn(view, records.list[i - 1], &row);
+        if (err == ASSAY_OK && row.record.payload.kind != ASSAY_KIND_CLAIM) {
+            err = store_removal_add_tip(view, &row.record, kept);
+        }
+    }
+    store_lsn_set_clear(&records);
+    return err;
+}
+
+enum assay_err cli_order_reason(struct store_view *view,
+                                const struct assay_id *id,
+                                enum store_order_reach reach,
+                                struct assay_bytes reason,
+                                struct assay_buffer *out)
+{
+    struct assay_buffer kept = {0};
+    struct store_log log;
+    struct store_row row;
+    enum assay_err err = store_view_by_id(view, id, &row);
+
+    if (err != ASSAY_OK || row.record.payload.kind != ASSAY_KIND_CLAIM) {
+        assay_buffer_add(out, reason);
+        return assay_allow_not_found(err) == ASSAY_OK ? assay_buffer_err(out)
+                                                      : err;
+    }
+    err = store_log_find(view, assay_record_log(&row.record), &log);
+    if (err == ASSAY_OK) {
+        err = keep_successors(view, id, &log.team, &kept);
+    }
+    if (err == ASSAY_OK && reach == STORE_ORDER_RECORDS) {
+        err = keep_records(view, id, &log.team, &kept);
+    }
+    if (err == ASSAY_OK) {
+        err = assay_buffer_err(&kept);
+    }
+    if (err == ASSAY_OK) {
+        store_order_terms_write(reason, reach, &kept, out);
+        err = assay_buffer_err(out);
+    }
+    assay_buffer_clear(&kept);
+    return err;
+}
