@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What the released program erased is listed and wiped, too."""
 
-from driver import RELEASED, Ledger, check, main
+from driver import RELEASED, Ledger, check, main, new_desk, new_ledger
 from integration.erasure.traces import DeskWithSecret, expect_clean, traces_in
 
 
@@ -48,4 +48,23 @@ def it_passes_on_takedowns_and_articles(folder, _):
     check(claim in new.run("room", "list"), "the takedown was lost on the way")
 
 
-main([its_erasures_last, it_passes_on_takedowns_and_articles])
+def it_passes_on_removals_and_the_terms_of_orders(folder, _):
+    desk = new_desk(folder)
+    claims = [desk.add_claim(text) for text in ("It rains.", "It snows.")]
+    laptop = desk.copy("laptop")
+    wordings = [laptop.run("claim", "correct", claim, "--text", "It hails.").split()[0]
+                for claim in claims]
+    desk.run("retract", claims[0], "--all", "--reason", "Private")
+    desk.run("erase", claims[1], "--all", "--reason", "Order 12/34")
+    old = new_ledger(folder, "old", RELEASED)
+    for giver, taker in (desk, old), (old, laptop):
+        taker.run("import", giver.export("export", "--all"))
+    desk.run("erasures", "export", f"{folder}/list")
+    laptop.run("erasures", "import", f"{folder}/list")
+    Ledger(folder, "desk", RELEASED).run("check")
+    late = {each["id"] for each in laptop.json("room", "list")["late"]}
+    check(late >= set(wordings), f"only these are late: {late}")
+
+
+main([its_erasures_last, it_passes_on_takedowns_and_articles,
+      it_passes_on_removals_and_the_terms_of_orders])

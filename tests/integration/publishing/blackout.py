@@ -288,10 +288,12 @@ def an_unsynced_retraction_holds(folder, _):
         check("retracted" in listed and "false" not in listed.lower(), listed)
 
 
-def an_unsynced_correction_holds(folder, _):
+def an_unsynced_correction_waits_for_an_editor(folder, _):
     desk, claim = beside_a_laptop(folder, lambda claim, _: (
         "verdict", "add", claim, "--rating", "true", "--rationale", "It ran.",
         "--correction", "We erred."))
+    same(found_in(site_of(desk), {"It ran."}), set())
+    desk.by("harbor", "publish", claim, "--late")
     check(title_of(desk, claim).startswith("True"), title_of(desk, claim))
     same(re.findall("(?i),(true|false),", desk.run("export", "--csv").lower())[:1], ["true"])
 
@@ -377,7 +379,7 @@ main([
     an_older_backup_is_told_how_to_get_the_copies,
     a_restore_names_all_takedowns_or_stops,
     an_unsynced_retraction_holds,
-    an_unsynced_correction_holds,
+    an_unsynced_correction_waits_for_an_editor,
     a_withdrawn_correction_takes_no_copy_away,
     the_same_blackout_on_two_nodes_keeps_the_check,
     two_blackouts_do_not_undo_each_other,

@@ -1,0 +1,179 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A removal outlasts a colleague's offline edit, which waits for an editor."""
+
+import itertools
+import shutil
+
+from driver import check, found_in, main, new_desk, next_second, same
+
+NAME = "Quillwort"
+WHY = ("--reason", "It names a minor.")
+
+REMOVALS = {
+    "retract": ("retract", "--all", *WHY),
+    "retract --erase": ("retract", "--all", "--erase", *WHY),
+    "blackout": ("blackout", "--words", NAME),
+    "erase": ("erase", "--all", *WHY),
+    "hide": ("hide", *WHY),
+}
+
+# Each puts a mark into a check, whose claim and verdict it is given.
+EDITS = {
+    "wording": lambda mark, claim, _: (
+        "claim", "correct", claim, "--text", f"{NAME} stole {mark}."),
+    "place": lambda mark, claim, _: (
+        "claim", "correct", claim, "--url", f"https://b.example/{mark}"),
+    "verdict": lambda mark, claim, verdict: (
+        "verdict", "add", claim, "--rating", "true", "--rationale", mark,
+        "--supersedes", verdict),
+    "source": lambda mark, claim, _: (
+        "source", "add", claim, "--url", "https://b.example/", "--stance",
+        "context", "--note", mark),
+    "objection": lambda mark, _, verdict: (
+        "challenge", verdict, "--reason", mark),
+}
+
+
+def newsroom(folder):
+    """Ann removes on the server, Bo edits on a laptop, and Cy is a checker."""
+    desk = new_desk(folder)
+    for name in ("ann", "bo"):
+        desk.add_member(name, "editor", "--signoffs", "0", by="desk")
+    desk.add_member("cy", "checker", "--signoffs", "1", by="desk")
+    desk.by("desk", "team", "profile", "--hold", "no")
+    return desk
+
+
+def write_check(desk, by="bo"):
+    claim = desk.add_claim(f"{NAME} stole the ferry.", by=by)
+    return claim, desk.add_verdict(claim, "false", f"{NAME} did not.", by=by)
+
+
+def remove(desk, way, record):
+    command, *options = REMOVALS[way]
+    signer = None if command in ("erase", "hide") else "ann"
+    return desk.by(signer, command, record, *options)
+
+
+def edit(laptop, sort, mark, claim, verdict=None, by="bo"):
+    return laptop.by(by, *EDITS[sort](mark, claim, verdict)).split()[0]
+
+
+def send(giver, taker):
+    taker.run("import", giver.export("export", "--all"))
+
+
+def public(ledger, *marks):
+    """Those of the marks that the room's pages, feeds or API have."""
+    site = ledger.folder / "site"
+    shutil.rmtree(site, ignore_errors=True)
+    ledger.run("site", site, "--url", "https://desk.example/")
+    return found_in(site, marks)
+
+
+def late(desk):
+    return {each["id"] for each in desk.json("room", "list")["late"]}
+
+
+def every_removal_outlasts_every_edit(folder, _):
+    desk = newsroom(folder)
+    races = [(way, sort, is_first, f"Mark{number}x", *write_check(desk))
+             for number, (way, sort, is_first) in enumerate(
+                 itertools.product(REMOVALS, EDITS, (True, False)))]
+    laptop = desk.copy("laptop")
+    for _, sort, is_first, *rest in races:
+        if is_first:
+            edit(laptop, sort, *rest)
+    next_second()
+    for way, _, _, _, claim, _ in races:
+        remove(desk, way, claim)
+    next_second()
+    for _, sort, is_first, *rest in races:
+        if not is_first:
+            edit(laptop, sort, *rest)
+    marks = {mark: race for *race, mark, _, _ in races}
+    same(public(laptop, *marks), set(marks))
+    send(laptop, desk)
+    send(desk, laptop)
+    same([marks[mark] for mark in public(desk, *marks)], [])
+    signed = [mark for mark, race in marks.items()
+              if race[0] not in ("erase", "hide")]
+    same([marks[mark] for mark in public(laptop, *signed)], [])
+
+
+def an_editor_lets_a_late_wording_out(folder, _):
+    desk = newsroom(folder)
+    claim, _ = write_check(desk)
+    edit(desk, "source", "zzkept", claim)
+    laptop = desk.copy("laptop")
+    wording = edit(laptop, "wording", "zzoffline", claim)
+    remove(desk, "blackout", claim)
+    send(laptop, desk)
+    check(wording in late(desk), "the wording is not listed")
+    # Neither a follow-up nor a checker lets it out.
+    again = edit(desk, "wording", "zzagain", wording, by="ann")
+    desk.add_verdict(again, "true", "zzfollowed", by="ann")
+    desk.refuses("Ask an editor", "publish", wording, "--late", by="cy", code=3)
+    same(public(desk, NAME, "zzkept", "zzagain", "zzfollowed"), {"zzkept"})
+    copy = remove(desk, "blackout", again)
+    check("zzfollowed" in desk.by("bo", "--json", "publish", copy, "--late",
+                                  "--dry-run"), "the effect lacks the verdict")
+    desk.by("bo", "publish", copy, "--late")
+    same(public(desk, NAME, "zzagain", "zzfollowed"), {"zzagain", "zzfollowed"})
+    same(late(desk), set())
+    desk.by("bo", "publish", copy, "--late", code=1)
+
+
+def a_rating_returns_only_on_purpose(folder, _):
+    desk = newsroom(folder)
+    partner = new_desk(folder, "partner")
+    theirs = partner.add_claim("The pier is made of cheese.")
+    send(partner, desk.trust(partner.team))
+    checks = [write_check(desk),
+              (theirs, desk.add_verdict(theirs, "false", "No.", by="bo"))]
+    laptop = desk.copy("laptop")
+    for number, (claim, verdict) in enumerate(checks):
+        offline = edit(laptop, "verdict", "zzoffline", claim, verdict)
+        remove(desk, "retract --erase", verdict)
+        send(laptop, desk)
+        edit(desk, "verdict", f"zzpurpose{number}", claim, offline)
+    same(public(desk, "zzoffline", "zzpurpose0", "zzpurpose1"),
+         {"zzpurpose0", "zzpurpose1"})
+
+
+def an_offline_approval_is_late(folder, _):
+    desk = newsroom(folder)
+    claim, verdict = write_check(desk)
+    desk.by("desk", "team", "profile", "--hold", "yes")
+    draft = edit(desk, "verdict", "zzapproved", claim, verdict, by="cy")
+    laptop = desk.copy("laptop")
+    laptop.by("bo", "endorse", draft)
+    same(public(laptop, "zzapproved"), {"zzapproved"})
+    remove(desk, "retract", claim)
+    send(laptop, desk)
+    same(public(desk, "zzapproved"), set())
+
+
+def an_operator_keeps_and_undoes(folder, _):
+    desk = newsroom(folder)
+    hidden, erased = write_check(desk)[0], write_check(desk)[0]
+    laptop = desk.copy("laptop")
+    edit(desk, "wording", "zzpublic", hidden)
+    wording = edit(laptop, "wording", "zzwording", hidden)
+    source = edit(laptop, "source", "zzsource", erased)
+    remove(desk, "hide", hidden)
+    desk.run("erase", erased, *WHY)
+    remove(desk, "erase", erased)
+    send(laptop, desk)
+    marks = ("zzpublic", "zzwording", "zzsource")
+    same(public(desk, *marks), {"zzpublic"})
+    same(desk.json("room", "list")["hidden"][0]["reason"], WHY[1])
+    desk.by("ann", "publish", wording, "--late", code=1)
+    for record in (wording, source):
+        desk.run("hide", record, "--undo")
+    same(late(desk), set())
+
+
+main([every_removal_outlasts_every_edit, an_editor_lets_a_late_wording_out,
+      a_rating_returns_only_on_purpose, an_offline_approval_is_late,
+      an_operator_keeps_and_undoes])
