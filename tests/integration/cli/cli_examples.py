@@ -335,6 +335,8 @@ NOT_SEEN |= {"imported file", "imported speaker", "offered link",
 NOT_SEEN |= {"removed part"}
 # tests/integration/desk/takedowns.js has these.
 NOT_SEEN |= {"body of takedown", "signed takedown"}
+# tests/integration/erasure/late.py has this one.
+NOT_SEEN |= {"late record"}
 # Only over HTTP: tests/integration/http/api.py.
 NOT_SEEN |= {"assay-changes/1", "takedown"}
 # With partners' receipts: tests/integration/time/desks.js.
