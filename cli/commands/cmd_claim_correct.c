@@ -53,7 +53,8 @@ static enum cli_exit check_old(const struct cli_statement *statement,
         web_item_id(&old->item, 0, id);
         cli_report(
             "only the team that entered a claim can correct it. Add your own "
-            "wording with \"assay claim add\", then: assay link NEW same-as %s",
+            "wording with \"assay claim add\", then: assay link NEW replaces "
+            "%s",
             id);
         return CLI_REFUSED;
     }

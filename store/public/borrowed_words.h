@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * borrowed_words.h - a verdict that rests on another desk's often repeats its
- * words. If that desk removes them, the copy must go, too (RECORDS 15.5).
+ * words. If that desk removes them, the copy must go, too (RECORDS 15.6).
  * Failures are noted in the visibility. Not installed.
  */
 #ifndef ASSAY_STORE_PUBLIC_BORROWED_WORDS_H

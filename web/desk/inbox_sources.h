@@ -23,6 +23,15 @@ enum assay_err web_inbox_add_cancelled(struct web_desk_call *call,
 bool web_inbox_is_cancelled(struct store_view *view,
                             const struct assay_id *draft);
 
+/* From colleagues who had not seen a removal: inbox_late.c. */
+enum assay_err web_inbox_add_late(struct web_desk_call *call,
+                                  struct web_inbox *inbox);
+
+/* The records of such an item that an editor can let out; else an empty list.
+ */
+json_t *web_inbox_late_records(struct web_desk_call *call,
+                               const struct web_inbox_item *item);
+
 /* From outside the desk: inbox_outside.c. */
 enum assay_err web_inbox_add_objections(struct web_desk_call *call,
                                         struct web_inbox *inbox);
