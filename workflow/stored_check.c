@@ -105,6 +105,24 @@ static enum assay_err find_wording(struct store_view *view,
                : err;
 }
 
+/* A wording that was withdrawn in favour of the same words is no loss. */
+static bool lives_on(struct store_view *view, const struct store_row *row,
+                     struct assay_bytes text)
+{
+    struct store_wordings wordings;
+    struct assay_claim claim;
+    struct store_row current;
+
+    return store_wordings_find(view, &row->record.id, STORE_FOR_PUBLIC,
+                               &wordings) == ASSAY_OK &&
+           !assay_id_equal(&wordings.current, &row->record.id) &&
+           store_view_by_id(view, &wordings.current, &current) == ASSAY_OK &&
+           current.record.body.data != NULL &&
+           assay_claim_read_into(current.record.body, &claim, NULL) ==
+               ASSAY_OK &&
+           assay_same_words(claim.text, text);
+}
+
 static enum assay_err read_claim(struct store_view *view,
                                  struct workflow_check *held)
 {
@@ -122,7 +140,8 @@ static enum assay_err read_claim(struct store_view *view,
         return ASSAY_E_NOT_FOUND;
     }
     take_claim(view, held);
-    held->is_claim_withdrawn = stage.is_dropped && !stage.is_replaced;
+    held->is_claim_withdrawn = stage.is_dropped && !stage.is_replaced &&
+                               !lives_on(view, &row, held->claim.text);
     held->is_withdrawn = held->is_claim_withdrawn || held->item.is_retracted ||
                          held->item.validity.state != ASSAY_STANDS;
     err = store_gate_shows(view, STORE_ANYBODY, &row.record, &held->is_public);

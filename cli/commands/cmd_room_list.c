@@ -140,6 +140,9 @@ static json_t *late_of(struct fmt_doc *doc, struct store_visibility *visibility)
 static void print_late(struct cli_term *term, const json_t *record)
 {
     cli_put(term, CLI_PLAIN,
+            "it may repeat what was removed, so read it first");
+    cli_dot(term);
+    cli_put(term, CLI_PLAIN,
             json_is_true(json_object_get(record, "needs_editor"))
                 ? "let it out: assay publish ID --late"
                 : "show it: assay hide ID --undo");

@@ -30,33 +30,45 @@ static void add_cause(struct cli_page *page,
                 "stale_source", web_doubt_json(&page->doc, source));
 }
 
+#define CARRY_ON                                                               \
+    "To carry on, enter it in your own words, and run \"assay link NEW "       \
+    "replaces\" with its id, then \"assay verdict add NEW\". See what is left"
+
+/* Each is followed by a command with the id of the newest wording. */
+static const struct {
+    const char *what;
+    const char *command;
+} advice[] = {
+    [STORE_CHECK_COPY_WITHHELD] =
+        {"it may repeat words that another desk has removed, so readers don't "
+         "get it. Black them out with \"assay blackout\", or give your own "
+         "reasons",
+         "verdict add --rating RATING --rationale TEXT"},
+    [STORE_CHECK_WORDS_REMOVED] =
+        {"the claim's words were removed by its desk, or fell with a revoked "
+         "key. " CARRY_ON,
+         "chain"},
+    [STORE_CHECK_WITHDRAWN] = {"the claim's desk has withdrawn it. " CARRY_ON,
+                               "chain"},
+    [STORE_CHECK_REWORDED] =
+        {"the claim's desk has reworded it. Readers get your rating with the "
+         "old words. To rate the new ones alike",
+         "verdict add"},
+    [STORE_CHECK_BLACKED_OUT] =
+        {"the claim's desk has blacked out words in it. Readers still get your "
+         "verdict. If it has these words, use \"assay blackout\". Then, to "
+         "confirm it",
+         "verdict add"},
+    [STORE_CHECK_UNRATED] = {"the claim was reworded, so readers get no "
+                             "rating. To rate the new words alike",
+                             "verdict add"},
+    [STORE_CHECK_HIDDEN] = {
+        "it is hidden with an earlier wording. To show the newest",
+        "hide --undo"}};
+
 static void add_change(struct cli_page *page,
                        const struct store_changed_check *check)
 {
-    static const struct {
-        const char *what;
-        const char *command;
-    } words[] = {
-        [STORE_CHECK_COPY_WITHHELD] =
-            {"it repeats words that another desk has removed, so readers don't "
-             "get it. Black them out, or give your own reasons",
-             "verdict add"},
-        [STORE_CHECK_WORDS_REMOVED] =
-            {"the claim's words were removed by its desk, or fell with a "
-             "revoked key. See what is left",
-             "chain"},
-        [STORE_CHECK_WITHDRAWN] = {"the claim's desk has withdrawn it. See why",
-                                   "chain"},
-        [STORE_CHECK_REWORDED] =
-            {"the claim's desk has reworded it. Readers get your rating with "
-             "the old words. To rate the new ones alike",
-             "verdict add"},
-        [STORE_CHECK_UNRATED] = {"the claim was reworded, so readers get no "
-                                 "rating. To rate the new words alike",
-                                 "verdict add"},
-        [STORE_CHECK_HIDDEN] = {
-            "it is hidden with an earlier wording. To show the newest",
-            "hide --undo"}};
     char id[ASSAY_ID_TEXT_MAX];
 
     if (page->list != NULL) {
@@ -72,7 +84,7 @@ static void add_change(struct cli_page *page,
         fmt_id_short(ASSAY_ID_CLAIM, check->wording.hash, 0, id);
         cli_put(&page->term, CLI_WARN, "! changed: ");
         cli_putf(&page->term, CLI_PLAIN, "%s: assay %s %s",
-                 words[check->change].what, words[check->change].command, id);
+                 advice[check->change].what, advice[check->change].command, id);
         cli_end(&page->term);
     }
 }

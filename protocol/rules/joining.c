@@ -261,7 +261,9 @@ static enum assay_err add_claim(struct search *search,
                    index == 0 ? &search->apart_first : &search->apart);
 
     search->joined->claims[index] =
-        (struct assay_joined_claim){.id = *claim, .is_own = rank != RANK_OTHER};
+        (struct assay_joined_claim){.id = *claim,
+                                    .is_wording = rank == RANK_WORDING,
+                                    .is_own = rank != RANK_OTHER};
     while (err == ASSAY_OK &&
            (err = next_edge(search->asker, claim, joins, &edge)) == ASSAY_OK) {
         err = add_way(search, index, &edge);
@@ -305,12 +307,13 @@ static enum assay_err follow_ways(struct search *search, enum rank rank)
     return err;
 }
 
-static void note_replacements(const struct search *search)
+static void note_ways(const struct search *search)
 {
     for (size_t i = 0; i < search->ways.len / sizeof(struct way); i++) {
         const struct way way = way_at(search, i);
         struct assay_joined_claim *claim = &search->joined->claims[way.from];
 
+        claim->has_desk_link |= way.rank == RANK_DESK;
         if (way.replaces &&
             (!claim->is_replaced ||
              assay_id_compare(&way.to, &claim->replaced_by) < 0)) {
@@ -335,7 +338,7 @@ enum assay_err assay_joining_find(const struct assay_asker *asker,
          rank++) {
         err = follow_ways(&search, rank);
     }
-    note_replacements(&search);
+    note_ways(&search);
     qsort(joined_out->claims + 1, joined_out->count - 1,
           sizeof(joined_out->claims[0]), assay_id_compare);
     assay_buffer_clear(&search.ways);

@@ -39,7 +39,9 @@ struct assay_joined_claim {
     struct assay_id id;
     bool is_replaced;
     struct assay_id replaced_by;
-    bool is_own; /* Wordings and the desk's own links lead to it. */
+    bool is_wording;    /* Wordings alone lead to it. */
+    bool is_own;        /* Wordings and the desk's own links do. */
+    bool has_desk_link; /* One of the desk's own links names it. */
 };
 
 struct assay_joined {

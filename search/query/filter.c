@@ -3,6 +3,7 @@
 
 #include "../index/listings.h"
 #include "store/fact_check/history.h"
+#include "store/fact_check/state.h"
 #include "store/fact_check/wordings.h"
 #include "store/handle.h"
 #include "store/public/check_chain.h"
@@ -167,22 +168,23 @@ static bool was_taken_back(const struct search_filter *filter,
            shows(filter, verdict->item.row);
 }
 
-/* The current wording stands for the check. A change of the claim counts once
- * readers have had a verdict on it. */
+/* The wording that is shown stands for the check. A change of the claim counts
+ * once readers have had a verdict on it. */
 static bool is_corrected(const struct search_filter *filter,
                          const struct store_chain *whole)
 {
     const bool has_changed =
         whole->item.is_retracted || store_wordings_have_changed(whole);
 
+    if (!store_state_is_shown(whole)) {
+        return false;
+    }
     /* A verdict that has lost its sign-off is no longer listed. */
-    if (whole->has_retracted && !whole->is_replaced &&
-        whole->verdict_count == 0) {
+    if (whole->has_retracted && whole->verdict_count == 0) {
         return search_filter_has_team(filter, &whole->item);
     }
 
-    for (size_t at = 0; !whole->is_replaced && at <= whole->joined_count;
-         at++) {
+    for (size_t at = 0; at <= whole->joined_count; at++) {
         const struct store_chain *chain = store_chain_at(whole, at);
 
         for (size_t i = 0; i < chain->verdict_count; i++) {

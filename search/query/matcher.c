@@ -293,11 +293,17 @@ static struct search_position position_of(struct search_matcher *matcher,
         hit->chain->item.row->lsn};
 }
 
-/* Of joined claims, a list has the desk's own check before another desk's, and
- * the wording that is shown before any other. */
+/* Of joined claims, a list has the desk's own check before another desk's, the
+ * wording that is shown before any other, and then the one that it has rated.
+ */
 static int rank_of(const struct store_chain *chain)
 {
-    return (chain->summary.is_own ? 2 : 0) + (chain->shown == chain ? 1 : 0);
+    const struct store_summary *summary = &chain->summary;
+    const bool is_rated =
+        summary->lead != NULL && summary->lead_claim->current == chain->current;
+
+    return (summary->is_own ? 4 : 0) + (chain->shown == chain ? 2 : 0) +
+           (is_rated ? 1 : 0);
 }
 
 static bool has_verdict_of_desk(const struct store_chain *whole,
@@ -335,7 +341,8 @@ static bool rules_out(const struct search_matcher *matcher,
 
     if (joined->current == chain->current &&
         (!search_filter_has_standing(&matcher->filter, chain) ||
-         (query->is_corrected && joined->is_replaced))) {
+         (query->is_corrected && joined->is_replaced &&
+          joined->shown != joined))) {
         return !chain->has_too_many_joined;
     }
     return is_hit && query->is_joined_once && goes_before(chain, joined);

@@ -267,6 +267,9 @@ struct store_summary {
     const struct store_chain *lead_claim;
     /* It is the desk's own check: only that desk's verdicts give the state. */
     bool is_own;
+    /* The desk has linked a claim of its own to these words' predecessor only.
+     */
+    bool is_reworded_since_link;
     struct assay_id desk;
 };
 
@@ -322,7 +325,9 @@ struct store_chain {
     /* Where the desk's verdicts on this claim stand: a bit for each state. */
     unsigned desk_states;
     bool has_verdict_elsewhere; /* One on another claim supersedes them. */
-    bool is_own;                /* As in struct assay_joined_claim. */
+    bool is_wording; /* These three as in struct assay_joined_claim. */
+    bool is_own;
+    bool has_desk_link;
     /* The wording that replaces it in the end, or else itself. */
     const struct store_chain *current;
     /* The wording with which its check is shown: the current one, unless

@@ -141,27 +141,60 @@ static bool is_outdated(const struct store_chain *whole,
            !is_same(whole, claim, claim->current, has_same_text);
 }
 
-/* The first wording from a claim on that the desk has rated, or else an earlier
- * one; NULL if there is none. */
-static const struct store_chain *rated_wording(const struct store_chain *whole,
-                                               const struct store_chain *claim)
+static bool is_rated(const struct store_chain *claim)
+{
+    return (claim->desk_states & RATED_BIT) != 0;
+}
+
+/* The first wording from a claim on that the desk has rated; or NULL. */
+static const struct store_chain *rated_from(const struct store_chain *whole,
+                                            const struct store_chain *claim)
 {
     const struct store_chain *at = claim;
 
     for (size_t step = 0; at != NULL && step <= whole->joined_count; step++) {
-        if ((at->desk_states & RATED_BIT) != 0) {
+        if (is_rated(at) && at->current == claim->current) {
             return at;
         }
         at = next_of(whole, at);
     }
-    for (size_t i = 0; i <= whole->joined_count; i++) {
-        at = store_chain_at(whole, i);
-        if ((at->desk_states & RATED_BIT) != 0 &&
-            at->current == claim->current) {
-            return at;
+    return NULL;
+}
+
+/* That, or else an earlier one. */
+static const struct store_chain *rated_wording(const struct store_chain *whole,
+                                               const struct store_chain *claim)
+{
+    const struct store_chain *rated = rated_from(whole, claim);
+
+    for (size_t i = 0; rated == NULL && i <= whole->joined_count; i++) {
+        const struct store_chain *other = store_chain_at(whole, i);
+
+        if (is_rated(other) && other->current == claim->current) {
+            rated = other;
         }
     }
-    return NULL;
+    return rated;
+}
+
+static bool is_readable(const struct store_chain *claim)
+{
+    return claim->claim.text.len > 0 && !claim->item.is_retracted;
+}
+
+/* What is left to show of a wording that the desk would keep. */
+static const struct store_chain *rest_of(const struct store_chain *whole,
+                                         const struct store_chain *kept)
+{
+    for (size_t i = 0; !is_readable(kept) && i <= whole->joined_count; i++) {
+        const struct store_chain *copy = store_chain_at(whole, i);
+
+        if (are_copies(copy, kept) && is_readable(copy)) {
+            return copy;
+        }
+    }
+    return !is_readable(kept) && is_readable(kept->current) ? kept->current
+                                                            : kept;
 }
 
 /* RECORDS 9.10: "It follows another team's replacements only while the
@@ -176,12 +209,65 @@ static const struct store_chain *shown_of(const struct store_weighing *weighing,
         const struct store_chain *next = next_of(whole, at);
 
         if (!is_of(&at->item, weighing->desk) && !next->item.is_waiting &&
-            !is_same(whole, at, next, has_same_statement)) {
-            return at;
+            (!is_same(whole, at, next, has_same_statement) ||
+             (is_rated(at) && rated_from(whole, next) != NULL))) {
+            return rest_of(whole, at);
         }
         at = next;
     }
     return claim->current;
+}
+
+static bool is_reworded_since_link(const struct store_weighing *weighing)
+{
+    const struct store_chain *whole = weighing->whole;
+    bool is_linked = false;
+
+    if (whole->is_outdated || is_of(&whole->current->item, weighing->desk)) {
+        return false;
+    }
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        const struct store_chain *wording = store_chain_at(whole, i);
+
+        if (wording->current != whole->current) {
+            continue;
+        }
+        if (!wording->is_outdated &&
+            (wording->has_desk_link || is_rated(wording))) {
+            return false;
+        }
+        is_linked |= wording->has_desk_link;
+    }
+    return is_linked;
+}
+
+static bool has_verdict_elsewhere(const struct store_chain *whole)
+{
+    for (size_t i = 0; i <= whole->joined_count; i++) {
+        const struct store_chain *claim = store_chain_at(whole, i);
+
+        if (claim->has_verdict_elsewhere && claim->current == whole->current) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A desk that has carried on in other words shows these at the old address. */
+static void follow_verdict(struct store_chain *whole)
+{
+    if (!has_verdict_elsewhere(whole) || rated_wording(whole, whole) != NULL ||
+        whole->summary.is_reworded_since_link) {
+        return;
+    }
+    for (size_t i = 0; i < whole->joined_count; i++) {
+        const struct store_chain *claim = &whole->joined[i];
+
+        if (claim->is_own && is_rated(claim)) {
+            whole->shown = claim->shown;
+            return;
+        }
+    }
 }
 
 static void find_wordings(const struct store_weighing *weighing)
@@ -194,6 +280,8 @@ static void find_wordings(const struct store_weighing *weighing)
 
         claim->is_replaced = joined->claims[i].is_replaced;
         claim->replaced_by = joined->claims[i].replaced_by;
+        claim->is_wording = joined->claims[i].is_wording;
+        claim->has_desk_link = joined->claims[i].has_desk_link;
     }
     for (size_t i = 0; i <= whole->joined_count; i++) {
         struct store_chain *claim = chain_at(whole, i);
@@ -207,6 +295,8 @@ static void find_wordings(const struct store_weighing *weighing)
     for (size_t i = 0; i <= whole->joined_count; i++) {
         chain_at(whole, i)->shown = shown_of(weighing, chain_at(whole, i));
     }
+    whole->summary.is_reworded_since_link = is_reworded_since_link(weighing);
+    follow_verdict(whole);
 }
 
 /* Whether the desk keeps a claim's statement, which another desk has reworded.
@@ -216,22 +306,38 @@ static bool is_kept(const struct store_chain *whole,
                     const struct store_chain *shown)
 {
     if (shown->is_replaced && next_of(whole, shown) == NULL) {
-        return (claim->desk_states & RATED_BIT) != 0 &&
-               !is_of(&claim->item, &whole->summary.desk);
+        return is_rated(claim) && !is_of(&claim->item, &whole->summary.desk);
     }
     return shown != shown->current &&
            is_same(whole, claim, shown, has_same_statement);
 }
 
-/* Whether the ratings on a claim are not about the words that are shown. */
+/* Two wordings that replace the same one, or each other, may say different
+ * things. */
+static bool is_rival(const struct store_chain *whole,
+                     const struct store_chain *claim)
+{
+    return claim->is_wording && is_readable(claim->current) &&
+           is_readable(whole->current) &&
+           !is_same(whole, claim, whole->shown, has_same_text);
+}
+
+/* Whether the ratings on a claim are not about the first claim's words. */
 static bool has_other_words(const struct store_chain *whole,
                             const struct store_chain *claim)
 {
+    if (claim == whole && whole->shown->current != whole->current) {
+        return true;
+    }
     if (claim->current != whole->current) {
-        return claim->is_outdated && !is_kept(whole, claim, claim->shown);
+        return (claim->is_outdated && !is_kept(whole, claim, claim->shown)) ||
+               (whole->summary.is_reworded_since_link && is_rated(claim)) ||
+               is_rival(whole, claim);
     }
     if (is_kept(whole, whole, whole->shown)) {
-        return claim != whole && !is_kept(whole, claim, whole->shown);
+        return claim != whole &&
+               (!is_kept(whole, claim, whole->shown) ||
+                (is_rated(claim) && claim->shown != whole->shown));
     }
     return claim->is_outdated || is_kept(whole, claim, claim->shown);
 }
@@ -272,17 +378,12 @@ static void weigh_shown_words(const struct store_weighing *weighing)
     whole->summary.joint = weigh_without(weighing, is_left_out);
 }
 
-/* What is left of the desk's verdicts on the check's own claims. A rating for
- * words that another desk has replaced is no part of that desk's new check. */
+/* What is left of the desk's verdicts on the check's own claims. */
 static unsigned desk_states_of(const struct store_chain *whole,
                                bool with_other_words)
 {
     unsigned states = 0;
 
-    if (whole->shown != whole->current &&
-        !is_kept(whole, whole, whole->shown)) {
-        return 0;
-    }
     for (size_t i = 0; i <= whole->joined_count; i++) {
         const struct store_chain *claim = store_chain_at(whole, i);
 
@@ -292,18 +393,6 @@ static unsigned desk_states_of(const struct store_chain *whole,
         }
     }
     return states;
-}
-
-static bool has_verdict_elsewhere(const struct store_chain *whole)
-{
-    for (size_t i = 0; i <= whole->joined_count; i++) {
-        const struct store_chain *claim = store_chain_at(whole, i);
-
-        if (claim->has_verdict_elsewhere && claim->current == whole->current) {
-            return true;
-        }
-    }
-    return false;
 }
 
 /* False if the verdict contradicts the lead. */
@@ -321,14 +410,26 @@ static bool offer_lead(struct store_summary *summary,
     return summary->lead->item.rating == verdict->item.rating;
 }
 
+/* A rating for words that another desk has replaced is no part of that desk's
+ * new check. */
+static bool is_desks_check(const struct store_chain *whole)
+{
+    const bool is_current = whole->shown == whole->current;
+
+    if (whole->summary.is_reworded_since_link ||
+        (!is_current && !is_kept(whole, whole, whole->shown))) {
+        return false;
+    }
+    return desk_states_of(whole, true) != 0 ||
+           (is_current && has_verdict_elsewhere(whole));
+}
+
 static void find_lead(struct store_chain *whole)
 {
     struct store_summary *summary = &whole->summary;
     bool is_one_rating = true;
 
-    summary->is_own =
-        desk_states_of(whole, true) != 0 ||
-        (whole->shown == whole->current && has_verdict_elsewhere(whole));
+    summary->is_own = is_desks_check(whole);
     for (size_t at = 0; at <= whole->joined_count; at++) {
         const struct store_chain *claim = store_chain_at(whole, at);
         const bool may_lead =
@@ -340,23 +441,6 @@ static void find_lead(struct store_chain *whole)
     }
     if (!is_one_rating) {
         summary->lead = NULL;
-    }
-}
-
-/* A desk that has carried on in its own words shows these at the old address.
- */
-static void follow_verdict(struct store_chain *whole)
-{
-    if (!has_verdict_elsewhere(whole) || rated_wording(whole, whole) != NULL) {
-        return;
-    }
-    for (size_t i = 0; i < whole->joined_count; i++) {
-        const struct store_chain *claim = &whole->joined[i];
-
-        if (claim->is_own && (claim->desk_states & RATED_BIT) != 0) {
-            whole->shown = claim->shown;
-            return;
-        }
     }
 }
 
@@ -499,5 +583,4 @@ void store_summary_finish(struct store_chain *whole)
     if (whole->state != STORE_STATE_RATED) {
         whole->summary.lead = NULL;
     }
-    follow_verdict(whole);
 }

@@ -364,6 +364,28 @@ static bool is_restored(const struct store_chain *whole,
     return false;
 }
 
+/* The team's own corrections go before another desk's rewording. */
+static bool takes_notice(const struct noticing *noticing,
+                         const struct store_event *event)
+{
+    const struct store_event *both[] = {&noticing->last, event};
+    bool is_foreign[2];
+
+    if (noticing->last.of == NULL) {
+        return true;
+    }
+    for (size_t i = 0; i < 2; i++) {
+        const struct assay_authority *by = both[i]->of->validity.authority;
+
+        is_foreign[i] = noticing->team != NULL && by != NULL &&
+                        both[i]->kind == STORE_EVENT_REWORDED &&
+                        !assay_id_equal(&by->team, noticing->team);
+    }
+    return is_foreign[0] != is_foreign[1]
+               ? is_foreign[0]
+               : comes_before(&noticing->last, event);
+}
+
 static void notice(void *context, const struct store_event *event)
 {
     struct noticing *noticing = context;
@@ -376,7 +398,7 @@ static void notice(void *context, const struct store_event *event)
     if (event->kind >= STORE_EVENT_REWORDED &&
         (noticing->team == NULL || event->kind <= STORE_EVENT_WITHDRAWN ||
          assay_id_equal(&by->team, noticing->team)) &&
-        (noticing->last.of == NULL || comes_before(&noticing->last, event))) {
+        takes_notice(noticing, event)) {
         noticing->last = *event;
     }
 }

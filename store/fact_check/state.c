@@ -17,6 +17,11 @@ bool store_state_is_rated(const struct store_chain *whole)
            whole->state == STORE_STATE_IN_PARTS;
 }
 
+bool store_state_is_shown(const struct store_chain *whole)
+{
+    return whole->shown == whole && whole->state != STORE_STATE_REPLACED;
+}
+
 bool store_state_is_lost(const struct store_chain *whole)
 {
     return whole->summary.is_own && whole->state > STORE_STATE_RATED;

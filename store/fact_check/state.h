@@ -14,6 +14,9 @@ const char *store_state_name(enum store_state state);
 /* Whether a claim, or a part of it, has a rating today. */
 bool store_state_is_rated(const struct store_chain *whole);
 
+/* Whether readers get the check in this wording. */
+bool store_state_is_shown(const struct store_chain *whole);
+
 /* Whether it is the desk's own check, and none of its verdicts counts. */
 bool store_state_is_lost(const struct store_chain *whole);
 

@@ -146,6 +146,16 @@ static bool is_older(const struct store_row *a, const struct store_row *b)
     return a->lsn < b->lsn;
 }
 
+static bool is_same_team(const struct store_chain *a,
+                         const struct store_chain *b)
+{
+    const struct assay_authority *first = a->item.validity.authority;
+    const struct assay_authority *second = b->item.validity.authority;
+
+    return first == NULL || second == NULL ||
+           assay_id_equal(&first->team, &second->team);
+}
+
 const struct store_chain *store_wordings_first(const struct store_chain *whole,
                                                const struct store_chain *claim)
 {
@@ -156,7 +166,8 @@ const struct store_chain *store_wordings_first(const struct store_chain *whole,
         const struct store_chain *other = store_chain_at(whole, i);
 
         if (other->is_replaced && !other->item.is_waiting &&
-            other->current == current &&
+            other->current == current && other->shown == claim->shown &&
+            is_same_team(other, claim->shown) &&
             (first == current || is_older(other->item.row, first->item.row))) {
             first = other;
         }

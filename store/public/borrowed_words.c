@@ -6,12 +6,14 @@
 #include "../chain/takedown.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/rules/basis.h"
+#include "protocol/rules/review.h"
 
 /*
  * Nobody else knows which words a desk has removed, so this goes by what is
  * left. Words that are taken down, hidden or fallen can still be compared.
  * After a black-out, the copy shows what stood around each bar. After an
- * erasure nothing is left, and in doubt the words are withheld.
+ * erasure only a later version may be left. Without one, a verdict that names
+ * the basis itself is withheld in doubt.
  */
 
 /* Bytes in a row that two desks don't write by chance. */
@@ -43,11 +45,40 @@ static size_t find(struct assay_bytes text, size_t from,
     return text.len + 1;
 }
 
+static bool is_space(uint8_t c)
+{
+    return c == ' ' || c == '\n';
+}
+
+/* The end of the web address in which a byte stands; else its own place. */
+static size_t skip_address(struct assay_bytes text, size_t at)
+{
+    size_t begin = at;
+    size_t end = at;
+
+    while (begin > 0 && at - begin < GAP_LEN_MAX &&
+           !is_space(text.data[begin - 1])) {
+        begin--;
+    }
+    while (end < text.len && end - at < GAP_LEN_MAX &&
+           !is_space(text.data[end])) {
+        end++;
+    }
+    const struct assay_bytes word = assay_ascii_slice(text, begin, end);
+
+    return assay_ascii_find(word, 0, "://") < word.len ? end : at;
+}
+
+/* Two desks may well cite the same address, or both say "No." */
 static bool shares_run(struct assay_bytes ours, struct assay_bytes theirs)
 {
     const size_t len = theirs.len < RUN_LEN ? theirs.len : RUN_LEN;
 
-    for (size_t at = 0; len > 0 && at + len <= theirs.len; at += RUN_LEN / 2) {
+    if (len < RUN_LEN / 2) {
+        return len > 0 && assay_bytes_equal(ours, theirs);
+    }
+    for (size_t at = skip_address(theirs, 0); at + len <= theirs.len;
+         at = skip_address(theirs, at + RUN_LEN / 2)) {
         if (find(ours, 0, assay_ascii_slice(theirs, at, at + len)) <=
             ours.len) {
             return true;
@@ -98,7 +129,8 @@ static bool fills_bar(struct assay_bytes ours, struct assay_bytes theirs)
             theirs, end, next - end > CONTEXT_LEN ? end + CONTEXT_LEN : next);
 
         if ((before.len + after.len >= CONTEXTS_LEN_MIN ||
-             (begin == 0 && next == theirs.len)) &&
+             (begin == 0 && next == theirs.len &&
+              before.len + after.len > 0)) &&
             fills_gap(ours, before, after)) {
             return true;
         }
@@ -115,39 +147,13 @@ static bool read_verdict(const struct assay_record *record,
            assay_verdict_read(record->body, verdict_out, NULL) == ASSAY_OK;
 }
 
-/* True also if theirs can't be read. */
 static bool repeats(const struct assay_verdict *ours,
-                    const struct assay_record *basis, repeats_fn test)
+                    const struct assay_verdict *theirs, repeats_fn test)
 {
-    struct assay_verdict theirs;
-
-    return !read_verdict(basis, &theirs) ||
-           test(ours->rationale, theirs.rationale) ||
-           test(ours->rationale, theirs.headline) ||
-           test(ours->headline, theirs.rationale) ||
-           test(ours->headline, theirs.headline);
-}
-
-/* A version that the desk has signed after the black-out is its answer. */
-static bool repeats_blacked_out(struct store_visibility *visibility,
-                                const struct store_row *verdict,
-                                const struct assay_verdict *ours,
-                                const struct store_item *basis)
-{
-    struct assay_record copy = basis->row->record;
-    struct assay_validity *validity = NULL;
-
-    if (verdict->record.payload.time_s > basis->retracted_s &&
-        assay_record_about(&verdict->record, ASSAY_REL_SUPERSEDES) != NULL) {
-        return false;
-    }
-    return store_visibility_is_ok(
-               visibility, store_view_validity(visibility->view, &validity)) &&
-           store_visibility_is_ok(
-               visibility,
-               assay_publication_follow(store_view_logs(visibility->view),
-                                        validity, &copy)) &&
-           repeats(ours, &copy, fills_bar);
+    return test(ours->rationale, theirs->rationale) ||
+           test(ours->rationale, theirs->headline) ||
+           test(ours->headline, theirs->rationale) ||
+           test(ours->headline, theirs->headline);
 }
 
 /* An operator's order counts only in the room of the desk whose words they are.
@@ -179,38 +185,115 @@ static bool find_basis(struct store_visibility *visibility,
            item_out->validity.authority != NULL;
 }
 
-bool store_borrows_removed_words(struct store_visibility *visibility,
-                                 const struct assay_record *record,
-                                 struct assay_id *basis_out)
+/* Its newest blacked-out copy, or its newest version with the verdict's rating.
+ */
+static bool find_newest(struct store_visibility *visibility,
+                        const struct store_item *basis,
+                        enum assay_rating rating, struct store_row *row_out,
+                        struct store_item *item_out)
+{
+    const struct assay_log_view *logs = store_view_logs(visibility->view);
+    struct assay_record newest = basis->row->record;
+    struct assay_validity *validity = NULL;
+
+    return store_visibility_is_ok(
+               visibility, store_view_validity(visibility->view, &validity)) &&
+           store_visibility_is_ok(
+               visibility, assay_publication_follow(logs, validity, &newest)) &&
+           store_visibility_is_ok(
+               visibility, assay_review_follow_rating(logs, validity,
+                                                      basis->validity.authority,
+                                                      rating, &newest)) &&
+           find_basis(visibility, &newest.id, row_out, item_out);
+}
+
+/* The verdict that may be a copy. */
+struct borrower {
+    struct assay_verdict verdict;
+    bool names_basis; /* Otherwise only an earlier version does. */
+};
+
+static bool repeats_removed(struct store_visibility *visibility,
+                            const struct borrower *ours,
+                            const struct store_item *basis)
+{
+    struct assay_verdict theirs;
+    struct store_item newest;
+    struct store_row row;
+
+    if (!find_newest(visibility, basis, ours->verdict.rating, &row, &newest)) {
+        return false;
+    }
+    const bool is_gone =
+        (!basis->is_blacked_out && is_removed(visibility, basis)) ||
+        is_removed(visibility, &newest);
+
+    if (!read_verdict(&basis->row->record, &theirs) &&
+        !read_verdict(&row.record, &theirs)) {
+        return is_gone && ours->names_basis;
+    }
+    return (is_gone && repeats(&ours->verdict, &theirs, shares_run)) ||
+           (basis->row->is_erased &&
+            repeats(&ours->verdict, &theirs, fills_bar));
+}
+
+static bool follow_bases(struct store_visibility *visibility,
+                         const struct borrower *ours,
+                         const struct assay_record *version,
+                         struct assay_id *basis_out)
 {
     const struct assay_id *named =
-        assay_record_about(record, ASSAY_REL_RESTS_ON);
-    struct assay_verdict ours;
-    struct store_row verdict;
+        assay_record_about(version, ASSAY_REL_RESTS_ON);
     struct store_item basis;
     struct store_row row;
 
-    if (named == NULL || record->payload.kind != ASSAY_KIND_VERDICT ||
-        !store_visibility_is_ok(
-            visibility,
-            store_view_by_id(visibility->view, &record->id, &verdict)) ||
-        !read_verdict(&verdict.record, &ours)) {
-        return false;
-    }
     for (int step = 0; named != NULL && step < ASSAY_BASIS_STEPS_MAX; step++) {
         *basis_out = *named;
         if (!find_basis(visibility, basis_out, &row, &basis)) {
             return false;
         }
-        if (basis.is_blacked_out &&
-            repeats_blacked_out(visibility, &verdict, &ours, &basis)) {
-            return true;
-        }
-        if (!basis.is_blacked_out && is_removed(visibility, &basis) &&
-            repeats(&ours, &row.record, shares_run)) {
+        if (repeats_removed(visibility, ours, &basis)) {
             return true;
         }
         named = assay_record_about(&row.record, ASSAY_REL_RESTS_ON);
     }
     return false;
+}
+
+/* Finds an earlier version that names a basis. */
+static bool find_version(struct store_visibility *visibility,
+                         const struct assay_record *record,
+                         struct store_row *row_out)
+{
+    for (size_t i = 0; i < record->payload.about_count; i++) {
+        const struct assay_about *about = &record->payload.about[i];
+
+        if (about->relation == ASSAY_REL_SUPERSEDES &&
+            store_visibility_is_ok(
+                visibility,
+                store_view_by_id(visibility->view, &about->id, row_out)) &&
+            assay_record_about(&row_out->record, ASSAY_REL_RESTS_ON) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool store_borrows_removed_words(struct store_visibility *visibility,
+                                 const struct assay_record *record,
+                                 struct assay_id *basis_out)
+{
+    struct borrower ours = {
+        .names_basis = assay_record_about(record, ASSAY_REL_RESTS_ON) != NULL};
+    struct store_row earlier;
+    struct store_row verdict;
+
+    return record->payload.kind == ASSAY_KIND_VERDICT &&
+           (ours.names_basis || find_version(visibility, record, &earlier)) &&
+           store_visibility_is_ok(
+               visibility,
+               store_view_by_id(visibility->view, &record->id, &verdict)) &&
+           read_verdict(&verdict.record, &ours.verdict) &&
+           follow_bases(visibility, &ours,
+                        ours.names_basis ? record : &earlier.record, basis_out);
 }

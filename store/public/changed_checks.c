@@ -2,7 +2,6 @@
 #include "changed_checks.h"
 
 #include "../chain/summary.h"
-
 #include "../desk/stale_causes.h"
 #include "../handle.h"
 #include "../lsn_set.h"
@@ -25,8 +24,8 @@ struct search {
     struct store_lsn_set verdicts;
 };
 
-static enum assay_err add_verdicts_on(struct search *search,
-                                      const struct assay_id *claim)
+static enum assay_err add_verdicts_naming(struct search *search,
+                                          const struct assay_id *claim)
 {
     struct store_row row;
     uint64_t lsn = 0;
@@ -50,37 +49,24 @@ static enum assay_err add_cause(struct search *search, uint64_t lsn)
         return assay_allow_not_found(err);
     }
     if (cause->payload.kind == ASSAY_KIND_VERDICT) {
-        return store_lsn_set_add(&search->verdicts, lsn);
+        err = store_lsn_set_add(&search->verdicts, lsn);
     }
-    if (cause->payload.kind == ASSAY_KIND_CLAIM) {
-        return add_verdicts_on(search, &cause->id);
+    if (cause->payload.kind == ASSAY_KIND_VERDICT ||
+        cause->payload.kind == ASSAY_KIND_CLAIM) {
+        return err == ASSAY_OK ? add_verdicts_naming(search, &cause->id) : err;
     }
-    err = add_verdicts_on(search, assay_record_about(cause, ASSAY_REL_ON));
+    err = add_verdicts_naming(search, assay_record_about(cause, ASSAY_REL_ON));
     return err == ASSAY_OK
-               ? add_verdicts_on(search,
-                                 assay_record_about(cause, ASSAY_REL_REPLACES))
+               ? add_verdicts_naming(
+                     search, assay_record_about(cause, ASSAY_REL_REPLACES))
                : err;
 }
 
-static enum store_check_change by_other_desk(struct store_visibility *room,
-                                             const struct store_chain *claim)
+static bool is_of(const struct store_chain *claim, const struct assay_id *team)
 {
-    const struct store_item *item = &claim->item;
-    struct store_cover cover;
+    const struct assay_authority *author = claim->item.validity.authority;
 
-    (void)store_cover_find(room, &item->row->record, &cover);
-    if (cover.is_taken_down || item->validity.state != ASSAY_STANDS ||
-        (item->body == STORE_BODY_ERASED && item->erasure.has_by)) {
-        return STORE_CHECK_WORDS_REMOVED;
-    }
-    if (claim->state == STORE_STATE_WITHDRAWN ||
-        claim->shown->state == STORE_STATE_WITHDRAWN) {
-        return STORE_CHECK_WITHDRAWN;
-    }
-    return claim->shown != claim->current &&
-                   claim->shown->current == claim->current
-               ? STORE_CHECK_REWORDED
-               : STORE_CHECK_UNCHANGED;
+    return author != NULL && assay_id_equal(&author->team, team);
 }
 
 static enum store_check_change by_rewording(const struct store_chain *claim)
@@ -99,11 +85,37 @@ static enum store_check_change by_rewording(const struct store_chain *claim)
                : STORE_CHECK_UNCHANGED;
 }
 
+static enum store_check_change by_other_desk(struct store_visibility *room,
+                                             const struct store_chain *claim)
+{
+    const struct store_item *item = &claim->item;
+    struct store_cover cover;
+    const struct store_chain *shown = claim->shown;
+
+    if (claim->state == STORE_STATE_REPLACED && shown == claim->current &&
+        shown->claim.text.len > 0 && store_item_is_live(&shown->item)) {
+        return by_rewording(claim);
+    }
+    (void)store_cover_find(room, &item->row->record, &cover);
+    if (cover.is_taken_down || item->validity.state != ASSAY_STANDS ||
+        (item->body == STORE_BODY_ERASED && item->erasure.has_by &&
+         !item->is_blacked_out)) {
+        return STORE_CHECK_WORDS_REMOVED;
+    }
+    if (shown->state == STORE_STATE_WITHDRAWN) {
+        return STORE_CHECK_WITHDRAWN;
+    }
+    if (shown != claim->current && shown->current == claim->current) {
+        return STORE_CHECK_REWORDED;
+    }
+    return item->is_blacked_out ? STORE_CHECK_BLACKED_OUT
+                                : STORE_CHECK_UNCHANGED;
+}
+
 static enum store_check_change change_of(struct store_visibility *room,
                                          const struct store_item *verdict,
                                          const struct store_chain *claim)
 {
-    const struct assay_authority *author = claim->item.validity.authority;
     struct store_cover cover;
 
     if (store_cover_find(room, &verdict->row->record, &cover)) {
@@ -118,7 +130,7 @@ static enum store_check_change change_of(struct store_visibility *room,
         }
         return is_inherited ? STORE_CHECK_HIDDEN : STORE_CHECK_UNCHANGED;
     }
-    if (author != NULL && assay_id_equal(&author->team, room->team)) {
+    if (is_of(claim, room->team)) {
         return by_rewording(claim);
     }
     return by_other_desk(room, claim);
@@ -142,6 +154,7 @@ static enum assay_err judge(struct store_view *view,
         return err == ASSAY_E_AUTH ? ASSAY_OK : assay_allow_not_found(err);
     }
     check->wording = claim->current->item.id;
+    check->is_desks_claim = is_of(claim, team);
     check->change = change_of(&room, verdict, claim);
     store_chain_free(claim);
     store_visibility_clear(&room);
@@ -225,7 +238,7 @@ const char *store_check_change_name(enum store_check_change change)
 {
     static const char *const names[] = {
         NULL,       "copy-withheld", "words-removed", "withdrawn",
-        "reworded", "unrated",       "hidden"};
+        "reworded", "blacked-out",   "unrated",       "hidden"};
 
     return names[change];
 }

@@ -17,7 +17,8 @@ enum store_check_change {
     STORE_CHECK_WORDS_REMOVED,
     STORE_CHECK_WITHDRAWN,
     STORE_CHECK_REWORDED,
-    /* Of its own: */
+    STORE_CHECK_BLACKED_OUT,
+    /* Also of its own: */
     STORE_CHECK_UNRATED, /* It was reworded, and not rated again. */
     STORE_CHECK_HIDDEN   /* With an earlier wording. */
 };
@@ -26,6 +27,7 @@ struct store_changed_check {
     uint64_t verdict_lsn;
     struct assay_id wording; /* The claim's newest. */
     enum store_check_change change;
+    bool is_desks_claim;
 };
 
 /* Adds the changed checks of some teams to an array, the newest verdict first.

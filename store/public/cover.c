@@ -398,7 +398,8 @@ bool store_cover_find(struct store_visibility *visibility,
     const bool may_borrow =
         !visibility->ignores_covers &&
         record->payload.kind == ASSAY_KIND_VERDICT &&
-        assay_record_about(record, ASSAY_REL_RESTS_ON) != NULL;
+        (assay_record_about(record, ASSAY_REL_RESTS_ON) != NULL ||
+         assay_record_about(record, ASSAY_REL_SUPERSEDES) != NULL);
 
     if ((store_cover_is_possible(visibility) || may_borrow) &&
         !assay_id_equal(slot, &record->id)) {

@@ -32,13 +32,14 @@ static bool links_no_covered_part(void *context, const struct store_row *row)
     return !is_covered && room->err == ASSAY_OK;
 }
 
-static bool is_not_taken_down(void *context, const struct store_row *row)
+static bool is_not_removed(void *context, const struct store_row *row)
 {
     struct store_visibility *room = context;
     struct store_cover cover;
 
     (void)store_cover_find(room, &row->record, &cover);
-    return !cover.is_taken_down && !cover.is_borrowed && room->err == ASSAY_OK;
+    return !cover.is_taken_down && !cover.is_borrowed && !cover.is_late &&
+           room->err == ASSAY_OK;
 }
 
 /* False also for a user who can't read the keys. */
@@ -73,7 +74,7 @@ enum assay_err store_prove(struct store_view *view,
 
     if (err == ASSAY_OK && store_cover_is_possible(&room)) {
         err = store_view_mask(view, store_view_as_of(view),
-                              (struct store_filter){is_not_taken_down, &room},
+                              (struct store_filter){is_not_removed, &room},
                               &masked);
     }
     if (err == ASSAY_OK) {

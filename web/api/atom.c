@@ -266,6 +266,21 @@ static enum assay_err add_entry(struct feed *feed, struct store_chain *chain)
     return ASSAY_OK;
 }
 
+/* Another desk's link must not fold two of the desk's checks into one entry. */
+static bool stands_for(const struct store_chain *entry,
+                       const struct assay_id *id)
+{
+    for (size_t i = 0; i <= entry->joined_count; i++) {
+        const struct store_chain *claim = store_chain_at(entry, i);
+
+        if (assay_id_equal(&claim->item.id, id)) {
+            return claim->desk_states == 0 || claim->shown == entry->shown ||
+                   (claim->is_own && claim->current != entry->current);
+        }
+    }
+    return false;
+}
+
 /* Adds the check that a record changes, unless it is there. */
 static enum assay_err add_subject(struct feed *feed, struct store_row *row)
 {
@@ -276,7 +291,7 @@ static enum assay_err add_subject(struct feed *feed, struct store_row *row)
     enum assay_err err = move_to_claim(feed->visit->view, row);
 
     for (size_t i = 0; err == ASSAY_OK && i < feed->count; i++) {
-        err = store_chain_has(feed->entries[i].chain, &row->record.id)
+        err = stands_for(feed->entries[i].chain, &row->record.id)
                   ? ASSAY_E_NOT_FOUND
                   : ASSAY_OK;
     }

@@ -191,7 +191,8 @@ static enum assay_err add_changed(const struct store_changed_check *check,
         .order = verdict->lsn,
         .subject = verdict->record.id,
         .claim = check->wording,
-        .is_quiet = check->change >= STORE_CHECK_UNRATED,
+        .is_quiet =
+            check->is_desks_claim && check->change >= STORE_CHECK_UNRATED,
         .cause = store_check_change_name(check->change)};
 
     return web_inbox_add(inbox, &item, assay_bytes_of(item.cause));

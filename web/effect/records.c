@@ -407,6 +407,17 @@ static enum assay_err list_files(struct web_comparison *comparison)
     return err;
 }
 
+static bool is_late(struct web_comparison *comparison)
+{
+    const struct assay_id *subject = comparison->request->subject;
+    struct store_cover cover;
+
+    return subject != NULL &&
+           store_cover_find_id(comparison->before.visit.visibility, subject,
+                               &cover) &&
+           cover.is_late;
+}
+
 enum assay_err web_effect_stays(struct web_comparison *comparison,
                                 const struct store_parts *parts)
 {
@@ -415,6 +426,10 @@ enum assay_err web_effect_stays(struct web_comparison *comparison,
     }
     const bool removes = comparison->has_erased || comparison->has_withdrawn;
     struct store_view *view = comparison->after.view;
+    /* The rest of its check is not meant to go with a late record. */
+    if (removes && is_late(comparison)) {
+        return ASSAY_OK;
+    }
     enum assay_err err = list_left(comparison, view, &parts->own,
                                    removes ? "left-out" : "draft");
 

@@ -100,7 +100,8 @@ static void write_rewording(struct web_page *page,
 
     if (chain->shown == chain && chain->current != chain) {
         write_correction(page, chain);
-    } else if (chain->is_replaced) {
+    } else if (chain->is_replaced &&
+               (chain->current != chain || chain->is_outdated)) {
         WEB_HTML(html,
                  "<div class='notice'><b>{claim.replaced}</b> "
                  "<a href='{~}claim/{}/'>{claim.new-wording}</a>",

@@ -8,6 +8,7 @@
 #include "formats/url/split.h"
 #include "parts.h"
 #include "protocol/reading/ascii.h"
+#include "store/fact_check/state.h"
 #include "store/fact_check/wordings.h"
 #include "store/inputs.h"
 
@@ -130,6 +131,19 @@ static void write_index(struct web_page *page)
     WEB_HTML(&page->html, "</sitemapindex>\n");
 }
 
+/* A wording that another desk has replaced may still be the desk's page. */
+static bool is_kept(struct web_page *page, const struct assay_id *claim)
+{
+    struct store_chain *chain = NULL;
+    const bool is_shown =
+        web_visit_chain(page->visit, claim, &(struct store_chain_options){0},
+                        &chain) == ASSAY_OK &&
+        store_state_is_shown(chain);
+
+    store_chain_free(chain);
+    return is_shown;
+}
+
 static bool is_listed(struct web_page *page, const struct store_row *row)
 {
     struct store_wordings wordings;
@@ -139,7 +153,8 @@ static bool is_listed(struct web_page *page, const struct store_row *row)
            web_visit_upholds(page->visit, row) &&
            store_wordings_find(page->visit->view, &row->record.id,
                                STORE_FOR_PUBLIC, &wordings) == ASSAY_OK &&
-           assay_id_equal(&wordings.current, &row->record.id);
+           (assay_id_equal(&wordings.current, &row->record.id) ||
+            is_kept(page, &row->record.id));
 }
 
 static void write_sitemap(struct web_page *page, uint64_t number)

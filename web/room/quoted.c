@@ -46,7 +46,7 @@ static struct store_chain *chain_of(struct web_visit *visit,
         return NULL;
     }
     for (size_t i = 0; i < chain->place_count; i++) {
-        if (store_item_is_live(&chain->item) && !chain->is_replaced &&
+        if (store_item_is_live(&chain->item) && store_state_is_shown(chain) &&
             is_passage(&chain->places[i], &quoting->capture)) {
             return chain;
         }

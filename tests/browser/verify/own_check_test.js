@@ -34,10 +34,16 @@ const ownClaim = (it) => {
   it.claim = inland.run("claim", "add", "--text", it.text);
   return rate(inland, it.claim, "true", OURS);
 };
+function carryOn(it, text) {
+  const own = inland.run("claim", "add", "--text", text);
+  inland.run("link", own, "replaces", it.claim);
+  return inland.run("verdict", "add", own);
+}
 
 // Harbor enters a claim and rates it false. Inland then does `ours`, by default a
 // rating of true; Harbor `theirs`; and Inland `last`. The result is Inland's state,
-// its rating, and why "list stale" has the check.
+// its rating, and why "list stale" has the check. Its rating must not stand beside
+// the words of a claim that the story calls `unrated`.
 const STORIES = {
   "a full stop": {
     theirs: (it) => harbor.run("verdict", "add", reword(harbor, it.claim, "--text", `${it.text}.`)),
@@ -90,6 +96,79 @@ const STORIES = {
     },
     result: ["rated", "true"],
   },
+  "a link to the desk's check of the same statement": {
+    ours(it) {
+      it.other = harbor.run("claim", "add", "--text", it.text);
+      pass(harbor, inland);
+      rate(inland, it.other, "false", "It was less.");
+      return rate(inland, it.claim, "true", OURS);
+    },
+    theirs: (it) => harbor.run("link", it.other, "replaces", it.claim),
+    result: ["rated", "true", "reworded"],
+  },
+  "wordings that replace each other": {
+    theirs(it) {
+      it.unrated = reword(harbor, it.claim, "--text=The bridge cost nothing");
+      harbor.run("link", it.claim, "replaces", it.unrated);
+    },
+    result: ["rated", "true"],
+  },
+  "other words for a claim that the desk has linked": {
+    ours(it) {
+      it.theirs = it.claim;
+      const verdict = ownClaim(it);
+      inland.run("link", it.claim, "same-as", it.theirs);
+      return verdict;
+    },
+    theirs: (it) => (it.unrated = reword(harbor, it.theirs, "--text=No road was built")),
+    result: ["rated", "true"],
+  },
+  "other words after the desk's own": {
+    ours(it) {
+      rate(inland, it.claim, "true", OURS);
+      return carryOn(it, "A road was costly");
+    },
+    theirs: (it) => (it.unrated = reword(harbor, it.claim, "--text=No road was costly")),
+    result: ["rated", "true"],
+    text: "A road was costly",
+  },
+  "other words, and the old ones erased": {
+    theirs(it) {
+      harbor.run("verdict", "add", reword(harbor, it.claim, "--text=A clerk built it"));
+      retract(harbor, it.claim, "--erase");
+    },
+    result: ["reworded", null, "unrated"],
+    text: "A clerk built it",
+  },
+  "other words, and a black-out of both": {
+    theirs: (it) => harbor.run("blackout",
+      reword(harbor, it.claim, "--text=It cost a million"), "--words=million"),
+    result: ["rated", "true", "reworded"],
+    text: (it) => it.text.replace("million", "█████"),
+  },
+  "a full stop, and the old wording withdrawn": {
+    theirs(it) {
+      reword(harbor, it.claim, "--text", `${it.text}.`);
+      retract(harbor, it.claim);
+    },
+    result: ["rated", "true"],
+  },
+  "a black-out in the claim": {
+    theirs: (it) => harbor.run("blackout", it.claim, "--words=million"),
+    result: ["rated", "true", "blacked-out"],
+    text: (it) => it.text.replace("million", "█████"),
+  },
+  "a withdrawn wording that the desk had followed": {
+    theirs: (it) => (it.next = reword(harbor, it.claim, "--text=A pier was built")),
+    last(it) {
+      it.verdict = inland.run("verdict", "add", it.next);
+      retract(harbor, it.next);
+      pass(harbor, inland);
+      it.unrated = it.claim;
+    },
+    result: ["withdrawn", null, "withdrawn"],
+    text: "A pier was built",
+  },
   "a withdrawn claim": {
     theirs: (it) => retract(harbor, it.claim, "--all"),
     result: ["withdrawn", null, "withdrawn"],
@@ -101,11 +180,7 @@ const STORIES = {
   },
   "the desk's own words for such a claim": {
     theirs: (it) => harbor.run("takedown", it.claim),
-    last(it) {
-      const own = inland.run("claim", "add", "--text=A bridge was costly");
-      inland.run("link", own, "replaces", it.claim);
-      inland.run("verdict", "add", own);
-    },
+    last: (it) => carryOn(it, "A bridge was costly"),
     result: ["rated", "true"],
     text: "A bridge was costly",
   },
@@ -152,12 +227,40 @@ const STORIES = {
     "taken down": (it) => harbor.run("takedown", it.basis),
     erased: (it) => retract(harbor, it.basis, "--erase"),
     "blacked out": (it) => harbor.run("blackout", it.claim, "--words=Quillwort"),
+    "taken down after a black-out of others"(it) {
+      harbor.run("blackout", it.claim, "--words=evening");
+      harbor.run("takedown", harbor.json("chain", it.claim).verdicts[0].record.id);
+    },
   }).map(([how, theirs]) => [`a copy of words that are ${how}`, {
     ours: borrow(`As Harbor says: ${THEIRS}`),
     theirs,
     result: ["taken-down", null, "copy-withheld"],
     lacks: "Quillwort",
   }])),
+  "a copy in which the desk blacks out other words": {
+    ours: borrow(`As Harbor says: ${THEIRS}`),
+    theirs: (it) => harbor.run("blackout", it.claim, "--words=Quillwort"),
+    last: (it) => inland.run("blackout", it.claim, "--words=says"),
+    result: ["taken-down", null],
+    lacks: "Quillwort",
+  },
+  "a copy that is corrected without its basis": {
+    ours(it) {
+      borrow(THEIRS)(it);
+      return rate(inland, it.claim, "false", `${THEIRS} Yes.`, "--correction=A word.");
+    },
+    theirs: (it) => harbor.run("takedown", it.basis),
+    result: ["taken-down", null, "copy-withheld"],
+    lacks: "Quillwort",
+  },
+  "own words on a basis that is signed again and erased": {
+    ours: borrow(OURS),
+    theirs(it) {
+      rate(harbor, it.claim, "false", "A pupil was at home.", "--correction=A name.");
+      retract(harbor, it.basis, "--erase");
+    },
+    result: ["rated", "false"],
+  },
   "a black-out of words that were not copied": {
     ours: borrow(OURS),
     theirs: (it) => harbor.run("blackout", it.claim, "--words=Quillwort"),
@@ -194,6 +297,7 @@ const exported = JSON.parse(inland.run("export", "--feed", teams[1], "--url", no
   .dataFeedElement.map(({ item }) => item[0]);
 const stale = inland.json("list", "stale", "--limit=100").records;
 const [feed, list] = [await get("feed.atom"), await get("checks/")];
+const sitemap = await get("sitemap-1.xml");
 const summaryOf = ({ check_state: state, lead }) => [state, lead?.rating ?? null];
 const badgeIn = (html) => /class="finding[^>]*>(.*?)</.exec(html)?.[1];
 
@@ -218,11 +322,22 @@ async function expectAgreement(shown, [state, rating], words, hasText) {
   assert.ok(!row || badgeIn(row) === words, row);
 }
 
+async function expectNoLead(claim) {
+  const file = join(scratch, `${claim}.proof`);
+  inland.run("prove", claim, "-o", file);
+  assert.deepEqual([
+    inland.json("chain", claim).lead,
+    inland.json("verify", file).claims[0].lead,
+    (await verify(new Uint8Array(fs.readFileSync(file)))).chain.headline.leadRating,
+  ], [null, null, undefined]);
+}
+
 for (const { name, story, claim, verdict, ...it } of plays) {
   await check(name, async () => {
     const [state, rating, change] = story.result;
     const words = messages[rating ? `rating.${rating}` : `finding.${state}`];
-    const text = story.text === undefined ? it.text : story.text;
+    const given = story.text === undefined ? it.text : story.text;
+    const text = typeof given === "function" ? given(it) : given;
     const html = await get(`claim/${claim}/`);
     const [, shown] = /api\/v1\/claims\/(\w+)\/proof/.exec(html);
 
@@ -237,8 +352,15 @@ for (const { name, story, claim, verdict, ...it } of plays) {
         .map((each) => [each.reviewRating.alternateName, each.claimReviewed.replace(/\.$/, "")]),
       rating && text ? [[words, text]] : []);
     await expectAgreement(shown, story.result, words, text !== null);
+    assert.ok(!rating || !text || sitemap.includes(shown), "it is not in the sitemap");
+    if (it.unrated) await expectNoLead(it.unrated);
   });
 }
+
+await check("no two entries of the feed have one id", () => {
+  const ids = feed.match(/<id>.*?</g);
+  assert.equal(new Set(ids).size, ids.length);
+});
 
 await check("no verdict can rest on one that is taken down", () => {
   const { claim, basis } = plays.find(({ name }) => name === "a basis that is taken down");

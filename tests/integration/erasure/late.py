@@ -110,6 +110,11 @@ def an_editor_lets_a_late_wording_out(folder, _):
     remove(desk, "blackout", claim)
     send(laptop, desk)
     check(wording in late(desk), "the wording is not listed")
+    proof = desk.folder.parent / "proof"
+    desk.run("prove", claim, "-o", proof)
+    check(NAME.encode() not in proof.read_bytes(), "a proof has the late wording")
+    effect = desk.by("ann", "retract", wording, "--erase", *WHY, "--dry-run")
+    check("--all" not in effect, "the published check is offered for erasure")
     # Neither a follow-up nor a checker lets it out.
     again = edit(desk, "wording", "zzagain", wording, by="ann")
     desk.add_verdict(again, "true", "zzfollowed", by="ann")
@@ -122,6 +127,17 @@ def an_editor_lets_a_late_wording_out(folder, _):
     same(public(desk, NAME, "zzagain", "zzfollowed"), {"zzagain", "zzfollowed"})
     same(late(desk), set())
     desk.by("bo", "publish", copy, "--late", code=1)
+
+
+def a_wording_that_is_let_out_gets_no_rating(folder, _):
+    desk = newsroom(folder)
+    claim, _ = write_check(desk)
+    laptop = desk.copy("laptop")
+    wording = edit(laptop, "wording", "zzoffline", claim)
+    remove(desk, "blackout", claim)
+    send(laptop, desk)
+    desk.by("bo", "publish", wording, "--late")
+    same(desk.json("chain", wording)["check_state"], "reworded")
 
 
 def a_rating_returns_only_on_purpose(folder, _):
@@ -175,5 +191,5 @@ def an_operator_keeps_and_undoes(folder, _):
 
 
 main([every_removal_outlasts_every_edit, an_editor_lets_a_late_wording_out,
-      a_rating_returns_only_on_purpose, an_offline_approval_is_late,
-      an_operator_keeps_and_undoes])
+      a_wording_that_is_let_out_gets_no_rating, a_rating_returns_only_on_purpose,
+      an_offline_approval_is_late, an_operator_keeps_and_undoes])

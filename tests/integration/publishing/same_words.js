@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // A trifle in a claim's text costs no rating: not at a partner, not in an
-// export, and in neither verifier.
+// export, and in neither verifier. Other words don't get the partner's rating.
 import assert from "node:assert/strict";
+import fs from "node:fs";
+import { join } from "node:path";
 
 import { verify } from "../../../web/assets/verify/index.js";
-import { check, newLedger, startNode } from "../../driver/index.js";
+import { check, newLedger, scratch, startNode } from "../../driver/index.js";
 
 const SAME = [
   ["It cost 50 million", "It cost 50 million."],
@@ -27,6 +29,8 @@ const DIFFERENT = [
   ["It is free..", "It is free..."],
   ["It is free.", "It is free. ."],
   ["It is 6' wide", "It is 6\" wide"],
+  ["It is 6½' wide", "It is 6½\" wide"],
+  ["It is x ‹ y", "It is x › y"],
 ];
 
 const [harbor, inland] = ["harbor", "inland"].map((name) => newLedger(name));
@@ -55,15 +59,17 @@ const exported = JSON.parse(inland.run("export", "--feed", teams[1]))
   .dataFeedElement.map(({ item }) => item[0].claimReviewed);
 
 for (const { id, after, keeps } of checks) {
-  await check(`${JSON.stringify(after)} ${keeps ? "keeps" : "loses"} its rating`, async () => {
+  await check(`${JSON.stringify(after)} ${keeps ? "gets" : "doesn't get"} the rating`, async () => {
     const url = `${node.url}claim/${id}/`;
     const proof = await (await fetch(`${node.url}api/v1/claims/${id}/proof`)).arrayBuffer();
     const { chain } = await verify(new Uint8Array(proof));
+    const file = join(scratch, "proof");
+    fs.writeFileSync(file, new Uint8Array(proof));
     assert.deepEqual({
       ledger: inland.json("chain", id).check_state === "rated",
-      page: /<title>True/.test(await (await fetch(url)).text()),
+      page: !(await (await fetch(url)).text()).includes("has since corrected"),
       exported: exported.includes(after),
-      command: /^TRUE/m.test(inland.run("chain", url, "--brief", "--allow-private")),
+      command: inland.json("verify", file).claims[0].lead !== null,
       browser: chain.headline.standing === "single",
     }, { ledger: keeps, page: keeps, exported: keeps, command: keeps, browser: keeps });
   });

@@ -86,7 +86,7 @@ def rows_of(desk, claim):
     return rows
 
 
-def the_cost_follows_the_material(folder):
+def the_cost_follows_the_material(folder, _):
     rows = {}
     for share in 0.1, 1:
         desk = new_desk(folder, f"desk{share}".replace(".", ""))

@@ -76,7 +76,8 @@ function waysFrom(rules, from, apartFirst) {
 
 /**
  * The joined claims, the given one first, each with the claim that replaces it;
- * and those of them to which wordings and the desk's own links lead.
+ * those of them to which wordings lead, and with the desk's own links; and
+ * those that such a link names.
  * @param {Rules} rules
  * @param {SignedRecord} first
  */
@@ -93,8 +94,10 @@ export function join(rules, first) {
     }
     return true;
   }
-  const own = new Set([first]);
-  const isWhole = follow(own, WORDING, ALL_MAX) && follow(own, DESK, ALL_MAX);
+  const wordings = new Set([first]);
+  const hasAllWordings = follow(wordings, WORDING, ALL_MAX);
+  const own = new Set(wordings);
+  const isWhole = hasAllWordings && follow(own, DESK, ALL_MAX);
   const all = new Set(own);
   const max = Math.min(ALL_MAX, own.size + JOINED_MAX - 1);
   const claims = isWhole && follow(all, OTHER, max) ? all : own;
@@ -106,7 +109,10 @@ export function join(rules, first) {
       joined.set(from, to);
     }
   }
-  return { joined, own };
+  const linked = new Set(ways
+    .filter(({ from, rank }) => rank === DESK && claims.has(from))
+    .map(({ from }) => from));
+  return { joined, own, wordings, linked };
 }
 
 /** @type {(rules: Rules, first: SignedRecord) => ReturnType<typeof join>["joined"]} */

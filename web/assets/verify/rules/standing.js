@@ -170,18 +170,23 @@ function lastingOn(rules, joined, claim) {
  * @param {SignedRecord} first
  */
 export function jointOf(rules, first) {
-  const { joined, own } = join(rules, first);
+  const group = join(rules, first);
+  const { joined, own } = group;
   const claims = [...joined.keys()];
   const lasting = claims.flatMap((claim) => lastingOn(rules, joined, claim));
   const verdicts = lasting.filter((verdict) => originOf(rules, verdict));
   const rated = claims.filter(({ id }) =>
     verdicts.some((each) => rules.isDesks(each) && subjectOf(each) === id));
-  const wordings = new Wordings(rules, joined, rated);
+  const left = claims.filter((claim) => !rules.isDesks(claim) &&
+    currentOn(rules, claim).some((each) =>
+      rules.isDesks(each) && !lasting.includes(each)));
+  const wordings = new Wordings(rules, group, rated, left);
   const outdated = new Set(claims
     .filter((claim) => wordings.hasOtherWords(first, claim))
     .map(({ id }) => id));
   const shown = wordings.shownOf(first);
   const isOwn = (shown === wordings.currentOf(first) || wordings.isKept(first)) &&
+    !wordings.isRewordedSinceLink(first) &&
     [...own].flatMap(({ id }) => rules.repliesTo(id, KIND.verdict))
       .some((each) => rules.isDesks(each) && wasPublic(rules, each));
   return {

@@ -8,19 +8,24 @@ import { haveSameWords } from "./same-words.js";
 
 /** @import { SignedRecord } from "../record.js" */
 /** @import { Rules } from "./counting.js" */
-/** @import { joinedClaims } from "./joining.js" */
+/** @import { join } from "./joining.js" */
 
 /** The wordings of some joined claims, for the desk of a proof. */
 export class Wordings {
   /**
    * @param {Rules} rules
-   * @param {ReturnType<typeof joinedClaims>} joined
+   * @param {ReturnType<typeof join>} group
    * @param {SignedRecord[]} rated The claims on which its verdict counts.
+   * @param {SignedRecord[]} left Those whose verdict it has moved elsewhere.
    */
-  constructor(rules, joined, rated) {
+  constructor(rules, { joined, own, wordings, linked }, rated, left) {
     this.rules = rules;
     this.joined = joined;
+    this.own = own;
+    this.wordings = wordings;
+    this.linked = linked;
     this.rated = rated;
+    this.left = left;
   }
 
   /** @param {SignedRecord} claim */
@@ -55,18 +60,75 @@ export class Wordings {
     return !this.#isSame(claim, this.currentOf(claim), []);
   }
 
+  /** @param {SignedRecord} claim */
+  #isReadable(claim) {
+    return !!this.rules.bodyOf(claim)?.text && !this.rules.isRetracted(claim);
+  }
+
+  /**
+   * What is left to show of a wording that the desk would keep.
+   * @param {SignedRecord} kept
+   */
+  #restOf(kept) {
+    const copies = [...this.joined.keys()]
+      .filter((copy) => isSameButForBlackouts(this.rules, kept, copy));
+    return [kept, ...copies, this.currentOf(kept)]
+      .find((each) => this.#isReadable(each)) ?? kept;
+  }
+
   /**
    * The current wording, unless another desk has reworded what this one rated.
    * @param {SignedRecord} claim
    */
   shownOf(claim) {
     const current = this.currentOf(claim);
-    const rated = [claim, ...successorsOf(this.joined, claim)]
-      .find((each) => this.rated.includes(each)) ??
+    /** @param {SignedRecord} each */
+    const isRated = (each) => this.rated.includes(each);
+    const rated = [claim, ...successorsOf(this.joined, claim)].find(isRated) ??
       this.rated.find((each) => this.currentOf(each) === current);
     const way = rated ? [rated, ...successorsOf(this.joined, rated)] : [];
-    return way.slice(0, -1).find((each, at) => !this.rules.isDesks(each) &&
-      !this.#hasSameStatement(each, way[at + 1])) ?? current;
+    const kept = way.slice(0, -1).find((each, at) =>
+      !this.rules.isDesks(each) &&
+      (!this.#hasSameStatement(each, way[at + 1]) ||
+        (isRated(each) && way.slice(at + 1).some(isRated))));
+    return kept ? this.#restOf(kept) : current;
+  }
+
+  /**
+   * Whether the desk has linked a claim only to words that came before these.
+   * @param {SignedRecord} first
+   */
+  isRewordedSinceLink(first) {
+    const current = this.currentOf(first);
+    /** @param {SignedRecord} each */
+    const isWording = (each) => this.currentOf(each) === current;
+    return [...this.linked].some(isWording) && !this.isOutdated(first) &&
+      !this.rules.isDesks(current) &&
+      [...this.linked, ...this.rated].filter(isWording)
+        .every((each) => this.isOutdated(each));
+  }
+
+  /**
+   * Whether the desk has carried a check on in other words.
+   * @param {SignedRecord} first
+   */
+  isCarriedOn(first) {
+    const current = this.currentOf(first);
+    /** @param {SignedRecord} each */
+    const isWording = (each) => this.currentOf(each) === current;
+    return this.left.some(isWording) && !this.rated.some(isWording) &&
+      this.rated.some((each) => this.own.has(each)) &&
+      !this.isRewordedSinceLink(first);
+  }
+
+  /**
+   * Two wordings that replace the same one, or each other, may differ.
+   * @type {(first: SignedRecord, claim: SignedRecord) => boolean}
+   */
+  #isRival(first, claim) {
+    return this.wordings.has(claim) &&
+      [first, claim].every((each) => this.#isReadable(this.currentOf(each))) &&
+      !this.#isSame(claim, this.shownOf(first), []);
   }
 
   /**
@@ -83,11 +145,17 @@ export class Wordings {
    * @type {(first: SignedRecord, claim: SignedRecord) => boolean}
    */
   hasOtherWords(first, claim) {
+    if (claim === first && this.isCarriedOn(first)) return true;
+    const isRated = this.rated.includes(claim);
     if (this.currentOf(claim) !== this.currentOf(first)) {
-      return this.isOutdated(claim) && !this.isKept(claim);
+      return (this.isOutdated(claim) && !this.isKept(claim)) ||
+        (isRated && this.isRewordedSinceLink(first)) ||
+        this.#isRival(first, claim);
     }
     if (this.isKept(first)) {
-      return claim !== first && !this.isKept(claim, this.shownOf(first));
+      const shown = this.shownOf(first);
+      return claim !== first && (!this.isKept(claim, shown) ||
+        (isRated && this.shownOf(claim) !== shown));
     }
     return this.isOutdated(claim) || this.isKept(claim);
   }
