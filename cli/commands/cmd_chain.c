@@ -70,6 +70,10 @@ static enum assay_err write_json(const struct request *request,
     struct fmt_doc doc = {false};
     json_t *document = web_chain_json(&doc, chain);
 
+    /* Scripts compare the chains of several newsrooms. */
+    if (request->context->team_option == NULL) {
+        fmt_doc_put(&doc, document, "lead", json_null());
+    }
     fmt_doc_put(&doc, document, "found", cli_found_json(&doc, &request->found));
     return fmt_doc_write(&doc, document, stdout);
 }

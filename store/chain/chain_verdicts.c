@@ -9,7 +9,7 @@
 
 /* Where a verdict stands in the list. */
 enum place_in_list {
-    PLACE_DESKS, /* Current, and of the desk that asks. */
+    PLACE_DESKS, /* Current, of the desk that asks, in a list that is cut. */
     PLACE_CURRENT,
     PLACE_PUBLISHED,
     PLACE_WAITING,
@@ -24,10 +24,10 @@ struct rank {
 };
 
 static enum place_in_list place_of(const struct assay_finding *finding,
-                                   const struct store_chain_seen *seen)
+                                   bool goes_first)
 {
     if (finding->is_current) {
-        return seen->is_desks ? PLACE_DESKS : PLACE_CURRENT;
+        return goes_first ? PLACE_DESKS : PLACE_CURRENT;
     }
     if (!finding->stands) {
         return PLACE_FALLEN;
@@ -353,6 +353,7 @@ static enum assay_err rank_and_fill(struct store_chain_walk *walk,
                                     const struct store_chain_findings *findings)
 {
     struct rank *ranks = calloc(findings->count + 1, sizeof(*ranks));
+    const bool is_cut = findings->count > walk->page_max;
     size_t count = 0;
     enum assay_err err;
 
@@ -361,8 +362,10 @@ static enum assay_err rank_and_fill(struct store_chain_walk *walk,
     }
     for (size_t i = 0; i < findings->count; i++) {
         if (findings->seen[i].is_listed) {
-            ranks[count++] = (struct rank){
-                place_of(&findings->list[i], &findings->seen[i]), i};
+            ranks[count++] =
+                (struct rank){place_of(&findings->list[i],
+                                       is_cut && findings->seen[i].is_desks),
+                              i};
         }
     }
     qsort(ranks, count, sizeof(*ranks), compare_ranks);

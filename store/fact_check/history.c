@@ -8,6 +8,7 @@
 struct noticing {
     const struct store_chain *whole;
     const struct assay_id *team;
+    bool has_all_blackouts; /* Also other teams'. */
     struct store_event last;
 };
 
@@ -397,6 +398,8 @@ static void notice(void *context, const struct store_event *event)
     }
     if (event->kind >= STORE_EVENT_REWORDED &&
         (noticing->team == NULL || event->kind <= STORE_EVENT_WITHDRAWN ||
+         (event->kind == STORE_EVENT_BLACKED_OUT &&
+          noticing->has_all_blackouts) ||
          assay_id_equal(&by->team, noticing->team)) &&
         takes_notice(noticing, event)) {
         noticing->last = *event;
@@ -519,7 +522,8 @@ void store_history_each(const struct store_chain *whole, store_event_fn visit,
 struct store_event store_history_notice(const struct store_chain *whole,
                                         const struct assay_id *team)
 {
-    struct noticing noticing = {.whole = whole, .team = team};
+    struct noticing noticing = {
+        .whole = whole, .team = team, .has_all_blackouts = team == NULL};
 
     if (team == NULL && whole->summary.is_own) {
         noticing.team = &whole->summary.desk;

@@ -308,7 +308,7 @@ async function expectAgreement(shown, [state, rating], words, hasText) {
   fs.writeFileSync(file, proof);
   assert.deepEqual({
     room: summaryOf(await getJson(`${node.url}api/v1/claims/${shown}/chain.json`)),
-    command: summaryOf(inland.json("chain", shown)),
+    command: summaryOf(inland.json("chain", shown, "--team", teams[1])),
     verifier: summaryOf(inland.json("verify", file).claims[0]),
     browser: [state, (await verify(proof)).chain.headline.leadRating ?? null],
   }, Object.fromEntries(
@@ -326,7 +326,7 @@ async function expectNoLead(claim) {
   const file = join(scratch, `${claim}.proof`);
   inland.run("prove", claim, "-o", file);
   assert.deepEqual([
-    inland.json("chain", claim).lead,
+    inland.json("chain", claim, "--team", teams[1]).lead,
     inland.json("verify", file).claims[0].lead,
     (await verify(new Uint8Array(fs.readFileSync(file)))).chain.headline.leadRating,
   ], [null, null, undefined]);

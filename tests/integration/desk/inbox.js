@@ -207,7 +207,10 @@ await check("a request to take down outlasts a new wording", async () => {
   await ann.chain(claim);
   const wording = await ann.reword(claim, { text: "The captain has a house.", note: "Too grand." });
   await ann.publish(wording);
-  await ann.markDone(await has(ann, "take-down"));
+  await ann.markDone(await has(ann, "take-down", "changed"));
+  const unrated = await has(ann, "changed");
+  assert.deepEqual([unrated.cause, unrated.claim.id], ["unrated", wording]);
+  await ann.markDone(unrated);
   await has(ann);
 });
 

@@ -218,6 +218,7 @@ await check("black-outs keep the date, the feed's id and what others said", asyn
   const [claim, basis] = [textOf("claim", on), textOf("verdict", verdict)];
   harbor.run("verdict", "add", claim, "--rating", "false", "--rationale", "No.", "--rests-on", basis);
   harbor.run("challenge", basis, "--reason", "Too short.");
+  const [, ourDay] = /the dam[^]*?<published>(.*?)</.exec(await get("feed.atom"));
   const proof = await proofAt(harbor, claim);
   for (const text of ["Tim █ broke the dam.", "█ █ broke the dam."]) {
     const originals = [on, verdict];
@@ -235,7 +236,7 @@ await check("black-outs keep the date, the feed's id and what others said", asyn
   assert.equal(text.match(/Far blacked out words$/gm).length, 2);
   const entries = (await get("feed.atom")).split("<entry>").filter((each) => each.includes("the dam"));
   assert.equal(entries.length, 1);
-  assert.match(entries[0], new RegExp(`Words blacked out[^]*assay:${claim}[^]*<published>2024-01-05`));
+  assert.match(entries[0], new RegExp(`Words blacked out[^]*assay:${claim}[^]*<published>${ourDay}`));
   assert.doesNotMatch(await get("corrections/"), /the dam|not available/);
   assert.equal(await opinionOn(claim, proof), "black-out");
   assert.equal(await opinionOn(claim, await proofAt(harbor, claim)), "");
@@ -269,7 +270,7 @@ await check("a moved article is no correction, and loses nothing", async () => {
   assert.equal(updated(await get("feed.atom")), updated(feed));
   assert.doesNotMatch(await get("corrections/"), /The mill/);
   assert.equal(isCorrected("mill"), false);
-  assert.doesNotMatch(harbor.ledger.attempt("list", "stale").stdout, /verdict1/);
+  assert.doesNotMatch(harbor.ledger.attempt("list", "stale").stdout, /The mill/);
   const markup = () => harbor.run("export", "--claimreview", textOf("verdict", versions.at(-1)));
   assert.match(markup(), /"datePublished": ?"2024-01-07/);
   assert.doesNotMatch(markup(), /dateModified|correction/);
