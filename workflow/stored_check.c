@@ -297,8 +297,9 @@ static enum assay_err follow_summary(struct store_view *view,
         return err;
     }
     const struct store_event notice = store_history_notice(chain, team);
-    const bool is_rated = chain->state != STORE_STATE_REPLACED &&
-                          counts_in(chain, &held->item.id);
+    const bool is_rated =
+        counts_in(chain, &held->item.id) &&
+        (chain->state != STORE_STATE_REPLACED || !held->is_for_readers);
 
     held->notice = notice.kind == STORE_EVENT_RETRACTED ? STORE_EVENT_CHANGED
                                                         : notice.kind;
@@ -391,9 +392,8 @@ enum assay_err workflow_check_complete(struct store_view *view,
          assay_record_about(&held->row.record, ASSAY_REL_SUPERSEDES) != NULL)) {
         err = follow_summary(view, held);
     }
-    /* A reported check goes out only with the text that it was made for. */
-    if (err == ASSAY_OK && !held->check.is_verdict &&
-        !assay_same_words(checked_text, held->claim.text)) {
+    /* A rating goes out only with the words that it was given for. */
+    if (err == ASSAY_OK && !assay_same_words(checked_text, held->claim.text)) {
         held->claim.text = checked_text;
         held->check.texts[FMT_CHECK_CLAIM] = checked_text;
     }

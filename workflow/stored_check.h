@@ -26,6 +26,9 @@ struct workflow_check {
     bool is_public;   /* Both are published, with all sign-offs. */
     bool is_replaced; /* By a verdict that has its sign-offs. */
     bool has_newer;   /* The same, or by a draft. */
+    /* Set by the caller. A room serves no wording that its desk has replaced.
+     */
+    bool is_for_readers;
     struct assay_bytes appearances[ASSAY_LIST_MAX];
     /* Of a check that was completed: its review, or else its last change. */
     enum store_event_kind notice;

@@ -63,7 +63,8 @@ static const char *why_not(struct store_view *view,
         return "or its claim was withdrawn";
     }
     if (workflow_check_is_current(&held)) {
-        return "is taken down or hidden";
+        return held.item.basis.is_stale ? "repeats a check that has changed"
+                                        : "is taken down or hidden";
     }
     return held.is_replaced ? "was replaced by a newer verdict"
                             : "is not published";

@@ -5,9 +5,25 @@
 #include "../view_memo.h"
 #include "cover.h"
 
+/* A check that the desk or its operator keeps back as a whole has no page with
+ * which it could disagree, so they see it as it would be. */
+static bool is_kept_back(struct store_visibility *room,
+                         const struct assay_id *claim)
+{
+    struct store_cover cover;
+
+    return claim != NULL && store_cover_find_id(room, claim, &cover) &&
+           !cover.is_late &&
+           (!cover.is_taken_down ||
+            (room->team != NULL &&
+             assay_id_equal(&cover.takedown.team, room->team)));
+}
+
 static bool is_covered(void *room, const struct store_row *verdict)
 {
-    return store_cover_find(room, &verdict->record, NULL);
+    return store_cover_find(room, &verdict->record, NULL) &&
+           !is_kept_back(room,
+                         assay_record_about(&verdict->record, ASSAY_REL_ON));
 }
 
 enum assay_err store_check_chain(struct store_view *view,

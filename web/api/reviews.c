@@ -19,8 +19,8 @@ static enum assay_err send_markup(struct web_call *call, json_t *markup,
 
 enum assay_err web_api_review(struct web_call *call)
 {
-    const struct export_review_address address = {.room_url =
-                                                      call->visit->room->url};
+    const struct export_review_address address = {
+        .room_url = call->visit->room->url, .is_for_readers = true};
     struct store_row row;
     json_t *review = NULL;
     enum assay_err err = web_call_row(call, ASSAY_KIND_VERDICT, &row);
@@ -47,6 +47,7 @@ enum assay_err web_api_datafeed(struct web_call *call)
     const struct web_room *room = call->visit->room;
     struct export_feed_page page = {
         .room_url = room->url,
+        .is_for_readers = true,
         .limit = web_call_limit(call, WEB_CALL_LIMIT_MAX),
         .after = web_call_number(call, "after")};
     struct store_row row;

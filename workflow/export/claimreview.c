@@ -289,7 +289,8 @@ enum assay_err export_claimreview(struct store_view *view,
                                   const struct export_review_address *address,
                                   json_t **review_out)
 {
-    struct markup markup = {.address = *address};
+    struct markup markup = {.address = *address,
+                            .held.is_for_readers = address->is_for_readers};
     struct workflow_check *held = &markup.held;
     enum assay_err err = store_view_by_id(view, verdict, &held->row);
 
@@ -325,7 +326,7 @@ enum assay_err export_datafeed(struct store_view *view,
                                const struct assay_id *team,
                                struct export_feed_page *page, json_t **feed_out)
 {
-    struct markup markup = {.address = {NULL, NULL}};
+    struct markup markup = {.address = {.url = NULL}};
     struct fmt_doc *doc = &markup.doc;
     enum assay_err err = store_team_profile(view, team, &markup.profile);
 
@@ -337,6 +338,7 @@ enum assay_err export_datafeed(struct store_view *view,
 
     if (page != NULL) {
         markup.address.room_url = page->room_url;
+        markup.held.is_for_readers = page->is_for_readers;
         err = add_elements(view, team, page, &markup, elements);
     }
     put(doc, feed, "name", markup.profile.name);
@@ -350,7 +352,8 @@ export_datafeed_elements(struct store_view *view,
                          const struct export_feed_records *records,
                          json_t **list_out)
 {
-    struct markup markup = {.address = {.room_url = records->room_url}};
+    struct markup markup = {.address.room_url = records->room_url,
+                            .held.is_for_readers = true};
     json_t *elements = fmt_doc_list(&markup.doc);
     enum assay_err err =
         store_team_profile(view, records->team, &markup.profile);

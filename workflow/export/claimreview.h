@@ -18,6 +18,7 @@
 struct export_review_address {
     const char *url;      /* Of the page that carries the markup; or NULL. */
     const char *room_url; /* Ends in a slash; or NULL. */
+    bool is_for_readers;  /* As in struct workflow_check. */
 };
 
 /* ASSAY_E_NOT_FOUND for a record that doesn't go out. */
@@ -37,6 +38,7 @@ struct export_selection;
 struct export_feed_page {
     const struct export_selection *selection; /* NULL: all. */
     const char *room_url;                     /* As above. */
+    bool is_for_readers;                      /* Likewise. */
     size_t limit;                             /* Of verdicts; 0: all. */
     uint64_t after; /* 0, or next of the page before. */
     uint64_t next;  /* Out; 0 at the end. */
@@ -59,7 +61,7 @@ struct export_feed_records {
     size_t count;
 };
 
-/* The part of that list which comes from these records. */
+/* The part of that list which comes from these records, for readers. */
 ASSAY_MUST_CHECK
 enum assay_err
 export_datafeed_elements(struct store_view *view,

@@ -345,7 +345,7 @@ await step("a partner's check is used, with its sources and credit", async () =>
   harbor.ledger.run("import", "corrected.assay");
   await ann.open("today");
   const row = ann.page.locator("li", { hasText: "Valley Facts Mostly false" });
-  assert.equal(await row.locator("a .finding").innerText(), "False");
+  assert.equal(await row.locator("a .finding").innerText(), "Rests on a check that has changed");
 });
 
 await step("a check is entered twice, and the checker leaves with a mistyped code", async () => {

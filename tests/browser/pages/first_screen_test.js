@@ -155,7 +155,8 @@ await check("a review stands above the headline; a retraction ends the lead", as
   assert.match(await textOf("main header"), /^Fact check Under review.* Burglaries fell/);
   harbor.run("retract", own, "--reason=We misread them.");
   assert.equal(await checkAt(page, urlOf("disputed")), "passed");
-  assert.match(await textOf("main header"), /^Fact check Another desk, Valley Facts, rates this claim: Mostly true.*Valley Facts rates it/);
+  assert.match(await textOf("main header"), /^Fact check Verdict retracted Burglaries have/);
+  assert.match(await textOf("main"), /Mostly true.*Valley Facts/);
 });
 
 await check("a withdrawn claim does not lead with its headline", async () => {

@@ -46,7 +46,8 @@ async function checkVerdicts(browserPage, { url, ledger, as }) {
   });
   await check("erased words are gone, and the page says so", async () => {
     as("Harbor")("retract", first, "--erase", "--reason=Legal advice.");
-    await says(page, /rests on has been changed or retracted/);
+    await says(page, /^ Verdict retracted/);
+    assert.doesNotMatch(await (await fetch(page)).text(), /As Harbor found/, "it may be a copy");
     await browserPage.goto(`${page}#check`);
     assert.match(await browserPage.textContent("h1"), /^Verdict retracted/);
     const summary = await browserPage.textContent(".check-summary");

@@ -293,7 +293,7 @@ const browser = await launch();
 const page = await newPage(browser);
 const get = async (path) => (await fetch(node.url + path)).text();
 const messages = await getJson(`${node.url}assets/messages/en.json`);
-const exported = JSON.parse(inland.run("export", "--feed", teams[1], "--url", node.url))
+const exported = (await getJson(`${node.url}api/v1/teams/${teams[1]}/feed.json?limit=100`))
   .dataFeedElement.map(({ item }) => item[0]);
 const stale = inland.json("list", "stale", "--limit=100").records;
 const [feed, list] = [await get("feed.atom"), await get("checks/")];

@@ -195,7 +195,7 @@ export class Rules extends Authority {
   }
 
   /**
-   * The one that supersedes a verdict on its claim; a blacked-out one comes last.
+   * What supersedes a verdict on its claim; a blacked-out one comes last.
    * @type {(verdict: SignedRecord) => SignedRecord | undefined}
    */
   supersederOf(verdict) {

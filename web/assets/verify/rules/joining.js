@@ -46,7 +46,9 @@ export const linksOf = (rules, claim, relations) =>
   edgesOf(rules, claim, relations)
     .filter(({ link }) => rules.isAccepted(link) && isInForce(rules, link));
 
-/** @type {(rules: Rules, link: SignedRecord, ends: SignedRecord[]) => number} */
+/**
+ * @type {(rules: Rules, link: SignedRecord, ends: SignedRecord[]) => number}
+ */
 function rankOf(rules, link, ends) {
   if (named(link, replaces).length > 0 &&
     ends.every((claim) => rules.isSameTeam(link, claim))) {
@@ -84,7 +86,7 @@ function waysFrom(rules, from, apartFirst) {
 export function join(rules, first) {
   const apartFirst = linksOf(rules, first.id, [apart]);
   const ways = waysFrom(rules, first, apartFirst);
-  /** @type {(claims: Set<SignedRecord>, rank: number, max: number) => boolean} */
+  /** @type {(claims: typeof own, rank: number, max: number) => boolean} */
   function follow(claims, rank, max) {
     for (const way of ways) {
       if (way.rank > rank || claims.has(way.to)) continue;
@@ -115,7 +117,10 @@ export function join(rules, first) {
   return { joined, own, wordings, linked };
 }
 
-/** @type {(rules: Rules, first: SignedRecord) => ReturnType<typeof join>["joined"]} */
+/**
+ * @param {Rules} rules
+ * @param {SignedRecord} first
+ */
 export const joinedClaims = (rules, first) => join(rules, first).joined;
 
 /**

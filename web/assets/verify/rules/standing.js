@@ -36,7 +36,8 @@ const currentOn = (rules, { id }) =>
 
 /**
  * The newest version of a verdict, if all its newest versions have the rating.
- * @type {(rules: Rules, verdict: SignedRecord, rating?: string) => SignedRecord}
+ * @type {(rules: Rules, verdict: SignedRecord, rating?: string) =>
+ *   SignedRecord}
  */
 function newestWith(rules, verdict, rating) {
   let at = verdict;
@@ -185,7 +186,8 @@ export function jointOf(rules, first) {
     .filter((claim) => wordings.hasOtherWords(first, claim))
     .map(({ id }) => id));
   const shown = wordings.shownOf(first);
-  const isOwn = (shown === wordings.currentOf(first) || wordings.isKept(first)) &&
+  const isOwn =
+    (shown === wordings.currentOf(first) || wordings.isKept(first)) &&
     !wordings.isRewordedSinceLink(first) &&
     [...own].flatMap(({ id }) => rules.repliesTo(id, KIND.verdict))
       .some((each) => rules.isDesks(each) && wasPublic(rules, each));
