@@ -131,14 +131,26 @@ is_same(const struct store_chain *whole, const struct store_chain *claim,
     return false;
 }
 
+/* Of the wordings from a claim on, the last that is no draft; or the claim. */
+static const struct store_chain *last_published(const struct store_chain *whole,
+                                                const struct store_chain *claim)
+{
+    const struct store_chain *last = claim;
+
+    for (const struct store_chain *at = claim; at != claim->current;) {
+        at = next_of(whole, at);
+        last = at->item.is_waiting ? last : at;
+    }
+    return last;
+}
+
 static bool is_outdated(const struct store_chain *whole,
                         const struct store_chain *claim)
 {
     if (claim->is_replaced && next_of(whole, claim) == NULL) {
         return true;
     }
-    return !claim->current->item.is_waiting &&
-           !is_same(whole, claim, claim->current, has_same_text);
+    return !is_same(whole, claim, last_published(whole, claim), has_same_text);
 }
 
 static bool is_rated(const struct store_chain *claim)

@@ -203,9 +203,6 @@ def check_exports(world, model):
             if check.is_shown() and check.may_show(verdict):
                 rows = [row for row in csv.reader(io.StringIO(sheet))
                         if verdict.marker in "".join(row)]
-                if verdict.wording is not check.current():
-                    expect(not rows and verdict.marker not in feed, "an old wording is exported")
-                    continue
                 expect(len(rows) == 1 and verdict.wording.marker in rows[0][0],
                        "the spreadsheet is outdated", rows)
                 day = verdict.stated_day or verdict.day

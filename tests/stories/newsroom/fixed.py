@@ -63,6 +63,8 @@ RARE = {
         withdraw_source editor desk 11, reword, take_down, show_again, hide, unhide, drop 1""",
     "a retracted check is hidden in all wordings":
         "add 30, approve, partner_judges 979, black_out editor desk 438, drop 753, hide root 79",
+    "a removal outlasts an offline rewording":
+        "add, approve, partner_judges, race, take_in, race root command 21, mirror",
     "a dropped check is reworded again":
         "take_in root desk 191, reword archivist node 703, drop editor desk 184, reword editor altered 656",
     "a draft is reworded twice": "add, reword, reword desk, approve, judge 10, approve",

@@ -191,3 +191,20 @@ def unerase(turn, check):
         for text in check.own_texts():
             text.is_wiped = False
         check.wiped_at = None
+
+
+@action(1.5, ("root",), lambda check: check.is_shown() and not check.schedule)
+def race(turn, check):
+    """An editor rewords a check offline, while the keeper drops it. Nobody has
+    let the late wording out, so the order in which nodes get the two is no matter."""
+    world, marker = turn.world, turn.model.marker()
+    laptop = world.open_laptop("editor")
+    laptop.stop()
+    late, *_ = laptop.by(world.people["editor"].name, "claim", "correct", check.wordings[-1].id,
+                         "--text", f"{marker}.", "--publish").split()
+    drop(turn.by("root"), check)
+    world.start(laptop)
+    world.settle(laptop)
+    for machine in world.running():
+        expect(marker not in machine.get(f"claim/{late}/"), "Order: a late edit undoes a removal")
+    world.office.by("harbor", "retract", late, "--erase", "--reason", "Late.")

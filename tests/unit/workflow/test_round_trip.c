@@ -372,7 +372,7 @@ static void claimreview_loses_what_is_declared(void **state)
     struct desk *desk = *state;
     struct full_check sent = sign_full_check(desk);
     const struct desk_id verdict = desk_newest(desk, ASSAY_KIND_VERDICT);
-    const struct export_review_address address = {NULL, NULL};
+    const struct export_review_address address = {.url = NULL};
     struct desk *hill = desk_other(desk);
     struct assay_buffer file = {0};
     json_t *review = NULL;

@@ -77,12 +77,12 @@ function rewording(page) {
   const joined = joinedClaims(rules, claim);
   /** @param {SignedRecord} wording */
   const currentOf = (wording) => successorsOf(joined, wording).at(-1);
-  if (currentOf(claim) && page.joint.wordings.shownOf(claim) === claim) {
-    return correction(page, page.joint.wordings.currentOf(claim));
+  const current = currentOf(claim);
+  if (current && page.joint.wordings.shownOf(claim) === claim) {
+    return correction(page, current);
   }
-  if (joined.get(claim)) {
-    const next = page.claimLink(
-      currentOf(claim) ?? claim, say("claim.new-wording"));
+  if (current) {
+    const next = page.claimLink(current, say("claim.new-wording"));
     return [`${say("claim.replaced")} ${next}`, ...rewordingNotes(page, true)];
   }
   const first = [...rules.proof.records.values()].find((each) =>
