@@ -82,6 +82,10 @@ class Check:
     def addresses(self):
         return [id for wording in self.wordings for id in wording.ids]
 
+    def is_filmed(self, text):
+        """The video has the first wording's marker, and goes out with any wording."""
+        return self.video and text is self.wordings[0] and self.current().is_public
+
     def is_whole(self):
         return not self.is_dropped and not self.wiped_at
 
@@ -224,7 +228,8 @@ class Model:
         return self.markers(lambda _, text: text.is_erased or text.is_wiped)
 
     def drafts(self):
-        return self.markers(lambda _, text: not text.is_public) - self.erased() | self.reasons
+        found = self.markers(lambda check, text: not text.is_public and not check.is_filmed(text))
+        return found - self.erased() | self.reasons
 
     def taken_down(self):
         return self.markers(lambda check, text: check.takedowns and text.desk == "harbor")

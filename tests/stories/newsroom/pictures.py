@@ -40,7 +40,7 @@ def sign_in(picture):
 
 def check_wording(world, site, check, wording):
     is_there = check.may_show(wording)
-    if is_there and not check.is_whole():
+    if not check.is_whole() and (is_there or check.may_show(check.current())):
         return  # check_previews() holds these against their pages.
     folder = site / "claim" / (check.current() if is_there else wording).id
     files = [("preview-*.png", "preview-0.png")]
