@@ -185,8 +185,9 @@ function check_system(path,    to)
     if (path ~ /\// && (to in is_folder)) {
         offence("our own headers are included with \"\"")
     }
-    if (path == "lmdb.h" && folder != "store") {
-        offence("only store/ includes <lmdb.h>")
+    if (path == "lmdb.h" && folder != "store" &&
+        FILENAME != "tests/driver/count_rows.c") {
+        offence("only store/ and the counter of its rows include <lmdb.h>")
     }
     if (path == "microhttpd.h" && FILENAME != "node/operator/http.c" &&
         FILENAME !~ /^(node\/http|tests\/bench)\//) {

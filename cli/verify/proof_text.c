@@ -5,7 +5,6 @@
 
 #include "../render/chain_words.h"
 #include "../render/witness_words.h"
-#include "cli/render/chain_words.h"
 #include "passages.h"
 #include "proof_chain.h"
 #include "proof_roots.h"

@@ -18,7 +18,7 @@ def time_ms(desk, request):
     desk.run("search", "bridge")
     times = []
     for _ in range(ROUNDS):
-        node = Node(desk, desk.configure("[http]", "listen = 127.0.0.1:0")).ready()
+        node = Node(desk, desk.configure("[http]", "listen = 127.0.0.1:0"))
         node.get("/search/?q=nothing")
         began = time.perf_counter()
         node.get(*request)

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "google_claim.h"
 
+#include "../json/chain.h"
 #include "formats/text/display.h"
 #include "formats/url/split.h"
 #include "protocol/date.h"
 #include "store/fact_check/date.h"
 #include "store/fact_check/state.h"
-#include "web/json/chain.h"
 #include "workflow/export/claimreview.h"
 
 #include <strings.h>

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "news.h"
 
+#include "../json/chain.h"
 #include "entries.h"
 #include "protocol/rules/holding.h"
 #include "search/query/unsettled.h"
@@ -8,7 +9,6 @@
 #include "store/public/check_chain.h"
 #include "store/refs.h"
 #include "system/array.h"
-#include "web/json/chain.h"
 
 /* Entries of each of the two groups. */
 #define GROUP_MAX 50

@@ -3,11 +3,11 @@
  */
 #include "../html/finding.h"
 #include "../json/record.h"
+#include "../room/current_wording.h"
 #include "comparison.h"
 #include "store/desk/schedule.h"
 #include "store/fact_check/wordings.h"
 #include "store/lists.h"
-#include "web/room/current_wording.h"
 
 /* A check on one side. */
 struct state {

@@ -6,7 +6,7 @@ import os
 import struct
 import time
 
-from driver import Node, check, main, new_desk, new_ledger, until
+from driver import check, main, new_desk, new_ledger, until
 from driver.programs import SOURCE, preloading
 
 LIBRARY = os.environ.get(
@@ -68,12 +68,13 @@ class Counter:
         return self.read() == before
 
 
-def rows_of(desk, claim):
+def rows_of(start, desk, claim):
     """Each request is the first of a new node."""
     desk.run("search", "bridge")
     counter, rows = Counter(desk), {}
     for name, request in requests_for(claim).items():
-        node = Node(desk, desk.configure("[http]", "listen = 127.0.0.1:0"), env=counter.env).ready()
+        node = start(desk, desk.configure("[http]", "listen = 127.0.0.1:0"), env=counter.env)
+        node.ready()
         until(counter.is_still, "the node rests")
         before = counter.read()
         status, body = node.get(*request)
@@ -81,21 +82,22 @@ def rows_of(desk, claim):
         check(status == 200 and b"bridge" in body, f"{name} lacks the claim")
         node.end()
     before = counter.read()
-    desk.copy("blacked").run("blackout", claim, "--words", "Sample Person", env=counter.env)
+    copy = desk.copy(f"blacked{before}")
+    copy.run("blackout", claim, "--words", "Sample Person", env=counter.env)
     rows["black-out"] = counter.read() - before
     return rows
 
 
-def the_cost_follows_the_material(folder, _):
+def the_cost_follows_the_material(folder, start):
     rows = {}
     for share in 0.1, 1:
         desk = new_desk(folder, f"desk{share}".replace(".", ""))
         unrelated = add_ordinary_checks(desk, 12)["c0"]
         claim = add_viral_claim(desk, share)
         if share == 1:
-            rows["no takedown"] = rows_of(desk, claim)
+            rows["no takedown"] = rows_of(start, desk, claim)
         desk.run("takedown", unrelated)
-        rows[share] = rows_of(desk, claim)
+        rows[share] = rows_of(start, desk, claim)
     for name, full in rows[1].items():
         tenth, without = rows[0.1][name], rows["no takedown"][name]
         print(f"{name}: {tenth} rows for a tenth, {full} for all, {without} without a takedown")

@@ -155,6 +155,7 @@ class Check:
                     if wordings is None or each.wording in wordings]
         reasons = {"Verdict retracted": any(each.is_withdrawn for each in verdicts),
                    "Verdict taken down": any(each.is_hidden for each in verdicts),
+                   "Removed": any(each.is_wiped for each in verdicts),
                    "Not checked yet": not self.verdicts and wordings is None}
         return [words for words, holds in reasons.items() if holds]
 
