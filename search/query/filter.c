@@ -7,6 +7,7 @@
 #include "store/fact_check/wordings.h"
 #include "store/handle.h"
 #include "store/public/check_chain.h"
+#include "store/refs.h"
 #include "store/teams/trust.h"
 #include "system/array.h"
 
@@ -364,6 +365,20 @@ static enum assay_err follow_links(struct search_filter *filter,
     return err;
 }
 
+static bool may_translate(struct store_view *view, const struct assay_id *claim)
+{
+    struct store_row link;
+    uint64_t lsn = 0;
+    enum assay_err err;
+
+    do {
+        err = store_refs_next(view, claim, ASSAY_KIND_LINK, &lsn, &link);
+    } while (err == ASSAY_OK &&
+             assay_record_about(&link.record, ASSAY_REL_TRANSLATION_OF) ==
+                 NULL);
+    return err != ASSAY_E_NOT_FOUND;
+}
+
 /* The link may be on another wording, whose joined chain has no links. */
 static enum assay_err find_original(struct search_filter *filter,
                                     const struct store_chain *chain,
@@ -375,7 +390,8 @@ static enum assay_err find_original(struct search_filter *filter,
          err == ASSAY_OK && *original == NULL && i < chain->joined_count; i++) {
         struct store_chain *wording = NULL;
 
-        if (store_wordings_have(chain, &chain->joined[i])) {
+        if (store_wordings_have(chain, &chain->joined[i]) &&
+            may_translate(filter->view, &chain->joined[i].item.id)) {
             err = walk(filter, &chain->joined[i].item.id, 0, &wording);
         }
         err = err == ASSAY_OK ? follow_links(filter, wording, original) : err;

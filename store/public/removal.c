@@ -188,12 +188,13 @@ static enum assay_err list_removals(struct store_view *view,
                                     struct store_lineage *wordings,
                                     struct assay_buffer *lsns)
 {
+    const struct assay_id ours = *team;
     uint64_t link_count = 0;
     enum assay_err err =
         store_refs_count(view, claim, ASSAY_KIND_LINK, 0, 1, &link_count);
 
     if (err == ASSAY_OK && link_count > 0) {
-        err = store_removal_may_exist(view, team);
+        err = store_removal_may_exist(view, &ours);
     }
     store_lineage_clear(wordings);
     if (err == ASSAY_OK) {
@@ -204,7 +205,7 @@ static enum assay_err list_removals(struct store_view *view,
 
         while ((err = store_removal_next(view, &wordings->entries[i].id,
                                          &removal)) == ASSAY_OK) {
-            if (assay_id_equal(&removal.team, team)) {
+            if (assay_id_equal(&removal.team, &ours)) {
                 SYSTEM_ARRAY_ADD(lsns, removal.lsn);
             }
         }

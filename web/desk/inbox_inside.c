@@ -84,9 +84,10 @@ static bool choose_kind(struct web_desk_call *call,
         item->subject = remark.record.id;
     } else if (waiting->approvals.lacking > 0) {
         item->kind = WEB_INBOX_APPROVAL;
-    } else if (web_inbox_is_cancelled(call->view, &row->record.id)) {
-        return false;
     } else {
+        if (web_inbox_is_cancelled(call->view, &row->record.id)) {
+            return false;
+        }
         /* An author who could have published has asked nobody to. */
         item->is_quiet =
             assay_holding_may_release(waiting->item.validity.authority);
