@@ -15,7 +15,7 @@ ROUNDS = 9
 
 def time_ms(desk, request):
     """A node's first request loads its libraries, so another page goes first."""
-    desk.run("search", "bridge")
+    desk.run("search", "ferry")
     times = []
     for _ in range(ROUNDS):
         node = Node(desk, desk.configure("[http]", "listen = 127.0.0.1:0"))
