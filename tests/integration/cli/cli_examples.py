@@ -263,6 +263,7 @@ def every_object_is_as_documented(folder, start):
     json(f"retract {schedule['id']} --as ann --dry-run")
     json("log ann")
     json("chain " + ids["claim1"])
+    check(json(f"chain {ids['claim1']} --team Harbor")["lead"], "no verdict leads")
     json("verify " + ids["claim1"])
     json("verify proof.assay")
     json("verify --all")

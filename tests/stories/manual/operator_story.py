@@ -158,7 +158,10 @@ def connect_a_partner():
     # Open to all, so that only the desk's records can keep the thief out.
     append(CONF, "allow = open\n")
     sh(f"systemctl reload assayd; assay trust add {ids['ann']}")
-    with running(block("connecting", "assay status", **PARTNER)) as printed:
+    # Nobody types the next line before the peer that was just added has answered.
+    wait = "until assay peers | grep -q 'in step'; do sleep 0.1; done\n"
+    lines = block("connecting", "assay status", **PARTNER)
+    with running(lines.replace("assay sync", wait + "assay sync", 1)) as printed:
         def is_followed():
             claim("Wheat is dear.", "ida")
             return printed("claim1")
