@@ -229,7 +229,7 @@ const STORIES = {
     "blacked out": (it) => harbor.run("blackout", it.claim, "--words=Quillwort"),
     "taken down after a black-out of others"(it) {
       harbor.run("blackout", it.claim, "--words=evening");
-      harbor.run("takedown", harbor.json("chain", it.claim).verdicts[0].record.id);
+      harbor.run("takedown", harbor.json("chain", it.claim, "--team", teams[0]).lead.id);
     },
   }).map(([how, theirs]) => [`a copy of words that are ${how}`, {
     ours: borrow(`As Harbor says: ${THEIRS}`),
