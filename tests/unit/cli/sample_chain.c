@@ -114,6 +114,8 @@ static void make_claim(struct sample *sample)
     chain->claim.topics.items[0] = text("ai");
     chain->claim.topics.items[1] = text("economy");
     chain->claim.topics.count = 2;
+    chain->current = chain;
+    chain->shown = chain;
 }
 
 static void make_places(struct sample *sample)
