@@ -105,7 +105,7 @@ static enum assay_err find_wording(struct store_view *view,
                : err;
 }
 
-/* A wording that was withdrawn in favour of the same words is no loss. */
+/* Whether the claim's current wording has the same words as this older one. */
 static bool lives_on(struct store_view *view, const struct store_row *row,
                      struct assay_bytes text)
 {

@@ -46,7 +46,7 @@ struct assay_joint {
 
 /* Whether a verdict has a voice; one without a body must also be no draft and
  * no blacked-out copy. It then has no part, but its team's verdicts on earlier
- * wordings still give way to it. */
+ * wordings still stop counting. */
 bool assay_joint_has_voice(const struct assay_finding *finding);
 
 struct assay_voice assay_joint_voice(const struct assay_finding *finding,

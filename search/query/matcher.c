@@ -348,7 +348,7 @@ static bool rules_out(const struct search_matcher *matcher,
     return is_hit && query->is_joined_once && goes_before(chain, joined);
 }
 
-/* A chain that was tried spares those of the joined claims that are no hits. */
+/* Notes the joined claims that can't be hits, so that they need no chain. */
 static void judge_joined(struct search_matcher *matcher,
                          const struct store_chain *chain, bool is_hit)
 {

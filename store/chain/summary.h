@@ -20,8 +20,8 @@ struct store_weighing {
     const struct assay_id *desk; /* May be NULL. */
 };
 
-/* A verdict of the desk on another desk's claim gives way only to a verdict
- * that supersedes it: that desk's links must not choose between ours. Call it
+/* A verdict of the desk on another desk's claim counts until another verdict
+ * supersedes it: that desk's links must not choose between ours. Call it
  * for each voice of the desk. The view's errors; ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err store_summary_own_voice(const struct assay_asker *asker,

@@ -229,8 +229,8 @@ static struct store_late answer(struct store_visibility *visibility,
     return entry != NULL ? entry->late : (struct store_late){0};
 }
 
-/* A removal names a grant, which changes all pages. So the answer is no input,
- * and the view may cache it. */
+/* A new removal empties the cache of pages anyway, since it names a grant. So
+ * pages need not depend on this answer, and the view may cache it. */
 bool store_late_is_possible(struct store_visibility *visibility)
 {
     struct store_view *view = visibility->view;

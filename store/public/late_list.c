@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "late_list.h"
 
-#include "../desk/gate.h"
 #include "../erased.h"
 #include "../order_terms.h"
 #include "../view_rules.h"
@@ -10,17 +9,6 @@
 #include "protocol/record/envelope.h"
 #include "removal.h"
 #include "system/array.h"
-
-static bool is_published(struct store_visibility *visibility,
-                         const struct assay_record *record)
-{
-    bool is_out = false;
-
-    store_visibility_is_ok(
-        visibility,
-        store_gate_shows(visibility->view, STORE_ANYBODY, record, &is_out));
-    return is_out;
-}
 
 static bool is_bare(struct store_visibility *visibility,
                     const struct store_row *row)
@@ -42,7 +30,7 @@ static void add_if_late(struct store_visibility *visibility,
     struct store_cover cover;
 
     if (store_cover_find(visibility, record, &cover) && cover.is_late &&
-        is_published(visibility, record) &&
+        store_visibility_is_published(visibility, record) &&
         (row->is_erased || store_visibility_upholds(visibility, record))) {
         const struct store_late_item item = {*claim, record->id, row->lsn,
                                              cover.needs_editor,

@@ -49,8 +49,8 @@ static bool is_approved(struct store_visibility *visibility,
     return author != NULL && count >= author->signoffs;
 }
 
-static bool is_published(struct store_visibility *visibility,
-                         const struct assay_record *record)
+bool store_visibility_is_published(struct store_visibility *visibility,
+                                   const struct assay_record *record)
 {
     bool is_out = false;
 
@@ -63,7 +63,7 @@ static bool is_published(struct store_visibility *visibility,
 static bool is_public(struct store_visibility *visibility,
                       const struct assay_record *record)
 {
-    return is_published(visibility, record) &&
+    return store_visibility_is_published(visibility, record) &&
            !store_cover_find(visibility, record, NULL) &&
            (record->payload.kind != ASSAY_KIND_VERDICT ||
             is_approved(visibility, record));
@@ -360,7 +360,7 @@ static bool is_kept_by_verdict(struct store_visibility *visibility,
 
     if (record->payload.kind != ASSAY_KIND_CLAIM ||
         !store_cover_find(visibility, record, &cover) || cover.is_hidden ||
-        cover.is_late || !is_published(visibility, record)) {
+        cover.is_late || !store_visibility_is_published(visibility, record)) {
         return false;
     }
     while (store_visibility_is_ok(

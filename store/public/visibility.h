@@ -114,6 +114,10 @@ bool store_visibility_may_have_shown(struct store_visibility *visibility,
 bool store_visibility_gives_body(struct store_visibility *visibility,
                                  const struct assay_record *record);
 
+/* Whether a record is no draft, whatever the room withholds. */
+bool store_visibility_is_published(struct store_visibility *visibility,
+                                   const struct assay_record *record);
+
 /* Whether a record stands, and was not retracted. */
 bool store_visibility_upholds(struct store_visibility *visibility,
                               const struct assay_record *record);

@@ -136,7 +136,7 @@ export function tallyOf(rules, verdicts) {
 }
 
 /**
- * Whether earlier wordings' verdicts give way to one, even without its body.
+ * Whether a verdict ends those on earlier wordings, even without its body.
  * @type {(rules: Rules, verdict: SignedRecord) => boolean}
  */
 const hasVoice = (rules, verdict) => rules.isCurrent(verdict) ||
@@ -145,7 +145,7 @@ const hasVoice = (rules, verdict) => rules.isCurrent(verdict) ||
     named(verdict, RELATION.editedFrom).length === 0);
 
 /**
- * The current verdicts on a claim that don't give way to a later wording's.
+ * The current verdicts on a claim whose team has rated no later wording.
  * @param {Rules} rules
  * @param {ReturnType<typeof join>["joined"]} joined
  * @param {SignedRecord} claim
