@@ -249,18 +249,20 @@ enum assay_err store_index_seek(struct store_view *view,
     return err;
 }
 
+/* Reads the key's first page, or else the one to which a seek would lead. */
 static enum assay_err read_page(struct store_view *view,
-                                const struct store_entry *entry,
+                                const struct store_entry *entry, bool is_first,
                                 struct store_index_page *page_out)
 {
     MDB_val key = store_val(entry->key, entry->key_len);
-    MDB_val val = {0, NULL};
+    MDB_val val = store_val(entry->value, entry->value_len);
     MDB_cursor *cursor = NULL;
     size_t total = 0;
     int code = take_cursor(view, entry->table, &cursor);
 
     if (code == 0) {
-        code = mdb_cursor_get(cursor, &key, &val, MDB_SET);
+        code = mdb_cursor_get(cursor, &key, &val,
+                              is_first ? MDB_SET : MDB_GET_BOTH_RANGE);
     }
     if (code == 0) {
         code = val.mv_size == entry->value_len
@@ -271,28 +273,26 @@ static enum assay_err read_page(struct store_view *view,
         code = mdb_cursor_get(cursor, &key, &val, MDB_GET_MULTIPLE);
     }
     drop_cursor(view, cursor);
-    if (code != 0 && code != MDB_NOTFOUND) {
-        return store_err_from_mdb(code);
+    if (code == MDB_NOTFOUND && is_first) {
+        *page_out = (struct store_index_page){NULL, 0, true, true};
+        return ASSAY_OK;
     }
-    const uint32_t count = (uint32_t)(val.mv_size / entry->value_len);
+    if (code == 0) {
+        const uint32_t count = (uint32_t)(val.mv_size / entry->value_len);
 
-    *page_out =
-        (struct store_index_page){val.mv_data, count, true, count == total};
-    return ASSAY_OK;
+        *page_out =
+            (struct store_index_page){val.mv_data, count, true, count == total};
+    }
+    return store_err_from_mdb(code);
 }
 
-enum assay_err store_index_seek_in(struct store_view *view,
-                                   struct store_index_page *page,
-                                   struct store_entry *entry)
+/* How many of a page's values are below an entry's. */
+static size_t count_below(const struct store_index_page *page,
+                          const struct store_entry *entry)
 {
-    const enum assay_err err =
-        page->is_read ? ASSAY_OK : read_page(view, entry, page);
     const size_t len = entry->value_len;
     size_t low = 0;
 
-    if (err != ASSAY_OK) {
-        return err;
-    }
     for (size_t high = page->count; low < high;) {
         const size_t middle = (low + high) / 2;
 
@@ -302,10 +302,27 @@ enum assay_err store_index_seek_in(struct store_view *view,
             high = middle;
         }
     }
-    if (low == page->count) {
-        return page->is_all ? ASSAY_E_NOT_FOUND : store_index_seek(view, entry);
+    return low;
+}
+
+enum assay_err store_index_seek_in(struct store_view *view,
+                                   struct store_index_page *page,
+                                   struct store_entry *entry)
+{
+    enum assay_err err =
+        page->is_read ? ASSAY_OK : read_page(view, entry, true, page);
+    size_t at = count_below(page, entry);
+
+    /* At either end of the page, the value may be on another one. */
+    if (err == ASSAY_OK && !page->is_all && (at == 0 || at == page->count)) {
+        err = read_page(view, entry, false, page);
+        at = count_below(page, entry);
     }
-    memcpy(entry->value, page->values + low * len, len);
+    if (err != ASSAY_OK || at == page->count) {
+        return err != ASSAY_OK ? err : ASSAY_E_NOT_FOUND;
+    }
+    memcpy(entry->value, page->values + at * entry->value_len,
+           entry->value_len);
     return ASSAY_OK;
 }
 

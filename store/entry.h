@@ -103,7 +103,8 @@ enum assay_err store_index_del(struct store_view *view,
                                const struct store_entry *entry);
 
 /* As store_index_seek, for many seeks under one key, outside a batch. The page
- * begins as zeros, and spares all look-ups but the first. */
+ * begins as zeros, and spares all look-ups but one for each page of the index.
+ */
 ASSAY_MUST_CHECK
 enum assay_err store_index_seek_in(struct store_view *view,
                                    struct store_index_page *page,

@@ -120,7 +120,7 @@ struct store_ledger {
  * A place is told by one byte of the id; the newest stays. */
 #define STORE_KNOWN_IDS 256
 
-/* The first values of an index under one key, side by side and in order. */
+/* Some values of an index under one key, side by side and in order. */
 struct store_index_page {
     const uint8_t *values; /* Borrowed from the view. */
     uint32_t count;

@@ -2,13 +2,14 @@
 #include "filter.h"
 
 #include "../index/listings.h"
+#include "store/chain/links.h"
 #include "store/fact_check/history.h"
 #include "store/fact_check/state.h"
 #include "store/fact_check/wordings.h"
 #include "store/handle.h"
 #include "store/public/check_chain.h"
-#include "store/refs.h"
 #include "store/teams/trust.h"
+#include "store/view_memo.h"
 #include "system/array.h"
 
 #include <strings.h>
@@ -372,7 +373,7 @@ static bool may_translate(struct store_view *view, const struct assay_id *claim)
     enum assay_err err;
 
     do {
-        err = store_refs_next(view, claim, ASSAY_KIND_LINK, &lsn, &link);
+        err = store_links_next(store_view_lowest(view), claim, &lsn, &link);
     } while (err == ASSAY_OK &&
              assay_record_about(&link.record, ASSAY_REL_TRANSLATION_OF) ==
                  NULL);

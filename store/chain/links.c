@@ -4,7 +4,6 @@
 #include "../internal.h"
 #include "../refs.h"
 #include "../view_memo.h"
-#include "system/array.h"
 
 /* So many links are worth a list. */
 #define MANY 16
@@ -17,6 +16,12 @@ bool store_links_gives_shape(const struct assay_record *link)
            assay_record_about(link, ASSAY_REL_PART_OF) != NULL;
 }
 
+static bool is_listed(const struct assay_record *link)
+{
+    return store_links_gives_shape(link) ||
+           assay_record_about(link, ASSAY_REL_TRANSLATION_OF) != NULL;
+}
+
 /* Passes over others, but no more than skipped_max: ASSAY_E_LIMIT. */
 static enum assay_err read_next(struct store_view *view,
                                 const struct assay_id *claim,
@@ -27,7 +32,7 @@ static enum assay_err read_next(struct store_view *view,
         const enum assay_err err =
             store_refs_next(view, claim, ASSAY_KIND_LINK, after_lsn, row_out);
 
-        if (err != ASSAY_OK || store_links_gives_shape(&row_out->record)) {
+        if (err != ASSAY_OK || is_listed(&row_out->record)) {
             return err;
         }
     }
@@ -38,14 +43,9 @@ static enum assay_err make_list(struct store_view *view,
                                 const struct assay_id *claim)
 {
     struct assay_buffer lsns = {0};
-    struct store_row row;
-    uint64_t lsn = 0;
-    enum assay_err err;
+    const enum assay_err err =
+        store_refs_list(view, claim, ASSAY_KIND_LINK, is_listed, &lsns);
 
-    while ((err = read_next(view, claim, SIZE_MAX, &lsn, &row)) == ASSAY_OK) {
-        SYSTEM_ARRAY_ADD(&lsns, lsn);
-    }
-    err = err == ASSAY_E_NOT_FOUND ? assay_buffer_err(&lsns) : err;
     if (err == ASSAY_OK) {
         store_view_memo_put(view, STORE_MEMO_LINKS, claim,
                             assay_buffer_bytes(&lsns));

@@ -11,7 +11,8 @@
 
 bool store_links_gives_shape(const struct assay_record *link);
 
-/* As store_refs_next, for those links of a claim. */
+/* As store_refs_next, for those links of a claim, and its translation-of links.
+ */
 ASSAY_MUST_CHECK
 enum assay_err store_links_next(struct store_view *view,
                                 const struct assay_id *claim,
