@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * First come the records that bear on the claim, then those that give their
- * authors authority or end it. A record under a grant that was ended stands
- * only behind a last good one, which a path shows in place of the log.
+ * authors authority or end it.
  */
 #include "prove.h"
 
@@ -14,26 +13,19 @@
 #include "../refs.h"
 #include "../teams/rooms.h"
 #include "evidence.h"
-#include "protocol/id_table.h"
 #include "protocol/proof/proof_form.h"
 #include "protocol/proof/proof_write.h"
 #include "protocol/rules/alliance.h"
 #include "protocol/rules/decisions.h"
 #include "protocol/rules/joining.h"
-#include "protocol/rules/path.h"
 #include "protocol/rules/profile.h"
 #include "protocol/rules/publication.h"
 #include "protocol/rules/team_name.h"
+#include "prove_paths.h"
 #include "prove_receipts.h"
 #include "system/array.h"
 
 #include <stdlib.h>
-
-/* The record that was last shown to stand in spite of an ending. */
-struct shown {
-    struct assay_id_entry entry; /* By the ending's id. */
-    struct assay_id record;
-};
 
 struct maker {
     enum assay_err (*add_subject)(struct maker *maker,
@@ -43,8 +35,7 @@ struct maker {
     struct store_view *view;
     struct assay_validity *validity;
     struct store_lsn_set records;
-    struct store_lsn_set steps;
-    struct assay_id_entry *shown;
+    size_t step_count;
     struct assay_buffer receipts;
     struct assay_proof_writer writer;
 };
@@ -460,177 +451,6 @@ static enum assay_err write_records(struct maker *maker)
     return err;
 }
 
-/* Counts the records of a path, from one on, that the proof has not got yet. */
-static enum assay_err count_new(struct maker *maker,
-                                const struct assay_path *path, size_t from,
-                                size_t *count_out)
-{
-    struct store_row row;
-
-    for (size_t at = from; at < path->count; at++) {
-        enum assay_err err =
-            store_view_by_id(maker->view, &path->ids[at], &row);
-
-        if (err != ASSAY_OK) {
-            return err;
-        }
-        if (store_lsn_set_has(&maker->records, row.lsn) ||
-            store_lsn_set_has(&maker->steps, row.lsn)) {
-            *count_out = at - from;
-            return ASSAY_OK;
-        }
-    }
-    *count_out = path->count - from;
-    return ASSAY_OK;
-}
-
-static enum assay_err write_step(struct maker *maker, const struct assay_id *id,
-                                 const struct assay_id *below)
-{
-    struct store_row row;
-    enum assay_err err = store_view_by_id(maker->view, id, &row);
-
-    if (err == ASSAY_OK) {
-        assay_proof_write_step(&maker->writer, &row.record, below);
-        err = store_lsn_set_add(&maker->steps, row.lsn);
-    }
-    return err;
-}
-
-/* Writes a path that leads up from a record, as far as it is new. */
-static enum assay_err write_path(struct maker *maker,
-                                 const struct assay_record *record,
-                                 const struct assay_path *path)
-{
-    const struct assay_id *below = &record->id;
-    enum assay_err err = ASSAY_OK;
-
-    for (size_t at = 0; err == ASSAY_OK && at < path->count;) {
-        size_t count = 0;
-
-        err = count_new(maker, path, at, &count);
-        if (err == ASSAY_OK && count > 0) {
-            assay_proof_write_path(&maker->writer, record, below, count);
-        }
-        for (size_t end = at + count; err == ASSAY_OK && at < end; at++) {
-            err = write_step(maker, &path->ids[at], below);
-            below = &path->ids[at];
-        }
-        if (at < path->count) {
-            below = &path->ids[at++]; /* It is there already. */
-        }
-    }
-    return err;
-}
-
-static enum assay_err note_shown(struct maker *maker, struct shown *shown,
-                                 const struct assay_id *ending,
-                                 const struct assay_id *record)
-{
-    enum assay_err err = ASSAY_OK;
-
-    if (shown == NULL) {
-        shown = calloc(1, sizeof(*shown));
-        if (shown == NULL) {
-            return ASSAY_E_NOMEM;
-        }
-        shown->entry.id = *ending;
-        err = assay_id_table_add(&maker->shown, &shown->entry);
-    }
-    if (err != ASSAY_OK) {
-        free(shown);
-        return err;
-    }
-    shown->record = *record;
-    return ASSAY_OK;
-}
-
-/* Finds a path from a record up to one that was shown to stand already, which
- * is near as a rule, or else to a last good one. */
-static enum assay_err find_path(struct maker *maker, const struct shown *shown,
-                                const struct assay_record *record,
-                                const struct assay_grant *grant,
-                                struct assay_path *path_out)
-{
-    const struct assay_log_view *view = store_view_logs(maker->view);
-    enum assay_err err = ASSAY_E_NOT_FOUND;
-
-    if (shown != NULL) {
-        err = assay_path_find(view, record, &shown->record, 1, path_out);
-    }
-    return err == ASSAY_E_NOT_FOUND
-               ? assay_path_find(view, record, grant->last, grant->last_count,
-                                 path_out)
-               : err;
-}
-
-/* Shows that one ending of its grant lets a record stand. */
-static enum assay_err show_behind(struct maker *maker,
-                                  const struct assay_record *record,
-                                  const struct assay_id *ending)
-{
-    struct store_row row;
-    struct assay_grant grant;
-    struct assay_path path = {NULL, 0};
-    struct shown *shown =
-        (struct shown *)assay_id_table_find(maker->shown, ending);
-    enum assay_err err = store_view_by_id(maker->view, ending, &row);
-
-    if (err == ASSAY_OK) {
-        err = assay_grant_read(row.record.payload.kind,
-                               row.record.payload.grant, &grant, NULL);
-    }
-    if (err == ASSAY_OK) {
-        err = find_path(maker, shown, record, &grant, &path);
-    }
-    if (err == ASSAY_OK) {
-        err = write_path(maker, record, &path);
-    }
-    if (err == ASSAY_OK) {
-        err = note_shown(maker, shown, ending, &record->id);
-    }
-    assay_path_clear(&path);
-    return err;
-}
-
-/* Shows that a record stands under a grant that was ended, if it does. */
-static enum assay_err show_standing(struct maker *maker, uint64_t lsn)
-{
-    struct assay_validity_result result;
-    struct assay_id ending;
-    struct store_row row;
-    enum assay_err err = store_view_by_lsn(maker->view, lsn, &row);
-
-    if (err == ASSAY_OK) {
-        err = assay_validity_of(maker->validity, &row.record, &result);
-    }
-    if (err != ASSAY_OK || result.state != ASSAY_STANDS ||
-        assay_kind_is_root(row.record.payload.kind)) {
-        return err;
-    }
-    for (size_t at = 0; err == ASSAY_OK; at++) {
-        err = assay_validity_ending(maker->validity, &row.record.payload.auth,
-                                    at, &ending);
-        if (err == ASSAY_OK) {
-            err = show_behind(maker, &row.record, &ending);
-            err = err == ASSAY_E_NOT_FOUND ? ASSAY_E_CORRUPT : err;
-        }
-    }
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
-}
-
-/* From the highest LSN down, so that a record's path ends at the next one of
- * its log that has one already. */
-static enum assay_err write_paths(struct maker *maker)
-{
-    enum assay_err err = ASSAY_OK;
-
-    for (size_t at = maker->records.count; err == ASSAY_OK && at > 0; at--) {
-        err = show_standing(maker, maker->records.list[at - 1]);
-    }
-    return err;
-}
-
 static enum assay_err write_rooms(struct maker *maker)
 {
     const struct store_prove_options *options = maker->options;
@@ -663,16 +483,14 @@ static enum assay_err make(struct maker *maker, const struct assay_id *subject,
         err = store_lsn_set_init(&maker->records, last_lsn);
     }
     if (err == ASSAY_OK) {
-        err = store_lsn_set_init(&maker->steps, last_lsn);
-    }
-    if (err == ASSAY_OK) {
         err = gather(maker, subject);
     }
     if (err == ASSAY_OK) {
         err = write_records(maker);
     }
     if (err == ASSAY_OK) {
-        err = write_paths(maker);
+        err = store_prove_write_paths(maker->view, &maker->records,
+                                      &maker->writer, &maker->step_count);
     }
     if (err == ASSAY_OK) {
         err = write_rooms(maker);
@@ -720,17 +538,12 @@ static enum assay_err prove(struct maker maker, const struct assay_id *subject,
     enum assay_err err = make(&maker, subject, &file);
     if (err == ASSAY_OK) {
         *proof_out = (struct store_proof){bytes, file.len, maker.records.count,
-                                          maker.steps.count};
+                                          maker.step_count};
     } else {
         free(bytes);
     }
     store_lsn_set_clear(&maker.records);
-    store_lsn_set_clear(&maker.steps);
     assay_buffer_clear(&maker.receipts);
-    for (struct assay_id_entry *entry = assay_id_table_pop(&maker.shown);
-         entry != NULL; entry = assay_id_table_pop(&maker.shown)) {
-        free(entry);
-    }
     return err;
 }
 
