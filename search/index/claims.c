@@ -14,6 +14,8 @@
 #include "system/array.h"
 #include "vectors.h"
 
+#include <stdlib.h>
+
 /* Beyond this many links and verdicts, a group could have any standing. */
 #define GROUP_RECORDS_MAX 128
 
@@ -469,6 +471,22 @@ static void refresh(struct work *work, struct assay_buffer *again)
                         &work->postings);
 }
 
+/* A claim that this round has yet to reach needs no other round. */
+static void drop_from(struct assay_buffer *again, size_t start,
+                      const uint64_t *ahead, size_t ahead_count)
+{
+    uint64_t *lsns = system_array_items(again);
+    size_t kept = start / sizeof(*lsns);
+
+    for (size_t i = kept; i < again->len / sizeof(*lsns); i++) {
+        if (bsearch(&lsns[i], ahead, ahead_count, sizeof(*ahead),
+                    system_array_compare_u64) == NULL) {
+            lsns[kept++] = lsns[i];
+        }
+    }
+    again->len = kept * sizeof(*lsns);
+}
+
 void search_claims_refresh(struct search_index *index, struct store_view *view,
                            struct assay_buffer *lsns)
 {
@@ -485,7 +503,10 @@ void search_claims_refresh(struct search_index *index, struct store_view *view,
             if (search_index_found(
                     index, store_view_by_lsn(view, items[i], &work.row)) &&
                 work.row.record.payload.kind == ASSAY_KIND_CLAIM) {
+                const size_t start = again.len;
+
                 refresh(&work, &again);
+                drop_from(&again, start, &items[i + 1], count - i - 1);
             }
         }
         search_listings_flush(index, &work.new_listings);

@@ -12,6 +12,15 @@ bool search_marking_is_ok(struct search_marking *marking, enum assay_err err)
     return search_index_found(marking->filter.index, err);
 }
 
+bool search_marking_rules_out(const struct search_marking *marking,
+                              uint64_t lsn)
+{
+    const struct search_marked_claim *judged =
+        SEARCH_CLAIM_ENTRY(marking->judged, lsn);
+
+    return judged->lsn == lsn && !judged->is_listed;
+}
+
 bool search_marking_read(struct search_marking *marking, uint64_t lsn,
                          struct search_candidate *candidate_out)
 {
@@ -59,7 +68,7 @@ static struct search_marked_claim judge(struct search_marking *marking,
         const uint64_t lsn = joined->item.row->lsn;
 
         if (joined->current == hit.chain->current && has_successor(joined)) {
-            marking->judged[lsn % SEARCH_MARKED_MAX] =
+            *SEARCH_CLAIM_ENTRY(marking->judged, lsn) =
                 (struct search_marked_claim){.lsn = lsn};
         }
     }
@@ -72,7 +81,7 @@ bool search_marking_add(struct search_marking *marking,
                         struct search_claim_mark mark)
 {
     struct search_marked_claim *judged =
-        &marking->judged[claim->lsn % SEARCH_MARKED_MAX];
+        SEARCH_CLAIM_ENTRY(marking->judged, claim->lsn);
     struct search_marks *marks = marking->marks;
 
     if (judged->lsn != claim->lsn) {

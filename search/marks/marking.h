@@ -6,13 +6,12 @@
 #ifndef ASSAY_SEARCH_MARKS_MARKING_H
 #define ASSAY_SEARCH_MARKS_MARKING_H
 
+#include "../query/claim_table.h"
 #include "../query/filter.h"
 #include "marks.h"
 #include "split.h"
 
-/* Claims whose state is remembered: a chat forwards one rumour many times. */
-#define SEARCH_MARKED_MAX 512
-
+/* A claim's state is remembered: a chat forwards one rumour many times. */
 struct search_marked_claim {
     uint64_t lsn;
     bool is_listed;
@@ -25,7 +24,7 @@ struct search_marking {
     struct search_filter filter;
     struct assay_buffer own_captures; /* Ids of those that are of this file. */
 
-    struct search_marked_claim judged[SEARCH_MARKED_MAX];
+    struct search_marked_claim judged[SEARCH_CLAIM_TABLE_SIZE];
 
     /* The present post. */
     size_t post_index;
@@ -43,6 +42,10 @@ struct search_candidate {
 };
 
 bool search_marking_is_ok(struct search_marking *marking, enum assay_err err);
+
+/* Whether a claim is already known to get no mark, as a replaced wording. */
+bool search_marking_rules_out(const struct search_marking *marking,
+                              uint64_t lsn);
 
 /* False if the asker does not get the words of this claim. */
 bool search_marking_read(struct search_marking *marking, uint64_t lsn,

@@ -127,13 +127,24 @@ static struct proposal weigh(struct asking *asking,
     return proposal;
 }
 
+/* The many wordings of one check must not crowd out the claims that count. */
+static uint64_t next_claim(struct asking *asking)
+{
+    uint64_t lsn;
+
+    do {
+        lsn = search_ranking_next(&asking->ranking);
+    } while (lsn != 0 && search_marking_rules_out(asking->marking, lsn));
+    return lsn;
+}
+
 static void read_claims(struct asking *asking, size_t sentence,
                         size_t word_count)
 {
     struct search_candidate candidate;
 
     for (size_t i = 0; i < READ_MAX; i++) {
-        const uint64_t lsn = search_ranking_next(&asking->ranking);
+        const uint64_t lsn = next_claim(asking);
 
         if (lsn == 0) {
             return;

@@ -61,9 +61,12 @@ static bool stands_alone(struct assay_bytes text)
 
 static bool is_same_address(struct assay_bytes a, struct assay_bytes b)
 {
+    if (a.len == 0 || b.len == 0) {
+        return false;
+    }
     const struct assay_id keys[] = {fmt_url_post_key(a), fmt_url_post_key(b)};
 
-    return a.len > 0 && b.len > 0 && assay_id_equal(&keys[0], &keys[1]);
+    return assay_id_equal(&keys[0], &keys[1]);
 }
 
 static bool has_same_text(const struct search_marking *marking,

@@ -4,6 +4,7 @@
 #include "../index/pictures.h"
 #include "formats/input/reasons.h"
 #include "snippet.h"
+#include "store/fact_check/wordings.h"
 #include "store/refs.h"
 #include "system/array.h"
 
@@ -356,7 +357,7 @@ static void judge_joined(struct search_matcher *matcher,
         const uint64_t lsn = chain->joined[i].item.row->lsn;
 
         if (rules_out(matcher, chain, is_hit, &chain->joined[i])) {
-            matcher->judged[lsn % SEARCH_JUDGED_MAX] =
+            *SEARCH_CLAIM_ENTRY(matcher->judged, lsn) =
                 (struct search_judged){.lsn = lsn};
         }
     }
@@ -476,6 +477,18 @@ int search_position_compare(const void *a, const void *b)
                                    : system_array_order(left->tie, right->tie);
 }
 
+/* Only a search for its words or address finds a wording that was replaced. */
+static bool is_old_wording(const struct search_matcher *matcher,
+                           const struct store_chain *chain)
+{
+    const struct search_query *query = matcher->filter.query;
+
+    return (query->is_joined_once || query->is_corrected) &&
+           matcher->pattern.wanted_count == 0 && matcher->address[0] == '\0' &&
+           (chain->state == STORE_STATE_REPLACED ||
+            store_wordings_is_left_behind(chain));
+}
+
 struct search_position search_matcher_claim(struct search_matcher *matcher,
                                             const struct store_row *claim,
                                             struct search_hit *hit)
@@ -484,7 +497,10 @@ struct search_position search_matcher_claim(struct search_matcher *matcher,
     const struct search_position position = position_of(matcher, hit);
 
     judge_joined(matcher, hit->chain, position.tie != 0);
-    return position.tie != 0 && matcher->filter.query->is_joined_once &&
+    if (position.tie == 0 || is_old_wording(matcher, hit->chain)) {
+        return NO_HIT;
+    }
+    return matcher->filter.query->is_joined_once &&
                    yields_to_joined(matcher, hit->chain, position)
                ? NO_HIT
                : position;

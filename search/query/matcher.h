@@ -7,6 +7,7 @@
 #define ASSAY_SEARCH_QUERY_MATCHER_H
 
 #include "../words/url_terms.h"
+#include "claim_table.h"
 #include "filter.h"
 #include "hits.h"
 #include "loose.h"
@@ -25,9 +26,7 @@ struct search_position {
 #define SEARCH_ADDRESS_KEY(field)                                              \
     ((uint64_t)(SEARCH_FIELD_SOURCE + 1 - (field)))
 
-/* Claims whose position is remembered, since each is proposed several times. */
-#define SEARCH_JUDGED_MAX 512
-
+/* A claim's position is remembered, since it is proposed several times. */
 struct search_judged {
     uint64_t lsn;
     struct search_position position;
@@ -39,7 +38,7 @@ struct search_matcher {
     struct search_loose loose;
     char address[SEARCH_ADDRESS_KEY_SIZE]; /* Empty: none is asked for. */
     enum search_sort sort; /* BEST only with words or an address. */
-    struct search_judged judged[SEARCH_JUDGED_MAX];
+    struct search_judged judged[SEARCH_CLAIM_TABLE_SIZE];
 };
 
 /* Below, equal to or above zero; it fits qsort. */

@@ -75,6 +75,17 @@ static bool has_words_itself(struct search_matcher *matcher,
            SEARCH_MATCH_NONE;
 }
 
+/* The index proposes a claim once for each of its verdicts. */
+static bool is_judged_elsewhere(const struct search *search,
+                                const struct search_candidate *candidate)
+{
+    const struct search_judged *judged =
+        SEARCH_CLAIM_ENTRY(search->matcher.judged, candidate->lsn);
+
+    return judged->lsn == candidate->lsn &&
+           !is_at(search, judged->position, candidate->position);
+}
+
 static bool is_hit(struct search *search,
                    const struct search_candidate *candidate,
                    struct search_hit *hit)
@@ -83,7 +94,8 @@ static bool is_hit(struct search *search,
     struct search_matcher *matcher = &search->matcher;
     struct store_row row;
 
-    if (!search_filter_row(&matcher->filter, candidate->lsn, &row) ||
+    if (is_judged_elsewhere(search, candidate) ||
+        !search_filter_row(&matcher->filter, candidate->lsn, &row) ||
         !search_matcher_subject(matcher, &row)) {
         return false;
     }
@@ -100,8 +112,7 @@ static bool is_hit(struct search *search,
     if (row.lsn != candidate->lsn && has_words_itself(matcher, &row)) {
         return false;
     }
-    struct search_judged *judged =
-        &matcher->judged[row.lsn % SEARCH_JUDGED_MAX];
+    struct search_judged *judged = SEARCH_CLAIM_ENTRY(matcher->judged, row.lsn);
     if (judged->lsn != row.lsn || is_at(search, judged->position, proposed)) {
         const struct search_position position =
             search_matcher_claim(matcher, &row, hit);
