@@ -34,7 +34,7 @@ struct search {
     size_t read_count;
     uint64_t kind; /* Of the record at hand. */
     struct assay_id team;
-    struct assay_id claim; /* Whose phrases are loaded. */
+    struct store_wordings wordings; /* Whose phrases are loaded. */
     struct assay_buffer phrases;
     struct publish_articles articles;
 };
@@ -166,7 +166,7 @@ static void load_from_wording(struct search *search,
 /* Loads the phrases of the check that a record is part of. */
 static void load(struct search *search, struct store_row row)
 {
-    struct store_wordings wordings;
+    const struct assay_joined *all = &search->wordings.all;
 
     for (int depth = 0; row.record.payload.kind != ASSAY_KIND_CLAIM; depth++) {
         const struct assay_id *on =
@@ -181,14 +181,16 @@ static void load(struct search *search, struct store_row row)
             return;
         }
     }
-    if (!assay_id_equal(&row.record.id, &search->claim) &&
-        store_wordings_find(search->view, &row.record.id, STORE_FOR_DESK,
-                            &wordings) == ASSAY_OK) {
-        search->claim = row.record.id;
-        search->phrases.len = 0;
-        for (size_t i = 0; i < wordings.all.count; i++) {
-            load_from_wording(search, &wordings.all.claims[i].id);
-        }
+    if (assay_joining_index(all, &row.record.id) < all->count) {
+        return;
+    }
+    search->phrases.len = 0;
+    if (store_wordings_find(search->view, &row.record.id, STORE_FOR_DESK,
+                            &search->wordings) != ASSAY_OK) {
+        search->wordings.all.count = 0;
+    }
+    for (size_t i = 0; i < all->count; i++) {
+        load_from_wording(search, &all->claims[i].id);
     }
 }
 
