@@ -86,6 +86,9 @@ static uint32_t next(struct reader *reader)
  * steps" */
 bool assay_same_words(struct assay_bytes a, struct assay_bytes b)
 {
+    if (assay_bytes_equal(a, b)) {
+        return a.len > 0;
+    }
     struct reader first = reader_of(a);
     struct reader second = reader_of(b);
     uint32_t c = 0;

@@ -123,6 +123,17 @@ bool store_wordings_have_changed(const struct store_chain *whole)
         &whole->current->item.publication.origin);
 }
 
+static bool replaces(const struct store_chain *whole,
+                     const struct assay_id *claim)
+{
+    for (size_t i = 0; i < whole->joined_count; i++) {
+        if (assay_id_equal(&whole->joined[i].item.id, claim)) {
+            return whole->joined[i].is_replaced;
+        }
+    }
+    return false;
+}
+
 bool store_wordings_is_dropped_later(const struct store_chain *whole)
 {
     for (size_t i = 0; whole->item.is_retracted && i < whole->link_count; i++) {
@@ -130,11 +141,18 @@ bool store_wordings_is_dropped_later(const struct store_chain *whole)
 
         if (link->relation == ASSAY_REL_REPLACES && link->is_outward &&
             link->other.is_retracted && !link->other.is_blacked_out &&
-            link->other.publication.was_public) {
+            link->other.publication.was_public &&
+            !replaces(whole, &link->other.id)) {
             return true;
         }
     }
     return false;
+}
+
+bool store_wordings_is_left_behind(const struct store_chain *whole)
+{
+    return whole->state == STORE_STATE_REWORDED && whole->summary.is_own &&
+           whole->has_verdict_elsewhere;
 }
 
 /* After a move or a restore, records have arrived in another order. */

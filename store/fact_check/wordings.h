@@ -32,8 +32,12 @@ enum assay_err store_wordings_public(struct store_view *view,
 /* Whether readers had another wording. A black-out is no change. */
 bool store_wordings_have_changed(const struct store_chain *whole);
 
-/* Whether a wording was dropped along with an earlier one, which then stands
- * for the check in lists. */
+/* Whether the desk has moved its verdict on to a claim that is not joined: the
+ * other desk has cut the link since. */
+bool store_wordings_is_left_behind(const struct store_chain *whole);
+
+/* Whether a wording was taken back before its predecessor was withdrawn, which
+ * then stands for the check in lists. */
 bool store_wordings_is_dropped_later(const struct store_chain *whole);
 
 /* The wording that was published first. Its id names the check for good. */

@@ -12,10 +12,22 @@ const [JOINED_MAX, ALL_MAX] = [64, 256];
 const [WORDING, DESK, OTHER] = [0, 1, 2];
 const { on, sameAs, replaces, apart } = RELATION;
 
-/** @type {(rules: Rules, record: SignedRecord) => boolean} */
-const isInForce = (rules, record) =>
+/**
+ * Whether a link, or its new claim, went only with the wording that it replaces.
+ * @type {(rules: Rules, record: SignedRecord, link: SignedRecord) => boolean}
+ */
+function goesWithOld(rules, record, link) {
+  const old = rules.proof.records.get(named(link, replaces)[0]);
+  const [first, then] = [old, record].map((it) => it && rules.retractionOf(it));
+  return !!old && !!first && !!then && first.time <= then.time &&
+    rules.stateOf(old) === "stands" && !rules.isWaiting(old) &&
+    !rules.isBlackedOut(old) && rules.isSameTeam(old, record);
+}
+
+/** @type {typeof goesWithOld} */
+const isInForce = (rules, record, link) =>
   rules.stateOf(record) === "stands" && !rules.isWaiting(record) &&
-  (!rules.isRetracted(record) ||
+  (!rules.isRetracted(record) || goesWithOld(rules, record, link) ||
     (record.kind === KIND.claim && rules.isBlackedOut(record)));
 
 /**
@@ -44,7 +56,8 @@ export function edgesOf(rules, claim, relations) {
  */
 export const linksOf = (rules, claim, relations) =>
   edgesOf(rules, claim, relations)
-    .filter(({ link }) => rules.isAccepted(link) && isInForce(rules, link));
+    .filter(({ link }) => rules.isAccepted(link))
+    .filter(({ link }) => isInForce(rules, link, link));
 
 /**
  * @type {(rules: Rules, link: SignedRecord, ends: SignedRecord[]) => number}
@@ -71,7 +84,7 @@ function waysFrom(rules, from, apartFirst) {
     const isCut = partings.some((it) => it.other === to && (rank === OTHER ||
       rules.isSameTeam(it.link, link) || rules.isDesks(it.link)));
     const isBetter = named(link, replaces).includes(from.id) &&
-      rules.isSameTeam(link, from) && isInForce(rules, to);
+      rules.isSameTeam(link, from) && isInForce(rules, to, link);
     return isCut ? [] : [{ from, to, rank, isBetter }];
   });
 }
