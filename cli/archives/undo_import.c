@@ -8,6 +8,7 @@
 #include "store/desk/stage.h"
 #include "store/fact_check/parts.h"
 #include "store/lsn_set.h"
+#include "store/public/removal.h"
 #include "store/refs.h"
 #include "workflow/import/erasure_marks.h"
 
@@ -130,6 +131,22 @@ static void restore(struct cli_batch_signer *writer,
     }
 }
 
+/* Makes the retraction in the builder outlast a colleague's offline edit. */
+static void mark_removal(struct cli_batch_signer *writer,
+                         const struct part *claim)
+{
+    const struct assay_authority *by = NULL;
+
+    if (writer->code == CLI_DONE) {
+        writer->code = cli_builder_signer(claim->view, writer->signer, &by);
+    }
+    if (writer->code == CLI_DONE) {
+        (void)cli_batch_ok(writer, store_removal_mark(claim->view, by,
+                                                      &claim->row.record.id,
+                                                      &writer->builder.store));
+    }
+}
+
 static void withdraw(struct cli_batch_signer *writer, struct part *part,
                      struct cli_undo *undo)
 {
@@ -147,6 +164,9 @@ static void withdraw(struct cli_batch_signer *writer, struct part *part,
     }
     writer->code = cli_builder_retraction(&writer->builder, part->view, &id,
                                           undo->reason, undo->erases);
+    if (undo->takes_all && part->row.record.payload.kind == ASSAY_KIND_CLAIM) {
+        mark_removal(writer, part);
+    }
     if (undo->erases) {
         (void)cli_batch_ok(writer, import_marks_leave(writer->batch, &id));
     }
