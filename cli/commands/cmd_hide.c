@@ -62,10 +62,11 @@ static void warn_of_file(struct web_visit *visit,
     }
 }
 
-/* A corrected or joined claim may have the same words, and another check the
- * same file. */
-static void warn_of_others(struct cli_context *context,
-                           const struct assay_id *id, bool takes_all)
+/* Notes a claim's published versions, and warns if another check has its file.
+ */
+static void look_at_check(struct cli_context *context,
+                          const struct assay_id *id,
+                          struct assay_buffer *versions)
 {
     const struct web_room room = {.ledger = context->ledger};
     const struct store_chain_options options = {0};
@@ -74,17 +75,9 @@ static void warn_of_others(struct cli_context *context,
 
     if (web_visit_begin(&visit, &room, STORE_NOW) == ASSAY_OK &&
         web_visit_chain(&visit, id, &options, &chain) == ASSAY_OK) {
-        for (size_t index = 1; index <= chain->joined_count; index++) {
-            const struct store_chain *joined = store_chain_at(chain, index);
-            char other[ASSAY_ID_TEXT_MAX];
-
-            web_item_id(&joined->item, 0, other);
-            if (!joined->item.is_waiting &&
-                !(takes_all && store_wordings_have(chain, joined))) {
-                cli_note("Another version of this claim stays visible, with "
-                         "its own verdicts and sources. To hide it, "
-                         "too: assay hide %s",
-                         other);
+        for (size_t i = 0; i < chain->joined_count; i++) {
+            if (!chain->joined[i].item.is_waiting) {
+                SYSTEM_ARRAY_ADD(versions, chain->joined[i].item.id);
             }
         }
         for (size_t i = 0; i < chain->place_count; i++) {
@@ -97,16 +90,37 @@ static void warn_of_others(struct cli_context *context,
     web_visit_end(&visit);
 }
 
-static void tell_of_threads(struct cli_context *context,
+/* A corrected or joined claim may have the same words. */
+static void tell_of_versions(struct store_visibility *room,
+                             const struct assay_buffer *versions)
+{
+    const struct assay_id *ids = system_array_items(versions);
+    char other[ASSAY_ID_TEXT_MAX];
+
+    for (size_t i = 0; i < versions->len / sizeof(*ids); i++) {
+        struct store_cover cover;
+
+        (void)store_cover_find_id(room, &ids[i], &cover);
+        fmt_id_short(ASSAY_ID_CLAIM, ids[i].hash, 0, other);
+        if (cover.is_replaced) {
+            cli_note("An earlier wording is hidden with this one, since it "
+                     "would take its place. To show it: assay hide %s --undo",
+                     other);
+        } else if (!cover.is_hidden) {
+            cli_note("Another version of this claim stays visible, with its "
+                     "own verdicts and sources. To hide it, too: assay hide %s",
+                     other);
+        }
+    }
+}
+
+static void tell_of_threads(struct store_visibility *room,
                             const struct assay_id *id)
 {
-    struct store_visibility room = {.ledger = context->ledger};
     struct assay_buffer files = {0};
     char text[ASSAY_ID_TEXT_MAX];
 
-    if (cli_context_view(context, STORE_NOW, &room.view) == CLI_DONE) {
-        store_late_list_files(&room, id, &files);
-    }
+    store_late_list_files(room, id, &files);
     const struct assay_id *ids = system_array_items(&files);
 
     for (size_t i = 0; i < files.len / sizeof(*ids); i++) {
@@ -116,6 +130,18 @@ static void tell_of_threads(struct cli_context *context,
                  text);
     }
     assay_buffer_clear(&files);
+}
+
+static void tell_what_stays(struct cli_context *context,
+                            const struct assay_id *id,
+                            const struct assay_buffer *versions)
+{
+    struct store_visibility room = {.ledger = context->ledger};
+
+    if (cli_context_view(context, STORE_NOW, &room.view) == CLI_DONE) {
+        tell_of_versions(&room, versions);
+        tell_of_threads(&room, id);
+    }
     store_view_end(room.view);
     store_visibility_clear(&room);
 }
@@ -194,7 +220,8 @@ static enum cli_exit hide_one(struct cli_context *context,
         const struct assay_id *wording = &later.entries[i - 1].id;
         const struct store_cover cover = cli_cover_of(context, wording);
 
-        if (cover.is_hidden && !assay_id_equal(&cover.hidden, wording)) {
+        if (cover.is_hidden && !cover.is_replaced &&
+            !assay_id_equal(&cover.hidden, wording)) {
             code = put_order(context, wording, reason);
         }
     }
@@ -263,6 +290,7 @@ static enum cli_exit run(struct cli_context *context,
     struct assay_bytes reason = assay_bytes_of(cli_args_value(args, "reason"));
     bool undoes = cli_args_has(args, "undo");
     const bool takes_all = cli_args_has(args, "all");
+    struct assay_buffer versions = {0};
     struct assay_id id;
     enum cli_exit code;
 
@@ -276,7 +304,7 @@ static enum cli_exit run(struct cli_context *context,
         return code;
     }
     if (!undoes) {
-        warn_of_others(context, &id, takes_all);
+        look_at_check(context, &id, &versions);
     }
     if (takes_all) {
         code = choose_wordings(context, &id, undoes ? NULL : &reason);
@@ -295,8 +323,9 @@ static enum cli_exit run(struct cli_context *context,
         (void)cli_cover_warn_if_local(context, &id);
     }
     if (code == CLI_DONE && !undoes) {
-        tell_of_threads(context, &id);
+        tell_what_stays(context, &id, &versions);
     }
+    assay_buffer_clear(&versions);
     if (undoes && cli_cover_of(context, &id).is_taken_down) {
         cli_note("Its desk has taken it down, so readers still don't see it. "
                  "See: assay help takedown");

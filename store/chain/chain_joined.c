@@ -43,6 +43,14 @@ static bool may_join(struct store_chain_walk *walk,
             is_replaced_draft(walk, claim));
 }
 
+static bool is_withheld(struct store_chain_walk *walk,
+                        const struct assay_id *link)
+{
+    return walk->options->withheld.picks != NULL &&
+           store_view_by_id(walk->view, link, &walk->named) == ASSAY_OK &&
+           store_filter_picks(walk->options->withheld, &walk->named);
+}
+
 static bool accepts(void *context, const struct assay_record *link,
                     const struct assay_authority *by)
 {
@@ -52,7 +60,8 @@ static bool accepts(void *context, const struct assay_record *link,
 
     return store_chain_accepts(walk, &by->team) &&
            assay_joining_relation(link, on, &other) != 0 &&
-           store_chain_picks(walk, &link->id) && may_join(walk, link, on) &&
+           store_chain_picks(walk, &link->id) &&
+           !is_withheld(walk, &link->id) && may_join(walk, link, on) &&
            may_join(walk, link, &other);
 }
 

@@ -120,7 +120,7 @@ static enum store_check_change change_of(struct store_visibility *room,
 
     if (store_cover_find(room, &verdict->row->record, &cover)) {
         const bool is_inherited =
-            !cover.is_taken_down && !cover.is_late &&
+            !cover.is_taken_down && !cover.is_late && !cover.is_replaced &&
             !assay_id_equal(&cover.hidden, &claim->item.id) &&
             store_chain_has(claim, &cover.hidden) &&
             store_visibility_decided_at(room, &verdict->id) == 0;

@@ -5,6 +5,11 @@
 #include "../view_memo.h"
 #include "cover.h"
 
+struct asking {
+    struct store_visibility room;
+    bool is_covered; /* The claim that is asked for. */
+};
+
 /* A check that the desk or its operator keeps back as a whole has no page with
  * which it could disagree, so they see it as it would be. */
 static bool is_kept_back(struct store_visibility *room,
@@ -19,11 +24,20 @@ static bool is_kept_back(struct store_visibility *room,
              assay_id_equal(&cover.takedown.team, room->team)));
 }
 
-static bool is_covered(void *room, const struct store_row *verdict)
+/* A late wording stays joined, since an editor has yet to decide about it. */
+static bool is_withheld(void *context, const struct store_row *row)
 {
-    return store_cover_find(room, &verdict->record, NULL) &&
-           !is_kept_back(room,
-                         assay_record_about(&verdict->record, ASSAY_REL_ON));
+    struct asking *asking = context;
+    struct store_cover cover;
+
+    if (!store_cover_find(&asking->room, &row->record, &cover)) {
+        return false;
+    }
+    if (row->record.payload.kind == ASSAY_KIND_LINK) {
+        return !asking->is_covered && !cover.is_late;
+    }
+    return !is_kept_back(&asking->room,
+                         assay_record_about(&row->record, ASSAY_REL_ON));
 }
 
 enum assay_err store_check_chain(struct store_view *view,
@@ -32,19 +46,20 @@ enum assay_err store_check_chain(struct store_view *view,
                                  const struct store_chain_options *options,
                                  struct store_chain **chain_out)
 {
-    struct store_visibility room = {.ledger = store_view_ledger(view),
-                                    .view = store_view_lowest(view),
-                                    .team = options->desk,
-                                    .ignores_hidden_teams = true};
+    struct asking asking = {.room = {.ledger = store_view_ledger(view),
+                                     .view = store_view_lowest(view),
+                                     .team = options->desk,
+                                     .ignores_hidden_teams = true}};
     struct store_chain_options ours = *options;
     struct store_chain *chain = NULL;
 
-    ours.withheld = (struct store_filter){is_covered, &room};
+    asking.is_covered = store_cover_find_id(&asking.room, claim, NULL);
+    ours.withheld = (struct store_filter){is_withheld, &asking};
     enum assay_err err =
         store_chain_walk(view, captures_of, claim, &ours, &chain);
 
-    store_visibility_clear(&room);
-    err = room.err != ASSAY_OK ? room.err : err;
+    store_visibility_clear(&asking.room);
+    err = asking.room.err != ASSAY_OK ? asking.room.err : err;
     if (err == ASSAY_OK) {
         *chain_out = chain;
     } else {

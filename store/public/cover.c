@@ -18,7 +18,13 @@
 #include "../order_terms.h"
 #include "borrowed_words.h"
 #include "late.h"
+#include "protocol/id_table.h"
 #include "protocol/rules/publication.h"
+
+#include <stdlib.h>
+
+/* A visibility that reads a whole ledger starts anew at this many. */
+#define UNCOVERED_MAX 16384
 
 struct question {
     struct store_visibility *visibility;
@@ -166,6 +172,90 @@ static void look_at_earlier(struct question *question,
     store_lineage_clear(&earlier);
 }
 
+static bool is_of_this_room(struct question *question,
+                            const struct assay_id *id)
+{
+    struct store_row row;
+    struct assay_id team;
+
+    return is_ok(question,
+                 store_view_by_id(question->visibility->view, id, &row)) &&
+           find_team(question->visibility, &row.record, &team) &&
+           store_visibility_is_room_of(question->visibility, &team);
+}
+
+static bool is_retracted(struct question *question, const struct assay_id *id)
+{
+    struct store_row row;
+
+    return is_ok(question,
+                 store_view_by_id(question->visibility->view, id, &row)) &&
+           !store_visibility_upholds(question->visibility, &row.record);
+}
+
+/* The first wording on the way to a later one that is hidden in place of the
+ * claim; 0 if there is none. Orders without terms had no such effect. */
+static size_t find_hidden_before(struct question *question,
+                                 const struct store_lineage *later,
+                                 size_t index)
+{
+    struct store_visibility *visibility = question->visibility;
+    const uint64_t decided_s =
+        store_visibility_decided_at(visibility, &later->entries[0].id);
+    size_t first = 0;
+
+    for (size_t at = index; at != 0; at = later->entries[at].from_index) {
+        const struct assay_id *id = &later->entries[at].id;
+
+        if (store_visibility_has(visibility, STORE_CHOICE_HIDDEN, id) &&
+            store_visibility_decided_at(visibility, id) > decided_s &&
+            store_order_terms_read(store_visibility_reason(visibility, id))
+                    .reach != STORE_ORDER_BY_CLOCK &&
+            !is_retracted(question, id)) {
+            first = at;
+        }
+    }
+    return first;
+}
+
+static bool is_last(const struct store_lineage *later, size_t index)
+{
+    for (size_t i = index + 1; i < later->count; i++) {
+        if (later->entries[i].from_index == index) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Hiding a desk's newer wording must not put an older one in its place. */
+static void look_at_later(struct question *question,
+                          const struct assay_id *claim)
+{
+    struct store_visibility *visibility = question->visibility;
+    struct store_lineage later;
+    size_t hidden = 0;
+    bool is_cut_off = true;
+
+    is_ok(question,
+          store_lineage_find(visibility->view, claim, STORE_LATER, &later));
+    for (size_t i = 1; is_cut_off && i < later.count; i++) {
+        if (is_last(&later, i)) {
+            hidden = find_hidden_before(question, &later, i);
+            is_cut_off = hidden != 0;
+        }
+    }
+    if (hidden != 0 && !question->cover.is_hidden &&
+        is_of_this_room(question, claim)) {
+        const struct assay_id *id = &later.entries[hidden].id;
+
+        set_hidden(&question->cover, id,
+                   store_visibility_decided_at(visibility, id));
+        question->cover.is_replaced = true;
+    }
+    store_lineage_clear(&later);
+}
+
 static bool has_order(struct question *question, const struct assay_id *id)
 {
     struct store_erased erased;
@@ -195,6 +285,7 @@ static void look_at_wordings(struct question *question,
     }
     if (has_orders) {
         look_at_earlier(question, claim);
+        look_at_later(question, claim);
     } else if (all.count > 1 && !question->has_met_takedown) {
         store_lineage_clear(untouched);
         *untouched = all;
@@ -355,10 +446,27 @@ static void look_at(struct question *question,
     }
 }
 
-static struct assay_id *slot_of(struct store_visibility *visibility,
-                                const struct assay_id *id)
+static bool is_known_uncovered(const struct store_visibility *visibility,
+                               const struct assay_id *id)
 {
-    return &visibility->uncovered[id->hash[0] % STORE_UNCOVERED_MAX];
+    return assay_id_table_find(visibility->uncovered, id) != NULL;
+}
+
+/* Without memory, the question is just asked again. */
+static void note_uncovered(struct store_visibility *visibility,
+                           const struct assay_id *id)
+{
+    struct assay_id_entry *entry = calloc(1, sizeof(*entry));
+
+    if (HASH_COUNT(visibility->uncovered) == UNCOVERED_MAX) {
+        store_visibility_forget(&visibility->uncovered);
+    }
+    if (entry != NULL) {
+        entry->id = *id;
+        if (assay_id_table_add(&visibility->uncovered, entry) != ASSAY_OK) {
+            free(entry);
+        }
+    }
 }
 
 /* What is said about a covered record would repeat its words. */
@@ -370,8 +478,7 @@ static void walk(struct question *question, const struct assay_record *record)
         const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
 
         look_at(question, record);
-        if (on == NULL ||
-            assay_id_equal(on, slot_of(question->visibility, on))) {
+        if (on == NULL || is_known_uncovered(question->visibility, on)) {
             return;
         }
         const struct assay_id subject = *on;
@@ -392,7 +499,6 @@ bool store_cover_find(struct store_visibility *visibility,
                       struct store_cover *cover_out)
 {
     struct question question = {.visibility = visibility};
-    struct assay_id *slot = slot_of(visibility, &record->id);
 
     /* A basis can fall in a ledger without any decision. */
     const bool may_borrow =
@@ -402,12 +508,12 @@ bool store_cover_find(struct store_visibility *visibility,
          assay_record_about(record, ASSAY_REL_SUPERSEDES) != NULL);
 
     if ((store_cover_is_possible(visibility) || may_borrow) &&
-        !assay_id_equal(slot, &record->id)) {
+        !is_known_uncovered(visibility, &record->id)) {
         (void)find_team(visibility, record, &question.team);
         walk(&question, record);
         if (!question.has_met_takedown && !question.cover.is_hidden &&
             !question.cover.is_late) {
-            *slot = record->id;
+            note_uncovered(visibility, &record->id);
         }
     }
     if (cover_out != NULL) {

@@ -18,6 +18,7 @@ struct store_cover {
     uint64_t hidden_s;
     bool is_stale_copy; /* Hidden by the rule of ../chain/stale_copy.h. */
     bool is_borrowed;   /* Hidden by the rule of borrowed_words.h. */
+    bool is_replaced;   /* Hidden with the wording that replaces it. */
     bool is_late;       /* A removal or an operator's order had not seen it. */
     bool needs_editor;  /* It was a signed removal (late.h). */
 };

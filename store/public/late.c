@@ -52,7 +52,6 @@ static struct entry *find_or_add(struct store_visibility *visibility,
         store_visibility_is_ok(visibility, ASSAY_E_NOMEM);
         return NULL;
     }
-    visibility->judged_count++;
     return entry;
 }
 
@@ -215,8 +214,8 @@ static void judge_checks_of(struct store_visibility *visibility,
 /* False if nothing can be late. */
 static bool begin_question(struct store_visibility *visibility)
 {
-    if (visibility->judged_count > ENTRIES_MAX) {
-        store_visibility_forget_judged(visibility);
+    if (HASH_COUNT(visibility->judged) > ENTRIES_MAX) {
+        store_visibility_forget(&visibility->judged);
     }
     return visibility->has_removals || visibility->has_erasures;
 }

@@ -331,6 +331,22 @@ static bool is_valid_name(struct store_visibility *visibility,
            assay_id_equal(&byline.id, &record->id);
 }
 
+/* Another desk's words go when they fall with a revoked key. */
+static bool is_fallen_claim(struct store_visibility *visibility,
+                            const struct assay_record *record)
+{
+    struct assay_validity *validity = NULL;
+
+    if (record->payload.kind != ASSAY_KIND_CLAIM) {
+        return false;
+    }
+    const struct assay_validity_result result =
+        store_visibility_judge(visibility, record, &validity);
+
+    return result.state != ASSAY_STANDS && result.authority != NULL &&
+           !store_visibility_is_room_of(visibility, &result.authority->team);
+}
+
 static bool shows(struct store_visibility *visibility,
                   const struct assay_record *record)
 {
@@ -345,22 +361,34 @@ static bool shows(struct store_visibility *visibility,
         return shows_statement(visibility, record);
     default:
         return shows_statement(visibility, record) &&
+               !is_fallen_claim(visibility, record) &&
                !is_on_withheld(visibility, record) &&
                !has_covered_basis(visibility, record);
     }
 }
 
-/* A desk takes down its own words, not the page of another desk's verdict. */
+static bool has_lost_only_words(struct store_visibility *visibility,
+                                const struct assay_record *claim)
+{
+    struct store_cover cover;
+    const bool is_covered = store_cover_find(visibility, claim, &cover);
+
+    if (cover.is_hidden || cover.is_late) {
+        return false;
+    }
+    return is_fallen_claim(visibility, claim) ||
+           (is_covered && store_visibility_is_published(visibility, claim));
+}
+
+/* A desk removes its own words, not the page of another desk's verdict. */
 static bool is_kept_by_verdict(struct store_visibility *visibility,
                                const struct assay_record *record)
 {
-    struct store_cover cover;
     struct store_row verdict;
     uint64_t lsn = 0;
 
     if (record->payload.kind != ASSAY_KIND_CLAIM ||
-        !store_cover_find(visibility, record, &cover) || cover.is_hidden ||
-        cover.is_late || !store_visibility_is_published(visibility, record)) {
+        !has_lost_only_words(visibility, record)) {
         return false;
     }
     while (store_visibility_is_ok(

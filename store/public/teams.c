@@ -18,13 +18,14 @@ void store_visibility_clear(struct store_visibility *visibility)
     store_teams_clear(&visibility->chosen);
     assay_buffer_clear(&visibility->counted);
     store_lineage_clear(&visibility->untouched);
-    store_visibility_forget_judged(visibility);
+    store_visibility_forget(&visibility->uncovered);
+    store_visibility_forget(&visibility->judged);
 }
 
-void store_visibility_forget_judged(struct store_visibility *visibility)
+void store_visibility_forget(struct assay_id_entry **table)
 {
-    for (; visibility->judged_count > 0; visibility->judged_count--) {
-        free(assay_id_table_pop(&visibility->judged));
+    while (*table != NULL) {
+        free(assay_id_table_pop(table));
     }
 }
 

@@ -15,9 +15,6 @@
 /* An answer to an objection to a verdict on a claim is three steps deep. */
 #define STORE_REPLY_DEPTH_MAX 16
 
-/* Enough for the records of one check. */
-#define STORE_UNCOVERED_MAX 64
-
 /* Enough for the teams on one page. */
 #define STORE_LAST_TEAMS_MAX 64
 
@@ -40,10 +37,9 @@ struct store_visibility {
     bool has_takedowns;
     bool has_removals;
     bool has_erasures;
-    struct assay_id uncovered[STORE_UNCOVERED_MAX];
-    struct store_lineage untouched; /* Wordings without any decision. */
-    struct assay_id_entry *judged;  /* late.c's; each entry is malloc'ed. */
-    size_t judged_count;
+    struct assay_id_entry *uncovered; /* Each entry is malloc'ed. */
+    struct store_lineage untouched;   /* Wordings without any decision. */
+    struct assay_id_entry *judged;    /* late.c's; each entry is malloc'ed. */
     struct assay_id last_teams[STORE_LAST_TEAMS_MAX]; /* Those asked about, */
     unsigned last_shows[STORE_LAST_TEAMS_MAX];        /* and the answers. */
     struct store_teams own;
@@ -53,7 +49,8 @@ struct store_visibility {
 
 void store_visibility_clear(struct store_visibility *visibility);
 
-void store_visibility_forget_judged(struct store_visibility *visibility);
+/* Empties one of its tables. */
+void store_visibility_forget(struct assay_id_entry **table);
 
 /* What the room shows of a team, as bits of enum store_shows. */
 unsigned store_visibility_of_team(struct store_visibility *visibility,
