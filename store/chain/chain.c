@@ -27,6 +27,7 @@ struct chain_memory {
     size_t item_count;
     bool has_witnesses;
     bool is_plain; /* No list of it is cut, and nothing was checked. */
+    bool is_list_entry;
 };
 
 enum assay_err store_id_list_add(struct store_id_list *list,
@@ -230,6 +231,13 @@ static bool is_plain(const struct store_chain_options *options,
     }
     return item_count < page_max_of(options) && !options->verify_signatures &&
            !options->check_captures;
+}
+
+/* Chains for such options are cut alike. */
+static bool is_list_entry(const struct store_chain_options *options)
+{
+    return options->is_for_list && options->page_max == 0 &&
+           is_plain(options, 0);
 }
 
 /* Looks up the records behind which lists go on. */
@@ -444,6 +452,7 @@ enum assay_err store_chain_walk(struct store_view *view,
     memory->item_count = walk.item_count;
     memory->has_witnesses = options->finds_witnesses;
     memory->is_plain = is_plain(options, walk.item_count);
+    memory->is_list_entry = is_list_entry(options);
     store_chain_places_end(&walk);
     assay_buffer_clear(&walk.voices);
     system_arena_clear(&scratch);
@@ -459,9 +468,11 @@ bool store_chain_share(struct store_chain *chain,
                        const struct store_chain_options *options)
 {
     struct chain_memory *memory = (struct chain_memory *)chain;
-    const bool fits = memory->is_plain &&
-                      is_plain(options, memory->item_count) &&
-                      (memory->has_witnesses || !options->finds_witnesses);
+    const bool is_cut_alike =
+        (memory->is_plain && is_plain(options, memory->item_count)) ||
+        (memory->is_list_entry && is_list_entry(options));
+    const bool fits =
+        is_cut_alike && (memory->has_witnesses || !options->finds_witnesses);
 
     memory->sharer_count += fits;
     return fits;

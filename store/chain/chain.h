@@ -372,11 +372,11 @@ struct store_chain_options {
     struct store_filter filter;
     bool finds_witnesses;        /* And two histories. */
     const struct assay_id *desk; /* Whose check leads; or NULL. */
-    /* The verdicts that it picks are listed, but don't count. Zeros pick none.
-     */
+    /* The verdicts and links that it picks are listed, but don't count. Zeros
+     * pick none. */
     struct store_filter withheld;
-    /* For a list of checks: a count of 1 more link or challenge stands for any,
-     * and the desk's sources don't come before others. */
+    /* For a list of checks: a count of 1 more source, link or challenge stands
+     * for any, and the desk's sources don't come before others. */
     bool is_for_list;
 };
 

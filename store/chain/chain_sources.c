@@ -274,6 +274,11 @@ static enum assay_err count_all(struct store_chain_walk *walk, uint64_t after,
         chain->source_total = page_count;
         return ASSAY_OK;
     }
+    if (walk->options->is_for_list && after == 0) {
+        chain->source_more.count = 1;
+        chain->source_total = page_count + 1;
+        return ASSAY_OK;
+    }
     if (next_lsn != 0) {
         err = store_refs_count(walk->view, &walk->claim, ASSAY_KIND_SOURCE,
                                next_lsn, UINT64_MAX, &chain->source_more.count);
@@ -295,8 +300,8 @@ static void leave_out_shown(struct store_chain_walk *walk,
     for (size_t i = page_count; i < items->count; i++) {
         const struct store_row *row = items->list[i].row;
 
-        if (more->count > 0 && items->list[i].is_held &&
-            row->lsn > more->next_lsn &&
+        if (more->count > 0 && !walk->options->is_for_list &&
+            items->list[i].is_held && row->lsn > more->next_lsn &&
             row->record.payload.kind == ASSAY_KIND_SOURCE &&
             assay_record_is_on(&row->record, &walk->claim)) {
             more->count--;

@@ -496,6 +496,20 @@ struct store_event store_history_of(const struct store_chain *whole,
     return event;
 }
 
+/* Another desk may put its claim behind the desk's own, as an earlier wording.
+ * That is no event of the desk's check. */
+static bool is_put_behind(const struct store_chain *whole,
+                          const struct store_chain *claim)
+{
+    const struct assay_authority *by = claim->item.validity.authority;
+    const struct assay_authority *last =
+        whole->current->item.validity.authority;
+
+    return by != NULL && last != NULL && claim->desk_states == 0 &&
+           assay_id_equal(&last->team, &whole->summary.desk) &&
+           !assay_id_equal(&by->team, &last->team);
+}
+
 void store_history_each(const struct store_chain *whole, store_event_fn visit,
                         void *context)
 {
@@ -503,7 +517,7 @@ void store_history_each(const struct store_chain *whole, store_event_fn visit,
         const struct store_chain *chain = store_chain_at(whole, at);
 
         if ((at == 0 || !chain->item.is_waiting) &&
-            store_wordings_have(whole, chain)) {
+            store_wordings_have(whole, chain) && !is_put_behind(whole, chain)) {
             visit_wording(whole, chain, visit, context);
         }
         for (size_t i = 0; i < chain->verdict_count; i++) {

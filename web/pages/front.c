@@ -68,6 +68,9 @@ void web_front_page(struct web_page *page)
 {
     const struct web_head head = {.title = web_word("front.title", NULL),
                                   .description = web_word("front.about", NULL)};
+
+    /* A check may be in several of the lists. */
+    page->visit->keeps_chains = true;
     web_page_begin(page, &head);
     WEB_HTML(&page->html, "<div class='columns'><div>"
                           "<h1 class='section'>{front.title}</h1>\n");

@@ -86,7 +86,8 @@ function rewording(page) {
     return [`${say("claim.replaced")} ${next}`, ...rewordingNotes(page, true)];
   }
   const first = [...rules.proof.records.values()].find((each) =>
-    currentOf(each) === claim && !rules.isWaiting(each));
+    currentOf(each) === claim && !rules.isWaiting(each) &&
+    rules.isSameTeam(each, claim));
   const day = page.day(publicTimeOf(rules, claim));
   return first && !isSameButForBlackouts(rules, first, claim)
     ? [
