@@ -43,7 +43,8 @@ function carryOn(it, text) {
 // Harbor enters a claim and rates it false. Inland then does `ours`, by default a
 // rating of true; Harbor `theirs`; and Inland `last`. The result is Inland's state,
 // its rating, and why "list stale" has the check. Its rating must not stand beside
-// the words of a claim that the story calls `unrated`.
+// the words of a claim that the story calls `unrated`. With `isOldGone`, no list or
+// feed may have the first wording.
 const STORIES = {
   "a full stop": {
     theirs: (it) => harbor.run("verdict", "add", reword(harbor, it.claim, "--text", `${it.text}.`)),
@@ -65,6 +66,26 @@ const STORIES = {
     last: (it) => inland.run("verdict", "add", it.next),
     result: ["rated", "true"],
     text: "A ferry was built",
+  },
+  "a wording that the desk had followed, set apart": {
+    theirs: (it) => (it.next = reword(harbor, it.claim, "--text=A dam was built")),
+    last(it) {
+      inland.run("verdict", "add", it.next);
+      harbor.run("link", it.next, "apart", it.claim);
+      pass(harbor, inland);
+    },
+    result: ["rated", "true"],
+    text: "A dam was built",
+    isOldGone: true,
+  },
+  "a link that puts another claim behind the desk's": {
+    ours: ownClaim,
+    theirs(it) {
+      harbor.run("link", it.claim, "replaces", harbor.run("claim", "add", "--text=A lock leaks"));
+    },
+    result: ["rated", "true"],
+    isUncorrected: true,
+    lacks: "corrected the claim",
   },
   "more rewordings than can be joined": {
     theirs(it) {
@@ -178,6 +199,26 @@ const STORIES = {
     result: ["rated", "true", "words-removed"],
     text: null,
   },
+  ...Object.fromEntries(["no", "yes"].map((holds) => [`a fallen claim, with hold = ${holds}`, {
+    ours(it) {
+      const dune = (it.dune = newLedger(`dune-${holds}`));
+      inland.run("trust", "add", dune.newTeam("Dune"));
+      dune.run("team", "profile", "--hold", holds);
+      dune.run("key", "new", "--name=eve");
+      dune.run("--as=root", "team", "member", "eve", "--name=Eve", "--role=editor", "--signoffs=0");
+      it.claim = dune.run("--as=eve", "claim", "add", "--text=Quillwort fell");
+      if (holds === "yes") dune.run("--as=eve", "publish", it.claim);
+      pass(dune, inland);
+      return rate(inland, it.claim, "true", OURS);
+    },
+    theirs(it) {
+      it.dune.run("--as=root", "team", "revoke", "eve", "--nothing-good");
+      pass(it.dune, inland);
+    },
+    result: ["rated", "true", "words-removed"],
+    text: null,
+    lacks: "Quillwort",
+  }])),
   "the desk's own words for such a claim": {
     theirs: (it) => harbor.run("takedown", it.claim),
     last: (it) => carryOn(it, "A bridge was costly"),
@@ -201,6 +242,16 @@ const STORIES = {
     last: (it) => reword(inland, it.claim, "--text=A pupil built it"),
     result: ["reworded", null, "unrated"],
     text: "A pupil built it",
+  },
+  "the desk's withdrawal of a reworded check": {
+    ours(it) {
+      it.text = "Quillwort built it";
+      return ownClaim(it);
+    },
+    last: (it) => retract(inland, reword(inland, it.claim, "--text=A child built it"), "--all"),
+    result: ["withdrawn", null],
+    text: "A child built it",
+    isOldGone: true,
   },
   "a basis that is signed again": {
     ours: borrow(OURS),
@@ -297,8 +348,10 @@ const exported = (await getJson(`${node.url}api/v1/teams/${teams[1]}/feed.json?l
   .dataFeedElement.map(({ item }) => item[0]);
 const stale = inland.json("list", "stale", "--limit=100").records;
 const [feed, list] = [await get("feed.atom"), await get("checks/")];
+const corrections = await get("corrections/");
 const sitemap = await get("sitemap-1.xml");
 const summaryOf = ({ check_state: state, lead }) => [state, lead?.rating ?? null];
+const rowOf = (html, claim) => html.split("<li").find((each) => each.includes(`claim/${claim}/`));
 const badgeIn = (html) => /class="finding[^>]*>(.*?)</.exec(html)?.[1];
 
 async function expectAgreement(shown, [state, rating], words, hasText) {
@@ -316,7 +369,7 @@ async function expectAgreement(shown, [state, rating], words, hasText) {
   assert.equal(await checkAt(page, `${node.url}claim/${shown}/`), "passed",
     await page.textContent("#check"));
   const entry = feed.split("<entry>").find((each) => each.includes(`claim/${shown}/`));
-  const row = list.split("<li").find((each) => each.includes(`claim/${shown}/`));
+  const row = rowOf(list, shown);
   assert.ok(!rating || !hasText || (entry && row), `in the feed: ${!!entry}; in the list: ${!!row}`);
   assert.ok(!entry || entry.includes(`<title>${words} –`), entry);
   assert.ok(!row || badgeIn(row) === words, row);
@@ -353,6 +406,8 @@ for (const { name, story, claim, verdict, ...it } of plays) {
       rating && text ? [[words, text]] : []);
     await expectAgreement(shown, story.result, words, text !== null);
     assert.ok(!rating || !text || sitemap.includes(shown), "it is not in the sitemap");
+    assert.ok(!story.isOldGone || !`${feed}${list}${corrections}`.includes(it.text), "old words");
+    assert.ok(!story.isUncorrected || !rowOf(list, shown).includes("corrected"), "a notice");
     if (it.unrated) await expectNoLead(it.unrated);
   });
 }

@@ -2,6 +2,7 @@
 """A removal outlasts a colleague's offline edit, which waits for an editor."""
 
 import itertools
+import re
 import shutil
 
 from driver import check, found_in, main, new_desk, next_second, same
@@ -190,6 +191,50 @@ def an_operator_keeps_and_undoes(folder, _):
     same(late(desk), set())
 
 
+def an_import_that_is_taken_back_stays_back(folder, _):
+    desk = newsroom(folder)
+    file = desk.write("checks.csv", "claim,rating,url,rationale\n"
+                      f"{NAME} stole the ferry.,False,https://desk.example/a,No.\n")
+    said = desk.by("ann", "import", file, "--own", "--publish") + desk.said
+    laptop = desk.copy("laptop")
+    edit(laptop, "wording", "zzoffline", *desk.claims())
+    desk.by("ann", "retract", re.search(r"assay retract (\w+)", said)[1], "--all", *WHY)
+    send(laptop, desk)
+    same(public(desk, "zzoffline"), set())
+
+
+def leading(desk, start):
+    """Whether the name is in a list or feed, or in the title of a check's page."""
+    node = start(desk, desk.configure("[http]", "listen = 127.0.0.1:0"))
+    pages = [node.get(path)[1] for path in ("/", "/checks/", "/corrections/", "/feed.atom")]
+    pages += [node.get(f"/claim/{claim}/")[1].partition(b"</title>")[0] for claim in desk.claims()]
+    node.end()
+    return any(NAME.encode() in page for page in pages)
+
+
+def a_replaced_wording_does_not_lead_again(folder, start):
+    for number, way in enumerate((("hide",), ("erase", *WHY), ("takedown",),
+                                  ("retract", "--all", *WHY))):
+        desk = new_desk(folder, f"desk{number}")
+        old = desk.add_claim(f"{NAME} stole the ferry.")
+        desk.add_verdict(old, "false", "No.")
+        new = desk.run("claim", "correct", old, "--text", "A pupil stole the ferry.")
+        desk.run(way[0], new, *way[1:])
+        check(not leading(desk, start), f"the old wording leads after {way[0]}")
+
+
+def an_operator_shows_a_replaced_wording_on_purpose(folder, start):
+    desk = new_desk(folder)
+    old = desk.add_claim(f"{NAME} stole the ferry.")
+    desk.add_verdict(old, "false", "No.")
+    desk.run("hide", desk.run("claim", "correct", old, "--text", "A pupil stole the ferry."))
+    check("An earlier wording is hidden" in desk.said, desk.said)
+    desk.run("hide", old, "--undo")
+    check(leading(desk, start), "the old wording stays hidden")
+
+
 main([every_removal_outlasts_every_edit, an_editor_lets_a_late_wording_out,
       a_wording_that_is_let_out_gets_no_rating, a_rating_returns_only_on_purpose,
-      an_offline_approval_is_late, an_operator_keeps_and_undoes])
+      an_offline_approval_is_late, an_operator_keeps_and_undoes,
+      an_import_that_is_taken_back_stays_back, a_replaced_wording_does_not_lead_again,
+      an_operator_shows_a_replaced_wording_on_purpose])

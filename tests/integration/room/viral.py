@@ -22,7 +22,16 @@ def add_ordinary_checks(desk, count):
          "verdicts": [{"rating": "false", "rationale": "It is not so."}]} for i in range(count)])
 
 
-def add_viral_claim(desk, share):
+def add_partners(desk, share):
+    """Gives the ledger that has their keys."""
+    others = new_ledger(desk.folder, f"{desk.path.name}-others").trust(desk.team)
+    for i in range(int(FULL["desks"] * share)):
+        desk.trust(others.new_team(f"Desk{i}"))
+    desk.run("import", others.export())
+    return others
+
+
+def add_viral_claim(desk, others, share):
     """With a share of the full material. Gives the claim's newest wording."""
     size = {name: int(count * share) for name, count in FULL.items()}
     claim = desk.load(
@@ -34,10 +43,8 @@ def add_viral_claim(desk, share):
                   for i in range(size["repeats"]))],
         links=[{"from": f"r{i}", "to": "c", "relation": "repeats"}
                for i in range(size["repeats"])])["c"]
-    others = new_ledger(desk.folder, f"{desk.path.name}-others").trust(desk.team)
     others.run("import", desk.export("export", claim))
     for i in range(size["desks"]):
-        desk.trust(others.new_team(f"Desk{i}"))
         others.by(f"desk{i}", "verdict", "add", claim, "--rating=false", "--rationale=No.")
     desk.run("import", others.export())
     for i in range(size["places"]):
@@ -79,7 +86,8 @@ def rows_of(start, desk, claim):
         before = counter.read()
         status, body = node.get(*request)
         rows[name] = counter.read() - before
-        check(status == 200 and b"bridge" in body, f"{name} lacks the claim")
+        check(status == 200 and (b"bridge" if name == "proof" else claim.encode()) in body,
+              f"{name} lacks the claim")
         node.end()
     before = counter.read()
     copy = desk.copy(f"blacked{before}")
@@ -93,7 +101,7 @@ def the_cost_follows_the_material(folder, start):
     for share in 0.1, 1:
         desk = new_desk(folder, f"desk{share}".replace(".", ""))
         unrelated = add_ordinary_checks(desk, 12)["c0"]
-        claim = add_viral_claim(desk, share)
+        claim = add_viral_claim(desk, add_partners(desk, share), share)
         if share == 1:
             rows["no takedown"] = rows_of(start, desk, claim)
         desk.run("takedown", unrelated)
@@ -101,12 +109,9 @@ def the_cost_follows_the_material(folder, start):
     for name, full in rows[1].items():
         tenth, without = rows[0.1][name], rows["no takedown"][name]
         print(f"{name}: {tenth} rows for a tenth, {full} for all, {without} without a takedown")
-    # A black-out's growth, and what a takedown adds to a proof, are only printed.
-    for name in "page", "front page", "search", "marks", "proof":
-        check(0 < rows[1][name] <= 12 * rows[0.1][name], f"{name} grows faster than its material")
-    for name in "page", "front page", "search", "marks", "black-out":
-        check(rows[1][name] <= 1.1 * rows["no takedown"][name],
-              f"an unrelated takedown slows {name}")
+    for name, full in rows[1].items():
+        check(0 < full <= 12 * rows[0.1][name], f"{name} grows faster than its material")
+        check(full <= 1.1 * rows["no takedown"][name], f"an unrelated takedown slows {name}")
 
 
 if __name__ == "__main__":

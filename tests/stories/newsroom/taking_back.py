@@ -193,7 +193,13 @@ def unerase(turn, check):
         check.wiped_at = None
 
 
-@action(1.5, ("root",), lambda check: check.is_shown() and not check.schedule)
+def may_race(check):
+    """The laptop would publish the check's drafts along with its wording."""
+    return check.is_shown() and not check.schedule and all(
+        text.is_public for text in check.own_texts())
+
+
+@action(1.5, ("root",), may_race)
 def race(turn, check):
     """An editor rewords a check offline, while the keeper drops it. Nobody has
     let the late wording out, so the order in which nodes get the two is no matter."""
