@@ -4,7 +4,6 @@
 #include "entry.h"
 #include "inputs.h"
 #include "rows.h"
-#include "system/array.h"
 
 /* The LSN of a record that is held now, also beyond the view's last. */
 static enum assay_err lsn_now(struct store_view *view,
@@ -54,9 +53,9 @@ static enum assay_err find_next(struct store_view *view,
     return err;
 }
 
-enum assay_err store_refs_next(struct store_view *view,
-                               const struct assay_id *id, uint64_t kind,
-                               uint64_t *after_lsn, struct store_row *row_out)
+/* Moves an LSN to that of the next record of a kind that names an id. */
+static enum assay_err step(struct store_view *view, const struct assay_id *id,
+                           uint64_t kind, uint64_t *lsn)
 {
     const struct store_known_id *known = store_known(view, id);
     struct store_entry entry;
@@ -67,58 +66,53 @@ enum assay_err store_refs_next(struct store_view *view,
         store_inputs_note(store_input_of_id(id));
         return ASSAY_E_NOT_FOUND;
     }
-    enum assay_err err = find_start(view, id, kind, *after_lsn, &entry);
+    enum assay_err err = find_start(view, id, kind, *lsn, &entry);
 
     if (err == ASSAY_OK) {
         err = find_next(view, id, kind, &entry);
     }
     if (err == ASSAY_OK) {
-        err = store_view_by_lsn(view, store_entry_lsn(&entry), row_out);
-        err = err == ASSAY_E_NOT_FOUND ? ASSAY_E_CORRUPT : err;
-    }
-    if (err == ASSAY_OK) {
-        *after_lsn = store_entry_lsn(&entry);
+        *lsn = store_entry_lsn(&entry);
     }
     return err;
 }
 
-static enum assay_err read_without_id(struct store_view *view, uint64_t lsn,
-                                      struct assay_record *record_out)
+enum assay_err store_refs_next(struct store_view *view,
+                               const struct assay_id *id, uint64_t kind,
+                               uint64_t *after_lsn, struct store_row *row_out)
+{
+    uint64_t lsn = *after_lsn;
+    enum assay_err err = step(view, id, kind, &lsn);
+
+    if (err == ASSAY_OK) {
+        err = store_view_by_lsn(view, lsn, row_out);
+        err = err == ASSAY_E_NOT_FOUND ? ASSAY_E_CORRUPT : err;
+    }
+    if (err == ASSAY_OK) {
+        *after_lsn = lsn;
+    }
+    return err;
+}
+
+enum assay_err store_refs_peek(struct store_view *view,
+                               const struct assay_id *id, uint64_t kind,
+                               uint64_t *after_lsn,
+                               struct assay_record *record_out)
 {
     static const struct assay_id none;
     struct store_raw_row raw;
-    const enum assay_err err = store_row_get(view, lsn, &raw);
+    enum assay_err err = step(view, id, kind, after_lsn);
 
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    err = store_row_get(view, *after_lsn, &raw);
     if (err != ASSAY_OK) {
         return err == ASSAY_E_NOT_FOUND ? ASSAY_E_CORRUPT : err;
     }
-    return assay_record_parse_known(raw.envelope, ASSAY_BYTES_NONE, &none,
-                                    record_out) == ASSAY_OK
-               ? ASSAY_OK
-               : ASSAY_E_CORRUPT;
-}
-
-enum assay_err
-store_refs_list(struct store_view *view, const struct assay_id *id,
-                uint64_t kind,
-                bool (*passes)(const struct assay_record *record),
-                struct assay_buffer *lsns)
-{
-    struct assay_record record;
-    struct store_entry entry;
-    enum assay_err err = find_start(view, id, kind, 0, &entry);
-
-    while (err == ASSAY_OK &&
-           (err = find_next(view, id, kind, &entry)) == ASSAY_OK) {
-        const uint64_t lsn = store_entry_lsn(&entry);
-
-        err = read_without_id(view, lsn, &record);
-        if (err == ASSAY_OK && passes(&record)) {
-            SYSTEM_ARRAY_ADD(lsns, lsn);
-        }
-        store_entry_step(&entry);
-    }
-    return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(lsns) : err;
+    err = assay_record_parse_known(raw.envelope, ASSAY_BYTES_NONE, &none,
+                                   record_out);
+    return err == ASSAY_OK ? ASSAY_OK : ASSAY_E_CORRUPT;
 }
 
 enum assay_err store_refs_count(struct store_view *view,

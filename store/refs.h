@@ -10,7 +10,6 @@
 #ifndef ASSAY_STORE_REFS_H
 #define ASSAY_STORE_REFS_H
 
-#include "protocol/buffer.h"
 #include "view.h"
 
 #ifdef __cplusplus
@@ -27,15 +26,12 @@ enum assay_err store_refs_next(struct store_view *view,
                                const struct assay_id *id, uint64_t kind,
                                uint64_t *after_lsn, struct store_row *row_out);
 
-/* Adds the LSNs of those whose payload passes a test to a buffer, as uint64_t.
- * It is far quicker than reading them: the test gets a record without its id.
- */
+/* The same without the record's id and body, which is far quicker. */
 ASSAY_MUST_CHECK
-enum assay_err
-store_refs_list(struct store_view *view, const struct assay_id *id,
-                uint64_t kind,
-                bool (*passes)(const struct assay_record *record),
-                struct assay_buffer *lsns);
+enum assay_err store_refs_peek(struct store_view *view,
+                               const struct assay_id *id, uint64_t kind,
+                               uint64_t *after_lsn,
+                               struct assay_record *record_out);
 
 /* How many there are after an LSN; counting stops at max. */
 ASSAY_MUST_CHECK

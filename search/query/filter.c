@@ -9,7 +9,6 @@
 #include "store/handle.h"
 #include "store/public/check_chain.h"
 #include "store/teams/trust.h"
-#include "store/view_memo.h"
 #include "system/array.h"
 
 #include <strings.h>
@@ -370,14 +369,9 @@ static bool may_translate(struct store_view *view, const struct assay_id *claim)
 {
     struct store_row link;
     uint64_t lsn = 0;
-    enum assay_err err;
 
-    do {
-        err = store_links_next(store_view_lowest(view), claim, &lsn, &link);
-    } while (err == ASSAY_OK &&
-             assay_record_about(&link.record, ASSAY_REL_TRANSLATION_OF) ==
-                 NULL);
-    return err != ASSAY_E_NOT_FOUND;
+    return store_links_next(view, claim, ASSAY_REL_TRANSLATION_OF, &lsn,
+                            &link) != ASSAY_E_NOT_FOUND;
 }
 
 /* The link may be on another wording, whose joined chain has no links. */

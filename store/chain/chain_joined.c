@@ -19,8 +19,8 @@ static bool is_replaced_draft(struct store_chain_walk *walk,
                             &walk->named.record, &waits) != ASSAY_OK) {
         return false;
     }
-    while (waits && store_links_next(walk->view, claim, &cursor,
-                                     &walk->named) == ASSAY_OK) {
+    while (waits && store_links_next(walk->view, claim, ASSAY_REL_REPLACES,
+                                     &cursor, &walk->named) == ASSAY_OK) {
         const struct assay_id link = walk->named.record.id;
 
         if (assay_record_names(&walk->named.record, ASSAY_REL_REPLACES,

@@ -141,8 +141,9 @@ static enum assay_err follow_links(struct queue *queue,
     uint64_t lsn = 0;
     enum assay_err err = ASSAY_OK;
 
-    while (err == ASSAY_OK && (err = store_links_next(walk->view, claim, &lsn,
-                                                      &row)) == ASSAY_OK) {
+    while (err == ASSAY_OK &&
+           (err = store_links_next(walk->view, claim, ASSAY_REL_PART_OF, &lsn,
+                                   &row)) == ASSAY_OK) {
         const struct assay_id *part = assay_trace_part(&row.record, claim);
 
         if (part == NULL || !store_filter_picks(walk->options->filter, &row)) {

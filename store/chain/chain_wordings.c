@@ -19,7 +19,8 @@ static enum assay_err next_on(struct store_chain_walk *walk,
     do {
         err =
             kind == ASSAY_KIND_LINK
-                ? store_links_next(walk->view, claim, cursor, &walk->row)
+                ? store_links_next(walk->view, claim, ASSAY_REL_REPLACES,
+                                   cursor, &walk->row)
                 : store_refs_next(walk->view, claim, kind, cursor, &walk->row);
     } while (err == ASSAY_OK && !assay_record_is_on(&walk->row.record, claim));
     return err == ASSAY_OK

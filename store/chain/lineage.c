@@ -121,7 +121,8 @@ static void read_neighbours(struct walk *walk, const struct assay_id *claim)
     struct store_row link;
     uint64_t lsn = 0;
 
-    while (is_ok(walk, store_links_next(walk->view, claim, &lsn, &link))) {
+    while (is_ok(walk, store_links_next(walk->view, claim, STORE_LINKS_ANY,
+                                        &lsn, &link))) {
         const uint64_t relation =
             assay_joining_relation(&link.record, claim, &ends[1]);
 

@@ -11,11 +11,13 @@
 
 bool store_links_gives_shape(const struct assay_record *link);
 
-/* As store_refs_next, for those links of a claim, and its translation-of links.
- */
+#define STORE_LINKS_ANY 0
+
+/* As store_refs_next, for a claim's links with one of those relations or
+ * translation-of, or with any of them. */
 ASSAY_MUST_CHECK
 enum assay_err store_links_next(struct store_view *view,
-                                const struct assay_id *claim,
+                                const struct assay_id *claim, uint64_t relation,
                                 uint64_t *after_lsn, struct store_row *row_out);
 
 /* The same as next_link of a struct assay_asker. */

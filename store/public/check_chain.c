@@ -24,17 +24,15 @@ static bool is_kept_back(struct store_visibility *room,
              assay_id_equal(&cover.takedown.team, room->team)));
 }
 
-/* A late wording stays joined, since an editor has yet to decide about it. */
 static bool is_withheld(void *context, const struct store_row *row)
 {
     struct asking *asking = context;
-    struct store_cover cover;
 
-    if (!store_cover_find(&asking->room, &row->record, &cover)) {
+    if (!store_cover_find(&asking->room, &row->record, NULL)) {
         return false;
     }
     if (row->record.payload.kind == ASSAY_KIND_LINK) {
-        return !asking->is_covered && !cover.is_late;
+        return !asking->is_covered;
     }
     return !is_kept_back(&asking->room,
                          assay_record_about(&row->record, ASSAY_REL_ON));

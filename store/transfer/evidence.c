@@ -331,8 +331,9 @@ static enum assay_err add_parts(struct gathering *all, uint64_t lsn)
     enum assay_err err = store_view_by_lsn(all->view, lsn, &claim);
 
     while (err == ASSAY_OK && all->evidence->count < CLAIMS_MAX &&
-           (err = store_links_next(all->view, &claim.record.id, &cursor,
-                                   &link)) == ASSAY_OK) {
+           (err = store_links_next(all->view, &claim.record.id,
+                                   ASSAY_REL_PART_OF, &cursor, &link)) ==
+               ASSAY_OK) {
         const struct assay_id *part =
             assay_trace_part(&link.record, &claim.record.id);
 

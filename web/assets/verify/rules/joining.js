@@ -13,7 +13,7 @@ const [WORDING, DESK, OTHER] = [0, 1, 2];
 const { on, sameAs, replaces, apart } = RELATION;
 
 /**
- * Whether a link, or its new claim, went only with the wording that it replaces.
+ * Whether a link, or its new claim, went only with the replaced wording.
  * @type {(rules: Rules, record: SignedRecord, link: SignedRecord) => boolean}
  */
 function goesWithOld(rules, record, link) {
