@@ -3,15 +3,21 @@
 // An editor takes a check down or shows it again; all members see why.
 import { FIRST, button, quietButton, textarea } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
-import { acts, byline, h, list, said } from "../page/dom.js";
+import { acts, byline, h, list, prose, said } from "../page/dom.js";
 import { language, section, t, when } from "../page/words.js";
-import { effectView, recordLine, staysView } from "../show/effect.js";
-import { authorOf } from "../show/finding.js";
+import { effectView, kindWord, recordLine, staysView } from "../show/effect.js";
+import { authorOf, finding } from "../show/finding.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Desk} Desk */
 /** @typedef {import("../session.js").Session} Session */
 /** @typedef {import("./check.js").Check} Check */
+
+// What readers get of a record, besides a claim's text and speaker.
+const TEXTS = [
+  "topics", "headline", "rationale", "change", "review_url", "reason", "title",
+  "url", "quote", "text_quote", "interview_with", "note",
+];
 
 /**
  * A colleague's change meanwhile is no reason to leave the check up, so the
@@ -37,24 +43,29 @@ async function showAgain(desk, id) {
   return ask("show-again", { send }, effectView(trial.effect));
 }
 
+/** @type {(body: Json) => string[]} Of a record, or of one of its places. */
+const textsOf = (body) => [
+  body.speaker && t("check.speaker", { name: body.speaker }),
+  ...TEXTS.flatMap((name) => body[name]),
+  ...(body.places ?? []).flatMap(textsOf),
+].filter(Boolean);
+
+/** @param {Json} entry A name may stand anywhere, so no text is shortened. */
+const lateRow = (entry) => [
+  h("b", "", kindWord(entry.kind)),
+  entry.kind === "verdict" && [" ", finding([entry])],
+  [entry.body.text, ...textsOf(entry.body)].map(prose),
+  byline(said(authorOf(entry)), when(entry.time)),
+];
+
 /** @type {(desk: Desk, late: Json[]) => Promise<unknown>} */
 export async function letOut(desk, late) {
   const ids = late.map(({ id }) => id);
   const trial = await desk.effect((d) => d.letOut(ids), { lang: language });
   const send = () => desk.agreeing(trial).letOut(ids);
-  // A name may stand anywhere in a text, so none is shortened.
-  const rows = late
-    .filter(({ body }) => body)
-    .map((entry) => {
-      const { text, headline, rationale, reason, note } = entry.body;
-      const texts = [text, headline, rationale, reason, note].filter(Boolean);
-      return [
-        recordLine(entry),
-        texts.map((words) => h("p", "", said(words))),
-        byline(said(authorOf(entry)), when(entry.time)),
-      ];
-    });
-  return ask("let-out", { send }, list("rows", rows), effectView(trial.effect));
+  const rows = late.filter(({ body }) => body).map(lateRow);
+  const texts = list("rows late", rows);
+  return ask("let-out", { send }, texts, effectView(trial.effect));
 }
 
 /** @param {Json} takedown */
