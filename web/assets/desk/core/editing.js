@@ -97,19 +97,24 @@ function reworded(old, { places, ...said }) {
 }
 
 /**
- * The desk's links to a draft's parts and whole, for its next wording. The old
- * ones never go out.
+ * The desk's links to a draft's parts and whole, and to another desk's claim
+ * that it replaces, for its next wording. The old ones never go out.
  * @type {(member: Member, chain: Json, id: string) => drafts.Draft[]}
  */
-function movedPartLinks({ me }, chain, id) {
+function movedLinks({ me }, chain, id) {
+  /** @param {Json} link */
+  const moves = ({ relation, is_outward, other }) =>
+    relation === "part-of" ||
+    (relation === "replaces" && is_outward && other.speaker?.team !== me.team);
   /** @type {Json[]} */
   const links = chain.links;
   return links
-    .filter(({ relation, record: { speaker, state } }) =>
-      relation === "part-of" && speaker?.team === me.team && !state.retraction)
-    .map(({ is_outward: isPart, other, note }) => (isPart
-      ? drafts.link(id, "part-of", other.id, note)
-      : drafts.link(other.id, "part-of", id, note)));
+    .filter(moves)
+    .filter(({ record: { speaker, state } }) =>
+      speaker?.team === me.team && !state.retraction)
+    .map(({ relation, is_outward, other, note }) => (is_outward
+      ? drafts.link(id, relation, other.id, note)
+      : drafts.link(other.id, relation, id, note)));
 }
 
 /**
@@ -131,7 +136,7 @@ export const reword = (member, claim, said) =>
     const id = await batch.sign(marked.draft);
     // A note on the link to a draft could tell what was taken out of it.
     const links = waits(old) ? [drafts.link(id, "replaces", claim)] : [];
-    if (waits(old)) links.push(...movedPartLinks(member, chain, id));
+    if (waits(old)) links.push(...movedLinks(member, chain, id));
     if (chain.last_published) {
       links.push(drafts.link(id, "replaces", chain.last_published, said.note));
     }
@@ -139,6 +144,29 @@ export const reword = (member, claim, said) =>
       const { team } = member.me;
       await batch.sign(marked.isHeld ? drafts.heldFor(link, team) : link);
     }
+    return id;
+  });
+
+/**
+ * Signs a claim in the place of another desk's, and gives its id. The claim and
+ * its link wait in any desk, so that readers get them only with the verdict.
+ * @param {Member} member
+ * @param {string} theirs
+ * @param {drafts.Claim} said
+ */
+export const carryOn = (member, theirs, said) =>
+  write(member, ["carryOn", theirs, said], async (batch) => {
+    const { call, me } = member;
+    const { kind, speaker } = await entryOf(call, theirs);
+    need(kind === "claim", "invalid", "This is not a claim.");
+    need(speaker?.team !== me.team, "invalid", "This is your desk's claim.");
+    const { draft } = await mark(batch, drafts.claim(said), true);
+    const id = await batch.sign(draft);
+    const link = drafts.link(id, "replaces", theirs);
+    // The node doesn't know the new claim yet.
+    const [on, ...about] = link.about;
+    const held = (await mark(batch, { ...link, about }, true)).draft;
+    await batch.sign({ ...held, about: [on, ...held.about] });
     return id;
   });
 

@@ -7,7 +7,7 @@ import { blackingOut } from "./blacking-out.js";
 import * as captures from "./captures.js";
 import { downloadAll, restore } from "./desk-file.js";
 import * as drafts from "./drafts.js";
-import { editSource, reword, split } from "./editing.js";
+import { carryOn, editSource, reword, split } from "./editing.js";
 import { need } from "./error.js";
 import { say } from "./holding.js";
 import { importing } from "./importing.js";
@@ -98,6 +98,7 @@ function writing(member) {
     approve: approve.bind(null, member),
     publish: publish.bind(null, member),
     reword: reword.bind(null, member),
+    carryOn: carryOn.bind(null, member),
     editSource: editSource.bind(null, member),
     withdraw: withdraw.bind(null, member),
     takeDown: takeDown.bind(null, member),

@@ -4,6 +4,7 @@
 import { RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { recordOf } from "../core/evidence.js";
+import { hex } from "../core/input.js";
 import { dropUnsent } from "../page/local.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -28,6 +29,42 @@ const isPublic = (verdict) =>
 const unique = (items) =>
   [...new Map(items.map((item) => [item.record.id, item])).values()];
 
+/** @type {(chain: Json, isOurs: (item: Json) => boolean) => Json[]} */
+export const ownReplacements = ({ links }, isOurs) =>
+  links.filter((/** @type {Json} */ link) =>
+    link.relation === "replaces" && isOurs(link) && isLive(link));
+
+/** @type {(all: Json[], id: string) => string} A circle ends, too. */
+const newestWording = (all, id) =>
+  all.reduce(
+    (at) => all.find(({ claim }) => claim.record.id === at)?.replaced_by ?? at,
+    id,
+  );
+
+/**
+ * The evidence on another desk's claim, in all its wordings, if the desk has
+ * put this claim in its place. A chain has only the links of one wording; for
+ * a later one, the superseded verdict shows the way.
+ * @type {(chain: Json, ours: Json[], isOurs: (item: Json) => boolean) =>
+ *   Json[]}
+ */
+function takenOver(chain, ours, isOurs) {
+  if (!isOurs(chain.claim)) return [];
+  /** @type {Json[]} */
+  const all = chain.joined.filter((/** @type {Json} */ e) => !isOurs(e.claim));
+  const superseded = all.length === 0 ? [] : ours.flatMap(({ record }) =>
+    named(recordOf(record), RELATION.supersedes));
+  /** @param {Json} verdict */
+  const isSuperseded = ({ record }) => superseded.includes(hex(record.id));
+  const ends = [
+    ...ownReplacements(chain, isOurs).map(({ other }) => other),
+    ...all.filter((e) => e.verdicts.some(isSuperseded))
+      .map(({ claim }) => claim.record),
+  ].map(({ id }) => newestWording(all, id));
+  return all.filter(({ claim }) =>
+    ends.includes(newestWording(all, claim.record.id)));
+}
+
 /**
  * Opens a check in its current wording, with what is on the earlier ones.
  * @param {import("../session.js").Session} session
@@ -51,7 +88,11 @@ export async function loadCheck({ desk, overview }, wording) {
   const ours = own.flatMap((evidence) => evidence.verdicts).filter(isOurs);
   /** @type {Json[]} */
   const waiting = chain.waiting;
-  const sources = unique(own.flatMap((evidence) => evidence.sources))
+  const former = takenOver(chain, ours, isOurs);
+  const inherited = former
+    .flatMap((evidence) => evidence.sources)
+    .filter(({ record }) => !record.state.is_waiting);
+  const sources = unique([...own.flatMap((e) => e.sources), ...inherited])
     .filter(isOurs)
     .filter(isLive)
     .sort((a, b) => a.record.lsn - b.record.lsn);
@@ -75,15 +116,20 @@ export async function loadCheck({ desk, overview }, wording) {
     }
   }
   const published = ours.filter(isPublic);
+  /** @type {Json[]} What readers get until the desk's own words are out. */
+  const carried =
+    former.flatMap((e) => e.verdicts).filter(isOurs).filter(isPublic);
+  const shown = [...published, ...carried];
   for (const { record } of own.map(({ claim }) => claim)) {
     if (record.state.erasure) dropUnsent(record.id);
   }
   return {
-    ...{ id, chain, waiting, sources, ours, published, reached, isOurs },
+    ...{ id, chain, waiting, sources, reached, isOurs },
+    ...{ ours, published, carried },
     /** @type {Json[]} The claim in all its wordings. */
     wordings: own.map(({ claim }) => claim),
     drafts: ours.filter((v) => waiting.some((w) => w.id === v.record.id)),
-    theirs: verdicts.filter((v) => isPublic(v) && !published.includes(v)),
+    theirs: verdicts.filter((v) => isPublic(v) && !shown.includes(v)),
     outdated: all.filter((e) => e.is_outdated).flatMap((e) => e.verdicts),
     allSources: unique(all.flatMap((evidence) => evidence.sources)),
   };

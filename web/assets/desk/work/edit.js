@@ -23,7 +23,7 @@ import { mayWithdraw } from "./withdraw.js";
 /** @typedef {import("../session.js").Session} Session */
 /** @typedef {import("./check.js").Check} Check */
 
-const DATE = /^(\d{4}(-\d\d){0,2})?$/;
+export const DATE = /^(\d{4}(-\d\d){0,2})?$/;
 
 /**
  * The links of the current wording that are not published yet.

@@ -10,6 +10,7 @@ import { acts, h } from "../page/dom.js";
 import { t } from "../page/words.js";
 import { share } from "../show/share.js";
 import { leadingEntry, waitingStep } from "./approve.js";
+import { carryOnStep } from "./carry-on.js";
 import { isLive, publicId } from "./check.js";
 import { discardDraft, hasBegunDraft } from "./draft.js";
 import { sameVerdictButton } from "./same-verdict.js";
@@ -55,6 +56,8 @@ export function nextStep(session, check) {
   const entry = leadingEntry(check);
   const takedown = wholeTakedown(check);
   if (entry) return waitingStep(session, check, entry);
+  const carryOn = carryOnStep(session, check);
+  if (carryOn) return carryOn;
   if (!isLive(chain.claim)) {
     const controls = link("step.anew", "#today", primary());
     return { state: t("step.removed"), controls };

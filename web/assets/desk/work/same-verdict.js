@@ -12,17 +12,22 @@ import { askToPublish } from "./publish.js";
 /** @typedef {import("../session.js").Session} Session */
 /** @typedef {import("./check.js").Check} Check */
 
+/** @param {Json} old What a copy of a verdict keeps, though no form has it. */
+export const keptOf = (old) => ({
+  label: old.label,
+  published: old.published ?? old.public_since?.slice(0, "YYYY-MM-DD".length),
+});
+
 /** @type {(check: Check, old: Json) => Verdict} */
 const copyOf = (check, old) => ({
   claim: check.id,
   rating: old.rating,
-  label: old.label,
+  ...keptOf(old),
   headline: old.headline,
   rationale: old.rationale,
   format: old.rationale_format,
   lang: old.lang,
   url: old.review_url,
-  published: old.published ?? old.public_since?.slice(0, "YYYY-MM-DD".length),
   cites: citedBy(check, old).map(({ record }) => record.id),
   restsOn: old.rests_on?.id,
   supersedes: [old.record.id],

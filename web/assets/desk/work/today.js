@@ -59,6 +59,10 @@ const oncePerCheck = (entries) =>
 const isImported = (lsn, imports) =>
   imports.some((one) => lsn >= one.firstLsn && lsn < one.lsn);
 
+/** @param {Json} claim The check in the desk's own words has its own row. */
+const isCarriedOn = ({ check_state, is_taken_down, state }) =>
+  check_state === "replaced" && (is_taken_down || !state.stands);
+
 /** @param {Json} overview */
 function work({ team, inbox, ...overview }) {
   /** @type {Json[]} */
@@ -85,7 +89,9 @@ function work({ team, inbox, ...overview }) {
   const open = [
     ...overview.imports.filter(isForOthers).map(importRow),
     ...oncePerCheck(waiting).filter(isForOthers).map(waitingRow),
-    ...claims.filter((c) => !isDone(c)).map((claim) => checkedRow(claim)),
+    ...claims
+      .filter((claim) => !isDone(claim) && !isCarriedOn(claim))
+      .map((claim) => checkedRow(claim)),
   ];
   const isIdle = open.length + inbox.count === 0;
   const done = claims.filter(isDone).map((claim) => ownRow(claim, team.id));

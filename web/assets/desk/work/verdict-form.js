@@ -20,6 +20,7 @@ import { citedBy, isLive } from "./check.js";
 import { Draft, baseOf } from "./draft.js";
 import { askToPublish, showPage } from "./publish.js";
 import { reasonsField, roomFor } from "./reasons.js";
+import { keptOf } from "./same-verdict.js";
 import { formValues, versionsButton } from "./versions.js";
 
 /** @typedef {import("../core/drafts.js").Verdict} Verdict */
@@ -32,8 +33,8 @@ import { formValues, versionsButton } from "./versions.js";
 const idsOf = (items) => items.map(({ record }) => record.id);
 
 /** @param {Check} check The form starts from the desk's last version. */
-function lastValues({ drafts, published, chain }) {
-  const last = drafts[0] ?? published[0] ?? {};
+function lastValues({ drafts, published, carried, chain }) {
+  const last = drafts[0] ?? published[0] ?? carried[0] ?? {};
   return {
     ...formValues(last),
     lang: last.lang ?? chain.claim.lang ?? language,
@@ -42,12 +43,19 @@ function lastValues({ drafts, published, chain }) {
   };
 }
 
+/** @param {Check} check Another rating would be a correction without a note. */
+function ratingsFor({ published, carried }) {
+  if (published.length > 0 || carried.length === 0) return RATINGS;
+  return RATINGS.filter((rating) => carried.some((v) => v.rating === rating));
+}
+
 /** @type {(team: Json, live: {data: Check}) => unknown[]} */
 function fields(team, live) {
-  const { drafts, published, theirs, isOurs } = live.data;
+  const { drafts, published, carried, theirs, isOurs } = live.data;
+  const earlier = [...drafts, ...published, ...carried];
   /** @type {[string, unknown][]} */
-  const words = RATINGS.map((rating) => {
-    const kept = [...drafts, ...published].find((v) => v.rating === rating);
+  const words = ratingsFor(live.data).map((rating) => {
+    const kept = earlier.find((v) => v.rating === rating);
     const own = kept?.word ?? ownWord(team, rating);
     const standard = own && h("small", "", t(`rating.${rating}`));
     return [rating, [badge(rating, own), " ", standard]];
@@ -62,6 +70,7 @@ function fields(team, live) {
     .map(({ record }) => [record.id, deskOf(record)]);
   const causes = worded("judge.cause", ["error", "new-facts"]);
   return [
+    carried.length > 0 && h("p", "notice", t("carry-on.read")),
     ratings,
     input("headline", "judge.headline"),
     reasonsField(live),
@@ -93,11 +102,13 @@ const borrowedSources = (check, basis) =>
 function verdictOf(check, { rating, rationale, lang, url, ...values }) {
   const { headline, basis, cause, what } = values;
   if (roomFor(rationale) < 0) throw problem("reasons-too-long", "rationale");
+  const old = check.carried.find((verdict) => verdict.rating === rating);
   return {
+    ...(old && keptOf(old)),
     ...{ claim: check.id, rating, headline, rationale, lang, url },
     format: "commonmark",
     cites: idsOf([...check.sources, ...borrowedSources(check, basis)]),
-    supersedes: idsOf([...check.drafts, ...check.published]),
+    supersedes: idsOf([...check.drafts, ...check.published, ...check.carried]),
     restsOn: basis || undefined,
     change: cause && what ? { cause, what } : null,
   };

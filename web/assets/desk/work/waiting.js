@@ -77,6 +77,7 @@ function content({ desk }, check, entry) {
       verdict,
       [...credits(check, verdict), when(entry.time)],
       shown([...check.sources, ...borrowed]),
+      check.carried.length > 0 && h("p", "notice", t("carry-on.waiting")),
       alsoGoesOut(check, verdict),
       entry.claim.id === check.id && rewording(check),
       before && changesView(before, verdict, check.allSources),
