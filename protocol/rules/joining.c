@@ -72,6 +72,7 @@ struct upholding {
         *by; /* NULL: fallen, or another desk's draft. */
     bool is_retracted;
     uint64_t retracted_s;
+    bool is_erased; /* By that retraction. */
 };
 
 /* A black-out must not cut a check's wordings apart. */
@@ -98,6 +99,8 @@ static enum assay_err find_upholding(const struct assay_asker *asker,
                              assay_retraction_blacks_out(&retraction))) {
         upholding_out->is_retracted = true;
         upholding_out->retracted_s = retraction.payload.time_s;
+        upholding_out->is_erased =
+            assay_record_names(&retraction, ASSAY_REL_ERASES, &record->id);
     }
     return assay_allow_not_found(err);
 }
@@ -125,7 +128,8 @@ static enum assay_err find_upholder(const struct assay_asker *asker,
         err = asker->view->load(asker->view->context, id, &claim);
         err = err == ASSAY_OK ? find_upholding(asker, &claim, &old) : err;
     }
-    if (!old.is_retracted || old.retracted_s > own.retracted_s ||
+    if (!old.is_retracted || old.is_erased ||
+        old.retracted_s > own.retracted_s ||
         !assay_id_equal(&old.by->team, &own.by->team)) {
         *by_out = NULL;
     }

@@ -21,7 +21,8 @@ function goesWithOld(rules, record, link) {
   const [first, then] = [old, record].map((it) => it && rules.retractionOf(it));
   return !!old && !!first && !!then && first.time <= then.time &&
     rules.stateOf(old) === "stands" && !rules.isWaiting(old) &&
-    !rules.isBlackedOut(old) && rules.isSameTeam(old, record);
+    !rules.isBlackedOut(old) && rules.isSameTeam(old, record) &&
+    !named(first, RELATION.erases).includes(old.id);
 }
 
 /** @type {typeof goesWithOld} */
