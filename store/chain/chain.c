@@ -315,6 +315,9 @@ static enum assay_err take_claim(struct store_chain_walk *walk)
     }
     err = assay_claim_read_into(walk->row.record.body, &chain->claim, NULL);
     ASSAY_CHECK(err == ASSAY_OK);
+    if (walk->options->is_for_list && chain->is_replaced) {
+        return ASSAY_OK;
+    }
     chain->places = system_arena_alloc_array(
         walk->arena, chain->claim.place_count, sizeof(*chain->places));
     if (chain->places == NULL) {
@@ -405,16 +408,22 @@ static enum assay_err take_all(struct store_chain_walk *walk)
     return err;
 }
 
-/* All zeros, but for the room for a claim's further places, which is most of
- * it. */
+void store_chain_zero(struct store_chain *chain)
+{
+    const size_t places = offsetof(struct store_chain, claim.places);
+    const size_t rest = places + sizeof(chain->claim.places);
+
+    memset(chain, 0, places + sizeof(chain->claim.places[0]));
+    memset((uint8_t *)chain + rest, 0, sizeof(*chain) - rest);
+}
+
 static struct chain_memory *new_memory(void)
 {
     struct chain_memory *memory = malloc(sizeof(*memory));
-    const size_t places = offsetof(struct chain_memory, chain.claim.places);
-    const size_t rest = places + sizeof(memory->chain.claim.places);
+    const size_t rest = offsetof(struct chain_memory, arena);
 
     if (memory != NULL) {
-        memset(memory, 0, places + sizeof(memory->chain.claim.places[0]));
+        store_chain_zero(&memory->chain);
         memset((uint8_t *)memory + rest, 0, sizeof(*memory) - rest);
     }
     return memory;

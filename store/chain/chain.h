@@ -328,6 +328,7 @@ struct store_chain {
     bool is_wording; /* These three as in struct assay_joined_claim. */
     bool is_own;
     bool has_desk_link;
+    const struct store_chain *next; /* replaced_by, if it is joined; or NULL. */
     /* The wording that replaces it in the end, or else itself. */
     const struct store_chain *current;
     /* The wording with which its check is shown: the current one, unless
@@ -376,7 +377,8 @@ struct store_chain_options {
      * pick none. */
     struct store_filter withheld;
     /* For a list of checks: a count of 1 more source, link or challenge stands
-     * for any, and the desk's sources don't come before others. */
+     * for any, the desk's sources don't come before others, and joined wordings
+     * that are replaced have no places. */
     bool is_for_list;
 };
 

@@ -78,8 +78,8 @@ static enum assay_err take_others(struct store_chain_walk *walk,
     enum assay_err err = ASSAY_OK;
 
     first->joined_count = joined->count - 1;
-    first->joined = system_arena_alloc_array(walk->arena, first->joined_count,
-                                             sizeof(*first->joined));
+    first->joined = system_arena_take(walk->arena, first->joined_count *
+                                                       sizeof(*first->joined));
     if (first->joined == NULL) {
         return ASSAY_E_NOMEM;
     }
@@ -89,7 +89,9 @@ static enum assay_err take_others(struct store_chain_walk *walk,
         walk->claim = joined->claims[i].id;
         walk->claim_index = i;
         walk->chain = chain_at(first, i);
+        store_chain_zero(walk->chain);
         walk->chain->as_of_s = first->as_of_s;
+        walk->chain->is_replaced = joined->claims[i].is_replaced;
         err = store_chain_evidence(walk);
     }
     walk->chain = first;

@@ -240,4 +240,8 @@ enum assay_err store_chain_witnesses(struct store_chain_walk *walk);
 ASSAY_MUST_CHECK
 enum assay_err store_chain_wordings(struct store_chain_walk *walk);
 
+/* Sets all to zeros but the room for a claim's further places, which is most of
+ * a chain. */
+void store_chain_zero(struct store_chain *chain);
+
 #endif

@@ -61,8 +61,8 @@ static void take_parts(const struct store_weighing *weighing)
 }
 
 /* The wording that replaces one; NULL if none does among the joined. */
-static const struct store_chain *next_of(const struct store_chain *whole,
-                                         const struct store_chain *claim)
+static const struct store_chain *find_next(const struct store_chain *whole,
+                                           const struct store_chain *claim)
 {
     if (!claim->is_replaced) {
         return NULL;
@@ -84,7 +84,7 @@ static const struct store_chain *current_of(const struct store_chain *whole,
     const struct store_chain *at = claim;
 
     for (size_t step = 0; step <= whole->joined_count; step++) {
-        const struct store_chain *next = next_of(whole, at);
+        const struct store_chain *next = at->next;
 
         if (next == NULL) {
             return at;
@@ -132,13 +132,12 @@ is_same(const struct store_chain *whole, const struct store_chain *claim,
 }
 
 /* Of the wordings from a claim on, the last that is no draft; or the claim. */
-static const struct store_chain *last_published(const struct store_chain *whole,
-                                                const struct store_chain *claim)
+static const struct store_chain *last_published(const struct store_chain *claim)
 {
     const struct store_chain *last = claim;
 
     for (const struct store_chain *at = claim; at != claim->current;) {
-        at = next_of(whole, at);
+        at = at->next;
         last = at->item.is_waiting ? last : at;
     }
     return last;
@@ -147,10 +146,10 @@ static const struct store_chain *last_published(const struct store_chain *whole,
 static bool is_outdated(const struct store_chain *whole,
                         const struct store_chain *claim)
 {
-    if (claim->is_replaced && next_of(whole, claim) == NULL) {
+    if (claim->is_replaced && claim->next == NULL) {
         return true;
     }
-    return !is_same(whole, claim, last_published(whole, claim), has_same_text);
+    return !is_same(whole, claim, last_published(claim), has_same_text);
 }
 
 static bool is_rated(const struct store_chain *claim)
@@ -168,7 +167,7 @@ static const struct store_chain *rated_from(const struct store_chain *whole,
         if (is_rated(at) && at->current == claim->current) {
             return at;
         }
-        at = next_of(whole, at);
+        at = at->next;
     }
     return NULL;
 }
@@ -218,7 +217,7 @@ static const struct store_chain *shown_of(const struct store_weighing *weighing,
     const struct store_chain *at = rated_wording(whole, claim);
 
     while (at != NULL && at != at->current) {
-        const struct store_chain *next = next_of(whole, at);
+        const struct store_chain *next = at->next;
 
         if (!is_of(&at->item, weighing->desk) && !next->item.is_waiting &&
             (!is_same(whole, at, next, has_same_statement) ||
@@ -294,6 +293,7 @@ static void find_wordings(const struct store_weighing *weighing)
         claim->replaced_by = joined->claims[i].replaced_by;
         claim->is_wording = joined->claims[i].is_wording;
         claim->has_desk_link = joined->claims[i].has_desk_link;
+        claim->next = find_next(whole, claim);
     }
     for (size_t i = 0; i <= whole->joined_count; i++) {
         struct store_chain *claim = chain_at(whole, i);
@@ -317,7 +317,7 @@ static bool is_kept(const struct store_chain *whole,
                     const struct store_chain *claim,
                     const struct store_chain *shown)
 {
-    if (shown->is_replaced && next_of(whole, shown) == NULL) {
+    if (shown->is_replaced && shown->next == NULL) {
         return is_rated(claim) && !is_of(&claim->item, &whole->summary.desk);
     }
     return shown != shown->current &&
