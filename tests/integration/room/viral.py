@@ -15,10 +15,11 @@ TEXT = "Sample Person will close the harbour bridge."
 FULL = {"repeats": 3000, "sources": 3000, "desks": 200, "places": 60}
 
 
-def add_ordinary_checks(desk, count):
+def add_ordinary_checks(desk, count, sources=1):
     return desk.load(claims=[
         {"key": f"c{i}", "text": f"Rumour number {i} is about the ferry.",
-         "sources": [{"stance": "refutes", "url": f"https://ferry.example/{i}"}],
+         "sources": [{"stance": "refutes", "url": f"https://ferry.example/{i}/{n}"}
+                     for n in range(sources)],
          "verdicts": [{"rating": "false", "rationale": "It is not so."}]} for i in range(count)])
 
 
