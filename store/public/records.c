@@ -331,9 +331,8 @@ static bool is_valid_name(struct store_visibility *visibility,
            assay_id_equal(&byline.id, &record->id);
 }
 
-/* Another desk's words go when they fall with a revoked key. */
-static bool is_fallen_claim(struct store_visibility *visibility,
-                            const struct assay_record *record)
+bool store_visibility_is_fallen_claim(struct store_visibility *visibility,
+                                      const struct assay_record *record)
 {
     struct assay_validity *validity = NULL;
 
@@ -361,7 +360,7 @@ static bool shows(struct store_visibility *visibility,
         return shows_statement(visibility, record);
     default:
         return shows_statement(visibility, record) &&
-               !is_fallen_claim(visibility, record) &&
+               !store_visibility_is_fallen_claim(visibility, record) &&
                !is_on_withheld(visibility, record) &&
                !has_covered_basis(visibility, record);
     }
@@ -376,7 +375,7 @@ static bool has_lost_only_words(struct store_visibility *visibility,
     if (cover.is_hidden || cover.is_late) {
         return false;
     }
-    return is_fallen_claim(visibility, claim) ||
+    return store_visibility_is_fallen_claim(visibility, claim) ||
            (is_covered && store_visibility_is_published(visibility, claim));
 }
 

@@ -119,4 +119,9 @@ bool store_visibility_is_published(struct store_visibility *visibility,
 bool store_visibility_upholds(struct store_visibility *visibility,
                               const struct assay_record *record);
 
+/* Whether it is another desk's claim that fell with a revoked key. A room
+ * withholds its words. */
+bool store_visibility_is_fallen_claim(struct store_visibility *visibility,
+                                      const struct assay_record *record);
+
 #endif

@@ -42,6 +42,21 @@ static bool is_not_removed(void *context, const struct store_row *row)
            room->err == ASSAY_OK;
 }
 
+static bool is_not_fallen(void *room, const struct store_row *row)
+{
+    return !store_visibility_is_fallen_claim(room, &row->record) &&
+           is_not_removed(room, row);
+}
+
+static bool is_fallen(struct store_visibility *room,
+                      const struct assay_id *claim)
+{
+    struct store_row row;
+
+    return store_view_by_id(room->view, claim, &row) == ASSAY_OK &&
+           store_visibility_is_fallen_claim(room, &row.record);
+}
+
 /* False also for a user who can't read the keys. */
 static bool find_desk(struct store_view *view, struct assay_id *desk_out)
 {
@@ -70,12 +85,14 @@ enum assay_err store_prove(struct store_view *view,
         .teams = teams.ids,
         .team_count = teams.count};
 
+    /* A desk's proof lacks the words that its room withholds. */
+    const bool lacks_words = options.desk != NULL && is_fallen(&room, claim);
+    const struct store_filter mask = {
+        lacks_words ? is_not_fallen : is_not_removed, &room};
     struct store_view *masked = NULL;
 
-    if (err == ASSAY_OK && store_cover_is_possible(&room)) {
-        err = store_view_mask(view, store_view_as_of(view),
-                              (struct store_filter){is_not_removed, &room},
-                              &masked);
+    if (err == ASSAY_OK && (lacks_words || store_cover_is_possible(&room))) {
+        err = store_view_mask(view, store_view_as_of(view), mask, &masked);
     }
     if (err == ASSAY_OK) {
         err = store_prove_with(masked != NULL ? masked : view, claim, &options,

@@ -351,7 +351,7 @@ static void begin(struct crawl *crawl)
     }
     reach(crawl, roots);
     /* These come and go, so they are no roots: links to them must be noted. */
-    fail(crawl, web_links_add_taken_down(&links));
+    fail(crawl, web_links_add_wordless(&links));
     reach(crawl, number_links(crawl, &links));
 }
 

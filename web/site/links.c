@@ -8,7 +8,9 @@
 #include "paths.h"
 #include "protocol/reading/ascii.h"
 #include "store/chain/lineage.h"
+#include "store/desk/stale_causes.h"
 #include "store/public/cover.h"
+#include "system/array.h"
 
 #include <stdio.h>
 
@@ -149,6 +151,14 @@ void web_links_add_roots(struct web_links *links)
     add(links, "/corrections/", assay_bytes_of(""), "");
 }
 
+static void add_claim(struct web_links *links, const struct assay_id *claim)
+{
+    char text[ASSAY_ID_TEXT_MAX];
+
+    assay_id_format(ASSAY_ID_CLAIM, claim->hash, text);
+    add(links, "/claim/", assay_bytes_of(text), "/");
+}
+
 static enum assay_err add_kept_wordings(struct web_links *links,
                                         struct store_visibility *room,
                                         const struct assay_id *id)
@@ -158,7 +168,6 @@ static enum assay_err add_kept_wordings(struct web_links *links,
         store_lineage_find(room->view, id, STORE_ALL_WORDINGS, &wordings);
 
     for (size_t i = 0; err == ASSAY_OK && i < wordings.count; i++) {
-        char text[ASSAY_ID_TEXT_MAX];
         struct store_row row;
 
         if (store_visibility_is_ok(
@@ -167,15 +176,35 @@ static enum assay_err add_kept_wordings(struct web_links *links,
             row.record.payload.kind == ASSAY_KIND_CLAIM &&
             store_cover_find(room, &row.record, NULL) &&
             store_visibility_shows(room, &row.record)) {
-            assay_id_format(ASSAY_ID_CLAIM, row.record.id.hash, text);
-            add(links, "/claim/", assay_bytes_of(text), "/");
+            add_claim(links, &row.record.id);
         }
     }
     store_lineage_clear(&wordings);
     return err == ASSAY_OK ? room->err : assay_allow_not_found(err);
 }
 
-enum assay_err web_links_add_taken_down(struct web_links *links)
+static enum assay_err add_kept_fallen(struct web_links *links,
+                                      struct store_visibility *room)
+{
+    struct assay_buffer causes = {0};
+    struct store_row row;
+    const enum assay_err err =
+        store_stale_causes(room->view, STORE_CAUSES_OF_CHANGES, 0, &causes);
+    const uint64_t *lsns = system_array_items(&causes);
+
+    for (size_t i = 0; err == ASSAY_OK && i < causes.len / sizeof(*lsns); i++) {
+        if (store_visibility_is_ok(
+                room, store_view_by_lsn(room->view, lsns[i], &row)) &&
+            store_visibility_is_fallen_claim(room, &row.record) &&
+            store_visibility_shows(room, &row.record)) {
+            add_claim(links, &row.record.id);
+        }
+    }
+    assay_buffer_clear(&causes);
+    return err == ASSAY_OK ? room->err : err;
+}
+
+enum assay_err web_links_add_wordless(struct web_links *links)
 {
     struct store_takedown takedown = {0};
     struct web_visit visit = {0};
@@ -185,6 +214,9 @@ enum assay_err web_links_add_taken_down(struct web_links *links)
            (err = store_takedown_next(visit.visibility->view, NULL,
                                       &takedown)) == ASSAY_OK) {
         err = add_kept_wordings(links, visit.visibility, &takedown.on);
+    }
+    if (err == ASSAY_E_NOT_FOUND) {
+        err = add_kept_fallen(links, visit.visibility);
     }
     web_visit_end(&visit);
     return assay_allow_not_found(err);

@@ -17,10 +17,11 @@ struct web_links {
 /* What a site has, though no page may link to it. */
 void web_links_add_roots(struct web_links *links);
 
-/* The pages of claims that are taken down, but keep another desk's verdict. No
- * list leads to them. This thread must have no view open. The view's errors. */
+/* The pages of claims that are taken down or fell, but keep another desk's
+ * verdict. No list leads to them. This thread must have no view open. The
+ * view's errors. */
 ASSAY_MUST_CHECK
-enum assay_err web_links_add_taken_down(struct web_links *links);
+enum assay_err web_links_add_wordless(struct web_links *links);
 
 void web_links_add(struct web_links *links, const char *path,
                    const struct web_response *response);
