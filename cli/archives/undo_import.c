@@ -7,6 +7,7 @@
 #include "store/desk/imports.h"
 #include "store/desk/stage.h"
 #include "store/fact_check/parts.h"
+#include "store/fact_check/stays_replaced.h"
 #include "store/lsn_set.h"
 #include "store/public/removal.h"
 #include "store/refs.h"
@@ -131,19 +132,24 @@ static void restore(struct cli_batch_signer *writer,
     }
 }
 
-/* Makes the retraction in the builder outlast a colleague's offline edit. */
+/* Makes the retraction in the builder a part of the removal of a whole check.
+ */
 static void mark_removal(struct cli_batch_signer *writer,
-                         const struct part *claim)
+                         const struct part *part)
 {
+    struct store_draft *retraction = &writer->builder.store;
     const struct assay_authority *by = NULL;
 
-    if (writer->code == CLI_DONE) {
-        writer->code = cli_builder_signer(claim->view, writer->signer, &by);
+    if (!cli_batch_ok(
+            writer, store_stays_replaced_mark(part->view, true, retraction)) ||
+        part->row.record.payload.kind != ASSAY_KIND_CLAIM) {
+        return;
     }
+    writer->code = cli_builder_signer(part->view, writer->signer, &by);
     if (writer->code == CLI_DONE) {
-        (void)cli_batch_ok(writer, store_removal_mark(claim->view, by,
-                                                      &claim->row.record.id,
-                                                      &writer->builder.store));
+        (void)cli_batch_ok(writer, store_removal_mark(part->view, by,
+                                                      &part->row.record.id,
+                                                      retraction));
     }
 }
 
@@ -164,7 +170,7 @@ static void withdraw(struct cli_batch_signer *writer, struct part *part,
     }
     writer->code = cli_builder_retraction(&writer->builder, part->view, &id,
                                           undo->reason, undo->erases);
-    if (undo->takes_all && part->row.record.payload.kind == ASSAY_KIND_CLAIM) {
+    if (undo->takes_all) {
         mark_removal(writer, part);
     }
     if (undo->erases) {

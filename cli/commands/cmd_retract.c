@@ -7,6 +7,7 @@
 #include "../write/statement.h"
 #include "../write/targets.h"
 #include "protocol/kind_row.h"
+#include "store/fact_check/stays_replaced.h"
 #include "store/fact_check/verdicts.h"
 #include "store/public/removal.h"
 #include "store/refs.h"
@@ -32,6 +33,7 @@ struct withdrawal {
     struct assay_authority by;
     bool erases;
     bool takes_all;
+    bool is_claim;       /* The record that was named. */
     bool takes_evidence; /* A source or a saved page may go. */
     uint64_t last_lsn;   /* Before the retractions. */
     struct cli_targets targets;
@@ -68,6 +70,7 @@ static enum cli_exit check_allowed(struct store_view *view,
         return CLI_REFUSED;
     }
     withdrawal->by = *by;
+    withdrawal->is_claim = kind == ASSAY_KIND_CLAIM;
     withdrawal->takes_evidence = withdrawal->takes_all ||
                                  kind == ASSAY_KIND_SOURCE ||
                                  kind == ASSAY_KIND_CAPTURE;
@@ -210,6 +213,20 @@ static enum cli_exit draft_one(struct withdrawal *withdrawal,
     return code == CLI_DONE ? cli_builder_end(builder) : code;
 }
 
+/* Adds what the retraction in the builder says about the rest of the check. */
+static enum assay_err mark(struct withdrawal *withdrawal,
+                           struct store_view *view, bool is_first)
+{
+    struct store_draft *retraction = &withdrawal->builder.store;
+    const enum assay_err err = store_stays_replaced_mark(
+        view, withdrawal->takes_all && withdrawal->is_claim, retraction);
+
+    return err == ASSAY_OK && is_first && withdrawal->takes_all
+               ? store_removal_mark(view, &withdrawal->by,
+                                    &withdrawal->targets.named, retraction)
+               : err;
+}
+
 static enum cli_exit foretell_stale(struct cli_context *context,
                                     const struct withdrawal *withdrawal,
                                     struct store_batch *batch)
@@ -245,11 +262,9 @@ static enum cli_exit write_all(struct cli_context *context,
                    : draft_one(withdrawal, batch,
                                &withdrawal->revived[i - targets->count],
                                "A later verdict has replaced it.", false);
-        if (code == CLI_DONE && i == 0 && withdrawal->takes_all) {
+        if (code == CLI_DONE) {
             code = cli_context_err(
-                context, store_removal_mark(store_batch_view(batch),
-                                            &withdrawal->by, &targets->named,
-                                            &withdrawal->builder.store));
+                context, mark(withdrawal, store_batch_view(batch), i == 0));
         }
         if (code == CLI_DONE) {
             code = cli_signer_put(context, batch, &withdrawal->signer,

@@ -66,74 +66,48 @@ static bool has_parting(const struct assay_buffer *partings,
                    team != NULL ? compare_partings : assay_id_compare) != NULL;
 }
 
-/* Whether a record counts, and since when it doesn't. */
-struct upholding {
-    const struct assay_authority
-        *by; /* NULL: fallen, or another desk's draft. */
-    bool is_retracted;
-    uint64_t retracted_s;
-    bool is_erased; /* By that retraction. */
-};
+/* RECORDS 9.6: "A retraction of a replaces link, or of its new claim, is
+ * ignored here if it names the old claim with stays-replaced." */
+static bool is_ignored(const struct assay_record *retraction,
+                       const struct assay_record *record,
+                       const struct assay_record *link)
+{
+    const struct assay_id *old = assay_record_about(link, ASSAY_REL_REPLACES);
 
-/* A black-out must not cut a check's wordings apart. */
-static enum assay_err find_upholding(const struct assay_asker *asker,
-                                     const struct assay_record *record,
-                                     struct upholding *upholding_out)
+    /* A black-out must not cut a check's wordings apart either. */
+    return (record->payload.kind == ASSAY_KIND_CLAIM &&
+            assay_retraction_blacks_out(retraction)) ||
+           (old != NULL &&
+            assay_record_names(retraction, ASSAY_REL_STAYS_REPLACED, old));
+}
+
+/* Who speaks in a link or its new claim, if that stands and is neither
+ * retracted nor another desk's draft; else NULL. */
+static enum assay_err find_upholder(const struct assay_asker *asker,
+                                    const struct assay_record *record,
+                                    const struct assay_record *link,
+                                    const struct assay_authority **by_out)
 {
     struct assay_validity_result result;
     struct assay_record retraction;
     bool waits = false;
     enum assay_err err = assay_validity_of(asker->validity, record, &result);
 
-    *upholding_out = (struct upholding){.by = NULL};
+    *by_out = NULL;
     if (err == ASSAY_OK && record->body.data == NULL) {
         err = assay_holding_waits(asker->view, asker->validity, record, &waits);
     }
     if (err != ASSAY_OK || waits || result.state != ASSAY_STANDS) {
         return err;
     }
-    upholding_out->by = result.authority;
     err = assay_retraction_find(asker->view, asker->validity, record,
                                 result.authority, &retraction);
-    if (err == ASSAY_OK && !(record->payload.kind == ASSAY_KIND_CLAIM &&
-                             assay_retraction_blacks_out(&retraction))) {
-        upholding_out->is_retracted = true;
-        upholding_out->retracted_s = retraction.payload.time_s;
-        upholding_out->is_erased =
-            assay_record_names(&retraction, ASSAY_REL_ERASES, &record->id);
+    if (err == ASSAY_E_NOT_FOUND ||
+        (err == ASSAY_OK && is_ignored(&retraction, record, link))) {
+        *by_out = result.authority;
+        return ASSAY_OK;
     }
-    return assay_allow_not_found(err);
-}
-
-/* Who speaks in a link, or in the new claim of one; NULL unless it counts.
- * RECORDS 9.6: "A retraction of a replaces link, or of its new claim, is
- * ignored here if the old claim is the same team's and was retracted no later"
- */
-static enum assay_err find_upholder(const struct assay_asker *asker,
-                                    const struct assay_record *record,
-                                    const struct assay_record *link,
-                                    const struct assay_authority **by_out)
-{
-    const struct assay_id *id = assay_record_about(link, ASSAY_REL_REPLACES);
-    struct upholding own;
-    struct upholding old = {.by = NULL};
-    struct assay_record claim;
-    enum assay_err err = find_upholding(asker, record, &own);
-
-    *by_out = own.by;
-    if (err != ASSAY_OK || !own.is_retracted) {
-        return err;
-    }
-    if (id != NULL) {
-        err = asker->view->load(asker->view->context, id, &claim);
-        err = err == ASSAY_OK ? find_upholding(asker, &claim, &old) : err;
-    }
-    if (!old.is_retracted || old.is_erased ||
-        old.retracted_s > own.retracted_s ||
-        !assay_id_equal(&old.by->team, &own.by->team)) {
-        *by_out = NULL;
-    }
-    return assay_allow_not_found(err);
+    return err;
 }
 
 static bool joins(uint64_t relation)

@@ -61,8 +61,9 @@ static void take_parts(const struct store_weighing *weighing)
 }
 
 /* The wording that replaces one; NULL if none does among the joined. */
-static const struct store_chain *find_next(const struct store_chain *whole,
-                                           const struct store_chain *claim)
+static const struct store_chain *
+find_replacement(const struct store_chain *whole,
+                 const struct store_chain *claim)
 {
     if (!claim->is_replaced) {
         return NULL;
@@ -293,7 +294,7 @@ static void find_wordings(const struct store_weighing *weighing)
         claim->replaced_by = joined->claims[i].replaced_by;
         claim->is_wording = joined->claims[i].is_wording;
         claim->has_desk_link = joined->claims[i].has_desk_link;
-        claim->next = find_next(whole, claim);
+        claim->next = find_replacement(whole, claim);
     }
     for (size_t i = 0; i <= whole->joined_count; i++) {
         struct store_chain *claim = chain_at(whole, i);

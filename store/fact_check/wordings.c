@@ -123,8 +123,8 @@ bool store_wordings_have_changed(const struct store_chain *whole)
         &whole->current->item.publication.origin);
 }
 
-static bool replaces(const struct store_chain *whole,
-                     const struct assay_id *claim)
+static bool is_replaced(const struct store_chain *whole,
+                        const struct assay_id *claim)
 {
     for (size_t i = 0; i < whole->joined_count; i++) {
         if (assay_id_equal(&whole->joined[i].item.id, claim)) {
@@ -142,7 +142,7 @@ bool store_wordings_is_dropped_later(const struct store_chain *whole)
         if (link->relation == ASSAY_REL_REPLACES && link->is_outward &&
             link->other.is_retracted && !link->other.is_blacked_out &&
             link->other.publication.was_public &&
-            !replaces(whole, &link->other.id)) {
+            !is_replaced(whole, &link->other.id)) {
             return true;
         }
     }

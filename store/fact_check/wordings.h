@@ -36,8 +36,8 @@ bool store_wordings_have_changed(const struct store_chain *whole);
  * other desk has cut the link since. */
 bool store_wordings_is_left_behind(const struct store_chain *whole);
 
-/* Whether a wording was taken back before its predecessor was withdrawn, which
- * then stands for the check in lists. */
+/* Whether a wording was dropped along with an earlier one that is no longer
+ * replaced, and so stands for the check in lists. */
 bool store_wordings_is_dropped_later(const struct store_chain *whole);
 
 /* The wording that was published first. Its id names the check for good. */

@@ -14,6 +14,7 @@
 #include "../desk/gate.h"
 #include "../erased.h"
 #include "../fact_check/parts.h"
+#include "../fact_check/wordings.h"
 #include "../lists.h"
 #include "../order_terms.h"
 #include "borrowed_words.h"
@@ -36,6 +37,12 @@ struct question {
 static bool is_ok(struct question *question, enum assay_err err)
 {
     return store_visibility_is_ok(question->visibility, err);
+}
+
+static bool is_known_uncovered(const struct store_visibility *visibility,
+                               const struct assay_id *id)
+{
+    return assay_id_table_find(visibility->uncovered, id) != NULL;
 }
 
 static bool find_team(struct store_visibility *visibility,
@@ -184,48 +191,64 @@ static bool is_of_this_room(struct question *question,
            store_visibility_is_room_of(question->visibility, &team);
 }
 
-static bool is_retracted(struct question *question, const struct assay_id *id)
+static bool is_upheld(struct question *question, const struct assay_id *id)
 {
     struct store_row row;
 
     return is_ok(question,
                  store_view_by_id(question->visibility->view, id, &row)) &&
-           !store_visibility_upholds(question->visibility, &row.record);
+           store_visibility_upholds(question->visibility, &row.record);
 }
 
-/* The first wording on the way to a later one that is hidden in place of the
- * claim; 0 if there is none. Orders without terms had no such effect. */
-static size_t find_hidden_before(struct question *question,
-                                 const struct store_lineage *later,
-                                 size_t index)
+/* Orders without terms had no effect on earlier wordings. */
+static bool hides_earlier(struct store_visibility *visibility,
+                          const struct assay_id *wording,
+                          const struct assay_id *earlier)
 {
-    struct store_visibility *visibility = question->visibility;
-    const uint64_t decided_s =
-        store_visibility_decided_at(visibility, &later->entries[0].id);
-    size_t first = 0;
+    const struct assay_bytes reason =
+        store_visibility_reason(visibility, wording);
 
-    for (size_t at = index; at != 0; at = later->entries[at].from_index) {
-        const struct assay_id *id = &later->entries[at].id;
-
-        if (store_visibility_has(visibility, STORE_CHOICE_HIDDEN, id) &&
-            store_visibility_decided_at(visibility, id) > decided_s &&
-            store_order_terms_read(store_visibility_reason(visibility, id))
-                    .reach != STORE_ORDER_BY_CLOCK &&
-            !is_retracted(question, id)) {
-            first = at;
-        }
-    }
-    return first;
+    return store_visibility_has(visibility, STORE_CHOICE_HIDDEN, wording) &&
+           store_visibility_decided_at(visibility, wording) >
+               store_visibility_decided_at(visibility, earlier) &&
+           store_order_terms_read(reason).reach != STORE_ORDER_BY_CLOCK;
 }
 
-static bool is_last(const struct store_lineage *later, size_t index)
+/* Of the wordings that replace the first in turn, one that hides it; or NULL.
+ */
+static const struct assay_id *
+find_hidden_later(struct store_visibility *visibility,
+                  const struct assay_joined *all)
 {
-    for (size_t i = index + 1; i < later->count; i++) {
-        if (later->entries[i].from_index == index) {
-            return false;
+    const struct assay_joined_claim *at = &all->claims[0];
+
+    for (size_t step = 0; step < all->count && at->is_replaced; step++) {
+        const size_t next = assay_joining_index(all, &at->replaced_by);
+
+        if (hides_earlier(visibility, &at->replaced_by, &all->claims[0].id)) {
+            return &at->replaced_by;
+        }
+        at = next < all->count ? &all->claims[next] : at;
+    }
+    return NULL;
+}
+
+/* Two colleagues may have reworded a claim at the same time. */
+static bool has_other_successor(struct question *question,
+                                const struct store_wordings *wordings)
+{
+    for (size_t i = 0; i < wordings->all.count; i++) {
+        const struct assay_joined_claim *other = &wordings->all.claims[i];
+
+        if (!other->is_replaced &&
+            !assay_id_equal(&other->id, &wordings->current) &&
+            !store_visibility_has(question->visibility, STORE_CHOICE_HIDDEN,
+                                  &other->id) &&
+            is_upheld(question, &other->id)) {
+            return true;
         }
     }
-    return true;
+    return false;
 }
 
 /* Hiding a desk's newer wording must not put an older one in its place. */
@@ -233,27 +256,21 @@ static void look_at_later(struct question *question,
                           const struct assay_id *claim)
 {
     struct store_visibility *visibility = question->visibility;
-    struct store_lineage later;
-    size_t hidden = 0;
-    bool is_cut_off = true;
+    struct store_wordings wordings;
 
-    is_ok(question,
-          store_lineage_find(visibility->view, claim, STORE_LATER, &later));
-    for (size_t i = 1; is_cut_off && i < later.count; i++) {
-        if (is_last(&later, i)) {
-            hidden = find_hidden_before(question, &later, i);
-            is_cut_off = hidden != 0;
-        }
+    if (question->cover.is_hidden || !is_of_this_room(question, claim) ||
+        !is_ok(question, store_wordings_find(visibility->view, claim,
+                                             STORE_FOR_PUBLIC, &wordings))) {
+        return;
     }
-    if (hidden != 0 && !question->cover.is_hidden &&
-        is_of_this_room(question, claim)) {
-        const struct assay_id *id = &later.entries[hidden].id;
+    const struct assay_id *hidden =
+        find_hidden_later(visibility, &wordings.all);
 
-        set_hidden(&question->cover, id,
-                   store_visibility_decided_at(visibility, id));
+    if (hidden != NULL && !has_other_successor(question, &wordings)) {
+        set_hidden(&question->cover, hidden,
+                   store_visibility_decided_at(visibility, hidden));
         question->cover.is_replaced = true;
     }
-    store_lineage_clear(&later);
 }
 
 static bool has_order(struct question *question, const struct assay_id *id)
@@ -274,7 +291,8 @@ static void look_at_wordings(struct question *question,
     struct store_lineage all;
     bool has_orders = false;
 
-    if (store_lineage_has(untouched, claim)) {
+    if (store_lineage_has(untouched, claim) ||
+        is_known_uncovered(question->visibility, claim)) {
         return;
     }
     is_ok(question, store_lineage_find(question->visibility->view, claim,
@@ -444,12 +462,6 @@ static void look_at(struct question *question,
                 store_late_find_claim(question->visibility, &about->id));
         }
     }
-}
-
-static bool is_known_uncovered(const struct store_visibility *visibility,
-                               const struct assay_id *id)
-{
-    return assay_id_table_find(visibility->uncovered, id) != NULL;
 }
 
 /* Without memory, the question is just asked again. */

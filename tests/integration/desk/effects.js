@@ -194,6 +194,17 @@ await check("only an editor takes a check down, with its parts", async () => {
   await refuses("already", ann.withdraw(claim, "Private.", how));
 });
 
+await check("a withdrawn check keeps its newest wording", async () => {
+  for (const all of [false, true]) {
+    const { claim } = await published(`Quillwort took ferry ${all}.`);
+    const next = await ann.reword(claim, { text: "A pupil did.", note: "A name." });
+    await ann.chain(next);
+    await ann.publish(next);
+    await ann.withdraw(next, "Wrong.", { all });
+    assert.match(await pageOf(claim), /<title>Withdrawn – Claim: A pupil did/);
+  }
+});
+
 await check("the client withdraws no part of another desk", async () => {
   const other = await foundAt(desk, "Upland", 0);
   const theirs = await other.ann.claim({ text: "Theirs." });

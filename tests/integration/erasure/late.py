@@ -212,22 +212,64 @@ def leading(desk, start):
     return any(NAME.encode() in page for page in pages)
 
 
+def reworded(folder, name, *texts):
+    """A desk, and the wordings of its check. Only the first has the name."""
+    desk = new_desk(folder, name)
+    wordings = [desk.add_claim(f"{NAME} stole the ferry.")]
+    desk.add_verdict(wordings[0], "false", "No.")
+    for text in texts or ["A pupil stole the ferry."]:
+        wordings.append(desk.run("claim", "correct", wordings[-1], "--text", text))
+    return desk, *wordings
+
+
 def a_replaced_wording_does_not_lead_again(folder, start):
-    for number, way in enumerate((("hide",), ("erase", *WHY), ("takedown",),
-                                  ("retract", "--all", *WHY))):
-        desk = new_desk(folder, f"desk{number}")
-        old = desk.add_claim(f"{NAME} stole the ferry.")
-        desk.add_verdict(old, "false", "No.")
-        new = desk.run("claim", "correct", old, "--text", "A pupil stole the ferry.")
-        desk.run(way[0], new, *way[1:])
-        check(not leading(desk, start), f"the old wording leads after {way[0]}")
+    hide, retract = ("hide",), ("retract", *WHY)
+    withdraw = *retract, "--all"
+    for number, steps in enumerate((
+            [hide], [("erase", *WHY)], [("takedown",)], [retract], [(*retract, "--erase")],
+            [withdraw], [hide, withdraw], [withdraw, hide], [retract, withdraw])):
+        desk, _, new = reworded(folder, f"desk{number}")
+        for command, *options in steps:
+            desk.run(command, new, *options)
+        check(not leading(desk, start), f"the old wording leads after {steps}")
+
+
+def a_middle_wording_goes_without_the_check(folder, start):
+    desk, first, middle, last = reworded(folder, "desk", "A boy did.", "A pupil did.")
+    desk.run("verdict", "add", last)
+    desk.run("retract", middle, "--erase", *WHY)
+    check(not leading(desk, start), "the first wording leads")
+    same(desk.json("chain", last)["check_state"], "rated")
+    desk.run("retract", first, "--all", *WHY)
+    check(not leading(desk, start), "the first wording leads the withdrawn check")
+
+
+def a_retracted_link_makes_two_checks(folder, start):
+    desk, old, new = reworded(folder, "desk")
+    desk.run("retract", old, *WHY)
+    desk.run("retract", desk.json("chain", new)["links"][0]["record"]["id"], *WHY)
+    desk.run("hide", new)
+    same(desk.json("chain", old)["check_state"], "withdrawn")
+    check(leading(desk, start), "the old check has gone with the new one")
+
+
+def a_fallen_claim_leaves_our_page_without_its_words(folder, _):
+    desk, partner = new_desk(folder), new_desk(folder, "partner")
+    partner.add_member("eve", "editor", "--signoffs", "0", by="partner")
+    claim = partner.add_claim(f"{NAME} stole the ferry.", by="eve")
+    send(partner, desk.trust(partner.team))
+    desk.add_verdict(claim, "false", "zzreasons")
+    partner.by("partner", "team", "revoke", "eve", "--nothing-good")
+    send(partner, desk)
+    same(public(desk, NAME, "zzreasons"), {"zzreasons"})
+    check((desk.folder / "site/claim" / claim).is_dir(), "the static site lacks the page")
+    with open(desk.export("prove", claim), "rb") as proof:
+        check(NAME.encode() not in proof.read(), "the proof has the words")
 
 
 def an_operator_shows_a_replaced_wording_on_purpose(folder, start):
-    desk = new_desk(folder)
-    old = desk.add_claim(f"{NAME} stole the ferry.")
-    desk.add_verdict(old, "false", "No.")
-    desk.run("hide", desk.run("claim", "correct", old, "--text", "A pupil stole the ferry."))
+    desk, old, new = reworded(folder, "desk")
+    desk.run("hide", new)
     check("An earlier wording is hidden" in desk.said, desk.said)
     desk.run("hide", old, "--undo")
     check(leading(desk, start), "the old wording stays hidden")
@@ -237,4 +279,5 @@ main([every_removal_outlasts_every_edit, an_editor_lets_a_late_wording_out,
       a_wording_that_is_let_out_gets_no_rating, a_rating_returns_only_on_purpose,
       an_offline_approval_is_late, an_operator_keeps_and_undoes,
       an_import_that_is_taken_back_stays_back, a_replaced_wording_does_not_lead_again,
-      an_operator_shows_a_replaced_wording_on_purpose])
+      a_middle_wording_goes_without_the_check, a_retracted_link_makes_two_checks,
+      a_fallen_claim_leaves_our_page_without_its_words, an_operator_shows_a_replaced_wording_on_purpose])

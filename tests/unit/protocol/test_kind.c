@@ -47,6 +47,7 @@ static const struct {
     {34, "saw"},
     {35, "despite"},
     {36, "admits"},
+    {37, "stays-replaced"},
     {40, "cancels"},
 };
 

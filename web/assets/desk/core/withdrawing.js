@@ -50,6 +50,18 @@ function erasure(id, reason, parts) {
 }
 
 /**
+ * Earlier wordings stay replaced (records.md, 9.6), unless all are erased.
+ * @type {(id: string, reason: string, parts: Json[],
+ *   how: {erase: boolean, all: boolean}) => Draft}
+ */
+function withdrawalOf(id, reason, parts, { erase, all }) {
+  const draft = erase ? erasure(id, reason, parts) : retraction(id, reason);
+  const old = parts.find((part) => part.id === id)?.stays_replaced;
+  const marks = erase && all ? [] : naming(RELATION.staysReplaced, old);
+  return { ...draft, about: [...draft.about, ...marks] };
+}
+
+/**
  * What makes a retraction the removal of a check or rating (records.md, 15.5).
  * @param {Json} parts
  */
@@ -86,7 +98,7 @@ export const withdraw = (member, id, reason, options = {}) =>
     const going = parts.filter(({ kind }) => erase || kind !== "endorse");
     const drafts = [
       ...[...due([first, ...going], erase), ...along].map((part) =>
-        erase ? erasure(part, reason, records) : retraction(part, reason),
+        withdrawalOf(part, reason, records, { erase, all }),
       ),
       ...due(all ? [] : revived, false).map((old) => retraction(old, REPLACED)),
     ];

@@ -10,25 +10,22 @@ import { named } from "../payload.js";
 const [JOINED_MAX, ALL_MAX] = [64, 256];
 // Ways are followed in this order, so a limit drops other desks' links first.
 const [WORDING, DESK, OTHER] = [0, 1, 2];
-const { on, sameAs, replaces, apart } = RELATION;
+const { on, sameAs, replaces, apart, staysReplaced } = RELATION;
 
 /**
- * Whether a link, or its new claim, went only with the replaced wording.
+ * Whether the retraction of a link, or of its new claim, keeps the old one out.
  * @type {(rules: Rules, record: SignedRecord, link: SignedRecord) => boolean}
  */
-function goesWithOld(rules, record, link) {
-  const old = rules.proof.records.get(named(link, replaces)[0]);
-  const [first, then] = [old, record].map((it) => it && rules.retractionOf(it));
-  return !!old && !!first && !!then && first.time <= then.time &&
-    rules.stateOf(old) === "stands" && !rules.isWaiting(old) &&
-    !rules.isBlackedOut(old) && rules.isSameTeam(old, record) &&
-    !named(first, RELATION.erases).includes(old.id);
+function keepsReplaced(rules, record, link) {
+  const retraction = rules.retractionOf(record);
+  const [old] = named(link, replaces);
+  return !!retraction && named(retraction, staysReplaced).includes(old);
 }
 
-/** @type {typeof goesWithOld} */
+/** @type {typeof keepsReplaced} */
 const isInForce = (rules, record, link) =>
   rules.stateOf(record) === "stands" && !rules.isWaiting(record) &&
-  (!rules.isRetracted(record) || goesWithOld(rules, record, link) ||
+  (!rules.isRetracted(record) || keepsReplaced(rules, record, link) ||
     (record.kind === KIND.claim && rules.isBlackedOut(record)));
 
 /**
