@@ -91,6 +91,19 @@ static bool may_be_left_out(const struct gathering *all,
            !assay_id_equal(&log.team, all->choice.desk);
 }
 
+/* What else rests on a study is no evidence for this claim. A retraction that
+ * only mentions a record would bring along a late wording. */
+static bool bears_on(const struct assay_record *record,
+                     const struct assay_id *id)
+{
+    if (assay_record_is_on(record, id)) {
+        return true;
+    }
+    return record->payload.kind == ASSAY_KIND_RETRACT
+               ? assay_record_names(record, ASSAY_REL_CANCELS, id)
+               : assay_trace_basis(record) == NULL;
+}
+
 /* Adds the records of one kind that name id. */
 static enum assay_err add_naming(struct gathering *all,
                                  const struct assay_id *id, uint64_t kind)
@@ -101,12 +114,9 @@ static enum assay_err add_naming(struct gathering *all,
     enum assay_err err = store_refs_next(all->view, id, kind, &cursor, &row);
 
     while (err == ASSAY_OK) {
-        /* What else rests on a study is no evidence for this claim. */
-        const bool is_evidence = assay_trace_basis(&row.record) == NULL ||
-                                 assay_record_is_on(&row.record, id);
-
-        if (is_evidence && (!may_be_left_out(all, &row.record) ||
-                            other_count++ < all->choice.others_max)) {
+        if (bears_on(&row.record, id) &&
+            (!may_be_left_out(all, &row.record) ||
+             other_count++ < all->choice.others_max)) {
             err = add_picked(all, &row);
         }
         if (err == ASSAY_OK) {

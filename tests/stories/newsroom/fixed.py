@@ -68,6 +68,7 @@ RARE = {
     "a dropped check is reworded again":
         "take_in root desk 191, reword archivist node 703, drop editor desk 184, reword editor altered 656",
     "a hidden check lends no rating to a joined one": "take_in, add, approve, hide, join",
+    "a late wording stays out of the proof": "add, approve, race, drop editor desk 113",
     "a draft is reworded twice": "add, reword, reword desk, approve, judge 10, approve",
     "a draft wording is erased with its check": "add, approve, reword, drop 20, drop",
     "sources go out with the newest wording":
