@@ -200,17 +200,18 @@ static bool is_upheld(struct question *question, const struct assay_id *id)
            store_visibility_upholds(question->visibility, &row.record);
 }
 
-/* Orders without terms had no effect on earlier wordings. */
-static bool hides_earlier(struct store_visibility *visibility,
-                          const struct assay_id *wording,
-                          const struct assay_id *earlier)
+/* Whether the order to hide a wording passes to another one, about which the
+ * operator has not decided since. Orders without terms don't. */
+static bool hides_along(struct store_visibility *visibility,
+                        const struct assay_id *wording,
+                        const struct assay_id *other)
 {
     const struct assay_bytes reason =
         store_visibility_reason(visibility, wording);
 
     return store_visibility_has(visibility, STORE_CHOICE_HIDDEN, wording) &&
            store_visibility_decided_at(visibility, wording) >
-               store_visibility_decided_at(visibility, earlier) &&
+               store_visibility_decided_at(visibility, other) &&
            store_order_terms_read(reason).reach != STORE_ORDER_BY_CLOCK;
 }
 
@@ -225,7 +226,7 @@ find_hidden_later(struct store_visibility *visibility,
     for (size_t step = 0; step < all->count && at->is_replaced; step++) {
         const size_t next = assay_joining_index(all, &at->replaced_by);
 
-        if (hides_earlier(visibility, &at->replaced_by, &all->claims[0].id)) {
+        if (hides_along(visibility, &at->replaced_by, &all->claims[0].id)) {
             return &at->replaced_by;
         }
         at = next < all->count ? &all->claims[next] : at;
@@ -355,6 +356,20 @@ static bool find_original(struct question *question,
            assay_id_equal(&teams[0], &teams[1]);
 }
 
+/* No link leads from the copy of a draft to its original. */
+static void look_at_draft(struct question *question,
+                          const struct assay_record *original,
+                          const struct assay_id *copy)
+{
+    struct store_visibility *visibility = question->visibility;
+
+    if (hides_along(visibility, &original->id, copy) &&
+        !store_visibility_is_published(visibility, original)) {
+        set_hidden(&question->cover, &original->id,
+                   store_visibility_decided_at(visibility, &original->id));
+    }
+}
+
 /* A black-out must not bring back what was hidden, erased or taken down, nor
  * make a stolen key's words the desk's. A claim's wordings have their own rule.
  */
@@ -365,6 +380,7 @@ static void look_at_originals(struct question *question,
     struct assay_validity *validity = NULL;
     struct store_erased erased;
     struct store_row rows[2];
+    const struct assay_id copy = record->id;
 
     for (size_t step = 0; step < ASSAY_ORIGINALS_MAX &&
                           find_original(question, record, &rows[step % 2]);
@@ -377,6 +393,7 @@ static void look_at_originals(struct question *question,
             set_hidden(&question->cover, &record->id, copied_s);
         }
         if (record->payload.kind == ASSAY_KIND_CLAIM) {
+            look_at_draft(question, record, &copy);
             continue;
         }
         look_for_hiding(question, &record->id);

@@ -151,7 +151,8 @@ class Check:
 
     def headlines_without_verdict(self, wordings=None):
         """Why there is none. If there are several reasons, any may be named."""
-        verdicts = [each for check in self.joined for each in check.verdicts
+        joined = [check for check in self.joined if check is self or not check.is_covered()]
+        verdicts = [each for check in joined for each in check.verdicts
                     if wordings is None or each.wording in wordings]
         reasons = {"Verdict retracted": any(each.is_withdrawn for each in verdicts),
                    "Verdict taken down": any(each.is_hidden for each in verdicts),
