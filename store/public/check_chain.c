@@ -7,7 +7,7 @@
 
 struct asking {
     struct store_visibility room;
-    bool is_covered; /* The claim that is asked for. */
+    bool has_page; /* The claim that is asked for. */
 };
 
 /* A check that the desk or its operator keeps back as a whole has no page with
@@ -24,6 +24,17 @@ static bool is_kept_back(struct store_visibility *room,
              assay_id_equal(&cover.takedown.team, room->team)));
 }
 
+static bool has_page(struct store_visibility *room,
+                     const struct assay_id *claim)
+{
+    struct store_row row;
+
+    return store_visibility_is_ok(room,
+                                  store_view_by_id(room->view, claim, &row)) &&
+           store_visibility_is_published(room, &row.record) &&
+           !store_cover_find(room, &row.record, NULL);
+}
+
 static bool is_withheld(void *context, const struct store_row *row)
 {
     struct asking *asking = context;
@@ -32,7 +43,7 @@ static bool is_withheld(void *context, const struct store_row *row)
         return false;
     }
     if (row->record.payload.kind == ASSAY_KIND_LINK) {
-        return !asking->is_covered;
+        return asking->has_page;
     }
     return !is_kept_back(&asking->room,
                          assay_record_about(&row->record, ASSAY_REL_ON));
@@ -51,7 +62,7 @@ enum assay_err store_check_chain(struct store_view *view,
     struct store_chain_options ours = *options;
     struct store_chain *chain = NULL;
 
-    asking.is_covered = store_cover_find_id(&asking.room, claim, NULL);
+    asking.has_page = has_page(&asking.room, claim);
     ours.withheld = (struct store_filter){is_withheld, &asking};
     enum assay_err err =
         store_chain_walk(view, captures_of, claim, &ours, &chain);

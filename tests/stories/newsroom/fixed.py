@@ -70,6 +70,8 @@ RARE = {
     "a hidden check lends no rating to a joined one": "take_in, add, approve, hide, join",
     "a late wording stays out of the proof": "add, approve, race, drop editor desk 113",
     "the copy of a hidden draft stays hidden": "add editor, hide, black_out, approve root, unhide",
+    "a new wording keeps the sources of a check that is taken down":
+        "add root desk, source root desk, take_down, reword checker desk, judge root desk",
     "a draft is reworded twice": "add, reword, reword desk, approve, judge 10, approve",
     "a draft wording is erased with its check": "add, approve, reword, drop 20, drop",
     "sources go out with the newest wording":
