@@ -5,6 +5,7 @@
 #include "formats/url/archives.h"
 #include "formats/url/split.h"
 #include "workflow/import/cells.h"
+#include "workflow/import/reasons.h"
 
 #include <stdlib.h>
 
@@ -73,6 +74,19 @@ static void put_fact(struct cli_term *term, struct import_job *job,
     }
 }
 
+static void put_headline(struct cli_term *term, struct import_job *job,
+                         const struct import_entry *entry)
+{
+    const struct assay_bytes headline =
+        import_reasons_to_sign(entry).texts[FMT_CHECK_HEADLINE];
+
+    if (entry->check.is_verdict && headline.len > 0) {
+        cli_put(term, CLI_PLAIN, "Headline: ");
+        put_short(term, job, headline, CLAIM_MAX);
+        cli_end(term);
+    }
+}
+
 void cli_check_put(struct cli_term *term, struct import_job *job,
                    const struct import_entry *entry, bool has_place)
 {
@@ -103,6 +117,7 @@ void cli_check_put(struct cli_term *term, struct import_job *job,
     put_fact(term, job, "by ", texts[FMT_CHECK_DESK]);
     put_fact(term, job, "on ", fmt_url_publisher(texts[FMT_CHECK_URL]));
     cli_end(term);
+    put_headline(term, job, entry);
     if (entry->status == IMPORT_ROW_STATUS_WAITING &&
         entry->row->unstruck != NULL && entry->remark != NULL) {
         cli_put_text(term, CLI_WARN, assay_bytes_of(entry->remark), CLI_LINE);

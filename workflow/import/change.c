@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "change.h"
 
+#include "formats/url/claim_page.h"
 #include "formats/url/clean.h"
 #include "identity.h"
 #include "known_checks.h"
@@ -85,6 +86,16 @@ bool import_change_has_more(const struct fmt_check_texts *list,
     return false;
 }
 
+/* For a check without an article, a feed gives its page in a reading room. */
+static bool names_only_room(const struct import_job *job,
+                            const struct fmt_check *check)
+{
+    struct fmt_claim_page page;
+
+    return job->held.check.texts[FMT_CHECK_URL].len == 0 &&
+           fmt_claim_page_read(check->texts[FMT_CHECK_URL], &page);
+}
+
 struct import_change import_change_of(struct import_job *job,
                                       struct store_view *view,
                                       const struct import_entry *entry,
@@ -118,15 +129,15 @@ struct import_change import_change_of(struct import_job *job,
     change.of_claim |= is_strict && (change.adds_detail ||
                                      differs(job, check, FMT_CHECK_CLAIM_LANG));
     change.of_layout = import_reasons_have_new_layout(job, entry);
-    change.of_finding = is_finding_replaced ||
-                        (job->is_forced && change.of_layout) ||
-                        (check->is_verdict && !held->is_verdict) ||
-                        differs(job, check, FMT_CHECK_WORD) ||
-                        adds(job, check, FMT_CHECK_PUBLISHED) ||
-                        adds(job, check, FMT_CHECK_URL) ||
-                        (is_strict && !held->is_verdict &&
-                         differs(job, check, FMT_CHECK_DESK)) ||
-                        has_new_reasons || has_new_source(job, view, check);
+    change.of_finding =
+        is_finding_replaced || (job->is_forced && change.of_layout) ||
+        (check->is_verdict && !held->is_verdict) ||
+        differs(job, check, FMT_CHECK_WORD) ||
+        adds(job, check, FMT_CHECK_PUBLISHED) ||
+        (adds(job, check, FMT_CHECK_URL) && !names_only_room(job, check)) ||
+        (is_strict && !held->is_verdict &&
+         differs(job, check, FMT_CHECK_DESK)) ||
+        has_new_reasons || has_new_source(job, view, check);
     return change;
 }
 
@@ -138,6 +149,9 @@ void import_change_merge(struct import_job *job, struct import_entry *entry)
     check->rating = import_reasons_rating(job, entry);
     if (!import_entry_is_written(entry)) {
         return;
+    }
+    if (names_only_room(job, check)) {
+        check->texts[FMT_CHECK_URL] = ASSAY_BYTES_NONE;
     }
     /* The old word is that of the old rating. */
     const bool is_rated_alike = check->rating == held->rating;

@@ -111,18 +111,24 @@ static bool spells_claim(const struct judge *judge, struct assay_bytes text)
            (!has_any(text, questions) || has_any(judge->claim, questions));
 }
 
-/* With or without labels and the site's name: "Fact check: CLAIM | Desk". */
-static bool is_claim(const struct judge *judge, struct assay_bytes title)
+size_t import_headlines_part_end(struct assay_bytes title, size_t start)
 {
     static const char *const signs[] = {":",   "|",  "]",  "(",  ")",
                                         " - ", "–",  "—",  "·",  "•",
                                         " » ", "：", "｜", "】", NULL};
+
+    return find_any(title, start + 1, signs);
+}
+
+/* With or without labels and the site's name: "Fact check: CLAIM | Desk". */
+static bool is_claim(const struct judge *judge, struct assay_bytes title)
+{
     size_t ends[PARTS_MAX + 1] = {0};
 
     for (size_t last = 1; last <= PARTS_MAX && ends[last - 1] < title.len;
          last++) {
         ends[last] = last < PARTS_MAX
-                         ? find_any(title, ends[last - 1] + 1, signs)
+                         ? import_headlines_part_end(title, ends[last - 1])
                          : title.len;
         for (size_t first = 0; first < last; first++) {
             if (spells_claim(

@@ -22,6 +22,9 @@
 #include "job.h"
 #include "telltale_words.h"
 
+/* Where a part of a title such as "Fact check: WORDS | Desk" ends. */
+size_t import_headlines_part_end(struct assay_bytes title, size_t start);
+
 /* Asks about those of the rows. */
 void import_headlines_doubt(struct import_job *job,
                             const struct import_words *words,

@@ -4,6 +4,7 @@
 #include "cells.h"
 #include "formats/input/reasons.h"
 #include "formats/tables/dictionary.h"
+#include "headlines.h"
 #include "identity.h"
 #include "protocol/reading/ascii.h"
 
@@ -14,6 +15,8 @@
 
 /* Of another desk's article, only the beginning is ours to publish. */
 #define EXCERPT_MAX 1000
+/* As in "Mountain Pass: no permit was refused". */
+#define TOPIC_WORDS_MAX 2
 /* A note also says who found what, and when. */
 #define NOTE_ROOM (ASSAY_TEXT_MAX - 3 * ASSAY_NAME_MAX)
 
@@ -74,29 +77,34 @@ static bool are_same_words(struct import_job *job, struct assay_bytes a,
            assay_bytes_equal(a, import_cells_shorten(table, b, ASSAY_TEXT_MAX));
 }
 
-/* ClaimReview has the reasons without their marks. */
+/* ClaimReview has the reasons without their marks. The table has the memory. */
+static struct assay_bytes held_without_marks(struct import_job *job)
+{
+    const struct fmt_check *held = &job->held.check;
+    struct assay_bytes text = held->texts[FMT_CHECK_RATIONALE];
+    struct assay_buffer plain = {0};
+
+    if (fmt_check_is_markdown(held)) {
+        fmt_reasons_words(
+            &(struct assay_verdict){.rationale = text, .is_commonmark = true},
+            &plain);
+        text = assay_bytes_of(
+            fmt_table_keep(&job->table, assay_buffer_bytes(&plain)));
+    }
+    fmt_table_fail(&job->table, assay_buffer_err(&plain));
+    assay_buffer_clear(&plain);
+    return text;
+}
+
 static bool are_held_words(struct import_job *job, struct assay_bytes words)
 {
     const struct fmt_check *held = &job->held.check;
-    struct assay_buffer plain = {0};
 
-    if (are_same_words(job, words, import_reasons_words(job, held))) {
-        return true;
-    }
-    if (!fmt_check_is_markdown(held)) {
-        return false;
-    }
-    fmt_reasons_words(
-        &(struct assay_verdict){.rationale = held->texts[FMT_CHECK_RATIONALE],
-                                .is_commonmark = true},
-        &plain);
-    const bool are_same = are_same_words(
-        job, words,
-        join(job, held->texts[FMT_CHECK_HEADLINE], assay_buffer_bytes(&plain)));
-
-    fmt_table_fail(&job->table, assay_buffer_err(&plain));
-    assay_buffer_clear(&plain);
-    return are_same;
+    return are_same_words(job, words, import_reasons_words(job, held)) ||
+           (fmt_check_is_markdown(held) &&
+            are_same_words(job, words,
+                           join(job, held->texts[FMT_CHECK_HEADLINE],
+                                held_without_marks(job))));
 }
 
 static bool has_held_text(struct import_job *job,
@@ -127,13 +135,19 @@ static size_t count_empty_lines(struct assay_bytes text)
     return count;
 }
 
-/* An export from which somebody has cut the headline's column. */
+/* An export from which somebody has cut the headline's column, or whose title
+ * was dropped because the claim or the reasons begin with it. */
 static bool lacks_only_headline(struct import_job *job,
                                 const struct import_entry *entry)
 {
+    const struct assay_bytes *texts = entry->check.texts;
+
     return !entry->states_headline &&
            import_reasons_rating(job, entry) == job->held.check.rating &&
-           has_held_text(job, entry, FMT_CHECK_RATIONALE);
+           (has_held_text(job, entry, FMT_CHECK_RATIONALE) ||
+            (texts[FMT_CHECK_FORMAT].len == 0 &&
+             import_identity_same_text(job, texts[FMT_CHECK_RATIONALE],
+                                       held_without_marks(job))));
 }
 
 static struct assay_bytes first_line(struct assay_bytes text)
@@ -161,30 +175,58 @@ static bool has_word(struct assay_bytes text, const char *word)
     return strcmp(other, word) == 0;
 }
 
-/* Whether a title has the whole claim in it, or nothing but words of the claim.
- * The site's name may follow a bar. */
-static bool repeats_claim(struct assay_bytes title, struct assay_bytes claim)
+static bool has_only_words_of(struct assay_bytes text, struct assay_bytes claim)
 {
     char of_claim[FMT_DICTIONARY_KEY_SIZE];
     char letters[FMT_DICTIONARY_KEY_SIZE];
     bool has_own_word = false;
 
     fmt_dictionary_key(claim, of_claim);
-    fmt_dictionary_key(title, letters);
-    if (strstr(letters, of_claim) != NULL) {
-        return true;
-    }
-    title.len = assay_ascii_until(title, 0, "|");
-    fmt_dictionary_key(title, letters);
+    fmt_dictionary_key(text, letters);
     /* Some scripts have no spaces between their words. */
     if (strstr(of_claim, letters) != NULL) {
         return true;
     }
-    while (!has_own_word && title.len > 0) {
-        cut_word(&title, letters);
+    while (!has_own_word && text.len > 0) {
+        cut_word(&text, letters);
         has_own_word = !has_word(claim, letters);
     }
     return !has_own_word;
+}
+
+static size_t count_words(struct assay_bytes text)
+{
+    char word[FMT_DICTIONARY_KEY_SIZE];
+    size_t count = 0;
+
+    while (text.len > 0) {
+        cut_word(&text, word);
+        count += word[0] != '\0';
+    }
+    return count;
+}
+
+/* Whether a title has the whole claim in it, or nothing but words of the claim
+ * beside a label and the site's name. A short part may be just the topic. */
+static bool repeats_claim(struct assay_bytes title, struct assay_bytes claim)
+{
+    char of_claim[FMT_DICTIONARY_KEY_SIZE];
+    char letters[FMT_DICTIONARY_KEY_SIZE];
+
+    fmt_dictionary_key(claim, of_claim);
+    fmt_dictionary_key(title, letters);
+    bool repeats = strstr(letters, of_claim) != NULL;
+
+    for (size_t start = 0; !repeats && start < title.len;) {
+        const size_t end = import_headlines_part_end(title, start);
+        const struct assay_bytes part = assay_ascii_slice(title, start, end);
+
+        repeats = (count_words(part) > TOPIC_WORDS_MAX ||
+                   2 * part.len >= title.len) &&
+                  has_only_words_of(part, claim);
+        start = end;
+    }
+    return repeats;
 }
 
 static bool is_question(struct assay_bytes title)
@@ -400,7 +442,12 @@ void import_reasons_merge(struct import_job *job, struct import_entry *entry)
     if (keeps_reasons) {
         take_held(job, entry, FMT_CHECK_RATIONALE);
     }
-    entry->keeps_layout = has_held_text(job, entry, FMT_CHECK_RATIONALE);
+    /* A title that did not lead may say what an earlier rating said. */
+    entry->keeps_layout =
+        has_held_text(job, entry, FMT_CHECK_RATIONALE) ||
+        (headline.len == 0 &&
+         assay_bytes_equal(entry->title,
+                           first_line(held->texts[FMT_CHECK_RATIONALE])));
     if (entry->states_headline || headline.len == 0) {
         return;
     }

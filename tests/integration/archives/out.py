@@ -61,6 +61,23 @@ def a_feed_has_their_scale_and_our_words(folder, _):
     moves(desk, "other", "--feed", "harbor")
 
 
+def a_rooms_page_is_no_article(folder, _):
+    desk = desk_with_site(folder)
+    desk.add_verdict(desk.add_claim("Cats can fly."), "false", "They cannot.")
+    text = desk.run("export", "--feed", "harbor", "--url", "https://room.example/")
+    takes(desk, text, "--own", unchanged=1)
+    takes(desk, text.replace("They cannot.", "They fall."), "--own", "--force", changed=1)
+    same(exported_column(desk, "url"), [""])
+
+
+def a_dry_run_shows_the_headline(folder, _):
+    desk = desk_with_site(folder)
+    file = desk.write("old.csv", "claim,rating,title,rationale\n"
+                      "The ferry is free.,False,Passengers pay five euros,We paid.\n")
+    said = desk.run("import", file, "--own", "--dry-run") + desk.said
+    check("Headline: Passengers pay five euros" in said, said)
+
+
 def a_check_made_by_hand_goes_out_whole(folder, _):
     desk = desk_with_site(folder)
     claim = desk.run("claim", "add", "--text", "'-5 \"degrees\"", "--topic",
@@ -224,6 +241,8 @@ def real_archives_go_in_and_out(folder, _):
 if __name__ == "__main__":
     main([real_archives_go_in_and_out] if "--real" in sys.argv else [
         a_feed_has_their_scale_and_our_words,
+        a_rooms_page_is_no_article,
+        a_dry_run_shows_the_headline,
         a_check_made_by_hand_goes_out_whole,
         no_separator_makes_a_formula,
         addresses_in_a_csv_work_and_come_back_the_same,

@@ -147,8 +147,12 @@ static void a_title_alone_is_a_headline(void **state)
 static void a_title_that_repeats_the_claim_does_not_lead(void **state)
 {
     static const char *const titles[] = {
-        "Why people say the Ferry is free", "Ferry is free! | Harbor",
-        "Free is the ferry", "Does the ferry cost nothing?"};
+        "Why people say the Ferry is free",
+        "Ferry is free! | Harbor",
+        "Fact check: Ferry is free",
+        "Ferry is free - Harbor Fact-Checking Network",
+        "Free is the ferry",
+        "Does the ferry cost nothing?"};
     struct desk *desk = *state;
 
     for (size_t i = 0; i < sizeof(titles) / sizeof(titles[0]); i++) {
@@ -159,6 +163,18 @@ static void a_title_that_repeats_the_claim_does_not_lead(void **state)
                             i == 0 ? "new" : "changed");
         assert_string_equal(desk_column(desk, "assay-headline"), "");
     }
+}
+
+static void a_topic_repeats_nothing(void **state)
+{
+    struct desk *desk = *state;
+
+    assert_string_equal(
+        desk_import(desk, OWN FERRY "The ferry: it costs five euros,We paid.\n",
+                    "own = yes"),
+        "new");
+    assert_string_equal(desk_column(desk, "assay-headline"),
+                        "The ferry: it costs five euros");
 }
 
 static void a_part_of_a_word_repeats_nothing(void **state)
@@ -189,6 +205,13 @@ static void a_reversed_verdict_does_not_lead_with_its_old_title(void **state)
         "changed");
     assert_string_equal(reasons(desk), "|It costs\n\nNobody pays.|plain");
     ASSERT_CONTAINS(desk->import.job->entries[0].remark, "loses its headline");
+    assert_string_equal(
+        desk_import(desk,
+                    OWN "\nThe ferry is free.,True,https://harbor.example/1,"
+                        "It costs,Nobody ever pays.\n",
+                    "own = yes"),
+        "changed");
+    assert_string_equal(reasons(desk), "|It costs\n\nNobody ever pays.|plain");
 }
 
 static void a_title_that_was_a_first_paragraph_stays_one(void **state)
@@ -220,6 +243,26 @@ static void reasons_without_their_marks_correct_nothing(void **state)
     assert_string_equal(
         desk_import(desk, NEW "false,We paid.,It costs,markdown\n", ""),
         "changed");
+}
+
+static void marked_reasons_may_begin_with_their_headline(void **state)
+{
+    struct desk *desk = *state;
+
+    assert_string_equal(
+        desk_import(desk, NEW "false,It costs **five**.,It costs,markdown\n",
+                    ""),
+        "new");
+    assert_string_equal(
+        desk_import(desk, OWN FERRY "It costs,It costs five.\n", "own = yes"),
+        "here");
+    assert_string_equal(
+        desk_import(desk,
+                    OWN ",sources" FERRY
+                        "It costs,It costs five.,https://a.example/\n",
+                    "own = yes"),
+        "changed");
+    assert_string_equal(reasons(desk), "It costs|It costs **five**.|markdown");
 }
 
 static void as_evidence_both_forms_are_one_note(void **state)
@@ -351,9 +394,11 @@ int main(void)
         DESK_TEST(a_title_alone_is_a_headline),
         DESK_TEST(a_title_that_repeats_the_claim_does_not_lead),
         DESK_TEST(a_part_of_a_word_repeats_nothing),
+        DESK_TEST(a_topic_repeats_nothing),
         DESK_TEST(a_reversed_verdict_does_not_lead_with_its_old_title),
         DESK_TEST(a_title_that_was_a_first_paragraph_stays_one),
         DESK_TEST(reasons_without_their_marks_correct_nothing),
+        DESK_TEST(marked_reasons_may_begin_with_their_headline),
         DESK_TEST(as_evidence_both_forms_are_one_note),
         DESK_TEST(an_unknown_format_refuses_the_row),
         DESK_TEST(an_old_export_may_be_edited_in_both_parts),
