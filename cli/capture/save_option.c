@@ -16,8 +16,13 @@
 static enum cli_exit check_file(void *context, const struct assay_capture *page,
                                 const struct fmt_thread *thread)
 {
-    const enum cli_exit code = cli_statement_try_details(context, page);
+    const struct cli_statement *statement = context;
+    enum cli_exit code =
+        cli_input_try_text(statement->args, statement->text_option);
 
+    if (code == CLI_DONE) {
+        code = cli_statement_try_details(statement, page);
+    }
     return code == CLI_DONE ? cli_statement_try_quote(context, page, thread)
                             : code;
 }

@@ -248,6 +248,20 @@ enum cli_exit cli_input_text(const struct cli_args *args, struct cli_text *text)
     return code == CLI_DONE ? check_text(text->option, text->value) : code;
 }
 
+enum cli_exit cli_input_try_text(const struct cli_args *args,
+                                 const char *option)
+{
+    struct cli_text text = {.option = option};
+    const char *value = NULL;
+    const enum cli_exit code = cli_input_value(args, option, &value);
+
+    if (code != CLI_DONE || value == NULL ||
+        (strlen(value) > ASSAY_TEXT_MAX && cli_editor_can_hold(value))) {
+        return code;
+    }
+    return cli_input_text_end(&text, cli_input_text(args, &text));
+}
+
 enum cli_exit cli_input_text_end(struct cli_text *text, enum cli_exit code)
 {
     free(text->value);

@@ -87,4 +87,8 @@ enum cli_exit cli_input_passphrase(const char *prompt, enum cli_passphrase use,
  * False if there is none. */
 bool cli_input_secret_variable(const char *name, const char *prompt);
 
+/* Refuses an option's text as cli_input_text would, but opens no editor. */
+enum cli_exit cli_input_try_text(const struct cli_args *args,
+                                 const char *option);
+
 #endif

@@ -301,6 +301,7 @@ enum cli_exit cli_statement_make(struct cli_context *context,
     }
     statement->context = context;
     statement->args = args;
+    statement->text_option = form->option;
     statement->said = said;
     cli_builder_begin(&statement->builder, form->kind);
     exit_code =

@@ -15,6 +15,7 @@
 struct cli_statement {
     struct cli_context *context;
     const struct cli_args *args;
+    const char *text_option;
     struct store_view *view;  /* While aim runs; NULL after it. */
     struct cli_signer signer; /* Chosen; unlocked after aim. */
     struct cli_builder builder;

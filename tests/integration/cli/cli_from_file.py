@@ -70,6 +70,9 @@ def mistakes_with_files_are_named(folder, _):
     desk.refuses("--page", "claim", "add", "--capture", file, "--quote", CLAIM, "--page", "x", code=2)
     desk.refuses("needs a capture of a picture", "claim", "add", "--capture", file, "--text", CLAIM,
                  "--show", "picture", code=3)
+    desk.refuses("--text is empty", "claim", "add", "--capture", file, "--text", "", code=3)
+    desk.refuses("at most", "source", "add", desk.add_claim(CLAIM), "--stance", "context",
+                 "--capture", file, "--note", "x" * 20000, code=3)
     desk.run("list", "captures", code=1)
     capture = desk.run("capture", file)
     desk.write(capture, "A file with the name of an id.")
