@@ -319,16 +319,33 @@ static void suggest(const struct choice *choice, const struct search_hit *hit)
     }
 }
 
-static void suggest_near(const struct choice *choice)
+static bool is_conflicting(const struct choice *choice,
+                           const struct search_hit *hit)
 {
     for (size_t i = 0; i < choice->conflicting_count; i++) {
-        suggest(choice, choice->conflicting[i]);
+        if (store_chain_has(choice->conflicting[i]->chain,
+                            &hit->chain->item.id)) {
+            return true;
+        }
     }
-    for (size_t i = 0;
-         choice->conflicting_count == 0 && i < choice->similar->count &&
-         i < CLI_RESOLVE_SUGGESTED_MAX;
-         i++) {
-        suggest(choice, &choice->similar->list[i]);
+    return false;
+}
+
+/* A loose fit that conflicts may be further off than the most similar claim. */
+static void suggest_near(const struct choice *choice)
+{
+    const size_t similar_count =
+        choice->similar != NULL ? choice->similar->count : 0;
+    const size_t count_max =
+        choice->conflicting_count > 0 ? 1 : CLI_RESOLVE_SUGGESTED_MAX;
+
+    for (size_t i = 0; i < similar_count && i < count_max; i++) {
+        if (!is_conflicting(choice, &choice->similar->list[i])) {
+            suggest(choice, &choice->similar->list[i]);
+        }
+    }
+    for (size_t i = 0; i < choice->conflicting_count; i++) {
+        suggest(choice, choice->conflicting[i]);
     }
 }
 

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Words that conflict with a claim don't get its chain, and a guess says so."""
-from driver import check, main, new_desk, same
+from driver import SOURCE, check, main, new_desk, new_ledger, same
 
 MAGNETS = "Norvane uses rare earths for magnets in its machines."
 RETURN = "95% of US companies are not seeing a return on investment on AI."
@@ -53,6 +53,17 @@ def conflicting_words_only_list(folder, _):
             check("Perhaps: claim1" in said and difference in said, f"{words}: {said}")
 
 
+def a_denial_of_the_sample_lists_its_claim(folder, _):
+    ledger = new_ledger(folder, "sample")
+    for name in "Harbor", "Inland":
+        ledger.new_team(f"{name} Desk (sample)", key=name.lower())
+    ids = dict(line.split() for line in ledger.run(
+        "load", SOURCE / "samples/rare-earths-thread/manifest.json").splitlines())
+    for end in "", " for magnets", " for magnets in its machines":
+        ledger.run("chain", f"ASML does not use rare earths{end}", code=2)
+        check(f"Perhaps: {ids['asml-magnets'][:14]}" in ledger.said, ledger.said)
+
+
 def json_says_how(folder, _):
     desk, ids = desk_with_claims(folder)
     same(desk.json("chain", ids[TAX])["found"], None)
@@ -79,4 +90,4 @@ def json_says_how(folder, _):
         check(all(f'"{word}"' in desk.said for word in lacking), desk.said)
 
 
-main([conflicting_words_only_list, json_says_how])
+main([conflicting_words_only_list, a_denial_of_the_sample_lists_its_claim, json_says_how])
