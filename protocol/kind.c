@@ -152,7 +152,7 @@ static const struct relation_word relation_words[] = {
     {ASSAY_REL_SAW, "saw"},
     {ASSAY_REL_DESPITE, "despite"},
     {ASSAY_REL_ADMITS, "admits"},
-    {ASSAY_REL_STAYS_REPLACED, "stays-replaced"},
+    {ASSAY_REL_STILL_REPLACES, "still-replaces"},
     {ASSAY_REL_CANCELS, "cancels"},
 };
 

@@ -75,7 +75,7 @@ enum assay_relation {
     ASSAY_REL_SAW = 34,     /* The last record of a log that a removal saw. */
     ASSAY_REL_DESPITE = 35, /* A removal that its signer knows of. */
     ASSAY_REL_ADMITS = 36,  /* A late record that it lets out. */
-    ASSAY_REL_STAYS_REPLACED = 37, /* A wording that must not come back. */
+    ASSAY_REL_STILL_REPLACES = 37, /* The wording or link that it retracts. */
     ASSAY_REL_CANCELS = 40         /* A planned publish record that it stops. */
 };
 

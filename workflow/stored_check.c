@@ -296,11 +296,18 @@ static enum assay_err follow_summary(struct store_view *view,
     if (err != ASSAY_OK) {
         return err;
     }
-    const struct store_event notice = store_history_notice(chain, team);
+    struct store_event notice = store_history_notice(chain, team);
     const bool is_rated =
         counts_in(chain, &held->item.id) &&
+        chain->shown->state != STORE_STATE_WITHDRAWN &&
         (chain->state != STORE_STATE_REPLACED || !held->is_for_readers);
 
+    /* The team has not followed another desk's correction. */
+    if (notice.kind == STORE_EVENT_REWORDED && chain->shown != chain->current &&
+        notice.of->validity.authority != NULL &&
+        !assay_id_equal(&notice.of->validity.authority->team, team)) {
+        notice = (struct store_event){.kind = STORE_EVENT_NONE};
+    }
     held->notice = notice.kind == STORE_EVENT_RETRACTED ? STORE_EVENT_CHANGED
                                                         : notice.kind;
     held->notice_s = notice.time_s;

@@ -7,7 +7,7 @@
 #include "store/desk/imports.h"
 #include "store/desk/stage.h"
 #include "store/fact_check/parts.h"
-#include "store/fact_check/stays_replaced.h"
+#include "store/fact_check/still_replaces.h"
 #include "store/lsn_set.h"
 #include "store/public/removal.h"
 #include "store/refs.h"
@@ -140,13 +140,13 @@ static void mark_removal(struct cli_batch_signer *writer,
     struct store_draft *retraction = &writer->builder.store;
     const struct assay_authority *by = NULL;
 
-    if (!cli_batch_ok(
-            writer, store_stays_replaced_mark(part->view, true, retraction)) ||
-        part->row.record.payload.kind != ASSAY_KIND_CLAIM) {
-        return;
-    }
-    writer->code = cli_builder_signer(part->view, writer->signer, &by);
     if (writer->code == CLI_DONE) {
+        writer->code = cli_builder_signer(part->view, writer->signer, &by);
+    }
+    if (writer->code == CLI_DONE &&
+        cli_batch_ok(writer, store_still_replaces_mark(part->view, by, true,
+                                                       retraction)) &&
+        part->row.record.payload.kind == ASSAY_KIND_CLAIM) {
         (void)cli_batch_ok(writer, store_removal_mark(part->view, by,
                                                       &part->row.record.id,
                                                       retraction));

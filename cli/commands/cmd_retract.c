@@ -7,7 +7,7 @@
 #include "../write/statement.h"
 #include "../write/targets.h"
 #include "protocol/kind_row.h"
-#include "store/fact_check/stays_replaced.h"
+#include "store/fact_check/still_replaces.h"
 #include "store/fact_check/verdicts.h"
 #include "store/public/removal.h"
 #include "store/refs.h"
@@ -218,8 +218,9 @@ static enum assay_err mark(struct withdrawal *withdrawal,
                            struct store_view *view, bool is_first)
 {
     struct store_draft *retraction = &withdrawal->builder.store;
-    const enum assay_err err = store_stays_replaced_mark(
-        view, withdrawal->takes_all && withdrawal->is_claim, retraction);
+    const enum assay_err err = store_still_replaces_mark(
+        view, &withdrawal->by, withdrawal->takes_all && withdrawal->is_claim,
+        retraction);
 
     return err == ASSAY_OK && is_first && withdrawal->takes_all
                ? store_removal_mark(view, &withdrawal->by,

@@ -165,6 +165,20 @@ static bool is_taken_down(const struct pair *pair,
     return has_takedown(pair->merged, &record->id, item.validity.authority);
 }
 
+/* A link, or its new claim. */
+static bool replaces(const struct pair *pair,
+                     const struct assay_proof_item *item)
+{
+    struct assay_record retraction;
+
+    return !item->is_retracted ||
+           (assay_retraction_find(assay_proof_view(pair->merged),
+                                  assay_proof_validity(pair->merged),
+                                  item->record, item->validity.authority,
+                                  &retraction) == ASSAY_OK &&
+            assay_retraction_still_replaces(&retraction));
+}
+
 static bool rewords(const struct pair *pair,
                     const struct assay_proof_item *link)
 {
@@ -183,10 +197,10 @@ static bool rewords(const struct pair *pair,
     const bool is_told =
         assay_proof_find(pair->first, &link->record->id) != NULL &&
         assay_proof_find(pair->first, &better.record->id) != NULL;
-    return !is_told && is_same_team(link, &old) && !link->is_retracted &&
+    return !is_told && is_same_team(link, &old) && replaces(pair, link) &&
            publication_of(pair->merged, link->record).was_public &&
            publication.was_public && !publication.is_copy &&
-           !better.is_retracted && !is_taken_down(pair, link->record) &&
+           replaces(pair, &better) && !is_taken_down(pair, link->record) &&
            assay_proof_counts_team(pair->first,
                                    &link->validity.authority->team);
 }

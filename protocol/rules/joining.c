@@ -16,6 +16,15 @@
 
 enum rank { RANK_WORDING, RANK_DESK, RANK_OTHER };
 
+/* How well a neighbour qualifies as a claim's replacement. */
+enum replacing { REPLACING_NOT, REPLACING_RETRACTED, REPLACING_FULLY };
+
+/* Who speaks in a link or its new claim; NULL if it doesn't count. */
+struct upholder {
+    const struct assay_authority *by;
+    bool is_retracted; /* It counts all the same. */
+};
+
 /* A link that counts, seen from one of its claims. */
 struct edge {
     uint64_t cursor;
@@ -30,7 +39,7 @@ struct way {
     size_t from;
     struct assay_id to;
     enum rank rank;
-    bool replaces;
+    enum replacing replacing;
 };
 
 /* A claim that a team has set apart. */
@@ -67,33 +76,35 @@ static bool has_parting(const struct assay_buffer *partings,
 }
 
 /* RECORDS 9.6: "A retraction of a replaces link, or of its new claim, is
- * ignored here if it names the old claim with stays-replaced." */
-static bool is_ignored(const struct assay_record *retraction,
-                       const struct assay_record *record,
-                       const struct assay_record *link)
+ * ignored here if it has the relation still-replaces." */
+static struct upholder despite(const struct assay_record *retraction,
+                               const struct assay_record *record,
+                               const struct assay_authority *by)
 {
-    const struct assay_id *old = assay_record_about(link, ASSAY_REL_REPLACES);
+    const bool is_claim = record->payload.kind == ASSAY_KIND_CLAIM;
 
     /* A black-out must not cut a check's wordings apart either. */
-    return (record->payload.kind == ASSAY_KIND_CLAIM &&
-            assay_retraction_blacks_out(retraction)) ||
-           (old != NULL &&
-            assay_record_names(retraction, ASSAY_REL_STAYS_REPLACED, old));
+    if (is_claim && assay_retraction_blacks_out(retraction)) {
+        return (struct upholder){by, false};
+    }
+    if (assay_retraction_still_replaces(retraction) &&
+        (is_claim || assay_record_about(record, ASSAY_REL_REPLACES) != NULL)) {
+        return (struct upholder){by, true};
+    }
+    return (struct upholder){NULL, false};
 }
 
-/* Who speaks in a link or its new claim, if that stands and is neither
- * retracted nor another desk's draft; else NULL. */
+/* The record must stand, and be neither retracted nor another desk's draft. */
 static enum assay_err find_upholder(const struct assay_asker *asker,
                                     const struct assay_record *record,
-                                    const struct assay_record *link,
-                                    const struct assay_authority **by_out)
+                                    struct upholder *upholder_out)
 {
     struct assay_validity_result result;
     struct assay_record retraction;
     bool waits = false;
     enum assay_err err = assay_validity_of(asker->validity, record, &result);
 
-    *by_out = NULL;
+    *upholder_out = (struct upholder){NULL, false};
     if (err == ASSAY_OK && record->body.data == NULL) {
         err = assay_holding_waits(asker->view, asker->validity, record, &waits);
     }
@@ -102,12 +113,12 @@ static enum assay_err find_upholder(const struct assay_asker *asker,
     }
     err = assay_retraction_find(asker->view, asker->validity, record,
                                 result.authority, &retraction);
-    if (err == ASSAY_E_NOT_FOUND ||
-        (err == ASSAY_OK && is_ignored(&retraction, record, link))) {
-        *by_out = result.authority;
-        return ASSAY_OK;
+    if (err == ASSAY_OK) {
+        *upholder_out = despite(&retraction, record, result.authority);
+    } else if (err == ASSAY_E_NOT_FOUND) {
+        upholder_out->by = result.authority;
     }
-    return err;
+    return assay_allow_not_found(err);
 }
 
 static bool joins(uint64_t relation)
@@ -130,6 +141,7 @@ static enum assay_err next_edge(const struct assay_asker *asker,
 {
     for (;;) {
         void *view = asker->view->context;
+        struct upholder upholder;
         enum assay_err err =
             asker->next_link != NULL
                 ? asker->next_link(view, claim, &edge->cursor, &edge->link)
@@ -144,10 +156,11 @@ static enum assay_err next_edge(const struct assay_asker *asker,
         if (!is_wanted(edge->relation)) {
             continue;
         }
-        err = find_upholder(asker, &edge->link, &edge->link, &edge->by);
+        err = find_upholder(asker, &edge->link, &upholder);
         if (err != ASSAY_OK) {
             return err;
         }
+        edge->by = upholder.by;
         if (edge->by != NULL &&
             (asker->accepts == NULL ||
              asker->accepts(asker->context, &edge->link, edge->by))) {
@@ -233,6 +246,14 @@ static enum rank rank_of(const struct assay_asker *asker,
                : RANK_OTHER;
 }
 
+static enum replacing replacing_of(struct upholder new_claim)
+{
+    if (new_claim.by == NULL) {
+        return REPLACING_NOT;
+    }
+    return new_claim.is_retracted ? REPLACING_RETRACTED : REPLACING_FULLY;
+}
+
 /* RECORDS 9.6: "A claim MUST be replaced only if the link is by the claim's own
  * team, and the new claim is joined to it, stands and is not retracted." */
 static enum assay_err add_way(struct search *search, size_t from,
@@ -240,7 +261,7 @@ static enum assay_err add_way(struct search *search, size_t from,
 {
     const struct assay_asker *asker = search->asker;
     const struct assay_id *id = &search->joined->claims[from].id;
-    const struct assay_authority *upholder = NULL;
+    struct upholder upholder = {NULL, false};
     struct assay_record claim;
     bool owns_this = false;
     bool owns_other = false;
@@ -251,11 +272,11 @@ static enum assay_err add_way(struct search *search, size_t from,
     }
     if (err == ASSAY_OK && owns_this &&
         assay_record_names(&edge->link, ASSAY_REL_REPLACES, id)) {
-        err = find_upholder(asker, &claim, &edge->link, &upholder);
+        err = find_upholder(asker, &claim, &upholder);
     }
     const struct way way = {from, edge->other,
                             rank_of(asker, edge, owns_this && owns_other),
-                            upholder != NULL};
+                            replacing_of(upholder)};
 
     if (err == ASSAY_OK && !is_cut(search, edge, way.rank)) {
         assay_buffer_add(
@@ -323,14 +344,17 @@ static enum assay_err follow_ways(struct search *search, enum rank rank)
 
 static void note_ways(const struct search *search)
 {
+    enum replacing best[ASSAY_JOINED_ALL_MAX] = {REPLACING_NOT};
+
     for (size_t i = 0; i < search->ways.len / sizeof(struct way); i++) {
         const struct way way = way_at(search, i);
         struct assay_joined_claim *claim = &search->joined->claims[way.from];
 
         claim->has_desk_link |= way.rank == RANK_DESK;
-        if (way.replaces &&
-            (!claim->is_replaced ||
+        if (way.replacing > best[way.from] ||
+            (claim->is_replaced && way.replacing == best[way.from] &&
              assay_id_compare(&way.to, &claim->replaced_by) < 0)) {
+            best[way.from] = way.replacing;
             claim->is_replaced = true;
             claim->replaced_by = way.to;
         }

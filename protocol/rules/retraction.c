@@ -62,6 +62,11 @@ static bool goes_first(const struct assay_record *a,
     return assay_id_compare(&a->id, &b->id) < 0;
 }
 
+bool assay_retraction_still_replaces(const struct assay_record *retraction)
+{
+    return assay_record_about(retraction, ASSAY_REL_STILL_REPLACES) != NULL;
+}
+
 bool assay_retraction_blacks_out(const struct assay_record *retraction)
 {
     const struct assay_id *on = assay_record_about(retraction, ASSAY_REL_ON);

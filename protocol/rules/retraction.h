@@ -14,6 +14,9 @@ extern "C" {
 /* Whether a retraction is a black-out's: it only removes words. */
 bool assay_retraction_blacks_out(const struct assay_record *retraction);
 
+/* Whether the earlier wordings stay replaced despite a retraction. */
+bool assay_retraction_still_replaces(const struct assay_record *retraction);
+
 /*
  * Finds the retraction with the smallest id that counts for a record spoken
  * under of; a black-out's only if no other counts. ASSAY_E_NOT_FOUND where

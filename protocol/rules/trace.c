@@ -43,3 +43,15 @@ bool assay_trace_is_same_evidence(const struct assay_source *old,
     }
     return assay_bytes_equal(old->place.url, other.place.url);
 }
+
+bool assay_trace_may_be_same_evidence(const struct assay_source *old,
+                                      const struct assay_record *record)
+{
+    if (record->body.data != NULL) {
+        return assay_trace_is_same_evidence(old, record);
+    }
+    return old->place.has_capture
+               ? assay_record_names(record, ASSAY_REL_CAPTURE,
+                                    &old->place.capture)
+               : assay_record_about(record, ASSAY_REL_CAPTURE) == NULL;
+}

@@ -31,6 +31,10 @@ struct assay_bytes assay_trace_quote(const struct assay_place *place);
 bool assay_trace_is_same_evidence(const struct assay_source *old,
                                   const struct assay_record *record);
 
+/* The same, but of a record without words only the saved page is compared. */
+bool assay_trace_may_be_same_evidence(const struct assay_source *old,
+                                      const struct assay_record *record);
+
 #ifdef __cplusplus
 }
 #endif

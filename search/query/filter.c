@@ -135,8 +135,11 @@ static bool lists_claim(const struct search_filter *filter,
                         const struct store_chain *chain)
 {
     const struct store_item *item = &chain->item;
+    /* An earlier wording must not stand for a check that is withdrawn. */
+    const bool is_in_check = filter->query->with_withdrawn ||
+                             !store_item_is_withdrawn(&chain->shown->item);
 
-    return search_filter_reads(filter, item) ||
+    return (is_in_check && search_filter_reads(filter, item)) ||
            (filter->query->with_erased && item->is_retracted &&
             !item->is_blacked_out && item->publication.was_public &&
             !chain->is_replaced && !store_wordings_is_dropped_later(chain));

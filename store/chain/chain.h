@@ -84,6 +84,12 @@ static inline bool store_item_is_live(const struct store_item *item)
            item->body == STORE_BODY_HELD;
 }
 
+/* Whether a record is retracted, other than by a black-out. */
+static inline bool store_item_is_withdrawn(const struct store_item *item)
+{
+    return item->is_retracted && !item->is_blacked_out;
+}
+
 enum store_place_state {
     STORE_PLACE_URL_ONLY,  /* A URL, nothing archived. */
     STORE_PLACE_UNKNOWN,   /* The capture's record is not held. */

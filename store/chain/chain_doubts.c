@@ -25,11 +25,6 @@ static bool is_same_team(const struct store_item *a, const struct store_item *b)
                           &b->validity.authority->team);
 }
 
-static bool is_withdrawn(const struct store_item *item)
-{
-    return item->is_retracted && !item->is_blacked_out;
-}
-
 static enum assay_err find_entered_again(struct store_chain_walk *walk,
                                          const struct store_item *source,
                                          struct assay_id *id_out)
@@ -59,19 +54,6 @@ static enum assay_err find_entered_again(struct store_chain_walk *walk,
     return err;
 }
 
-/* Of a record without words, only the saved page can be compared. */
-static bool may_be_same_evidence(const struct assay_source *old,
-                                 const struct assay_record *record)
-{
-    if (record->body.data != NULL) {
-        return assay_trace_is_same_evidence(old, record);
-    }
-    return old->place.has_capture
-               ? assay_record_names(record, ASSAY_REL_CAPTURE,
-                                    &old->place.capture)
-               : assay_record_about(record, ASSAY_REL_CAPTURE) == NULL;
-}
-
 static enum assay_err find_later_version(struct store_chain_walk *walk,
                                          struct store_chain_source *source)
 {
@@ -86,7 +68,7 @@ static enum assay_err find_later_version(struct store_chain_walk *walk,
     while (err == ASSAY_OK && !source->has_later_version) {
         err = store_refs_next(walk->view, claim, ASSAY_KIND_SOURCE, &lsn, &row);
         if (err != ASSAY_OK ||
-            !may_be_same_evidence(&source->source, &row.record)) {
+            !assay_trace_may_be_same_evidence(&source->source, &row.record)) {
             continue;
         }
         err = store_item_fill(walk->view, &row, false, &item);
@@ -109,8 +91,8 @@ static enum assay_err compare_with_sibling(struct store_chain_walk *walk,
     struct assay_id successor;
     enum assay_err err = store_item_fill(walk->view, row, false, &sibling);
 
-    if (err != ASSAY_OK || !is_withdrawn(&sibling) || sibling.is_waiting ||
-        sibling.body != STORE_BODY_HELD ||
+    if (err != ASSAY_OK || !store_item_is_withdrawn(&sibling) ||
+        sibling.is_waiting || sibling.body != STORE_BODY_HELD ||
         assay_record_is_on(&source->item.row->record, on) ||
         !store_chain_has_say(walk, &sibling, &source->item)) {
         return err;
@@ -120,7 +102,7 @@ static enum assay_err compare_with_sibling(struct store_chain_walk *walk,
         return err;
     }
     err = store_item_find(walk->view, on, &walk->named, &claim);
-    if (err == ASSAY_OK && !is_withdrawn(&claim)) {
+    if (err == ASSAY_OK && !store_item_is_withdrawn(&claim)) {
         source->doubt = STORE_DOUBT_WITHDRAWN_ELSEWHERE;
         source->doubt_by = sibling.retracted_by;
     }
@@ -219,7 +201,7 @@ enum assay_err store_chain_doubt(struct store_chain_walk *walk,
     if (item->validity.authority == NULL) {
         return ASSAY_OK;
     }
-    if (is_withdrawn(item) || item->validity.state != ASSAY_STANDS) {
+    if (store_item_is_withdrawn(item) || item->validity.state != ASSAY_STANDS) {
         source->doubt = STORE_DOUBT_WITHDRAWN;
         source->doubt_by = item->is_retracted ? item->retracted_by : item->id;
         return store_chain_can_read(item, ASSAY_KIND_SOURCE)
@@ -231,7 +213,7 @@ enum assay_err store_chain_doubt(struct store_chain_walk *walk,
         !store_chain_can_read(capture, ASSAY_KIND_CAPTURE)) {
         return ASSAY_OK;
     }
-    if (is_withdrawn(capture)) {
+    if (store_item_is_withdrawn(capture)) {
         source->doubt = STORE_DOUBT_WITHDRAWN;
         source->doubt_by = capture->retracted_by;
         return ASSAY_OK;

@@ -52,7 +52,7 @@ static enum assay_err keep_endorsement(struct store_chain_walk *walk,
     if (err == ASSAY_OK) {
         signoff->by = item->validity.authority;
         signoff->stands = item->validity.state == ASSAY_STANDS;
-        signoff->is_retracted = item->is_retracted && !item->is_blacked_out;
+        signoff->is_retracted = store_item_is_withdrawn(item);
         signoff->id = item->id;
         *item_out = item;
     }

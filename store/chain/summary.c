@@ -209,6 +209,13 @@ static const struct store_chain *rest_of(const struct store_chain *whole,
                                                             : kept;
 }
 
+/* Whether only wordings that came after a claim are withdrawn. */
+static bool is_withdrawn_after(const struct store_chain *claim)
+{
+    return is_readable(claim) && store_item_is_withdrawn(&claim->next->item) &&
+           store_item_is_withdrawn(&claim->current->item);
+}
+
 /* RECORDS 9.10: "It follows another team's replacements only while the
  * statement stays the same." */
 static const struct store_chain *shown_of(const struct store_weighing *weighing,
@@ -222,6 +229,7 @@ static const struct store_chain *shown_of(const struct store_weighing *weighing,
 
         if (!is_of(&at->item, weighing->desk) && !next->item.is_waiting &&
             (!is_same(whole, at, next, has_same_statement) ||
+             is_withdrawn_after(at) ||
              (is_rated(at) && rated_from(whole, next) != NULL))) {
             return rest_of(whole, at);
         }
@@ -529,7 +537,8 @@ static enum store_state state_of(const struct store_chain *whole,
     if (claim->state == STORE_STATE_REPLACED) {
         return STORE_STATE_REPLACED;
     }
-    if (claim->item.is_retracted && !claim->item.is_blacked_out) {
+    if (store_item_is_withdrawn(&claim->item) ||
+        store_item_is_withdrawn(&claim->shown->item)) {
         return STORE_STATE_WITHDRAWN;
     }
     return whole->summary.is_own ? own_state_of(whole)

@@ -225,8 +225,7 @@ static void visit_wording(const struct store_chain *whole,
     if (!claim->item.publication.is_copy) {
         visit(context, &event);
     }
-    if (claim->item.is_retracted && !claim->item.is_blacked_out &&
-        !claim->is_replaced) {
+    if (store_item_is_withdrawn(&claim->item) && !claim->is_replaced) {
         event = retraction(STORE_EVENT_WITHDRAWN, &claim->item);
         visit(context, &event);
     }
@@ -250,7 +249,7 @@ static void visit_verdict(const struct store_chain *whole,
         event = publication(STORE_EVENT_PUBLISHED, item);
     }
     visit(context, &event);
-    if (item->is_retracted && !item->is_blacked_out) {
+    if (store_item_is_withdrawn(item)) {
         event = retraction(STORE_EVENT_RETRACTED, item);
         visit(context, &event);
     }
@@ -394,6 +393,11 @@ static void notice(void *context, const struct store_event *event)
 
     if (event->kind == STORE_EVENT_RETRACTED &&
         is_restored(noticing->whole, event->of)) {
+        return;
+    }
+    /* Another desk has withdrawn a wording that this check doesn't show. */
+    if (event->kind == STORE_EVENT_WITHDRAWN &&
+        !store_item_is_withdrawn(&noticing->whole->shown->item)) {
         return;
     }
     if (event->kind >= STORE_EVENT_REWORDED &&

@@ -140,7 +140,7 @@ static void place_others(struct store_source_tree *tree, struct waiting waiting)
     }
     tree->live_count = tree->count;
     for (size_t i = 0; i < waiting.count; i++) {
-        if (waiting.list[i] != NULL && !waiting.list[i]->has_later_version &&
+        if (waiting.list[i] != NULL &&
             store_source_is_withdrawn(waiting.list[i])) {
             place(tree, waiting, i, false);
         }
@@ -201,8 +201,9 @@ bool store_source_is_withdrawn(const struct store_chain_source *source)
 {
     const struct store_item *item = &source->item;
 
-    return source->doubt == STORE_DOUBT_WITHDRAWN && item->is_retracted &&
-           !item->is_blacked_out && item->publication.was_public &&
+    return source->doubt == STORE_DOUBT_WITHDRAWN &&
+           !source->has_later_version && store_item_is_withdrawn(item) &&
+           item->publication.was_public &&
            item->validity.state == ASSAY_STANDS &&
            item->body == STORE_BODY_HELD;
 }

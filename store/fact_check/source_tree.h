@@ -47,7 +47,7 @@ bool store_source_is_cited_by(const struct store_chain_source *source,
                               const struct assay_record *citing);
 
 /* Whether readers had a source, and its desk has withdrawn it without a
- * successor. Its words are still there. */
+ * successor or later version. Its words are still there. */
 bool store_source_is_withdrawn(const struct store_chain_source *source);
 
 #endif

@@ -140,7 +140,7 @@ bool store_wordings_is_dropped_later(const struct store_chain *whole)
         const struct store_chain_link *link = &whole->links[i];
 
         if (link->relation == ASSAY_REL_REPLACES && link->is_outward &&
-            link->other.is_retracted && !link->other.is_blacked_out &&
+            store_item_is_withdrawn(&link->other) &&
             link->other.publication.was_public &&
             !is_replaced(whole, &link->other.id)) {
             return true;

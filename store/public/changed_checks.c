@@ -102,7 +102,8 @@ static enum store_check_change by_other_desk(struct store_visibility *room,
          !item->is_blacked_out)) {
         return STORE_CHECK_WORDS_REMOVED;
     }
-    if (shown->state == STORE_STATE_WITHDRAWN) {
+    if (shown->state == STORE_STATE_WITHDRAWN ||
+        store_item_is_withdrawn(&shown->current->item)) {
         return STORE_CHECK_WITHDRAWN;
     }
     if (shown != claim->current && shown->current == claim->current) {

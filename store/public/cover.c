@@ -154,6 +154,105 @@ static void inherit(struct question *question,
     }
 }
 
+static bool is_private_file(struct question *question,
+                            const struct assay_record *record)
+{
+    bool is_public = false;
+
+    return record->payload.kind == ASSAY_KIND_CAPTURE &&
+           is_ok(question,
+                 store_gate_shows(question->visibility->view, STORE_ANYBODY,
+                                  record, &is_public)) &&
+           !is_public;
+}
+
+/* The record may come without its body, so it is read again. */
+static bool is_unedited_copy(struct question *question,
+                             const struct assay_id *id)
+{
+    struct store_row row;
+
+    return is_ok(question,
+                 store_view_by_id(question->visibility->view, id, &row)) &&
+           store_parts_is_unedited_copy(&row.record);
+}
+
+/* Finds the record of which this one is a copy, unless that is the private
+ * original of an edited file. */
+static bool find_original(struct question *question,
+                          const struct assay_record *copy,
+                          struct store_row *original_out)
+{
+    const struct assay_id *id = assay_record_about(copy, ASSAY_REL_EDITED_FROM);
+    struct assay_id teams[2];
+
+    return id != NULL &&
+           is_ok(question, store_view_by_id(question->visibility->view, id,
+                                            original_out)) &&
+           original_out->record.payload.kind == copy->payload.kind &&
+           (!is_private_file(question, &original_out->record) ||
+            is_unedited_copy(question, &copy->id)) &&
+           find_team(question->visibility, copy, &teams[0]) &&
+           find_team(question->visibility, &original_out->record, &teams[1]) &&
+           assay_id_equal(&teams[0], &teams[1]);
+}
+
+/* Whether the order to hide a wording passes to another one, about which the
+ * operator has not decided since. Orders without terms don't. */
+static bool hides_along(struct store_visibility *visibility,
+                        const struct assay_id *wording,
+                        const struct assay_id *other)
+{
+    const struct assay_bytes reason =
+        store_visibility_reason(visibility, wording);
+
+    return store_visibility_has(visibility, STORE_CHOICE_HIDDEN, wording) &&
+           store_visibility_decided_at(visibility, wording) >
+               store_visibility_decided_at(visibility, other) &&
+           store_order_terms_read(reason).reach != STORE_ORDER_BY_CLOCK;
+}
+
+/* No link leads from the copy of a draft to its original. Finds the draft that
+ * hides a claim, unless the operator has decided about a later copy since. */
+static bool find_hidden_draft(struct question *question,
+                              const struct assay_id *claim,
+                              struct assay_id *draft_out)
+{
+    struct store_visibility *visibility = question->visibility;
+    struct assay_id decided = *claim; /* The copy with the last decision. */
+    struct store_row rows[2];
+    bool goes_on =
+        store_visibility_hides_anything(visibility) &&
+        is_ok(question, store_view_by_id(visibility->view, claim, &rows[0]));
+
+    for (size_t step = 0; goes_on && step < ASSAY_ORIGINALS_MAX; step++) {
+        struct store_row *draft = &rows[(step + 1) % 2];
+
+        goes_on = find_original(question, &rows[step % 2].record, draft) &&
+                  !store_visibility_is_published(visibility, &draft->record);
+        if (goes_on && hides_along(visibility, &draft->record.id, &decided)) {
+            *draft_out = draft->record.id;
+            return true;
+        }
+        if (goes_on &&
+            store_visibility_decided_at(visibility, &draft->record.id) >
+                store_visibility_decided_at(visibility, &decided)) {
+            decided = draft->record.id;
+        }
+    }
+    return false;
+}
+
+/* Finds the record whose order hides a claim: itself, or its draft. */
+static bool find_hiding(struct question *question, const struct assay_id *claim,
+                        struct assay_id *hidden_out)
+{
+    *hidden_out = *claim;
+    return store_visibility_has(question->visibility, STORE_CHOICE_HIDDEN,
+                                claim) ||
+           find_hidden_draft(question, claim, hidden_out);
+}
+
 static void look_at_earlier(struct question *question,
                             const struct assay_id *claim)
 {
@@ -165,11 +264,12 @@ static void look_at_earlier(struct question *question,
           store_lineage_find(visibility->view, claim, STORE_EARLIER, &earlier));
     for (size_t i = 1; i < earlier.count && !question->cover.is_hidden; i++) {
         const struct assay_id *id = &earlier.entries[i].id;
+        struct assay_id hidden;
 
-        if (store_visibility_has(visibility, STORE_CHOICE_HIDDEN, id)) {
+        if (find_hiding(question, id, &hidden)) {
             inherit(question, &earlier, i,
-                    store_visibility_decided_at(visibility, id),
-                    store_visibility_reason(visibility, id));
+                    store_visibility_decided_at(visibility, &hidden),
+                    store_visibility_reason(visibility, &hidden));
         }
         if (is_ok(question, store_erased_get(visibility->view, id, &erased)) &&
             erased.order == STORE_ORDER_ERASE) {
@@ -198,21 +298,6 @@ static bool is_upheld(struct question *question, const struct assay_id *id)
     return is_ok(question,
                  store_view_by_id(question->visibility->view, id, &row)) &&
            store_visibility_upholds(question->visibility, &row.record);
-}
-
-/* Whether the order to hide a wording passes to another one, about which the
- * operator has not decided since. Orders without terms don't. */
-static bool hides_along(struct store_visibility *visibility,
-                        const struct assay_id *wording,
-                        const struct assay_id *other)
-{
-    const struct assay_bytes reason =
-        store_visibility_reason(visibility, wording);
-
-    return store_visibility_has(visibility, STORE_CHOICE_HIDDEN, wording) &&
-           store_visibility_decided_at(visibility, wording) >
-               store_visibility_decided_at(visibility, other) &&
-           store_order_terms_read(reason).reach != STORE_ORDER_BY_CLOCK;
 }
 
 /* Of the wordings that replace the first in turn, one that hides it; or NULL.
@@ -277,9 +362,9 @@ static void look_at_later(struct question *question,
 static bool has_order(struct question *question, const struct assay_id *id)
 {
     struct store_erased erased;
+    struct assay_id hidden;
 
-    return store_visibility_has(question->visibility, STORE_CHOICE_HIDDEN,
-                                id) ||
+    return find_hiding(question, id, &hidden) ||
            (is_ok(question,
                   store_erased_get(question->visibility->view, id, &erased)) &&
             erased.order == STORE_ORDER_ERASE);
@@ -313,63 +398,6 @@ static void look_at_wordings(struct question *question,
     store_lineage_clear(&all);
 }
 
-static bool is_private_file(struct question *question,
-                            const struct assay_record *record)
-{
-    bool is_public = false;
-
-    return record->payload.kind == ASSAY_KIND_CAPTURE &&
-           is_ok(question,
-                 store_gate_shows(question->visibility->view, STORE_ANYBODY,
-                                  record, &is_public)) &&
-           !is_public;
-}
-
-/* The record may come without its body, so it is read again. */
-static bool is_unedited_copy(struct question *question,
-                             const struct assay_id *id)
-{
-    struct store_row row;
-
-    return is_ok(question,
-                 store_view_by_id(question->visibility->view, id, &row)) &&
-           store_parts_is_unedited_copy(&row.record);
-}
-
-/* Finds the record of which this one is a copy, unless that is the private
- * original of an edited file. */
-static bool find_original(struct question *question,
-                          const struct assay_record *copy,
-                          struct store_row *original_out)
-{
-    const struct assay_id *id = assay_record_about(copy, ASSAY_REL_EDITED_FROM);
-    struct assay_id teams[2];
-
-    return id != NULL &&
-           is_ok(question, store_view_by_id(question->visibility->view, id,
-                                            original_out)) &&
-           original_out->record.payload.kind == copy->payload.kind &&
-           (!is_private_file(question, &original_out->record) ||
-            is_unedited_copy(question, &copy->id)) &&
-           find_team(question->visibility, copy, &teams[0]) &&
-           find_team(question->visibility, &original_out->record, &teams[1]) &&
-           assay_id_equal(&teams[0], &teams[1]);
-}
-
-/* No link leads from the copy of a draft to its original. */
-static void look_at_draft(struct question *question,
-                          const struct assay_record *original,
-                          const struct assay_id *copy)
-{
-    struct store_visibility *visibility = question->visibility;
-
-    if (hides_along(visibility, &original->id, copy) &&
-        !store_visibility_is_published(visibility, original)) {
-        set_hidden(&question->cover, &original->id,
-                   store_visibility_decided_at(visibility, &original->id));
-    }
-}
-
 /* A black-out must not bring back what was hidden, erased or taken down, nor
  * make a stolen key's words the desk's. A claim's wordings have their own rule.
  */
@@ -380,8 +408,12 @@ static void look_at_originals(struct question *question,
     struct assay_validity *validity = NULL;
     struct store_erased erased;
     struct store_row rows[2];
-    const struct assay_id copy = record->id;
+    struct assay_id draft;
 
+    if (record->payload.kind == ASSAY_KIND_CLAIM &&
+        find_hidden_draft(question, &record->id, &draft)) {
+        look_for_hiding(question, &draft);
+    }
     for (size_t step = 0; step < ASSAY_ORIGINALS_MAX &&
                           find_original(question, record, &rows[step % 2]);
          step++) {
@@ -393,7 +425,6 @@ static void look_at_originals(struct question *question,
             set_hidden(&question->cover, &record->id, copied_s);
         }
         if (record->payload.kind == ASSAY_KIND_CLAIM) {
-            look_at_draft(question, record, &copy);
             continue;
         }
         look_for_hiding(question, &record->id);

@@ -48,15 +48,6 @@ static bool is_not_fallen(void *room, const struct store_row *row)
            is_not_removed(room, row);
 }
 
-static bool is_fallen(struct store_visibility *room,
-                      const struct assay_id *claim)
-{
-    struct store_row row;
-
-    return store_view_by_id(room->view, claim, &row) == ASSAY_OK &&
-           store_visibility_is_fallen_claim(room, &row.record);
-}
-
 /* False also for a user who can't read the keys. */
 static bool find_desk(struct store_view *view, struct assay_id *desk_out)
 {
@@ -86,7 +77,7 @@ enum assay_err store_prove(struct store_view *view,
         .team_count = teams.count};
 
     /* A desk's proof lacks the words that its room withholds. */
-    const bool lacks_words = options.desk != NULL && is_fallen(&room, claim);
+    const bool lacks_words = options.desk != NULL;
     const struct store_filter mask = {
         lacks_words ? is_not_fallen : is_not_removed, &room};
     struct store_view *masked = NULL;

@@ -6,7 +6,7 @@
 #include "store/chain/picture.h"
 #include "store/desk/last_good.h"
 #include "store/fact_check/parts.h"
-#include "store/fact_check/stays_replaced.h"
+#include "store/fact_check/still_replaces.h"
 #include "store/fact_check/verdicts.h"
 #include "store/public/removal.h"
 #include "store/teams/profile.h"
@@ -100,34 +100,21 @@ static enum assay_err put_rewordings(struct web_desk_call *call,
     return assay_allow_not_found(err);
 }
 
-static void put_named(struct web_desk_call *call, json_t *object,
-                      const char *name, const struct store_draft *record,
-                      uint64_t relation)
-{
-    fmt_doc_put_ids(&call->doc, object, name);
-    for (size_t i = 0; i < record->about_count; i++) {
-        if (record->about[i].relation == relation) {
-            fmt_doc_add_id(&call->doc, object, name, ASSAY_ID_RECORD,
-                           record->about[i].id.hash);
-        }
-    }
-}
-
 static enum assay_err add_part(struct web_desk_call *call, json_t *list,
                                struct store_row *row, bool is_whole_check)
 {
     struct store_draft retraction = {.about = {{ASSAY_REL_ON, row->record.id}},
                                      .about_count = 1};
-    const enum assay_err err =
-        store_stays_replaced_mark(call->view, is_whole_check, &retraction);
+    const enum assay_err err = store_still_replaces_mark(
+        call->view, &call->me, is_whole_check, &retraction);
     json_t *entry = web_entry(call, row);
     struct assay_id article;
 
     if (import_mark_article(call->view, &row->record.id, &article) != NULL) {
         fmt_doc_put_hash(&call->doc, entry, "article", article.hash);
     }
-    put_named(call, entry, "stays_replaced", &retraction,
-              ASSAY_REL_STAYS_REPLACED);
+    fmt_doc_put_bool(&call->doc, entry, "still_replaces",
+                     retraction.about_count > 1);
     fmt_doc_add(&call->doc, list, entry);
     return json_array_size(list) > PARTS_MAX ? ASSAY_E_LIMIT : err;
 }
@@ -189,6 +176,18 @@ static enum assay_err read_last(struct web_desk_call *call,
     return err;
 }
 
+static void put_named(struct web_desk_call *call, const char *name,
+                      const struct store_draft *record, uint64_t relation)
+{
+    fmt_doc_put_ids(&call->doc, call->out, name);
+    for (size_t i = 0; i < record->about_count; i++) {
+        if (record->about[i].relation == relation) {
+            fmt_doc_add_id(&call->doc, call->out, name, ASSAY_ID_RECORD,
+                           record->about[i].id.hash);
+        }
+    }
+}
+
 /* Puts what the first retraction names if it removes a check or a rating. */
 static enum assay_err put_removal(struct web_desk_call *call,
                                   const struct assay_id *subject,
@@ -200,10 +199,9 @@ static enum assay_err put_removal(struct web_desk_call *call,
             ? store_removal_mark(call->unmasked, &call->me, subject, &record)
             : ASSAY_OK;
 
-    put_named(call, call->out, "removes", &record, ASSAY_REL_REMOVES);
-    put_named(call, call->out, "removes_rating", &record,
-              ASSAY_REL_REMOVES_RATING);
-    put_named(call, call->out, "saw", &record, ASSAY_REL_SAW);
+    put_named(call, "removes", &record, ASSAY_REL_REMOVES);
+    put_named(call, "removes_rating", &record, ASSAY_REL_REMOVES_RATING);
+    put_named(call, "saw", &record, ASSAY_REL_SAW);
     return err;
 }
 
@@ -249,7 +247,7 @@ enum assay_err web_desk_removals(struct web_desk_call *call)
         err =
             store_removal_acknowledge(call->unmasked, &call->me.team, &record);
     }
-    put_named(call, call->out, "despite", &record, ASSAY_REL_DESPITE);
+    put_named(call, "despite", &record, ASSAY_REL_DESPITE);
     return err;
 }
 

@@ -73,6 +73,15 @@ static bool rewords(const struct store_chain *chain,
                           &link->item.validity.authority->team);
 }
 
+static void write_withdrawal(struct web_page *page,
+                             const struct store_item *claim)
+{
+    WEB_HTML(&page->html, "<p class='notice'><b>{}</b> {}</p>\n",
+             WEB_SAY("claim.withdrawn", web_item_desk(page, claim),
+                     web_day(claim->retracted_s)),
+             web_name(claim->retract_reason));
+}
+
 /* Another desk has reworded what this one has rated. */
 static void write_correction(struct web_page *page,
                              const struct store_chain *chain)
@@ -97,8 +106,15 @@ static void write_rewording(struct web_page *page,
                             const struct store_chain *chain)
 {
     struct web_html *html = &page->html;
+    const bool is_kept = chain->shown == chain && chain->current != chain;
 
-    if (chain->shown == chain && chain->current != chain) {
+    if (is_kept && store_item_is_withdrawn(&chain->current->item)) {
+        if (!store_item_is_withdrawn(&chain->item)) {
+            write_withdrawal(page, &chain->current->item);
+        }
+        return;
+    }
+    if (is_kept) {
         write_correction(page, chain);
     } else if (chain->is_replaced &&
                (chain->current != chain || chain->is_outdated)) {
@@ -149,11 +165,8 @@ static void write_notices(struct web_page *page,
                  "<a href='./'>{claim.today}</a></p>\n",
                  WEB_SAY("claim.as-of", web_string(time)));
     }
-    if (item->is_retracted && !item->is_blacked_out) {
-        WEB_HTML(html, "<p class='notice'><b>{}</b> {}</p>\n",
-                 WEB_SAY("claim.withdrawn", web_item_desk(page, item),
-                         web_day(item->retracted_s)),
-                 web_name(item->retract_reason));
+    if (store_item_is_withdrawn(item)) {
+        write_withdrawal(page, item);
     }
     if (item->validity.state != ASSAY_STANDS) {
         WEB_HTML(html, "<p class='notice'><b>{claim.invalid}</b></p>\n");

@@ -190,6 +190,21 @@ const STORIES = {
     result: ["withdrawn", null, "withdrawn"],
     text: "A pier was built",
   },
+  ...Object.fromEntries(Object.entries({
+    "a new place": ["--url=https://b.example/"],
+    "other words": ["--text=A quay was built"],
+    "erased words": ["--text=A quay was built", "--erase"],
+  }).map(([what, [change, ...how]]) => [`a wording with ${what} that is withdrawn`, {
+    theirs: (it) => retract(harbor, reword(harbor, it.claim, change), ...how),
+    result: ["rated", "true", "withdrawn"],
+    shows: "withdrew this entry",
+    lacks: "has since corrected",
+  }])),
+  "the desk's own new place, withdrawn": {
+    ours: ownClaim,
+    last: (it) => retract(inland, reword(inland, it.claim, "--url=https://b.example/")),
+    result: ["withdrawn", null],
+  },
   "a withdrawn claim": {
     theirs: (it) => retract(harbor, it.claim, "--all"),
     result: ["withdrawn", null, "withdrawn"],
@@ -372,6 +387,7 @@ async function expectAgreement(shown, [state, rating], words, hasText) {
   const row = rowOf(list, shown);
   assert.ok(!rating || !hasText || (entry && row), `in the feed: ${!!entry}; in the list: ${!!row}`);
   assert.ok(!entry || entry.includes(`<title>${words} –`), entry);
+  assert.ok(!rating || !`${entry}${row}`.includes("Withdrawn"), "it is called withdrawn");
   assert.ok(!row || badgeIn(row) === words, row);
 }
 
@@ -404,6 +420,8 @@ for (const { name, story, claim, verdict, ...it } of plays) {
       exported.filter(({ url }) => url.includes(shown))
         .map((each) => [each.reviewRating.alternateName, each.claimReviewed.replace(/\.$/, "")]),
       rating && text ? [[words, text]] : []);
+    assert.ok(change !== "reworded" ||
+      !exported.find(({ url }) => url.includes(shown))?.correction, "our export has a correction");
     await expectAgreement(shown, story.result, words, text !== null);
     assert.ok(!rating || !text || sitemap.includes(shown), "it is not in the sitemap");
     assert.ok(!story.isOldGone || !`${feed}${list}${corrections}`.includes(it.text), "old words");

@@ -205,6 +205,16 @@ await check("a withdrawn check keeps its newest wording", async () => {
   }
 });
 
+await check("a check whose draft was reworded is withdrawn in public", async () => {
+  const first = await eve.claim({ text: "Boats fli." });
+  const source = await eve.source({ claim: first, stance: "refutes", place });
+  const claim = await eve.reword(first, { text: "Boats fly high." });
+  await eve.chain(claim);
+  await eve.verdict({ claim, rating: "false", rationale: "No.", cites: [source], publish: true });
+  await eve.withdraw(claim, "Never said.", { all: true });
+  assert.match(await pageOf(claim), /<title>Withdrawn – Claim: Boats fly high.*Never said/s);
+});
+
 await check("the client withdraws no part of another desk", async () => {
   const other = await foundAt(desk, "Upland", 0);
   const theirs = await other.ann.claim({ text: "Theirs." });

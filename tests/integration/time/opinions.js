@@ -89,6 +89,17 @@ await check("a withheld correction is exposed", async () => {
   assert.equal((await chainAt(harbor, made.claim)).verdicts[0].other_history, null);
 });
 
+await check("a new wording is exposed, even if it is withdrawn", async () => {
+  const made = await snapshot("The pier cost 9 million.");
+  const next = harbor.ledger.run("claim", "correct", made.claim, "--text=The pier cost 8 million.");
+  harbor.ledger.run("retract", next, "--reason=Never said.");
+  await until("the retraction", async () => (await chainAt(inland, made.claim)).replaced_by &&
+    (await chainAt(inland, next)).check_state === "withdrawn");
+  const { report } = await refuted(made.proof, "correction");
+  assert.deepEqual(report.second_opinion.left_out.map(({ what }) => what), ["correction"]);
+  assert.equal((await askInBrowser()).outcome, "failed");
+});
+
 await check("a hidden correction is exposed", async () => {
   const made = await snapshot("The tram is slow.");
   const verdict = harbor.run("verdict", "add", made.claim, "--rating", "true", "--rationale", "Yes.", "--correction", "We misread.");

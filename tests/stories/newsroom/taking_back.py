@@ -47,6 +47,18 @@ def withdraw_source(turn, check):
         source.is_withdrawn, source.is_erased, source.reason = True, erases, reason
 
 
+@action(0, ("root",), Check.is_shown)
+def withdraw_wording(turn, check):
+    """A new wording that only adds a place, and is then retracted alone. Only fixed weeks
+    have this, since the model knows no wording without words of its own."""
+    office, current = turn.world.office, check.current()
+    new, *_ = office.by("harbor", "claim", "correct", current.id,
+                        "--url", "https://place.example/", "--publish").split()
+    office.by("harbor", "retract", new, "--reason", "Never said.")
+    current.is_withdrawn = check.is_dropped = True
+    turn.world.settle()
+
+
 @action(1.5, fits=any_check)
 def drop(turn, check):
     """A whole check, or one's own part of a draft. Two variants of three erase it."""

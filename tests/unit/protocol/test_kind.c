@@ -47,7 +47,7 @@ static const struct {
     {34, "saw"},
     {35, "despite"},
     {36, "admits"},
-    {37, "stays-replaced"},
+    {37, "still-replaces"},
     {40, "cancels"},
 };
 

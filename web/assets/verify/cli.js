@@ -90,7 +90,7 @@ function* describe({ ok, problems, chain }) {
   if (ok && chain) {
     const claim = chain.records.find(({ id }) => id === chain.claim);
     const counts = claim?.state === "stands" &&
-      (!claim.isRetracted || claim.isBlackedOut);
+      (!claim.isRetracted || claim.isBlackedOut) && !chain.headline.isWithdrawn;
     yield `Claim${counts ? "" : " (withdrawn)"}: ${oneLine(claim?.body?.text)}`;
     yield* describeFinding(chain);
     yield* describeWitnesses(chain);

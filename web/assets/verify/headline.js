@@ -141,7 +141,7 @@ export function headlineOf(rules, joint) {
   const isOutdated = outdated.has(claim.id);
   const desks = desksVerdicts(rules, joint);
   const isLost = !!joint.own && desks.length === 0;
-  const isWithdrawn = !isOutdated && rules.isWithdrawn(claim);
+  const isWithdrawn = !isOutdated && joint.wordings.isWithdrawn(claim);
   const deskRatings = new Set(desks.map((each) => rules.bodyOf(each)?.rating));
   const fitting = joint.verdicts.filter((verdict) =>
     !isOutdated && !isLost && !outdated.has(subjectOf(verdict) ?? ""));

@@ -60,7 +60,7 @@ export const RELATION = {
   saw: 34,
   despite: 35,
   admits: 36,
-  staysReplaced: 37,
+  stillReplaces: 37,
   cancels: 40,
 };
 

@@ -6,7 +6,7 @@ import { idOf } from "./id.js";
 import { KIND, RELATION, isAuthorityKind } from "./kinds.js";
 import { named } from "./payload.js";
 import { blacksOut, subjectOf } from "./rules/counting.js";
-import { joinedClaims } from "./rules/joining.js";
+import { joinedClaims, stillReplaces } from "./rules/joining.js";
 import { profileOf } from "./rules/names.js";
 import {
   atNewestAddress, movedFrom, originalOf, wasPublic,
@@ -61,7 +61,8 @@ function rewords({ first, all, claims }, link) {
   }
   const both = [link, better];
   return !both.every(({ id }) => find(first, id)) &&
-    both.every((each) => wasPublic(all, each) && !all.isRetracted(each)) &&
+    both.every((each) => wasPublic(all, each) &&
+      (!all.isRetracted(each) || stillReplaces(all, each))) &&
     all.isSameTeam(link, old) && all.isAccepted(link) &&
     !originalOf(all, better) && !isTakenDown(all, link);
 }

@@ -50,16 +50,13 @@ function erasure(id, reason, parts) {
 }
 
 /**
- * Earlier wordings stay replaced (records.md, 9.6), unless all are erased.
- * @type {(id: string, reason: string, parts: Json[],
- *   how: {erase: boolean, all: boolean}) => Draft}
+ * What keeps the earlier wordings replaced (records.md, 9.6).
+ * @type {(id: string, parts: Json[]) => Draft["about"]}
  */
-function withdrawalOf(id, reason, parts, { erase, all }) {
-  const draft = erase ? erasure(id, reason, parts) : retraction(id, reason);
-  const old = parts.find((part) => part.id === id)?.stays_replaced;
-  const marks = erase && all ? [] : naming(RELATION.staysReplaced, old);
-  return { ...draft, about: [...draft.about, ...marks] };
-}
+const stillReplacing = (id, parts) =>
+  parts.find((part) => part.id === id)?.still_replaces
+    ? naming(RELATION.stillReplaces, [id])
+    : [];
 
 /**
  * What makes a retraction the removal of a check or rating (records.md, 15.5).
@@ -96,15 +93,21 @@ export const withdraw = (member, id, reason, options = {}) =>
         .flatMap((one) => (isDue(one, erases) ? one.id : []));
     // A sign-off goes along only to lose its remark.
     const going = parts.filter(({ kind }) => erase || kind !== "endorse");
+    const ids = [...due([first, ...going], erase), ...along];
     const drafts = [
-      ...[...due([first, ...going], erase), ...along].map((part) =>
-        withdrawalOf(part, reason, records, { erase, all }),
+      ...ids.map((part) =>
+        erase ? erasure(part, reason, records) : retraction(part, reason),
       ),
       ...due(all ? [] : revived, false).map((old) => retraction(old, REPLACED)),
     ];
     need(drafts.length > 0, "already", "This was withdrawn already.");
     batch.aim = { subject: id };
-    await add(batch, drafts[0], all ? removalOf(answer) : []);
-    for (const draft of drafts.slice(1)) await add(batch, draft);
+    const erasesAll = erase && all && member.me.role === "editor";
+    for (const [i, draft] of drafts.entries()) {
+      await add(batch, draft, [
+        ...(erasesAll ? [] : stillReplacing(ids[i], records)),
+        ...(all && i === 0 ? removalOf(answer) : []),
+      ]);
+    }
     return batch.records[0].id;
   });

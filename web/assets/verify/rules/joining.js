@@ -10,23 +10,33 @@ import { named } from "../payload.js";
 const [JOINED_MAX, ALL_MAX] = [64, 256];
 // Ways are followed in this order, so a limit drops other desks' links first.
 const [WORDING, DESK, OTHER] = [0, 1, 2];
-const { on, sameAs, replaces, apart, staysReplaced } = RELATION;
+const { on, sameAs, replaces, apart } = RELATION;
 
 /**
- * Whether the retraction of a link, or of its new claim, keeps the old one out.
- * @type {(rules: Rules, record: SignedRecord, link: SignedRecord) => boolean}
+ * Whether a link or its new claim is retracted, but keeps the old one out.
+ * @type {(rules: Rules, record: SignedRecord) => boolean}
  */
-function keepsReplaced(rules, record, link) {
+export function stillReplaces(rules, record) {
   const retraction = rules.retractionOf(record);
-  const [old] = named(link, replaces);
-  return !!retraction && named(retraction, staysReplaced).includes(old);
+  return !!retraction &&
+    named(retraction, RELATION.stillReplaces).length > 0 &&
+    (record.kind === KIND.claim || named(record, replaces).length > 0);
 }
 
-/** @type {typeof keepsReplaced} */
-const isInForce = (rules, record, link) =>
+/** @type {typeof stillReplaces} */
+const isInForce = (rules, record) =>
   rules.stateOf(record) === "stands" && !rules.isWaiting(record) &&
-  (!rules.isRetracted(record) || keepsReplaced(rules, record, link) ||
+  (!rules.isRetracted(record) || stillReplaces(rules, record) ||
     (record.kind === KIND.claim && rules.isBlackedOut(record)));
+
+/**
+ * Of two claims that replace the same one, whether the first is chosen.
+ * @type {(rules: Rules, a: SignedRecord, b: SignedRecord) => boolean}
+ */
+const goesBefore = (rules, a, b) =>
+  rules.isWithdrawn(a) === rules.isWithdrawn(b)
+    ? a.id <= b.id
+    : rules.isWithdrawn(b);
 
 /**
  * The well-formed links of a claim, each with the claim at its other end.
@@ -55,7 +65,7 @@ export function edgesOf(rules, claim, relations) {
 export const linksOf = (rules, claim, relations) =>
   edgesOf(rules, claim, relations)
     .filter(({ link }) => rules.isAccepted(link))
-    .filter(({ link }) => isInForce(rules, link, link));
+    .filter(({ link }) => isInForce(rules, link));
 
 /**
  * @type {(rules: Rules, link: SignedRecord, ends: SignedRecord[]) => number}
@@ -82,7 +92,7 @@ function waysFrom(rules, from, apartFirst) {
     const isCut = partings.some((it) => it.other === to && (rank === OTHER ||
       rules.isSameTeam(it.link, link) || rules.isDesks(it.link)));
     const isBetter = named(link, replaces).includes(from.id) &&
-      rules.isSameTeam(link, from) && isInForce(rules, to, link);
+      rules.isSameTeam(link, from) && isInForce(rules, to);
     return isCut ? [] : [{ from, to, rank, isBetter }];
   });
 }
@@ -118,7 +128,7 @@ export function join(rules, first) {
   const joined = new Map([...claims].map((claim) => [claim, undefined]));
   for (const { from, to, isBetter } of ways) {
     if (isBetter && claims.has(from) && claims.has(to) &&
-      to.id <= (joined.get(from) ?? to).id) {
+      goesBefore(rules, to, joined.get(from) ?? to)) {
       joined.set(from, to);
     }
   }

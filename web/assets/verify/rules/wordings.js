@@ -77,6 +77,24 @@ export class Wordings {
   }
 
   /**
+   * Whether only wordings that came after a claim are withdrawn.
+   * @type {(claim: SignedRecord, next: SignedRecord) => boolean}
+   */
+  #isWithdrawnAfter(claim, next) {
+    return this.#isReadable(claim) && [next, this.currentOf(claim)]
+      .every((each) => this.rules.isWithdrawn(each));
+  }
+
+  /**
+   * Whether a claim is withdrawn, or the wording with which it is shown.
+   * @param {SignedRecord} claim
+   */
+  isWithdrawn(claim) {
+    return [claim, this.shownOf(claim)]
+      .some((each) => this.rules.isWithdrawn(each));
+  }
+
+  /**
    * The current wording, unless another desk has reworded what this one rated.
    * @param {SignedRecord} claim
    */
@@ -90,6 +108,7 @@ export class Wordings {
     const kept = way.slice(0, -1).find((each, at) =>
       !this.rules.isDesks(each) &&
       (!this.#hasSameStatement(each, way[at + 1]) ||
+        this.#isWithdrawnAfter(each, way[at + 1]) ||
         (isRated(each) && way.slice(at + 1).some(isRated))));
     return kept ? this.#restOf(kept) : current;
   }

@@ -54,6 +54,17 @@ function rewordingNotes(page, isReplaced) {
   });
 }
 
+/** @type {(page: Page, claim: SignedRecord) => Item} */
+function withdrawal(page, claim) {
+  const { rules, say } = page;
+  const retraction = rules.retractionOf(claim);
+  const name = page.deskName(claim);
+  return retraction && !rules.isBlackedOut(claim) && join([
+    say("claim.withdrawn", { name, date: page.day(retraction.time) }),
+    signed(rules.bodyOf(retraction)?.reason),
+  ]);
+}
+
 /**
  * Another desk has reworded what this one has rated.
  * @type {(page: Page, current: SignedRecord) => Item[]}
@@ -79,7 +90,9 @@ function rewording(page) {
   const currentOf = (wording) => successorsOf(joined, wording).at(-1);
   const current = currentOf(claim);
   if (current && page.joint.wordings.shownOf(claim) === claim) {
-    return correction(page, current);
+    return rules.isWithdrawn(current)
+      ? [!rules.isWithdrawn(claim) && withdrawal(page, current)]
+      : correction(page, current);
   }
   if (current) {
     const next = page.claimLink(current, say("claim.new-wording"));
@@ -141,14 +154,9 @@ function takedown(page) {
 /** @type {(page: Page) => Item[]} */
 function notices(page) {
   const { rules, say, claim } = page;
-  const retraction = rules.retractionOf(claim);
-  const name = page.deskName(claim);
   return [
     fileNotice(page),
-    retraction && !rules.isBlackedOut(claim) && join([
-      say("claim.withdrawn", { name, date: page.day(retraction.time) }),
-      signed(rules.bodyOf(retraction)?.reason),
-    ]),
+    withdrawal(page, claim),
     rules.stateOf(claim) !== "stands" && say("claim.invalid"),
     ...rewording(page),
     blackout(page),

@@ -18,7 +18,7 @@ const AGREEMENTS = ["disagrees", "is-basis", "rates", "agrees"];
 function onTodaysText(rules, joint) {
   const { claims: [claim], verdicts, outdated } = joint;
   const isLost = joint.own && desksVerdicts(rules, joint).length === 0;
-  if (outdated.has(claim.id) || rules.isWithdrawn(claim) || isLost) {
+  if (outdated.has(claim.id) || joint.wordings.isWithdrawn(claim) || isLost) {
     return [];
   }
   return verdicts.filter((each) => !outdated.has(subjectOf(each) ?? ""));
