@@ -179,9 +179,12 @@ static void tell_takedowns_of(const struct cli_context *context,
                               struct store_view *view,
                               const struct store_chain *chain)
 {
+    cli_cover_tell_takedown(context, view, &chain->item.id);
     if (cli_cover_is_taken_down(context, view, NULL, &chain->item.id)) {
-        cli_cover_tell_takedown(context, view, &chain->item.id);
         return;
+    }
+    for (size_t i = 0; i < chain->traced_count; i++) {
+        cli_cover_tell_takedown(context, view, &chain->traced[i]->item.id);
     }
     for (size_t i = 0; i < chain->verdict_count; i++) {
         cli_cover_tell_takedown(context, view, &chain->verdicts[i].item.id);

@@ -23,8 +23,11 @@ static const struct sentence {
     [CLI_PROBLEM_ROOT_FORK] = {BAD, "Two root keys claim to be ", ""},
     [CLI_PROBLEM_HISTORIES] = {BAD, "A key of ",
                                " signed two ratings, in two histories"},
-    [CLI_PROBLEM_COPY_CHANGED] = {BAD, "A saved copy for ",
-                                  " does NOT match its hash"},
+    [CLI_PROBLEM_CLAIM_COPY_CHANGED] =
+        {BAD, "The saved copy of where it was said is damaged or was changed",
+         NULL},
+    [CLI_PROBLEM_SOURCE_COPY_CHANGED] = {BAD, "The saved copy of a source of ",
+                                         " is damaged or was changed"},
     [CLI_PROBLEM_QUOTE_ABSENT] = {BAD, "A quote by ",
                                   " is NOT in the saved copy"},
     [CLI_PROBLEM_CLAIM_WITHDRAWN] = {WARNING, "", " withdrew the claim"},

@@ -85,7 +85,7 @@ void cli_brief_tags(struct cli_term *term, const struct store_item *item)
     if (item->validity.state != ASSAY_STANDS) {
         put_tag(term, CLI_BAD, "not valid");
     }
-    if (item->is_retracted && !item->is_blacked_out) {
+    if (store_item_is_withdrawn(item)) {
         put_tag(term, CLI_BAD, "withdrawn");
     }
     cli_brief_tag(term, item->is_waiting, "draft");

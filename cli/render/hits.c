@@ -151,7 +151,9 @@ static void write_findings(struct cli_term *term,
             put_state(term, verdict->part == ASSAY_PART_WITHHELD,
                       "taken down or hidden, not counted");
             end_with_link(term, verdict->verdict.review_url);
-            write_headline(term, verdict->verdict.headline);
+            if (verdict->part != ASSAY_PART_WITHHELD) {
+                write_headline(term, verdict->verdict.headline);
+            }
         }
     }
     for (size_t i = 0; i < chain->source_count; i++) {

@@ -106,7 +106,8 @@ static void look_at_replies(const struct survey *survey,
 }
 
 /* CLI_PROBLEM_COUNT if the place has none. */
-static enum cli_problem_kind problem_of_place(const struct store_place *place,
+static enum cli_problem_kind problem_of_place(const struct store_item *item,
+                                              const struct store_place *place,
                                               bool has_quote)
 {
     if (place->pdf.reader[0] != '\0' && !place->pdf.is_found) {
@@ -114,7 +115,9 @@ static enum cli_problem_kind problem_of_place(const struct store_place *place,
     }
     switch (place->state) {
     case STORE_PLACE_BAD_BYTES:
-        return CLI_PROBLEM_COPY_CHANGED;
+        return item->row->record.payload.kind == ASSAY_KIND_CLAIM
+                   ? CLI_PROBLEM_CLAIM_COPY_CHANGED
+                   : CLI_PROBLEM_SOURCE_COPY_CHANGED;
     case STORE_PLACE_ABSENT:
         return CLI_PROBLEM_QUOTE_ABSENT;
     case STORE_PLACE_AMBIGUOUS:
@@ -138,8 +141,7 @@ static enum cli_problem_kind problem_of_place(const struct store_place *place,
 
 static bool is_copy_withdrawn(const struct store_place *place)
 {
-    return place->capture != NULL && place->capture->is_retracted &&
-           !place->capture->is_blacked_out &&
+    return place->capture != NULL && store_item_is_withdrawn(place->capture) &&
            place->capture->body == STORE_BODY_HELD;
 }
 
@@ -162,7 +164,7 @@ static void look_at_place(const struct survey *survey,
                           const struct store_place *place, bool tells_reason)
 {
     const bool has_quote = assay_trace_quote(&place->place).len > 0;
-    const enum cli_problem_kind kind = problem_of_place(place, has_quote);
+    const enum cli_problem_kind kind = problem_of_place(item, place, has_quote);
 
     if (place->capture != NULL) {
         (void)look_at_record(survey, place->capture);

@@ -181,7 +181,7 @@ static void write_links(struct cli_tree *tree, const struct section *section)
             cli_put(&tree->term, CLI_PLAIN, "that claim cannot be read");
             cli_end(&tree->term);
         }
-        if (link->other.is_retracted && !link->other.is_blacked_out) {
+        if (store_item_is_withdrawn(&link->other)) {
             cli_put(&tree->term, CLI_BAD, "\u2717 ");
             cli_put(&tree->term, CLI_PLAIN, "that claim was retracted");
             cli_tree_says(tree, CLI_PLAIN, ": ", link->other.retract_reason);

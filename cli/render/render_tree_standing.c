@@ -31,9 +31,7 @@ static void put_finding(struct cli_tree *tree, const struct store_chain *chain,
         cli_put(term, CLI_DIM, ", on ");
         cli_tree_id(tree, &chain->item);
         cli_put(term, CLI_WARN,
-                chain->item.is_retracted && !chain->item.is_blacked_out
-                    ? " (retracted)"
-                    : "");
+                store_item_is_withdrawn(&chain->item) ? " (retracted)" : "");
     }
 }
 

@@ -78,6 +78,9 @@ static void find_doubt(struct cli_proof_reader *reader,
         (page != NULL && page->is_retracted && !page->is_blacked_out &&
          page->body == STORE_BODY_HELD)) {
         source->doubt = STORE_DOUBT_WITHDRAWN;
+        source->has_later_version =
+            item.is_retracted &&
+            cli_proof_has_later_version(reader->proof, record, &source->source);
     }
 }
 

@@ -170,6 +170,34 @@ cli_proof_successor(const struct assay_proof *proof,
     return NULL;
 }
 
+static bool is_later(const struct assay_record *a, const struct assay_record *b)
+{
+    if (assay_id_equal(assay_record_log(a), assay_record_log(b))) {
+        return a->payload.seq > b->payload.seq;
+    }
+    return a->payload.time_s > b->payload.time_s;
+}
+
+bool cli_proof_has_later_version(const struct assay_proof *proof,
+                                 const struct assay_record *record,
+                                 const struct assay_source *source)
+{
+    const struct assay_log_view *view = assay_proof_view(proof);
+    const struct assay_id *claim = assay_record_about(record, ASSAY_REL_ON);
+    struct assay_record other;
+    uint64_t cursor = 0;
+
+    while (claim != NULL &&
+           view->next_naming(view->context, claim, ASSAY_KIND_SOURCE, &cursor,
+                             &other) == ASSAY_OK) {
+        if (is_later(&other, record) && is_same_team(proof, &other, record) &&
+            assay_trace_may_be_same_evidence(source, &other)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool has_withdrawn_page(const struct assay_proof *proof,
                                const struct assay_record *source)
 {

@@ -70,4 +70,9 @@ enum assay_err cli_proof_has_rated_parts(const struct assay_proof *proof,
                                          const struct assay_id *claim,
                                          bool *has_out);
 
+/* Whether the desk of a source may have entered it again. */
+bool cli_proof_has_later_version(const struct assay_proof *proof,
+                                 const struct assay_record *record,
+                                 const struct assay_source *source);
+
 #endif

@@ -108,6 +108,9 @@ void cli_cover_tell_takedown(const struct cli_context *context,
                  "node changed the original meanwhile. If that was a second "
                  "black-out, black out the words of both again.",
                  text);
+    } else if (cover.is_hidden && assay_id_equal(&cover.hidden, id)) {
+        cli_note("%s is hidden, so readers don't see it. See: assay room list",
+                 text);
     } else if (has_stale_verdict(context, view, id)) {
         cli_note(
             "Readers don't see a blacked-out verdict on %s, because another "

@@ -21,7 +21,7 @@ bool cli_cover_is_taken_down(const struct cli_context *context,
                              const struct assay_id *team,
                              const struct assay_id *id);
 
-/* Says so below a command's output, if a record is taken down. */
+/* Says so below a command's output, if readers don't see a record. */
 void cli_cover_tell_takedown(const struct cli_context *context,
                              struct store_view *view,
                              const struct assay_id *id);

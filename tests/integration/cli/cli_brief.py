@@ -123,6 +123,36 @@ def changes_are_told(folder, start):
     both_say(desk, claim, "[withdrawn]", "withdrew the claim: Never said.")
 
 
+def an_edited_source_is_told_in_its_last_version(folder, start):
+    desk, claim, source, _ = checked(folder)
+    serve(start, desk)
+    desk.run("retract", source, "--reason", "Edited.")
+    for command, *options in (("retract", "--reason", "It was forged."),
+                              ("retract", "--erase", "--reason", "An order.")):
+        again = desk.run("source", "add", claim, "--stance", "refutes",
+                         "--url", "https://www.port.example/times")
+        desk.run(command, again, *options)
+        for text in brief(desk, claim), by_link(desk, claim):
+            same("withdrew a source at port.example: It was forged." in flat(text),
+                 "--erase" not in options)
+            check("Edited." not in text and "1 more" not in text, text)
+
+
+def what_readers_lack_is_told(folder, _):
+    desk, claim, source, verdict = checked(folder)
+    other = desk.add_claim("The port is busy.")
+    study = desk.run("source", "add", other, "--stance", "supports", "--url", "https://s.example/")
+    desk.run("link", source, "rests-on", study)
+    desk.run("takedown", other)
+    says(seen(desk, claim), f"{study[:15]} is taken down")
+    desk.run("takedown", verdict)
+    check("35 minutes" not in desk.run("search", "ferry"), "the search has the headline")
+    desk.run("hide", source)
+    says(seen(desk, claim), f"{source[:15]} is hidden")
+    desk.run("hide", claim)
+    says(seen(desk, claim), f"{claim[:14]} is hidden")
+
+
 def a_rewording_is_told(folder, start):
     desk, claim, _, _ = checked(folder)
     serve(start, desk)
@@ -229,7 +259,7 @@ def damage_is_told(folder, _):
     saved.chmod(0o600)
     saved.write_text(f"Hallo. {CLAIM}")
     text = brief(desk, claim)
-    says(text, "✗ A saved copy for Harbor does NOT match its hash")
+    says(text, "✗ The saved copy of where it was said is damaged or was changed")
     check("quote is in" not in text and "“" not in text, text)
     saved.unlink()
     says(brief(desk, claim), "○ A saved copy is not here.")
@@ -245,7 +275,8 @@ def a_source_from_a_file_tells_its_state(folder, _):
     saved = desk.saved_file(hashlib.sha256(b"It takes 35 minutes.").hexdigest())
     saved.chmod(0o600)
     saved.write_text("It takes 20 minutes.")
-    says(brief(desk, claim), "a saved file [copy changed]", "✓ All signatures hold.")
+    says(brief(desk, claim), "a saved file [copy changed]", "✓ All signatures hold.",
+         "✗ The saved copy of a source of Harbor is damaged")
     desk.run("takedown", source, "--reason", "An order.")
     says(seen(desk, claim), f"{source[:15]} is taken down")
 
@@ -300,6 +331,7 @@ def a_desks_words_stay_its_own(folder, _):
 
 
 main([the_samples_fit_a_screen, only_a_terminal_gets_it_unasked, changes_are_told,
+      an_edited_source_is_told_in_its_last_version, what_readers_lack_is_told,
       a_rewording_is_told, other_desks_are_heard, a_stranger_does_not_speak_for_a_desk,
       a_withdrawn_copy_gets_no_tick, parts_are_all_counted,
       a_proof_that_unfolds_is_told_in_full, drafts_are_marked, damage_is_told,

@@ -13,6 +13,8 @@ assay_test(NAME number_options SOURCES test_number_options.c listen.c listen.h
   LIBS assay_cli)
 assay_test(NAME record_builder SOURCES test_record_builder.c listen.c listen.h
   LIBS assay_cli)
+assay_test(NAME render_brief
+  SOURCES test_render_brief.c sample_chain.c sample_chain.h LIBS assay_cli)
 assay_test(NAME render_dot SOURCES test_render_dot.c sample_chain.c sample_chain.h
   LIBS assay_cli)
 assay_test(NAME render_json
