@@ -206,8 +206,34 @@ static size_t count_words(struct assay_bytes text)
     return count;
 }
 
+/* All parts but the first begin with a sign, which is no word. */
+static struct assay_bytes part_of(struct assay_bytes title, size_t start,
+                                  size_t end)
+{
+    const size_t space = assay_ascii_until(title, start + 1, " ");
+    const bool has_sign =
+        start > 0 && space < end && space - start <= strlen("–");
+
+    return assay_ascii_slice(title, has_sign ? space + 1 : start, end);
+}
+
+static bool has_colon(struct assay_bytes title, size_t at)
+{
+    return assay_ascii_has(title, at, ":") || assay_ascii_has(title, at, "：");
+}
+
+/* Whether a part of a title is just a topic before a colon, or the site's name.
+ */
+static bool is_aside(struct assay_bytes title, size_t start, size_t end)
+{
+    const struct assay_bytes part = part_of(title, start, end);
+
+    return count_words(part) <= TOPIC_WORDS_MAX && 2 * part.len < title.len &&
+           (has_colon(title, end) || (start > 0 && !has_colon(title, start)));
+}
+
 /* Whether a title has the whole claim in it, or nothing but words of the claim
- * beside a label and the site's name. A short part may be just the topic. */
+ * beside a label and the site's name. */
 static bool repeats_claim(struct assay_bytes title, struct assay_bytes claim)
 {
     char of_claim[FMT_DICTIONARY_KEY_SIZE];
@@ -219,11 +245,9 @@ static bool repeats_claim(struct assay_bytes title, struct assay_bytes claim)
 
     for (size_t start = 0; !repeats && start < title.len;) {
         const size_t end = import_headlines_part_end(title, start);
-        const struct assay_bytes part = assay_ascii_slice(title, start, end);
 
-        repeats = (count_words(part) > TOPIC_WORDS_MAX ||
-                   2 * part.len >= title.len) &&
-                  has_only_words_of(part, claim);
+        repeats = !is_aside(title, start, end) &&
+                  has_only_words_of(part_of(title, start, end), claim);
         start = end;
     }
     return repeats;

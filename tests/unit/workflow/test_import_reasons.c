@@ -150,6 +150,8 @@ static void a_title_that_repeats_the_claim_does_not_lead(void **state)
         "Why people say the Ferry is free",
         "Ferry is free! | Harbor",
         "Fact check: Ferry is free",
+        "Ferry free | Harbor Fact-Checking Network",
+        "Viral: free ferry - Harbor Fact-Checking Network",
         "Ferry is free - Harbor Fact-Checking Network",
         "Free is the ferry",
         "Does the ferry cost nothing?"};
