@@ -7,8 +7,10 @@
 #include "../write/statement.h"
 #include "../write/targets.h"
 #include "protocol/kind_row.h"
+#include "store/chain/lineage.h"
 #include "store/fact_check/still_replaces.h"
 #include "store/fact_check/verdicts.h"
+#include "store/fact_check/wordings.h"
 #include "store/public/removal.h"
 #include "store/refs.h"
 #include "store/write/erase_aside.h"
@@ -243,6 +245,42 @@ static enum cli_exit foretell_stale(struct cli_context *context,
     return cli_context_err(context, err);
 }
 
+static bool leads(struct store_view *view, const struct assay_id *wording)
+{
+    struct store_wordings wordings;
+    struct store_item item;
+    struct store_row row;
+
+    return store_item_find(view, wording, &row, &item) == ASSAY_OK &&
+           store_item_is_live(&item) && !item.is_waiting &&
+           store_wordings_find(view, wording, STORE_FOR_PUBLIC, &wordings) ==
+               ASSAY_OK &&
+           assay_id_equal(&wordings.current, wording);
+}
+
+/* The view has the retraction. The earlier words may have had a name. */
+static enum assay_err tell_of_earlier(struct store_view *view,
+                                      const struct assay_id *claim)
+{
+    struct store_lineage earlier;
+    char text[ASSAY_ID_TEXT_MAX];
+    const enum assay_err err =
+        store_lineage_find(view, claim, STORE_EARLIER, &earlier);
+
+    for (size_t i = 1; i < earlier.count; i++) {
+        if (earlier.entries[i].from_index == 0 &&
+            leads(view, &earlier.entries[i].id)) {
+            fmt_id_short(ASSAY_ID_CLAIM, earlier.entries[i].id.hash, 0, text);
+            cli_note(
+                "This undoes a rewording, so readers get the earlier wording "
+                "%s again. To withdraw the whole check, use --all.",
+                text);
+        }
+    }
+    store_lineage_clear(&earlier);
+    return err;
+}
+
 /* Writes all retractions or none, and prints the id of the first. */
 static enum cli_exit write_all(struct cli_context *context,
                                struct withdrawal *withdrawal,
@@ -278,6 +316,11 @@ static enum cli_exit write_all(struct cli_context *context,
     if (code == CLI_DONE && withdrawal->takes_evidence &&
         context->effect.is_dry_run) {
         code = foretell_stale(context, withdrawal, batch);
+    }
+    if (code == CLI_DONE && withdrawal->is_claim && !withdrawal->takes_all &&
+        context->effect.agreed == NULL) {
+        code = cli_context_err(
+            context, tell_of_earlier(store_batch_view(batch), &targets->named));
     }
     code = cli_context_batch_end(context, batch, code);
     if (code != CLI_DONE) {

@@ -5,6 +5,7 @@
 #include "../chain/links.h"
 #include "../log.h"
 #include "protocol/rules/retraction.h"
+#include "wordings.h"
 
 static bool is_of(struct store_view *view, const struct assay_id *id,
                   const struct assay_id *team)
@@ -61,6 +62,21 @@ static enum assay_err claim_replaces(struct store_view *view,
     return assay_allow_not_found(err);
 }
 
+/* To retract the newest wording alone is to undo a rewording. */
+static enum assay_err middle_wording_replaces(struct store_view *view,
+                                              const struct assay_id *claim,
+                                              bool *does_out)
+{
+    struct store_wordings wordings;
+    const enum assay_err err =
+        store_wordings_find(view, claim, STORE_FOR_PUBLIC, &wordings);
+
+    *does_out = false;
+    return err == ASSAY_OK && wordings.all.claims[0].is_replaced
+               ? claim_replaces(view, claim, does_out)
+               : err;
+}
+
 static bool erases(const struct store_draft *retraction)
 {
     for (size_t i = 0; i < retraction->about_count; i++) {
@@ -87,7 +103,8 @@ enum assay_err store_still_replaces_mark(struct store_view *view,
         return err;
     }
     if (row.record.payload.kind == ASSAY_KIND_CLAIM) {
-        err = claim_replaces(view, &id, &replaces);
+        err = is_whole_check ? claim_replaces(view, &id, &replaces)
+                             : middle_wording_replaces(view, &id, &replaces);
     } else if (row.record.payload.kind == ASSAY_KIND_LINK && is_whole_check) {
         err = link_replaces(view, &row, &replaces);
     }

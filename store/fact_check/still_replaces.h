@@ -8,9 +8,10 @@
 
 #include "../write/author.h"
 
-/* Adds it to the unsigned retraction of a published wording. If the whole check
- * goes, also to that of a link between its wordings. An editor's erasure of the
- * whole check needs none. The view's errors. */
+/* Adds it to the unsigned retraction of a wording that a later one has
+ * replaced; if the whole check goes, to those of all its wordings and the links
+ * between them. An editor's erasure of the whole check needs none. The view's
+ * errors. */
 ASSAY_MUST_CHECK
 enum assay_err store_still_replaces_mark(struct store_view *view,
                                          const struct assay_authority *by,

@@ -194,14 +194,15 @@ await check("only an editor takes a check down, with its parts", async () => {
   await refuses("already", ann.withdraw(claim, "Private.", how));
 });
 
-await check("a withdrawn check keeps its newest wording", async () => {
+await check("a withdrawn check keeps its newest wording, unless only that goes", async () => {
   for (const all of [false, true]) {
     const { claim } = await published(`Quillwort took ferry ${all}.`);
     const next = await ann.reword(claim, { text: "A pupil did.", note: "A name." });
     await ann.chain(next);
     await ann.publish(next);
     await ann.withdraw(next, "Wrong.", { all });
-    assert.match(await pageOf(claim), /<title>Withdrawn – Claim: A pupil did/);
+    assert.match(await pageOf(claim),
+      all ? /<title>Withdrawn – Claim: A pupil did/ : /<title>Lie – Claim: Quillwort/);
   }
 });
 

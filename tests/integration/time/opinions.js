@@ -92,9 +92,9 @@ await check("a withheld correction is exposed", async () => {
 await check("a new wording is exposed, even if it is withdrawn", async () => {
   const made = await snapshot("The pier cost 9 million.");
   const next = harbor.ledger.run("claim", "correct", made.claim, "--text=The pier cost 8 million.");
-  harbor.ledger.run("retract", next, "--reason=Never said.");
-  await until("the retraction", async () => (await chainAt(inland, made.claim)).replaced_by &&
-    (await chainAt(inland, next)).check_state === "withdrawn");
+  harbor.ledger.run("claim", "correct", next, "--text=The pier cost 7 million.");
+  const retraction = harbor.ledger.run("retract", next, "--reason=Never said.");
+  await until("the retraction", () => inland.ledger.attempt("show", retraction).status === 0);
   const { report } = await refuted(made.proof, "correction");
   assert.deepEqual(report.second_opinion.left_out.map(({ what }) => what), ["correction"]);
   assert.equal((await askInBrowser()).outcome, "failed");

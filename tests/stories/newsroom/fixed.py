@@ -65,8 +65,8 @@ RARE = {
         "add 30, approve, partner_judges 979, black_out editor desk 438, drop 753, hide root 79",
     "a removal outlasts an offline rewording":
         "add, approve, partner_judges, race, take_in, race root command 21, mirror",
-    "a partner keeps its rating when a newer wording is withdrawn":
-        "add, approve, partner_judges, withdraw_wording, mirror",
+    "both desks keep their ratings when a rewording is undone":
+        "add, approve, partner_judges, undo_rewording, mirror",
     "a dropped check is reworded again":
         "take_in root desk 191, reword archivist node 703, drop editor desk 184, reword editor altered 656",
     "a hidden check lends no rating to a joined one": "take_in, add, approve, hide, join",

@@ -48,14 +48,13 @@ def withdraw_source(turn, check):
 
 
 @action(0, ("root",), Check.is_shown)
-def withdraw_wording(turn, check):
-    """A new wording that only adds a place, and is then retracted alone. Only fixed weeks
-    have this, since the model knows no wording without words of its own."""
+def undo_rewording(turn, check):
+    """A new wording that is retracted alone leaves the check as it was. Only fixed weeks
+    have this, since the model knows no wording that is undone."""
     office, current = turn.world.office, check.current()
     new, *_ = office.by("harbor", "claim", "correct", current.id,
-                        "--url", "https://place.example/", "--publish").split()
+                        "--text", "Other words.", "--publish").split()
     office.by("harbor", "retract", new, "--reason", "Never said.")
-    current.is_withdrawn = check.is_dropped = True
     turn.world.settle()
 
 
