@@ -31,6 +31,8 @@ static const struct sentence {
     [CLI_PROBLEM_QUOTE_ABSENT] = {BAD, "A quote by ",
                                   " is NOT in the saved copy"},
     [CLI_PROBLEM_CLAIM_WITHDRAWN] = {WARNING, "", " withdrew the claim"},
+    [CLI_PROBLEM_WORDING_WITHDRAWN] = {WARNING, "",
+                                       " withdrew its newer wording"},
     [CLI_PROBLEM_REPLACED] = {WARNING, "", " has a newer wording"},
     [CLI_PROBLEM_REWORDED] = {WARNING, "", " reworded the claim"},
     [CLI_PROBLEM_CORRECTED] = {WARNING, "", " corrected its verdict"},
@@ -47,6 +49,8 @@ static const struct sentence {
     [CLI_PROBLEM_STALE] = {WARNING, "The verdict of ",
                            " is stale: a source is withdrawn or in doubt"},
     [CLI_PROBLEM_SOURCE_WITHDRAWN] = {WARNING, "", " withdrew a source"},
+    [CLI_PROBLEM_SOURCE_WITHDRAWN_OR_EDITED] = {WARNING, "",
+                                                " withdrew or edited a source"},
     [CLI_PROBLEM_COPY_WITHDRAWN] = {WARNING, "A saved copy for ",
                                     " was withdrawn"},
     [CLI_PROBLEM_WITHDRAWN_ELSEWHERE] =

@@ -206,6 +206,8 @@ static void look_at_doubt(const struct survey *survey,
     if (store_source_is_withdrawn(source)) {
         found.text = item->retract_reason;
         add(survey, CLI_PROBLEM_SOURCE_WITHDRAWN, found);
+    } else if (source->has_later_version && item->publication.was_public) {
+        add_if(survey, true, CLI_PROBLEM_SOURCE_WITHDRAWN_OR_EDITED, item);
     } else if (source->doubt == STORE_DOUBT_QUOTE_GONE) {
         add(survey, CLI_PROBLEM_QUOTE_GONE, found);
     } else if (source->doubt == STORE_DOUBT_WITHDRAWN_ELSEWHERE) {
@@ -327,12 +329,17 @@ static void on_event(void *context, const struct store_event *event)
         [STORE_EVENT_REVIEW] = CLI_PROBLEM_REVIEW,
         [STORE_EVENT_BLACKED_OUT] = CLI_PROBLEM_BLACKED_OUT};
     const struct survey *survey = context;
+    const bool is_newer_wording =
+        event->kind == STORE_EVENT_WITHDRAWN &&
+        !store_item_is_withdrawn(&survey->whole->shown->item);
 
     /* An earlier wording already says that there is a newer one. */
     if (event->kind >= STORE_EVENT_REWORDED &&
         !is_uncounted(survey->whole, event->of) &&
         !(event->kind == STORE_EVENT_REWORDED && survey->whole->is_replaced)) {
-        add(survey, kinds[event->kind],
+        add(survey,
+            is_newer_wording ? CLI_PROBLEM_WORDING_WITHDRAWN
+                             : kinds[event->kind],
             (struct cli_problem){.item = event->of,
                                  .time_s = event->time_s,
                                  .text = event->text});
@@ -352,7 +359,7 @@ static void look_at_check(struct survey survey)
     for (size_t i = 0; i < whole->missing_count; i++) {
         add_if(&survey, true, CLI_PROBLEM_MISSING, NULL);
     }
-    if (whole->is_replaced) {
+    if (whole->is_replaced && !store_item_is_withdrawn(&whole->current->item)) {
         add(&survey, CLI_PROBLEM_REPLACED,
             (struct cli_problem){.item = &whole->item,
                                  .other = &whole->replaced_by});

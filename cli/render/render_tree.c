@@ -98,6 +98,10 @@ static void write_claim(struct cli_tree *tree)
         cli_put(term, CLI_WARN, "! ");
         cli_put(term, CLI_PLAIN, "its team has corrected this claim: see ");
         cli_tree_named(tree, ASSAY_ID_CLAIM, &chain->replaced_by);
+        if (chain->current != chain &&
+            store_item_is_withdrawn(&chain->current->item)) {
+            cli_put(term, CLI_WARN, ". It has WITHDRAWN the newest wording.");
+        }
         cli_end(term);
     }
 }

@@ -493,6 +493,17 @@ static enum assay_err write_verdicts(struct telling *telling, bool is_current)
     return err;
 }
 
+static bool is_withdrawn(const struct assay_proof *proof,
+                         const struct assay_id *id)
+{
+    const struct assay_record *record = assay_proof_find(proof, id);
+    struct assay_proof_item item;
+
+    return record != NULL &&
+           assay_proof_judge(proof, record, &item) == ASSAY_OK &&
+           item.is_retracted && !item.is_blacked_out;
+}
+
 static enum assay_err write_claim(struct telling *telling,
                                   const struct assay_joined_claim *joined)
 {
@@ -523,6 +534,9 @@ static enum assay_err write_claim(struct telling *telling,
     if (joined->is_replaced) {
         cli_put(term, CLI_WARN, "! ");
         cli_put(term, CLI_PLAIN, "its team has corrected this claim");
+        if (is_withdrawn(telling->proof, &joined->replaced_by)) {
+            cli_put(term, CLI_WARN, ", and has WITHDRAWN the new wording");
+        }
         cli_end(term);
     }
     free(claim);

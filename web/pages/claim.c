@@ -73,13 +73,13 @@ static bool rewords(const struct store_chain *chain,
                           &link->item.validity.authority->team);
 }
 
-static void write_withdrawal(struct web_page *page,
+static void write_withdrawal(struct web_page *page, const char *key,
                              const struct store_item *claim)
 {
-    WEB_HTML(&page->html, "<p class='notice'><b>{}</b> {}</p>\n",
-             WEB_SAY("claim.withdrawn", web_item_desk(page, claim),
-                     web_day(claim->retracted_s)),
-             web_name(claim->retract_reason));
+    WEB_HTML(
+        &page->html, "<p class='notice'><b>{}</b> {}</p>\n",
+        WEB_SAY(key, web_item_desk(page, claim), web_day(claim->retracted_s)),
+        web_name(claim->retract_reason));
 }
 
 /* Another desk has reworded what this one has rated. */
@@ -110,7 +110,8 @@ static void write_rewording(struct web_page *page,
 
     if (is_kept && store_item_is_withdrawn(&chain->current->item)) {
         if (!store_item_is_withdrawn(&chain->item)) {
-            write_withdrawal(page, &chain->current->item);
+            write_withdrawal(page, "claim.withdrawn-newer",
+                             &chain->current->item);
         }
         return;
     }
@@ -166,7 +167,7 @@ static void write_notices(struct web_page *page,
                  WEB_SAY("claim.as-of", web_string(time)));
     }
     if (store_item_is_withdrawn(item)) {
-        write_withdrawal(page, item);
+        write_withdrawal(page, "claim.withdrawn", item);
     }
     if (item->validity.state != ASSAY_STANDS) {
         WEB_HTML(html, "<p class='notice'><b>{claim.invalid}</b></p>\n");

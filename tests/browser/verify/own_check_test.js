@@ -29,6 +29,13 @@ const rate = (desk, claim, rating, reasons, ...more) =>
   desk.run("verdict", "add", claim, "--rating", rating, "--rationale", reasons, ...more);
 const reword = (desk, claim, ...options) => desk.run("claim", "correct", claim, ...options);
 const retract = (desk, id, ...more) => desk.run("retract", id, "--reason=Wrong.", ...more);
+/** Leaves a withdrawn wording in the place of a claim that is not withdrawn. */
+function withdrawNewer(desk, claim, change, ...how) {
+  const middle = reword(desk, claim, change);
+  const last = reword(desk, middle, "--topic=roads");
+  retract(desk, middle, ...how);
+  retract(desk, last);
+}
 const borrow = (reasons) => (it) => rate(inland, it.claim, "false", reasons, "--rests-on", it.basis);
 const ownClaim = (it) => {
   it.claim = inland.run("claim", "add", "--text", it.text);
@@ -195,14 +202,18 @@ const STORIES = {
     "other words": ["--text=A quay was built"],
     "erased words": ["--text=A quay was built", "--erase"],
   }).map(([what, [change, ...how]]) => [`a wording with ${what} that is withdrawn`, {
-    theirs: (it) => retract(harbor, reword(harbor, it.claim, change), ...how),
+    theirs: (it) => withdrawNewer(harbor, it.claim, change, ...how),
     result: ["rated", "true", "withdrawn"],
-    shows: "withdrew this entry",
+    shows: "withdrew the new wording",
     lacks: "has since corrected",
   }])),
+  "a rewording that is undone": {
+    theirs: (it) => retract(harbor, reword(harbor, it.claim, "--text=A lock was built")),
+    result: ["rated", "true"],
+  },
   "the desk's own new place, withdrawn": {
     ours: ownClaim,
-    last: (it) => retract(inland, reword(inland, it.claim, "--url=https://b.example/")),
+    last: (it) => withdrawNewer(inland, it.claim, "--url=https://b.example/"),
     result: ["withdrawn", null],
   },
   "a withdrawn claim": {

@@ -6,6 +6,7 @@ import os
 import re
 
 from driver import SOURCE, check, main, new_desk, new_ledger, same
+from integration.erasure.removing import withdraw_newer
 
 CLAIM = "The ferry takes 20 minutes."
 ENV = {"LC_ALL": "C.UTF-8", "NO_COLOR": "1"}
@@ -135,7 +136,29 @@ def an_edited_source_is_told_in_its_last_version(folder, start):
         for text in brief(desk, claim), by_link(desk, claim):
             same("withdrew a source at port.example: It was forged." in flat(text),
                  "--erase" not in options)
-            check("Edited." not in text and "1 more" not in text, text)
+            check("Edited." not in text, text)
+
+
+def an_erasure_hides_no_other_withdrawal(folder, start):
+    desk, claim, source, _ = checked(folder)
+    serve(start, desk)
+    other = desk.run("source", "add", claim, "--stance", "context", "--url", "https://b.example/")
+    desk.run("retract", source, "--reason", "It was forged.")
+    desk.run("retract", other, "--erase", "--reason", "An order.")
+    for text in brief(desk, claim), by_link(desk, claim):
+        says(text, "! Harbor withdrew or edited a source.")
+
+
+def a_partners_withdrawn_wording_is_told(folder, _):
+    desk, partner = new_desk(folder, "harbor"), new_desk(folder, "inland")
+    claim = partner.add_claim(CLAIM)
+    desk.trust(partner.team).run("import", partner.export())
+    desk.add_verdict(claim, "false", "No.")
+    withdraw_newer(partner, claim, "--text", "The ferry is slow.")
+    desk.run("import", partner.export())
+    text = brief(desk, claim)
+    says(text, "FALSE · Harbor", "! Inland withdrew its newer wording: It names a minor.")
+    check("withdrew the claim" not in text and "has a newer" not in text, text)
 
 
 def what_readers_lack_is_told(folder, _):
@@ -332,6 +355,7 @@ def a_desks_words_stay_its_own(folder, _):
 
 main([the_samples_fit_a_screen, only_a_terminal_gets_it_unasked, changes_are_told,
       an_edited_source_is_told_in_its_last_version, what_readers_lack_is_told,
+      an_erasure_hides_no_other_withdrawal, a_partners_withdrawn_wording_is_told,
       a_rewording_is_told, other_desks_are_heard, a_stranger_does_not_speak_for_a_desk,
       a_withdrawn_copy_gets_no_tick, parts_are_all_counted,
       a_proof_that_unfolds_is_told_in_full, drafts_are_marked, damage_is_told,

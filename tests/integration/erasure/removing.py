@@ -68,3 +68,11 @@ def public(ledger, *marks):
     shutil.rmtree(site, ignore_errors=True)
     ledger.run("site", site, "--url", "https://desk.example/")
     return found_in(site, marks)
+
+
+def withdraw_newer(desk, claim, *change):
+    """Leaves a withdrawn wording in the place of a claim that is not withdrawn."""
+    middle = desk.run("claim", "correct", claim, *change)
+    last = desk.run("claim", "correct", middle, "--topic", "ferries")
+    for wording in middle, last:
+        desk.run("retract", wording, *WHY)

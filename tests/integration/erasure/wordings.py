@@ -3,7 +3,7 @@
 
 from driver import check, main, new_desk, same
 from integration.erasure.removing import (NAME, WHY, edit, newsroom, public, remove, send,
-                                          write_check)
+                                          withdraw_newer, write_check)
 
 
 def leading(desk, start):
@@ -26,21 +26,31 @@ def reworded(folder, name, *texts):
 
 
 def a_replaced_wording_does_not_lead_again(folder, start):
-    hide, retract = ("hide",), ("retract", *WHY)
-    withdraw = *retract, "--all"
+    hide, withdraw = ("hide",), ("retract", "--all", *WHY)
     for number, steps in enumerate((
-            [hide], [("erase", *WHY)], [("takedown",)], [retract], [(*retract, "--erase")],
-            [withdraw], [hide, withdraw], [withdraw, hide], [retract, withdraw])):
+            [hide], [("erase", *WHY)], [("takedown",)], [withdraw], [(*withdraw, "--erase")],
+            [hide, withdraw], [withdraw, hide])):
         desk, _, new = reworded(folder, f"desk{number}")
         for command, *options in steps:
             desk.run(command, new, *options)
         check(not leading(desk, start), f"the old wording leads after {steps}")
 
 
+def retracting_the_newest_wording_undoes_it(folder, start):
+    desk, old, new = reworded(folder, "desk")
+    warning = f"readers get the earlier wording {old[:14]}"
+    for options in ["--dry-run"], []:
+        desk.run("retract", new, *WHY, *options)
+        same(" ".join(desk.said.split()).count(warning), 1)
+    same(desk.json("chain", old)["check_state"], "rated")
+    check(leading(desk, start), "the old wording is not back")
+
+
 def a_middle_wording_goes_without_the_check(folder, start):
     desk, first, middle, last = reworded(folder, "desk", "A boy did.", "A pupil did.")
     desk.run("verdict", "add", last)
     desk.run("retract", middle, "--erase", *WHY)
+    check("undoes" not in desk.said, desk.said)
     check(not leading(desk, start), "the first wording leads")
     same(desk.json("chain", last)["check_state"], "rated")
     desk.run("retract", first, "--all", *WHY)
@@ -50,15 +60,17 @@ def a_middle_wording_goes_without_the_check(folder, start):
 def a_withdrawn_place_withdraws_the_check(folder, _):
     desk = new_desk(folder)
     old, _ = write_check(desk, by=None)
-    desk.run("retract", desk.run("claim", "correct", old, "--url", "https://b.example/"), *WHY)
+    withdraw_newer(desk, old, "--url", "https://b.example/")
     same(desk.json("chain", old)["check_state"], "withdrawn")
     same(desk.json("verify", desk.export("prove", old))["claims"][0]["check_state"], "withdrawn")
+    for text in desk.run("chain", old), desk.run("verify", desk.export("prove", old)):
+        check("has WITHDRAWN the new" in " ".join(text.split()), text)
     desk.run("search", "ferry", code=1)
 
 
 def a_search_does_not_lead_with_the_old_words(folder, _):
-    desk, _, new = reworded(folder, "desk")
-    desk.run("retract", new, *WHY)
+    desk = new_desk(folder)
+    withdraw_newer(desk, write_check(desk, by=None)[0], "--text", "A pupil stole the ferry.")
     desk.run("search", "ferry", code=1)
 
 
@@ -70,6 +82,7 @@ def a_live_wording_beats_a_retracted_one(folder, _):
     send(laptop, desk)
     for number, (dropped, kept) in enumerate((both, both[::-1])):
         copy = desk.copy(f"copy{number}")
+        edit(copy, "place", "c", dropped)
         copy.by("ann", "retract", dropped, *WHY)
         same(copy.json("chain", old)["replaced_by"], kept)
 
@@ -146,8 +159,8 @@ def an_operator_shows_a_replaced_wording_on_purpose(folder, start):
     check(leading(desk, start), "the old wording stays hidden")
 
 
-main([a_replaced_wording_does_not_lead_again, a_middle_wording_goes_without_the_check,
-      a_withdrawn_place_withdraws_the_check,
+main([a_replaced_wording_does_not_lead_again, retracting_the_newest_wording_undoes_it,
+      a_middle_wording_goes_without_the_check, a_withdrawn_place_withdraws_the_check,
       a_search_does_not_lead_with_the_old_words, a_live_wording_beats_a_retracted_one,
       a_checkers_erasure_brings_no_name_back, any_number_of_wordings_stays_replaced,
       a_hidden_drafts_copy_is_decided_like_a_wording, a_retracted_link_makes_two_checks,

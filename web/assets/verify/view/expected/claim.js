@@ -54,13 +54,13 @@ function rewordingNotes(page, isReplaced) {
   });
 }
 
-/** @type {(page: Page, claim: SignedRecord) => Item} */
-function withdrawal(page, claim) {
+/** @type {(page: Page, key: string, claim: SignedRecord) => Item} */
+function withdrawal(page, key, claim) {
   const { rules, say } = page;
   const retraction = rules.retractionOf(claim);
   const name = page.deskName(claim);
   return retraction && !rules.isBlackedOut(claim) && join([
-    say("claim.withdrawn", { name, date: page.day(retraction.time) }),
+    say(key, { name, date: page.day(retraction.time) }),
     signed(rules.bodyOf(retraction)?.reason),
   ]);
 }
@@ -91,7 +91,8 @@ function rewording(page) {
   const current = currentOf(claim);
   if (current && page.joint.wordings.shownOf(claim) === claim) {
     return rules.isWithdrawn(current)
-      ? [!rules.isWithdrawn(claim) && withdrawal(page, current)]
+      ? [!rules.isWithdrawn(claim) &&
+        withdrawal(page, "claim.withdrawn-newer", current)]
       : correction(page, current);
   }
   if (current) {
@@ -156,7 +157,7 @@ function notices(page) {
   const { rules, say, claim } = page;
   return [
     fileNotice(page),
-    withdrawal(page, claim),
+    withdrawal(page, "claim.withdrawn", claim),
     rules.stateOf(claim) !== "stands" && say("claim.invalid"),
     ...rewording(page),
     blackout(page),
