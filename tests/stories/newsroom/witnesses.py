@@ -8,7 +8,7 @@ from stories.newsroom.world import expect
 def witnesses_of(world, claim):
     """The witnesses of each verdict and saved page, and what they should be."""
     chain = world.server.read("chain", claim)
-    places = chain["claim"]["places"] + [each["place"] for each in chain["sources"]]
+    places = chain["claim"]["places"] + [it["place"] for it in chain["sources"] if it["place"]]
     for item in chain["verdicts"] + [each["archived"] for each in places if each["archived"]]:
         record = item["record"]
         if record["speaker"]["team"] == world.teams["dune"] or not record["state"]["stands"]:

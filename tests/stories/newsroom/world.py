@@ -293,12 +293,18 @@ class World:
             """A new node also erases the notes that were written after an erasure."""
             return machine is self.laptop and record["kind"] == "note" and is_erased(record)
 
+        def never_had(record):
+            """Of another desk's draft, a node gets no words that it could erase."""
+            state = record["state"]
+            return state["is_waiting"] and state["body"] == "missing" and not gets_drafts(record)
+
         ours, theirs = machine.records(), self.server.records()
         found = lacks(ours, theirs, gets_drafts) + lacks(theirs, ours, gets_drafts)
         if not found and self.has_hidings and self.is_inside(machine):
             found = list(machine.hidden() ^ self.server.hidden()) + [
                 id for id in ours.keys() & theirs.keys()
-                if is_erased(ours[id]) != is_erased(theirs[id]) and not is_late_note(ours[id])]
+                if is_erased(ours[id]) != is_erased(theirs[id]) and
+                not is_late_note(ours[id]) and not never_had(ours[id])]
         return found and [machine.name, *found]
 
     def settle(self, *more, hurries=True):
