@@ -7,6 +7,7 @@
 #include "../rules/holding.h"
 #include "../rules/names.h"
 #include "../rules/profile.h"
+#include "../rules/publication.h"
 #include "../rules/retraction.h"
 #include "../rules/team_name.h"
 #include "proof_form.h"
@@ -256,10 +257,14 @@ static enum assay_err find_word_and_basis(const struct assay_proof *proof,
                                           struct assay_proof_verdict *verdict)
 {
     struct assay_profile_now now;
-    enum assay_err err =
-        assay_profile_find_at(&proof->set.view, proof->validity, &of->team,
-                              verdict->item.record->payload.time_s, &now);
+    uint64_t signed_s = 0;
+    enum assay_err err = assay_publication_first_signed(
+        &proof->set.view, proof->validity, verdict->item.record, &signed_s);
 
+    if (err == ASSAY_OK) {
+        err = assay_profile_find_at(&proof->set.view, proof->validity,
+                                    &of->team, signed_s, &now);
+    }
     if (err != ASSAY_OK) {
         return err;
     }

@@ -320,6 +320,25 @@ enum assay_err assay_publication_find(const struct assay_log_view *view,
     return err;
 }
 
+enum assay_err assay_publication_first_signed(const struct assay_log_view *view,
+                                              struct assay_validity *validity,
+                                              const struct assay_record *record,
+                                              uint64_t *time_s_out)
+{
+    struct assay_publication publication;
+    struct assay_record origin = *record;
+    enum assay_err err =
+        assay_publication_find(view, validity, record, &publication);
+
+    if (err == ASSAY_OK && !assay_id_equal(&publication.origin, &record->id)) {
+        err = view->load(view->context, &publication.origin, &origin);
+    }
+    if (err == ASSAY_OK) {
+        *time_s_out = origin.payload.time_s;
+    }
+    return err;
+}
+
 enum assay_err assay_publication_before_move(const struct assay_log_view *view,
                                              struct assay_validity *validity,
                                              struct assay_record *verdict)

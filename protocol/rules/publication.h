@@ -46,6 +46,14 @@ assay_publication_find(const struct assay_log_view *view,
                        const struct assay_record *record,
                        struct assay_publication *publication_out);
 
+/* When the origin of a record was signed. A black-out or a new address must not
+ * give a verdict the rating word of a later day. */
+ASSAY_MUST_CHECK
+enum assay_err assay_publication_first_signed(const struct assay_log_view *view,
+                                              struct assay_validity *validity,
+                                              const struct assay_record *record,
+                                              uint64_t *time_s_out);
+
 /* Replaces a verdict by its version at the article's previous address.
  * ASSAY_E_NOT_FOUND unless it has moved. */
 ASSAY_MUST_CHECK

@@ -166,9 +166,14 @@ static enum assay_err fill_speaker(struct store_view *view,
         speaker.team.words[item->rating].data == NULL) {
         return ASSAY_OK;
     }
-    err =
-        assay_profile_find_at(store_view_logs(view), validity, &authority->team,
-                              item->row->record.payload.time_s, &then);
+    uint64_t signed_s = 0;
+
+    err = assay_publication_first_signed(store_view_logs(view), validity,
+                                         &item->row->record, &signed_s);
+    if (err == ASSAY_OK) {
+        err = assay_profile_find_at(store_view_logs(view), validity,
+                                    &authority->team, signed_s, &then);
+    }
     if (err == ASSAY_OK) {
         item->word = then.profile.words[item->rating];
     }

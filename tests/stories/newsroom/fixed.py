@@ -67,6 +67,8 @@ RARE = {
         "add, approve, partner_judges, race, take_in, race root command 21, mirror",
     "both desks keep their ratings when a rewording is undone":
         "add, approve, partner_judges, undo_rewording, mirror",
+    "a black-out keeps the rating's word":
+        "add, judge root desk 616, choose_word root 379, black_out root",
     "a dropped check is reworded again":
         "take_in root desk 191, reword archivist node 703, drop editor desk 184, reword editor altered 656",
     "a hidden check lends no rating to a joined one": "take_in, add, approve, hide, join",
