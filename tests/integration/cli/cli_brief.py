@@ -5,7 +5,8 @@ import hashlib
 import os
 import re
 
-from driver import SOURCE, check, main, new_desk, new_ledger, same
+from driver import check, main, new_desk, new_ledger, same
+from integration.cli.sample import load_sample
 from integration.erasure.removing import withdraw_newer
 
 CLAIM = "The ferry takes 20 minutes."
@@ -67,11 +68,7 @@ def checked(folder):
 
 
 def the_samples_fit_a_screen(folder, start):
-    ledger = new_ledger(folder, "sample")
-    for name in "Harbor", "Inland":
-        ledger.new_team(f"{name} Desk (sample)", key=name.lower())
-    ids = dict(line.split() for line in ledger.run(
-        "load", SOURCE / "samples/rare-earths-thread/manifest.json").splitlines())
+    ledger, ids = load_sample(folder)
     serve(start, ledger)
     for key, words, part in (
             ("asml-magnets", "ASML magnet usage", "for ANP's report"),

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Words that conflict with a claim don't get its chain, and a guess says so."""
-from driver import SOURCE, check, main, new_desk, new_ledger, same
+from driver import check, main, new_desk, same
+from integration.cli.sample import load_sample
 
 MAGNETS = "Norvane uses rare earths for magnets in its machines."
 RETURN = "95% of US companies are not seeing a return on investment on AI."
@@ -54,11 +55,7 @@ def conflicting_words_only_list(folder, _):
 
 
 def a_denial_of_the_sample_lists_its_claim(folder, _):
-    ledger = new_ledger(folder, "sample")
-    for name in "Harbor", "Inland":
-        ledger.new_team(f"{name} Desk (sample)", key=name.lower())
-    ids = dict(line.split() for line in ledger.run(
-        "load", SOURCE / "samples/rare-earths-thread/manifest.json").splitlines())
+    ledger, ids = load_sample(folder)
     for end in "", " for magnets", " for magnets in its machines":
         ledger.run("chain", f"ASML does not use rare earths{end}", code=2)
         check(f"Perhaps: {ids['asml-magnets'][:14]}" in ledger.said, ledger.said)
