@@ -49,7 +49,8 @@ extern "C" {
     X(ASSAY_E_STOPPED, "it was interrupted")                                   \
     X(ASSAY_E_PROOF, "it is the proof of a claim and cannot be imported")      \
     X(ASSAY_E_LIBRARY, "a library that it needs is not installed")             \
-    X(ASSAY_E_REMOTE, "a request to the bucket failed")
+    X(ASSAY_E_REMOTE, "a request to the bucket failed")                        \
+    X(ASSAY_E_REFUSED, "a rule for writing forbids it")
 
 enum assay_err {
 #define ASSAY_ERR_ENUM(code, phrase) code,

@@ -153,6 +153,8 @@ static const struct relation_word relation_words[] = {
     {ASSAY_REL_DESPITE, "despite"},
     {ASSAY_REL_ADMITS, "admits"},
     {ASSAY_REL_STILL_REPLACES, "still-replaces"},
+    {ASSAY_REL_EDIT_OF, "edit-of"},
+    {ASSAY_REL_MINOR_EDIT_OF, "minor-edit-of"},
     {ASSAY_REL_CANCELS, "cancels"},
 };
 

@@ -76,6 +76,8 @@ enum assay_relation {
     ASSAY_REL_DESPITE = 35, /* A removal that its signer knows of. */
     ASSAY_REL_ADMITS = 36,  /* A late record that it lets out. */
     ASSAY_REL_STILL_REPLACES = 37, /* The wording or link that it retracts. */
+    ASSAY_REL_EDIT_OF = 38,        /* An earlier version of the source. */
+    ASSAY_REL_MINOR_EDIT_OF = 39,  /* The wording or verdict that it mends. */
     ASSAY_REL_CANCELS = 40         /* A planned publish record that it stops. */
 };
 

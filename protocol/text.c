@@ -401,3 +401,11 @@ bool assay_text_is_date(struct assay_bytes date)
     }
     return date.len == DATE_DAY_LEN || has_time(date);
 }
+
+bool assay_text_is_in(uint32_t c, const uint_least32_t *set)
+{
+    while (*set != 0 && *set != c) {
+        set++;
+    }
+    return *set != 0;
+}

@@ -48,6 +48,9 @@ bool assay_text_is_lang(struct assay_bytes tag);
  * exists in the Gregorian calendar. A minute has no second 60. */
 bool assay_text_is_date(struct assay_bytes date);
 
+/* Whether a code point is in a set that ends with 0, such as U".,". */
+bool assay_text_is_in(uint32_t c, const uint_least32_t *set);
+
 #ifdef __cplusplus
 }
 #endif

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The ledger in LMDB.
 set(ASSAY_STORE_HEADERS
+  acts/acts.h
   captures/captures.h
   captures/incoming.h
   chain/chain.h
@@ -14,6 +15,7 @@ set(ASSAY_STORE_HEADERS
   peers/blob_view.h
   peers/sync_view.h
   refs.h
+  refusal.h
   teams/drop.h
   teams/follows.h
   teams/trust.h

@@ -7,7 +7,7 @@
 #include "workflow/publish/publish_import.h"
 
 static bool make_plan(struct cli_batch_signer *writer,
-                      const struct assay_id *import, struct publish_plan *plan,
+                      const struct assay_id *import, struct store_release *plan,
                       struct assay_buffer *to_approve)
 {
     const struct assay_authority *by = NULL;
@@ -20,7 +20,7 @@ static bool make_plan(struct cli_batch_signer *writer,
     if (writer->code == CLI_DONE &&
         cli_batch_ok(writer,
                      publish_import(view, by, import, plan, to_approve)) &&
-        plan->reason == PUBLISH_TEXT_MISSING) {
+        plan->reason == STORE_REFUSAL_TEXT_MISSING) {
         cli_report("the texts of this import haven't all reached this ledger. "
                    "If this ledger isn't a desk node yet, run \"assay "
                    "desk add\". Then: assay sync");
@@ -32,7 +32,7 @@ static bool make_plan(struct cli_batch_signer *writer,
 void cli_import_approve(struct cli_batch_signer *writer,
                         const struct assay_id *import, const char *note)
 {
-    struct publish_plan plan = {0};
+    struct store_release plan = {0};
     struct assay_buffer list = {0};
     struct cli_progress progress;
     const size_t count = make_plan(writer, import, &plan, &list)
@@ -55,15 +55,16 @@ void cli_import_approve(struct cli_batch_signer *writer,
 bool cli_import_publish(struct cli_batch_signer *writer,
                         const struct assay_id *import)
 {
-    struct publish_plan plan = {0};
+    struct store_release plan = {0};
     struct assay_buffer list = {0};
     struct assay_id last;
 
-    if (make_plan(writer, import, &plan, &list) && plan.reason == PUBLISH_OK) {
+    if (make_plan(writer, import, &plan, &list) &&
+        plan.reason == STORE_ALLOWED) {
         writer->code = cli_publication_release(writer->context, writer->batch,
                                                writer->signer, &plan, &last);
     }
     assay_buffer_clear(&list);
     store_lsn_set_clear(&plan.records);
-    return plan.reason != PUBLISH_NEEDS_SIGNOFF;
+    return plan.reason != STORE_REFUSAL_NEEDS_SIGNOFF;
 }

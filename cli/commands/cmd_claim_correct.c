@@ -8,9 +8,9 @@
 #include "protocol/rules/holding.h"
 #include "protocol/rules/same_words.h"
 #include "store/fact_check/wordings.h"
+#include "store/publish/reach.h"
 #include "store/refs.h"
 #include "web/item_id.h"
-#include "workflow/publish/reach.h"
 
 static const struct cli_option options[] = {
     {"text", "TEXT", "the better wording (- reads standard input)", false,
@@ -206,12 +206,12 @@ static enum cli_exit wait_with_link(struct cli_statement *statement,
     const struct assay_authority by = {.role = signer->role,
                                        .signoffs = signer->signoffs};
     const struct assay_about replaces = {ASSAY_REL_REPLACES, *public_id};
-    const struct publish_new_record link = {ASSAY_KIND_LINK, &replaces, 1,
-                                            signer->does_team_hold};
-    enum publish_reach reach = PUBLISH_REACH_NONE;
-    const enum assay_err err = publish_reach_of(statement->view, &link, &reach);
+    const struct store_new_record link = {ASSAY_KIND_LINK, &replaces, 1,
+                                          signer->does_team_hold};
+    enum store_reach reach = STORE_REACH_NONE;
+    const enum assay_err err = store_reach_of(statement->view, &link, &reach);
 
-    if (reach != PUBLISH_REACH_NONE && !assay_holding_may_release(&by)) {
+    if (reach != STORE_REACH_NONE && !assay_holding_may_release(&by)) {
         signer->does_team_hold = true;
     }
     return cli_context_err(statement->context, err);

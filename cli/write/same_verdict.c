@@ -5,7 +5,7 @@
 #include "formats/text/display.h"
 #include "store/desk/stage.h"
 #include "store/fact_check/date.h"
-#include "workflow/same_verdict.h"
+#include "store/publish/same_verdict.h"
 
 #define DAY_S 86400
 
@@ -64,22 +64,22 @@ enum cli_exit cli_same_verdict_copy(struct cli_statement *statement,
     struct assay_verdict verdict;
     struct store_item item;
     struct store_row row;
-    enum workflow_same_verdict answer = WORKFLOW_SAME_REMOVED;
+    enum store_same_verdict answer = STORE_SAME_REMOVED;
     enum assay_err err = store_item_find(statement->view, earlier, &row, &item);
 
     if (err == ASSAY_OK) {
-        err = workflow_same_verdict_check(
-            statement->view, &statement->signer.team, earlier, &answer);
+        err = store_same_verdict_check(statement->view, &statement->signer.team,
+                                       earlier, &answer);
     }
     if (err != ASSAY_OK) {
         return cli_report_err("reading the earlier verdict", err, NULL);
     }
-    if (answer == WORKFLOW_SAME_UNDER_REVIEW) {
+    if (answer == STORE_SAME_UNDER_REVIEW) {
         cli_report("the earlier verdict is under review. End that with assay "
                    "verdict review --end, or write a new one with --rating.");
         return CLI_REFUSED;
     }
-    if (answer == WORKFLOW_SAME_REMOVED ||
+    if (answer == STORE_SAME_REMOVED ||
         assay_verdict_read(row.record.body, &verdict, NULL) != ASSAY_OK) {
         cli_report("the earlier verdict is erased, hidden or taken down. Write "
                    "a new one with --rating.");

@@ -16,45 +16,48 @@ static enum cli_exit exit_of(enum assay_err err)
     return err == ASSAY_OK ? CLI_DONE : cli_report_err("publishing", err, NULL);
 }
 
-static enum cli_exit refuse(const struct publish_plan *plan)
+static enum cli_exit refuse(const struct store_release *plan)
 {
     static const char *const after_id[] = {
-        [PUBLISH_ALREADY_PUBLIC] = "is public already. Nothing was saved.",
-        [PUBLISH_OTHER_TEAM] =
+        [STORE_REFUSAL_ALREADY_PUBLIC] =
+            "is public already. Nothing was saved.",
+        [STORE_REFUSAL_OTHER_DESK] =
             "belongs to another team, which alone can publish it.",
-        [PUBLISH_DROPPED] = "was withdrawn, erased or replaced, so it can't be "
-                            "published. See: assay list waiting",
-        [PUBLISH_REWORDED] =
+        [STORE_REFUSAL_DROPPED] =
+            "was withdrawn, erased or replaced, so it can't be "
+            "published. See: assay list waiting",
+        [STORE_REFUSAL_REWORDED] =
             "was reworded, and its old words stay in the desk. A verdict has "
             "to be on the new wording. See: assay list waiting",
-        [PUBLISH_TEXT_MISSING] =
+        [STORE_REFUSAL_TEXT_MISSING] =
             "is not published, and its text hasn't reached this ledger. If "
             "this ledger isn't a desk node yet, run \"assay desk add\". "
             "Then: assay sync",
-        [PUBLISH_RECORD_MISSING] = "refers to a record that hasn't reached "
-                                   "this ledger. To fetch it: assay sync",
-        [PUBLISH_UNDER_REVIEW] =
+        [STORE_REFUSAL_RECORD_MISSING] =
+            "refers to a record that hasn't reached "
+            "this ledger. To fetch it: assay sync",
+        [STORE_REFUSAL_UNDER_REVIEW] =
             "repeats a verdict that is now under review. End that with assay "
             "verdict review --end, or write a new verdict.",
-        [PUBLISH_ON_A_DRAFT] =
+        [STORE_REFUSAL_ON_A_DRAFT] =
             "has to be published first. See: assay list waiting",
     };
     const size_t lacking = plan->approvals.lacking;
     char when[FMT_TIME_MAX];
     char id[ASSAY_ID_TEXT_MAX];
 
-    if (plan->reason == PUBLISH_SCHEDULED) {
+    if (plan->reason == STORE_REFUSAL_SCHEDULED) {
         fmt_time_words(plan->schedule.at_s, when);
         fmt_id_short(ASSAY_ID_RECORD, plan->schedule.id.hash, 0, id);
         cli_report("this check was scheduled for %s. Cancel that first: assay "
                    "retract %s",
                    when, id);
-    } else if (plan->reason == PUBLISH_NEEDS_SIGNOFF) {
+    } else if (plan->reason == STORE_REFUSAL_NEEDS_SIGNOFF) {
         cli_report(
             "the verdict needs %zu more sign-off%s, so nothing was saved. The "
             "last sign-off publishes or schedules it. See: assay help endorse",
             lacking, lacking == 1 ? "" : "s");
-    } else if (plan->reason == PUBLISH_NOT_ALLOWED) {
+    } else if (plan->reason == STORE_REFUSAL_MAY_NOT_PUBLISH) {
         cli_report(
             "your work needs a sign-off, so you can't publish. Ask an editor.");
     } else {
@@ -62,7 +65,7 @@ static enum cli_exit refuse(const struct publish_plan *plan)
                      plan->culprit.hash, 0, id);
         cli_report("%s %s", id, after_id[plan->reason]);
     }
-    return plan->reason == PUBLISH_ALREADY_PUBLIC ? CLI_NO : CLI_REFUSED;
+    return plan->reason == STORE_REFUSAL_ALREADY_PUBLIC ? CLI_NO : CLI_REFUSED;
 }
 
 static enum assay_err store_alone(struct store_ledger *ledger,
@@ -96,7 +99,7 @@ static enum cli_exit schedule(const struct cli_context *context,
     struct assay_cbor_writer writer;
 
     assay_cbor_writer_init(&writer, body, sizeof(body));
-    enum assay_err err = publish_write_schedule(
+    enum assay_err err = store_release_write_schedule(
         store_batch_view(batch), after_lsn, context->publishing.at_s, &writer);
     store_batch_abort(batch);
     if (err == ASSAY_OK) {
@@ -122,19 +125,19 @@ static enum cli_exit publish(struct cli_context *context,
 {
     struct store_view *view = store_batch_view(batch);
     const struct assay_authority *by = NULL;
-    struct publish_plan plan = {0};
+    struct store_release plan = {0};
     enum cli_exit code = cli_builder_signer(view, signer, &by);
 
     if (code == CLI_DONE) {
-        code =
-            exit_of(is_asked ? publish_draft(view, by, subject, &plan)
-                             : publish_after_signoff(view, by, subject, &plan));
+        code = exit_of(
+            is_asked ? store_release_plan(view, by, subject, &plan)
+                     : store_release_after_signoff(view, by, subject, &plan));
     }
     if (code == CLI_DONE) {
         context->publishing.check = plan.check;
         context->effect.subject = plan.check;
         context->effect.has_subject = plan.records.count > 0;
-        code = plan.reason != PUBLISH_OK
+        code = plan.reason != STORE_ALLOWED
                    ? refuse(&plan)
                    : cli_publication_release(context, batch, signer, &plan,
                                              publish_out);
@@ -167,7 +170,7 @@ enum cli_exit cli_publication_options(struct cli_context *context,
 enum cli_exit cli_publication_release(struct cli_context *context,
                                       struct store_batch *batch,
                                       const struct cli_signer *signer,
-                                      struct publish_plan *plan,
+                                      struct store_release *plan,
                                       struct assay_id *publish_out)
 {
     const uint64_t at_s = context->publishing.at_s;
@@ -184,7 +187,8 @@ enum cli_exit cli_publication_release(struct cli_context *context,
         (void)cli_builder_end(&builder); /* A salt alone always fits. */
         record->grant_id = signer->grant;
         record->time_s = at_s != 0 ? at_s : context->now_s;
-        err = publish_next_record(store_batch_view(batch), plan, &next, record);
+        err = store_release_next_record(store_batch_view(batch), plan, &next,
+                                        record);
         if (err == ASSAY_OK) {
             err = store_removal_acknowledge(store_batch_view(batch),
                                             &signer->team, record);

@@ -9,7 +9,7 @@
 
 #include "../args.h"
 #include "signer.h"
-#include "workflow/publish/publish_draft.h"
+#include "store/publish/release.h"
 
 /* Reads --at into the context. */
 enum cli_exit cli_publication_options(struct cli_context *context,
@@ -19,10 +19,10 @@ enum cli_exit cli_publication_options(struct cli_context *context,
 enum cli_exit cli_publication_release(struct cli_context *context,
                                       struct store_batch *batch,
                                       const struct cli_signer *signer,
-                                      struct publish_plan *plan,
+                                      struct store_release *plan,
                                       struct assay_id *publish_out);
 
-/* Publishes a waiting record and what goes with it (workflow/publish/bundle.h).
+/* Publishes a waiting record and what goes with it (store/publish/bundle.h).
  */
 enum cli_exit cli_publication_put(struct cli_context *context,
                                   struct store_batch *batch,

@@ -7,7 +7,7 @@
 
 #include "signer.h"
 
-/* Runs publish_mark, and prints why it refuses a record. */
+/* Runs store_mark_new_record, and prints why it refuses a record. */
 enum cli_exit cli_visibility_mark(struct cli_context *context,
                                   struct store_view *view,
                                   const struct cli_signer *signer,

@@ -38,19 +38,6 @@ static bool differs_in_address_only(const struct assay_verdict *now,
            assay_bytes_equal(now->rationale, then->rationale);
 }
 
-static bool name_same(const struct assay_record *a,
-                      const struct assay_record *b,
-                      enum assay_relation relation)
-{
-    const struct assay_id *first = assay_record_about(a, relation);
-    const struct assay_id *second = assay_record_about(b, relation);
-
-    if (first == NULL || second == NULL) {
-        return first == second;
-    }
-    return assay_id_equal(first, second);
-}
-
 /* Otherwise a desk could undo a correction by moving the version before it. */
 static bool replaces_only(const struct assay_record *verdict,
                           const struct assay_record *earlier)
@@ -116,11 +103,35 @@ static enum assay_err cites_no_more(const struct assay_log_view *view,
     return ASSAY_OK;
 }
 
-/* Whether both are one team's, and no retracted verdict comes back. */
-static enum assay_err continues(const struct assay_log_view *view,
-                                struct assay_validity *validity,
-                                const struct assay_record *verdict,
-                                const struct assay_record *earlier)
+bool assay_article_is_copy(const struct assay_source *source)
+{
+    const struct assay_place *place = &source->place;
+
+    return assay_bytes_equal(source->note,
+                             assay_bytes_of(ASSAY_ARTICLE_NOTE)) &&
+           source->stance == ASSAY_STANCE_CONTEXT &&
+           source->check.desk.len == 0 && place->has_capture &&
+           place->exact.len == 0 && place->text_quote.rule == 0 &&
+           place->show == 0 && place->interview.who.len == 0;
+}
+
+bool assay_article_name_same(const struct assay_record *a,
+                             const struct assay_record *b,
+                             enum assay_relation relation)
+{
+    const struct assay_id *first = assay_record_about(a, relation);
+    const struct assay_id *second = assay_record_about(b, relation);
+
+    if (first == NULL || second == NULL) {
+        return first == second;
+    }
+    return assay_id_equal(first, second);
+}
+
+enum assay_err assay_article_continues(const struct assay_log_view *view,
+                                       struct assay_validity *validity,
+                                       const struct assay_record *verdict,
+                                       const struct assay_record *earlier)
 {
     struct assay_validity_result now;
     struct assay_validity_result then;
@@ -144,18 +155,6 @@ static enum assay_err continues(const struct assay_log_view *view,
                            : assay_allow_not_found(err);
 }
 
-bool assay_article_is_copy(const struct assay_source *source)
-{
-    const struct assay_place *place = &source->place;
-
-    return assay_bytes_equal(source->note,
-                             assay_bytes_of(ASSAY_ARTICLE_NOTE)) &&
-           source->stance == ASSAY_STANCE_CONTEXT &&
-           source->check.desk.len == 0 && place->has_capture &&
-           place->exact.len == 0 && place->text_quote.rule == 0 &&
-           place->show == 0 && place->interview.who.len == 0;
-}
-
 enum assay_err assay_article_moved_from(const struct assay_log_view *view,
                                         struct assay_validity *validity,
                                         const struct assay_record *verdict,
@@ -168,8 +167,8 @@ enum assay_err assay_article_moved_from(const struct assay_log_view *view,
     if (err != ASSAY_OK) {
         return err;
     }
-    if (!name_same(verdict, earlier_out, ASSAY_REL_ON) ||
-        !name_same(verdict, earlier_out, ASSAY_REL_RESTS_ON) ||
+    if (!assay_article_name_same(verdict, earlier_out, ASSAY_REL_ON) ||
+        !assay_article_name_same(verdict, earlier_out, ASSAY_REL_RESTS_ON) ||
         !read_with_address(verdict, &now) ||
         !read_with_address(earlier_out, &then) ||
         !differs_in_address_only(&now, &then)) {
@@ -179,6 +178,7 @@ enum assay_err assay_article_moved_from(const struct assay_log_view *view,
     if (err == ASSAY_OK) {
         err = cites_no_more(view, earlier_out, verdict);
     }
-    return err == ASSAY_OK ? continues(view, validity, verdict, earlier_out)
-                           : err;
+    return err == ASSAY_OK
+               ? assay_article_continues(view, validity, verdict, earlier_out)
+               : err;
 }

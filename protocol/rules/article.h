@@ -22,6 +22,19 @@
 /* Whether a source is a saved copy of its desk's article, and says no more. */
 bool assay_article_is_copy(const struct assay_source *source);
 
+/* Whether two records name the same first record with a relation, or none. */
+bool assay_article_name_same(const struct assay_record *a,
+                             const struct assay_record *b,
+                             enum assay_relation relation);
+
+/* ASSAY_OK if two versions of a verdict are one team's, and no retracted one
+ * comes back with the later; else ASSAY_E_NOT_FOUND, or an error as below. */
+ASSAY_MUST_CHECK
+enum assay_err assay_article_continues(const struct assay_log_view *view,
+                                       struct assay_validity *validity,
+                                       const struct assay_record *verdict,
+                                       const struct assay_record *earlier);
+
 /*
  * Finds the version from which a verdict differs only in the article's address,
  * whether the two were public or not. ASSAY_E_NOT_FOUND, the view's errors and

@@ -10,23 +10,16 @@ struct reader {
     uint32_t last; /* What was read before. */
 };
 
-static bool is_in(uint32_t c, const uint_least32_t *set)
-{
-    while (*set != 0 && *set != c) {
-        set++;
-    }
-    return *set != 0;
-}
-
 static bool is_space(uint32_t c)
 {
-    return is_in(c, U"\t\n \u00a0\u1680\u2000\u2001\u2002\u2003\u2004\u2005"
-                    U"\u2006\u2007\u2008\u2009\u200a\u202f\u205f\u3000");
+    return assay_text_is_in(
+        c, U"\t\n \u00a0\u1680\u2000\u2001\u2002\u2003\u2004\u2005"
+           U"\u2006\u2007\u2008\u2009\u200a\u202f\u205f\u3000");
 }
 
 static bool is_full_stop(uint32_t c)
 {
-    return is_in(c, U".\u06d4\u0964\u3002");
+    return assay_text_is_in(c, U".\u06d4\u0964\u3002");
 }
 
 /* Without white space at its ends, and without a final full stop. The last of
@@ -58,10 +51,12 @@ static struct reader reader_of(struct assay_bytes text)
  * angle marks may compare two numbers, so they stay as they are. */
 static uint32_t plain_form(uint32_t c, uint32_t last)
 {
-    if (is_in(c, U"'\u2018\u2019\u201a\u201b\u300e\u300f")) {
-        return is_in(last, U"0123456789\u00bc\u00bd\u00be") ? '\'' : '"';
+    if (assay_text_is_in(c, U"'\u2018\u2019\u201a\u201b\u300e\u300f")) {
+        return assay_text_is_in(last, U"0123456789\u00bc\u00bd\u00be") ? '\''
+                                                                       : '"';
     }
-    if (is_in(c, U"\u00ab\u00bb\u201c\u201d\u201e\u201f\u300c\u300d")) {
+    if (assay_text_is_in(c,
+                         U"\u00ab\u00bb\u201c\u201d\u201e\u201f\u300c\u300d")) {
         return '"';
     }
     return is_space(c) ? ' ' : c;

@@ -9,9 +9,9 @@
 #include "store/fact_check/still_replaces.h"
 #include "store/fact_check/verdicts.h"
 #include "store/public/removal.h"
+#include "store/publish/release.h"
 #include "store/teams/profile.h"
 #include "workflow/import/erasure_marks.h"
-#include "workflow/publish/publish_draft.h"
 
 /* Records of a log in one answer. */
 #define PAGE_MAX 100
@@ -293,7 +293,7 @@ enum assay_err web_desk_records(struct web_desk_call *call)
 
 enum assay_err web_desk_bundle(struct web_desk_call *call)
 {
-    struct publish_plan plan = {0};
+    struct store_release plan = {0};
     struct store_row row;
     enum assay_err err = web_desk_row(call, &row);
 
@@ -302,12 +302,12 @@ enum assay_err web_desk_bundle(struct web_desk_call *call)
     }
     err = put_rewordings(call, &row.record);
     if (err == ASSAY_OK) {
-        err = publish_draft(call->view, &call->me, &row.record.id, &plan);
+        err = store_release_plan(call->view, &call->me, &row.record.id, &plan);
     }
     fmt_doc_put_bool(&call->doc, call->out, "is_scheduled",
                      plan.schedule.state != STORE_SCHEDULE_OVER);
     fmt_doc_put_bool(&call->doc, call->out, "is_under_review",
-                     plan.reason == PUBLISH_UNDER_REVIEW);
+                     plan.reason == STORE_REFUSAL_UNDER_REVIEW);
     fmt_doc_put_number(&call->doc, call->out, "signoffs_lacking",
                        plan.approvals.lacking);
     fmt_doc_put_bool(&call->doc, call->out, "has_approved",

@@ -5,9 +5,9 @@
 #include "entries.h"
 #include "protocol/kinds/ratings.h"
 #include "store/public/check_chain.h"
+#include "store/publish/same_verdict.h"
 #include "store/teams/profile.h"
 #include "workflow/export/claimreview.h"
-#include "workflow/same_verdict.h"
 
 /* A member has to see all sources before they are published. */
 #define PAGE_MAX 1000
@@ -44,15 +44,15 @@ static enum assay_err add_keepable(struct web_desk_call *call,
                                    json_t *list)
 {
     const struct store_item *item = &verdict->item;
-    enum workflow_same_verdict answer = WORKFLOW_SAME_REMOVED;
+    enum store_same_verdict answer = STORE_SAME_REMOVED;
     enum assay_err err = ASSAY_OK;
 
     if (verdict->is_current && verdict->part != ASSAY_PART_NONE &&
         web_desk_is_ours(call, &item->row->record)) {
-        err = workflow_same_verdict_check(call->unmasked, &call->me.team,
-                                          &item->id, &answer);
+        err = store_same_verdict_check(call->unmasked, &call->me.team,
+                                       &item->id, &answer);
     }
-    if (answer == WORKFLOW_SAME_ALLOWED) {
+    if (answer == STORE_SAME_ALLOWED) {
         json_t *entry = fmt_doc_object(&call->doc);
 
         fmt_doc_put_id(&call->doc, entry, "id", ASSAY_ID_VERDICT,

@@ -7,13 +7,13 @@
 #include "protocol/rules/holding.h"
 #include "store/chain/basis.h"
 #include "store/desk/stage.h"
+#include "store/publish/reach.h"
 #include "store/teams/access_entries.h"
 #include "store/teams/invitation.h"
 #include "store/teams/profile.h"
 #include "store/write/trial.h"
 #include "workflow/import/erasure_marks.h"
 #include "workflow/publish/articles.h"
-#include "workflow/publish/reach.h"
 
 /* Records in one call. Other writers wait while their signatures are checked.
  */
@@ -108,19 +108,19 @@ static enum assay_err check_reach(struct web_desk_call *call,
                                   const struct assay_record *record)
 {
     const struct assay_payload *payload = &record->payload;
-    struct publish_new_record new_record = {payload->kind, payload->about,
-                                            payload->about_count, true};
-    enum publish_reach reach = PUBLISH_REACH_NONE;
+    struct store_new_record new_record = {payload->kind, payload->about,
+                                          payload->about_count, true};
+    enum store_reach reach = STORE_REACH_NONE;
     enum assay_err err =
         store_team_holds(call->view, &by->team, &new_record.does_team_hold);
 
     if (err == ASSAY_OK) {
-        err = publish_reach_of(call->view, &new_record, &reach);
+        err = store_reach_of(call->view, &new_record, &reach);
     }
     if (err != ASSAY_OK) {
         return err;
     }
-    if (reach == PUBLISH_REACH_REMOVES) {
+    if (reach == STORE_REACH_REMOVES) {
         return web_desk_refuse(
             call, WEB_FORBIDDEN,
             "Only an editor can take down what is published.");
@@ -128,7 +128,7 @@ static enum assay_err check_reach(struct web_desk_call *call,
     const bool will_wait = assay_holding_is_marked(record) ||
                            (by->is_supervised && new_record.does_team_hold);
 
-    if (reach == PUBLISH_REACH_ADDS && !will_wait &&
+    if (reach == STORE_REACH_ADDS && !will_wait &&
         !assay_holding_may_release(by)) {
         return web_desk_refuse(call, WEB_FORBIDDEN,
                                "This would change what readers see, and your "

@@ -8,11 +8,11 @@
 #include "store/desk/unreleased.h"
 #include "store/lists.h"
 #include "store/log.h"
+#include "store/publish/bundle.h"
 #include "store/refs.h"
 #include "store/rows.h"
 #include "store/view_rules.h"
 #include "system/array.h"
-#include "workflow/publish/bundle.h"
 
 /* What goes out with an earlier entry gets none of its own. */
 static const uint64_t kinds[] = {
@@ -90,8 +90,8 @@ static enum assay_err cover(struct store_view *view, struct web_waiting *entry,
     enum assay_err err = store_lsn_set_init(&bundle, store_view_last_lsn(view));
 
     if (err == ASSAY_OK) {
-        err = publish_bundle_gather(view, &entry->item.validity.authority->team,
-                                    &entry->item.row->record, &bundle);
+        err = store_bundle_gather(view, &entry->item.validity.authority->team,
+                                  &entry->item.row->record, &bundle);
     }
     for (size_t i = 0; err == ASSAY_OK && i < bundle.count; i++) {
         err = store_view_by_lsn(view, bundle.list[i], &row);

@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "withdrawals.h"
 
-#include "../publish/reach.h"
 #include "../signed_article.h"
 #include "known_checks.h"
 #include "protocol/rules/holding.h"
 #include "signed_pages.h"
 #include "store/desk/stage.h"
+#include "store/publish/reach.h"
 
 static bool has_no_row(const struct import_signed *check)
 {
@@ -99,18 +99,18 @@ static bool may_retract(struct import_job *job, struct store_view *view,
                         const struct assay_id *id)
 {
     const struct assay_about on = {ASSAY_REL_ON, *id};
-    const struct publish_new_record retraction = {ASSAY_KIND_RETRACT, &on, 1,
-                                                  job->does_team_hold};
-    enum publish_reach reach = PUBLISH_REACH_NONE;
+    const struct store_new_record retraction = {ASSAY_KIND_RETRACT, &on, 1,
+                                                job->does_team_hold};
+    enum store_reach reach = STORE_REACH_NONE;
     struct store_stage stage;
     struct store_row row;
     enum assay_err err = store_stage_find(view, id, &row, &stage);
 
     if (err == ASSAY_OK && !assay_holding_may_release(&job->signer)) {
-        err = publish_reach_of(view, &retraction, &reach);
+        err = store_reach_of(view, &retraction, &reach);
     }
     fmt_table_fail(&job->table, err);
-    return err == ASSAY_OK && reach == PUBLISH_REACH_NONE &&
+    return err == ASSAY_OK && reach == STORE_REACH_NONE &&
            stage.author != NULL &&
            assay_validity_may_retract(&job->signer, &row.record, stage.author);
 }

@@ -8,7 +8,7 @@
 struct walk {
     struct store_view *view;
     const struct assay_authority *by;
-    struct publish_plan *plan;
+    struct store_release *plan;
     struct assay_buffer *to_approve;
     struct assay_id claim; /* Of the check at hand, if that goes out. */
     enum assay_err err;
@@ -48,8 +48,8 @@ static bool is_approved(struct walk *walk, const struct assay_record *record,
     if (approvals.lacking > 0 && !store_approvals_have(&approvals, walk->by)) {
         SYSTEM_ARRAY_ADD(walk->to_approve, record->id);
     }
-    publish_refuse_if(walk->plan, approvals.lacking > 0, PUBLISH_NEEDS_SIGNOFF,
-                      record);
+    store_release_refuse_if(walk->plan, approvals.lacking > 0,
+                            STORE_REFUSAL_NEEDS_SIGNOFF, record);
     return approvals.lacking == 0;
 }
 
@@ -121,7 +121,7 @@ static void look_at(struct walk *walk, const struct assay_record *record,
 enum assay_err publish_import(struct store_view *view,
                               const struct assay_authority *by,
                               const struct assay_id *import,
-                              struct publish_plan *plan,
+                              struct store_release *plan,
                               struct assay_buffer *to_approve)
 {
     struct walk walk = {
@@ -139,6 +139,7 @@ enum assay_err publish_import(struct store_view *view,
            has_found(&walk, store_stage_of(view, &row, &stage))) {
         look_at(&walk, &row.record, &stage);
     }
-    plan->reason = plan->is_incomplete ? PUBLISH_TEXT_MISSING : plan->reason;
+    plan->reason =
+        plan->is_incomplete ? STORE_REFUSAL_TEXT_MISSING : plan->reason;
     return walk.err == ASSAY_OK ? assay_buffer_err(to_approve) : walk.err;
 }

@@ -3,8 +3,8 @@
 #include "desk.h"
 
 #include "cli/write/record_builder.h"
-#include "workflow/publish/mark_new_record.h"
-#include "workflow/publish/publish_draft.h"
+#include "store/publish/mark_new_record.h"
+#include "store/publish/release.h"
 #include "workflow/publish/publish_import.h"
 
 struct check {
@@ -15,7 +15,7 @@ struct check {
 
 /* A plan, with its records counted by kind. */
 struct outcome {
-    enum publish_reason reason;
+    enum store_refusal reason;
     size_t claims;
     size_t sources;
     size_t verdicts;
@@ -54,7 +54,7 @@ static struct check write_check(struct desk *desk, const char *text)
 static struct outcome plan_for(struct desk *desk, struct desk_id record)
 {
     const struct assay_authority *by = NULL;
-    struct publish_plan plan = {.reason = PUBLISH_OK};
+    struct store_release plan = {.reason = STORE_ALLOWED};
     struct assay_buffer to_approve = {0};
     struct cli_signer signer;
     struct store_row row;
@@ -68,7 +68,8 @@ static struct outcome plan_for(struct desk *desk, struct desk_id record)
         assert_int_equal(
             publish_import(view, by, &record.id, &plan, &to_approve), ASSAY_OK);
     } else {
-        assert_int_equal(publish_draft(view, by, &record.id, &plan), ASSAY_OK);
+        assert_int_equal(store_release_plan(view, by, &record.id, &plan),
+                         ASSAY_OK);
     }
     struct outcome outcome = {.reason = plan.reason,
                               .to_approve = to_approve.len / ASSAY_ID_SIZE};
@@ -86,22 +87,23 @@ static struct outcome plan_for(struct desk *desk, struct desk_id record)
     return outcome;
 }
 
-static enum publish_mark mark_of(struct desk *desk, bool makes_drafts,
-                                 enum assay_kind kind,
-                                 enum assay_relation relation,
-                                 struct desk_id named)
+static enum store_marking mark_of(struct desk *desk, bool makes_drafts,
+                                  enum assay_kind kind,
+                                  enum assay_relation relation,
+                                  struct desk_id named)
 {
-    const struct publish_author author = {.team = desk->team.id,
-                                          .makes_drafts = makes_drafts};
+    const struct store_mark_author author = {.team = desk->team.id,
+                                             .makes_drafts = makes_drafts};
     struct store_draft record = {
         .kind = kind, .about = {{relation, named.id}}, .about_count = 1};
-    enum publish_mark mark = PUBLISH_MARK_PUBLIC;
+    enum store_marking mark = STORE_MARKED_PUBLIC;
 
-    assert_int_equal(publish_mark(desk_view(desk), &author, &record, &mark),
-                     ASSAY_OK);
+    assert_int_equal(
+        store_mark_new_record(desk_view(desk), &author, &record, &mark),
+        ASSAY_OK);
     assert_int_equal(record.about[record.about_count - 1].relation ==
                          ASSAY_REL_HELD_FOR,
-                     mark == PUBLISH_MARK_DRAFT);
+                     mark == STORE_MARKED_DRAFT);
     return mark;
 }
 
@@ -115,13 +117,14 @@ static void a_verdict_takes_its_own_check_along_and_no_other(void **state)
     DESK_RUN(desk, "verdict", "add", check.claim.text, "--rating", "true",
              "--rationale", "Yes.", "--beside");
     const struct outcome outcome = plan_for(desk, check.verdict);
-    assert_int_equal(outcome.reason, PUBLISH_OK);
+    assert_int_equal(outcome.reason, STORE_ALLOWED);
     assert_int_equal(outcome.claims, 1);
     assert_int_equal(outcome.sources, 1);
     assert_int_equal(outcome.captures, 1);
     assert_int_equal(outcome.verdicts, 1);
     assert_int_equal(plan_for(desk, check.claim).verdicts, 0);
-    assert_int_equal(plan_for(desk, check.source).reason, PUBLISH_ON_A_DRAFT);
+    assert_int_equal(plan_for(desk, check.source).reason,
+                     STORE_REFUSAL_ON_A_DRAFT);
 }
 
 static void a_withdrawn_source_stays_inside_with_its_page(void **state)
@@ -132,9 +135,10 @@ static void a_withdrawn_source_stays_inside_with_its_page(void **state)
     const struct check check = write_check(desk, "Boats fly.");
     DESK_RUN(desk, "retract", check.source.text, "--reason", "Private.");
     const struct outcome outcome = plan_for(desk, check.verdict);
-    assert_int_equal(outcome.reason, PUBLISH_OK);
+    assert_int_equal(outcome.reason, STORE_ALLOWED);
     assert_int_equal(outcome.sources + outcome.captures, 0);
-    assert_int_equal(plan_for(desk, check.source).reason, PUBLISH_DROPPED);
+    assert_int_equal(plan_for(desk, check.source).reason,
+                     STORE_REFUSAL_DROPPED);
 }
 
 static void a_new_wording_takes_the_sources_but_not_the_old_words(void **state)
@@ -149,7 +153,8 @@ static void a_new_wording_takes_the_sources_but_not_the_old_words(void **state)
         plan_for(desk, desk_newest(desk, ASSAY_KIND_CLAIM));
     assert_int_equal(outcome.claims, 1);
     assert_int_equal(outcome.sources, 1);
-    assert_int_equal(plan_for(desk, check.claim).reason, PUBLISH_REWORDED);
+    assert_int_equal(plan_for(desk, check.claim).reason,
+                     STORE_REFUSAL_REWORDED);
 }
 
 static void a_checkers_work_is_published_by_its_last_signoff(void **state)
@@ -159,13 +164,14 @@ static void a_checkers_work_is_published_by_its_last_signoff(void **state)
     hire(desk);
     desk->as = "ann";
     const struct check check = write_check(desk, "Boats fly.");
-    assert_int_equal(plan_for(desk, check.claim).reason, PUBLISH_NOT_ALLOWED);
+    assert_int_equal(plan_for(desk, check.claim).reason,
+                     STORE_REFUSAL_MAY_NOT_PUBLISH);
     desk->as = "ben";
     assert_int_equal(plan_for(desk, check.verdict).reason,
-                     PUBLISH_NEEDS_SIGNOFF);
+                     STORE_REFUSAL_NEEDS_SIGNOFF);
     DESK_RUN(desk, "endorse", check.verdict.text);
     assert_int_equal(plan_for(desk, check.verdict).reason,
-                     PUBLISH_ALREADY_PUBLIC);
+                     STORE_REFUSAL_ALREADY_PUBLIC);
     assert_string_equal(desk_column(desk, "claim"), "Boats fly.");
 }
 
@@ -200,7 +206,8 @@ static void a_scheduled_check_is_not_published_twice(void **state)
     const struct check check = write_check(desk, "Boats fly.");
     DESK_RUN(desk, "publish", check.verdict.text, "--at",
              "2025-07-01T06:00:00Z");
-    assert_int_equal(plan_for(desk, check.verdict).reason, PUBLISH_SCHEDULED);
+    assert_int_equal(plan_for(desk, check.verdict).reason,
+                     STORE_REFUSAL_SCHEDULED);
     assert_string_equal(desk_column(desk, "claim"), "");
 }
 
@@ -238,7 +245,7 @@ static void a_checkers_import_lists_what_to_approve(void **state)
     desk->as = "ben";
     const struct outcome outcome =
         plan_for(desk, desk_newest(desk, ASSAY_KIND_IMPORT));
-    assert_int_equal(outcome.reason, PUBLISH_NEEDS_SIGNOFF);
+    assert_int_equal(outcome.reason, STORE_REFUSAL_NEEDS_SIGNOFF);
     assert_int_equal(outcome.to_approve, 2);
     assert_int_equal(outcome.claims, 0);
 }
@@ -251,23 +258,23 @@ static void a_new_record_is_marked_by_what_it_names(void **state)
     const struct check check = write_check(desk, "Boats fly.");
     assert_int_equal(
         mark_of(desk, false, ASSAY_KIND_CHALLENGE, ASSAY_REL_ON, check.claim),
-        PUBLISH_MARK_DRAFT);
+        STORE_MARKED_DRAFT);
     DESK_RUN(desk, "publish", check.verdict.text);
     assert_int_equal(
         mark_of(desk, true, ASSAY_KIND_CHALLENGE, ASSAY_REL_ON, check.claim),
-        PUBLISH_MARK_PUBLIC);
+        STORE_MARKED_PUBLIC);
     assert_int_equal(
         mark_of(desk, false, ASSAY_KIND_SOURCE, ASSAY_REL_ON, check.claim),
-        PUBLISH_MARK_PUBLIC_CHECK);
+        STORE_MARKED_PUBLIC_CHECK);
     assert_int_equal(
         mark_of(desk, true, ASSAY_KIND_SOURCE, ASSAY_REL_ON, check.claim),
-        PUBLISH_MARK_DRAFT);
+        STORE_MARKED_DRAFT);
     assert_int_equal(mark_of(desk, true, ASSAY_KIND_VERDICT,
                              ASSAY_REL_SUPERSEDES, check.verdict),
-                     PUBLISH_MARK_REPLACES_PUBLIC);
+                     STORE_MARKED_REPLACES_PUBLIC);
     assert_int_equal(mark_of(desk, true, ASSAY_KIND_RETRACT, ASSAY_REL_ON,
                              desk_newest(desk, ASSAY_KIND_PUBLISH)),
-                     PUBLISH_MARK_UNDOES_PUBLISHING);
+                     STORE_MARKED_UNDOES_PUBLISHING);
 }
 
 int main(void)

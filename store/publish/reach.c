@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "reach.h"
 
+#include "../desk/stage.h"
+#include "../fact_check/wordings.h"
+#include "../refs.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/supervision.h"
-#include "store/desk/stage.h"
-#include "store/fact_check/wordings.h"
-#include "store/refs.h"
 
 /* The functions named find_ answer yes with ASSAY_OK, and no with
  * ASSAY_E_NOT_FOUND. */
@@ -160,7 +160,7 @@ static enum assay_err find_loss(struct store_view *view,
 }
 
 static enum assay_err find_removal(struct store_view *view,
-                                   const struct publish_new_record *retraction)
+                                   const struct store_new_record *retraction)
 {
     enum assay_err err = ASSAY_E_NOT_FOUND;
 
@@ -176,7 +176,7 @@ static enum assay_err find_removal(struct store_view *view,
 }
 
 static enum assay_err find_addition(struct store_view *view,
-                                    const struct publish_new_record *record)
+                                    const struct store_new_record *record)
 {
     if (!assay_supervision_covers_kind(record->kind)) {
         return ASSAY_E_NOT_FOUND;
@@ -186,19 +186,19 @@ static enum assay_err find_addition(struct store_view *view,
                : find_checked_end(view, record->about, record->about_count);
 }
 
-enum assay_err publish_reach_of(struct store_view *view,
-                                const struct publish_new_record *record,
-                                enum publish_reach *reach_out)
+enum assay_err store_reach_of(struct store_view *view,
+                              const struct store_new_record *record,
+                              enum store_reach *reach_out)
 {
-    enum publish_reach reach = PUBLISH_REACH_REMOVES;
+    enum store_reach reach = STORE_REACH_REMOVES;
     enum assay_err err = ASSAY_OK;
 
     if (record->kind == ASSAY_KIND_RETRACT) {
         err = find_removal(view, record);
     } else if (!assay_kind_is_decision(record->kind)) {
-        reach = PUBLISH_REACH_ADDS;
+        reach = STORE_REACH_ADDS;
         err = find_addition(view, record);
     }
-    *reach_out = err == ASSAY_E_NOT_FOUND ? PUBLISH_REACH_NONE : reach;
+    *reach_out = err == ASSAY_E_NOT_FOUND ? STORE_REACH_NONE : reach;
     return assay_allow_not_found(err);
 }

@@ -3,12 +3,12 @@
  * mark_new_record.h - decides whether a new record is public at once, or a
  * draft.
  */
-#ifndef ASSAY_WORKFLOW_PUBLISH_MARK_NEW_RECORD_H
-#define ASSAY_WORKFLOW_PUBLISH_MARK_NEW_RECORD_H
+#ifndef ASSAY_STORE_PUBLISH_MARK_NEW_RECORD_H
+#define ASSAY_STORE_PUBLISH_MARK_NEW_RECORD_H
 
-#include "store/write/author.h"
+#include "../write/author.h"
 
-struct publish_author {
+struct store_mark_author {
     struct assay_id team;
     bool makes_drafts; /* Of claims, sources, captures and verdicts. */
     bool may_replace;  /* The record needs a sign-off, or is about to be
@@ -16,22 +16,23 @@ struct publish_author {
     bool needs_editor; /* The author has no right to publish. */
 };
 
-enum publish_mark {
-    PUBLISH_MARK_PUBLIC,
-    PUBLISH_MARK_PUBLIC_CHECK, /* Public, and a part of a check. */
-    PUBLISH_MARK_DRAFT,
+enum store_marking {
+    STORE_MARKED_PUBLIC,
+    STORE_MARKED_PUBLIC_CHECK, /* Public, and a part of a check. */
+    STORE_MARKED_DRAFT,
     /* The record must not be signed: */
-    PUBLISH_MARK_NEEDS_EDITOR,
-    PUBLISH_MARK_UNDOES_PUBLISHING,
-    PUBLISH_MARK_REPLACES_PUBLIC, /* A draft's envelope alone would do that. */
-    PUBLISH_MARK_NAMES_TOO_MANY
+    STORE_MARKED_NEEDS_EDITOR,
+    STORE_MARKED_UNDOES_PUBLISHING,
+    STORE_MARKED_REPLACES_PUBLIC, /* A draft's envelope alone would do that. */
+    STORE_MARKED_NAMES_TOO_MANY
 };
 
 /* Adds held-for to an unsigned record if it is a draft, released-by for other
  * teams' records that it names, a verdict's earlier versions, and the removals
  * that the author knows of. The view's errors; ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK enum assay_err
-publish_mark(struct store_view *view, const struct publish_author *author,
-             struct store_draft *record, enum publish_mark *mark_out);
+store_mark_new_record(struct store_view *view,
+                      const struct store_mark_author *author,
+                      struct store_draft *record, enum store_marking *mark_out);
 
 #endif

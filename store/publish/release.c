@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "publish_draft.h"
+#include "release.h"
 
-#include "../same_verdict.h"
 #include "bundle.h"
 #include "protocol/kinds/plan.h"
 #include "protocol/rules/holding.h"
+#include "same_verdict.h"
 
 #include <sodium.h>
 
@@ -12,28 +12,30 @@
  * and 64 repeats in a row count against the sender. */
 #define RELEASES_MAX 60
 
-static void check_kept(struct publish_plan *plan,
+static void check_kept(struct store_release *plan,
                        const struct assay_record *record,
                        const struct store_stage *stage)
 {
-    publish_refuse_if(
+    store_release_refuse_if(
         plan, stage->is_replaced && record->payload.kind == ASSAY_KIND_CLAIM,
-        PUBLISH_REWORDED, record);
-    publish_refuse_if(plan, stage->is_dropped, PUBLISH_DROPPED, record);
-    publish_refuse_if(plan, record->body.data == NULL, PUBLISH_TEXT_MISSING,
-                      record);
+        STORE_REFUSAL_REWORDED, record);
+    store_release_refuse_if(plan, stage->is_dropped, STORE_REFUSAL_DROPPED,
+                            record);
+    store_release_refuse_if(plan, record->body.data == NULL,
+                            STORE_REFUSAL_TEXT_MISSING, record);
 }
 
 /* A verdict takes its claim along; other records wait for what they are on. */
 static enum assay_err check_on(struct store_view *view, bool is_verdict,
-                               struct publish_plan *plan)
+                               struct store_release *plan)
 {
     struct store_stage stage;
     struct store_row row;
     enum assay_err err = store_stage_find(view, &plan->check, &row, &stage);
 
     if (err == ASSAY_OK && stage.waits) {
-        publish_refuse_if(plan, !is_verdict, PUBLISH_ON_A_DRAFT, &row.record);
+        store_release_refuse_if(plan, !is_verdict, STORE_REFUSAL_ON_A_DRAFT,
+                                &row.record);
         check_kept(plan, &row.record, &stage);
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
@@ -43,38 +45,39 @@ static enum assay_err check_subject(struct store_view *view,
                                     const struct assay_authority *by,
                                     const struct assay_record *record,
                                     const struct store_stage *stage,
-                                    struct publish_plan *plan)
+                                    struct store_release *plan)
 {
     const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
     const bool is_verdict = record->payload.kind == ASSAY_KIND_VERDICT;
     const bool is_empty = plan->records.count == 0;
 
-    publish_refuse_if(plan, is_empty && !stage->waits, PUBLISH_ALREADY_PUBLIC,
-                      record);
-    publish_refuse_if(plan, is_empty && !stage->is_dropped, PUBLISH_OTHER_TEAM,
-                      record);
+    store_release_refuse_if(plan, is_empty && !stage->waits,
+                            STORE_REFUSAL_ALREADY_PUBLIC, record);
+    store_release_refuse_if(plan, is_empty && !stage->is_dropped,
+                            STORE_REFUSAL_OTHER_DESK, record);
     check_kept(plan, record, stage);
-    publish_refuse_if(
-        plan, stage->waits && workflow_same_verdict_ends_review(view, record),
-        PUBLISH_UNDER_REVIEW, record);
+    store_release_refuse_if(
+        plan, stage->waits && store_same_verdict_ends_review(view, record),
+        STORE_REFUSAL_UNDER_REVIEW, record);
     plan->check = on != NULL ? *on : record->id;
     enum assay_err err =
         store_schedule_find(view, &plan->check, by, &plan->schedule);
-    publish_refuse_if(plan, err == ASSAY_OK, PUBLISH_SCHEDULED, record);
+    store_release_refuse_if(plan, err == ASSAY_OK, STORE_REFUSAL_SCHEDULED,
+                            record);
     err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
     if (err == ASSAY_OK && is_verdict && !stage->is_dropped) {
         err = store_stage_approvals(view, &record->id, stage->author,
                                     &plan->approvals);
     }
-    publish_refuse_if(plan, plan->approvals.lacking > 0, PUBLISH_NEEDS_SIGNOFF,
-                      record);
+    store_release_refuse_if(plan, plan->approvals.lacking > 0,
+                            STORE_REFUSAL_NEEDS_SIGNOFF, record);
     return err == ASSAY_OK && on != NULL ? check_on(view, is_verdict, plan)
                                          : err;
 }
 
 static void check_whole(struct store_view *view,
                         const struct assay_record *record,
-                        struct publish_plan *plan)
+                        struct store_release *plan)
 {
     const bool lacks_text = record->body.data == NULL;
     bool lacks_record = false;
@@ -86,15 +89,17 @@ static void check_whole(struct store_view *view,
         lacks_record |= about->relation <= ASSAY_REL_CITES &&
                         store_view_by_id(view, &about->id, &named) != ASSAY_OK;
     }
-    publish_refuse_if(plan, lacks_record, PUBLISH_RECORD_MISSING, record);
-    publish_refuse_if(plan, lacks_text, PUBLISH_TEXT_MISSING, record);
+    store_release_refuse_if(plan, lacks_record, STORE_REFUSAL_RECORD_MISSING,
+                            record);
+    store_release_refuse_if(plan, lacks_text, STORE_REFUSAL_TEXT_MISSING,
+                            record);
     plan->is_incomplete |= lacks_record || lacks_text;
 }
 
-enum assay_err publish_draft(struct store_view *view,
-                             const struct assay_authority *by,
-                             const struct assay_id *id,
-                             struct publish_plan *plan)
+enum assay_err store_release_plan(struct store_view *view,
+                                  const struct assay_authority *by,
+                                  const struct assay_id *id,
+                                  struct store_release *plan)
 {
     struct store_stage stage;
     struct store_row row;
@@ -104,8 +109,7 @@ enum assay_err publish_draft(struct store_view *view,
         err = store_lsn_set_init(&plan->records, store_view_last_lsn(view));
     }
     if (err == ASSAY_OK) {
-        err =
-            publish_bundle_gather(view, &by->team, &row.record, &plan->records);
+        err = store_bundle_gather(view, &by->team, &row.record, &plan->records);
     }
     if (err == ASSAY_OK) {
         err = check_subject(view, by, &row.record, &stage, plan);
@@ -116,15 +120,16 @@ enum assay_err publish_draft(struct store_view *view,
             check_whole(view, &row.record, plan);
         }
     }
-    publish_refuse_if(plan, err == ASSAY_OK && !assay_holding_may_release(by),
-                      PUBLISH_NOT_ALLOWED, &row.record);
+    store_release_refuse_if(plan,
+                            err == ASSAY_OK && !assay_holding_may_release(by),
+                            STORE_REFUSAL_MAY_NOT_PUBLISH, &row.record);
     return err;
 }
 
-enum assay_err publish_after_signoff(struct store_view *view,
-                                     const struct assay_authority *by,
-                                     const struct assay_id *verdict,
-                                     struct publish_plan *plan)
+enum assay_err store_release_after_signoff(struct store_view *view,
+                                           const struct assay_authority *by,
+                                           const struct assay_id *verdict,
+                                           struct store_release *plan)
 {
     struct store_stage stage;
     struct store_row row;
@@ -141,12 +146,13 @@ enum assay_err publish_after_signoff(struct store_view *view,
     const bool is_last = plan->approvals.count > 0 &&
                          plan->approvals.lacking == 0 &&
                          by->role == ASSAY_ROLE_EDITOR;
-    return is_last ? publish_draft(view, by, verdict, plan) : err;
+    return is_last ? store_release_plan(view, by, verdict, plan) : err;
 }
 
-enum assay_err publish_next_record(struct store_view *view,
-                                   const struct publish_plan *plan,
-                                   size_t *next, struct store_draft *record)
+enum assay_err store_release_next_record(struct store_view *view,
+                                         const struct store_release *plan,
+                                         size_t *next,
+                                         struct store_draft *record)
 {
     struct store_row row;
 
@@ -164,9 +170,9 @@ enum assay_err publish_next_record(struct store_view *view,
     return ASSAY_OK;
 }
 
-enum assay_err publish_write_schedule(struct store_view *view, uint64_t lsn,
-                                      uint64_t at_s,
-                                      struct assay_cbor_writer *writer)
+enum assay_err store_release_write_schedule(struct store_view *view,
+                                            uint64_t lsn, uint64_t at_s,
+                                            struct assay_cbor_writer *writer)
 {
     struct assay_plan plan = {.at_s = at_s};
     uint8_t salt[ASSAY_SALT_SIZE];

@@ -2,11 +2,11 @@
 /*
  * bundle.h - the waiting records that are published together. Not installed.
  */
-#ifndef ASSAY_WORKFLOW_PUBLISH_BUNDLE_H
-#define ASSAY_WORKFLOW_PUBLISH_BUNDLE_H
+#ifndef ASSAY_STORE_PUBLISH_BUNDLE_H
+#define ASSAY_STORE_PUBLISH_BUNDLE_H
 
-#include "store/lsn_set.h"
-#include "store/view.h"
+#include "../lsn_set.h"
+#include "../view.h"
 
 /*
  * Adds what a team publishes with a record, as far as it is the team's own,
@@ -20,9 +20,9 @@
  * Never another verdict or another claim. The view's errors; ASSAY_E_NOMEM.
  */
 ASSAY_MUST_CHECK
-enum assay_err publish_bundle_gather(struct store_view *view,
-                                     const struct assay_id *team,
-                                     const struct assay_record *subject,
-                                     struct store_lsn_set *bundle);
+enum assay_err store_bundle_gather(struct store_view *view,
+                                   const struct assay_id *team,
+                                   const struct assay_record *subject,
+                                   struct store_lsn_set *bundle);
 
 #endif

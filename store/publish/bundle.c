@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "bundle.h"
 
+#include "../desk/stage.h"
+#include "../fact_check/wordings.h"
+#include "../refs.h"
 #include "protocol/rules/trace.h"
-#include "store/desk/stage.h"
-#include "store/fact_check/wordings.h"
-#include "store/refs.h"
 
 struct gathering {
     struct store_view *view;
@@ -218,10 +218,10 @@ static enum assay_err add_parts(const struct gathering *gathering,
     return err;
 }
 
-enum assay_err publish_bundle_gather(struct store_view *view,
-                                     const struct assay_id *team,
-                                     const struct assay_record *subject,
-                                     struct store_lsn_set *bundle)
+enum assay_err store_bundle_gather(struct store_view *view,
+                                   const struct assay_id *team,
+                                   const struct assay_record *subject,
+                                   struct store_lsn_set *bundle)
 {
     const struct gathering gathering = {view, team, bundle};
     const struct assay_id *on = assay_record_about(subject, ASSAY_REL_ON);

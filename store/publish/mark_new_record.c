@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "mark_new_record.h"
 
+#include "../desk/schedule.h"
+#include "../desk/stage.h"
+#include "../fact_check/verdicts.h"
+#include "../public/removal.h"
 #include "protocol/rules/holding.h"
 #include "reach.h"
-#include "store/desk/schedule.h"
-#include "store/desk/stage.h"
-#include "store/fact_check/verdicts.h"
-#include "store/public/removal.h"
 
 /* What the records that a new one names mean for it. */
 struct named {
@@ -97,22 +97,22 @@ static enum assay_err look_at(struct store_view *view,
     return ASSAY_OK;
 }
 
-enum assay_err publish_mark(struct store_view *view,
-                            const struct publish_author *author,
-                            struct store_draft *record,
-                            enum publish_mark *mark_out)
+enum assay_err store_mark_new_record(struct store_view *view,
+                                     const struct store_mark_author *author,
+                                     struct store_draft *record,
+                                     enum store_marking *mark_out)
 {
     const bool is_of_check = is_part_of_check(record->kind);
     struct named named = {0};
-    enum publish_reach reach = PUBLISH_REACH_NONE;
+    enum store_reach reach = STORE_REACH_NONE;
     enum assay_err err = store_verdicts_name_ancestors(view, record);
 
     if (err == ASSAY_OK && author->needs_editor) {
-        const struct publish_new_record new_record = {
+        const struct store_new_record new_record = {
             (uint64_t)record->kind, record->about, record->about_count,
             author->makes_drafts};
 
-        err = publish_reach_of(view, &new_record, &reach);
+        err = store_reach_of(view, &new_record, &reach);
     }
     if (err != ASSAY_OK) {
         return err;
@@ -127,21 +127,21 @@ enum assay_err publish_mark(struct store_view *view,
         }
     }
     if (record->kind == ASSAY_KIND_RETRACT && named.has_publish) {
-        *mark_out = PUBLISH_MARK_UNDOES_PUBLISHING;
-    } else if (reach == PUBLISH_REACH_REMOVES) {
-        *mark_out = PUBLISH_MARK_NEEDS_EDITOR;
-    } else if (reach == PUBLISH_REACH_NONE && !named.has_draft &&
+        *mark_out = STORE_MARKED_UNDOES_PUBLISHING;
+    } else if (reach == STORE_REACH_REMOVES) {
+        *mark_out = STORE_MARKED_NEEDS_EDITOR;
+    } else if (reach == STORE_REACH_NONE && !named.has_draft &&
                !(author->makes_drafts && is_of_check)) {
         *mark_out =
-            is_of_check ? PUBLISH_MARK_PUBLIC_CHECK : PUBLISH_MARK_PUBLIC;
+            is_of_check ? STORE_MARKED_PUBLIC_CHECK : STORE_MARKED_PUBLIC;
     } else if (named.replaces_public && !author->may_replace) {
-        *mark_out = PUBLISH_MARK_REPLACES_PUBLIC;
+        *mark_out = STORE_MARKED_REPLACES_PUBLIC;
     } else if (record->about_count == ASSAY_LIST_MAX) {
-        *mark_out = PUBLISH_MARK_NAMES_TOO_MANY;
+        *mark_out = STORE_MARKED_NAMES_TOO_MANY;
     } else {
         record->about[record->about_count++] =
             (struct assay_about){ASSAY_REL_HELD_FOR, author->team};
-        *mark_out = PUBLISH_MARK_DRAFT;
+        *mark_out = STORE_MARKED_DRAFT;
     }
     return author->needs_editor
                ? ASSAY_OK

@@ -1,13 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "same_verdict.h"
 
-#include "store/chain/chain.h"
-#include "store/handle.h"
-#include "store/public/cover.h"
+#include "../chain/chain.h"
+#include "../handle.h"
+#include "../public/cover.h"
 
-enum assay_err workflow_same_verdict_check(
-    struct store_view *view, const struct assay_id *team,
-    const struct assay_id *verdict, enum workflow_same_verdict *answer_out)
+enum assay_err store_same_verdict_check(struct store_view *view,
+                                        const struct assay_id *team,
+                                        const struct assay_id *verdict,
+                                        enum store_same_verdict *answer_out)
 {
     struct store_visibility room = {.ledger = store_view_ledger(view),
                                     .view = view,
@@ -22,11 +23,11 @@ enum assay_err workflow_same_verdict_check(
     }
     if (item.body != STORE_BODY_HELD ||
         store_cover_find(&room, &row.record, NULL)) {
-        *answer_out = WORKFLOW_SAME_REMOVED;
+        *answer_out = STORE_SAME_REMOVED;
     } else if (item.review.is_open) {
-        *answer_out = WORKFLOW_SAME_UNDER_REVIEW;
+        *answer_out = STORE_SAME_UNDER_REVIEW;
     } else {
-        *answer_out = WORKFLOW_SAME_ALLOWED;
+        *answer_out = STORE_SAME_ALLOWED;
     }
     store_visibility_clear(&room);
     return room.err;
@@ -45,8 +46,8 @@ static bool is_repeated(const struct assay_record *earlier,
            assay_bytes_equal(said[0].rationale, said[1].rationale);
 }
 
-bool workflow_same_verdict_ends_review(struct store_view *view,
-                                       const struct assay_record *verdict)
+bool store_same_verdict_ends_review(struct store_view *view,
+                                    const struct assay_record *verdict)
 {
     for (size_t i = 0; i < verdict->payload.about_count; i++) {
         const struct assay_about *about = &verdict->payload.about[i];

@@ -7,20 +7,20 @@
  * guarded from the start. A team that keeps no drafts has let all its members
  * speak in public; there, only published findings are guarded.
  */
-#ifndef ASSAY_WORKFLOW_PUBLISH_REACH_H
-#define ASSAY_WORKFLOW_PUBLISH_REACH_H
+#ifndef ASSAY_STORE_PUBLISH_REACH_H
+#define ASSAY_STORE_PUBLISH_REACH_H
 
-#include "store/view.h"
+#include "../view.h"
 
-enum publish_reach {
-    PUBLISH_REACH_NONE,
+enum store_reach {
+    STORE_REACH_NONE,
     /* Without the right to publish, the record has to be a draft. */
-    PUBLISH_REACH_ADDS,
+    STORE_REACH_ADDS,
     /* Its envelope alone has this effect, so being a draft would not help. */
-    PUBLISH_REACH_REMOVES
+    STORE_REACH_REMOVES
 };
 
-struct publish_new_record {
+struct store_new_record {
     uint64_t kind;
     const struct assay_about *about;
     size_t about_count;
@@ -29,8 +29,8 @@ struct publish_new_record {
 
 /* The view's errors; ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
-enum assay_err publish_reach_of(struct store_view *view,
-                                const struct publish_new_record *record,
-                                enum publish_reach *reach_out);
+enum assay_err store_reach_of(struct store_view *view,
+                              const struct store_new_record *record,
+                              enum store_reach *reach_out);
 
 #endif

@@ -1,0 +1,182 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "minor_edit.h"
+
+#include "../text.h"
+#include "article.h"
+#include "holding.h"
+#include "trace.h"
+
+/* The zero of each script's ten digits, in Unicode's basic plane. */
+static const uint32_t zeros[] = {
+    0x0030, 0x0660, 0x06f0, 0x07c0, 0x0966, 0x09e6, 0x0a66, 0x0ae6,
+    0x0b66, 0x0be6, 0x0c66, 0x0ce6, 0x0d66, 0x0de6, 0x0e50, 0x0ed0,
+    0x0f20, 0x1040, 0x1090, 0x17e0, 0x1810, 0x1946, 0x19d0, 0x1a80,
+    0x1a90, 0x1b50, 0x1bb0, 0x1c40, 0x1c50, 0xa620, 0xa8d0, 0xa900,
+    0xa9d0, 0xa9f0, 0xaa50, 0xabf0, 0xff10};
+
+static bool is_digit(uint32_t c)
+{
+    for (size_t i = 0; i < sizeof(zeros) / sizeof(zeros[0]) && zeros[i] <= c;
+         i++) {
+        if (c < zeros[i] + 10) {
+            return true;
+        }
+    }
+    /* Raised digits, fractions and the numerals of Chinese and Japanese. */
+    return assay_text_is_in(
+        c, U"\u00b2\u00b3\u00b9\u00bc\u00bd\u00be\u3007\u4e00\u4e8c\u4e09\u56db"
+           U"\u4e94\u516d\u4e03\u516b\u4e5d");
+}
+
+static bool has_digit_at(struct assay_bytes text, size_t pos)
+{
+    return pos < text.len && is_digit(assay_text_next(text, &pos));
+}
+
+/* RECORDS 12.12: "A number is a run of digits, with each full stop, comma or
+ * minus sign that stands directly before a digit." Empty at the end. */
+static struct assay_bytes next_number(struct assay_bytes text, size_t *pos)
+{
+    struct assay_bytes number = ASSAY_BYTES_NONE;
+
+    while (*pos < text.len) {
+        const size_t start = *pos;
+        const uint32_t c = assay_text_next(text, pos);
+
+        if (is_digit(c) ||
+            (assay_text_is_in(c, U".,-\u2212") && has_digit_at(text, *pos))) {
+            number.data = number.len == 0 ? text.data + start : number.data;
+            number.len += *pos - start;
+        } else if (number.len > 0) {
+            break;
+        }
+    }
+    return number;
+}
+
+static bool has_same_numbers(struct assay_bytes a, struct assay_bytes b)
+{
+    struct assay_bytes number;
+    size_t first = 0;
+    size_t second = 0;
+
+    do {
+        number = next_number(a, &first);
+        if (!assay_bytes_equal(number, next_number(b, &second))) {
+            return false;
+        }
+    } while (number.len > 0);
+    return true;
+}
+
+static bool read_verdict(const struct assay_record *record,
+                         struct assay_verdict *verdict_out)
+{
+    return record->body.data != NULL &&
+           assay_verdict_read(record->body, verdict_out, NULL) == ASSAY_OK;
+}
+
+/* Otherwise a desk could undo a correction by mending the version before it. */
+static enum assay_err replaces_only_drafts(const struct assay_log_view *view,
+                                           struct assay_validity *validity,
+                                           const struct assay_record *verdict,
+                                           const struct assay_record *earlier)
+{
+    struct assay_record other;
+    bool waits = true;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0;
+         err == ASSAY_OK && waits && i < verdict->payload.about_count; i++) {
+        const struct assay_about *about = &verdict->payload.about[i];
+
+        if (about->relation != ASSAY_REL_SUPERSEDES ||
+            assay_id_equal(&about->id, &earlier->id) ||
+            assay_record_names(earlier, ASSAY_REL_SUPERSEDES, &about->id)) {
+            continue;
+        }
+        err = view->load(view->context, &about->id, &other);
+        if (err == ASSAY_OK) {
+            err = assay_holding_waits(view, validity, &other, &waits);
+        }
+        err = assay_allow_not_found(err);
+    }
+    return waits ? err : ASSAY_E_NOT_FOUND;
+}
+
+const char *assay_minor_claim_obstacle(const struct assay_claim *now,
+                                       const struct assay_claim *then)
+{
+    if (!assay_bytes_equal(now->speaker, then->speaker)) {
+        return "speaker";
+    }
+    if (!assay_bytes_equal(now->said, then->said)) {
+        return "said";
+    }
+    return has_same_numbers(now->text, then->text) ? NULL : "text";
+}
+
+const char *assay_minor_verdict_obstacle(const struct assay_verdict *now,
+                                         const struct assay_verdict *then)
+{
+    if (now->rating != then->rating) {
+        return "rating";
+    }
+    if (!assay_bytes_equal(now->label, then->label)) {
+        return "label";
+    }
+    if (!assay_bytes_equal(now->published, then->published)) {
+        return "published";
+    }
+    if (!has_same_numbers(now->headline, then->headline)) {
+        return "headline";
+    }
+    return has_same_numbers(now->rationale, then->rationale) ? NULL
+                                                             : "rationale";
+}
+
+const char *assay_minor_source_obstacle(const struct assay_source *now,
+                                        const struct assay_source *then)
+{
+    if (!has_same_numbers(now->title, then->title) && then->title.len > 0) {
+        return "title";
+    }
+    if (!has_same_numbers(now->note, then->note) && then->note.len > 0) {
+        return "note";
+    }
+    return has_same_numbers(assay_trace_quote(&now->place),
+                            assay_trace_quote(&then->place))
+               ? NULL
+               : "place";
+}
+
+enum assay_err assay_minor_edit_of(const struct assay_log_view *view,
+                                   struct assay_validity *validity,
+                                   const struct assay_record *verdict,
+                                   struct assay_record *earlier_out)
+{
+    const struct assay_id *id =
+        assay_record_about(verdict, ASSAY_REL_MINOR_EDIT_OF);
+    struct assay_verdict now;
+    struct assay_verdict then;
+
+    if (id == NULL || verdict->payload.kind != ASSAY_KIND_VERDICT ||
+        !assay_record_names(verdict, ASSAY_REL_SUPERSEDES, id)) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    enum assay_err err = view->load(view->context, id, earlier_out);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (earlier_out->payload.kind != ASSAY_KIND_VERDICT ||
+        !assay_article_name_same(verdict, earlier_out, ASSAY_REL_RESTS_ON) ||
+        (read_verdict(verdict, &now) && read_verdict(earlier_out, &then) &&
+         assay_minor_verdict_obstacle(&now, &then) != NULL)) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    err = replaces_only_drafts(view, validity, verdict, earlier_out);
+    return err == ASSAY_OK
+               ? assay_article_continues(view, validity, verdict, earlier_out)
+               : err;
+}

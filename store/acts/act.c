@@ -1,0 +1,128 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Begins an act, and ends it in a commit or a schedule. */
+#include "planner.h"
+
+#include "../handle.h"
+#include "../publish/release.h"
+#include "../teams/profile.h"
+#include "../view_rules.h"
+#include "../write/batch_end.h"
+#include "../write/trial.h"
+#include "system/array.h"
+
+#include <string.h>
+
+/* Adds each record before the scheduled ones: two lengths, envelope and body.
+ */
+static void copy_drafts(struct store_act *act, struct assay_buffer *copies)
+{
+    struct store_view *before = NULL;
+    struct store_view *view = store_act_view(act);
+    struct store_row row;
+
+    if (!store_act_ok(act, store_view_begin(store_view_ledger(view), STORE_NOW,
+                                            &before))) {
+        return;
+    }
+    uint64_t lsn = store_view_last_lsn(before);
+
+    store_view_end(before);
+    while (++lsn < act->schedule_lsn &&
+           store_act_ok(act, store_view_by_lsn(view, lsn, &row))) {
+        const size_t lengths[] = {row.record.envelope.len, row.record.body.len};
+
+        SYSTEM_ARRAY_ADD(copies, lengths);
+        assay_buffer_add(copies, row.record.envelope);
+        assay_buffer_add(copies, row.record.body);
+    }
+    (void)store_act_ok(act, assay_buffer_err(copies));
+}
+
+static void put_drafts(struct store_act *act, const struct assay_buffer *copies)
+{
+    struct assay_record record;
+    size_t lengths[2];
+    uint64_t lsn = 0;
+    bool has_new_body = false;
+
+    for (size_t at = 0; act->err == ASSAY_OK && at < copies->len;
+         at += sizeof(lengths) + lengths[0] + lengths[1]) {
+        const uint8_t *envelope = copies->data + at + sizeof(lengths);
+
+        memcpy(lengths, copies->data + at, sizeof(lengths));
+        if (store_act_ok(act, assay_record_parse(
+                                  (struct assay_bytes){envelope, lengths[0]},
+                                  (struct assay_bytes){envelope + lengths[0],
+                                                       lengths[1]},
+                                  &record, NULL))) {
+            act->err =
+                store_batch_put(act->batch, &record, &lsn, &has_new_body);
+        }
+    }
+}
+
+/* A batch can't give records back. So a new one gets the drafts, and a schedule
+ * with the other records. */
+static void schedule(struct store_act *act)
+{
+    struct store_ledger *ledger = store_view_ledger(store_act_view(act));
+    struct store_draft draft =
+        store_draft_on(ASSAY_KIND_SCHEDULE, &act->outcome.subject);
+    struct assay_buffer drafts = {0};
+    struct store_body body;
+    enum assay_err err =
+        store_release_write_schedule(store_act_view(act), act->schedule_lsn - 1,
+                                     act->at_s, store_body_begin(&body));
+
+    if (err == ASSAY_OK) {
+        err = assay_cbor_writer_finish(&body.writer, &draft.body);
+    }
+    (void)store_act_need(act, err != ASSAY_E_LIMIT, STORE_REFUSAL_NOT_FOR_LATER,
+                         NULL);
+    (void)store_act_ok(act, err);
+    copy_drafts(act, &drafts);
+    store_act_name(act, &draft, ASSAY_REL_HELD_FOR, &act->by.team);
+    store_batch_abort(act->batch);
+    act->batch = NULL;
+    if (act->err == ASSAY_OK) {
+        act->err = store_batch_begin(ledger, act->now_s, &act->batch);
+    }
+    put_drafts(act, &drafts);
+    act->outcome.schedule = store_act_write(act, &draft);
+    assay_buffer_clear(&drafts);
+}
+
+void store_act_begin(struct store_act *act, struct store_batch *batch,
+                     const struct assay_id *grant, const uint8_t *secret,
+                     uint64_t now_s)
+{
+    const struct assay_authority *by = NULL;
+
+    *act = (struct store_act){.batch = batch, .secret = secret, .now_s = now_s};
+    if (secret == NULL) {
+        store_trial_mark(batch);
+    }
+    if (store_act_ok(act,
+                     store_view_authority(store_act_view(act), grant, &by)) &&
+        by != NULL) {
+        act->by = *by;
+        act->err = store_team_holds(store_act_view(act), &act->by.team,
+                                    &act->makes_drafts);
+    } else {
+        (void)store_act_ok(act, ASSAY_E_AUTH);
+    }
+}
+
+enum assay_err store_act_end(struct store_act *act)
+{
+    if (act->secret == NULL) {
+        store_batch_abort(act->batch);
+    } else {
+        if (act->err == ASSAY_OK && act->schedule_lsn != 0) {
+            schedule(act);
+        }
+        act->err = store_batch_end(act->batch, act->err);
+    }
+    act->batch = NULL;
+    return act->err;
+}

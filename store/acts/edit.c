@@ -1,0 +1,442 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "edit.h"
+
+#include "../publish/same_verdict.h"
+#include "judge.h"
+#include "merge.h"
+#include "protocol/rules/holding.h"
+#include "protocol/rules/minor_edit.h"
+#include "publish.h"
+#include "sources.h"
+#include "wordings.h"
+
+#include <stdlib.h>
+#include <time.h>
+
+#define DAY_S 86400
+#define DAY_SIZE sizeof("YYYY-MM-DD")
+
+/* What the edit comes to. The newest versions get the member's changes. */
+struct decision {
+    enum store_edit_cause cause;
+    struct assay_bytes note;
+    bool has_new_wording;
+    bool has_new_fields; /* Of the verdict. */
+    bool has_new_sources;
+    struct assay_id last; /* The record that is published. */
+};
+
+/* An edit of a waiting edit keeps what that one says. */
+static void take_cause(const struct store_editing *editing,
+                       struct decision *decision)
+{
+    const struct store_edited_verdict *newest =
+        &editing->verdicts[STORE_NEWEST];
+    const struct store_edited_verdict *published =
+        &editing->verdicts[STORE_PUBLIC];
+    const struct assay_change *change = &newest->fields.change;
+
+    decision->cause = editing->edit->cause;
+    decision->note = editing->edit->note;
+    if (decision->cause != STORE_EDIT_UNSTATED || !published->is_there ||
+        assay_id_equal(&newest->id, &published->id)) {
+        return;
+    }
+    if (store_draft_names(&newest->named, ASSAY_REL_MINOR_EDIT_OF,
+                          &published->id)) {
+        decision->cause = STORE_EDIT_MINOR;
+    } else if (change->cause != ASSAY_CAUSE_NONE) {
+        decision->cause = change->cause == ASSAY_CAUSE_ERROR
+                              ? STORE_EDIT_CORRECTION
+                              : STORE_EDIT_UPDATE;
+        decision->note = change->what;
+    }
+}
+
+static bool merge_claim(struct store_editing *editing)
+{
+    struct store_edited_claim *from = &editing->claims[STORE_FROM];
+    struct store_edited_claim *newest = &editing->claims[STORE_NEWEST];
+    const struct assay_claim *wanted = editing->edit->wording;
+    struct store_act *act = editing->act;
+    struct store_target claim;
+
+    if (wanted == NULL ||
+        !store_act_need(act, from->is_there && newest->is_there,
+                        STORE_REFUSAL_DROPPED, &from->id)) {
+        return false;
+    }
+    return store_merge_claim(act, &from->fields, wanted, &newest->fields) &&
+           store_act_find(act, &newest->id, 0, &claim) &&
+           store_act_may_reword(act, &claim.item);
+}
+
+/* The old rating's word must not stand beside a new rating. */
+static bool merge_verdict(struct store_editing *editing)
+{
+    const struct assay_verdict *from = &editing->verdicts[STORE_FROM].fields;
+    const struct assay_verdict *wanted = editing->edit->verdict;
+    struct assay_verdict *newest = &editing->verdicts[STORE_NEWEST].fields;
+    const enum assay_rating rating = newest->rating;
+
+    if (wanted == NULL) {
+        return false;
+    }
+    const bool has_new_label = !assay_bytes_equal(wanted->label, from->label);
+
+    if (!assay_bytes_equal(wanted->published, from->published)) {
+        store_act_check_date(editing->act, wanted->published);
+    }
+    (void)store_act_need_field(editing->act,
+                               !has_new_label || rating == from->rating ||
+                                   rating == wanted->rating,
+                               STORE_REFUSAL_CONFLICT, "rating");
+    const bool has_changed =
+        store_merge_verdict(editing->act, from, wanted, newest);
+
+    if (newest->rating != rating && !has_new_label) {
+        newest->label = ASSAY_BYTES_NONE;
+    }
+    return has_changed;
+}
+
+static bool changes_wording(const struct store_editing *editing)
+{
+    const struct store_edited_claim *published = &editing->claims[STORE_PUBLIC];
+
+    return published->is_there &&
+           store_claims_differ(&published->fields,
+                               &editing->claims[STORE_NEWEST].fields);
+}
+
+/* Dropping a withdrawn source is no change that the member has made. */
+static bool changes_verdict(const struct store_editing *editing)
+{
+    const struct store_edited_verdict *published =
+        &editing->verdicts[STORE_PUBLIC];
+
+    return published->is_there &&
+           (store_verdicts_differ(&published->fields,
+                                  &editing->verdicts[STORE_NEWEST].fields) ||
+            store_editing_cites_more(editing, STORE_PUBLIC));
+}
+
+static void check_minor(const struct store_editing *editing)
+{
+    const struct store_edited_claim *claims = editing->claims;
+    const struct store_edited_verdict *verdicts = editing->verdicts;
+    const char *field = NULL;
+
+    if (claims[STORE_PUBLIC].is_there) {
+        field = assay_minor_claim_obstacle(&claims[STORE_NEWEST].fields,
+                                           &claims[STORE_PUBLIC].fields);
+    }
+    if (field == NULL && verdicts[STORE_PUBLIC].is_there) {
+        field = assay_minor_verdict_obstacle(&verdicts[STORE_NEWEST].fields,
+                                             &verdicts[STORE_PUBLIC].fields);
+        store_editing_check_minor_evidence(editing);
+    }
+    (void)store_act_need_field(editing->act, field == NULL,
+                               STORE_REFUSAL_NOT_MINOR, field);
+}
+
+static bool is_explained(const struct decision *decision)
+{
+    return decision->cause == STORE_EDIT_UPDATE ||
+           decision->cause == STORE_EDIT_CORRECTION;
+}
+
+/* Readers are told nothing about what they never had. A desk may correct its
+ * verdict by the note alone. */
+static void settle_cause(const struct store_editing *editing,
+                         struct decision *decision)
+{
+    struct store_act *act = editing->act;
+    const bool is_noticed =
+        changes_wording(editing) || changes_verdict(editing);
+
+    if (!is_noticed && !editing->verdicts[STORE_PUBLIC].is_there) {
+        act->outcome.hints |=
+            decision->note.len > 0 ? STORE_HINT_NOTE_LEFT_OUT : 0;
+        decision->cause = STORE_EDIT_UNSTATED;
+    } else if (decision->cause == STORE_EDIT_MINOR) {
+        check_minor(editing);
+    } else if (is_explained(decision)) {
+        (void)store_act_need_field(act, decision->note.len > 0,
+                                   STORE_REFUSAL_NEEDS_CAUSE, "what");
+    } else {
+        (void)store_act_need_field(act, !is_noticed, STORE_REFUSAL_NEEDS_CAUSE,
+                                   "cause");
+    }
+    if (!is_explained(decision)) {
+        decision->note = ASSAY_BYTES_NONE;
+    }
+}
+
+/* A waiting wording is signed again if it says otherwise whether it is minor,
+ * or has to carry the note. */
+static bool needs_wording(const struct store_editing *editing,
+                          const struct decision *decision)
+{
+    const struct store_edited_claim *claims = editing->claims;
+    const bool is_waiting =
+        claims[STORE_PUBLIC].is_there &&
+        !assay_id_equal(&claims[STORE_PUBLIC].id, &claims[STORE_NEWEST].id);
+
+    return decision->has_new_wording ||
+           (is_waiting && claims[STORE_NEWEST].is_minor !=
+                              (decision->cause == STORE_EDIT_MINOR)) ||
+           (is_waiting && is_explained(decision) &&
+            !editing->verdicts[STORE_PUBLIC].is_there);
+}
+
+static struct assay_change change_of(const struct store_editing *editing,
+                                     const struct decision *decision)
+{
+    if (!is_explained(decision) || !editing->verdicts[STORE_PUBLIC].is_there) {
+        return (struct assay_change){.cause = ASSAY_CAUSE_NONE};
+    }
+    return (struct assay_change){decision->cause == STORE_EDIT_UPDATE
+                                     ? ASSAY_CAUSE_NEW_FACTS
+                                     : ASSAY_CAUSE_ERROR,
+                                 decision->note};
+}
+
+static bool needs_verdict(const struct store_editing *editing,
+                          const struct decision *decision,
+                          const struct assay_id *claim)
+{
+    const struct store_edited_verdict *newest =
+        &editing->verdicts[STORE_NEWEST];
+    const struct store_edited_verdict *published =
+        &editing->verdicts[STORE_PUBLIC];
+    const struct assay_change change = change_of(editing, decision);
+
+    if (decision->has_new_fields || !newest->is_there) {
+        return decision->has_new_fields;
+    }
+    if (decision->has_new_sources ||
+        !store_draft_names(&newest->named, ASSAY_REL_ON, claim) ||
+        store_editing_cites_differ(editing, STORE_NEWEST)) {
+        return true;
+    }
+    if (!published->is_there || assay_id_equal(&newest->id, &published->id)) {
+        return change.cause != ASSAY_CAUSE_NONE &&
+               !assay_bytes_equal(change.what, newest->fields.change.what);
+    }
+    return change.cause != newest->fields.change.cause ||
+           !assay_bytes_equal(change.what, newest->fields.change.what) ||
+           store_draft_names(&newest->named, ASSAY_REL_MINOR_EDIT_OF,
+                             &published->id) !=
+               (decision->cause == STORE_EDIT_MINOR);
+}
+
+/* A verdict that is only carried over states the day of its publication. */
+static void keep_date(const struct store_editing *editing,
+                      struct assay_verdict *verdict, char day[DAY_SIZE])
+{
+    const time_t dated = (time_t)editing->verdicts[STORE_PUBLIC].dated_s;
+    struct tm parts;
+
+    if (verdict->published.len == 0 &&
+        (uint64_t)dated / DAY_S < editing->act->now_s / DAY_S &&
+        gmtime_r(&dated, &parts) != NULL &&
+        strftime(day, DAY_SIZE, "%Y-%m-%d", &parts) > 0) {
+        verdict->published = assay_bytes_of(day);
+    }
+}
+
+static struct assay_id put_verdict(struct store_editing *editing,
+                                   const struct decision *decision,
+                                   const struct assay_id *claim)
+{
+    const struct store_edited_verdict *published =
+        &editing->verdicts[STORE_PUBLIC];
+    struct assay_verdict verdict = editing->verdicts[STORE_NEWEST].fields;
+    struct store_act *act = editing->act;
+    struct store_body body;
+    char day[DAY_SIZE];
+
+    store_act_name(act, &editing->draft, ASSAY_REL_ON, claim);
+    verdict.change = change_of(editing, decision);
+    if (published->is_there && decision->cause == STORE_EDIT_MINOR) {
+        store_act_name(act, &editing->draft, ASSAY_REL_MINOR_EDIT_OF,
+                       &published->id);
+    } else if (verdict.label.data == NULL) {
+        verdict.label = store_act_label(act, verdict.rating);
+    }
+    if (published->is_there && decision->cause == STORE_EDIT_UNSTATED) {
+        keep_date(editing, &verdict, day);
+    }
+    store_verdict_write(verdict, &body);
+    return store_act_put_body(act, &editing->draft, &body);
+}
+
+static void decide(struct store_editing *editing, struct decision *decision)
+{
+    const struct store_edit *edit = editing->edit;
+
+    take_cause(editing, decision);
+    decision->has_new_wording = merge_claim(editing);
+    decision->has_new_fields = merge_verdict(editing);
+    for (size_t i = 0; i < edit->source_count; i++) {
+        if (store_act_draft_source(editing->act, &edit->sources[i])) {
+            decision->has_new_sources = true;
+            decision->last = editing->act->outcome.id;
+        }
+    }
+    store_editing_cite(editing, decision->cause == STORE_EDIT_MINOR);
+    settle_cause(editing, decision);
+}
+
+/* Returns whether there is anything to publish. */
+static bool sign(struct store_editing *editing, struct decision *decision)
+{
+    const struct store_edited_claim *newest = &editing->claims[STORE_NEWEST];
+    const bool has_verdict =
+        editing->verdicts[STORE_NEWEST].is_there || decision->has_new_fields;
+    const bool has_wording = needs_wording(editing, decision);
+    struct store_act *act = editing->act;
+    struct assay_id claim = newest->id;
+
+    if (has_wording) {
+        const struct store_rewording rewording = {
+            newest->id, &newest->fields,
+            editing->verdicts[STORE_PUBLIC].is_there ? ASSAY_BYTES_NONE
+                                                     : decision->note,
+            decision->cause == STORE_EDIT_MINOR};
+
+        act->makes_drafts |= has_verdict || decision->has_new_sources;
+        claim = store_act_put_wording(act, &rewording);
+        decision->last = claim;
+    }
+    if (needs_verdict(editing, decision, &claim)) {
+        decision->last = put_verdict(editing, decision, &claim);
+        return true;
+    }
+    return has_wording || decision->has_new_sources;
+}
+
+/* A team without drafts publishes as it writes, unless a sign-off is needed.
+ * Only what it chose to keep, such as a claim that waits for its verdict,
+ * stays. */
+static bool publishes_anyway(const struct store_editing *editing)
+{
+    const struct store_act *act = editing->act;
+    const bool has_verdict = editing->verdicts[STORE_NEWEST].is_there ||
+                             editing->edit->verdict != NULL;
+
+    return !act->makes_drafts && editing->claims[STORE_PUBLIC].is_there &&
+           assay_holding_may_release(&act->by) &&
+           (act->by.signoffs == 0 || !has_verdict);
+}
+
+static void carry_out(struct store_editing *editing)
+{
+    struct store_act *act = editing->act;
+    const bool makes_drafts = act->makes_drafts;
+    const bool publishes = act->publishes;
+    struct decision decision = {.cause = STORE_EDIT_UNSTATED};
+    struct store_target claim;
+
+    if (store_act_find(act, &editing->claims[STORE_NEWEST].id, 0, &claim) &&
+        store_act_is_own(act, &claim.item)) {
+        (void)store_act_need(act, !store_item_is_withdrawn(&claim.item),
+                             STORE_REFUSAL_DROPPED, &claim.item.id);
+    }
+    act->publishes |= publishes_anyway(editing);
+    decide(editing, &decision);
+    (void)store_act_need(act, sign(editing, &decision), STORE_REFUSAL_UNCHANGED,
+                         NULL);
+    store_act_publish_new(act, &decision.last);
+    act->outcome.id = decision.last;
+    act->makes_drafts = makes_drafts;
+    act->publishes = publishes;
+}
+
+/* Readers had these reasons for other words, so nothing may stand against them.
+ */
+static void check_kept(struct store_act *act,
+                       const struct store_succession *succession)
+{
+    enum store_same_verdict answer = STORE_SAME_ALLOWED;
+    const struct store_chain_verdict *latest = NULL;
+    bool needs_rating = succession->chain->is_replaced;
+    size_t count = 0;
+
+    for (size_t i = 0; i < succession->count; i++) {
+        if (store_succession_is_latest(succession->open[i])) {
+            latest = succession->open[i];
+            needs_rating |= assay_record_is_on(&latest->item.row->record,
+                                               &succession->chain->item.id);
+            count++;
+        }
+    }
+    if (store_act_need(act, !needs_rating && latest != NULL,
+                       STORE_REFUSAL_NO_VERDICT, NULL) &&
+        latest != NULL &&
+        store_act_need(act, count == 1, STORE_REFUSAL_SEVERAL_VERDICTS, NULL) &&
+        store_act_ok(
+            act, store_same_verdict_check(store_act_view(act), &act->by.team,
+                                          &latest->item.id, &answer))) {
+        (void)store_act_need(act, answer != STORE_SAME_REMOVED,
+                             STORE_REFUSAL_COVERED, &latest->item.id);
+        (void)store_act_need(act, answer != STORE_SAME_UNDER_REVIEW,
+                             STORE_REFUSAL_UNDER_REVIEW, &latest->item.id);
+        act->outcome.replaced = succession->open[0]->item.id;
+        act->outcome.replaced_count = succession->count;
+    }
+}
+
+/* With keeps_verdict, the member has changed nothing, and signs for the claim's
+ * newest wording even if readers have not been told of that. */
+static void run(struct store_act *act, const struct store_edit *edit,
+                bool keeps_verdict)
+{
+    struct store_editing *editing = calloc(1, sizeof(*editing));
+
+    if (editing == NULL) {
+        (void)store_act_ok(act, ASSAY_E_NOMEM);
+        return;
+    }
+    editing->act = act;
+    editing->edit = edit;
+    editing->draft.kind = ASSAY_KIND_VERDICT;
+    store_editing_read(editing);
+    if (keeps_verdict) {
+        const struct decision decision = {.cause = STORE_EDIT_UNSTATED};
+
+        store_editing_cite(editing, false);
+        act->outcome.id = put_verdict(editing, &decision, &edit->claim);
+        store_act_publish_new(act, &act->outcome.id);
+    } else if (act->err == ASSAY_OK) {
+        carry_out(editing);
+    }
+    store_editing_clear(editing);
+    free(editing);
+}
+
+void store_act_keep_verdict(struct store_act *act, const struct assay_id *claim)
+{
+    struct store_succession succession;
+
+    if (store_succession_find(act, claim, &succession)) {
+        check_kept(act, &succession);
+    }
+    store_succession_clear(&succession);
+    run(act, &(struct store_edit){.claim = *claim}, true);
+}
+
+void store_act_edit_source(struct store_act *act,
+                           const struct store_source_edit *edit)
+{
+    if (store_act_need(act, store_act_draft_source(act, edit),
+                       STORE_REFUSAL_UNCHANGED, NULL)) {
+        store_act_publish_new(act, &act->outcome.id);
+    }
+}
+
+void store_act_edit(struct store_act *act, const struct store_edit *edit)
+{
+    run(act, edit, false);
+}

@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * edit.h - an edit while it is planned. Not installed.
+ *
+ * People edit a check; the ledger has only records that never change. So an
+ * edit has four steps. It reads three versions of the claim and of the verdict:
+ * the one that the member began from, the newest, which may be a draft, and the
+ * one that readers have. It lays the member's changes over the newest
+ * (merge.h). It compares the result with what readers have, to see whether a
+ * cause is needed and whether "minor" is allowed. Then it signs the wording,
+ * the sources and a verdict on both, as drafts, so that one publication takes
+ * them all.
+ *
+ * The verdict is signed again even if only the claim or a source has changed.
+ * It is what editors approve, and it is never without the words that it rates.
+ *
+ * edit_versions.c reads, edit_evidence.c finds what the verdict cites, and
+ * edit.c decides and signs.
+ */
+#ifndef ASSAY_STORE_ACTS_EDIT_H
+#define ASSAY_STORE_ACTS_EDIT_H
+
+#include "succession.h"
+
+/* Copies of records, which outlast the act's writes. */
+struct store_edited_claim {
+    bool is_there;
+    struct assay_id id;
+    bool is_minor;
+    struct assay_buffer body;
+    struct assay_claim fields;
+};
+
+struct store_edited_verdict {
+    bool is_there;
+    struct assay_id id;
+    struct store_draft named; /* Only its about. */
+    struct assay_buffer body;
+    struct assay_verdict fields;
+    uint64_t dated_s;
+};
+
+enum store_version { STORE_FROM, STORE_NEWEST, STORE_PUBLIC, STORE_VERSIONS };
+
+struct store_editing {
+    struct store_act *act;
+    const struct store_edit *edit;
+    struct store_edited_claim claims[STORE_VERSIONS];
+    struct store_edited_verdict verdicts[STORE_VERSIONS];
+    struct store_draft draft; /* The next verdict, without its claim. */
+};
+
+/* Reads the versions, and names in the draft what the next verdict replaces. */
+void store_editing_read(struct store_editing *editing);
+
+void store_editing_clear(struct store_editing *editing);
+
+/* Names the next verdict's sources and basis in the draft. */
+void store_editing_cite(struct store_editing *editing, bool is_minor);
+
+/* Whether the draft has a source or a basis that a version lacks. */
+bool store_editing_cites_more(const struct store_editing *editing,
+                              enum store_version version);
+
+/* The same, or the other way round. */
+bool store_editing_cites_differ(const struct store_editing *editing,
+                                enum store_version version);
+
+/* Refuses evidence that a minor edit can't change. */
+void store_editing_check_minor_evidence(const struct store_editing *editing);
+
+#endif

@@ -1,0 +1,196 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "edit.h"
+
+#include "../fact_check/date.h"
+#include "../fact_check/wordings.h"
+
+#include <string.h>
+
+static void copy_claim(struct store_act *act, const struct assay_id *id,
+                       struct store_edited_claim *copy)
+{
+    struct store_target claim;
+
+    if (!store_act_find(act, id, ASSAY_KIND_CLAIM, &claim)) {
+        return;
+    }
+    copy->id = claim.item.id;
+    copy->is_minor =
+        assay_record_about(&claim.row.record, ASSAY_REL_MINOR_EDIT_OF) != NULL;
+    copy->is_there =
+        claim.item.body == STORE_BODY_HELD &&
+        store_act_ok(
+            act, assay_claim_read(store_act_copy_body(act, &claim, &copy->body),
+                                  &copy->fields, NULL));
+}
+
+static void read_claims(struct store_editing *editing)
+{
+    struct store_edited_claim *claims = editing->claims;
+    struct store_act *act = editing->act;
+    struct store_wordings wordings;
+    struct store_target newest;
+    struct assay_id published;
+
+    if (!store_act_find(act, &editing->edit->claim, ASSAY_KIND_CLAIM,
+                        &newest)) {
+        return;
+    }
+    /* The desk has rated these words, whatever their own desk made of them. */
+    wordings.current = newest.item.id;
+    published = newest.item.id;
+    const bool is_own = store_act_is_own(act, &newest.item);
+
+    if (is_own) {
+        (void)store_act_ok(act, store_wordings_find(store_act_view(act),
+                                                    &editing->edit->claim,
+                                                    STORE_FOR_DESK, &wordings));
+    }
+    copy_claim(act, &editing->edit->claim, &claims[STORE_FROM]);
+    copy_claim(act, &wordings.current, &claims[STORE_NEWEST]);
+    if (!is_own || store_act_found(act, store_wordings_public(
+                                            store_act_view(act),
+                                            &wordings.current, &published))) {
+        copy_claim(act, &published, &claims[STORE_PUBLIC]);
+    }
+}
+
+static void copy_verdict(struct store_act *act, const struct assay_id *id,
+                         struct store_edited_verdict *copy)
+{
+    struct store_target verdict;
+    const struct assay_payload *payload = &verdict.row.record.payload;
+
+    if (!store_act_find(act, id, ASSAY_KIND_VERDICT, &verdict) ||
+        !store_act_need(act, verdict.item.body == STORE_BODY_HELD,
+                        STORE_REFUSAL_COVERED, id)) {
+        return;
+    }
+    copy->is_there = store_act_ok(
+        act, assay_verdict_read(store_act_copy_body(act, &verdict, &copy->body),
+                                &copy->fields, NULL));
+    copy->id = verdict.item.id;
+    copy->dated_s = store_date_of(&verdict.item).time_s;
+    copy->named.about_count = payload->about_count;
+    memcpy(copy->named.about, payload->about,
+           payload->about_count * sizeof(payload->about[0]));
+}
+
+static bool descends(const struct store_chain_verdict *verdict,
+                     const struct assay_id *older)
+{
+    return assay_record_names(&verdict->item.row->record, ASSAY_REL_SUPERSEDES,
+                              older);
+}
+
+/* Whether no other open verdict or draft replaces one. */
+static bool is_head(const struct store_succession *succession,
+                    const struct store_chain_verdict *verdict)
+{
+    for (size_t i = 0; i < succession->count; i++) {
+        if (descends(succession->open[i], &verdict->item.id)) {
+            return false;
+        }
+    }
+    return store_succession_is_latest(verdict);
+}
+
+/* Of several, the last that has come of the member's version. Otherwise the
+ * edit would replace a colleague's text that nobody has compared with it. */
+static const struct store_chain_verdict *
+find_newest(const struct store_editing *editing,
+            const struct store_succession *succession)
+{
+    const struct assay_id *from = editing->edit->from_verdict;
+    const struct store_chain_verdict *any = NULL;
+    const struct store_chain_verdict *later = NULL;
+    size_t count = 0;
+
+    for (size_t i = 0; i < succession->count; i++) {
+        const struct store_chain_verdict *head = succession->open[i];
+
+        if (!is_head(succession, head)) {
+            continue;
+        }
+        any = head;
+        count++;
+        if (from != NULL &&
+            (assay_id_equal(&head->item.id, from) || descends(head, from)) &&
+            (later == NULL || head->item.row->lsn > later->item.row->lsn)) {
+            later = head;
+        }
+    }
+    (void)store_act_need(editing->act, count <= 1 || later != NULL,
+                         STORE_REFUSAL_SEVERAL_VERDICTS, &editing->edit->claim);
+    return later != NULL ? later : any;
+}
+
+static const struct store_chain_verdict *
+find_public(const struct store_succession *succession,
+            const struct store_chain_verdict *newest)
+{
+    const struct store_chain_verdict *found = NULL;
+
+    for (size_t i = 0; found != newest && i < succession->count; i++) {
+        if (store_succession_is_public(succession->open[i])) {
+            found = succession->open[i];
+        }
+    }
+    return found;
+}
+
+static void read_verdicts(struct store_editing *editing,
+                          const struct store_succession *succession)
+{
+    struct store_edited_verdict *verdicts = editing->verdicts;
+    const struct assay_id *from = editing->edit->from_verdict;
+    const struct store_chain_verdict *newest = find_newest(editing, succession);
+    struct store_act *act = editing->act;
+
+    if (from != NULL) {
+        (void)store_act_need(act,
+                             store_succession_verdict(succession, from) != NULL,
+                             STORE_REFUSAL_OTHER_CLAIM, from);
+        (void)store_act_need(act, newest != NULL, STORE_REFUSAL_DROPPED, from);
+    }
+    if (newest == NULL) {
+        return;
+    }
+    const struct store_chain_verdict *published =
+        find_public(succession, newest);
+
+    (void)store_act_need(act,
+                         newest->item.is_waiting ||
+                             !store_act_is_covered_alone(act, &newest->item),
+                         STORE_REFUSAL_COVERED, &newest->item.id);
+    copy_verdict(act, &newest->item.id, &verdicts[STORE_NEWEST]);
+    copy_verdict(act, from != NULL ? from : &newest->item.id,
+                 &verdicts[STORE_FROM]);
+    if (published != NULL && published->item.body == STORE_BODY_HELD) {
+        copy_verdict(act, &published->item.id, &verdicts[STORE_PUBLIC]);
+    }
+    for (size_t i = 0; i < succession->count; i++) {
+        store_act_name(act, &editing->draft, ASSAY_REL_SUPERSEDES,
+                       &succession->open[i]->item.id);
+    }
+}
+
+void store_editing_read(struct store_editing *editing)
+{
+    struct store_succession succession;
+
+    read_claims(editing);
+    if (store_succession_find(editing->act, &editing->claims[STORE_NEWEST].id,
+                              &succession)) {
+        read_verdicts(editing, &succession);
+    }
+    store_succession_clear(&succession);
+}
+
+void store_editing_clear(struct store_editing *editing)
+{
+    for (size_t i = 0; i < STORE_VERSIONS; i++) {
+        assay_buffer_clear(&editing->claims[i].body);
+        assay_buffer_clear(&editing->verdicts[i].body);
+    }
+}

@@ -1,0 +1,223 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "judge.h"
+
+#include "../chain/basis.h"
+#include "../teams/profile.h"
+#include "protocol/date.h"
+#include "protocol/text.h"
+#include "publish.h"
+#include "succession.h"
+
+/* Somewhere on earth it is tomorrow already. */
+#define AHEAD_MAX_S 86400
+
+static void fill_in(struct assay_bytes *field, struct assay_bytes kept)
+{
+    if (field->data == NULL) {
+        *field = kept;
+    }
+}
+
+static void drop_if_empty(struct assay_bytes *field)
+{
+    if (field->len == 0) {
+        *field = ASSAY_BYTES_NONE;
+    }
+}
+
+/* Readers pass over what a verdict says about any other verdict. */
+static void name_given(struct store_act *act,
+                       const struct store_succession *succession,
+                       struct store_ids given, struct store_draft *draft)
+{
+    struct store_target old;
+
+    for (size_t i = 0; i < given.count; i++) {
+        const struct assay_id *id = &given.items[i];
+
+        if (store_act_find(act, id, ASSAY_KIND_VERDICT, &old)) {
+            const struct assay_id *on =
+                assay_record_about(&old.row.record, ASSAY_REL_ON);
+
+            (void)store_act_need(
+                act, on != NULL && store_chain_has(succession->chain, on),
+                STORE_REFUSAL_OTHER_CLAIM, id);
+            (void)store_act_need(act, store_act_is_own(act, &old.item),
+                                 STORE_REFUSAL_OTHER_DESK, id);
+            store_act_name(act, draft, ASSAY_REL_SUPERSEDES, id);
+        }
+    }
+}
+
+static void name_open(struct store_act *act,
+                      const struct store_succession *succession,
+                      struct store_draft *draft)
+{
+    for (size_t i = 0; i < succession->count; i++) {
+        store_act_name(act, draft, ASSAY_REL_SUPERSEDES,
+                       &succession->open[i]->item.id);
+    }
+    act->outcome.replaced_count = succession->count;
+    if (succession->count > 0) {
+        act->outcome.replaced = succession->open[0]->item.id;
+    }
+}
+
+static void hint_at_rest(struct store_act *act,
+                         const struct store_succession *succession,
+                         const struct store_draft *draft)
+{
+    struct store_outcome *outcome = &act->outcome;
+    const struct store_chain_verdict *joined = succession->joined;
+
+    if (succession->chain->is_replaced) {
+        outcome->hints |= STORE_HINT_OTHER_WORDING;
+        outcome->newer_wording = succession->chain->current->item.id;
+    }
+    if (joined != NULL &&
+        !store_draft_names(draft, ASSAY_REL_SUPERSEDES, &joined->item.id)) {
+        outcome->hints |= STORE_HINT_JOINED_STAYS;
+        outcome->staying = joined->item.id;
+    }
+    for (size_t i = 0; i < succession->count; i++) {
+        const struct store_chain_verdict *open = succession->open[i];
+
+        if (open->is_current &&
+            !store_draft_names(draft, ASSAY_REL_SUPERSEDES, &open->item.id)) {
+            outcome->hints =
+                (outcome->hints & ~(unsigned)STORE_HINT_JOINED_STAYS) |
+                STORE_HINT_VERDICT_STAYS;
+            outcome->staying = open->item.id;
+        }
+    }
+}
+
+/* From the newest replaced verdict that has the same rating. */
+static void inherit(const struct store_succession *succession,
+                    const struct store_draft *draft,
+                    struct assay_verdict *verdict)
+{
+    const struct store_chain_verdict *newest = NULL;
+
+    for (size_t i = 0; i < succession->count; i++) {
+        const struct store_chain_verdict *old = succession->open[i];
+
+        if (old->item.rating == verdict->rating &&
+            store_succession_is_latest(old) &&
+            store_draft_names(draft, ASSAY_REL_SUPERSEDES, &old->item.id) &&
+            (newest == NULL || old->item.row->lsn > newest->item.row->lsn)) {
+            newest = old;
+        }
+    }
+    if (newest != NULL) {
+        fill_in(&verdict->label, newest->item.word);
+        fill_in(&verdict->lang, newest->verdict.lang);
+        fill_in(&verdict->review_url, newest->verdict.review_url);
+        fill_in(&verdict->published, newest->verdict.published);
+    }
+}
+
+static void succeed(struct store_act *act,
+                    const struct store_judgement *judgement,
+                    struct store_draft *draft, struct assay_verdict *verdict)
+{
+    struct store_succession succession;
+
+    store_act_check_date(act, verdict->published);
+    if (store_succession_find(act, &judgement->claim, &succession)) {
+        if (judgement->supersedes != NULL) {
+            name_given(act, &succession, *judgement->supersedes, draft);
+        } else {
+            name_open(act, &succession, draft);
+        }
+        hint_at_rest(act, &succession, draft);
+        inherit(&succession, draft, verdict);
+    }
+    store_succession_clear(&succession);
+    const bool replaces = draft->about_count > 1;
+    const bool has_cause = verdict->change.cause != ASSAY_CAUSE_NONE;
+
+    (void)store_act_need_field(act, replaces || !has_cause,
+                               STORE_REFUSAL_NOTHING_TO_CORRECT, "cause");
+    if (replaces && !has_cause) {
+        act->outcome.hints |= STORE_HINT_NO_CAUSE;
+    }
+    store_act_check_basis(act, judgement->evidence.basis);
+}
+
+void store_act_check_basis(struct store_act *act, const struct assay_id *basis)
+{
+    static const enum store_refusal refusals[] = {
+        [STORE_BASIS_IS_OWN] = STORE_REFUSAL_BASIS_IS_OWN,
+        [STORE_BASIS_HAS_CHANGED] = STORE_REFUSAL_BASIS_HAS_CHANGED,
+        [STORE_BASIS_IS_TAKEN_DOWN] = STORE_REFUSAL_BASIS_IS_DOWN};
+    enum store_basis_obstacle obstacle = STORE_BASIS_FITS;
+
+    if (basis != NULL && store_act_has(act, basis, ASSAY_KIND_VERDICT) &&
+        store_act_ok(act, store_basis_check(store_act_view(act), basis,
+                                            &act->by.team, &obstacle))) {
+        (void)store_act_need(act, obstacle == STORE_BASIS_FITS,
+                             refusals[obstacle], basis);
+    }
+}
+
+void store_act_check_date(struct store_act *act, struct assay_bytes published)
+{
+    const uint64_t public_s = act->at_s != 0 ? act->at_s : act->now_s;
+
+    (void)store_act_need_field(act,
+                               !assay_text_is_date(published) ||
+                                   assay_date_seconds(published) <=
+                                       public_s + AHEAD_MAX_S,
+                               STORE_REFUSAL_FUTURE_DATE, "published");
+}
+
+struct assay_bytes store_act_label(struct store_act *act,
+                                   enum assay_rating rating)
+{
+    struct assay_profile profile = {0};
+
+    if (!assay_rating_is_known((uint64_t)rating) ||
+        !store_act_ok(act, store_team_profile(store_act_view(act),
+                                              &act->by.team, &profile))) {
+        return ASSAY_BYTES_NONE;
+    }
+    return profile.words[rating];
+}
+
+void store_verdict_write(struct assay_verdict verdict, struct store_body *body)
+{
+    drop_if_empty(&verdict.label);
+    drop_if_empty(&verdict.lang);
+    drop_if_empty(&verdict.review_url);
+    drop_if_empty(&verdict.published);
+    drop_if_empty(&verdict.headline);
+    assay_verdict_write(&verdict, body->salt, store_body_begin(body));
+}
+
+void store_act_judge(struct store_act *act,
+                     const struct store_judgement *judgement)
+{
+    const struct store_evidence *evidence = &judgement->evidence;
+    struct store_draft draft =
+        store_draft_on(ASSAY_KIND_VERDICT, &judgement->claim);
+    struct assay_verdict verdict = judgement->verdict;
+    struct store_body body;
+
+    if (!judgement->is_history) {
+        succeed(act, judgement, &draft, &verdict);
+    } else if (judgement->supersedes != NULL) {
+        store_act_name_all(act, &draft, ASSAY_REL_SUPERSEDES,
+                           *judgement->supersedes);
+    }
+    store_act_name_all(act, &draft, ASSAY_REL_CITES, evidence->cites);
+    if (evidence->basis != NULL) {
+        store_act_name(act, &draft, ASSAY_REL_RESTS_ON, evidence->basis);
+    }
+    if (verdict.label.data == NULL) {
+        verdict.label = store_act_label(act, verdict.rating);
+    }
+    store_verdict_write(verdict, &body);
+    act->outcome.id = store_act_put_body(act, &draft, &body);
+    store_act_publish_new(act, &act->outcome.id);
+}

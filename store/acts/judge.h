@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * judge.h - the parts of a new verdict that an edit needs, too. Not installed.
+ */
+#ifndef ASSAY_STORE_ACTS_JUDGE_H
+#define ASSAY_STORE_ACTS_JUDGE_H
+
+#include "planner.h"
+
+/* Refuses a basis that a new verdict can't rest on. */
+void store_act_check_basis(struct store_act *act, const struct assay_id *basis);
+
+/* Refuses a date that is after the publication. */
+void store_act_check_date(struct store_act *act, struct assay_bytes published);
+
+/* The team's own word for a rating, or none. It borrows from the view. */
+struct assay_bytes store_act_label(struct store_act *act,
+                                   enum assay_rating rating);
+
+/* Makes a verdict's body. Empty texts are left out. */
+void store_verdict_write(struct assay_verdict verdict, struct store_body *body);
+
+#endif

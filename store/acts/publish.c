@@ -1,0 +1,306 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "publish.h"
+
+#include "../handle.h"
+#include "../public/late_list.h"
+#include "../public/removal.h"
+#include "../publish/release.h"
+#include "../refs.h"
+#include "protocol/rules/holding.h"
+#include "protocol/rules/trace.h"
+#include "sources.h"
+#include "system/array.h"
+
+/* Ids in one publish record. The rest of its room is for the removals. */
+#define ADMITS_MAX 32
+
+static bool stays_in_desk(uint64_t kind)
+{
+    return kind == ASSAY_KIND_MEMBER || kind == ASSAY_KIND_SCHEDULE ||
+           kind == ASSAY_KIND_NOTE || kind == ASSAY_KIND_DRAFT;
+}
+
+static bool is_allowed(struct store_act *act, const struct store_release *plan)
+{
+    const bool is_scheduled = plan->reason == STORE_REFUSAL_SCHEDULED;
+
+    act->outcome.signoffs_lacking = plan->approvals.lacking;
+    act->outcome.scheduled_s = plan->schedule.at_s;
+    return store_act_need(act, plan->reason == STORE_ALLOWED, plan->reason,
+                          is_scheduled ? &plan->schedule.id : &plan->culprit) &&
+           store_act_need(act, act->at_s == 0 || act->at_s > act->now_s,
+                          STORE_REFUSAL_PAST, NULL);
+}
+
+/* A publish record is not marked, though it names drafts. */
+static struct assay_id write_publish(struct store_act *act,
+                                     struct store_draft *record)
+{
+    struct store_body body;
+
+    assay_note_write(&(struct assay_note){ASSAY_BYTES_NONE}, body.salt,
+                     store_body_begin(&body));
+    (void)store_act_ok(act,
+                       assay_cbor_writer_finish(&body.writer, &record->body));
+    (void)store_act_ok(act, store_removal_acknowledge(store_act_view(act),
+                                                      &act->by.team, record));
+    const struct assay_id id = store_act_write(act, record);
+
+    record->body = ASSAY_BYTES_NONE;
+    return id;
+}
+
+static struct assay_id release_with(struct store_act *act,
+                                    const struct assay_id *id, bool is_asked)
+{
+    struct store_release plan = {0};
+    struct assay_id last = {{0}};
+
+    if (act->err == ASSAY_OK) {
+        act->err = is_asked ? store_release_plan(store_act_view(act), &act->by,
+                                                 id, &plan)
+                            : store_release_after_signoff(store_act_view(act),
+                                                          &act->by, id, &plan);
+        last = store_act_release(act, &plan);
+    }
+    if (plan.records.count > 0) {
+        act->outcome.subject = plan.check;
+        act->outcome.has_subject = true;
+    }
+    store_lsn_set_clear(&plan.records);
+    return last;
+}
+
+/* Adds the team's verdicts that wait on a claim. */
+static void add_waiting(struct store_act *act, const struct assay_id *claim,
+                        struct assay_buffer *ids)
+{
+    struct store_view *view = store_act_view(act);
+    struct store_stage stage;
+    struct store_row row;
+    uint64_t cursor = 0;
+
+    while (store_act_found(act, store_refs_next(view, claim, ASSAY_KIND_VERDICT,
+                                                &cursor, &row)) &&
+           store_act_ok(act, store_stage_of(view, &row, &stage))) {
+        if (stage.waits && !stage.is_dropped &&
+            assay_record_is_on(&row.record, claim) &&
+            assay_id_equal(&stage.author->team, &act->by.team)) {
+            SYSTEM_ARRAY_ADD(ids, row.record.id);
+        }
+    }
+    (void)store_act_ok(act, assay_buffer_err(ids));
+}
+
+static bool is_own_work(const struct store_act *act,
+                        const struct store_item *verdict)
+{
+    const struct assay_authority *author = verdict->validity.authority;
+
+    return assay_key_equal(&author->key, &act->by.key) ||
+           assay_validity_same_person(author, &act->by);
+}
+
+static void approve(struct store_act *act, const struct store_item *verdict,
+                    struct assay_bytes note)
+{
+    const struct assay_id id = verdict->id;
+    struct store_draft approval = store_draft_on(ASSAY_KIND_ENDORSE, &id);
+
+    (void)store_act_need(act, store_act_is_own(act, verdict),
+                         STORE_REFUSAL_OTHER_DESK, &id);
+    (void)store_act_need(act, !is_own_work(act, verdict),
+                         STORE_REFUSAL_OWN_VERDICT, &id);
+    if (act->by.role != ASSAY_ROLE_EDITOR) {
+        act->outcome.hints |= STORE_HINT_NO_SIGNOFF;
+    }
+    store_act_put_once(act, &approval, note);
+    if (!act->outcome.is_repeat) {
+        (void)release_with(act, &id, act->at_s != 0);
+    }
+}
+
+/* Returns whether the verdict is published now. */
+static bool settle(struct store_act *act, const struct assay_id *id,
+                   struct assay_bytes note)
+{
+    struct store_approvals approvals;
+    struct store_target verdict;
+
+    if (!store_act_find(act, id, ASSAY_KIND_VERDICT, &verdict) ||
+        !store_act_ok(act, store_stage_approvals(
+                               store_act_view(act), id,
+                               verdict.item.validity.authority, &approvals))) {
+        return false;
+    }
+    if (approvals.lacking == 0) {
+        act->outcome.id = release_with(act, id, true);
+        return true;
+    }
+    if (is_own_work(act, &verdict.item) ||
+        store_approvals_have(&approvals, &act->by)) {
+        return false;
+    }
+    approve(act, &verdict.item, note);
+    return approvals.lacking == 1 && act->by.role == ASSAY_ROLE_EDITOR;
+}
+
+/* Adds the verdicts that wait on the parts of a claim, and then on itself. */
+static void add_waiting_parts(struct store_act *act,
+                              const struct assay_id *whole,
+                              struct assay_buffer *ids)
+{
+    struct store_target link;
+    uint64_t cursor = 0;
+
+    while (store_act_next_own(act, whole, ASSAY_KIND_LINK, &cursor, &link)) {
+        const struct assay_id *part = assay_trace_part(&link.row.record, whole);
+
+        if (part != NULL) {
+            add_waiting(act, part, ids);
+        }
+    }
+    add_waiting(act, whole, ids);
+}
+
+/* The whole goes out last, and takes the links to its published parts along. */
+static void approve_whole(struct store_act *act, const struct assay_id *whole,
+                          struct assay_bytes note)
+{
+    const uint64_t lsn = store_view_last_lsn(store_act_view(act));
+    struct assay_buffer list = {0};
+    struct store_target claim;
+    bool is_settled = true;
+
+    (void)store_act_need(act, act->at_s == 0, STORE_REFUSAL_NOT_FOR_LATER,
+                         NULL);
+    add_waiting_parts(act, whole, &list);
+    const struct assay_id *ids = system_array_items(&list);
+
+    for (size_t i = 0; i < list.len / sizeof(*ids); i++) {
+        is_settled &= settle(act, &ids[i], note);
+    }
+    if (list.len > 0 && is_settled && store_act_find(act, whole, 0, &claim) &&
+        claim.item.is_waiting) {
+        (void)release_with(act, whole, true);
+    }
+    (void)store_act_need(act, store_view_last_lsn(store_act_view(act)) > lsn,
+                         STORE_REFUSAL_NOTHING_WAITS, whole);
+    act->outcome.subject = *whole;
+    assay_buffer_clear(&list);
+}
+
+struct assay_id store_act_release(struct store_act *act,
+                                  struct store_release *plan)
+{
+    struct assay_id last = {{0}};
+
+    if (!is_allowed(act, plan)) {
+        return last;
+    }
+    store_lsn_set_sort(&plan->records);
+    for (size_t next = 0; act->err == ASSAY_OK && next < plan->records.count;) {
+        struct store_draft record = {.kind = ASSAY_KIND_PUBLISH};
+
+        act->err = store_release_next_record(store_act_view(act), plan, &next,
+                                             &record);
+        last = write_publish(act, &record);
+        act->outcome.has_public = true;
+    }
+    for (size_t i = 0; i < plan->records.count; i++) {
+        store_act_retract_edited(act, plan->records.list[i]);
+    }
+    act->outcome.released_count += plan->records.count;
+    return last;
+}
+
+void store_act_publish_new(struct store_act *act, const struct assay_id *id)
+{
+    struct store_target target;
+
+    if (store_act_is_publishing(act) && store_act_find(act, id, 0, &target) &&
+        assay_holding_is_marked(&target.row.record)) {
+        (void)release_with(act, id, true);
+    }
+}
+
+void store_act_let_out_check(struct store_act *act, const struct assay_id *part)
+{
+    struct store_view *view = store_act_view(act);
+    struct store_visibility room = {
+        .ledger = store_view_ledger(view), .view = view, .team = &act->by.team};
+    struct assay_buffer found = {0};
+    struct assay_buffer ids = {0};
+    struct assay_id claim;
+
+    if (store_act_found(act, store_removal_claim_of(view, part, &claim))) {
+        store_late_list_check(&room, &act->by.team, &claim, &found);
+    }
+    const struct store_late_item *items = system_array_items(&found);
+
+    for (size_t i = 0; i < found.len / sizeof(*items); i++) {
+        if (items[i].needs_editor) {
+            SYSTEM_ARRAY_ADD(&ids, items[i].id);
+        }
+    }
+    assay_buffer_clear_for(&found, &ids);
+    (void)store_act_ok(act, room.err);
+    (void)store_act_ok(act, assay_buffer_err(&ids));
+    store_visibility_clear(&room);
+    store_act_let_out(act, (struct store_ids){system_array_items(&ids),
+                                              ids.len / sizeof(claim)});
+    assay_buffer_clear(&ids);
+}
+
+void store_act_approve(struct store_act *act, const struct assay_id *id,
+                       struct assay_bytes note)
+{
+    struct store_target target;
+
+    if (!store_act_find(act, id, 0, &target)) {
+        return;
+    }
+    const uint64_t kind = target.row.record.payload.kind;
+
+    if (kind == ASSAY_KIND_CLAIM) {
+        approve_whole(act, id, note);
+    } else if (store_act_need(act, kind == ASSAY_KIND_VERDICT,
+                              STORE_REFUSAL_WRONG_KIND, id)) {
+        approve(act, &target.item, note);
+    }
+}
+
+void store_act_publish(struct store_act *act, const struct assay_id *id)
+{
+    struct assay_buffer verdicts = {0};
+    struct store_target target;
+
+    if (!store_act_find(act, id, 0, &target) ||
+        !store_act_need(act, !stays_in_desk(target.row.record.payload.kind),
+                        STORE_REFUSAL_STAYS_INSIDE, id)) {
+        return;
+    }
+    add_waiting(act, id, &verdicts);
+    if (store_act_need(act, verdicts.len <= sizeof(*id),
+                       STORE_REFUSAL_SEVERAL_VERDICTS, id)) {
+        act->outcome.id = release_with(
+            act, verdicts.len > 0 ? system_array_items(&verdicts) : id, true);
+    }
+    assay_buffer_clear(&verdicts);
+}
+
+void store_act_let_out(struct store_act *act, struct store_ids late)
+{
+    (void)store_act_need(act, assay_holding_may_release(&act->by),
+                         STORE_REFUSAL_MAY_NOT_PUBLISH, NULL);
+    (void)store_act_need(act, late.count > 0, STORE_REFUSAL_NOTHING_LATE, NULL);
+    for (size_t next = 0; act->err == ASSAY_OK && next < late.count;) {
+        struct store_draft record = {.kind = ASSAY_KIND_PUBLISH};
+
+        for (size_t end = next + ADMITS_MAX; next < late.count && next < end;
+             next++) {
+            store_act_name(act, &record, ASSAY_REL_ADMITS, &late.items[next]);
+        }
+        act->outcome.id = store_act_put_note(act, &record, ASSAY_BYTES_NONE);
+    }
+}

@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * publish.h - publishing, as other planners and imports need it. Not installed.
+ */
+#ifndef ASSAY_STORE_ACTS_PUBLISH_H
+#define ASSAY_STORE_ACTS_PUBLISH_H
+
+#include "../publish/plan.h"
+#include "planner.h"
+
+/* Signs the publish records of a plan, or refuses with its obstacle. Returns
+ * the id of the last one. */
+struct assay_id store_act_release(struct store_act *act,
+                                  struct store_release *plan);
+
+/* Publishes a record that was just written, if the act asks for that and the
+ * record is a draft. */
+void store_act_publish_new(struct store_act *act, const struct assay_id *id);
+
+/* Lets out all late records of the check that a record belongs to. */
+void store_act_let_out_check(struct store_act *act,
+                             const struct assay_id *part);
+
+#endif

@@ -1,0 +1,131 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Links, challenges, answers and reviews. */
+#include "planner.h"
+
+#include "protocol/kind_row.h"
+
+/* The chain's longest page. Verdicts that count come first. */
+#define VERDICTS_MAX 4096
+
+static bool find_for_editor(struct store_act *act, const struct assay_id *id,
+                            struct store_target *verdict_out)
+{
+    return store_act_find(act, id, ASSAY_KIND_VERDICT, verdict_out) &&
+           store_act_need(act,
+                          store_act_is_own(act, &verdict_out->item) &&
+                              act->by.role == ASSAY_ROLE_EDITOR,
+                          STORE_REFUSAL_NEEDS_EDITOR, id);
+}
+
+/* Readers would not see the mark on any other verdict. */
+static void need_current(struct store_act *act, const struct store_item *item)
+{
+    const struct store_chain_options options = {.page_max = VERDICTS_MAX,
+                                                .own_teams = &act->by.team,
+                                                .own_team_count = 1};
+    const struct assay_id *claim =
+        assay_record_about(&item->row->record, ASSAY_REL_ON);
+    struct store_chain *chain = NULL;
+
+    if (!store_act_need(act, claim != NULL, STORE_REFUSAL_WRONG_KIND,
+                        &item->id) ||
+        !store_act_ok(act, store_chain_walk(store_act_view(act), NULL, claim,
+                                            &options, &chain))) {
+        return;
+    }
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        const struct store_chain_verdict *verdict = &chain->verdicts[i];
+
+        if (assay_id_equal(&verdict->item.id, &item->id)) {
+            (void)store_act_need(act, !item->is_retracted,
+                                 STORE_REFUSAL_DROPPED, &item->id);
+            (void)store_act_need(act, !verdict->is_superseded,
+                                 STORE_REFUSAL_SUPERSEDED, &item->id);
+            (void)store_act_need(act, verdict->is_published,
+                                 STORE_REFUSAL_NOT_PUBLISHED, &item->id);
+        }
+    }
+    store_chain_free(chain);
+}
+
+void store_act_link(struct store_act *act, const struct assay_id *from,
+                    enum assay_relation relation, const struct assay_id *to,
+                    struct assay_bytes note)
+{
+    const bool is_trace = relation == ASSAY_REL_RESTS_ON;
+    const uint64_t kind = is_trace ? ASSAY_KIND_SOURCE : ASSAY_KIND_CLAIM;
+    struct store_draft link =
+        store_draft_on(is_trace ? ASSAY_KIND_CARRY : ASSAY_KIND_LINK, from);
+
+    if (store_act_has(act, from, kind) && store_act_has(act, to, kind) &&
+        store_act_need(act, !assay_id_equal(from, to), STORE_REFUSAL_SELF_LINK,
+                       from)) {
+        store_act_name(act, &link, relation, to);
+        store_act_put_once(act, &link, note);
+    }
+}
+
+void store_act_challenge(struct store_act *act, const struct assay_id *id,
+                         struct assay_bytes reason, struct store_ids cites)
+{
+    struct store_draft challenge = store_draft_on(ASSAY_KIND_CHALLENGE, id);
+    struct store_target target;
+
+    if (store_act_find(act, id, 0, &target)) {
+        (void)store_act_need(
+            act,
+            assay_kind_replies_to(ASSAY_KIND_CHALLENGE,
+                                  target.row.record.payload.kind),
+            STORE_REFUSAL_WRONG_KIND, id);
+    }
+    store_act_name_all(act, &challenge, ASSAY_REL_CITES, cites);
+    act->outcome.id = store_act_put_note(act, &challenge, reason);
+}
+
+void store_act_carry(struct store_act *act, const struct assay_id *id,
+                     struct assay_bytes note)
+{
+    struct store_draft carry = store_draft_on(ASSAY_KIND_CARRY, id);
+    struct store_row row;
+
+    if (store_act_ok(act, store_view_by_id(store_act_view(act), id, &row))) {
+        store_act_put_once(act, &carry, note);
+    }
+}
+
+void store_act_review(struct store_act *act, const struct assay_id *verdict,
+                      struct assay_bytes reason)
+{
+    struct store_draft mark = store_draft_on(ASSAY_KIND_CHALLENGE, verdict);
+    struct store_target target;
+
+    if (!find_for_editor(act, verdict, &target)) {
+        return;
+    }
+    act->outcome.is_repeat = target.item.review.is_open;
+    act->outcome.id = target.item.review.mark;
+    if (!act->outcome.is_repeat) {
+        need_current(act, &target.item);
+        store_act_name(act, &mark, ASSAY_REL_REVIEWS, verdict);
+        act->outcome.id = store_act_put_note(act, &mark, reason);
+    }
+}
+
+void store_act_end_review(struct store_act *act, const struct assay_id *verdict,
+                          struct assay_bytes reason)
+{
+    struct store_target target;
+
+    if (!find_for_editor(act, verdict, &target) ||
+        !store_act_need(act, target.item.review.is_open,
+                        STORE_REFUSAL_NOT_UNDER_REVIEW, verdict)) {
+        return;
+    }
+    struct store_draft retraction =
+        store_draft_on(ASSAY_KIND_RETRACT, &target.item.review.mark);
+
+    if (target.item.review.mark_count > 1) {
+        act->outcome.hints |= STORE_HINT_MORE_REVIEWS;
+    }
+    act->outcome.id = store_act_put_note(act, &retraction, reason);
+}

@@ -1,0 +1,142 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "succession.h"
+
+#include "../fact_check/wordings.h"
+#include "../view_rules.h"
+
+/* A team's verdicts on one claim that are looked at. */
+#define VERDICTS_MAX 1000
+
+/* Leaves other teams' verdicts out of a chain, so that a page has all of ours.
+ */
+static bool picks_own(void *context, const struct store_row *row)
+{
+    struct store_act *act = context;
+    const struct assay_authority *by = NULL;
+
+    if (row->record.payload.kind != ASSAY_KIND_VERDICT) {
+        return row->record.payload.kind != ASSAY_KIND_SOURCE;
+    }
+    return store_view_authority(store_act_view(act), &row->record.payload.auth,
+                                &by) == ASSAY_OK &&
+           by != NULL && assay_id_equal(&by->team, &act->by.team);
+}
+
+/* Whether the team has put its own claim in the place of another team's. */
+static bool takes_over(const struct store_act *act,
+                       const struct store_chain *ours,
+                       const struct store_chain *theirs)
+{
+    for (size_t i = 0; i < ours->link_count; i++) {
+        const struct store_chain_link *link = &ours->links[i];
+
+        if (link->relation != ASSAY_REL_REPLACES || !link->is_outward ||
+            !store_item_is_live(&link->item) ||
+            !store_act_is_own(act, &link->item)) {
+            continue;
+        }
+        for (size_t n = 0; n < ours->joined_count; n++) {
+            if (assay_id_equal(&ours->joined[n].item.id, &link->other.id) &&
+                ours->joined[n].current == theirs->current) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* The latest ones take the place of others when the list is full. */
+static void add(struct store_succession *succession,
+                const struct store_chain_verdict *verdict)
+{
+    size_t at = succession->count;
+
+    if (at < STORE_SUCCESSION_MAX) {
+        succession->count++;
+    } else if (store_succession_is_latest(verdict)) {
+        do {
+            at--;
+        } while (at > 0 && store_succession_is_latest(succession->open[at]));
+    }
+    if (at < STORE_SUCCESSION_MAX) {
+        succession->open[at] = verdict;
+    }
+}
+
+static void add_claim(const struct store_act *act,
+                      struct store_succession *succession,
+                      const struct store_chain *claim)
+{
+    const bool is_same_check = store_wordings_have(succession->chain, claim) ||
+                               takes_over(act, succession->chain, claim);
+
+    for (size_t i = 0; i < claim->verdict_count; i++) {
+        const struct store_chain_verdict *verdict = &claim->verdicts[i];
+
+        if (verdict->item.validity.state != ASSAY_STANDS ||
+            verdict->item.is_retracted || verdict->is_superseded) {
+            continue;
+        }
+        if (is_same_check) {
+            add(succession, verdict);
+        } else if (verdict->is_current && verdict->part != ASSAY_PART_NONE) {
+            succession->joined = verdict;
+        }
+    }
+}
+
+bool store_succession_find(struct store_act *act, const struct assay_id *claim,
+                           struct store_succession *succession_out)
+{
+    const struct store_chain_options options = {.page_max = VERDICTS_MAX,
+                                                .own_teams = &act->by.team,
+                                                .own_team_count = 1,
+                                                .filter = {picks_own, act}};
+
+    *succession_out = (struct store_succession){.chain = NULL};
+    if (!store_act_has(act, claim, ASSAY_KIND_CLAIM) ||
+        !store_act_ok(act,
+                      store_chain_walk(store_act_view(act), NULL, claim,
+                                       &options, &succession_out->chain))) {
+        return false;
+    }
+    for (size_t at = 0; at <= succession_out->chain->joined_count; at++) {
+        add_claim(act, succession_out,
+                  store_chain_at(succession_out->chain, at));
+    }
+    return true;
+}
+
+void store_succession_clear(struct store_succession *succession)
+{
+    store_chain_free(succession->chain);
+    *succession = (struct store_succession){.chain = NULL};
+}
+
+const struct store_chain_verdict *
+store_succession_verdict(const struct store_succession *succession,
+                         const struct assay_id *id)
+{
+    for (size_t at = 0; at <= succession->chain->joined_count; at++) {
+        const struct store_chain *claim = store_chain_at(succession->chain, at);
+
+        for (size_t i = 0; i < claim->verdict_count; i++) {
+            if (assay_id_equal(&claim->verdicts[i].item.id, id)) {
+                return &claim->verdicts[i];
+            }
+        }
+    }
+    return NULL;
+}
+
+bool store_succession_is_latest(const struct store_chain_verdict *verdict)
+{
+    return !verdict->is_superseded &&
+           (!verdict->is_current || verdict->part != ASSAY_PART_NONE);
+}
+
+bool store_succession_is_public(const struct store_chain_verdict *verdict)
+{
+    return verdict->is_published && !verdict->item.is_waiting &&
+           verdict->is_current && verdict->part != ASSAY_PART_NONE;
+}

@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Takes a check or record down, and shows it again (RECORDS 15.2). */
+#include "planner.h"
+
+#include "../fact_check/wordings.h"
+#include "../handle.h"
+#include "../public/cover.h"
+
+#define SHOWN_AGAIN "Shown again."
+
+static bool is_editor(struct store_act *act)
+{
+    return store_act_need(act, act->by.role == ASSAY_ROLE_EDITOR,
+                          STORE_REFUSAL_NEEDS_EDITOR, NULL);
+}
+
+static bool is_taken_down(struct store_act *act, const struct assay_id *id)
+{
+    struct store_view *view = store_act_view(act);
+    struct store_visibility room = {.ledger = store_view_ledger(view),
+                                    .view = view,
+                                    .team = &act->by.team,
+                                    .ignores_hidden_teams = true};
+    struct store_cover cover = {0};
+
+    (void)store_cover_find_id(&room, id, &cover);
+    store_visibility_clear(&room);
+    return cover.is_taken_down;
+}
+
+void store_act_take_down(struct store_act *act, const struct assay_id *id)
+{
+    struct store_target target;
+    struct assay_id on = *id;
+
+    if (!is_editor(act) || !store_act_find(act, id, 0, &target) ||
+        !store_act_need(act,
+                        store_takedown_fits(target.row.record.payload.kind),
+                        STORE_REFUSAL_WRONG_KIND, id)) {
+        return;
+    }
+    /* A draft wording stands for the one that readers have. */
+    if (target.item.is_waiting) {
+        (void)store_act_need(
+            act,
+            store_act_found(
+                act, store_wordings_public(store_act_view(act), id, &on)),
+            STORE_REFUSAL_NOT_PUBLISHED, id);
+    }
+    if (act->err == ASSAY_OK && is_taken_down(act, &on)) {
+        act->outcome.hints |= STORE_HINT_DOWN_ALREADY;
+    }
+    struct store_draft takedown = store_draft_on(ASSAY_KIND_TAKEDOWN, &on);
+
+    act->outcome.id = store_act_put_note(act, &takedown, ASSAY_BYTES_NONE);
+}
+
+void store_act_show_again(struct store_act *act, const struct assay_id *id)
+{
+    struct store_takedown takedown = {0};
+    struct store_lineage lineage = {NULL, 0};
+    struct assay_id on = *id;
+    size_t count = 0;
+
+    if (!is_editor(act)) {
+        return;
+    }
+    (void)store_act_found(act,
+                          store_wordings_public(store_act_view(act), id, &on));
+    (void)store_act_ok(act, store_lineage_find(store_act_view(act), &on,
+                                               STORE_ALL_WORDINGS, &lineage));
+    while (store_act_found(
+        act, store_takedown_next(store_act_view(act), NULL, &takedown))) {
+        if (!assay_id_equal(&takedown.team, &act->by.team) ||
+            (!store_lineage_has(&lineage, &takedown.on) &&
+             !assay_id_equal(&takedown.id, id))) {
+            continue;
+        }
+        struct store_draft retraction =
+            store_draft_on(ASSAY_KIND_RETRACT, &takedown.id);
+        const struct assay_id written =
+            store_act_put_note(act, &retraction, assay_bytes_of(SHOWN_AGAIN));
+
+        if (count++ == 0) {
+            act->outcome.id = written;
+        }
+    }
+    store_lineage_clear(&lineage);
+    (void)store_act_need(act, count > 0, STORE_REFUSAL_NOT_TAKEN_DOWN, id);
+}

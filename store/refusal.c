@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "refusal.h"
+
+static const struct {
+    const char *code;
+    const char *sentence;
+} refusals[] = {
+    [STORE_REFUSAL_WRONG_KIND] = {"invalid",
+                                  "This kind of record is not meant here."},
+    [STORE_REFUSAL_TOO_MANY] = {"too-long",
+                                "A record can't refer to so many others."},
+    [STORE_REFUSAL_TOO_LONG] = {"too-long", "The texts are too long together."},
+    [STORE_REFUSAL_RECORD_MISSING] =
+        {"incomplete", "A part of the check hasn't arrived here."},
+    [STORE_REFUSAL_TEXT_MISSING] = {"incomplete",
+                                    "A text of the check hasn't arrived here."},
+    [STORE_REFUSAL_AUTHOR_UNKNOWN] =
+        {"incomplete", "Some of the author's records haven't arrived."},
+    [STORE_REFUSAL_OTHER_DESK] = {"forbidden", "This belongs to another desk."},
+    [STORE_REFUSAL_OWN_DESK] = {"invalid", "This is your desk's own claim."},
+    [STORE_REFUSAL_OWN_VERDICT] =
+        {"forbidden", "Another member has to approve your verdict."},
+    [STORE_REFUSAL_NEEDS_EDITOR] = {"forbidden",
+                                    "Only an editor of its desk can do this."},
+    [STORE_REFUSAL_NOT_THE_AUTHOR] =
+        {"forbidden", "Only its author or an editor can withdraw this."},
+    [STORE_REFUSAL_MAY_NOT_PUBLISH] = {"forbidden",
+                                       "You can't publish. Ask an editor."},
+    [STORE_REFUSAL_REMOVES_PUBLIC] =
+        {"forbidden", "Only an editor can take back what is published."},
+    [STORE_REFUSAL_DROPPED] = {"dropped",
+                               "This was withdrawn, erased or replaced."},
+    [STORE_REFUSAL_REWORDED] = {"dropped", "This wording was replaced."},
+    [STORE_REFUSAL_SUPERSEDED] = {"dropped",
+                                  "A newer verdict has replaced this one."},
+    [STORE_REFUSAL_COVERED] = {"dropped",
+                               "The verdict is erased, hidden or taken down."},
+    [STORE_REFUSAL_ALREADY_PUBLIC] = {"already", "This is public already."},
+    [STORE_REFUSAL_ALREADY_WITHDRAWN] = {"already",
+                                         "This was withdrawn already."},
+    [STORE_REFUSAL_NOT_PUBLISHED] = {"invalid", "This is not published."},
+    [STORE_REFUSAL_NOT_UNDER_REVIEW] = {"already",
+                                        "This verdict is not under review."},
+    [STORE_REFUSAL_NOT_TAKEN_DOWN] = {"already",
+                                      "Your desk has not taken this down."},
+    [STORE_REFUSAL_NOTHING_LATE] = {"already", "No late record waits."},
+    [STORE_REFUSAL_NOTHING_WAITS] = {"already",
+                                     "No verdict of this claim waits for you."},
+    [STORE_REFUSAL_UNDER_REVIEW] = {"under-review", "End the review first."},
+    [STORE_REFUSAL_FINAL] = {"invalid",
+                             "This kind of record can't be withdrawn."},
+    [STORE_REFUSAL_STAYS_INSIDE] = {"forbidden",
+                                    "This record stays in the desk."},
+    [STORE_REFUSAL_ON_A_DRAFT] = {"invalid", "Publish the claim first."},
+    [STORE_REFUSAL_NEEDS_SIGNOFF] = {"needs-signoff",
+                                     "The verdict needs another approval."},
+    [STORE_REFUSAL_REPLACES_PUBLIC] =
+        {"needs-publish", "Publish the correction, or set an hour."},
+    [STORE_REFUSAL_SCHEDULED] = {"scheduled", "Cancel the set hour first."},
+    [STORE_REFUSAL_PAST] = {"past", "This hour is over. Choose a later one."},
+    [STORE_REFUSAL_NOT_FOR_LATER] = {"not-for-later",
+                                     "This can only be published at once."},
+    [STORE_REFUSAL_SELF_LINK] = {"invalid",
+                                 "A record can't be linked to itself."},
+    [STORE_REFUSAL_FUTURE_DATE] = {"invalid",
+                                   "The date of publication is in the future."},
+    [STORE_REFUSAL_NOTHING_TO_CORRECT] =
+        {"invalid", "There is no earlier verdict to correct."},
+    [STORE_REFUSAL_OTHER_CLAIM] =
+        {"invalid", "The earlier verdict is about another claim."},
+    [STORE_REFUSAL_BASIS_IS_OWN] =
+        {"invalid", "A verdict can rest only on another desk's."},
+    [STORE_REFUSAL_BASIS_HAS_CHANGED] =
+        {"dropped",
+         "The verdict that this one rests on was replaced or withdrawn."},
+    [STORE_REFUSAL_BASIS_IS_DOWN] = {"forbidden",
+                                     "The check that this verdict rests on was "
+                                     "taken down. Write your own."},
+    [STORE_REFUSAL_UNCHANGED] = {"unchanged", "Nothing was changed."},
+    [STORE_REFUSAL_NO_VERDICT] =
+        {"invalid", "Your desk has no verdict here to begin from."},
+    [STORE_REFUSAL_SEVERAL_VERDICTS] = {"invalid",
+                                        "Your desk has several verdicts here."},
+    [STORE_REFUSAL_CONFLICT] =
+        {"conflict", "A colleague has changed the same field meanwhile."},
+    [STORE_REFUSAL_NEEDS_CAUSE] =
+        {"needs-cause",
+         "Say whether this is a minor edit, an update or a correction."},
+    [STORE_REFUSAL_NOT_MINOR] =
+        {"not-minor",
+         "A changed rating, speaker or number is never a minor edit."},
+};
+
+const char *store_refusal_code(enum store_refusal refusal)
+{
+    return refusals[refusal].code;
+}
+
+const char *store_refusal_sentence(enum store_refusal refusal)
+{
+    return refusals[refusal].sentence;
+}
