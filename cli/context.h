@@ -16,9 +16,8 @@
 
 /* What a command was asked to publish, and who can read what it wrote. */
 struct cli_publishing {
-    bool is_asked;         /* --publish or --at */
-    uint64_t at_s;         /* --at, or 0. */
-    struct assay_id check; /* What a schedule is on: as a rule, a claim. */
+    bool is_asked; /* --publish or --at */
+    uint64_t at_s; /* --at, or 0. */
     size_t held_count;
     size_t released_count;
     bool has_public; /* A part of a check was public at once. */

@@ -189,6 +189,7 @@ enum cli_exit cli_exit_of(enum assay_err err)
     case ASSAY_E_TAG:
     case ASSAY_E_PEER:
     case ASSAY_E_BODY:
+    case ASSAY_E_REFUSED:
     case ASSAY_E_AUTH:
     case ASSAY_E_SEQ:
     case ASSAY_E_PREV:

@@ -49,6 +49,8 @@ static const struct {
     [STORE_REFUSAL_UNDER_REVIEW] = {"under-review", "End the review first."},
     [STORE_REFUSAL_FINAL] = {"invalid",
                              "This kind of record can't be withdrawn."},
+    [STORE_REFUSAL_UNDOES_PUBLISHING] = {"invalid",
+                                         "Publishing can't be undone."},
     [STORE_REFUSAL_STAYS_INSIDE] = {"forbidden",
                                     "This record stays in the desk."},
     [STORE_REFUSAL_ON_A_DRAFT] = {"invalid", "Publish the claim first."},

@@ -3,7 +3,7 @@
 
 #include "../report.h"
 #include "../terminal/progress.h"
-#include "../write/sign_publication.h"
+#include "store/acts/publish.h"
 #include "workflow/publish/publish_import.h"
 
 static bool make_plan(struct cli_batch_signer *writer,
@@ -57,12 +57,11 @@ bool cli_import_publish(struct cli_batch_signer *writer,
 {
     struct store_release plan = {0};
     struct assay_buffer list = {0};
-    struct assay_id last;
 
     if (make_plan(writer, import, &plan, &list) &&
         plan.reason == STORE_ALLOWED) {
-        writer->code = cli_publication_release(writer->context, writer->batch,
-                                               writer->signer, &plan, &last);
+        (void)store_act_release(&writer->act, &plan);
+        writer->code = cli_act_check(writer->context, &writer->act, NULL);
     }
     assay_buffer_clear(&list);
     store_lsn_set_clear(&plan.records);

@@ -3,7 +3,6 @@
 
 #include "../interrupt.h"
 #include "../report.h"
-#include "../write/visibility.h"
 #include "protocol/kinds/team.h"
 #include "store/transfer/unsigned_write.h"
 
@@ -13,10 +12,15 @@
 void cli_batch_begin(struct cli_batch_signer *writer)
 {
     writer->code = cli_context_batch(writer->context, &writer->batch);
+    writer->act.err = ASSAY_E_STOPPED;
     if (writer->code == CLI_DONE) {
         store_batch_widen(writer->batch);
         writer->before_lsn =
             store_view_last_lsn(store_batch_view(writer->batch));
+        cli_act_begin(writer->context, writer->batch, writer->signer,
+                      &writer->act);
+        writer->act.will_publish = writer->act.publishes;
+        writer->act.publishes = false;
         cli_interrupt_catch();
     }
 }
@@ -65,35 +69,42 @@ bool cli_batch_about(struct cli_batch_signer *writer,
            cli_builder_about(&writer->builder, relation, id) == CLI_DONE;
 }
 
+struct assay_id cli_batch_planned(struct cli_batch_signer *writer)
+{
+    if (cli_batch_ok(writer, ASSAY_OK)) {
+        writer->code = cli_act_check(writer->context, &writer->act, NULL);
+    }
+    if (writer->code != CLI_DONE) {
+        (void)store_act_ok(&writer->act, ASSAY_E_STOPPED);
+    } else if (writer->count++ == 0) {
+        writer->first = writer->act.outcome.id;
+    }
+    return writer->act.outcome.id;
+}
+
 struct assay_id cli_batch_sign(struct cli_batch_signer *writer)
 {
     struct store_draft *draft = &writer->builder.store;
-    struct assay_fault fault = {0, NULL};
-    struct assay_id id = {{0}};
+    struct store_act *act = &writer->act;
 
     if (cli_batch_ok(writer, ASSAY_OK)) {
         writer->code = cli_builder_end(&writer->builder);
     }
-    draft->grant_id = writer->signer->grant;
-    draft->time_s = writer->context->now_s;
-    /* An import record has only counts, which the envelopes show anyway. */
-    if (writer->code == CLI_DONE && draft->kind != ASSAY_KIND_IMPORT) {
-        writer->code = cli_visibility_mark(writer->context,
-                                           store_batch_view(writer->batch),
-                                           writer->signer, draft);
-    }
     if (writer->code != CLI_DONE) {
-        return id;
+        return (struct assay_id){{0}};
     }
-    enum assay_err err = store_author_write(
-        writer->batch, draft, writer->signer->secret->bytes, &id, &fault);
-    if (err != ASSAY_OK) {
-        writer->code =
-            cli_report_err(assay_kind_name(draft->kind), err, &fault);
-    } else if (writer->count++ == 0) {
-        writer->first = id;
+    /* An import record has only counts, which the envelopes show anyway. */
+    act->outcome.id = draft->kind == ASSAY_KIND_IMPORT
+                          ? store_act_write(act, draft)
+                          : store_act_put(act, draft);
+    /* The node refuses a prepared write, with a code for the app. */
+    if (act->outcome.refusal == STORE_REFUSAL_REMOVES_PUBLIC &&
+        writer->context->unsigned_fd != 0) {
+        act->outcome.refusal = STORE_ALLOWED;
+        act->err = ASSAY_OK;
+        act->outcome.id = store_act_write(act, draft);
     }
-    return id;
+    return cli_batch_planned(writer);
 }
 
 void cli_batch_mark(struct cli_batch_signer *writer, const struct assay_id *key,

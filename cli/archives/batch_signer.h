@@ -6,6 +6,7 @@
 #ifndef ASSAY_CLI_ARCHIVES_BATCH_SIGNER_H
 #define ASSAY_CLI_ARCHIVES_BATCH_SIGNER_H
 
+#include "../write/act.h"
 #include "../write/record_builder.h"
 #include "store/desk/imports.h"
 
@@ -14,6 +15,7 @@ struct cli_batch_signer {
     struct cli_context *context;
     const struct cli_signer *signer;
     struct store_batch *batch;
+    struct store_act act;
     enum cli_exit code;
     struct cli_builder builder;
     size_t count;
@@ -37,7 +39,11 @@ bool cli_batch_ok(struct cli_batch_signer *writer, enum assay_err err);
 bool cli_batch_about(struct cli_batch_signer *writer,
                      enum assay_relation relation, const struct assay_id *id);
 
-/* Signs the record, which waits in the desk if it has to. */
+/* After a planner has run on the writer's act: reports its failure, or counts
+ * its record and returns that one's id. */
+struct assay_id cli_batch_planned(struct cli_batch_signer *writer);
+
+/* Signs the builder's record, which waits in the desk if it has to. */
 struct assay_id cli_batch_sign(struct cli_batch_signer *writer);
 
 void cli_batch_mark(struct cli_batch_signer *writer, const struct assay_id *key,

@@ -5,6 +5,7 @@
 #include "formats/url/archives.h"
 #include "protocol/rules/article.h"
 #include "store/desk/stage.h"
+#include "system/array.h"
 #include "workflow/import/cells.h"
 #include "workflow/import/identity.h"
 #include "workflow/import/known_checks.h"
@@ -20,6 +21,9 @@
 /* Its page, the server's answers, and the source that names them. */
 #define ARTICLE_RECORDS 3
 
+/* A verdict also names its claim, and may get two marks. */
+#define CITES_MAX (ASSAY_LIST_MAX - 3)
+
 /* One check being written. */
 struct signing {
     struct import_job *job;
@@ -31,22 +35,23 @@ struct signing {
     struct assay_id old;
     const struct assay_claim *old_claim; /* Until the next write; or NULL. */
     bool is_old_claim_shared;
-    /* What a verdict supersedes and cites. */
-    struct assay_about about[ASSAY_LIST_MAX];
-    size_t about_count;
+    bool supersedes;
+    /* What a verdict rests on. */
+    struct assay_id cites[CITES_MAX];
+    size_t cite_count;
+    bool has_basis;
+    struct assay_id basis;
 };
 
 static void name(struct signing *signing, uint64_t relation,
                  const struct assay_id *id)
 {
-    for (size_t i = 0; i < signing->about_count; i++) {
-        if (assay_id_equal(&signing->about[i].id, id)) {
-            return;
-        }
-    }
-    if (signing->about_count < ASSAY_LIST_MAX) {
-        signing->about[signing->about_count++] =
-            (struct assay_about){relation, *id};
+    if (relation == ASSAY_REL_RESTS_ON) {
+        signing->has_basis = true;
+        signing->basis = *id;
+    } else if (signing->cite_count < CITES_MAX &&
+               !system_array_has_id(signing->cites, signing->cite_count, id)) {
+        signing->cites[signing->cite_count++] = *id;
     }
 }
 
@@ -98,7 +103,7 @@ static void inherit(struct signing *signing, struct store_view *view)
     if (!held->check.is_verdict) {
         return;
     }
-    name(signing, ASSAY_REL_SUPERSEDES, &signing->old);
+    signing->supersedes = true;
     /* From the end, so that citations are the first to find no room. */
     for (size_t i = payload->about_count; i > 0; i--) {
         const struct assay_about *about = &payload->about[i - 1];
@@ -158,15 +163,8 @@ static struct assay_id sign_claim(const struct signing *signing)
         claim.topics.items[claim.topics.count++] = check->topics.items[i];
     }
     add_places(signing, &claim);
-    cli_builder_begin(&writer->builder, ASSAY_KIND_CLAIM);
-    assay_claim_write(&claim, writer->builder.salt, &writer->builder.writer);
-    for (size_t i = 0; i < claim.place_count; i++) {
-        if (claim.places[i].has_capture && writer->code == CLI_DONE) {
-            writer->code = cli_builder_about(
-                &writer->builder, ASSAY_REL_CAPTURE, &claim.places[i].capture);
-        }
-    }
-    return cli_batch_sign(writer);
+    store_act_claim(&writer->act, &claim);
+    return cli_batch_planned(writer);
 }
 
 /* Checks share a claim that is the same in all, but a team's verdicts don't. */
@@ -193,9 +191,9 @@ static void find_claim(struct signing *signing)
     signing->claim = slot->claim;
     if (entry->known != NULL &&
         (entry->known->is_verdict || !signing->is_old_claim_shared)) {
-        cli_batch_note(writer, ASSAY_KIND_LINK, &signing->claim, NULL);
-        (void)cli_batch_about(writer, ASSAY_REL_REPLACES, &entry->claim);
-        (void)cli_batch_sign(writer);
+        store_act_link(&writer->act, &signing->claim, ASSAY_REL_REPLACES,
+                       &entry->claim, ASSAY_BYTES_NONE);
+        (void)cli_batch_planned(writer);
     }
 }
 
@@ -204,14 +202,8 @@ static struct assay_id sign_source(const struct signing *signing,
 {
     struct cli_batch_signer *writer = signing->writer;
 
-    cli_builder_begin(&writer->builder, ASSAY_KIND_SOURCE);
-    assay_source_write(source, writer->builder.salt, &writer->builder.writer);
-    (void)cli_batch_about(writer, ASSAY_REL_ON, &signing->claim);
-    if (source->place.has_capture) {
-        (void)cli_batch_about(writer, ASSAY_REL_CAPTURE,
-                              &source->place.capture);
-    }
-    return cli_batch_sign(writer);
+    store_act_source(&writer->act, &signing->claim, source);
+    return cli_batch_planned(writer);
 }
 
 /* A verdict can cite the sources of its claim's earlier wording. */
@@ -321,24 +313,30 @@ static struct assay_verdict verdict_of(const struct import_entry *entry)
     return verdict;
 }
 
+/* A row without a word for its rating gets none, so that it equals its check.
+ */
 static struct assay_id sign_verdict(const struct signing *signing)
 {
     struct cli_batch_signer *writer = signing->writer;
-    const struct assay_verdict verdict =
-        import_entry_is(signing->entry, IMPORT_DIFFERENCE_MOVED)
-            ? moved_verdict(signing)
-            : verdict_of(signing->entry);
+    const struct store_ids old = {&signing->old, signing->supersedes ? 1 : 0};
+    const size_t room = CITES_MAX - old.count - (signing->has_basis ? 1 : 0);
+    const size_t cite_count =
+        signing->cite_count < room ? signing->cite_count : room;
+    struct store_judgement judgement = {
+        .claim = signing->claim,
+        .verdict = import_entry_is(signing->entry, IMPORT_DIFFERENCE_MOVED)
+                       ? moved_verdict(signing)
+                       : verdict_of(signing->entry),
+        .evidence = {{signing->cites, cite_count},
+                     signing->has_basis ? &signing->basis : NULL},
+        .supersedes = &old,
+        .is_history = true};
 
-    cli_builder_begin(&writer->builder, ASSAY_KIND_VERDICT);
-    assay_verdict_write(&verdict, writer->builder.salt,
-                        &writer->builder.writer);
-    bool has_room = cli_batch_about(writer, ASSAY_REL_ON, &signing->claim);
-    for (size_t i = 0; has_room && i < signing->about_count; i++) {
-        has_room = cli_batch_about(
-            writer, (enum assay_relation)signing->about[i].relation,
-            &signing->about[i].id);
+    if (judgement.verdict.label.data == NULL) {
+        judgement.verdict.label = assay_bytes_of("");
     }
-    return cli_batch_sign(writer);
+    store_act_judge(&writer->act, &judgement);
+    return cli_batch_planned(writer);
 }
 
 static enum assay_stance stance_of(enum assay_rating rating)

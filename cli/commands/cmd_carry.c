@@ -5,26 +5,20 @@ static const struct cli_option options[] = {
     {"note", "TEXT", "a note for readers", false, false},
     {NULL, NULL, NULL, false, false}};
 
-static enum cli_exit aim(struct cli_statement *statement)
+static void plan(struct cli_statement *statement, struct store_act *act,
+                 struct assay_bytes note)
 {
-    const char *text = cli_args_positional(statement->args, 0);
-    struct assay_id id;
-    enum cli_exit exit_code = cli_context_record(statement->view, text, 0, &id);
-
-    return exit_code == CLI_DONE
-               ? cli_builder_about(&statement->builder, ASSAY_REL_ON, &id)
-               : exit_code;
+    store_act_carry(act, statement->request, note);
 }
 
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    static const struct cli_statement_form form = {.kind = ASSAY_KIND_CARRY,
-                                                   .is_once = true,
-                                                   .option = "note",
-                                                   .aim = aim};
+    static const struct cli_statement_form form = {
+        .option = "note", .read = cli_statement_record, .plan = plan};
+    struct assay_id id;
 
-    return cli_statement_make(context, args, &form, NULL);
+    return cli_statement_make(context, args, &form, &id);
 }
 
 const struct cli_command cli_cmd_carry = {

@@ -2,7 +2,6 @@
 #include "../report.h"
 #include "../write/statement.h"
 #include "formats/text/display.h"
-#include "protocol/kind_row.h"
 #include "store/desk/schedule.h"
 
 static const struct cli_option options[] = {
@@ -12,41 +11,27 @@ static const struct cli_option options[] = {
     {"cite", "SOURCE", "a source for the reason (repeatable)", false, true},
     {NULL, NULL, NULL, false, false}};
 
-/* What the challenge answers: a verdict, a source or a claim. */
-static enum cli_exit read_target(struct store_view *view, const char *text,
-                                 struct cli_builder *builder)
-{
-    struct store_row row;
-    enum cli_exit exit_code = cli_context_row(view, text, 0, &row);
+struct request {
+    struct assay_id target;
+    struct cli_ids cites;
+};
 
-    if (exit_code != CLI_DONE) {
-        return exit_code;
-    }
-    uint64_t kind = row.record.payload.kind;
-    if (!assay_kind_replies_to(ASSAY_KIND_CHALLENGE, kind)) {
-        cli_report(
-            "%s is a %s. Only verdicts, sources and claims can be challenged.",
-            text, assay_kind_name(kind));
-        return CLI_USAGE;
-    }
-    return cli_builder_about(builder, ASSAY_REL_ON, &row.record.id);
-}
-
-static void warn_of_hour(const struct cli_statement *statement)
+static void warn_of_hour(struct cli_statement *statement, struct store_act *act)
 {
-    const struct assay_id *target = &statement->builder.store.about[0].id;
+    const struct assay_id *target = statement->request;
+    struct store_view *view = store_act_view(act);
     const struct assay_authority us = {.team = statement->signer.team};
     struct store_schedule schedule;
     struct store_row row;
     char when[FMT_TIME_MAX];
     char id[ASSAY_ID_TEXT_MAX];
 
-    if (store_view_by_id(statement->view, target, &row) != ASSAY_OK) {
+    if (store_view_by_id(view, target, &row) != ASSAY_OK) {
         return;
     }
     const struct assay_id *on = assay_record_about(&row.record, ASSAY_REL_ON);
-    if (store_schedule_find(statement->view, on != NULL ? on : target, &us,
-                            &schedule) == ASSAY_OK &&
+    if (store_schedule_find(view, on != NULL ? on : target, &us, &schedule) ==
+            ASSAY_OK &&
         schedule.state == STORE_SCHEDULE_SET) {
         fmt_time_words(schedule.at_s, when);
         fmt_id_short(ASSAY_ID_RECORD, schedule.id.hash, 0, id);
@@ -56,31 +41,39 @@ static void warn_of_hour(const struct cli_statement *statement)
     }
 }
 
-static enum cli_exit aim(struct cli_statement *statement)
+static enum cli_exit read_request(struct cli_statement *statement)
 {
-    enum cli_exit exit_code =
-        read_target(statement->view, cli_args_positional(statement->args, 0),
-                    &statement->builder);
+    struct request *request = statement->request;
+    const enum cli_exit code = cli_statement_record(statement);
 
-    if (exit_code != CLI_DONE) {
-        return exit_code;
-    }
-    warn_of_hour(statement);
-    return cli_builder_about_options(&statement->builder, statement->view,
-                                     statement->args, "cite", ASSAY_KIND_SOURCE,
-                                     ASSAY_REL_CITES);
+    return code == CLI_DONE
+               ? cli_statement_ids(statement, "cite", ASSAY_KIND_SOURCE,
+                                   &request->cites)
+               : code;
+}
+
+static void plan(struct cli_statement *statement, struct store_act *act,
+                 struct assay_bytes reason)
+{
+    const struct request *request = statement->request;
+
+    store_act_challenge(act, &request->target, reason,
+                        cli_ids_of(&request->cites));
 }
 
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     static const struct cli_statement_form form = {
-        .kind = ASSAY_KIND_CHALLENGE,
+        .name = "challenge",
         .option = "reason",
         .hint = "Say what is wrong, and why.",
-        .aim = aim};
+        .read = read_request,
+        .plan = plan,
+        .warn = warn_of_hour};
+    struct request request = {.cites.count = 0};
 
-    return cli_statement_make(context, args, &form, NULL);
+    return cli_statement_make(context, args, &form, &request);
 }
 
 const struct cli_command cli_cmd_challenge = {

@@ -42,36 +42,44 @@ static enum cli_exit read_options(const struct cli_args *args,
 }
 
 /* Where it appears: there may be one place on the command line, or none. */
-static enum cli_exit aim(struct cli_statement *statement)
+static enum cli_exit read_place(struct cli_statement *statement)
 {
-    struct assay_claim *claim = statement->said;
+    struct assay_claim *claim = statement->request;
     struct assay_place *place = &claim->places[0];
 
     statement->speaker = claim->speaker;
-    enum cli_exit exit_code = cli_statement_place(statement, place);
+    const enum cli_exit exit_code = cli_statement_place(statement, place);
 
     if (exit_code == CLI_DONE && place->has_capture) {
         cli_post_attribute(&statement->post, claim);
-        exit_code = cli_builder_about(&statement->builder, ASSAY_REL_CAPTURE,
-                                      &place->capture);
     }
     claim->place_count = place->has_capture || place->url.data != NULL ? 1 : 0;
     return exit_code;
 }
 
-static void write_body(struct cli_statement *statement, const char *text)
+static void plan(struct cli_statement *statement, struct store_act *act,
+                 struct assay_bytes text)
 {
-    struct assay_claim *claim = statement->said;
+    struct assay_claim *claim = statement->request;
 
-    claim->text = assay_bytes_of(text);
-    assay_claim_write(claim, statement->builder.salt,
-                      &statement->builder.writer);
+    claim->text = text;
+    store_act_claim(act, claim);
+}
+
+static void hint_at_similar(struct cli_statement *statement,
+                            const struct store_outcome *outcome,
+                            enum cli_exit code)
+{
+    if (code == CLI_DONE) {
+        cli_search_hint(statement->context, &outcome->id);
+    }
 }
 
 /* The file's own words, which a typed quote only resembles, on one line. */
-static void write_quoted(struct cli_statement *statement, const char *typed)
+static void plan_quoted(struct cli_statement *statement, struct store_act *act,
+                        struct assay_bytes typed)
 {
-    const struct assay_claim *claim = statement->said;
+    const struct assay_claim *claim = statement->request;
     const struct assay_bytes words = fmt_signed_words(&claim->places[0]).exact;
     char text[ASSAY_TEXT_MAX + 1];
     size_t len = 0;
@@ -84,20 +92,19 @@ static void write_quoted(struct cli_statement *statement, const char *typed)
         }
     }
     text[len] = '\0';
-    write_body(statement, len > 0 ? text : typed);
+    plan(statement, act, len > 0 ? assay_bytes_of(text) : typed);
 }
 
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     static const struct cli_statement_form form = {
-        .kind = ASSAY_KIND_CLAIM,
         .option = "text",
         .hint = "Write in one sentence what is claimed.",
         .prepare = cli_save_option_run,
-        .aim = aim,
-        .write = write_body,
-        .then = cli_search_hint};
+        .read = read_place,
+        .plan = plan,
+        .then = hint_at_similar};
     struct cli_statement_form chosen = form;
     struct assay_claim claim;
     enum cli_exit exit_code;
@@ -108,7 +115,7 @@ static enum cli_exit run(struct cli_context *context,
             return CLI_USAGE;
         }
         chosen.option = "quote";
-        chosen.write = write_quoted;
+        chosen.plan = plan_quoted;
     }
     memset(&claim, 0, sizeof(claim));
     exit_code = read_options(args, &claim);

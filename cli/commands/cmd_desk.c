@@ -44,44 +44,44 @@ static enum assay_err next_node(struct store_view *view,
                : err;
 }
 
-static enum cli_exit aim(struct cli_statement *statement)
+static enum cli_exit read_node(struct cli_statement *statement)
 {
     const struct cli_signer *signer = &statement->signer;
     struct assay_desk_node node = {.cursor = 0};
     enum cli_exit code =
         take_node(statement->context, cli_args_positional(statement->args, 0),
-                  statement->said);
+                  statement->request);
 
     while (code == CLI_DONE &&
            next_node(statement->view, &signer->team, &node) == ASSAY_OK) {
-        if (assay_key_equal(&node.key, statement->said) &&
+        if (assay_key_equal(&node.key, statement->request) &&
             assay_id_equal(&node.by->grant, &signer->grant)) {
             cli_report(
                 "you have added this node already. See: assay desk list");
             code = CLI_NO;
         }
     }
-    return code == CLI_DONE ? cli_builder_about(&statement->builder,
-                                                ASSAY_REL_ON, &signer->team)
-                            : code;
+    return code;
 }
 
-static void write_body(struct cli_statement *statement, const char *text)
+static void plan(struct cli_statement *statement, struct store_act *act,
+                 struct assay_bytes text)
 {
-    const struct assay_key *key = statement->said;
+    const struct assay_key *key = statement->request;
+    struct store_draft desk =
+        store_draft_on(ASSAY_KIND_DESK, &statement->signer.team);
     char node[ASSAY_ID_TEXT_MAX];
 
     (void)text;
     assay_id_format(ASSAY_ID_NODE, key->bytes, node);
-    assay_note_write(&(struct assay_note){assay_bytes_of(node)},
-                     statement->builder.salt, &statement->builder.writer);
+    act->outcome.id = store_act_put_note(act, &desk, assay_bytes_of(node));
 }
 
 static enum cli_exit run_add(struct cli_context *context,
                              const struct cli_args *args)
 {
-    static const struct cli_statement_form form = {
-        .kind = ASSAY_KIND_DESK, .option = "", .aim = aim, .write = write_body};
+    static const struct cli_statement_form form = {.read = read_node,
+                                                   .plan = plan};
     struct assay_key key;
 
     return cli_statement_make(context, args, &form, &key);

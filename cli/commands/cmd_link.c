@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../query/resolve.h"
 #include "../report.h"
-#include "../write/confirm.h"
 #include "../write/statement.h"
 
 static const struct cli_option options[] = {
@@ -9,13 +8,19 @@ static const struct cli_option options[] = {
     CLI_EFFECT_OPTIONS,
     {NULL, NULL, NULL, false, false}};
 
+struct request {
+    enum assay_relation relation;
+    struct assay_id from;
+    struct assay_id to;
+};
+
 static enum cli_exit find_end(struct cli_statement *statement, size_t position,
                               struct assay_id *id_out)
 {
-    const enum assay_relation *relation = statement->said;
+    const struct request *request = statement->request;
     const char *text = cli_args_positional(statement->args, position);
 
-    if (*relation == ASSAY_REL_RESTS_ON) {
+    if (request->relation == ASSAY_REL_RESTS_ON) {
         return cli_context_record(statement->view, text, ASSAY_KIND_SOURCE,
                                   id_out);
     }
@@ -23,54 +28,39 @@ static enum cli_exit find_end(struct cli_statement *statement, size_t position,
                                &statement->signer.team, text, id_out);
 }
 
-static enum cli_exit aim(struct cli_statement *statement)
+static enum cli_exit read_ends(struct cli_statement *statement)
 {
-    const enum assay_relation *relation = statement->said;
-    struct assay_id from;
-    struct assay_id to;
-    enum cli_exit exit_code = find_end(statement, 0, &from);
+    struct request *request = statement->request;
+    const enum cli_exit code = find_end(statement, 0, &request->from);
 
-    if (exit_code == CLI_DONE) {
-        exit_code = find_end(statement, 2, &to);
-    }
-    if (exit_code != CLI_DONE) {
-        return exit_code;
-    }
-    if (assay_id_equal(&from, &to)) {
-        cli_report("a %s cannot be linked to itself.",
-                   *relation == ASSAY_REL_RESTS_ON ? "source" : "claim");
-        return CLI_REFUSED;
-    }
-    exit_code = cli_builder_about(&statement->builder, ASSAY_REL_ON, &from);
-    return exit_code == CLI_DONE
-               ? cli_builder_about(&statement->builder, *relation, &to)
-               : exit_code;
+    return code == CLI_DONE ? find_end(statement, 2, &request->to) : code;
+}
+
+static void plan(struct cli_statement *statement, struct store_act *act,
+                 struct assay_bytes note)
+{
+    const struct request *request = statement->request;
+
+    store_act_link(act, &request->from, request->relation, &request->to, note);
 }
 
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     static const struct cli_statement_form form = {
-        .kind = ASSAY_KIND_LINK, .is_once = true, .option = "note", .aim = aim};
-    static const struct cli_statement_form trace = {.kind = ASSAY_KIND_CARRY,
-                                                    .is_once = true,
-                                                    .option = "note",
-                                                    .aim = aim};
+        .option = "note", .read = read_ends, .plan = plan};
     const char *name = cli_args_positional(args, 1);
-    uint64_t named = assay_relation_by_name(assay_bytes_of(name));
-    enum assay_relation relation = (enum assay_relation)named;
+    const uint64_t named = assay_relation_by_name(assay_bytes_of(name));
+    struct request request = {.relation = (enum assay_relation)named};
 
-    if (named == ASSAY_REL_RESTS_ON) {
-        return cli_statement_make(context, args, &trace, &relation);
-    }
-    if (!assay_relation_is_link(named)) {
+    if (named != ASSAY_REL_RESTS_ON && !assay_relation_is_link(named)) {
         cli_report("\"%s\" is not a relation. Use same-as, contradicts, "
                    "part-of, translation-of, repeats, replaces or apart. For "
                    "two sources, use rests-on.",
                    name);
         return CLI_USAGE;
     }
-    return cli_statement_make(context, args, &form, &relation);
+    return cli_statement_make(context, args, &form, &request);
 }
 
 const struct cli_command cli_cmd_link = {

@@ -8,7 +8,8 @@
 #include "../report.h"
 #include "../team_option.h"
 #include "../terminal/key.h"
-#include "../write/record_builder.h"
+#include "../terminal/lines.h"
+#include "../write/act.h"
 #include "search/similar/matches.h"
 #include "store/lists.h"
 #include "web/json/hits.h"
@@ -143,17 +144,24 @@ static enum cli_exit write_link(struct session *session,
                                 const struct assay_id claims[2],
                                 enum assay_relation relation)
 {
-    struct cli_builder builder;
-    enum cli_exit code = cli_signer_unlock(session->context, &session->signer);
+    struct cli_context *context = session->context;
+    struct store_batch *batch = NULL;
+    struct store_act act;
+    enum cli_exit code = cli_signer_unlock(context, &session->signer);
 
-    session->context->now_s = (uint64_t)time(NULL);
+    context->now_s = (uint64_t)time(NULL);
     if (code == CLI_DONE) {
-        code = cli_builder_link(&builder, &claims[0], relation, &claims[1],
-                                ASSAY_BYTES_NONE);
+        code = cli_context_batch(context, &batch);
     }
+    if (code != CLI_DONE) {
+        return code;
+    }
+    cli_act_begin(context, batch, &session->signer, &act);
+    store_act_link(&act, &claims[0], relation, &claims[1], ASSAY_BYTES_NONE);
+    code = cli_act_end(context, &act, cli_act_check(context, &act, NULL));
     if (code == CLI_DONE) {
-        code = cli_signer_write(session->context, &session->signer,
-                                &builder.store, NULL);
+        cli_print_id(ASSAY_ID_RECORD, act.outcome.id.hash);
+        (void)fflush(stdout);
     }
     session->link_count += code == CLI_DONE;
     return code;

@@ -5,21 +5,12 @@
 #include "../report.h"
 #include "../write/covers.h"
 #include "../write/statement.h"
-#include "../write/targets.h"
-#include "protocol/kind_row.h"
+#include "formats/text/display.h"
 #include "store/chain/lineage.h"
-#include "store/fact_check/still_replaces.h"
-#include "store/fact_check/verdicts.h"
 #include "store/fact_check/wordings.h"
-#include "store/public/removal.h"
-#include "store/refs.h"
 #include "store/write/erase_aside.h"
 #include "store/write/trial.h"
-#include "system/array.h"
-#include "web/item_id.h"
-
-#include <stdio.h>
-#include <stdlib.h>
+#include "workflow/import/erasure_marks.h"
 
 static const struct cli_option options[] = {
     {"reason", "TEXT",
@@ -30,219 +21,41 @@ static const struct cli_option options[] = {
     CLI_EFFECT_OPTIONS,
     {NULL, NULL, NULL, false, false}};
 
-struct withdrawal {
-    struct cli_signer signer;
-    struct assay_authority by;
-    bool erases;
-    bool takes_all;
-    bool is_claim;       /* The record that was named. */
-    bool takes_evidence; /* A source or a saved page may go. */
-    uint64_t last_lsn;   /* Before the retractions. */
-    struct cli_targets targets;
-    struct assay_id *revived; /* Withdrawn too, but not erased. */
-    size_t revived_count;
-    struct cli_builder builder;
+struct request {
+    struct store_withdrawal withdrawal;
+    uint64_t kind;     /* Of the record that was named. */
+    uint64_t last_lsn; /* Before the retractions. */
 };
 
-/* Whether the signer's retraction of the record would count. */
-static enum cli_exit check_allowed(struct store_view *view,
-                                   struct withdrawal *withdrawal)
+static bool takes_evidence(const struct request *request)
 {
-    const struct assay_id *id = &withdrawal->targets.named;
+    return request->withdrawal.reach == STORE_WITH_PARTS ||
+           request->kind == ASSAY_KIND_SOURCE ||
+           request->kind == ASSAY_KIND_CAPTURE;
+}
+
+static enum cli_exit read_request(struct cli_statement *statement)
+{
+    struct request *request = statement->request;
     struct store_row row;
-    const struct assay_authority *author = NULL;
-    const struct assay_authority *by = NULL;
-    enum cli_exit exit_code = cli_builder_target(view, id, &row, &author);
-
-    if (exit_code == CLI_DONE) {
-        exit_code = cli_builder_signer(view, &withdrawal->signer, &by);
-    }
-    if (exit_code != CLI_DONE) {
-        return exit_code;
-    }
-    uint64_t kind = row.record.payload.kind;
-    if (!assay_kind_replies_to(ASSAY_KIND_RETRACT, kind)) {
-        cli_report("records of the kind \"%s\" cannot be withdrawn.",
-                   assay_kind_name(kind));
-        return CLI_REFUSED;
-    }
-    if (!assay_validity_may_retract(by, &row.record, author)) {
-        cli_report("only its author or an editor of the same team can withdraw "
-                   "this record.");
-        return CLI_REFUSED;
-    }
-    withdrawal->by = *by;
-    withdrawal->is_claim = kind == ASSAY_KIND_CLAIM;
-    withdrawal->takes_evidence = withdrawal->takes_all ||
-                                 kind == ASSAY_KIND_SOURCE ||
-                                 kind == ASSAY_KIND_CAPTURE;
-    withdrawal->last_lsn = store_view_last_lsn(view);
-    return CLI_DONE;
-}
-
-/* Whether a retraction that counts asks to erase the record. */
-static bool was_asked(struct store_view *view, const struct store_item *target)
-{
-    struct store_row row;
-    struct store_item item;
-    uint64_t lsn = 0;
-
-    while (store_refs_next(view, &target->id, ASSAY_KIND_RETRACT, &lsn, &row) ==
-           ASSAY_OK) {
-        const struct assay_id *erased =
-            assay_record_about(&row.record, ASSAY_REL_ERASES);
-
-        if (erased != NULL && assay_id_equal(erased, &target->id) &&
-            store_item_fill(view, &row, false, &item) == ASSAY_OK &&
-            item.validity.state == ASSAY_STANDS &&
-            assay_validity_may_retract(item.validity.authority,
-                                       &target->row->record,
-                                       target->validity.authority)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* A retraction is final: a second one says nothing new, unless it asks for the
- * erasure that none did before. A sign-off goes along only to lose its remark.
- */
-static bool applies(const void *context, struct store_view *view,
-                    const struct store_item *item)
-{
-    const struct withdrawal *withdrawal = context;
-    const struct assay_authority *author = item->validity.authority;
-
-    if (item->row->record.payload.kind == ASSAY_KIND_ENDORSE &&
-        !withdrawal->erases &&
-        !assay_id_equal(&item->id, &withdrawal->targets.named)) {
-        return false;
-    }
-    return author != NULL &&
-           assay_validity_may_retract(&withdrawal->by, &item->row->record,
-                                      author) &&
-           (!item->is_retracted ||
-            (withdrawal->erases && !was_asked(view, item)));
-}
-
-static enum cli_exit say_withdrawn(struct store_view *view,
-                                   const struct assay_id *id)
-{
-    struct store_row row;
-    struct store_item item;
-    char text[ASSAY_ID_TEXT_MAX];
-    char by_text[ASSAY_ID_TEXT_MAX];
-    enum assay_err err = store_item_find(view, id, &row, &item);
-
-    if (err != ASSAY_OK) {
-        return cli_report_err("reading the record", err, NULL);
-    }
-    web_item_id(&item, 0, text);
-    fmt_id_short(ASSAY_ID_RECORD, item.retracted_by.hash, 0, by_text);
-    cli_report("%s was already withdrawn, by %s. Nothing was saved.", text,
-               by_text);
-    return CLI_NO;
-}
-
-/* A verdict that was corrected must not count again because its correction,
- * which was replaced in turn, is withdrawn. */
-static enum cli_exit add_revived(struct cli_context *context,
-                                 struct store_view *view,
-                                 struct withdrawal *withdrawal)
-{
-    struct store_lsn_set revived = {0};
-    struct store_item item;
-    struct store_row row;
-    enum assay_err err =
-        store_lsn_set_init(&revived, store_view_last_lsn(view));
-
-    if (err == ASSAY_OK) {
-        err =
-            store_verdicts_revived(view, &withdrawal->targets.named, &revived);
-    }
-    for (size_t i = 0; err == ASSAY_OK && i < revived.count; i++) {
-        err = store_view_by_lsn(view, revived.list[i], &row);
-        if (err == ASSAY_OK) {
-            err = store_item_fill(view, &row, false, &item);
-        }
-        if (err == ASSAY_OK && applies(withdrawal, view, &item)) {
-            err = SYSTEM_ARRAY_PUSH(withdrawal->revived,
-                                    withdrawal->revived_count, &item.id);
-        }
-    }
-    store_lsn_set_clear(&revived);
-    return cli_context_err(context, err);
-}
-
-static enum cli_exit aim(struct cli_context *context, const char *text,
-                         struct withdrawal *withdrawal)
-{
-    struct cli_targets *targets = &withdrawal->targets;
-    struct store_view *view = NULL;
-    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+    const enum cli_exit code = cli_context_row(
+        statement->view, cli_args_positional(statement->args, 0), 0, &row);
 
     if (code == CLI_DONE) {
-        code = cli_context_record(view, text, 0, &targets->named);
-    }
-    if (code == CLI_DONE) {
-        code = check_allowed(view, withdrawal);
-    }
-    if (code == CLI_DONE) {
-        code = cli_targets_find(context, targets, view, withdrawal->takes_all);
-    }
-    if (code == CLI_DONE && targets->count == 0) {
-        code = say_withdrawn(view, &targets->named);
-    }
-    if (code == CLI_DONE && !withdrawal->takes_all) {
-        code = add_revived(context, view, withdrawal);
-    }
-    store_view_end(view);
-    if (code == CLI_NO) {
-        cli_cover_tell_copy(context, &targets->named);
+        request->withdrawal.id = row.record.id;
+        request->kind = row.record.payload.kind;
+        request->last_lsn = store_view_last_lsn(statement->view);
     }
     return code;
 }
 
-static enum cli_exit draft_one(struct withdrawal *withdrawal,
-                               struct store_batch *batch,
-                               const struct assay_id *id, const char *reason,
-                               bool erases)
+static void plan(struct cli_statement *statement, struct store_act *act,
+                 struct assay_bytes reason)
 {
-    struct cli_builder *builder = &withdrawal->builder;
-    const enum cli_exit code = cli_builder_retraction(
-        builder, store_batch_view(batch), id, reason, erases);
+    struct request *request = statement->request;
 
-    return code == CLI_DONE ? cli_builder_end(builder) : code;
-}
-
-/* Adds what the retraction in the builder says about the rest of the check. */
-static enum assay_err mark(struct withdrawal *withdrawal,
-                           struct store_view *view, bool is_first)
-{
-    struct store_draft *retraction = &withdrawal->builder.store;
-    const enum assay_err err = store_still_replaces_mark(
-        view, &withdrawal->by, withdrawal->takes_all && withdrawal->is_claim,
-        retraction);
-
-    return err == ASSAY_OK && is_first && withdrawal->takes_all
-               ? store_removal_mark(view, &withdrawal->by,
-                                    &withdrawal->targets.named, retraction)
-               : err;
-}
-
-static enum cli_exit foretell_stale(struct cli_context *context,
-                                    const struct withdrawal *withdrawal,
-                                    struct store_batch *batch)
-{
-    struct store_trial trial;
-    const enum assay_err err = store_trial_begin(batch, &trial);
-
-    if (err == ASSAY_OK) {
-        cli_stale_name(context, trial.after, &withdrawal->by.team,
-                       withdrawal->last_lsn);
-    }
-    store_trial_end(&trial);
-    return cli_context_err(context, err);
+    request->withdrawal.reason = reason;
+    store_act_withdraw(act, &request->withdrawal);
 }
 
 static bool leads(struct store_view *view, const struct assay_id *wording)
@@ -281,113 +94,87 @@ static enum assay_err tell_of_earlier(struct store_view *view,
     return err;
 }
 
-/* Writes all retractions or none, and prints the id of the first. */
-static enum cli_exit write_all(struct cli_context *context,
-                               struct withdrawal *withdrawal,
-                               const char *reason)
+static void warn(struct cli_statement *statement, struct store_act *act)
 {
-    const struct cli_targets *targets = &withdrawal->targets;
-    struct store_batch *batch = NULL;
-    char first[ASSAY_ID_TEXT_MAX] = "";
-    struct assay_id id;
-    enum cli_exit code = cli_context_batch(context, &batch);
+    const struct request *request = statement->request;
+    struct cli_context *context = statement->context;
+    struct store_trial trial = {NULL, NULL};
 
-    for (size_t i = 0;
-         code == CLI_DONE && i < targets->count + withdrawal->revived_count;
-         i++) {
-        code = i < targets->count
-                   ? draft_one(withdrawal, batch, &targets->ids[i], reason,
-                               withdrawal->erases)
-                   : draft_one(withdrawal, batch,
-                               &withdrawal->revived[i - targets->count],
-                               "A later verdict has replaced it.", false);
-        if (code == CLI_DONE) {
-            code = cli_context_err(
-                context, mark(withdrawal, store_batch_view(batch), i == 0));
-        }
-        if (code == CLI_DONE) {
-            code = cli_signer_put(context, batch, &withdrawal->signer,
-                                  &withdrawal->builder.store, &id);
-        }
-        if (code == CLI_DONE && i == 0) {
-            assay_id_format(ASSAY_ID_RECORD, id.hash, first);
-        }
+    if (takes_evidence(request) && context->effect.is_dry_run &&
+        store_trial_begin(act->batch, &trial) == ASSAY_OK) {
+        cli_stale_name(context, trial.after, &act->by.team, request->last_lsn);
     }
-    if (code == CLI_DONE && withdrawal->takes_evidence &&
-        context->effect.is_dry_run) {
-        code = foretell_stale(context, withdrawal, batch);
-    }
-    if (code == CLI_DONE && withdrawal->is_claim && !withdrawal->takes_all &&
+    store_trial_end(&trial);
+    if (request->kind == ASSAY_KIND_CLAIM &&
+        request->withdrawal.reach != STORE_WITH_PARTS &&
         context->effect.agreed == NULL) {
-        code = cli_context_err(
-            context, tell_of_earlier(store_batch_view(batch), &targets->named));
+        (void)cli_context_err(
+            context,
+            tell_of_earlier(store_act_view(act), &request->withdrawal.id));
     }
-    code = cli_context_batch_end(context, batch, code);
-    if (code != CLI_DONE) {
-        return code;
-    }
-    (void)printf("%s\n", first);
-    (void)fflush(stdout);
-    return CLI_DONE;
 }
 
-static void tell(struct cli_context *context, const char *text,
-                 struct withdrawal *withdrawal)
+static void tell_of_erasure(const struct cli_statement *statement,
+                            const struct store_withdrawal *withdrawal)
 {
-    const bool is_aside =
-        store_erase_aside_has(context->ledger, &withdrawal->targets.ids[0]);
-    struct store_view *view = NULL;
-
-    if (withdrawal->takes_evidence && context->effect.agreed == NULL &&
-        store_view_begin(context->ledger, STORE_NOW, &view) == ASSAY_OK) {
-        cli_stale_name(context, view, &withdrawal->by.team,
-                       withdrawal->last_lsn);
-        store_view_end(view);
-    }
-    if (withdrawal->takes_all && withdrawal->by.role != ASSAY_ROLE_EDITOR) {
-        cli_note("Only your own records were withdrawn. An editor can withdraw "
-                 "those of your colleagues.");
-    }
-    if (withdrawal->erases) {
-        cli_erasing_warn(context);
-    }
-    if (withdrawal->erases && is_aside) {
+    cli_erasing_warn(statement->context);
+    if (store_erase_aside_has(statement->context->ledger, &withdrawal->id)) {
         cli_note("Your team's own ledgers keep a hidden copy of the text for "
                  "seven days, in case a stolen key erased it. To delete it "
                  "here now: assay erase %s%s",
-                 text, withdrawal->takes_all ? " --all" : "");
+                 cli_args_positional(statement->args, 0),
+                 withdrawal->reach == STORE_WITH_PARTS ? " --all" : "");
+    }
+}
+
+static void tell(struct cli_statement *statement,
+                 const struct store_outcome *outcome, enum cli_exit code)
+{
+    const struct request *request = statement->request;
+    const struct store_withdrawal *withdrawal = &request->withdrawal;
+    struct cli_context *context = statement->context;
+    struct store_view *view = NULL;
+
+    if (outcome->refusal == STORE_REFUSAL_ALREADY_WITHDRAWN) {
+        cli_cover_tell_copy(context, &withdrawal->id);
+    }
+    if (code != CLI_DONE) {
+        return;
+    }
+    if (takes_evidence(request) && context->effect.agreed == NULL &&
+        store_view_begin(context->ledger, STORE_NOW, &view) == ASSAY_OK) {
+        cli_stale_name(context, view, &statement->signer.team,
+                       request->last_lsn);
+        store_view_end(view);
+    }
+    if (withdrawal->reach == STORE_WITH_PARTS &&
+        statement->signer.role != ASSAY_ROLE_EDITOR) {
+        cli_note("Only your own records were withdrawn. An editor can withdraw "
+                 "those of your colleagues.");
+    }
+    if (withdrawal->eraser != NULL) {
+        tell_of_erasure(statement, withdrawal);
     }
 }
 
 static enum cli_exit run_one(struct cli_context *context,
                              const struct cli_args *args)
 {
-    const char *text = cli_args_positional(args, 0);
-    struct cli_text reason = {.option = "reason",
-                              .hint = "Say why the record is withdrawn."};
-    struct withdrawal withdrawal = {
-        .erases = cli_args_has(args, "erase"),
-        .takes_all = cli_args_has(args, "all"),
-        .targets = {.applies = applies, .context = &withdrawal}};
-    enum cli_exit code = cli_signer_choose(context, false, &withdrawal.signer);
+    static const struct cli_statement_form form = {
+        .name = "retract",
+        .option = "reason",
+        .hint = "Say why the record is withdrawn.",
+        .read = read_request,
+        .plan = plan,
+        .warn = warn,
+        .then = tell};
+    struct request request = {
+        .withdrawal = {.reach = cli_args_has(args, "all") ? STORE_WITH_PARTS
+                                                          : STORE_WITH_COPIES,
+                       .eraser = cli_args_has(args, "erase") ? &import_eraser
+                                                             : NULL}};
 
-    if (code == CLI_DONE) {
-        code = aim(context, text, &withdrawal);
-    }
-    if (code == CLI_DONE) {
-        code = cli_statement_read(context, &withdrawal.signer, args, &reason);
-    }
-    if (code == CLI_DONE) {
-        code = write_all(context, &withdrawal, reason.value);
-    }
-    code = cli_input_text_end(&reason, code);
-    if (code == CLI_DONE) {
-        tell(context, text, &withdrawal);
-    }
-    cli_signer_clear(&withdrawal.signer);
-    free(withdrawal.targets.ids);
-    free(withdrawal.revived);
-    return code;
+    return cli_statement_make(context, args, &form, &request);
 }
 
 static enum cli_exit run(struct cli_context *context,

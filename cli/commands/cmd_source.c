@@ -6,6 +6,11 @@
 
 #include "protocol/kinds/source.h"
 
+struct request {
+    struct assay_id claim;
+    struct assay_source source;
+};
+
 static const struct cli_option options[] = {
     {"stance", "supports|refutes|context",
      "whether it supports or refutes the claim, or gives context", true, false},
@@ -29,70 +34,58 @@ static const struct cli_option options[] = {
 static enum cli_exit prepare(struct cli_statement *statement)
 {
     struct store_view *view = NULL;
-    struct assay_id claim;
+    struct request *request = statement->request;
     enum cli_exit code = cli_context_view(statement->context, STORE_NOW, &view);
 
     if (code == CLI_DONE) {
         code = cli_resolve_certain(
             statement->context, view, &statement->signer.team,
-            cli_args_positional(statement->args, 0), &claim);
+            cli_args_positional(statement->args, 0), &request->claim);
     }
     store_view_end(view);
-    if (code == CLI_DONE) {
-        code = cli_builder_about(&statement->builder, ASSAY_REL_ON, &claim);
-    }
     return code == CLI_DONE ? cli_save_option_run(statement) : code;
 }
 
-static enum cli_exit aim(struct cli_statement *statement)
+static enum cli_exit read_place(struct cli_statement *statement)
 {
-    struct assay_source *source = statement->said;
-    struct cli_builder *builder = &statement->builder;
-    enum cli_exit exit_code = cli_statement_place(statement, &source->place);
+    struct request *request = statement->request;
+    struct assay_place *place = &request->source.place;
+    const enum cli_exit code = cli_statement_place(statement, place);
 
-    if (exit_code == CLI_DONE && !source->place.has_capture &&
-        source->place.url.data == NULL) {
+    if (code == CLI_DONE && !place->has_capture && place->url.data == NULL) {
         cli_report("a source needs a --url or a --capture.");
-        exit_code = CLI_USAGE;
+        return CLI_USAGE;
     }
-    if (exit_code == CLI_DONE && source->place.has_capture) {
-        exit_code = cli_builder_about(builder, ASSAY_REL_CAPTURE,
-                                      &source->place.capture);
-    }
-    return exit_code;
+    return code;
 }
 
-static void write_body(struct cli_statement *statement, const char *text)
+static void plan(struct cli_statement *statement, struct store_act *act,
+                 struct assay_bytes note)
 {
-    struct assay_source *source = statement->said;
+    struct request *request = statement->request;
 
-    source->note = assay_bytes_of(text);
-    assay_source_write(source, statement->builder.salt,
-                       &statement->builder.writer);
+    request->source.note = note;
+    store_act_source(act, &request->claim, &request->source);
 }
 
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    static const struct cli_statement_form form = {.kind = ASSAY_KIND_SOURCE,
-                                                   .option = "note",
-                                                   .prepare = prepare,
-                                                   .aim = aim,
-                                                   .write = write_body};
+    static const struct cli_statement_form form = {
+        .option = "note", .prepare = prepare, .read = read_place, .plan = plan};
     const char *stance = cli_args_value(args, "stance");
-    struct assay_source source;
+    struct request request = {.claim = {{0}}};
 
-    memset(&source, 0, sizeof(source));
-    source.stance = assay_stance_by_name(assay_bytes_of(stance));
-    if (source.stance == 0) {
+    request.source.stance = assay_stance_by_name(assay_bytes_of(stance));
+    if (request.source.stance == 0) {
         cli_report("--stance must be supports, refutes or context, not %s.",
                    stance);
         return CLI_USAGE;
     }
-    const enum cli_exit code =
-        cli_builder_option(args, "title", FMT_TEXT_TITLE, &source.title);
+    const enum cli_exit code = cli_builder_option(args, "title", FMT_TEXT_TITLE,
+                                                  &request.source.title);
 
-    return code == CLI_DONE ? cli_statement_make(context, args, &form, &source)
+    return code == CLI_DONE ? cli_statement_make(context, args, &form, &request)
                             : code;
 }
 

@@ -2,32 +2,37 @@
 #include "../report.h"
 #include "../write/statement.h"
 
-static enum cli_exit aim(struct cli_statement *statement)
+static enum cli_exit read_team(struct cli_statement *statement)
 {
-    struct assay_id team;
-    enum cli_exit code = cli_context_team(
-        statement->view, cli_args_positional(statement->args, 0), &team);
+    const enum cli_exit code = cli_context_team(
+        statement->view, cli_args_positional(statement->args, 0),
+        statement->request);
 
-    if (code != CLI_DONE) {
-        return code;
-    }
-    if (assay_id_equal(&statement->signer.team, &team)) {
+    if (code == CLI_DONE &&
+        assay_id_equal(&statement->signer.team, statement->request)) {
         cli_report("a team cannot vouch for itself. Nothing was saved.");
         return CLI_REFUSED;
     }
-    return cli_builder_about(&statement->builder, ASSAY_REL_ON, &team);
+    return code;
+}
+
+static void plan(struct cli_statement *statement, struct store_act *act,
+                 struct assay_bytes note)
+{
+    struct store_draft vouch =
+        store_draft_on(ASSAY_KIND_VOUCH, statement->request);
+
+    store_act_put_once(act, &vouch, note);
 }
 
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    static const struct cli_statement_form form = {.kind = ASSAY_KIND_VOUCH,
-                                                   .needs_root = true,
-                                                   .is_once = true,
-                                                   .option = "note",
-                                                   .aim = aim};
+    static const struct cli_statement_form form = {
+        .needs_root = true, .option = "note", .read = read_team, .plan = plan};
+    struct assay_id team;
 
-    return cli_statement_make(context, args, &form, NULL);
+    return cli_statement_make(context, args, &form, &team);
 }
 
 static const struct cli_option options[] = {

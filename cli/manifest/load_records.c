@@ -2,6 +2,7 @@
 #include "load.h"
 
 #include "../report.h"
+#include "../write/act.h"
 #include "../write/sign_post.h"
 
 #include "protocol/kinds/capture.h"
@@ -26,21 +27,6 @@ static enum cli_exit fill_place(const struct cli_load *load,
     }
     return cli_post_put(load->context, batch, cli_load_signer(load, team, NULL),
                         from->post, &place_out->capture);
-}
-
-/* Signs the draft for a team and puts it into the batch. where names its entry
- * in the manifest where it fails. */
-static enum cli_exit put(const struct cli_load *load, struct store_batch *batch,
-                         const struct cli_signer *signer,
-                         struct cli_builder *builder, struct assay_id *id_out)
-{
-    enum cli_exit exit_code = cli_builder_end(builder);
-
-    if (exit_code != CLI_DONE) {
-        return exit_code;
-    }
-    return cli_signer_put(load->context, batch, signer, &builder->store,
-                          id_out);
 }
 
 struct assay_capture cli_load_capture_body(const struct cli_load *load,
@@ -68,17 +54,31 @@ static enum cli_exit put_capture(struct cli_load *load,
 {
     const struct cli_load_capture *found = &load->captures[index];
     const struct assay_capture capture = cli_load_capture_body(load, index);
+    const struct cli_signer *signer = cli_load_signer(load, NULL, NULL);
+    struct assay_id *id = &load->capture_ids[index];
     struct cli_builder builder;
 
     cli_builder_begin(&builder, ASSAY_KIND_CAPTURE);
     assay_capture_write(&capture, builder.salt, &builder.writer);
-    if (found->stays_in_desk && cli_builder_end(&builder) == CLI_DONE) {
-        return cli_chat_put(load->context, batch,
-                            cli_load_signer(load, NULL, NULL), &builder.store,
-                            &load->capture_ids[index]);
+    const enum cli_exit code = cli_builder_end(&builder);
+
+    if (code != CLI_DONE) {
+        return code;
     }
-    return put(load, batch, cli_load_signer(load, NULL, NULL), &builder,
-               &load->capture_ids[index]);
+    if (found->stays_in_desk) {
+        return cli_chat_put(load->context, batch, signer, &builder.store, id);
+    }
+    return cli_signer_put(load->context, batch, signer, &builder.store, id);
+}
+
+static struct store_act begin(const struct cli_load *load,
+                              struct store_batch *batch, const char *team,
+                              const char *key)
+{
+    struct store_act act;
+
+    cli_act_begin(load->context, batch, cli_load_signer(load, team, key), &act);
+    return act;
 }
 
 static enum cli_exit put_claim(struct cli_load *load, struct store_batch *batch,
@@ -86,19 +86,13 @@ static enum cli_exit put_claim(struct cli_load *load, struct store_batch *batch,
 {
     const struct cli_manifest_claim *from = &load->manifest->claims[index];
     struct assay_claim claim;
-    struct cli_builder builder;
     enum cli_exit exit_code = CLI_DONE;
 
     cli_manifest_claim_body(from, &claim);
-    cli_builder_begin(&builder, ASSAY_KIND_CLAIM);
     claim.place_count = from->place_count;
     for (size_t i = 0; exit_code == CLI_DONE && i < from->place_count; i++) {
         exit_code = fill_place(load, batch, from->team, &from->places[i],
                                &claim.places[i]);
-        if (exit_code == CLI_DONE && claim.places[i].has_capture) {
-            exit_code = cli_builder_about(&builder, ASSAY_REL_CAPTURE,
-                                          &claim.places[i].capture);
-        }
     }
     if (exit_code != CLI_DONE) {
         return exit_code;
@@ -106,9 +100,11 @@ static enum cli_exit put_claim(struct cli_load *load, struct store_batch *batch,
     if (from->place_count > 0 && from->places[0].post != NULL) {
         cli_post_attribute(from->places[0].post, &claim);
     }
-    assay_claim_write(&claim, builder.salt, &builder.writer);
-    return put(load, batch, cli_load_signer(load, from->team, NULL), &builder,
-               &load->claim_ids[index]);
+    struct store_act act = begin(load, batch, from->team, NULL);
+
+    store_act_claim(&act, &claim);
+    load->claim_ids[index] = act.outcome.id;
+    return cli_act_check(load->context, &act, NULL);
 }
 
 static enum cli_exit put_source(struct cli_load *load,
@@ -116,105 +112,67 @@ static enum cli_exit put_source(struct cli_load *load,
 {
     const struct cli_manifest_source *from = &load->manifest->sources[index];
     struct assay_source source = from->body;
-    struct cli_builder builder;
-
-    cli_builder_begin(&builder, ASSAY_KIND_SOURCE);
-    enum cli_exit exit_code =
+    const enum cli_exit exit_code =
         fill_place(load, batch, from->team, &from->place, &source.place);
-    if (exit_code == CLI_DONE) {
-        exit_code = cli_builder_about(&builder, ASSAY_REL_ON,
-                                      &load->claim_ids[from->claim]);
-    }
-    if (exit_code == CLI_DONE && source.place.has_capture) {
-        exit_code = cli_builder_about(&builder, ASSAY_REL_CAPTURE,
-                                      &source.place.capture);
-    }
+
     if (exit_code != CLI_DONE) {
         return exit_code;
     }
-    assay_source_write(&source, builder.salt, &builder.writer);
-    return put(load, batch, cli_load_signer(load, from->team, NULL), &builder,
-               &load->source_ids[index]);
+    struct store_act act = begin(load, batch, from->team, NULL);
+
+    store_act_source(&act, &load->claim_ids[from->claim], &source);
+    load->source_ids[index] = act.outcome.id;
+    return cli_act_check(load->context, &act, NULL);
 }
 
-static enum cli_exit about_list(struct cli_builder *builder,
-                                enum assay_relation relation,
-                                const struct cli_manifest_list *list,
-                                const struct assay_id *ids)
+/* A manifest's list has at most ASSAY_LIST_MAX entries. */
+static struct store_ids ids_of(const struct cli_manifest_list *list,
+                               const struct assay_id *all,
+                               struct assay_id *room)
 {
-    enum cli_exit exit_code = CLI_DONE;
-
-    for (size_t i = 0; exit_code == CLI_DONE && i < list->count; i++) {
-        exit_code =
-            cli_builder_about(builder, relation, &ids[list->items[i].index]);
+    for (size_t i = 0; i < list->count; i++) {
+        room[i] = all[list->items[i].index];
     }
-    return exit_code;
+    return (struct store_ids){room, list->count};
 }
 
 static enum cli_exit put_verdict(struct cli_load *load,
                                  struct store_batch *batch, size_t index)
 {
     const struct cli_manifest_verdict *from = &load->manifest->verdicts[index];
-    const struct cli_signer *signer = cli_load_signer(load, from->team, NULL);
-    struct assay_verdict verdict = from->body;
-    struct cli_builder builder;
+    struct assay_id cited[ASSAY_LIST_MAX];
+    struct assay_id replaced[ASSAY_LIST_MAX];
+    const struct store_ids supersedes =
+        ids_of(&from->supersedes, load->verdict_ids, replaced);
+    struct store_judgement judgement = {
+        .claim = load->claim_ids[from->claim],
+        .verdict = from->body,
+        .evidence.cites = ids_of(&from->cites, load->source_ids, cited),
+        .supersedes = &supersedes,
+        .is_history = true};
+    struct store_act act = begin(load, batch, from->team, NULL);
 
-    verdict.label = cli_signer_label(signer, verdict.rating, verdict.label);
-    cli_builder_begin(&builder, ASSAY_KIND_VERDICT);
-    enum cli_exit exit_code = cli_builder_about(&builder, ASSAY_REL_ON,
-                                                &load->claim_ids[from->claim]);
-    if (exit_code == CLI_DONE) {
-        exit_code = about_list(&builder, ASSAY_REL_CITES, &from->cites,
-                               load->source_ids);
+    if (from->rests_on.key != NULL) {
+        judgement.evidence.basis = &load->verdict_ids[from->rests_on.index];
     }
-    if (exit_code == CLI_DONE) {
-        exit_code = about_list(&builder, ASSAY_REL_SUPERSEDES,
-                               &from->supersedes, load->verdict_ids);
-    }
-    if (exit_code == CLI_DONE && from->rests_on.key != NULL) {
-        exit_code = cli_builder_about(&builder, ASSAY_REL_RESTS_ON,
-                                      &load->verdict_ids[from->rests_on.index]);
-    }
-    if (exit_code != CLI_DONE) {
-        return exit_code;
-    }
-    assay_verdict_write(&verdict, builder.salt, &builder.writer);
-    return put(load, batch, signer, &builder, &load->verdict_ids[index]);
-}
-
-/* Ends a record whose body is a note, and puts it. */
-static enum cli_exit put_note(const struct cli_load *load,
-                              struct store_batch *batch,
-                              const struct cli_signer *signer,
-                              struct cli_builder *builder, const char *text)
-{
-    const struct assay_note note = {.text = assay_bytes_of(text)};
-    struct assay_id id;
-
-    assay_note_write(&note, builder->salt, &builder->writer);
-    return put(load, batch, signer, builder, &id);
+    store_act_judge(&act, &judgement);
+    load->verdict_ids[index] = act.outcome.id;
+    return cli_act_check(load->context, &act, NULL);
 }
 
 static enum cli_exit put_link(struct cli_load *load, struct store_batch *batch,
                               size_t index)
 {
     const struct cli_manifest_link *from = &load->manifest->links[index];
-    const bool is_trace = from->relation == ASSAY_REL_RESTS_ON;
-    const struct assay_id *ids = is_trace ? load->source_ids : load->claim_ids;
-    struct cli_builder builder;
+    const struct assay_id *ids = from->relation == ASSAY_REL_RESTS_ON
+                                     ? load->source_ids
+                                     : load->claim_ids;
+    struct store_act act = begin(load, batch, from->team, NULL);
 
-    cli_builder_begin(&builder, is_trace ? ASSAY_KIND_CARRY : ASSAY_KIND_LINK);
-    enum cli_exit exit_code =
-        cli_builder_about(&builder, ASSAY_REL_ON, &ids[from->from.index]);
-    if (exit_code == CLI_DONE) {
-        exit_code =
-            cli_builder_about(&builder, (enum assay_relation)from->relation,
-                              &ids[from->to.index]);
-    }
-    return exit_code != CLI_DONE
-               ? exit_code
-               : put_note(load, batch, cli_load_signer(load, from->team, NULL),
-                          &builder, from->note);
+    store_act_link(&act, &ids[from->from.index],
+                   (enum assay_relation)from->relation, &ids[from->to.index],
+                   assay_bytes_of(from->note));
+    return cli_act_check(load->context, &act, NULL);
 }
 
 static enum cli_exit put_challenge(struct cli_load *load,
@@ -226,19 +184,13 @@ static enum cli_exit put_challenge(struct cli_load *load,
         from->on_kind == ASSAY_KIND_CLAIM    ? load->claim_ids
         : from->on_kind == ASSAY_KIND_SOURCE ? load->source_ids
                                              : load->verdict_ids;
-    struct cli_builder builder;
+    struct assay_id cited[ASSAY_LIST_MAX];
+    struct store_act act = begin(load, batch, from->team, NULL);
 
-    cli_builder_begin(&builder, ASSAY_KIND_CHALLENGE);
-    enum cli_exit exit_code =
-        cli_builder_about(&builder, ASSAY_REL_ON, &ids[from->on.index]);
-    if (exit_code == CLI_DONE) {
-        exit_code = about_list(&builder, ASSAY_REL_CITES, &from->cites,
-                               load->source_ids);
-    }
-    return exit_code != CLI_DONE
-               ? exit_code
-               : put_note(load, batch, cli_load_signer(load, from->team, NULL),
-                          &builder, from->reason);
+    store_act_challenge(&act, &ids[from->on.index],
+                        assay_bytes_of(from->reason),
+                        ids_of(&from->cites, load->source_ids, cited));
+    return cli_act_check(load->context, &act, NULL);
 }
 
 static enum cli_exit put_endorsement(struct cli_load *load,
@@ -246,16 +198,11 @@ static enum cli_exit put_endorsement(struct cli_load *load,
 {
     const struct cli_manifest_endorsement *from =
         &load->manifest->endorsements[index];
-    struct cli_builder builder;
+    struct store_act act = begin(load, batch, from->team, from->as);
 
-    cli_builder_begin(&builder, ASSAY_KIND_ENDORSE);
-    enum cli_exit exit_code = cli_builder_about(
-        &builder, ASSAY_REL_ON, &load->verdict_ids[from->on.index]);
-    return exit_code != CLI_DONE
-               ? exit_code
-               : put_note(load, batch,
-                          cli_load_signer(load, from->team, from->as), &builder,
-                          from->note);
+    store_act_approve(&act, &load->verdict_ids[from->on.index],
+                      assay_bytes_of(from->note));
+    return cli_act_check(load->context, &act, "endorse");
 }
 
 /* Each list before those that name its entries. */

@@ -54,18 +54,7 @@ static enum assay_err add_sources(const struct cli_statement *statement,
     return assay_allow_not_found(err);
 }
 
-static bool is_named(const struct store_draft *draft, const struct assay_id *id)
-{
-    for (size_t i = 0; i < draft->about_count; i++) {
-        if (assay_id_equal(&draft->about[i].id, id)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static enum cli_exit cite(struct cli_builder *builder,
-                          const struct sources *sources)
+static enum cli_exit cite(struct cli_ids *cites, const struct sources *sources)
 {
     enum cli_exit code = CLI_DONE;
 
@@ -76,10 +65,7 @@ static enum cli_exit cite(struct cli_builder *builder,
         return CLI_REFUSED;
     }
     for (size_t i = 0; code == CLI_DONE && i < sources->count; i++) {
-        if (!is_named(&builder->store, &sources->ids[i])) {
-            code =
-                cli_builder_about(builder, ASSAY_REL_CITES, &sources->ids[i]);
-        }
+        code = cli_ids_add(cites, &sources->ids[i]);
     }
     return code;
 }
@@ -102,7 +88,8 @@ static enum cli_exit warn(const struct cli_statement *statement)
 }
 
 enum cli_exit cli_own_sources_cite(struct cli_statement *statement,
-                                   const struct assay_id *claim)
+                                   const struct assay_id *claim,
+                                   struct cli_ids *cites)
 {
     const bool cites_all = cli_args_has(statement->args, "cite-all");
     struct sources sources = {.count = 0};
@@ -121,7 +108,7 @@ enum cli_exit cli_own_sources_cite(struct cli_statement *statement,
         return cli_report_err("reading the claim's sources", err, NULL);
     }
     if (cites_all) {
-        return cite(&statement->builder, &sources);
+        return cite(cites, &sources);
     }
     return sources.count > 0 ? warn(statement) : CLI_DONE;
 }

@@ -10,8 +10,9 @@
 
 /* With --cite-all, cites those that stand. With no option to cite, says that
  * there are some, and asks a person before that is published. Call it while the
- * statement aims. */
+ * request is read. */
 enum cli_exit cli_own_sources_cite(struct cli_statement *statement,
-                                   const struct assay_id *claim);
+                                   const struct assay_id *claim,
+                                   struct cli_ids *cites);
 
 #endif

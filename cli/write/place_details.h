@@ -40,8 +40,8 @@ enum cli_exit cli_statement_try_details(const struct cli_statement *statement,
                                         const struct assay_capture *capture);
 
 /* As cli_statement_quote, with these options, too. The place names a quoted
- * post; one that is new has zeros for its id until cli_statement_put_post
- * writes to *place_out.
+ * post; one that is new has zeros for its id until it is signed,
+ * which writes to *place_out.
  */
 enum cli_exit cli_statement_place(struct cli_statement *statement,
                                   struct assay_place *place_out);

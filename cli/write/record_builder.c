@@ -53,21 +53,6 @@ enum cli_exit cli_builder_end(struct cli_builder *builder)
     return CLI_DONE;
 }
 
-enum cli_exit cli_builder_link(struct cli_builder *builder,
-                               const struct assay_id *on,
-                               enum assay_relation relation,
-                               const struct assay_id *other,
-                               struct assay_bytes note)
-{
-    cli_builder_begin(builder, ASSAY_KIND_LINK);
-    builder->store.about[0] = (struct assay_about){ASSAY_REL_ON, *on};
-    builder->store.about[1] = (struct assay_about){relation, *other};
-    builder->store.about_count = 2;
-    assay_note_write(&(struct assay_note){note}, builder->salt,
-                     &builder->writer);
-    return cli_builder_end(builder);
-}
-
 enum cli_exit cli_builder_retraction(struct cli_builder *builder,
                                      struct store_view *view,
                                      const struct assay_id *id,
@@ -96,29 +81,6 @@ enum cli_exit cli_builder_view(struct cli_context *context,
         return exit_code;
     }
     return cli_context_view(context, STORE_NOW, view_out);
-}
-
-enum cli_exit cli_builder_about_options(struct cli_builder *builder,
-                                        struct store_view *view,
-                                        const struct cli_args *args,
-                                        const char *name, enum assay_kind kind,
-                                        enum assay_relation relation)
-{
-    size_t count = cli_args_count(args, name);
-
-    for (size_t index = 0; index < count; index++) {
-        struct assay_id id;
-        enum cli_exit exit_code = cli_context_record(
-            view, cli_args_value_at(args, name, index), (uint64_t)kind, &id);
-
-        if (exit_code == CLI_DONE) {
-            exit_code = cli_builder_about(builder, relation, &id);
-        }
-        if (exit_code != CLI_DONE) {
-            return exit_code;
-        }
-    }
-    return CLI_DONE;
 }
 
 /* Who speaks under a grant; refuses one whose path is not held. */

@@ -35,13 +35,6 @@ enum cli_exit cli_builder_about(struct cli_builder *builder,
  * together are longer than a record. */
 enum cli_exit cli_builder_end(struct cli_builder *builder);
 
-/* Begins and ends the record of a link; the note may be none. */
-enum cli_exit cli_builder_link(struct cli_builder *builder,
-                               const struct assay_id *on,
-                               enum assay_relation relation,
-                               const struct assay_id *other,
-                               struct assay_bytes note);
-
 /* Begins a retraction and fills it in. One that erases a check names its
  * article. */
 enum cli_exit cli_builder_retraction(struct cli_builder *builder,
@@ -65,14 +58,6 @@ enum cli_exit cli_builder_list(const struct cli_args *args, const char *name,
 enum cli_exit cli_builder_option(const struct cli_args *args, const char *name,
                                  enum fmt_option_form form,
                                  struct assay_bytes *text_out);
-
-/* The records of kind that the values of an option name, added to record with
- * relation. */
-enum cli_exit cli_builder_about_options(struct cli_builder *builder,
-                                        struct store_view *view,
-                                        const struct cli_args *args,
-                                        const char *name, enum assay_kind kind,
-                                        enum assay_relation relation);
 
 /* A record and who speaks in it; both borrow from view. CLI_REFUSED where its
  * path of authority is not held, since nobody can then answer for it. */

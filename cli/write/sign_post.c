@@ -66,14 +66,11 @@ static enum cli_exit put_unpublished(struct cli_context *context,
                                      struct store_draft *draft,
                                      struct assay_id *id_out)
 {
-    const struct cli_publishing before = context->publishing;
-
-    context->publishing.is_asked = false;
+    const size_t held_count = context->publishing.held_count;
     const enum cli_exit code =
         cli_signer_put(context, batch, signer, draft, id_out);
 
-    context->publishing.is_asked = before.is_asked;
-    context->publishing.held_count = before.held_count;
+    context->publishing.held_count = held_count;
     return code;
 }
 

@@ -8,15 +8,14 @@
 
 #include "../report.h"
 #include "../terminal/lines.h"
+#include "act.h"
 #include "input.h"
 #include "protocol/check.h"
-#include "sign_publication.h"
 #include "store/log.h"
 #include "store/teams/follows.h"
 #include "store/teams/profile.h"
 #include "store/teams/trust.h"
 #include "store/view_rules.h"
-#include "visibility.h"
 #include "workflow/import/erasure_marks.h"
 
 /* One grant that could sign. */
@@ -220,34 +219,14 @@ static enum cli_exit find(struct cli_context *context, const char *team,
     return code;
 }
 
-static enum cli_exit read_profile(struct cli_context *context,
-                                  struct cli_signer *signer)
-{
-    struct assay_profile profile = {0};
-    struct store_view *view = NULL;
-    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
-    enum assay_err err = ASSAY_OK;
-
-    if (code == CLI_DONE) {
-        err = store_team_holds(view, &signer->team, &signer->does_team_hold);
-    }
-    if (code == CLI_DONE && err == ASSAY_OK) {
-        err = store_team_profile(view, &signer->team, &profile);
-    }
-    for (size_t i = 1; i <= ASSAY_RATING_COUNT; i++) {
-        if (profile.words[i].len > 0) {
-            memcpy(signer->words[i], profile.words[i].data,
-                   profile.words[i].len);
-        }
-    }
-    store_view_end(view);
-    return err == ASSAY_OK ? code : cli_report_err("the team", err, NULL);
-}
-
 static enum cli_exit take(struct cli_context *context,
                           const struct choice *choice,
                           struct cli_signer *signer_out)
 {
+    struct store_view *view = NULL;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+    enum assay_err err = ASSAY_OK;
+
     *signer_out = (struct cli_signer){
         .key = choice->key,
         .grant = choice->authority.grant,
@@ -256,7 +235,12 @@ static enum cli_exit take(struct cli_context *context,
         .is_root = choice->authority.is_root,
         .signoffs = choice->authority.signoffs,
     };
-    return read_profile(context, signer_out);
+    if (code == CLI_DONE) {
+        err = store_team_holds(view, &signer_out->team,
+                               &signer_out->does_team_hold);
+    }
+    store_view_end(view);
+    return err == ASSAY_OK ? code : cli_report_err("the team", err, NULL);
 }
 
 static enum cli_exit choose(struct cli_context *context, const char *team,
@@ -378,15 +362,6 @@ void cli_signer_clear(struct cli_signer *signer)
     signer->secret = NULL;
 }
 
-struct assay_bytes cli_signer_label(const struct cli_signer *signer,
-                                    enum assay_rating rating,
-                                    struct assay_bytes label)
-{
-    return label.len > 0 || signer->words[rating][0] == '\0'
-               ? label
-               : assay_bytes_of(signer->words[rating]);
-}
-
 void cli_signer_salt(uint8_t salt_out[ASSAY_SALT_SIZE])
 {
     randombytes_buf(salt_out, ASSAY_SALT_SIZE);
@@ -397,27 +372,21 @@ enum cli_exit cli_signer_put(struct cli_context *context,
                              const struct cli_signer *signer,
                              struct store_draft *draft, struct assay_id *id_out)
 {
-    struct assay_fault fault = {0, NULL};
+    /* A root's first record has no grant to look up. */
+    struct store_act act = {
+        .batch = batch,
+        .by = {.grant = signer->grant, .role = ASSAY_ROLE_EDITOR},
+        .now_s = context->now_s};
 
     ASSAY_CHECK(signer->secret != NULL);
-    draft->grant_id = signer->grant;
-    draft->time_s = context->now_s;
-    enum cli_exit code =
-        cli_visibility_mark(context, store_batch_view(batch), signer, draft);
-    if (code != CLI_DONE) {
-        return code;
+    act.secret = signer->secret->bytes;
+    if (!assay_kind_is_root((uint64_t)draft->kind)) {
+        cli_act_begin(context, batch, signer, &act);
     }
-    enum assay_err err =
-        import_marks_leave_for(batch, draft->about, draft->about_count);
-
-    if (err == ASSAY_OK) {
-        err = store_author_write(batch, draft, signer->secret->bytes, id_out,
-                                 &fault);
-    }
-    return err == ASSAY_OK
-               ? cli_publication_follow(context, batch, signer, id_out)
-               : cli_report_err(assay_kind_name((uint64_t)draft->kind), err,
-                                &fault);
+    (void)store_act_ok(
+        &act, import_marks_leave_for(batch, draft->about, draft->about_count));
+    *id_out = store_act_put(&act, draft);
+    return cli_act_check(context, &act, NULL);
 }
 
 enum cli_exit cli_signer_write(struct cli_context *context,
@@ -426,37 +395,17 @@ enum cli_exit cli_signer_write(struct cli_context *context,
                                struct assay_id *id_out)
 {
     struct store_batch *batch = NULL;
-    const enum cli_exit code = cli_context_batch(context, &batch);
+    struct assay_id id = {{0}};
+    enum cli_exit code = cli_context_batch(context, &batch);
 
+    if (code == CLI_DONE) {
+        code = cli_signer_put(context, batch, signer, draft, &id);
+    }
+    code = cli_context_batch_end(context, batch, code);
     if (code != CLI_DONE) {
         return code;
     }
-    return cli_signer_write_last(context, batch,
-                                 store_view_last_lsn(store_batch_view(batch)),
-                                 signer, draft, id_out);
-}
-
-enum cli_exit cli_signer_write_last(struct cli_context *context,
-                                    struct store_batch *batch, uint64_t lsn,
-                                    const struct cli_signer *signer,
-                                    struct store_draft *draft,
-                                    struct assay_id *id_out)
-{
-    struct assay_id id;
-    enum cli_exit code = cli_signer_put(context, batch, signer, draft, &id);
-
-    if (code != CLI_DONE) {
-        store_batch_abort(batch);
-        return code;
-    }
-    code = cli_publication_commit(context, batch, signer, lsn, &id);
-    if (code != CLI_DONE) {
-        return code;
-    }
-    cli_print_id(context->publishing.at_s != 0
-                     ? ASSAY_ID_RECORD
-                     : assay_id_type_of_kind((uint64_t)draft->kind),
-                 id.hash);
+    cli_print_id(assay_id_type_of_kind((uint64_t)draft->kind), id.hash);
     if (id_out != NULL) {
         *id_out = id;
     }

@@ -17,10 +17,8 @@ struct cli_signer {
     struct assay_id team;
     enum assay_role role;
     bool is_root;
-    uint32_t signoffs;   /* That its verdicts need. */
-    bool does_team_hold; /* New checks wait until they are published. */
-    /* The team's own word for each rating; empty where it has none. */
-    char words[ASSAY_RATING_COUNT + 1][ASSAY_NAME_MAX + 1];
+    uint32_t signoffs;           /* That its verdicts need. */
+    bool does_team_hold;         /* New checks wait until they are published. */
     struct store_secret *secret; /* NULL until it is unlocked. */
 };
 
@@ -56,12 +54,6 @@ enum cli_exit cli_signer_unlock(struct cli_context *context,
 
 void cli_signer_clear(struct cli_signer *signer);
 
-/* What a verdict is signed with: the label, or else the team's word; or none.
- */
-struct assay_bytes cli_signer_label(const struct cli_signer *signer,
-                                    enum assay_rating rating,
-                                    struct assay_bytes label);
-
 /* A fresh salt for a body. */
 void cli_signer_salt(uint8_t salt_out[ASSAY_SALT_SIZE]);
 
@@ -73,16 +65,8 @@ enum cli_exit cli_signer_write(struct cli_context *context,
                                struct store_draft *draft,
                                struct assay_id *id_out);
 
-/* The same as the last record of a batch that began after lsn, which it ends.
- */
-enum cli_exit cli_signer_write_last(struct cli_context *context,
-                                    struct store_batch *batch, uint64_t lsn,
-                                    const struct cli_signer *signer,
-                                    struct store_draft *draft,
-                                    struct assay_id *id_out);
-
-/* The same inside a batch that the caller commits; prints no id. Both mark what
- * has to wait, and publish a check at its last sign-off. */
+/* The same inside a batch that the caller commits; prints no id. Both are for
+ * records that have no planner (act.h), and mark what has to wait. */
 enum cli_exit cli_signer_put(struct cli_context *context,
                              struct store_batch *batch,
                              const struct cli_signer *signer,

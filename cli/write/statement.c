@@ -2,31 +2,29 @@
 #include "statement.h"
 
 #include "../report.h"
+#include "../terminal/lines.h"
 #include "formats/text/display.h"
 #include "input.h"
 
-#include "protocol/kinds/team.h"
 #include "protocol/rules/holding.h"
-#include "store/refs.h"
+#include "system/array.h"
 #include "web/item_id.h"
 
 #include <stdlib.h>
 
+#define NOT_WRITTEN "(not written yet)"
+
 /* Says of what the record speaks about whether it was taken back: that may be
  * meant, and is easily overlooked. */
-static enum cli_exit tell_state(struct store_view *view,
-                                const struct assay_id *id)
+static void tell_state(struct store_view *view, const struct assay_id *id)
 {
     struct store_row row;
     struct store_item item;
     char text[ASSAY_ID_TEXT_MAX];
-    enum assay_err err = store_item_find(view, id, &row, &item);
 
-    if (err != ASSAY_OK) {
-        /* A corrected claim may keep a capture that is not here. */
-        return err == ASSAY_E_NOT_FOUND
-                   ? CLI_DONE
-                   : cli_report_err("reading the record", err, NULL);
+    /* A corrected claim may keep a capture that is not here. */
+    if (store_item_find(view, id, &row, &item) != ASSAY_OK) {
+        return;
     }
     web_item_id(&item, 0, text);
     if (item.is_retracted) {
@@ -35,128 +33,6 @@ static enum cli_exit tell_state(struct store_view *view,
         cli_note("the text of %s was erased here. See: assay show %s", text,
                  text);
     }
-    return CLI_DONE;
-}
-
-/* Whether a record speaks about the same others, in the same way. */
-static bool is_about_same(const struct assay_record *record,
-                          const struct store_draft *draft)
-{
-    size_t count = 0;
-
-    for (size_t i = 0; i < record->payload.about_count; i++) {
-        count += !assay_holding_is_relation(record->payload.about[i].relation);
-    }
-    bool is_same = count == draft->about_count;
-    for (size_t i = 0; is_same && i < draft->about_count; i++) {
-        const struct assay_id *id =
-            assay_record_about(record, draft->about[i].relation);
-
-        is_same = id != NULL && assay_id_equal(id, &draft->about[i].id);
-    }
-    return is_same;
-}
-
-/* Whether a record counts as much as what that person would say now, and has
- * that note; any where none is given. */
-static bool is_said_by(const struct store_item *item,
-                       const struct assay_authority *by,
-                       struct assay_bytes note)
-{
-    const struct assay_record *record = &item->row->record;
-    const struct assay_authority *author = item->validity.authority;
-    struct assay_note said = {ASSAY_BYTES_NONE};
-
-    if (item->validity.state != ASSAY_STANDS || item->is_retracted ||
-        author == NULL || author->role != by->role ||
-        !assay_validity_same_person(author, by) ||
-        (record->body.data != NULL &&
-         assay_note_read(record->payload.kind, record->body, &said, NULL) !=
-             ASSAY_OK)) {
-        return false;
-    }
-    return note.data == NULL || assay_bytes_equal(said.text, note);
-}
-
-/* Finds a record that says it already; ASSAY_E_NOT_FOUND. */
-static enum assay_err find_said(const struct cli_statement *statement,
-                                const struct assay_authority *by,
-                                struct assay_bytes note,
-                                struct assay_id *id_out)
-{
-    const struct store_draft *draft = &statement->builder.store;
-    struct store_row row;
-    struct store_item item;
-    uint64_t lsn = 0;
-    bool is_found = false;
-    enum assay_err err = ASSAY_OK;
-
-    while (err == ASSAY_OK && !is_found) {
-        err = store_refs_next(statement->view, &draft->about[0].id,
-                              (uint64_t)draft->kind, &lsn, &row);
-        if (err == ASSAY_OK && is_about_same(&row.record, draft)) {
-            err = store_item_fill(statement->view, &row, false, &item);
-            is_found = err == ASSAY_OK && is_said_by(&item, by, note);
-        }
-    }
-    if (is_found) {
-        *id_out = row.record.id;
-    }
-    return err;
-}
-
-static enum cli_exit check_new(const struct cli_statement *statement,
-                               const struct cli_statement_form *form)
-{
-    const struct assay_bytes note =
-        assay_bytes_of(cli_args_value(statement->args, form->option));
-    const struct assay_authority *by = NULL;
-    struct assay_id id;
-    char text[ASSAY_ID_TEXT_MAX];
-    enum assay_err err;
-    enum cli_exit exit_code =
-        cli_builder_signer(statement->view, &statement->signer, &by);
-
-    if (exit_code != CLI_DONE) {
-        return exit_code;
-    }
-    err = find_said(statement, by, note, &id);
-    if (err == ASSAY_E_NOT_FOUND) {
-        return CLI_DONE;
-    }
-    if (err != ASSAY_OK) {
-        return cli_report_err("reading earlier records", err, NULL);
-    }
-    fmt_id_short(ASSAY_ID_RECORD, id.hash, 0, text);
-    cli_report("%s says this already. Nothing was saved.", text);
-    return CLI_NO;
-}
-
-static enum cli_exit aim(struct cli_statement *statement,
-                         const struct cli_statement_form *form)
-{
-    const struct store_draft *draft = &statement->builder.store;
-    enum cli_exit exit_code = CLI_DONE;
-
-    if (form->aim == NULL) {
-        return CLI_DONE;
-    }
-    exit_code =
-        cli_context_view(statement->context, STORE_NOW, &statement->view);
-    if (exit_code == CLI_DONE) {
-        exit_code = form->aim(statement);
-    }
-    if (exit_code == CLI_DONE && form->is_once) {
-        exit_code = check_new(statement, form);
-    }
-    for (size_t i = 0; exit_code == CLI_DONE && i < draft->about_count &&
-                       form->kind != ASSAY_KIND_RETRACT;
-         i++) {
-        exit_code = tell_state(statement->view, &draft->about[i].id);
-    }
-    store_view_end(statement->view);
-    statement->view = NULL;
-    return exit_code;
 }
 
 enum cli_exit cli_statement_text(const struct cli_context *context,
@@ -166,7 +42,7 @@ enum cli_exit cli_statement_text(const struct cli_context *context,
     if (!context->effect.is_dry_run || cli_input_is_given(args, text)) {
         return cli_input_text(args, text);
     }
-    text->value = strdup("(not written yet)");
+    text->value = strdup(NOT_WRITTEN);
     return text->value != NULL ? CLI_DONE
                                : cli_report_err("memory", ASSAY_E_NOMEM, NULL);
 }
@@ -191,89 +67,164 @@ enum cli_exit cli_statement_read(struct cli_context *context,
     return exit_code;
 }
 
-static void write_body(struct cli_statement *statement,
-                       const struct cli_statement_form *form, const char *text)
+/* One run of the planner. */
+struct attempt {
+    const struct cli_statement_form *form;
+    struct store_act act;
+    bool has_warned;
+    enum assay_id_type type; /* Of the outcome's id. */
+};
+
+static void warn(struct cli_statement *statement, struct attempt *attempt,
+                 const struct assay_payload *payload)
 {
-    const struct assay_note note = {.text = assay_bytes_of(text)};
+    struct store_view *view = store_act_view(&attempt->act);
+    const bool takes_back = payload->kind == ASSAY_KIND_RETRACT ||
+                            payload->kind == ASSAY_KIND_PUBLISH;
 
-    if (form->write != NULL) {
-        form->write(statement, text);
-    } else {
-        assay_note_write(&note, statement->builder.salt,
-                         &statement->builder.writer);
-    }
-}
-
-enum cli_exit cli_statement_put_post(struct cli_statement *statement,
-                                     struct store_batch *batch)
-{
-    struct cli_builder *builder = &statement->builder;
-    struct assay_id *named = &statement->new_post->capture;
-    struct assay_id id = statement->thread;
-    const enum cli_exit code = cli_post_put(
-        statement->context, batch, &statement->signer, &statement->post, &id);
-
-    for (size_t i = 0; i < builder->store.about_count; i++) {
-        if (assay_id_equal(&builder->store.about[i].id, named)) {
-            builder->store.about[i].id = id;
+    for (size_t i = 0; !takes_back && i < payload->about_count; i++) {
+        if (!assay_holding_is_relation(payload->about[i].relation) &&
+            payload->about[i].relation != ASSAY_REL_SUPERSEDES &&
+            payload->about[i].relation != ASSAY_REL_EDIT_OF) {
+            tell_state(view, &payload->about[i].id);
         }
     }
-    *named = id;
+    if (attempt->form->warn != NULL) {
+        attempt->form->warn(statement, &attempt->act);
+    }
+    attempt->has_warned = true;
+}
+
+static enum cli_exit tell_of_repeat(const struct assay_record *record)
+{
+    char text[ASSAY_ID_TEXT_MAX];
+
+    fmt_id_short(ASSAY_ID_RECORD, record->id.hash, 0, text);
+    if (assay_record_about(record, ASSAY_REL_REVIEWS) != NULL) {
+        cli_report("that verdict is already under review. Nothing was saved.");
+    } else {
+        cli_report("%s says this already. Nothing was saved.", text);
+    }
+    return CLI_NO;
+}
+
+static enum cli_exit plan(struct cli_statement *statement,
+                          struct attempt *attempt, struct store_batch *batch,
+                          const char *text)
+{
+    struct store_act *act = &attempt->act;
+    struct store_row row;
+
+    cli_act_begin(statement->context, batch, &statement->signer, act);
+    if (act->err == ASSAY_OK) {
+        attempt->form->plan(statement, act, assay_bytes_of(text));
+    }
+    if (act->err == ASSAY_OK) {
+        act->err =
+            store_view_by_id(store_act_view(act), &act->outcome.id, &row);
+    }
+    const enum cli_exit code =
+        cli_act_check(statement->context, act, attempt->form->name);
+
+    if (act->err != ASSAY_OK) {
+        return code;
+    }
+    if (act->outcome.is_repeat) {
+        return tell_of_repeat(&row.record);
+    }
+    attempt->type = assay_id_type_of_kind(row.record.payload.kind);
+    if (!attempt->has_warned) {
+        warn(statement, attempt, &row.record.payload);
+    }
+    return CLI_DONE;
+}
+
+/* Finds a refusal before a person is asked for anything. */
+static enum cli_exit try_first(struct cli_statement *statement,
+                               struct attempt *attempt, const char *text)
+{
+    struct store_batch *batch = NULL;
+    enum cli_exit code = cli_context_batch(statement->context, &batch);
+
+    if (code == CLI_DONE) {
+        code = plan(statement, attempt, batch, text);
+    }
+    store_batch_abort(batch);
     return code;
 }
 
-/* The body names a quoted post, so it is written after that is signed. */
-static enum cli_exit store(struct cli_statement *statement,
-                           const struct cli_statement_form *form,
-                           const char *text)
+/* The request names a quoted post, so that is signed first. */
+static enum cli_exit sign(struct cli_statement *statement,
+                          struct attempt *attempt, const char *text)
 {
+    struct cli_context *context = statement->context;
+    const struct store_outcome *outcome = &attempt->act.outcome;
     struct store_batch *batch = NULL;
-    struct assay_id id;
-    enum cli_exit exit_code = cli_context_batch(statement->context, &batch);
+    enum cli_exit code = cli_context_batch(context, &batch);
 
-    if (exit_code != CLI_DONE) {
-        return exit_code;
+    if (code == CLI_DONE && statement->new_post != NULL) {
+        statement->new_post->capture = statement->thread;
+        code = cli_post_put(context, batch, &statement->signer,
+                            &statement->post, &statement->new_post->capture);
     }
-    const uint64_t lsn = store_view_last_lsn(store_batch_view(batch));
+    attempt->act.batch = batch;
+    if (code == CLI_DONE) {
+        code = plan(statement, attempt, batch, text);
+    }
+    code = cli_act_end(context, &attempt->act, code);
+    if (code == CLI_DONE && attempt->act.schedule_lsn != 0) {
+        cli_print_id(ASSAY_ID_RECORD, outcome->schedule.hash);
+    } else if (code == CLI_DONE) {
+        cli_print_id(attempt->type, outcome->id.hash);
+    }
+    /* The record is there, whoever reads of it: main() says what became of the
+     * output. */
+    (void)fflush(stdout);
+    return code;
+}
 
-    if (statement->new_post != NULL) {
-        exit_code = cli_statement_put_post(statement, batch);
+static enum cli_exit read_request(struct cli_statement *statement,
+                                  const struct cli_statement_form *form)
+{
+    enum cli_exit code =
+        cli_context_view(statement->context, STORE_NOW, &statement->view);
+
+    if (code == CLI_DONE && form->read != NULL) {
+        code = form->read(statement);
     }
-    if (exit_code == CLI_DONE) {
-        write_body(statement, form, text);
-        exit_code = cli_builder_end(&statement->builder);
-    }
-    if (exit_code != CLI_DONE) {
-        store_batch_abort(batch);
-        return exit_code;
-    }
-    exit_code = cli_signer_write_last(statement->context, batch, lsn,
-                                      &statement->signer,
-                                      &statement->builder.store, &id);
-    if (exit_code == CLI_DONE && form->then != NULL) {
-        form->then(statement->context, &id);
-    }
-    return exit_code;
+    store_view_end(statement->view);
+    statement->view = NULL;
+    return code;
 }
 
 static enum cli_exit make(struct cli_statement *statement,
                           const struct cli_statement_form *form)
 {
-    struct cli_text text = {.option = form->option, .hint = form->hint};
-    enum cli_exit exit_code = aim(statement, form);
+    struct cli_context *context = statement->context;
+    struct cli_text text = {.option = form->option != NULL ? form->option : "",
+                            .hint = form->hint};
+    struct attempt attempt = {.form = form};
+    const char *given = cli_args_value(statement->args, text.option);
+    const bool will_type = (given != NULL || text.hint != NULL) &&
+                           !cli_input_is_given(statement->args, &text);
+    enum cli_exit code = read_request(statement, form);
 
-    if (exit_code == CLI_DONE && form->save != NULL) {
-        exit_code = cli_signer_unlock(statement->context, &statement->signer);
-        return exit_code == CLI_DONE ? form->save(statement) : exit_code;
+    if (code == CLI_DONE && !context->effect.is_dry_run &&
+        (will_type || statement->signer.key.is_encrypted)) {
+        code = try_first(statement, &attempt, will_type ? NOT_WRITTEN : given);
     }
-    if (exit_code == CLI_DONE) {
-        exit_code = cli_statement_read(statement->context, &statement->signer,
-                                       statement->args, &text);
+    if (code == CLI_DONE) {
+        code = cli_statement_read(context, &statement->signer, statement->args,
+                                  &text);
     }
-    if (exit_code == CLI_DONE) {
-        exit_code = store(statement, form, text.value);
+    if (code == CLI_DONE) {
+        code = sign(statement, &attempt, text.value);
     }
-    return cli_input_text_end(&text, exit_code);
+    code = cli_input_text_end(&text, code);
+    if (form->then != NULL) {
+        form->then(statement, &attempt.act.outcome, code);
+    }
+    return code;
 }
 
 static void tell_of_saved_page(const struct cli_statement *statement)
@@ -291,7 +242,7 @@ static void tell_of_saved_page(const struct cli_statement *statement)
 enum cli_exit cli_statement_make(struct cli_context *context,
                                  const struct cli_args *args,
                                  const struct cli_statement_form *form,
-                                 void *said)
+                                 void *request)
 {
     struct cli_statement *statement = calloc(1, sizeof(*statement));
     enum cli_exit exit_code;
@@ -302,8 +253,7 @@ enum cli_exit cli_statement_make(struct cli_context *context,
     statement->context = context;
     statement->args = args;
     statement->text_option = form->option;
-    statement->said = said;
-    cli_builder_begin(&statement->builder, form->kind);
+    statement->request = request;
     exit_code =
         cli_signer_choose(context, form->needs_root, &statement->signer);
     if (exit_code == CLI_DONE && form->prepare != NULL) {
@@ -320,4 +270,43 @@ enum cli_exit cli_statement_make(struct cli_context *context,
     cli_post_clear(&statement->post);
     free(statement);
     return exit_code;
+}
+
+enum cli_exit cli_ids_add(struct cli_ids *ids, const struct assay_id *id)
+{
+    if (system_array_has_id(ids->items, ids->count, id)) {
+        return CLI_DONE;
+    }
+    if (ids->count == ASSAY_LIST_MAX) {
+        cli_report("a record can refer to at most %d others", ASSAY_LIST_MAX);
+        return CLI_REFUSED;
+    }
+    ids->items[ids->count++] = *id;
+    return CLI_DONE;
+}
+
+enum cli_exit cli_statement_ids(const struct cli_statement *statement,
+                                const char *option, enum assay_kind kind,
+                                struct cli_ids *ids)
+{
+    enum cli_exit code = CLI_DONE;
+    struct assay_id id;
+
+    for (size_t i = 0;
+         code == CLI_DONE && i < cli_args_count(statement->args, option); i++) {
+        code = cli_context_record(statement->view,
+                                  cli_args_value_at(statement->args, option, i),
+                                  (uint64_t)kind, &id);
+        if (code == CLI_DONE) {
+            code = cli_ids_add(ids, &id);
+        }
+    }
+    return code;
+}
+
+enum cli_exit cli_statement_record(struct cli_statement *statement)
+{
+    return cli_context_record(statement->view,
+                              cli_args_positional(statement->args, 0), 0,
+                              statement->request);
 }

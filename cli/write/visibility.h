@@ -7,12 +7,6 @@
 
 #include "signer.h"
 
-/* Runs store_mark_new_record, and prints why it refuses a record. */
-enum cli_exit cli_visibility_mark(struct cli_context *context,
-                                  struct store_view *view,
-                                  const struct cli_signer *signer,
-                                  struct store_draft *draft);
-
 /* For a file that others get: refuses a draft, whose words the file would lack.
  * text is how the user named the record. */
 enum cli_exit cli_visibility_check_public(struct store_view *view,

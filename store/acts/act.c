@@ -92,25 +92,36 @@ static void schedule(struct store_act *act)
     assay_buffer_clear(&drafts);
 }
 
+static void find_author(struct store_act *act, const struct assay_id *grant)
+{
+    const struct assay_authority *by = NULL;
+
+    act->err = store_view_authority(store_act_view(act), grant, &by);
+    if (act->err != ASSAY_OK || by == NULL) {
+        (void)store_act_ok(act, ASSAY_E_AUTH);
+        return;
+    }
+    act->by = *by;
+    act->err = store_team_holds(store_act_view(act), &act->by.team,
+                                &act->makes_drafts);
+}
+
+void store_act_begin_reading(struct store_act *act, struct store_view *view,
+                             const struct assay_id *grant)
+{
+    *act = (struct store_act){.view = view};
+    find_author(act, grant);
+}
+
 void store_act_begin(struct store_act *act, struct store_batch *batch,
                      const struct assay_id *grant, const uint8_t *secret,
                      uint64_t now_s)
 {
-    const struct assay_authority *by = NULL;
-
     *act = (struct store_act){.batch = batch, .secret = secret, .now_s = now_s};
     if (secret == NULL) {
         store_trial_mark(batch);
     }
-    if (store_act_ok(act,
-                     store_view_authority(store_act_view(act), grant, &by)) &&
-        by != NULL) {
-        act->by = *by;
-        act->err = store_team_holds(store_act_view(act), &act->by.team,
-                                    &act->makes_drafts);
-    } else {
-        (void)store_act_ok(act, ASSAY_E_AUTH);
-    }
+    find_author(act, grant);
 }
 
 enum assay_err store_act_end(struct store_act *act)

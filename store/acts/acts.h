@@ -96,11 +96,13 @@ struct store_act {
     /* The rest is the planners'. */
     enum assay_err err;
     struct store_batch *batch;
+    struct store_view *view; /* Of an act that has no batch, and only reads. */
     struct assay_authority by;
     const uint8_t *secret;
     uint64_t now_s;
     uint64_t schedule_lsn; /* The records from here on wait for at_s. */
-    bool will_publish;     /* The caller publishes later in this batch. */
+    struct assay_bytes edit_reason; /* For withdrawing an edited source. */
+    bool will_publish; /* The caller publishes later in this batch. */
 };
 
 /* Begins an act under a grant, and takes the batch. secret is borrowed; NULL

@@ -45,10 +45,8 @@ static void take_cause(const struct store_editing *editing,
     if (store_draft_names(&newest->named, ASSAY_REL_MINOR_EDIT_OF,
                           &published->id)) {
         decision->cause = STORE_EDIT_MINOR;
-    } else if (change->cause != ASSAY_CAUSE_NONE) {
-        decision->cause = change->cause == ASSAY_CAUSE_ERROR
-                              ? STORE_EDIT_CORRECTION
-                              : STORE_EDIT_UPDATE;
+    } else {
+        decision->cause = store_edit_cause_of(change->cause);
         decision->note = change->what;
     }
 }
@@ -61,7 +59,7 @@ static bool merge_claim(struct store_editing *editing)
     struct store_act *act = editing->act;
     struct store_target claim;
 
-    if (wanted == NULL ||
+    if (wanted == NULL || !store_claims_differ(&from->fields, wanted) ||
         !store_act_need(act, from->is_there && newest->is_there,
                         STORE_REFUSAL_DROPPED, &from->id)) {
         return false;
@@ -79,7 +77,11 @@ static bool merge_verdict(struct store_editing *editing)
     struct assay_verdict *newest = &editing->verdicts[STORE_NEWEST].fields;
     const enum assay_rating rating = newest->rating;
 
-    if (wanted == NULL) {
+    if (wanted == NULL || !store_verdicts_differ(from, wanted) ||
+        !store_act_need(editing->act,
+                        editing->verdicts[STORE_NEWEST].is_there ||
+                            (wanted->rating != 0 && wanted->rationale.len > 0),
+                        STORE_REFUSAL_NO_VERDICT, &editing->edit->claim)) {
         return false;
     }
     const bool has_new_label = !assay_bytes_equal(wanted->label, from->label);
@@ -262,6 +264,10 @@ static struct assay_id put_verdict(struct store_editing *editing,
     if (published->is_there && decision->cause == STORE_EDIT_MINOR) {
         store_act_name(act, &editing->draft, ASSAY_REL_MINOR_EDIT_OF,
                        &published->id);
+    } else if (verdict.label.data == NULL &&
+               published->fields.rating == verdict.rating &&
+               published->fields.label.len == 0) {
+        verdict.label = assay_buffer_bytes(&published->word);
     } else if (verdict.label.data == NULL) {
         verdict.label = store_act_label(act, verdict.rating);
     }
@@ -323,8 +329,9 @@ static bool sign(struct store_editing *editing, struct decision *decision)
 static bool publishes_anyway(const struct store_editing *editing)
 {
     const struct store_act *act = editing->act;
+    const struct assay_verdict *wanted = editing->edit->verdict;
     const bool has_verdict = editing->verdicts[STORE_NEWEST].is_there ||
-                             editing->edit->verdict != NULL;
+                             (wanted != NULL && wanted->rating != 0);
 
     return !act->makes_drafts && editing->claims[STORE_PUBLIC].is_there &&
            assay_holding_may_release(&act->by) &&

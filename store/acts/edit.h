@@ -37,6 +37,7 @@ struct store_edited_verdict {
     struct store_draft named; /* Only its about. */
     struct assay_buffer body;
     struct assay_verdict fields;
+    struct assay_buffer word; /* As readers get the rating. */
     uint64_t dated_s;
 };
 
@@ -50,8 +51,22 @@ struct store_editing {
     struct store_draft draft; /* The next verdict, without its claim. */
 };
 
+static inline enum store_edit_cause store_edit_cause_of(enum assay_cause cause)
+{
+    if (cause == ASSAY_CAUSE_NONE) {
+        return STORE_EDIT_UNSTATED;
+    }
+    return cause == ASSAY_CAUSE_ERROR ? STORE_EDIT_CORRECTION
+                                      : STORE_EDIT_UPDATE;
+}
+
 /* Reads the versions, and names in the draft what the next verdict replaces. */
 void store_editing_read(struct store_editing *editing);
+
+/* Reads them for a member who is about to edit, and sets the edit's claim to
+ * the wording to begin from: that of from_verdict, or else the newest. */
+void store_edit_begin(struct store_act *act, struct store_edit *edit,
+                      struct store_editing *editing);
 
 void store_editing_clear(struct store_editing *editing);
 

@@ -41,6 +41,8 @@ static void read_claims(struct store_editing *editing)
     published = newest.item.id;
     const bool is_own = store_act_is_own(act, &newest.item);
 
+    (void)store_act_need(act, is_own || !newest.item.is_waiting,
+                         STORE_REFUSAL_TEXT_MISSING, &newest.item.id);
     if (is_own) {
         (void)store_act_ok(act, store_wordings_find(store_act_view(act),
                                                     &editing->edit->claim,
@@ -70,6 +72,7 @@ static void copy_verdict(struct store_act *act, const struct assay_id *id,
         act, assay_verdict_read(store_act_copy_body(act, &verdict, &copy->body),
                                 &copy->fields, NULL));
     copy->id = verdict.item.id;
+    assay_buffer_add(&copy->word, verdict.item.word);
     copy->dated_s = store_date_of(&verdict.item).time_s;
     copy->named.about_count = payload->about_count;
     memcpy(copy->named.about, payload->about,
@@ -187,10 +190,37 @@ void store_editing_read(struct store_editing *editing)
     store_succession_clear(&succession);
 }
 
+void store_edit_begin(struct store_act *act, struct store_edit *edit,
+                      struct store_editing *editing)
+{
+    struct store_wordings wordings;
+    struct store_target target;
+
+    if (store_act_find(act, &edit->claim, ASSAY_KIND_CLAIM, &target) &&
+        store_act_is_own(act, &target.item) &&
+        store_act_ok(act, store_wordings_find(store_act_view(act), &edit->claim,
+                                              STORE_FOR_DESK, &wordings))) {
+        edit->claim = wordings.current;
+        for (size_t i = 0; edit->from_verdict != NULL && i < wordings.all.count;
+             i++) {
+            if (store_act_find(act, edit->from_verdict, ASSAY_KIND_VERDICT,
+                               &target) &&
+                assay_record_is_on(&target.row.record,
+                                   &wordings.all.claims[i].id)) {
+                edit->claim = wordings.all.claims[i].id;
+            }
+        }
+    }
+    editing->act = act;
+    editing->edit = edit;
+    store_editing_read(editing);
+}
+
 void store_editing_clear(struct store_editing *editing)
 {
     for (size_t i = 0; i < STORE_VERSIONS; i++) {
         assay_buffer_clear(&editing->claims[i].body);
         assay_buffer_clear(&editing->verdicts[i].body);
+        assay_buffer_clear(&editing->verdicts[i].word);
     }
 }

@@ -12,7 +12,7 @@
 
 static const enum store_refusal mark_refusals[] = {
     [STORE_MARKED_NEEDS_EDITOR] = STORE_REFUSAL_REMOVES_PUBLIC,
-    [STORE_MARKED_UNDOES_PUBLISHING] = STORE_REFUSAL_FINAL,
+    [STORE_MARKED_UNDOES_PUBLISHING] = STORE_REFUSAL_UNDOES_PUBLISHING,
     [STORE_MARKED_REPLACES_PUBLIC] = STORE_REFUSAL_REPLACES_PUBLIC,
     [STORE_MARKED_NAMES_TOO_MANY] = STORE_REFUSAL_TOO_MANY};
 
@@ -102,7 +102,7 @@ bool store_act_need_field(struct store_act *act, bool holds,
 
 struct store_view *store_act_view(struct store_act *act)
 {
-    return store_batch_view(act->batch);
+    return act->batch != NULL ? store_batch_view(act->batch) : act->view;
 }
 
 bool store_act_find(struct store_act *act, const struct assay_id *id,
@@ -241,6 +241,8 @@ struct assay_id store_act_put(struct store_act *act, struct store_draft *draft)
                        store_act_is_publishing(act),
         .needs_editor = !assay_holding_may_release(&act->by)};
     struct store_outcome *outcome = &act->outcome;
+    const bool is_private =
+        store_draft_names(draft, ASSAY_REL_HELD_FOR, &act->by.team);
     enum store_marking mark = STORE_MARKED_DRAFT;
 
     if (act->err == ASSAY_OK &&
@@ -250,8 +252,9 @@ struct assay_id store_act_put(struct store_act *act, struct store_draft *draft)
                        mark_refusals[mark], NULL)) {
         outcome->has_public |= mark != STORE_MARKED_DRAFT;
         outcome->has_public_check |= mark == STORE_MARKED_PUBLIC_CHECK;
-        outcome->draft_count +=
-            mark == STORE_MARKED_DRAFT && draft->kind != ASSAY_KIND_RETRACT;
+        outcome->draft_count += mark == STORE_MARKED_DRAFT &&
+                                draft->kind != ASSAY_KIND_RETRACT &&
+                                !is_private;
     }
     return store_act_write(act, draft);
 }

@@ -26,6 +26,10 @@ struct store_target {
     struct store_item item;
 };
 
+/* Begins an act that only reads, and needs no end. */
+void store_act_begin_reading(struct store_act *act, struct store_view *view,
+                             const struct assay_id *grant);
+
 /* Notes an error, and returns whether the act is still going. */
 bool store_act_ok(struct store_act *act, enum assay_err err);
 

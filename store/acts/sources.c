@@ -24,7 +24,9 @@ static void retract(struct store_act *act, const struct assay_id *id)
 {
     struct store_draft retraction = store_draft_on(ASSAY_KIND_RETRACT, id);
 
-    (void)store_act_put_note(act, &retraction, assay_bytes_of(EDITED));
+    (void)store_act_put_note(act, &retraction,
+                             act->edit_reason.len > 0 ? act->edit_reason
+                                                      : assay_bytes_of(EDITED));
 }
 
 /* Moves to the team's next trace that goes from a source, or to it from the

@@ -214,7 +214,10 @@ void store_act_split(struct store_act *act, const struct assay_id *whole,
         !store_act_ok(
             act, store_stage_find(store_act_view(act), whole, &row, &stage)) ||
         !store_act_need(act, !stage.is_dropped, STORE_REFUSAL_DROPPED, whole) ||
-        !store_act_need(act, row.record.body.data != NULL,
+        !store_act_need(act,
+                        row.record.body.data != NULL &&
+                            (!stage.waits || assay_id_equal(&stage.author->team,
+                                                            &act->by.team)),
                         STORE_REFUSAL_TEXT_MISSING, whole) ||
         !store_act_ok(act, assay_claim_read(row.record.body, &part, NULL))) {
         return;

@@ -21,6 +21,16 @@ static bool is_part_of_check(enum assay_kind kind)
            kind == ASSAY_KIND_SOURCE || kind == ASSAY_KIND_VERDICT;
 }
 
+static bool has_mark(const struct store_draft *record)
+{
+    for (size_t i = 0; i < record->about_count; i++) {
+        if (record->about[i].relation == ASSAY_REL_HELD_FOR) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whoever fetches another team's record for a new one's sake needs the publish
  * record, too. Without it the words would wait there. */
 static void name_release(struct store_view *view,
@@ -130,6 +140,8 @@ enum assay_err store_mark_new_record(struct store_view *view,
         *mark_out = STORE_MARKED_UNDOES_PUBLISHING;
     } else if (reach == STORE_REACH_REMOVES) {
         *mark_out = STORE_MARKED_NEEDS_EDITOR;
+    } else if (has_mark(record)) {
+        *mark_out = STORE_MARKED_DRAFT;
     } else if (reach == STORE_REACH_NONE && !named.has_draft &&
                !(author->makes_drafts && is_of_check)) {
         *mark_out =

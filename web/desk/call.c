@@ -120,6 +120,14 @@ enum assay_err web_desk_begin_batch(struct web_desk_call *call)
     return err;
 }
 
+void web_desk_abort_batch(struct web_desk_call *call)
+{
+    store_batch_abort(call->batch);
+    call->batch = NULL;
+    call->view = NULL;
+    call->unmasked = NULL;
+}
+
 enum assay_err web_desk_id(const json_t *text, uint8_t *bytes_out)
 {
     struct assay_id_prefix prefix;

@@ -120,6 +120,9 @@ void web_desk_end_view(struct web_desk_call *call);
 /* Begins the call's batch, whose view becomes the call's. */
 enum assay_err web_desk_begin_batch(struct web_desk_call *call);
 
+/* Throws that batch away, in a call that only tries something. */
+void web_desk_abort_batch(struct web_desk_call *call);
+
 /* Reads the 32 bytes of a whole id or key; ASSAY_E_MALFORMED. */
 enum assay_err web_desk_id(const json_t *text, uint8_t *bytes_out);
 

@@ -21,6 +21,7 @@
 #include "notice_calls.h"
 #include "overview.h"
 #include "pictures.h"
+#include "plan.h"
 #include "prepared.h"
 #include "quota.h"
 #include "restore.h"
@@ -101,6 +102,7 @@ static const struct route {
     {"part", web_desk_part, WRITES},
     {"parts", web_desk_parts, 0},
     {"pictured", web_desk_pictured, 0},
+    {"plan", web_desk_plan, 0},
     {"prepare", web_desk_prepare, CHANGES},
     {"records", web_desk_records, 0},
     {"removals", web_desk_removals, 0},

@@ -130,14 +130,6 @@ static enum assay_err compare(struct web_desk_call *call,
     return err;
 }
 
-static void abort_batch(struct web_desk_call *call)
-{
-    store_batch_abort(call->batch);
-    call->batch = NULL;
-    call->view = NULL;
-    call->unmasked = NULL;
-}
-
 /* The caller owns the outcome's effect, also after an error. */
 static enum assay_err try_out(struct web_desk_call *call, const json_t *in,
                               struct outcome *outcome)
@@ -157,7 +149,7 @@ static enum assay_err try_out(struct web_desk_call *call, const json_t *in,
     if (err == ASSAY_OK) {
         err = compare(call, &request, outcome);
     }
-    abort_batch(call);
+    web_desk_abort_batch(call);
     return err;
 }
 
@@ -212,7 +204,7 @@ enum assay_err web_desk_begin_agreed(struct web_desk_call *call,
         if (err != ASSAY_OK || store_view_commits(call->view) == commits) {
             return err;
         }
-        abort_batch(call);
+        web_desk_abort_batch(call);
     }
     return ASSAY_E_BUSY;
 }

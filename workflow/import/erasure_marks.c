@@ -270,3 +270,6 @@ const struct assay_id *import_mark_article(struct store_view *view,
     *key_out = keys.article;
     return keys.has_article ? key_out : NULL;
 }
+
+const struct store_eraser import_eraser = {import_mark_article,
+                                           import_marks_leave};

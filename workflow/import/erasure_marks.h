@@ -11,7 +11,7 @@
 #define ASSAY_WORKFLOW_IMPORT_ERASURE_MARKS_H
 
 #include "formats/fields/fact_check.h"
-#include "store/write/batch.h"
+#include "store/acts/planner.h"
 
 enum import_mark {
     IMPORT_MARK_ARTICLE, /* The address of the check. */
@@ -47,5 +47,8 @@ enum assay_err import_marks_leave_for(struct store_batch *batch,
 const struct assay_id *import_mark_article(struct store_view *view,
                                            const struct assay_id *id,
                                            struct assay_id *key_out);
+
+/* Both, for a withdrawal that erases. */
+extern const struct store_eraser import_eraser;
 
 #endif

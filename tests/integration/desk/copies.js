@@ -7,7 +7,7 @@ import {
   BAR, blackOut, contactsIn, quoteOf, wholeWords,
 } from "../../../web/assets/desk/core/blackout.js";
 import { profile } from "../../../web/assets/desk/core/drafts.js";
-import { say } from "../../../web/assets/desk/core/holding.js";
+import { say } from "../../../web/assets/desk/core/turns.js";
 import { readGrant } from "../../../web/assets/desk/core/member.js";
 import { asRoot } from "../../../web/assets/desk/core/team.js";
 import { Wire } from "../../../web/assets/desk/core/wire.js";

@@ -61,6 +61,8 @@ export const RELATION = {
   despite: 35,
   admits: 36,
   stillReplaces: 37,
+  editOf: 38,
+  minorEditOf: 39,
   cancels: 40,
 };
 

@@ -3,16 +3,14 @@
 // What is published together (publishing.md). The node proposes the records;
 // the client releases only those that belong to the check and were shown.
 import { bodyOf } from "../../verify/body.js";
-import { idOf } from "../../verify/id.js";
 import { KIND, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { expect, need } from "./error.js";
-import { recordOf } from "./evidence.js";
-import { endsOf, wordingsOf } from "./wordings.js";
+import { endsOf } from "./wordings.js";
 
 /** @import { SignedRecord } from "../../verify/record.js" */
-/** @import { Json } from "./evidence.js" */
 /** @import { Member } from "./member.js" */
+/** @import { Plan } from "./planned.js" */
 
 const { on, capture, cites, belongsTo, postOf } = RELATION;
 
@@ -68,31 +66,43 @@ function goesWith(part, whole, wordings) {
 }
 
 /**
- * The ids to release with a record.
- * @param {Member} member
- * @param {Json} entry
- * @param {Json} bundle The node's answer for that entry.
+ * The records from which a publication begins.
+ * @type {(plan: Plan, parts: SignedRecord[]) => Promise<SignedRecord[]>}
  */
-export function releasesOf(member, entry, bundle) {
-  need(bundle.is_whole, "incomplete", "A part hasn't reached this node.");
-  need(!bundle.is_under_review, "under-review", "End the review first.");
-  need(!bundle.is_scheduled, "scheduled", "Cancel the set hour first.");
-  /** @type {SignedRecord[]} */
-  const parts = bundle.records.map(recordOf);
-  const reached = [recordOf(entry)];
-  const [claim = reached[0].id] = named(reached[0], on);
-  const wordings = wordingsOf(claim, bundle.rewordings ?? []);
-  for (const part of parts) {
-    // The node lists each part after the record that takes it along.
-    expect(
-      reached.some((r) => r.id === part.id || goesWith(part, r, wordings)),
-    );
-    reached.push(part);
+async function subjectsOf(plan, parts) {
+  const [subject] = await plan.find([plan.id]);
+  const isWhole = plan.wish.approves && subject.kind === KIND.claim;
+  const claims = isWhole ? await plan.withParts() : new Set([plan.id]);
+  const verdicts = parts.filter((part) =>
+    part.kind === KIND.verdict && claims.has(named(part, on)[0]));
+
+  return [subject, ...plan.records, ...(plan.wish.verdict ? [] : verdicts)];
+}
+
+/** @param {Plan} plan */
+export async function checkReleases(plan) {
+  const parts = await plan.released();
+
+  if (parts.length === 0) return;
+  const reached = await subjectsOf(plan, parts);
+  const isOfCheck = parts.some(({ kind }) =>
+    kind === KIND.source || kind === KIND.link);
+  const wordings = new Set([
+    ...isOfCheck ? await plan.wordings() : [],
+    ...plan.records.filter((it) => it.kind === KIND.claim).map((it) => it.id),
+  ]);
+
+  // The list grows while it is read.
+  for (const whole of reached) {
+    reached.push(...parts.filter((part) =>
+      !reached.some(({ id }) => id === part.id) &&
+      goesWith(part, whole, wordings)));
+  }
+  for (const part of parts.filter(({ id }) => !plan.has(id))) {
     const isBare =
       part.kind === KIND.endorse && part.body && !bodyOf(part)?.note;
-    if (part.kind !== KIND.capture && !isBare) {
-      checkSeen(member, part);
-    }
+
+    expect(reached.some(({ id }) => id === part.id));
+    if (part.kind !== KIND.capture && !isBare) checkSeen(plan.member, part);
   }
-  return parts.map(idOf);
 }

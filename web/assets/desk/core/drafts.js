@@ -3,10 +3,12 @@
 // Records before they are signed: the kind, body and about of each (records.md,
 // 6). Ids in about are hexadecimal.
 import { fromBase64, fromHex } from "../../verify/bytes.js";
+import { decode } from "../../verify/cbor.js";
 import { formatId } from "../../verify/id.js";
 import {
   FORMATS, INTERVIEWS, KIND, RATINGS, RELATION, ROLES, SHOWS, STANCES,
 } from "../../verify/kinds.js";
+import { asMap } from "../../verify/shapes.js";
 import * as input from "./input.js";
 
 /** @import { Typed } from "./input.js" */
@@ -49,6 +51,15 @@ const READING_RULE = 1;
 /** @param {Fields} fields */
 export const mapOf = (fields) =>
   new Map(Object.entries(fields).map(([key, value]) => [Number(key), value]));
+
+/**
+ * The fields of a record's body; none if that is not here.
+ * @type {(record: {body?: Uint8Array | null}) => Fields}
+ */
+export const fieldsOf = ({ body }) => ({
+  ...(body && Object.fromEntries(asMap(decode(body)))),
+  0: undefined,
+});
 
 /** @type {(relation: number, ids: Ids) => [number, string][]} */
 export const naming = (relation, ids) =>
@@ -106,37 +117,14 @@ export const reply = (kind, on, text, more = []) => ({
 export const byline = (grant, name) =>
   reply(KIND.byline, grant, input.required("name", input.name("name", name)));
 
-/** @type {(id: string, reason: Typed, erase?: boolean) => Draft} */
-export function retraction(id, reason, erase = false) {
-  const erases = erase ? naming(RELATION.erases, id) : [];
-  return reply(KIND.retract, id, words("reason", reason), erases);
-}
-
 /** @type {(claim: Claim) => Draft} */
-export function claim({ topics = [], places = [], ...said }) {
-  const names = new Set(topics.map((topic) => input.name("topics", topic)));
-  return {
-    kind: KIND.claim,
-    body: {
-      1: words("text", said.text),
-      2: input.language("lang", said.lang),
-      3: input.name("speaker", said.speaker),
-      4: input.date("said", said.said),
-      5: unlessEmpty([...names].filter(Boolean)),
-      6: unlessEmpty(places.map((place) => mapOf(placeFields(place)))),
-    },
-    about: naming(RELATION.capture, places.map((place) => place.capture)),
-  };
-}
-
-/**
- * The fields of a source that say what it is, and how it bears on the claim.
- * @type {(said: Bearing) => Fields}
- */
-export const bearing = ({ stance, title, note }) => ({
-  6: input.choice("stance", stance, STANCES),
-  7: input.text("note", note),
-  14: input.title("title", title),
+export const claim = ({ places = [], ...typed }) => ({
+  kind: KIND.claim,
+  body: {
+    ...readFields(CLAIM_FIELDS, typed),
+    6: unlessEmpty(places.map((place) => mapOf(placeFields(place)))),
+  },
+  about: naming(RELATION.capture, places.map((place) => place.capture)),
 });
 
 /** @type {(source: Source) => Draft} */
@@ -144,7 +132,7 @@ export const source = (said) => ({
   kind: KIND.source,
   body: {
     ...placeFields(said.place),
-    ...bearing(said),
+    ...readFields(BEARING_FIELDS, said),
   },
   about: [
     ...naming(RELATION.on, said.claim),
@@ -152,32 +140,52 @@ export const source = (said) => ({
   ],
 });
 
-/** @type {(verdict: Verdict) => Draft} */
-export const verdict = ({ change, ...said }) => ({
-  kind: KIND.verdict,
-  body: {
-    1: input.choice("rating", said.rating, RATINGS),
-    2: input.name("label", said.label),
-    3: input.language("lang", said.lang),
-    4: words("rationale", said.rationale),
-    5: input.url("url", said.url),
-    6: input.date("published", said.published),
-    ...(change && {
-      7: mapOf({
-        1: input.choice("cause", change.cause, ["error", "new-facts"]),
-        2: words("change", change.what),
-      }),
-    }),
-    8: input.title("headline", said.headline),
-    9: said.format ? input.choice("format", said.format, FORMATS) : undefined,
-  },
-  about: [
-    ...naming(RELATION.on, said.claim),
-    ...naming(RELATION.cites, said.cites),
-    ...naming(RELATION.supersedes, said.supersedes),
-    ...naming(RELATION.restsOn, said.restsOn),
-  ],
-});
+/** @typedef {[number, (typed: any) => unknown]} Field Its key and reader. */
+
+/** @type {Record<string, Field>} */
+export const CLAIM_FIELDS = {
+  text: [1, (typed) => words("text", typed)],
+  lang: [2, (typed) => input.language("lang", typed)],
+  speaker: [3, (typed) => input.name("speaker", typed)],
+  said: [4, (typed) => input.date("said", typed)],
+  topics: [5, (typed) => unlessEmpty([
+    ...new Set([typed ?? []].flat().map((it) => input.name("topics", it))),
+  ].filter(Boolean))],
+};
+
+/** @type {Record<string, Field>} What a source is, and how it bears. */
+export const BEARING_FIELDS = {
+  stance: [6, (typed) => input.choice("stance", typed, STANCES)],
+  note: [7, (typed) => input.text("note", typed)],
+  title: [14, (typed) => input.title("title", typed)],
+};
+
+/** @type {Record<string, Field>} */
+export const VERDICT_FIELDS = {
+  rating: [1, (typed) => input.choice("rating", typed, RATINGS)],
+  label: [2, (typed) => input.name("label", typed)],
+  lang: [3, (typed) => input.language("lang", typed)],
+  rationale: [4, (typed) => words("rationale", typed)],
+  url: [5, (typed) => input.url("url", typed)],
+  published: [6, (typed) => input.date("published", typed)],
+  change: [7, (typed) => (typed ? mapOf({
+    1: input.choice("cause", typed.cause, ["error", "new-facts"]),
+    2: words("change", typed.what),
+  }) : undefined)],
+  headline: [8, (typed) => input.title("headline", typed)],
+  format: [9, (typed) =>
+    (typed ? input.choice("format", typed, FORMATS) : undefined)],
+};
+
+/**
+ * Reads what was typed. By default every field, also those that are missing.
+ * @type {(table: Record<string, Field>, typed: Record<string, unknown>,
+ *   names?: string[]) => Fields}
+ */
+export const readFields = (table, typed, names = Object.keys(table)) =>
+  Object.fromEntries(names
+    .filter((name) => Object.hasOwn(table, name))
+    .map((name) => [table[name][0], table[name][1](typed[name])]));
 
 /**
  * @type {(on: string, relation: string, other: string, note?: Typed) => Draft}

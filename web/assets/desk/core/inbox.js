@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // What waits for a member, and where notices of it go.
-import { note } from "./drafts.js";
+import { note } from "./acts.js";
 import { checkEntry } from "./evidence.js";
-import { say } from "./holding.js";
 
 /** @import { Json } from "./evidence.js" */
 /** @typedef {"mail" | "webhook"} Channel */
@@ -20,7 +19,7 @@ export const inboxCalls = (member) => ({
   },
   /** @param {Json} item */
   markDone: async ({ done_on: on, key }) =>
-    say(member, note("done", on, { key })),
+    note(member, "done", on, { key }),
   notices: () => member.call("notices"),
   /**
    * @param {Channel} channel

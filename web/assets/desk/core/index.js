@@ -2,31 +2,27 @@
 //
 // The desk's client: docs/engineers/desk-api.md describes each function. It
 // uses no DOM.
-import { KIND, RELATION } from "../../verify/kinds.js";
+import * as acts from "./acts.js";
 import { blackingOut } from "./blacking-out.js";
 import * as captures from "./captures.js";
 import { downloadAll, restore } from "./desk-file.js";
 import * as drafts from "./drafts.js";
-import { carryOn, editSource, reword, split } from "./editing.js";
+import { carryOn, edit, editSource, reword, split } from "./editing.js";
 import { need } from "./error.js";
-import { say } from "./holding.js";
 import { importing } from "./importing.js";
 import { inboxCalls } from "./inbox.js";
 import { answerTo, askToJoin, grantsOf } from "./joining.js";
 import { entryOf, readGrant } from "./member.js";
 import { moveTo, stopMove } from "./moving.js";
 import { networking } from "./network.js";
-import { approve, judge, publish } from "./publishing.js";
 import { place } from "./quotes.js";
 import { regrant } from "./regrant.js";
 import { keyOf } from "./seal.js";
 import { changeSite, siteOf } from "./site.js";
-import { letOut, showAgain, takeDown } from "./takedowns.js";
 import { asRoot, found, isSpare, revoke, rotate } from "./team.js";
-import { acceptLoss } from "./turns.js";
+import { acceptLoss, say } from "./turns.js";
 import * as views from "./views.js";
 import { Wire } from "./wire.js";
-import { withdraw } from "./withdrawing.js";
 
 export { DeskError } from "./error.js";
 export { mayRetract } from "./holding.js";
@@ -41,8 +37,6 @@ export { blankSigner } from "./rehearsal.js";
 /** @typedef {ReturnType<typeof acting>} Acts */
 /** @typedef {ReturnType<typeof connect>} DeskNode */
 /** @typedef {Awaited<ReturnType<DeskNode["login"]>>} Desk */
-
-const { naming, reply, words } = drafts;
 
 /** @param {Member} member */
 const reading = (member) => ({
@@ -71,57 +65,49 @@ const reading = (member) => ({
   claimReview: async (id) => (await member.call("markup", { id })).markup,
 });
 
+/**
+ * The calls that sign one write and do nothing else, so they can be tried.
+ * @param {Member} member
+ */
+const acting = (member) => ({
+  verdict: acts.verdict.bind(null, member),
+  edit: edit.bind(null, member),
+  approve: acts.approve.bind(null, member),
+  publish: acts.publish.bind(null, member),
+  reword: reword.bind(null, member),
+  editSource: editSource.bind(null, member),
+  withdraw: acts.withdraw.bind(null, member),
+  retract: acts.retract.bind(null, member),
+  takeDown: acts.takeDown.bind(null, member),
+  showAgain: acts.showAgain.bind(null, member),
+  letOut: acts.letOut.bind(null, member),
+  /** @type {(root: Signer, key: string, how?: Ending) => Promise<string>} */
+  revoke: async (root, key, how) =>
+    revoke(await asRoot(member, root), key, how),
+});
+
 /** @param {Member} member */
-function writing(member) {
-  /**
-   * @type {<A extends unknown[]>(make: (...said: A) => drafts.Draft) =>
-   *   (...said: A) => Promise<string>}
-   */
-  const saying = (make) => async (...said) => say(member, make(...said));
-  /** @type {(...said: Parameters<typeof reply>) => Promise<string>} */
-  const reasoned = (kind, on, reason, more) =>
-    say(member, reply(kind, on, words("reason", reason), more));
-  return {
-    captureUrl: captures.captureUrl.bind(null, member),
-    captureFile: captures.captureFile.bind(null, member),
-    keepOriginal: captures.keepOriginal.bind(null, member),
-    signConverted: captures.signConverted.bind(null, member),
-    signCopy: captures.signCopy.bind(null, member),
-    place: place.bind(null, member),
-    claim: saying(drafts.claim),
-    source: saying(drafts.source),
-    link: saying(drafts.link),
-    trace: saying(drafts.trace),
-    split: split.bind(null, member),
-    note: saying(drafts.note),
-    verdict: judge.bind(null, member),
-    approve: approve.bind(null, member),
-    publish: publish.bind(null, member),
-    reword: reword.bind(null, member),
-    carryOn: carryOn.bind(null, member),
-    editSource: editSource.bind(null, member),
-    withdraw: withdraw.bind(null, member),
-    takeDown: takeDown.bind(null, member),
-    showAgain: showAgain.bind(null, member),
-    letOut: letOut.bind(null, member),
-    /**
-     * @param {string} id
-     * @param {string} reason
-     */
-    retract: async (id, reason, { erase = false } = {}) =>
-      say(member, drafts.retraction(id, reason, erase)),
-    /** @type {(id: string, why: string, ids?: string[]) => Promise<string>} */
-    challenge: async (id, reason, cites) =>
-      reasoned(KIND.challenge, id, reason, naming(RELATION.cites, cites)),
-    /** @type {(id: string, reason: string) => Promise<string>} */
-    review: async (id, reason) =>
-      reasoned(KIND.challenge, id, reason, naming(RELATION.reviews, id)),
-    /** @param {string} name */
-    byline: async (name) => say(member, drafts.byline(member.me.grant, name)),
-    /** @type {(id: string, text: string) => Promise<string>} */
-    answer: async (id, text) => reasoned(KIND.carry, id, text),
-  };
-}
+const writing = (member) => ({
+  ...acting(member),
+  captureUrl: captures.captureUrl.bind(null, member),
+  captureFile: captures.captureFile.bind(null, member),
+  keepOriginal: captures.keepOriginal.bind(null, member),
+  signConverted: captures.signConverted.bind(null, member),
+  signCopy: captures.signCopy.bind(null, member),
+  place: place.bind(null, member),
+  claim: acts.claim.bind(null, member),
+  source: acts.source.bind(null, member),
+  link: acts.link.bind(null, member),
+  trace: acts.trace.bind(null, member),
+  split: split.bind(null, member),
+  note: acts.note.bind(null, member),
+  carryOn: carryOn.bind(null, member),
+  challenge: acts.challenge.bind(null, member),
+  review: acts.review.bind(null, member),
+  answer: acts.answer.bind(null, member),
+  /** @param {string} name */
+  byline: async (name) => say(member, drafts.byline(member.me.grant, name)),
+});
 
 /** @param {Member} member */
 const managing = (member) => ({
@@ -147,11 +133,11 @@ const managing = (member) => ({
   admit: async (root, ...said) =>
     say(
       await asRoot(member, root),
-      drafts.supervised(drafts.member(...said), member.me.team),
+      drafts.heldFor(
+        drafts.supervised(drafts.member(...said), member.me.team),
+        member.me.team,
+      ),
     ),
-  /** @type {(root: Signer, key: string, how?: Ending) => Promise<string>} */
-  revoke: async (root, key, how) =>
-    revoke(await asRoot(member, root), key, how),
   /**
    * @param {Signer} root
    * @param {string} key
@@ -172,21 +158,6 @@ const managing = (member) => ({
   acceptLoss: async (root) =>
     acceptLoss(root ? await asRoot(member, root) : member),
 });
-
-/**
- * The calls that sign one write and do nothing else, so they can be tried.
- * @param {Member} member
- */
-function acting(member) {
-  const { verdict, approve, publish, reword, editSource, withdraw, retract } =
-    writing(member);
-  const { takeDown, showAgain, letOut } = writing(member);
-  const { revoke } = managing(member);
-  return {
-    verdict, approve, publish, reword, editSource, withdraw, retract, revoke,
-    takeDown, showAgain, letOut,
-  };
-}
 
 /** @param {Member} member */
 const trying = (member) => ({

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Signs records at the end of a log (records.md, 3.2).
-import { formatId } from "../../verify/id.js";
-import { KIND, RELATION, isRootKind } from "../../verify/kinds.js";
-import { LIST_MAX } from "../../verify/shapes.js";
+import { isRootKind } from "../../verify/kinds.js";
 import { expect } from "./error.js";
 import { provenRecordOf } from "./evidence.js";
 import { hex } from "./input.js";
@@ -19,10 +17,6 @@ import { now, seal } from "./seal.js";
 
 const PREV_MAX = 8;
 const STRIDE = 8;
-const ACKNOWLEDGING = [
-  KIND.source, KIND.verdict, KIND.link, KIND.challenge, KIND.endorse,
-  KIND.carry, KIND.publish,
-];
 
 /** @param {number} n */
 function reach(n) {
@@ -61,31 +55,26 @@ const ownRecords = (entries, { grant, key }) =>
   });
 
 /**
- * The heads of a log, the largest seq first, and whether its team holds drafts
- * or may have removed a check.
+ * The heads of a log, the largest seq first, and whether its team holds drafts.
  * @type {(call: Call, owner: Owner) =>
- *   Promise<{heads: Head[], holds: boolean, hasRemovals: boolean}>}
+ *   Promise<{heads: Head[], holds: boolean}>}
  */
 export async function endOf(call, owner) {
   const end = await call("end", { id: owner.grant });
   const heads = ownRecords(end.heads, owner).sort((a, b) => b.seq - a.seq);
-  const hasRemovals = end.has_removals === true;
-  return { heads, holds: end.holds !== false, hasRemovals };
+  return { heads, holds: end.holds !== false };
 }
 
 /** Records that are signed one after the other, and sent together. */
 export class Batch {
   /**
    * @param {Member} member
-   * @param {{heads: Head[], holds: boolean, hasRemovals?: boolean}} end
+   * @param {{heads: Head[], holds: boolean}} end
    */
-  constructor(member, { heads, holds, hasRemovals = false }) {
+  constructor(member, { heads, holds }) {
     this.member = member;
     this.heads = heads;
     this.holds = holds;
-    this.hasRemovals = hasRemovals;
-    /** @type {Set<string>} The node doesn't know the batch's own records. */
-    this.despite = new Set();
     // A revocation tells the records of one write by their common time.
     this.time = now();
     /** @type {Sealed[]} */
@@ -107,23 +96,6 @@ export class Batch {
   }
 
   /**
-   * Names the removals of a record's check, so that the record is not taken
-   * for a late one (records.md, 15.5).
-   * @type {(draft: Draft) => Promise<Draft>}
-   */
-  async acknowledge(draft) {
-    const { call, me } = this.member;
-    const applies = me.may_publish && ACKNOWLEDGING.includes(draft.kind);
-    if (!this.hasRemovals || !applies) return draft;
-    const ids = draft.about.map(([, id]) => formatId("record", id));
-    const { despite } = await call("removals", { ids });
-    for (const id of despite) this.despite.add(hex(id));
-    /** @type {[number, string][]} */
-    const more = [...this.despite].map((id) => [RELATION.despite, id]);
-    return { ...draft, about: [...draft.about, ...more].slice(0, LIST_MAX) };
-  }
-
-  /**
    * Returns the new record's id.
    * @param {Draft} draft
    * @param {number} [time] A set hour.
@@ -136,8 +108,7 @@ export class Batch {
       const found = await this.at(back);
       prev.push(...(found.length === 1 ? found : []));
     }
-    const whole = await this.acknowledge(draft);
-    const record = await seal(this.member.signer, whole, {
+    const record = await seal(this.member.signer, draft, {
       auth: hex(this.member.me.grant),
       seq,
       prev: prev.slice(0, PREV_MAX).map(({ id }) => hex(id)),

@@ -21,7 +21,8 @@ import { keyOf } from "./seal.js";
  * @property {Memory} memory
  * @property {Signer} signer
  * @property {Grant} me
- * @property {Set<string>} seen What a chain has shown or this client wrote.
+ * @property {Set<string>} seen The ids and the words for ratings that a chain
+ *   has shown, and the ids that this client wrote.
  * @property {boolean} [holds] Whether the last overview said that drafts wait.
  * @property {Rehearsal} [rehearsal] Then a write is only tried.
  * @property {Trial} [agreed] Then a write has this effect, or fails.

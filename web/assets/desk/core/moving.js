@@ -2,12 +2,13 @@
 //
 // Moving the desk to another server (protocol.md, 7.2).
 import { KIND, RELATION } from "../../verify/kinds.js";
+import { retract, signWithdrawal } from "./acts.js";
 import * as drafts from "./drafts.js";
 import { need } from "./error.js";
-import { add, say } from "./holding.js";
 import { Batch, endOf } from "./log.js";
 import { posted } from "./seal.js";
 import { overview } from "./views.js";
+import { say } from "./turns.js";
 
 /** @import { Json } from "./evidence.js" */
 /** @import { Member } from "./member.js" */
@@ -36,7 +37,7 @@ export async function moveTo(member, { node, address }, reason) {
     ]),
   );
   for (const { id } of naming(here.nodes, here.node)) {
-    await add(plan, drafts.retraction(id, reason));
+    await signWithdrawal(plan, id, reason, { reach: "alone" });
   }
   await call("move", { node, records: posted(plan.records) });
 }
@@ -48,7 +49,7 @@ export async function moveTo(member, { node, address }, reason) {
 export async function stopMove(member, { node }, reason) {
   const { nodes, move } = await overview(member);
   for (const { id } of move?.node === node ? naming(nodes, node) : []) {
-    await say(member, drafts.retraction(id, reason));
+    await retract(member, id, reason);
   }
   await member.call("stop-move", { node });
 }

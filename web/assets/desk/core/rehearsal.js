@@ -2,7 +2,7 @@
 //
 // Asks the node what a write would change, before anything is signed. An id
 // doesn't depend on the signature, so records with zeros in its place do.
-import { expect } from "./error.js";
+import { expect, need } from "./error.js";
 import { checkEntry } from "./evidence.js";
 import { Batch, endOf } from "./log.js";
 import { posted } from "./seal.js";
@@ -45,6 +45,8 @@ const triedOf = (batch) => posted(batch.tried ?? batch.records);
 export async function rehearse(member, rehearsal, build) {
   const batch = await blankBatch(member, member.signer.publicKey);
   const result = await build(batch);
+
+  need(batch.records.length > 0, "already", "This was done before.");
   const { subject, at, claim } = batch.aim;
   const request = { subject, at, lang: rehearsal.lang };
   const { effect, page } = await member.call("effect", {

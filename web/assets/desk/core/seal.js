@@ -25,7 +25,10 @@ import { need } from "./error.js";
  * @typedef {{auth: string, seq: number, prev: string[], time?: number}}
  *   Position The ids are in hex.
  */
-/** @typedef {{id: string, seq: number, item: Uint8Array[]}} Sealed */
+/**
+ * @typedef {{id: string, kind: number, seq: number, item: Uint8Array[]}}
+ *   Sealed
+ */
 
 const SALT_SIZE = 16;
 
@@ -66,7 +69,7 @@ export async function seal(signer, draft, { auth, seq, prev, time = now() }) {
   need(size <= RECORD_MAX, "too-long", "The texts are too long together.");
   const record = parseRecord(envelope, body);
   need(!isMalformed(record), "invalid", "The record would be malformed.");
-  return { id: idOf(record), seq, item: [envelope, body] };
+  return { id: idOf(record), kind: draft.kind, seq, item: [envelope, body] };
 }
 
 /** @param {Sealed[]} records */

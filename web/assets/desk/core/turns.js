@@ -80,6 +80,8 @@ async function attempt(member, wish, build) {
   }
   await checkEnd(batch, recall(member, nameOf(member)));
   const result = await build(batch);
+
+  if (batch.records.length === 0) return result;
   const { id, seq } = batch.records[batch.records.length - 1];
   unsure.push({ id, time: now(), result });
   memory.setItem(item, JSON.stringify(unsure.slice(-ATTEMPTS_MAX)));
@@ -95,7 +97,7 @@ async function attempt(member, wish, build) {
  * @template T
  * @param {Member} member
  * @param {unknown} wish Is equal as JSON if the member repeats the action.
- * @param {(batch: Batch) => Promise<T>} build Signs at least one record.
+ * @param {(batch: Batch) => Promise<T>} build Signs the records, if any.
  */
 export function write(member, wish, build) {
   const hash = toHex(sha256(toUtf8(JSON.stringify(wish, (_, value) =>
@@ -115,6 +117,14 @@ export function write(member, wish, build) {
     }
   });
 }
+
+/**
+ * Writes a record that needs no planner, and returns its id.
+ * @type {(member: Member, draft: import("./drafts.js").Draft) =>
+ *   Promise<string>}
+ */
+export const say = (member, draft) =>
+  write(member, draft, (batch) => batch.sign(draft));
 
 /**
  * Gives work the end of the log, for a write that it sends itself.

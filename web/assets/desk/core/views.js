@@ -104,6 +104,10 @@ export async function chain({ call, seen }, id) {
   }
   answer.notes = notesIn(answer.notes);
   shown.forEach((each) => seen.add(each));
+  for (const [rating, word] of [
+    ...Object.entries(answer.words ?? {}),
+    ...own.flatMap(({ verdicts }) => verdicts).map((v) => [v.rating, v.word]),
+  ]) seen.add(`${rating}: ${word}`);
   for (const link of answer.rewordings) seen.add(hex(link.id));
   return answer;
 }

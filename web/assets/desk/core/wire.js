@@ -24,6 +24,7 @@ async function refusalOf(response) {
     String(problem?.detail ?? `The node answered ${response.status}.`)
       .replace(/^assay: /gm, "")
       .trim(),
+    problem?.field ? String(problem.field) : undefined,
   );
   return Object.assign(error, problem?.room && { room: String(problem.room) });
 }

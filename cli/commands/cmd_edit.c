@@ -1,0 +1,380 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* assay edit: changes a check's claim, source and verdict in one step. */
+#include "../query/resolve.h"
+#include "../report.h"
+#include "../terminal/term.h"
+#include "../write/confirm.h"
+#include "../write/statement.h"
+#include "../write/verdict_options.h"
+#include "store/acts/edit.h"
+
+#include <string.h>
+
+static const struct cli_option options[] = {
+    {"minor", NULL, "the edit is in the history, but is no correction", false,
+     false},
+    {"update", "TEXT", "the edit is an update: which facts are new", false,
+     false},
+    {"correction", "TEXT", "the edit is a correction: what was wrong", false,
+     false},
+    {"text", "TEXT", "the claim's wording", false, false},
+    {"speaker", "NAME", "who said it", false, false},
+    {"said", "DATE", "when it was said", false, false},
+    {"topic", "WORD", "a topic of the claim (repeatable)", false, true},
+    {"rating", "RATING", "the rating, such as misleading", false, false},
+    {"label", "TEXT", "your team's own word for the rating", false, false},
+    {"headline", "TITLE", "the headline of the reasons", false, false},
+    {"rationale", "TEXT", "the reasons (- reads standard input)", false, false},
+    {"markdown", NULL, "the reasons are CommonMark from now on", false, false},
+    {"lang", "TAG", "the language of the reasons", false, false},
+    {"published", "DATE", "when the check first appeared", false, false},
+    {"review-url", "URL", "the web address of the published article", false,
+     false},
+    {"cite", "SOURCE", "a further source for the verdict (repeatable)", false,
+     true},
+    {"source", "SOURCE", "the source that the next four options change", false,
+     false},
+    {"stance", "supports|refutes|context", "how it bears on the claim", false,
+     false},
+    {"title", "TITLE", "its title", false, false},
+    {"note", "TEXT", "what it says", false, false},
+    {"url", "URL", "its web address", false, false},
+    {"clear", "OPTION", "empty a field, such as speaker (repeatable)", false,
+     true},
+    {"from", "VERDICT", "the version that you began from (default: the newest)",
+     false, false},
+    {"publish", NULL, "if no sign-off is needed: publish at once", false,
+     false},
+    {"at", "TIME", "if no sign-off is needed: publish at this time", false,
+     false},
+    CLI_EFFECT_OPTIONS,
+    {0}};
+
+/* A check's fields. */
+struct fields {
+    struct assay_claim claim;
+    struct assay_verdict verdict;
+    struct assay_source source;
+};
+
+struct request {
+    struct store_edit edit;
+    struct assay_id from;
+    struct store_editing versions; /* Those that the edit begins from. */
+    struct assay_buffer source_body;
+    struct fields before;
+    struct fields after;
+    struct store_source_edit source;
+    struct cli_ids cites;
+    struct store_evidence evidence;
+};
+
+#define TEXT_COUNT 12
+
+/* The first three are required, and --clear may name the others. */
+#define REQUIRED_COUNT 3
+
+static void list_texts(struct fields *fields,
+                       struct cli_field_option list_out[TEXT_COUNT + 1])
+{
+    const struct cli_field_option list[TEXT_COUNT + 1] = {
+        {"text", FMT_TEXT_LONG, &fields->claim.text},
+        {"rationale", FMT_TEXT_LONG, &fields->verdict.rationale},
+        {"url", FMT_TEXT_URL, &fields->source.place.url},
+        {"speaker", FMT_TEXT_NAME, &fields->claim.speaker},
+        {"said", FMT_TEXT_DATE, &fields->claim.said},
+        {"label", FMT_TEXT_NAME, &fields->verdict.label},
+        {"headline", FMT_TEXT_TITLE, &fields->verdict.headline},
+        {"lang", FMT_TEXT_LANG, &fields->verdict.lang},
+        {"published", FMT_TEXT_DATE, &fields->verdict.published},
+        {"review-url", FMT_TEXT_URL, &fields->verdict.review_url},
+        {"title", FMT_TEXT_TITLE, &fields->source.title},
+        {"note", FMT_TEXT_LONG, &fields->source.note},
+        {0}};
+
+    memcpy(list_out, list, sizeof(list));
+}
+
+static enum cli_exit clear_text(const struct cli_field_option *list,
+                                const char *name)
+{
+    for (list += REQUIRED_COUNT; list->option != NULL; list++) {
+        if (strcmp(list->option, name) == 0) {
+            *list->text = ASSAY_BYTES_NONE;
+            return CLI_DONE;
+        }
+    }
+    cli_report("--clear takes speaker, said, label, headline, lang, published, "
+               "review-url, title or note, not %s.",
+               name);
+    return CLI_USAGE;
+}
+
+static enum cli_exit read_fields(const struct cli_args *args,
+                                 struct fields *fields)
+{
+    const char *stance = cli_args_value(args, "stance");
+    struct cli_field_option list[TEXT_COUNT + 1];
+
+    list_texts(fields, list);
+    enum cli_exit code = cli_field_options(args, list);
+
+    for (size_t i = 0; code == CLI_DONE && i < cli_args_count(args, "clear");
+         i++) {
+        code = clear_text(list, cli_args_value_at(args, "clear", i));
+    }
+    if (code == CLI_DONE && cli_args_has(args, "topic")) {
+        code = cli_builder_list(args, "topic", FMT_TEXT_NAME,
+                                &fields->claim.topics);
+    }
+    if (code == CLI_DONE && stance != NULL &&
+        (fields->source.stance =
+             assay_stance_by_name(assay_bytes_of(stance))) == 0) {
+        cli_report("--stance must be supports, refutes or context, not %s.",
+                   stance);
+        return CLI_USAGE;
+    }
+    fields->verdict.is_commonmark |= cli_args_has(args, "markdown");
+    return code == CLI_DONE ? cli_verdict_rating(args, &fields->verdict.rating)
+                            : code;
+}
+
+static enum cli_exit read_cause(const struct cli_args *args,
+                                struct store_edit *edit)
+{
+    struct assay_change change = {.cause = ASSAY_CAUSE_NONE};
+    const enum cli_exit code = cli_verdict_change(args, &change);
+
+    if (code == CLI_DONE && change.cause != ASSAY_CAUSE_NONE &&
+        cli_args_has(args, "minor")) {
+        cli_report("use only one of --minor, --update and --correction.");
+        return CLI_USAGE;
+    }
+    edit->cause = cli_args_has(args, "minor")
+                      ? STORE_EDIT_MINOR
+                      : store_edit_cause_of(change.cause);
+    edit->note = change.what;
+    return code;
+}
+
+static enum cli_exit read_source(const struct cli_statement *statement,
+                                 struct request *request)
+{
+    const struct cli_args *args = statement->args;
+    const char *text = cli_args_value(args, "source");
+    struct store_row row;
+
+    if (text == NULL) {
+        if (cli_args_has(args, "stance") || cli_args_has(args, "title") ||
+            cli_args_has(args, "note") || cli_args_has(args, "url")) {
+            cli_report("--stance, --title, --note and --url change a source. "
+                       "Name it with --source.");
+            return CLI_USAGE;
+        }
+        return CLI_DONE;
+    }
+    const enum cli_exit code =
+        cli_context_row(statement->view, text, ASSAY_KIND_SOURCE, &row);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    request->source.from = row.record.id;
+    request->edit.sources = &request->source;
+    request->edit.source_count = 1;
+    assay_buffer_add(&request->source_body, row.record.body);
+    if (assay_source_read(assay_buffer_bytes(&request->source_body),
+                          &request->before.source, NULL) != ASSAY_OK) {
+        cli_report("--source: the text of that source is not here.");
+        return CLI_REFUSED;
+    }
+    if (request->before.source.place.has_capture && cli_args_has(args, "url")) {
+        cli_report(
+            "--url: that source has a saved copy of its page. Add the other "
+            "page with assay source add, and name it with --cite.");
+        return CLI_REFUSED;
+    }
+    return CLI_DONE;
+}
+
+/* Without --from, the edit begins from the newest versions. */
+static enum cli_exit read_versions(const struct cli_statement *statement,
+                                   struct request *request)
+{
+    struct store_editing *versions = &request->versions;
+    const char *from = cli_args_value(statement->args, "from");
+    enum cli_exit code = CLI_DONE;
+    struct store_act act;
+
+    if (from != NULL) {
+        request->edit.from_verdict = &request->from;
+        code = cli_context_record(statement->view, from, ASSAY_KIND_VERDICT,
+                                  &request->from);
+    }
+    if (code != CLI_DONE) {
+        return code;
+    }
+    store_act_begin_reading(&act, statement->view, &statement->signer.grant);
+    store_edit_begin(&act, &request->edit, versions);
+    request->from = versions->verdicts[STORE_FROM].id;
+    request->edit.from_verdict =
+        versions->verdicts[STORE_FROM].is_there ? &request->from : NULL;
+    request->before.claim = versions->claims[STORE_FROM].fields;
+    request->before.verdict = versions->verdicts[STORE_FROM].fields;
+    return cli_act_check(statement->context, &act, "edit");
+}
+
+static enum cli_exit read_cites(const struct cli_statement *statement,
+                                struct request *request)
+{
+    const struct store_draft *named =
+        &request->versions.verdicts[STORE_FROM].named;
+
+    for (size_t i = 0; i < named->about_count; i++) {
+        if (named->about[i].relation == ASSAY_REL_CITES) {
+            (void)cli_ids_add(&request->cites, &named->about[i].id);
+        } else if (named->about[i].relation == ASSAY_REL_RESTS_ON) {
+            request->evidence.basis = &named->about[i].id;
+        }
+    }
+    const enum cli_exit code = cli_statement_ids(
+        statement, "cite", ASSAY_KIND_SOURCE, &request->cites);
+
+    request->evidence.cites = cli_ids_of(&request->cites);
+    request->edit.evidence = &request->evidence;
+    return code;
+}
+
+static void show_change(const char *name, struct assay_bytes before,
+                        struct assay_bytes after)
+{
+    if (!assay_bytes_equal(before, after)) {
+        cli_note("%s, before: %.*s", name, (int)before.len,
+                 before.len > 0 ? (const char *)before.data : "");
+        cli_note("%s, after:  %.*s", name, (int)after.len,
+                 after.len > 0 ? (const char *)after.data : "");
+    }
+}
+
+/* Whoever calls an edit minor has seen both versions. With --publish, the
+ * command asks by itself. */
+static enum cli_exit show_changes(const struct cli_statement *statement,
+                                  struct request *request)
+{
+    const struct cli_effect *effect = &statement->context->effect;
+    struct cli_field_option before[TEXT_COUNT + 1];
+    struct cli_field_option after[TEXT_COUNT + 1];
+
+    if (effect->agreed != NULL ||
+        (!effect->is_dry_run && !cli_is_terminal(stderr))) {
+        return CLI_DONE;
+    }
+    list_texts(&request->before, before);
+    list_texts(&request->after, after);
+    for (size_t i = 0; i < TEXT_COUNT; i++) {
+        show_change(before[i].option, *before[i].text, *after[i].text);
+    }
+    show_change(
+        "rating",
+        assay_bytes_of(assay_rating_name(request->before.verdict.rating)),
+        assay_bytes_of(assay_rating_name(request->after.verdict.rating)));
+    show_change(
+        "stance",
+        assay_bytes_of(assay_stance_name(request->before.source.stance)),
+        assay_bytes_of(assay_stance_name(request->after.source.stance)));
+    return !statement->signer.does_team_hold && !effect->is_wanted &&
+                   cli_confirm_asks(statement->args)
+               ? cli_confirm_ask()
+               : CLI_DONE;
+}
+
+static enum cli_exit read_request(struct cli_statement *statement)
+{
+    struct request *request = statement->request;
+    enum cli_exit code = cli_resolve_certain(
+        statement->context, statement->view, &statement->signer.team,
+        cli_args_positional(statement->args, 0), &request->edit.claim);
+
+    if (code == CLI_DONE) {
+        code = read_versions(statement, request);
+    }
+    if (code == CLI_DONE) {
+        code = read_source(statement, request);
+    }
+    if (code == CLI_DONE) {
+        code = read_cites(statement, request);
+    }
+    request->after = request->before;
+    if (code == CLI_DONE) {
+        code = read_fields(statement->args, &request->after);
+    }
+    if (code == CLI_DONE) {
+        code = read_cause(statement->args, &request->edit);
+    }
+    return code == CLI_DONE ? show_changes(statement, request) : code;
+}
+
+static void plan(struct cli_statement *statement, struct store_act *act,
+                 struct assay_bytes text)
+{
+    struct request *request = statement->request;
+
+    (void)text;
+    request->source.source = request->after.source;
+    request->edit.wording = &request->after.claim;
+    request->edit.verdict = &request->after.verdict;
+    store_act_edit(act, &request->edit);
+}
+
+static void warn(struct cli_statement *statement, struct store_act *act)
+{
+    (void)statement;
+    if ((act->outcome.hints & STORE_HINT_NOTE_LEFT_OUT) != 0) {
+        cli_note(
+            "Readers never saw the earlier version, so the note is left out.");
+    }
+    if ((act->outcome.hints & STORE_HINT_SOURCE_DROPPED) != 0) {
+        cli_note("A source is withdrawn or missing, and is not cited again.");
+    }
+}
+
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    static const struct cli_statement_form form = {
+        .name = "edit", .read = read_request, .plan = plan, .warn = warn};
+    struct request request = {.cites.count = 0};
+
+    context->publishing.is_asked = cli_args_has(args, "publish");
+    enum cli_exit code = cli_act_options(context, args);
+
+    if (code == CLI_DONE) {
+        code = cli_statement_make(context, args, &form, &request);
+    }
+    store_editing_clear(&request.versions);
+    assay_buffer_clear(&request.source_body);
+    return code;
+}
+
+const struct cli_command cli_cmd_edit = {
+    .name = "edit",
+    .team = CLI_TEAM_HEEDED,
+    .summary = "Change a check's claim, source or verdict.",
+    .arguments = "CLAIM",
+    .positional_min = 1,
+    .positional_max = 1,
+    .options = options,
+    .details =
+        "What you leave out stays as it is. All that follows from the change "
+        "goes out in one publication, so the check is never without its "
+        "rating. Your team's sign-offs apply. The command prints the id of the "
+        "new verdict, or of the new wording or source if there is no "
+        "verdict.\n\nIf readers have the check, say whether the edit is "
+        "--minor, an --update or a --correction. A changed rating, speaker or "
+        "number is never minor. Assay knows only numbers that are written in "
+        "digits.\n\nWith --from, only the fields that differ from that version "
+        "are changed, and the command refuses if a colleague has changed one "
+        "of them meanwhile.",
+    .example = "assay edit claim1qqqqqqqq --text \"The ferry is free on "
+               "Sundays.\" --minor",
+    .run = run};

@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// What a member does with checks. Each function turns what was typed into a
+// request for the node's planner, and into the wish that guards its plan.
+
+import { KIND, RELATION } from "../../verify/kinds.js";
+import * as drafts from "./drafts.js";
+import { need } from "./error.js";
+import { text as typedText } from "./input.js";
+import { act, encoded, hourOf, signPlan } from "./plan.js";
+import { write } from "./turns.js";
+
+/** @import { Json } from "./evidence.js" */
+/** @import { Wish } from "./guard.js" */
+/** @import { Typed } from "./input.js" */
+/** @import { Batch } from "./log.js" */
+/** @import { Member } from "./member.js" */
+/** @typedef {{at?: number | null}} Hour */
+
+const { naming, reply, words } = drafts;
+
+/** @type {(member: Member, request: Json, wish: Wish) => Promise<string>} */
+const idOf = async (member, request, wish) =>
+  (await act(member, request, wish)).id;
+
+/**
+ * An act that is one record with one text.
+ * @type {(member: Member, request: Json, record: drafts.Draft) =>
+ *   Promise<string>}
+ */
+const say = (member, request, record) =>
+  idOf(member, { ...request, text: record.body[1] }, { record });
+
+/** @param {drafts.Ids} ids */
+const listOf = (ids) => [ids].flat().flatMap((id) => id || []);
+
+/** @type {(member: Member, typed: drafts.Claim) => Promise<string>} */
+export async function claim(member, typed) {
+  const record = drafts.claim(typed);
+  const request = { act: "claim", claim: encoded(record.body) };
+
+  return idOf(member, request, { record });
+}
+
+/** @type {(member: Member, typed: drafts.Source) => Promise<string>} */
+export async function source(member, typed) {
+  const record = drafts.source(typed);
+  const request = { id: typed.claim, source: encoded(record.body) };
+
+  return idOf(member, { act: "source", ...request }, { record });
+}
+
+/**
+ * @param {Member} member
+ * @param {drafts.Verdict & Hour & {publish?: boolean}} typed
+ */
+export async function verdict(member, typed) {
+  const fields = drafts.readFields(drafts.VERDICT_FIELDS, typed);
+  const [basis] = listOf(typed.restsOn);
+  const cites = listOf(typed.cites);
+  const supersedes = typed.supersedes ? listOf(typed.supersedes) : undefined;
+  const at = hourOf(typed.at);
+  const { publish } = typed;
+  /** @type {("lang" | "url" | "published")[]} */
+  const optional = ["lang", "url", "published"];
+  const emptied = optional.filter((name) => typeof typed[name] === "string");
+  const inherits = ["label", ...optional.filter((it) => !emptied.includes(it))]
+    .map((name) => drafts.VERDICT_FIELDS[name][0])
+    .filter((key) => fields[key] === undefined);
+  const cleared = emptied
+    .filter((name) => !typed[name]?.trim())
+    .map((name) => [`no_${name}`, true]);
+
+  return act(member, {
+    ...{ act: "verdict", id: typed.claim, verdict: encoded(fields) },
+    ...{ cites, basis, supersedes, publish, at },
+    ...Object.fromEntries(cleared),
+  }, {
+    verdict: { fields, cites, basis, supersedes, inherits },
+    publishes: publish || at !== undefined,
+    showsPage: true,
+  });
+}
+
+/**
+ * @param {Member} member
+ * @param {string} id A verdict, or a claim that was split.
+ * @param {Hour & {note?: string}} options
+ */
+export async function approve(member, id, { note, at } = {}) {
+  const text = typedText("note", note);
+  const request = { act: "approve", id, text, at: hourOf(at) };
+  const wish = { text, approves: true, publishes: true, showsPage: true };
+
+  return write(member, request, async (batch) => {
+    const outcome = await signPlan(batch, request, wish);
+
+    need(batch.records.length > 0, "already", "You have approved this.");
+    return outcome;
+  });
+}
+
+/**
+ * @param {Member} member
+ * @param {string} id
+ * @param {Hour} options
+ */
+export const publish = async (member, id, { at } = {}) => ({
+  ...await act(
+    member,
+    { act: "publish", id, at: hourOf(at) },
+    { publishes: true, showsPage: true },
+  ),
+  id,
+});
+
+/** @type {(member: Member, ids: string[]) => Promise<string>} */
+export const letOut = (member, ids) =>
+  idOf(member, { act: "let-out", ids }, { admits: ids });
+
+/**
+ * @type {(member: Member, id: string, relation: string, other: string,
+ *   note?: Typed) => Promise<string>}
+ */
+export const link = async (member, id, relation, other, note) => say(
+  member,
+  { act: "link", id, relation, other },
+  drafts.link(id, relation, other, note),
+);
+
+/**
+ * @type {(member: Member, id: string, basis: string, note?: Typed) =>
+ *   Promise<string>}
+ */
+export const trace = async (member, id, other, note) => say(
+  member,
+  { act: "link", id, relation: "rests-on", other },
+  drafts.trace(id, other, note),
+);
+
+/**
+ * @type {(member: Member, id: string, reason: string, cites?: string[]) =>
+ *   Promise<string>}
+ */
+export const challenge = async (member, id, reason, cites) => say(
+  member,
+  { act: "challenge", id, cites: listOf(cites) },
+  reply(
+    KIND.challenge, id, words("reason", reason), naming(RELATION.cites, cites),
+  ),
+);
+
+/** @type {(member: Member, id: string, reason: string) => Promise<string>} */
+export const review = async (member, id, reason) => say(
+  member,
+  { act: "review", id },
+  reply(
+    KIND.challenge, id, words("reason", reason), naming(RELATION.reviews, id),
+  ),
+);
+
+/** @type {(member: Member, id: string, text: string) => Promise<string>} */
+export const answer = async (member, id, text) => say(
+  member,
+  { act: "carry", id },
+  reply(KIND.carry, id, words("reason", text)),
+);
+
+/**
+ * @type {(member: Member, type: string, id: string, value: unknown) =>
+ *   Promise<string>}
+ */
+export async function note(member, type, id, value) {
+  const record = drafts.note(type, id, value);
+  const request = { id, text: record.body[1], is_draft: type === "draft" };
+
+  return idOf(member, { act: "note", ...request }, { record, waits: true });
+}
+
+/**
+ * Gives the id of the first retraction.
+ * @param {Batch} batch
+ * @param {string} id
+ * @param {string} reason
+ * @param {{reach: string, erase?: boolean, along?: string[]}} how
+ */
+export async function signWithdrawal(batch, id, reason, how) {
+  const { reach, erase = false, along = [] } = how;
+  const text = words("reason", reason);
+  const outcome = await signPlan(
+    batch,
+    { act: "withdraw", id, text, reach, erase, ids: along },
+    { text, withdraws: { reach, erase, along } },
+  );
+
+  if (reach !== "alone") batch.aim = { subject: id };
+  return outcome.id;
+}
+
+/**
+ * @param {Member} member
+ * @param {string} id
+ * @param {string} reason
+ * @param {{erase?: boolean, all?: boolean, along?: string[]}} options
+ */
+export const withdraw = (member, id, reason, { all, ...how } = {}) =>
+  write(member, ["withdraw", id, reason, all, how], (batch) => signWithdrawal(
+    batch, id, reason, { ...how, reach: all ? "parts" : "copies" },
+  ));
+
+/**
+ * @param {Member} member
+ * @param {string} id
+ * @param {string} reason
+ */
+export const retract = (member, id, reason, { erase = false } = {}) =>
+  write(member, ["retract", id, reason, erase], (batch) =>
+    signWithdrawal(batch, id, reason, { reach: "alone", erase }));
+
+/** @type {(member: Member, id: string, reason?: string) => Promise<string>} */
+export const takeDown = (member, id, reason) =>
+  write(member, ["takeDown", id, reason], async (batch) => {
+    const text = typedText("reason", reason);
+    const request = { act: "take-down", id };
+    const takedown = (await signPlan(batch, request, { takes: "down" })).id;
+
+    if (text) {
+      const draft = drafts.note("reason", takedown, { text });
+
+      await batch.sign(drafts.heldFor(draft, member.me.team));
+    }
+    return takedown;
+  });
+
+/** @type {(member: Member, id: string) => Promise<string>} */
+export const showAgain = (member, id) =>
+  idOf(member, { act: "show-again", id }, { takes: "again" });

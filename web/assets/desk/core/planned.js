@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// A node's plan, with the stored records that a guard compares it with. Each of
+// those is checked against its id when it is read.
+
+import { toHex } from "../../verify/bytes.js";
+import { encode } from "../../verify/cbor-write.js";
+import { formatId } from "../../verify/id.js";
+import { KIND, RELATION } from "../../verify/kinds.js";
+import { named } from "../../verify/payload.js";
+import { LIST_MAX } from "../../verify/shapes.js";
+import { mapOf } from "./drafts.js";
+import { recordOf } from "./evidence.js";
+import { hex } from "./input.js";
+import { entriesOf } from "./member.js";
+import { chain } from "./views.js";
+import { ownParts } from "./wordings.js";
+
+/** @import { SignedRecord } from "../../verify/record.js" */
+/** @import { Fields } from "./drafts.js" */
+/** @import { Json } from "./evidence.js" */
+/** @import { Wish } from "./guard.js" */
+/** @import { Member } from "./member.js" */
+
+// These only hold a record back, or tell other nodes what its signer knew.
+const MARKS = [
+  RELATION.heldFor, RELATION.releasedBy, RELATION.despite, RELATION.cancels,
+];
+
+/** @type {(a: Fields, b: Fields) => boolean} */
+export const isEqual = (a, b) =>
+  toHex(encode(mapOf(a))) === toHex(encode(mapOf(b)));
+
+/** @type {(record: SignedRecord, ...relations: number[]) => boolean} */
+export const hasOnly = (record, ...relations) =>
+  record.about.every(({ relation }) =>
+    [...MARKS, ...relations].includes(Number(relation)));
+
+/** @param {SignedRecord} record */
+export const isDraft = (record) => named(record, RELATION.heldFor).length > 0;
+
+export class Plan {
+  /** @type {Map<string, Json>} */
+  entries = new Map();
+  /** @type {Json} */
+  check;
+
+  /**
+   * @param {Member} member
+   * @param {SignedRecord[]} records
+   * @param {Wish} wish
+   */
+  constructor(member, records, wish) {
+    this.member = member;
+    this.records = records;
+    this.wish = wish;
+    this.id = wish.id ? hex(wish.id) : "";
+  }
+
+  /** @param {string} id */
+  has(id) {
+    return this.records.some((record) => record.id === id);
+  }
+
+  /** @param {string[]} ids Of planned and of stored records. */
+  async find(ids) {
+    const left = ids.filter((id) => !this.has(id) && !this.entries.has(id));
+
+    while (left.length > 0) {
+      const part = left.splice(0, LIST_MAX).map((id) => formatId("record", id));
+
+      for (const entry of await entriesOf(this.member.call, part)) {
+        this.entries.set(hex(entry.id), entry);
+      }
+    }
+    return ids.map((id) =>
+      this.records.find((record) => record.id === id) ??
+      recordOf(this.entries.get(id)));
+  }
+
+  /** @type {(record: SignedRecord, by: number) => Promise<SignedRecord[]>} */
+  named(record, relation) {
+    return this.find(named(record, relation));
+  }
+
+  released() {
+    return this.find(this.records
+      .filter(({ kind }) => kind === KIND.publish)
+      .flatMap((record) => named(record, RELATION.releases)));
+  }
+
+  /** The check of the act. Reading it here shows nothing to the member. */
+  async chain() {
+    await this.find([this.id]);
+    const entry = this.entries.get(this.id);
+    const unseen = { ...this.member, seen: new Set() };
+
+    return (this.check ??= await chain(unseen, (entry.claim ?? entry).id));
+  }
+
+  async wordings() {
+    /** @type {string[]} */
+    const ids = (await this.chain()).wordings;
+
+    return new Set(ids.map(hex));
+  }
+
+  /** @param {Json[]} items Of a chain. */
+  own(items) {
+    return items
+      .filter(({ record }) => record.speaker?.team === this.member.me.team)
+      .map(({ record }) => recordOf(record));
+  }
+
+  /** The desk's links of the check's newest wording. */
+  async links() {
+    const { current } = await this.chain();
+
+    return this.own((await this.member.call("chain", { id: current })).links);
+  }
+
+  async traces() {
+    return this.own(ownParts(await this.chain())
+      .flatMap(({ sources }) => sources)
+      .flatMap(({ traces = [] }) => traces));
+  }
+
+  /** The claim of the act, and those that the desk has linked as its parts. */
+  async withParts() {
+    const parts = (await this.links())
+      .filter((link) => named(link, RELATION.partOf).includes(this.id))
+      .flatMap((link) => named(link, RELATION.on));
+
+    return new Set([this.id, ...parts]);
+  }
+}
