@@ -60,14 +60,9 @@ static void put_speaker(struct cli_term *term, const struct store_item *item,
     put_team(term, item, id_chars);
     if (authority->is_root) {
         cli_put(term, CLI_PLAIN, " (root key)");
-    } else if (item->member_name.data != NULL) {
-        cli_put(term, CLI_PLAIN, " by ");
-        cli_put_text(term, CLI_PLAIN, item->member_name, CLI_LINE);
-        cli_putf(term, CLI_PLAIN, " (%s)", assay_role_name(authority->role));
     } else {
-        cli_putf(term, CLI_PLAIN, " by %s %s",
-                 authority->role == ASSAY_ROLE_CHECKER ? "a" : "an",
-                 assay_role_name(authority->role));
+        cli_put(term, CLI_PLAIN, " by ");
+        cli_render_member(term, authority, item->member_name);
     }
 }
 
@@ -191,6 +186,23 @@ static void put_forks(struct cli_term *term, const struct store_item *item)
     }
     if (item->is_dated_ahead) {
         put_marked(term, CLI_WARN, "! ", "dated after it was received");
+    }
+}
+
+void cli_render_member(struct cli_term *term,
+                       const struct assay_authority *authority,
+                       struct assay_bytes name)
+{
+    const char *role = assay_role_name(authority->role);
+
+    if (authority->is_root) {
+        cli_put(term, CLI_PLAIN, "the root key");
+    } else if (name.data != NULL) {
+        cli_put_text(term, CLI_PLAIN, name, CLI_LINE);
+        cli_putf(term, CLI_PLAIN, " (%s)", role);
+    } else {
+        cli_putf(term, CLI_PLAIN, "%s %s",
+                 authority->role == ASSAY_ROLE_CHECKER ? "a" : "an", role);
     }
 }
 

@@ -27,6 +27,11 @@ enum assay_err cli_render_tree(const struct store_chain *chain, FILE *out,
 void cli_render_state(struct cli_term *term, const struct store_item *item,
                       size_t id_chars);
 
+/* Adds a signer: "NAME (editor)", "an editor" or "the root key". */
+void cli_render_member(struct cli_term *term,
+                       const struct assay_authority *authority,
+                       struct assay_bytes name);
+
 /* The second of these paragraphs alone, of a record that is held: nothing
  * where nothing is wrong. */
 void cli_render_faults(struct cli_term *term, const struct store_item *item,

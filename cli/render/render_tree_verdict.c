@@ -87,6 +87,27 @@ static void write_basis(struct cli_tree *tree, const struct store_item *item)
     cli_end(&tree->term);
 }
 
+static void write_credit(struct cli_term *term,
+                         const struct store_chain_verdict *origin)
+{
+    const char *before = ", signed off by ";
+
+    cli_put(term, CLI_PLAIN, "Written by ");
+    cli_render_member(term, origin->item.validity.authority,
+                      origin->item.member_name);
+    for (size_t i = 0; i < origin->endorsements.count; i++) {
+        const struct store_reply *reply = &origin->endorsements.list[i];
+
+        if (reply->counts) {
+            cli_put(term, CLI_PLAIN, before);
+            cli_render_member(term, reply->item.validity.authority,
+                              reply->item.member_name);
+            before = " and ";
+        }
+    }
+    cli_end(term);
+}
+
 static void write_children(struct cli_tree *tree,
                            const struct store_chain_verdict *verdict)
 {
@@ -143,6 +164,9 @@ void cli_tree_verdict(struct cli_tree *tree,
         cli_tree_named(tree, ASSAY_ID_VERDICT,
                        &verdict->item.publication.moved_from);
         cli_end(term);
+    }
+    if (verdict->origin != NULL) {
+        write_credit(term, verdict->origin);
     }
     write_basis(tree, &verdict->item);
     write_status(tree, verdict);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "../render/chain_words.h"
+#include "../render/render_tree.h"
 #include "../render/witness_words.h"
 #include "passages.h"
 #include "proof_chain.h"
@@ -15,6 +16,7 @@
 #include "protocol/kinds/team.h"
 #include "protocol/proof/wordings.h"
 #include "protocol/rules/decisions.h"
+#include "protocol/rules/endorsement.h"
 #include "protocol/rules/histories.h"
 #include "protocol/rules/publication.h"
 #include "verify_proof.h"
@@ -315,23 +317,57 @@ static void write_histories(const struct telling *telling,
     }
 }
 
-/* Unless it is the time of signing, which follows. */
-static void write_date(struct telling *telling,
-                       const struct assay_proof_verdict *verdict)
+static enum assay_err write_credit(struct telling *telling,
+                                   const struct assay_id *origin)
 {
-    struct assay_publication publication;
+    const struct assay_proof *proof = telling->proof;
+    struct assay_proof_item item;
+    size_t count = 0;
+    enum assay_err err =
+        assay_proof_judge(proof, assay_proof_find(proof, origin), &item);
 
+    if (err == ASSAY_OK) {
+        err =
+            assay_endorsement_count(telling->view, assay_proof_validity(proof),
+                                    origin, item.validity.authority, &count);
+    }
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    cli_put(telling->term, CLI_PLAIN, "Written by ");
+    cli_render_member(telling->term, item.validity.authority, item.member_name);
+    if (count > 0) {
+        cli_putf(telling->term, CLI_PLAIN, ", signed off by %zu editor%s",
+                 count, count == 1 ? "" : "s");
+    }
+    cli_end(telling->term);
+    return ASSAY_OK;
+}
+
+/* The date and the credit, unless they are those of the signature. */
+static enum assay_err
+write_publication(struct telling *telling,
+                  const struct assay_proof_verdict *verdict)
+{
+    const struct assay_id *id = &verdict->finding.id;
+    struct assay_publication publication;
+    const enum assay_err err = assay_publication_find(
+        telling->view, assay_proof_validity(telling->proof),
+        verdict->item.record, &publication);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
     put_says(telling->term, "Published: ", verdict->verdict.published);
     if (verdict->verdict.published.len == 0 &&
-        assay_publication_find(assay_proof_view(telling->proof),
-                               assay_proof_validity(telling->proof),
-                               verdict->item.record,
-                               &publication) == ASSAY_OK &&
-        !assay_id_equal(&publication.by, &verdict->finding.id)) {
+        !assay_id_equal(&publication.by, id)) {
         cli_put(telling->term, CLI_PLAIN, "Published: ");
         cli_put_time(telling->term, CLI_PLAIN, publication.time_s);
         cli_end(telling->term);
     }
+    return assay_id_equal(&publication.origin, id)
+               ? ASSAY_OK
+               : write_credit(telling, &publication.origin);
 }
 
 static enum assay_err write_verdict(struct telling *telling,
@@ -356,7 +392,7 @@ static enum assay_err write_verdict(struct telling *telling,
     put_says(term, "Headline: ", verdict->verdict.headline);
     put_says(term, "Why: ", verdict->verdict.rationale);
     put_says(term, "Review: ", verdict->verdict.review_url);
-    write_date(telling, verdict);
+    err = write_publication(telling, verdict);
     write_status(term, verdict);
     if (verdict->finding.is_current) {
         write_stale(telling, verdict->item.record);
@@ -365,7 +401,9 @@ static enum assay_err write_verdict(struct telling *telling,
     write_trouble(term, &verdict->item);
     write_signer(term, &verdict->item);
     write_histories(telling, verdict);
-    err = write_cites(telling, &verdict->item.record->payload);
+    if (err == ASSAY_OK) {
+        err = write_cites(telling, &verdict->item.record->payload);
+    }
     cli_node_end(term);
     return err;
 }

@@ -90,6 +90,13 @@ static inline bool store_item_is_withdrawn(const struct store_item *item)
     return item->is_retracted && !item->is_blacked_out;
 }
 
+/* Whether a claim, source or verdict stands in for an earlier version. */
+static inline bool store_item_has_origin(const struct store_item *item)
+{
+    return item->publication.was_public &&
+           !assay_id_equal(&item->publication.origin, &item->id);
+}
+
 enum store_place_state {
     STORE_PLACE_URL_ONLY,  /* A URL, nothing archived. */
     STORE_PLACE_UNKNOWN,   /* The capture's record is not held. */
@@ -239,7 +246,17 @@ struct store_chain_verdict {
     /* Of a current verdict: the source whose doubt makes it stale; or NULL. */
     const struct store_chain_source *stale_source;
     size_t doubt_count; /* Of all such doubts; that source has the worst. */
+    /* Its publication's origin, if that is another verdict; else NULL. Only the
+     * item, the sign-offs and the endorsements are filled. */
+    const struct store_chain_verdict *origin;
 };
+
+/* The version whose author and approvers have the credit for a verdict. */
+static inline const struct store_chain_verdict *
+store_chain_credit(const struct store_chain_verdict *verdict)
+{
+    return verdict->origin != NULL ? verdict->origin : verdict;
+}
 
 struct store_chain_link {
     struct store_item item;

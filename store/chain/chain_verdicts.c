@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../refs.h"
+#include "../rows.h"
 #include "chain_findings.h"
 #include "protocol/check.h"
 #include "summary.h"
@@ -253,6 +254,34 @@ static enum assay_err read_again(struct store_chain_walk *walk,
     return err;
 }
 
+/* RECORDS 12.9: "Pages and programs MUST credit a verdict to the signer of its
+ * origin, and to those whose sign-offs of the origin count." The origin may be
+ * on another wording, or beyond the page, so it is read by itself. */
+static enum assay_err fill_origin(struct store_chain_walk *walk,
+                                  struct store_chain_verdict *verdict)
+{
+    struct store_chain_seen seen = {.lsn = 0};
+    struct store_chain_verdict *origin =
+        system_arena_alloc_array(walk->arena, 1, sizeof(*origin));
+
+    if (origin == NULL) {
+        return ASSAY_E_NOMEM;
+    }
+    enum assay_err err =
+        store_lsn_of(walk->view, &verdict->item.publication.origin, &seen.lsn);
+
+    if (err == ASSAY_OK) {
+        err = read_again(walk, &seen, origin);
+    }
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    origin->signoffs_needed = seen.signoffs_needed;
+    origin->signoffs_count = seen.signoffs_count;
+    verdict->origin = origin;
+    return fill_endorsements(walk, &seen.endorsers, origin);
+}
+
 static enum assay_err fill_parts(struct store_chain_walk *walk,
                                  const struct store_chain_seen *seen,
                                  struct store_chain_verdict *verdict)
@@ -265,6 +294,9 @@ static enum assay_err fill_parts(struct store_chain_walk *walk,
     if (err == ASSAY_OK) {
         err = store_chain_challenges(walk, &verdict->item.id,
                                      &verdict->challenges);
+    }
+    if (err == ASSAY_OK && store_item_has_origin(&verdict->item)) {
+        err = fill_origin(walk, verdict);
     }
     return err;
 }

@@ -310,6 +310,25 @@ static void put_finding(struct fmt_stream *out,
     fmt_stream_number(out, "signoffs_count", verdict->signoffs_count);
 }
 
+static void put_credit(struct fmt_stream *out, const char *key,
+                       const struct store_chain_verdict *origin)
+{
+    if (origin == NULL) {
+        fmt_stream_null(out, key);
+        return;
+    }
+    fmt_stream_object(out, key);
+    web_record_stream_brief(out, "record", &origin->item);
+    fmt_stream_list(out, "endorsements");
+    for (size_t i = 0; i < origin->endorsements.count; i++) {
+        if (origin->endorsements.list[i].counts) {
+            put_reply(out, NULL, &origin->endorsements.list[i]);
+        }
+    }
+    fmt_stream_end(out);
+    fmt_stream_end(out);
+}
+
 static void put_verdict(struct fmt_stream *out, const char *key,
                         const struct store_chain_verdict *verdict)
 {
@@ -321,6 +340,7 @@ static void put_verdict(struct fmt_stream *out, const char *key,
                   verdict->item.publication.is_moved
                       ? verdict->item.publication.moved_from.hash
                       : NULL);
+    put_credit(out, "credit", verdict->origin);
     fmt_stream_word(out, "joint_part", assay_part_name(verdict->part));
     put_doubt(out, "stale_source", verdict->stale_source);
     fmt_stream_ids(out, "cites", ASSAY_ID_SOURCE, id_at, verdict->cites,

@@ -363,6 +363,25 @@ static json_t *said(struct fmt_doc *doc, const struct assay_record *record,
     return value;
 }
 
+static void put_credit(struct fmt_stream *out, struct store_view *view,
+                       const struct store_item *item)
+{
+    struct store_item origin;
+    struct store_row row;
+
+    if (item->row->record.payload.kind != ASSAY_KIND_VERDICT ||
+        !store_item_has_origin(item)) {
+        fmt_stream_null(out, "credit");
+    } else if (store_item_find(view, &item->publication.origin, &row,
+                               &origin) == ASSAY_OK) {
+        fmt_stream_object(out, "credit");
+        web_record_stream_brief(out, "record", &origin);
+        fmt_stream_end(out);
+    } else {
+        out->doc->has_failed = true;
+    }
+}
+
 void web_record_put_whole(struct fmt_doc *doc, json_t *object,
                           struct store_view *view,
                           const struct store_item *item)
@@ -372,6 +391,7 @@ void web_record_put_whole(struct fmt_doc *doc, json_t *object,
 
     put_brief(&out, item);
     web_record_stream_verdict(&out, item);
+    put_credit(&out, view, item);
     put_names(doc, object, view, &record->payload);
     fmt_doc_put_hash(doc, object, "body_hash", record->payload.body_hash);
     fmt_doc_put(doc, object, "grant",

@@ -41,7 +41,8 @@ static void write_byline(struct web_page *page,
 {
     struct web_html *html = &page->html;
     const struct store_item *item = &verdict->item;
-    const struct assay_authority *author = item->validity.authority;
+    const struct store_chain_verdict *credit = store_chain_credit(verdict);
+    const struct store_item *author = &credit->item;
     WEB_HTML(html, "<p class='small'>");
     const char *rating = assay_rating_name(verdict->verdict.rating);
     if (item->word.len > 0 && !assay_ascii_is(item->word, rating)) {
@@ -49,10 +50,11 @@ static void write_byline(struct web_page *page,
                  WEB_SAY("verdict.means", web_word("rated", rating)));
     }
     WEB_HTML(html, "{} · {}", web_verdict_date(verdict),
-             item->member_name.len > 0
-                 ? WEB_SAY("verdict.by-name", web_name(item->member_name))
-                 : web_word("verdict.by", assay_role_name(author->role)));
-    write_approvals(page, verdict);
+             author->member_name.len > 0
+                 ? WEB_SAY("verdict.by-name", web_name(author->member_name))
+                 : web_word("verdict.by",
+                            assay_role_name(author->validity.authority->role)));
+    write_approvals(page, credit);
     if (verdict->verdict.published.len > 0) {
         WEB_HTML(html, " · {}",
                  WEB_SAY("verdict.signed",

@@ -10,7 +10,8 @@ import {
   acceptInvitation, compareCodes, create, rate, reasonsOf, startCheck, startDesk,
   step, takeIn,
 } from "./world.js";
-import { launch, screenshot } from "../harness.js";
+import { launch, newPage, screenshot } from "../harness.js";
+import { checkAt } from "../verify/story.js";
 
 const PHONE = "07700 900456";
 
@@ -105,12 +106,18 @@ await step("only the editor blacks out what is published", async () => {
   await plan(ann, claim, `tilly vane\n${PHONE}`);
   await ann.fill({ "root.code": harbor.codes[0] });
   await screenshot(ann.page, "blackout-effect");
-  await agree(ann);
+  const shown = await agree(ann);
   await screenshot(ann.page, "blackout-done");
   const page = await publicPage();
   assert.doesNotMatch(page, /Tilly|900456/);
   assert.match(page, /<title>False/);
   assert.match(page, /Dogs howl/);
+  assert.match(page, /by a fact-checker · approved by an editor/);
+  await ann.reads(/by Ben Ito.*approved by Ann Lee/);
+  const reader = await newPage(browser);
+  assert.equal(await checkAt(reader, `${harbor.node.url}claim/${shown}/`), "passed");
+  assert.match(await reader.textContent("#check"), /1 approval/);
+  await reader.close();
 });
 
 await step("removing a copy's text leads on to its quote", async () => {

@@ -47,6 +47,7 @@ function say({ records, standing, joint }, proof) {
         word: body?.label ?? team?.words[body?.rating],
         ...verdict,
         signoffsNeeded: undefined,
+        origin: undefined,
       })),
     standing,
     joint: {

@@ -78,6 +78,29 @@ def a_published_check_keeps_its_verdict_and_address(folder, _):
     same(found_in(desk.export(), {BAR, "Timetable"}), set())
 
 
+def the_credit_stays(folder, _):
+    desk = staffed_desk(folder)
+    claim = desk.add_claim("Zora Quill took the bus.", by="ben")
+    article = "false", "It was parked.", "--review-url"
+    verdict = write_verdict(desk, claim, *article, "https://d.example/1")
+    desk.by("cyd", "endorse", verdict, "--note", "I rang Zora Quill.")
+    for key, name in ("ben", "B. Ito"), ("cyd", "C. Okafor"):
+        desk.by(key, "name", "set", name)
+    desk.by("harbor", "blackout", claim, *NAME)
+    claim = desk.by("harbor", "blackout", claim, "--words", "bus")
+    moved = desk.add_verdict(claim, *article, "https://d.example/2", "--publish", by="harbor")
+    site = site_of(desk)
+    page = re.sub("<.*?>", "", (site / "claim" / claim / "index.html").read_text("utf-8"))
+    same(re.findall("· by .*", page), ["· by B. Ito · approved by an editor (C. Okafor)"] * 2)
+    now = desk.json("chain", claim)["verdicts"][0]
+    same([now["record"]["speaker"]["is_root"], now["signoffs_count"]], [True, 0])
+    same([now["credit"]["record"]["id"], len(now["credit"]["endorsements"])], [verdict, 1])
+    same(desk.json("show", moved)["credit"]["record"]["id"], verdict)
+    for words in ("chain", claim), ("verify", site / "api/v1/claims" / claim / "proof"):
+        text = " ".join(desk.run(*words).split())
+        check(re.search(r"Written by [^,]* \(checker\), signed off by", text), text)
+
+
 def a_draft_stays_a_draft(folder, _):
     desk = staffed_desk(folder)
     claim = desk.by("ben", "blackout", draft_check(desk)[0], *NAME)
@@ -364,6 +387,7 @@ def publishing_warns(folder, _):
 
 main([
     a_published_check_keeps_its_verdict_and_address,
+    the_credit_stays,
     a_draft_stays_a_draft,
     a_draft_correction_stays_a_draft,
     earlier_versions_lose_the_words,

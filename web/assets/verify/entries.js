@@ -6,7 +6,7 @@ import { remembered } from "./collections.js";
 import { formatId, idOf } from "./id.js";
 import { KIND, kindName } from "./kinds.js";
 import { memberName, profileOf, wordOf } from "./rules/names.js";
-import { publicTimeOf, wasPublic } from "./rules/publication.js";
+import { originOf, publicTimeOf, wasPublic } from "./rules/publication.js";
 
 /** @import { SignedRecord } from "./record.js" */
 /** @import { Author, Team } from "./rules/authority.js" */
@@ -23,6 +23,7 @@ const judgeVerdict = (rules, verdict) => ({
   signoffsNeeded: rules.authorOf(verdict)?.signoffs ?? 0,
   isPublished: rules.isPublished(verdict),
   publicSince: wasPublic(rules, verdict) ? publicTimeOf(rules, verdict) : null,
+  origin: idOf(originOf(rules, verdict)),
   isSuperseded: rules.isSuperseded(verdict),
   isUnderReview: rules.isUnderReview(verdict),
   isCurrent: rules.isCurrent(verdict),

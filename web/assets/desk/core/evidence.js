@@ -158,6 +158,12 @@ export function checkChain(chain) {
       const [basis] = named(check(each, "carry", record.id), RELATION.restsOn);
       expect(basis === hex(each.source));
     }
+    if (part.credit) {
+      const origin = recordOf(part.credit.record);
+      for (const each of part.credit.endorsements) {
+        check(each, "endorse", origin.id);
+      }
+    }
     if (part.answer) {
       checkEntry(part.answer);
     }

@@ -67,8 +67,9 @@ export function headline(title, mark, claim) {
   return h("h1", attributes, mark, " ", quoted(claim));
 }
 
-/** @param {Json} record */
-export const authorOf = ({ speaker }) => speaker?.member_name ?? t("member");
+/** @param {Json} record Only a whole one has `credit`. */
+export const authorOf = ({ speaker, credit }) =>
+  (credit?.record.speaker ?? speaker)?.member_name ?? t("member");
 
 /** @param {Json} record */
 export const deskOf = ({ speaker }) => speaker?.team_name ?? t("another-desk");

@@ -29,11 +29,12 @@ export function credits(check, verdict) {
   /** @type {(items: Json[]) => string} */
   const namesOf = (items) =>
     [...new Set(items.map(({ record }) => authorOf(record)))].join(", ");
+  const credited = verdict.credit ?? verdict;
   /** @type {Json[]} */
-  const endorsements = verdict.endorsements;
+  const endorsements = credited.endorsements;
   const approvers = namesOf(endorsements.filter(({ counts }) => counts));
-  const writers = namesOf(draftsBehind(check, verdict));
-  const signer = authorOf(verdict.record);
+  const writers = namesOf(draftsBehind(check, credited));
+  const signer = authorOf(credited.record);
   const isFinal = !approvers && !verdict.record.state.is_waiting;
   const edited = isFinal ? "check.edited.last" : "check.edited";
   const basis =

@@ -48,7 +48,7 @@ function versionsOf(check, saved) {
     ...check.ours.map((verdict) => ({
       values: formValues(verdict),
       ms: Date.parse(verdict.record.time),
-      name: authorOf(verdict.record),
+      name: authorOf((verdict.credit ?? verdict).record),
       stage: stageOf(check, verdict),
     })),
     ...unsentDrafts(check).map(({ values, typedAt }) => (

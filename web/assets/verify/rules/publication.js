@@ -132,6 +132,13 @@ export const hasOnlyMoved = (rules, verdict) => !!movedTo(rules, verdict) &&
 export const atNewestAddress = (rules, verdict) => follow(verdict, (at) =>
   (hasOnlyMoved(rules, at) ? movedTo(rules, at) : undefined));
 
+/**
+ * The version that gives a record its date, and a verdict its credit.
+ * @type {(rules: Rules, record: SignedRecord) => SignedRecord}
+ */
+export const originOf = (rules, record) =>
+  firstOriginalOf(rules, follow(record, (at) => movedFrom(rules, at)));
+
 /** @type {(rules: Rules, record: SignedRecord) => boolean} */
 function mayHaveWaited(rules, record) {
   const author = rules.authorOf(record);
@@ -149,8 +156,7 @@ export function publicTimeOf(rules, record) {
   if (!wasPublic(rules, record)) {
     return record.time;
   }
-  const unmoved = follow(record, (at) => movedFrom(rules, at));
-  const first = firstOriginalOf(rules, unmoved);
+  const first = originOf(rules, record);
   const [release] =
     mayHaveWaited(rules, first) ? rules.releasesOf(first).sort(byTime) : [];
   const approved = approvalTime(rules, first) ?? 0;

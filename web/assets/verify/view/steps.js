@@ -56,7 +56,8 @@ function tellQuotes(say, { quotes, captures }) {
 /** @type {Tell} */
 function tellFinding(say, chain) {
   const counted = countedVerdicts(chain).map((entry) => {
-    const count = entry.verdict?.signoffs ?? 0;
+    const origin = chain.records.find(({ id }) => id === entry.verdict?.origin);
+    const count = origin?.verdict?.signoffs ?? 0;
     const isOutdated = chain.headline.outdatedVerdicts.includes(entry.id);
     return [
       `${deskOf(say, entry)}: ${isolated(ratingWord(say, entry))}`,

@@ -10,7 +10,8 @@ import { subjectOf } from "../../rules/counting.js";
 import { memberName, wordOf } from "../../rules/names.js";
 import { surveyParts } from "../../rules/parts.js";
 import {
-  hasOnlyMoved, isSameButForBlackouts, movedFrom, movedTo, publicTimeOf,
+  hasOnlyMoved, isSameButForBlackouts, movedFrom, movedTo, originOf,
+  publicTimeOf,
 } from "../../rules/publication.js";
 import { haveSameWords } from "../../rules/same-words.js";
 import { basisOf } from "../../rules/standing.js";
@@ -45,14 +46,16 @@ function approvals(page, verdict) {
   ]);
 }
 
-/** @type {(page: Page, verdict: SignedRecord) => string} */
-function byline(page, verdict) {
+/**
+ * @type {(page: Page, verdict: SignedRecord, credited: SignedRecord) => string}
+ */
+function byline(page, verdict, credited) {
   const { rules, say } = page;
   const { rating, published } = rules.bodyOf(verdict) ?? {};
   const word = wordOf(rules, verdict)
     ?.replace(/[A-Z]/g, (letter) => letter.toLowerCase());
-  const name = signerOf(page, verdict);
-  const role = rules.authorOf(verdict)?.role;
+  const name = signerOf(page, credited);
+  const role = rules.authorOf(credited)?.role;
   const day = page.day(verdict.time);
   return join([
     !!word && word !== rating &&
@@ -61,7 +64,7 @@ function byline(page, verdict) {
     name
       ? say("verdict.by-name", { name })
       : say(role === "archivist" ? "verdict.by" : `verdict.by.${role}`),
-    approvals(page, verdict),
+    approvals(page, credited),
     published && say("verdict.signed", { date: day }),
   ], " · ");
 }
@@ -219,13 +222,15 @@ function partOf(page, verdict) {
   const isOver = rules.isRetracted(verdict) ||
     (rules.isSuperseded(verdict) && !hasOnlyMoved(rules, verdict));
   const isPast = !page.joint.verdicts.includes(verdict);
+  // An older room credits whoever signed the verdict again.
+  const credited = [originOf(rules, verdict), verdict];
   return {
     id: idOf(verdict),
     look: join([isPast && "past", isOver && "struck"]),
     isOptional: !mustBeShown(rules, verdict),
     items: [
       join([page.deskLink(verdict), rating && page.badge(verdict)]),
-      byline(page, verdict),
+      required(credited.map((version) => byline(page, verdict, version))),
       witnesses(page, verdict),
       histories(page, verdict),
       ...belowByline(page, verdict),
