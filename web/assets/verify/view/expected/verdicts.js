@@ -46,11 +46,10 @@ function approvals(page, verdict) {
   ]);
 }
 
-/**
- * @type {(page: Page, verdict: SignedRecord, credited: SignedRecord) => string}
- */
-function byline(page, verdict, credited) {
+/** @type {(page: Page, verdict: SignedRecord) => string} */
+function byline(page, verdict) {
   const { rules, say } = page;
+  const credited = originOf(rules, verdict);
   const { rating, published } = rules.bodyOf(verdict) ?? {};
   const word = wordOf(rules, verdict)
     ?.replace(/[A-Z]/g, (letter) => letter.toLowerCase());
@@ -222,15 +221,13 @@ function partOf(page, verdict) {
   const isOver = rules.isRetracted(verdict) ||
     (rules.isSuperseded(verdict) && !hasOnlyMoved(rules, verdict));
   const isPast = !page.joint.verdicts.includes(verdict);
-  // An older room credits whoever signed the verdict again.
-  const credited = [originOf(rules, verdict), verdict];
   return {
     id: idOf(verdict),
     look: join([isPast && "past", isOver && "struck"]),
     isOptional: !mustBeShown(rules, verdict),
     items: [
       join([page.deskLink(verdict), rating && page.badge(verdict)]),
-      required(credited.map((version) => byline(page, verdict, version))),
+      byline(page, verdict),
       witnesses(page, verdict),
       histories(page, verdict),
       ...belowByline(page, verdict),
