@@ -23,10 +23,11 @@ static const struct {
                     "To list them: assay chain CLAIM"},
     [BLACKOUT_NEEDS_EDITOR] =
         {"needs-editor", "the words are in published work or in a colleague's, "
-                         "so nothing was saved. Ask an editor."},
+                         "in this check or in one that shares a file with it. "
+                         "Nothing was saved. Ask an editor."},
     [BLACKOUT_NEEDS_ROOT] =
         {"needs-root",
-         "the published verdict has to be signed again, and yours would need a "
+         "a published verdict has to be signed again, and yours would need a "
          "sign-off. Nothing was saved. Use the team's root key with --as. "
          "Until then: assay takedown CLAIM"},
 };

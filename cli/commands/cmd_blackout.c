@@ -100,7 +100,9 @@ const struct cli_command cli_cmd_blackout = {
         "reasons and saved pages. Earlier verdicts and pictures that have them "
         "are erased. Capitals and punctuation don't matter, but only whole "
         "words are found. The check keeps its rating, its date and its "
-        "links.\n\nAn editor can do this at any time, and other members in "
+        "links. If a thread or file has the words, all your checks that share "
+        "it are blacked out, too.\n\nAn editor can do this at any time, and "
+        "other members in "
         "their own drafts. It can't be undone. The command lists where the "
         "words may remain, and prints the id of the current wording.",
     .example = "assay blackout claim1qqqqqqqq --words \"Ann Lee\" --dry-run",

@@ -74,10 +74,10 @@ static const struct group reasons[] = {
      "These private originals have the words, and would stay in the desk:",
      "These private originals have the words, and stay in the desk:",
      "To delete one: assay retract CAPTURE --erase"},
-    {"other-check",
-     "These have the words, and would stay as part of another check:",
-     "These have the words, and stay as part of another check:",
-     "Black out the words there, too. To find it: assay search WORDS"},
+    {"other-check", "These linked claims have the words, and would stay:",
+     "These linked claims have the words, and stay:",
+     "Each is a check of its own. To remove the words there: assay blackout "
+     "CLAIM --words WORDS"},
     {"address", "The words would stay in the address of the article:",
      "The words stay in the address of the article:",
      "Move the article, correct the verdict with its new address, and black "
@@ -202,6 +202,20 @@ static void write_checks(struct writer *writer)
     say_rest(writer, json_array_size(checks));
 }
 
+static void write_other_checks(struct writer *writer)
+{
+    const json_t *checks = json_object_get(writer->effect, "other_checks");
+
+    if (json_array_size(checks) > 0) {
+        say(writer, "The black-out also covers these checks, which share a "
+                    "thread or file that has the words:");
+    }
+    for (size_t i = 0; i < json_array_size(checks) && i < SHOWN_MAX; i++) {
+        write_record(writer, json_array_get(checks, i), "id");
+    }
+    say_rest(writer, json_array_size(checks));
+}
+
 static void write_schedules(struct writer *writer)
 {
     const json_t *schedules = json_object_get(writer->effect, "schedules");
@@ -236,6 +250,7 @@ void cli_effect_text(FILE *out, struct store_view *view, const json_t *effect,
         cli_end(&writer.term);
     }
     if (form != CLI_EFFECT_STAYS) {
+        write_other_checks(&writer);
         write_checks(&writer);
         write_schedules(&writer);
         write_groups(&writer, "records", "change", changes);

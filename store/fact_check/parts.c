@@ -78,7 +78,8 @@ static bool is_published_part(struct store_view *view, struct store_row row)
 static bool is_taken_from_subject(const struct gathering *gathering,
                                   const struct assay_record *record)
 {
-    const uint64_t relation = store_parts_is_unedited_copy(record)
+    const uint64_t relation = gathering->reach != STORE_PARTS_BUT_FILES &&
+                                      store_parts_is_unedited_copy(record)
                                   ? ASSAY_REL_EDITED_FROM
                                   : ASSAY_REL_POST_OF;
 
@@ -108,7 +109,10 @@ static enum assay_err add(const struct gathering *gathering,
     }
     if (assay_record_about(&row->record, ASSAY_REL_BELONGS_TO) == NULL &&
         !is_taken_from_subject(gathering, &row->record)) {
-        err = is_used(gathering, &row->record.id, &is_shared);
+        is_shared = gathering->reach == STORE_PARTS_BUT_FILES &&
+                    row->record.payload.kind == ASSAY_KIND_CAPTURE;
+        err = is_shared ? ASSAY_OK
+                        : is_used(gathering, &row->record.id, &is_shared);
     }
     return err == ASSAY_OK
                ? store_lsn_set_add(is_shared ? &parts->shared : &parts->own,
@@ -140,7 +144,7 @@ static bool goes_with(const struct gathering *gathering,
                (assay_record_names(part, ASSAY_REL_BELONGS_TO, &whole->id) ||
                 is_taken_from_subject(gathering, part));
     }
-    return gathering->reach == STORE_PARTS_ALL &&
+    return gathering->reach != STORE_PARTS_COPIES &&
            assay_record_is_on(part, &whole->id) && !is_bare_signoff(part) &&
            (assay_kind_replies_to(kind, whole->payload.kind) ||
             kind == ASSAY_KIND_SCHEDULE);
@@ -194,7 +198,7 @@ static enum assay_err add_named(const struct gathering *gathering,
             store_view_by_id(gathering->view, &about->id, &row);
 
         if (err == ASSAY_OK &&
-            (gathering->reach == STORE_PARTS_ALL ||
+            (gathering->reach != STORE_PARTS_COPIES ||
              about->relation == ASSAY_REL_EDITED_FROM ||
              about->relation == ASSAY_REL_POST_OF) &&
             is_material(record, about->relation, &row.record)) {
@@ -293,7 +297,7 @@ static enum assay_err look_at_all(const struct gathering *gathering)
         if (err == ASSAY_OK) {
             err = add_named(gathering, &row.record);
         }
-        if (err == ASSAY_OK && gathering->reach == STORE_PARTS_ALL &&
+        if (err == ASSAY_OK && gathering->reach != STORE_PARTS_COPIES &&
             row.record.payload.kind == ASSAY_KIND_CLAIM) {
             err = add_wordings(gathering, &row);
         }

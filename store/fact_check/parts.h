@@ -16,7 +16,10 @@ enum store_parts_reach {
     /* Also a claim's other wordings, a verdict's earlier versions, all replies
      * and answers, and the sources and captures. A draft takes along nothing
      * that is published, but captures. */
-    STORE_PARTS_ALL
+    STORE_PARTS_ALL,
+    /* The same, but the captures that a part names count as shared, so that
+       their users are not read. A capture brings no unedited copies. */
+    STORE_PARTS_BUT_FILES
 };
 
 /* Begin with zeros, and clear it in any case. */

@@ -122,6 +122,7 @@ static void begin_effect(struct web_comparison *comparison)
         fmt_doc_put_time(doc, effect, "at", comparison->request->at_s);
     }
     fmt_doc_put(doc, effect, "checks", fmt_doc_list(doc));
+    fmt_doc_put(doc, effect, "other_checks", fmt_doc_list(doc));
     fmt_doc_put(doc, effect, "schedules", fmt_doc_list(doc));
     fmt_doc_put(doc, effect, "records", fmt_doc_list(doc));
     fmt_doc_put(doc, effect, "stays", fmt_doc_list(doc));

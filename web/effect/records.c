@@ -342,6 +342,33 @@ static enum assay_err count_reports(struct web_comparison *comparison,
     return err;
 }
 
+/* The room's view has no names of a neighbour desk's members. */
+static struct store_view *view_for(const struct web_effect_side *side,
+                                   bool is_ours)
+{
+    return is_ours ? side->view : side->visit.view;
+}
+
+static enum assay_err list_other_checks(struct web_comparison *comparison,
+                                        const struct blackout *blackout)
+{
+    struct store_item item;
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 1; err == ASSAY_OK && i < blackout->check_count; i++) {
+        const struct blackout_check *check = &blackout->checks[i];
+        struct store_view *view = view_for(&comparison->before, check->is_ours);
+        json_t *entry = web_effect_entry(comparison, "other_checks");
+
+        err = store_item_find(view, &check->claim, &row, &item);
+        if (err == ASSAY_OK && entry != NULL) {
+            web_record_put_whole(&comparison->doc, entry, view, &item);
+        }
+    }
+    return err;
+}
+
 static enum assay_err list_remainders(struct web_comparison *comparison,
                                       const struct blackout *blackout)
 {
@@ -367,9 +394,7 @@ static enum assay_err list_remainders(struct web_comparison *comparison,
     }
     for (size_t i = 0;
          err == ASSAY_OK && i < blackout->remainders.len / sizeof(*all); i++) {
-        /* The room's view has no names of a neighbour desk's members. */
-        struct store_view *view = all[i].is_ours ? comparison->after.view
-                                                 : comparison->after.visit.view;
+        struct store_view *view = view_for(&comparison->after, all[i].is_ours);
 
         err = store_item_find(view, &all[i].id, &row, &item);
         if (err == ASSAY_OK) {
@@ -421,8 +446,12 @@ static bool is_late(struct web_comparison *comparison)
 enum assay_err web_effect_stays(struct web_comparison *comparison,
                                 const struct store_parts *parts)
 {
-    if (comparison->request->blackout != NULL) {
-        return list_remainders(comparison, comparison->request->blackout);
+    const struct blackout *blackout = comparison->request->blackout;
+
+    if (blackout != NULL) {
+        const enum assay_err err = list_other_checks(comparison, blackout);
+
+        return err == ASSAY_OK ? list_remainders(comparison, blackout) : err;
     }
     const bool removes = comparison->has_erased || comparison->has_withdrawn;
     struct store_view *view = comparison->after.view;

@@ -9,6 +9,10 @@
  * that no longer count, such as a corrected verdict, are only erased. A copy of
  * a draft is a draft, and rooms hide a copy with its original.
  *
+ * A saved file or thread with the words can only go if no check needs it. So
+ * the black-out covers all the desk's checks that share one. Their parts are in
+ * one list, each part once, and are judged and written together.
+ *
  * gather.c lists the parts, plan.c decides what becomes of each, and write.c
  * makes the records with the content of rewrite.c and files.c. The caller
  * signs.
@@ -27,6 +31,13 @@ struct blackout_remainder {
     struct assay_id id;
     const char *reason; /* As in docs/engineers/json.md; static. */
     bool is_ours;
+};
+
+struct blackout_check {
+    struct assay_id claim; /* The current wording, before the black-out. */
+    bool is_ours;          /* That claim. */
+    const struct blackout_part *last_erased;
+    uint64_t draft_lsn; /* Of its newest unfinished verdict. */
 };
 
 enum blackout_refusal {
@@ -55,12 +66,15 @@ struct blackout {
     void *context;
 
     enum blackout_refusal refusal;
+    struct blackout_check *checks; /* The one that was named comes first. */
+    size_t check_count;
     struct assay_buffer remainders;
     struct assay_buffer phrases; /* See formats/quote/phrases.h. */
     struct blackout_words *words;
     size_t words_count;
     struct blackout_part *parts;
     size_t part_count;
+    struct assay_id_entry *part_indexes;
     struct assay_buffer texts; /* An array of the buffers that bodies borrow. */
     enum assay_err err;        /* The first failure. Later steps do nothing. */
 };
@@ -68,7 +82,8 @@ struct blackout {
 /* Borrows the words. False if they are no phrase. */
 bool blackout_add_words(struct blackout *blackout, struct assay_bytes typed);
 
-/* Sets refusal and remainders. Errors are the view's, and ASSAY_E_NOMEM. */
+/* Sets refusal, checks and remainders. Errors are the view's, and
+ * ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err blackout_plan(struct blackout *blackout,
                              struct store_view *view);

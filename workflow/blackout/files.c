@@ -16,6 +16,8 @@
 #include "store/captures/page.h"
 #include "system/array.h"
 
+#include <stdlib.h>
+
 #define PLAIN_TEXT "text/plain; charset=utf-8"
 #define NO_FILE "The desk has removed this file when it blacked out words."
 
@@ -27,6 +29,14 @@ struct file {
     struct store_page page;
     struct assay_buffer pdf_text;
     struct assay_bytes text; /* Empty if there is none to copy. */
+};
+
+/* Many checks may quote a file, so it is read and searched only once. */
+struct blackout_file {
+    struct file original;
+    struct assay_buffer ranges; /* Of the words in its text. */
+    struct assay_buffer copy;
+    uint8_t root[ASSAY_HASH_SIZE]; /* Of the copy. */
 };
 
 static void open_file(struct blackout *blackout,
@@ -94,29 +104,25 @@ static struct fmt_range locate(struct blackout *blackout,
                              : (struct fmt_range){span.begin, span.end};
 }
 
-/* The bytes of a file's copy. With a place, also where its quote is in them. */
-static struct assay_bytes copy_of(struct blackout *blackout,
-                                  const struct assay_capture *capture,
-                                  const struct assay_place *place,
-                                  struct fmt_range *quote_out)
+/* The open page outlives the capture's row, so it needs its own media type. */
+static void make_copy(struct blackout *blackout, struct assay_capture capture,
+                      struct blackout_file *file)
 {
-    struct assay_buffer ranges = {0};
-    struct assay_buffer copy = {0};
-    struct file file;
+    struct assay_buffer media_type = {0};
 
-    open_file(blackout, capture, &file);
-    if (file.text.len > 0) {
-        if (place != NULL) {
-            *quote_out = locate(blackout, &file, place);
-        }
-        fmt_phrases_find(&blackout->phrases, file.text, &ranges);
-        fmt_phrases_bar(file.text, &ranges, quote_out, &copy);
+    assay_buffer_add(&media_type, capture.media_type);
+    capture.media_type = blackout_keep(blackout, &media_type);
+    open_file(blackout, &capture, &file->original);
+    const struct assay_bytes text = file->original.text;
+
+    if (text.len > 0) {
+        fmt_phrases_find(&blackout->phrases, text, &file->ranges);
+        fmt_phrases_bar(text, &file->ranges, NULL, &file->copy);
     } else {
-        assay_buffer_add(&copy, assay_bytes_of(NO_FILE));
+        assay_buffer_add(&file->copy, assay_bytes_of(NO_FILE));
     }
-    assay_buffer_clear(&ranges);
-    close_file(&file);
-    return blackout_keep(blackout, &copy);
+    blackout_is_ok(blackout, assay_buffer_err(&file->copy));
+    assay_reading_root(assay_buffer_bytes(&file->copy), file->root);
 }
 
 static struct assay_bytes slice_or_none(struct assay_bytes text, size_t begin,
@@ -125,9 +131,11 @@ static struct assay_bytes slice_or_none(struct assay_bytes text, size_t begin,
     return begin < end ? assay_ascii_slice(text, begin, end) : ASSAY_BYTES_NONE;
 }
 
-static void set_quote(struct assay_bytes text, struct fmt_range quote,
+static void set_quote(const struct blackout_file *file, struct fmt_range quote,
                       struct assay_place *place)
 {
+    const struct assay_bytes text = assay_buffer_bytes(&file->copy);
+
     place->exact = slice_or_none(text, quote.begin, quote.end);
     for (size_t more = CONTEXT_STEP;
          more <= CONTEXT_MAX &&
@@ -142,7 +150,7 @@ static void set_quote(struct assay_bytes text, struct fmt_range quote,
                                                   .exact = place->exact,
                                                   .prefix = place->prefix,
                                                   .suffix = place->suffix};
-    assay_reading_root(text, place->text_quote.root);
+    memcpy(place->text_quote.root, file->root, sizeof(file->root));
 }
 
 void blackout_read_file(struct blackout *blackout,
@@ -165,9 +173,16 @@ void blackout_read_file(struct blackout *blackout,
     close_file(&file);
 }
 
-void blackout_file(struct blackout *blackout, struct assay_capture *capture)
+void blackout_copy_file(struct blackout *blackout, struct blackout_part *part,
+                        struct assay_capture *capture)
 {
-    const struct assay_bytes copy = copy_of(blackout, capture, NULL, NULL);
+    part->file = calloc(1, sizeof(*part->file));
+    if (part->file == NULL) {
+        blackout_is_ok(blackout, ASSAY_E_NOMEM);
+        return;
+    }
+    make_copy(blackout, *capture, part->file);
+    const struct assay_bytes copy = assay_buffer_bytes(&part->file->copy);
 
     capture->media_type = assay_bytes_of(PLAIN_TEXT);
     capture->derived = ASSAY_DERIVED_NONE;
@@ -179,26 +194,33 @@ void blackout_file(struct blackout *blackout, struct assay_capture *capture)
     }
 }
 
-void blackout_quote(struct blackout *blackout, struct store_view *view,
+void blackout_quote(struct blackout *blackout, const struct blackout_file *file,
                     struct assay_place *place)
 {
     struct fmt_range quote = {0, 0};
-    struct assay_capture capture;
-    struct store_row row;
+    struct assay_buffer barred = {0};
 
-    if (!blackout_is_ok(blackout,
-                        store_view_by_id(view, &place->capture, &row)) ||
-        !blackout_is_ok(blackout,
-                        assay_capture_read(row.record.body, &capture, NULL))) {
-        return;
+    if (file->original.text.len > 0) {
+        quote = locate(blackout, &file->original, place);
+        fmt_phrases_bar(file->original.text, &file->ranges, &quote, &barred);
+        blackout_is_ok(blackout, assay_buffer_err(&barred));
+        assay_buffer_clear(&barred);
     }
-    const struct assay_bytes copy = copy_of(blackout, &capture, place, &quote);
-
     *place = (struct assay_place){.url = place->url,
                                   .has_capture = true,
                                   .page = place->page,
                                   .interview = place->interview};
     if (quote.begin < quote.end && blackout->err == ASSAY_OK) {
-        set_quote(copy, quote, place);
+        set_quote(file, quote, place);
+    }
+}
+
+void blackout_file_free(struct blackout_file *file)
+{
+    if (file != NULL) {
+        close_file(&file->original);
+        assay_buffer_clear(&file->ranges);
+        assay_buffer_clear(&file->copy);
+        free(file);
     }
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Lists the parts of a check, each after those that it may name. */
+/* Lists the checks that a black-out covers, and their parts. */
 #include "parts.h"
 
 #include "store/desk/files.h"
@@ -9,15 +9,16 @@
 #include "store/fact_check/wordings.h"
 #include "store/lists.h"
 #include "store/public/cover.h"
+#include "store/public/removal.h"
 #include "store/refs.h"
 #include "system/array.h"
-
-#include <stdlib.h>
 
 struct gathering {
     struct blackout *blackout;
     struct store_view *view;
     struct store_visibility room; /* The desk's own. */
+    struct store_lsn_set listed;  /* Captures that a list by address had. */
+    size_t check_index;           /* Of the check at hand. */
     bool is_check_covered;
 };
 
@@ -84,6 +85,7 @@ static void add(struct gathering *gathering, uint64_t lsn)
         .id = item.id,
         .kind = row.record.payload.kind,
         .lsn = lsn,
+        .check_index = gathering->check_index,
         .is_ours =
             assay_id_equal(&item.validity.authority->team, &blackout->by.team),
         .is_signers =
@@ -97,9 +99,7 @@ static void add(struct gathering *gathering, uint64_t lsn)
         weigh_verdict(gathering, &item, &part);
     }
     if (part.is_ours || !item.is_waiting) {
-        blackout_is_ok(
-            blackout,
-            SYSTEM_ARRAY_PUSH(blackout->parts, blackout->part_count, &part));
+        blackout_add_part(blackout, &part);
     }
 }
 
@@ -109,9 +109,9 @@ static void add_parts_of(struct gathering *gathering, struct assay_id id)
     const struct store_lsn_set *sets[] = {&parts.own, &parts.others,
                                           &parts.shared};
 
-    blackout_is_ok(
-        gathering->blackout,
-        store_parts_gather(gathering->view, &id, STORE_PARTS_ALL, &parts));
+    blackout_is_ok(gathering->blackout,
+                   store_parts_gather(gathering->view, &id,
+                                      STORE_PARTS_BUT_FILES, &parts));
     for (size_t set = 0; set < sizeof(sets) / sizeof(sets[0]); set++) {
         for (size_t i = 0; i < sets[set]->count; i++) {
             add(gathering, sets[set]->list[i]);
@@ -165,8 +165,11 @@ static void add_newer_copies(struct gathering *gathering, uint64_t lsn)
     }
     const struct store_list_query query = {.list = STORE_LIST_URL,
                                            .text = about.url};
+    /* A thread's posts may all have its address. */
     while (
-        blackout_is_ok(blackout, store_list_next(view, &query, &lsn, &row))) {
+        blackout_is_ok(blackout, store_list_next(view, &query, &lsn, &row)) &&
+        !store_lsn_set_has(&gathering->listed, lsn)) {
+        blackout_is_ok(blackout, store_lsn_set_add(&gathering->listed, lsn));
         if (is_whole_page(&row.record) &&
             !store_files_is_cited(view, &row.record) &&
             blackout_is_ok(blackout, store_stage_of(view, &row, &stage)) &&
@@ -177,62 +180,209 @@ static void add_newer_copies(struct gathering *gathering, uint64_t lsn)
     }
 }
 
-/* The numbers of the kinds are in that order already. */
-static int compare_parts(const void *left, const void *right)
+/* The list grows. The desk's work on another desk's claim, and a source that
+ * others cite, have parts that are not the claim's. A file brings its thread or
+ * original, and its posts, archive and picture, whoever uses them. */
+static void add_rest(struct gathering *gathering, size_t first)
 {
-    const struct blackout_part *a = left;
-    const struct blackout_part *b = right;
+    struct blackout *blackout = gathering->blackout;
 
-    if (a->kind != b->kind) {
-        return system_array_order(a->kind, b->kind);
+    for (size_t i = first;
+         blackout->err == ASSAY_OK && i < blackout->part_count; i++) {
+        const struct blackout_part part = blackout->parts[i];
+
+        if (part.is_ours && (part.kind == ASSAY_KIND_SOURCE ||
+                             part.kind == ASSAY_KIND_VERDICT)) {
+            add_parts_of(gathering, part.id);
+        }
+        if (part.kind == ASSAY_KIND_CAPTURE) {
+            add_parts_of(gathering, part.id);
+            add_newer_copies(gathering, part.lsn);
+        }
+        add_remarks_on(gathering, part.id);
     }
-    if (a->is_draft != b->is_draft) {
-        return system_array_order(a->is_draft, b->is_draft);
-    }
-    return system_array_order(a->lsn, b->lsn);
 }
 
-void blackout_gather(struct blackout *blackout, struct store_view *view)
+/* Adds a check with what its wordings lead to, and makes it the one at hand. */
+static void add_check(struct gathering *gathering, const struct assay_id *claim)
 {
-    struct gathering gathering = {
-        blackout,
-        view,
-        {.ledger = blackout->ledger, .view = view, .team = &blackout->by.team},
-        false};
+    struct blackout *blackout = gathering->blackout;
     struct store_wordings wordings;
 
     if (!blackout_is_ok(blackout,
-                        store_wordings_find(view, &blackout->claim,
+                        store_wordings_find(gathering->view, claim,
                                             STORE_FOR_DESK, &wordings))) {
         return;
     }
     struct assay_id shown = wordings.current;
 
-    blackout->claim = wordings.current;
-    blackout_is_ok(blackout,
-                   store_wordings_public(view, &wordings.current, &shown));
-    gathering.is_check_covered =
-        store_cover_find_id(&gathering.room, &shown, NULL);
-    add_parts_of(&gathering, shown);
-    /* The list grows. The desk's work on another desk's claim, and a source
-     * that others cite, have parts that are not the claim's. */
-    for (size_t i = 0; blackout->err == ASSAY_OK && i < blackout->part_count;
-         i++) {
-        const struct blackout_part part = blackout->parts[i];
+    blackout_is_ok(blackout, store_wordings_public(gathering->view,
+                                                   &wordings.current, &shown));
+    gathering->check_index = blackout->check_count;
+    gathering->is_check_covered =
+        store_cover_find_id(&gathering->room, &shown, NULL);
+    add_parts_of(gathering, shown);
+    const struct blackout_part *current =
+        blackout_part_of(blackout, &wordings.current);
+    const struct blackout_check check = {
+        .claim = current != NULL ? wordings.current : shown,
+        .is_ours = current != NULL && current->is_ours};
 
-        if (part.is_ours && (part.kind == ASSAY_KIND_SOURCE ||
-                             part.kind == ASSAY_KIND_VERDICT)) {
-            add_parts_of(&gathering, part.id);
+    blackout_is_ok(blackout, SYSTEM_ARRAY_PUSH(blackout->checks,
+                                               blackout->check_count, &check));
+}
+
+static bool is_live_and_ours(struct gathering *gathering, struct store_row *row)
+{
+    struct store_item item;
+
+    return !row->is_erased &&
+           blackout_is_ok(
+               gathering->blackout,
+               store_item_fill(gathering->view, row, false, &item)) &&
+           item.validity.state == ASSAY_STANDS && !item.is_retracted &&
+           assay_id_equal(&item.validity.authority->team,
+                          &gathering->blackout->by.team);
+}
+
+/* A source needs the file's copy even if its claim is not held. */
+static void add_user(struct gathering *gathering, const struct assay_id *user)
+{
+    struct blackout *blackout = gathering->blackout;
+    const size_t first = blackout->part_count;
+    struct assay_id claim;
+
+    if (blackout_is_ok(blackout,
+                       store_removal_claim_of(gathering->view, user, &claim))) {
+        const struct blackout_part *known = blackout_part_of(blackout, &claim);
+
+        if (known != NULL) {
+            gathering->check_index = known->check_index;
+        } else {
+            add_check(gathering, &claim);
         }
-        if (part.kind == ASSAY_KIND_CAPTURE) {
-            add_newer_copies(&gathering, part.lsn);
+    }
+    if (blackout_part_of(blackout, user) == NULL) {
+        add_parts_of(gathering, *user);
+    }
+    add_rest(gathering, first);
+}
+
+/* Adds the checks in which the desk quotes a file. */
+static void add_users(struct gathering *gathering, const struct assay_id *file)
+{
+    struct blackout *blackout = gathering->blackout;
+    struct store_row row;
+
+    for (uint64_t kind = ASSAY_KIND_CLAIM; kind <= ASSAY_KIND_SOURCE; kind++) {
+        uint64_t lsn = 0;
+
+        while (blackout_is_ok(blackout, store_refs_next(gathering->view, file,
+                                                        kind, &lsn, &row))) {
+            if (blackout_part_of(blackout, &row.record.id) == NULL &&
+                is_live_and_ours(gathering, &row)) {
+                add_user(gathering, &row.record.id);
+            }
         }
-        add_remarks_on(&gathering, part.id);
     }
-    blackout_is_ok(blackout, gathering.room.err);
-    store_visibility_clear(&gathering.room);
-    if (blackout->part_count > 0) {
-        qsort(blackout->parts, blackout->part_count, sizeof(*blackout->parts),
-              compare_parts);
+}
+
+/* Checks also share a file through its posts, its picture and its copies. */
+static void add_sharing(struct gathering *gathering, struct assay_id file)
+{
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    add_users(gathering, &file);
+    while (blackout_is_ok(gathering->blackout,
+                          store_refs_next(gathering->view, &file,
+                                          ASSAY_KIND_CAPTURE, &lsn, &row))) {
+        add_users(gathering, &row.record.id);
     }
+}
+
+/* No link leads from a draft to its copy, and the black-out of another check
+ * doesn't tell the copy's id. False if the claim has no such copy. */
+static bool move_to_copy(struct gathering *gathering, struct assay_id *claim)
+{
+    struct blackout *blackout = gathering->blackout;
+    struct store_stage stage;
+    struct store_item item;
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    if (!blackout_is_ok(blackout,
+                        store_item_find(gathering->view, claim, &row, &item)) ||
+        !item.is_waiting || !item.is_blacked_out) {
+        return false;
+    }
+    while (blackout_is_ok(blackout,
+                          store_refs_next(gathering->view, claim,
+                                          ASSAY_KIND_CLAIM, &lsn, &row))) {
+        if (assay_record_names(&row.record, ASSAY_REL_EDITED_FROM, claim) &&
+            blackout_is_ok(blackout,
+                           store_stage_of(gathering->view, &row, &stage)) &&
+            stage.author != NULL &&
+            assay_id_equal(&stage.author->team, &blackout->by.team)) {
+            *claim = row.record.id;
+            return true;
+        }
+    }
+    return false;
+}
+
+static void begin(struct gathering *gathering, struct blackout *blackout,
+                  struct store_view *view)
+{
+    *gathering = (struct gathering){.blackout = blackout,
+                                    .view = view,
+                                    .room = {.ledger = blackout->ledger,
+                                             .view = view,
+                                             .team = &blackout->by.team}};
+    blackout_is_ok(blackout, store_lsn_set_init(&gathering->listed,
+                                                store_view_last_lsn(view)));
+}
+
+static void end(struct gathering *gathering)
+{
+    blackout_is_ok(gathering->blackout, gathering->room.err);
+    store_visibility_clear(&gathering->room);
+    store_lsn_set_clear(&gathering->listed);
+}
+
+void blackout_gather(struct blackout *blackout, struct store_view *view)
+{
+    struct gathering gathering;
+    size_t step = 0;
+
+    begin(&gathering, blackout, view);
+    while (step < ASSAY_ORIGINALS_MAX &&
+           move_to_copy(&gathering, &blackout->claim)) {
+        step++;
+    }
+    add_check(&gathering, &blackout->claim);
+    add_rest(&gathering, 0);
+    if (blackout->check_count > 0) {
+        blackout->claim = blackout->checks[0].claim;
+    }
+    end(&gathering);
+}
+
+void blackout_gather_sharing(struct blackout *blackout, struct store_view *view)
+{
+    const size_t count = blackout->part_count;
+    struct gathering gathering;
+
+    begin(&gathering, blackout, view);
+    for (size_t i = 0; i < count; i++) {
+        struct blackout_part *part = &blackout->parts[i];
+
+        if (part->kind == ASSAY_KIND_CAPTURE && part->has_words &&
+            !part->has_users) {
+            part->has_users = true;
+            gathering.check_index = part->check_index;
+            add_sharing(&gathering, part->id);
+        }
+    }
+    end(&gathering);
 }

@@ -105,7 +105,7 @@ bool blackout_note_repeat(struct assay_bytes note, struct assay_bytes author,
 }
 
 void blackout_note_write_phrases(const struct assay_buffer *phrases,
-                                 struct assay_buffer *out)
+                                 bool is_shared, struct assay_buffer *out)
 {
     const struct fmt_phrase *all = system_array_items(phrases);
     struct fmt_doc doc = {false};
@@ -121,7 +121,18 @@ void blackout_note_write_phrases(const struct assay_buffer *phrases,
     }
     fmt_doc_put_word(&doc, note, "type", PHRASES_TYPE);
     fmt_doc_put(&doc, note, "value", list);
+    fmt_doc_put_bool(&doc, note, "is_shared", is_shared);
     dump(&doc, note, out);
+}
+
+bool blackout_note_is_shared(struct assay_bytes note)
+{
+    json_t *whole = load(note);
+    const bool is_shared = has_type(whole, PHRASES_TYPE) &&
+                           json_is_true(json_object_get(whole, "is_shared"));
+
+    json_decref(whole);
+    return is_shared;
 }
 
 void blackout_note_read_phrases(struct assay_bytes note,

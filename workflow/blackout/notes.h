@@ -22,8 +22,11 @@ bool blackout_note_each(struct assay_bytes note, blackout_text_fn visit,
 bool blackout_note_repeat(struct assay_bytes note, struct assay_bytes author,
                           struct assay_buffer *out);
 
+/* is_shared: the black-out was asked for in another check. */
 void blackout_note_write_phrases(const struct assay_buffer *phrases,
-                                 struct assay_buffer *out);
+                                 bool is_shared, struct assay_buffer *out);
+
+bool blackout_note_is_shared(struct assay_bytes note);
 
 /* Adds nothing for a note of another type. */
 void blackout_note_read_phrases(struct assay_bytes note,

@@ -2,26 +2,76 @@
 #include "parts.h"
 
 #include "formats/quote/phrases.h"
+#include "protocol/id_table.h"
 #include "protocol/reading/ascii.h"
 #include "system/array.h"
 
 #include <stdlib.h>
 
+struct part_index {
+    struct assay_id_entry entry;
+    size_t index;
+};
+
+static struct part_index *index_of(const struct blackout *blackout,
+                                   const struct assay_id *id)
+{
+    return (struct part_index *)assay_id_table_find(blackout->part_indexes, id);
+}
+
+/* The numbers of the kinds are in that order already. */
+static int compare_parts(const void *left, const void *right)
+{
+    const struct blackout_part *a = left;
+    const struct blackout_part *b = right;
+
+    if (a->kind != b->kind) {
+        return system_array_order(a->kind, b->kind);
+    }
+    if (a->is_draft != b->is_draft) {
+        return system_array_order(a->is_draft, b->is_draft);
+    }
+    return system_array_order(a->lsn, b->lsn);
+}
+
 /* Reasons and notes name pictures and sources by ids of one length. */
-static void rename_copy(const struct blackout_part *part,
-                        struct assay_buffer *text)
+static void rename_copy(const struct blackout *blackout,
+                        enum assay_id_type type, struct assay_buffer *text,
+                        size_t at)
+{
+    struct assay_id id = {{0}};
+    struct assay_id_prefix old;
+    char name[ASSAY_ID_TEXT_MAX];
+
+    assay_id_format(type, id.hash, name);
+    const size_t len = strlen(name);
+
+    if (at + len > text->len ||
+        assay_id_parse((struct assay_bytes){text->data + at, len}, &old,
+                       NULL) != ASSAY_OK) {
+        return;
+    }
+    memcpy(id.hash, old.bytes, sizeof(id.hash));
+    const struct blackout_part *part = blackout_part_of(blackout, &id);
+
+    if (part != NULL && part->has_copy) {
+        assay_id_format(type, part->copy.hash, name);
+        memcpy(text->data + at, name, len);
+    }
+}
+
+static void rename_copies(const struct blackout *blackout,
+                          struct assay_buffer *text)
 {
     const struct assay_bytes all = assay_buffer_bytes(text);
-    char old[ASSAY_ID_TEXT_MAX];
-    char copy[ASSAY_ID_TEXT_MAX];
 
-    assay_id_format(assay_id_type_of_kind(part->kind), part->id.hash, old);
-    assay_id_format(assay_id_type_of_kind(part->kind), part->copy.hash, copy);
-    const struct assay_bytes name = assay_bytes_of(copy);
+    for (enum assay_id_type type = ASSAY_ID_RECORD; type <= ASSAY_ID_CAPTURE;
+         type++) {
+        const char *word = assay_id_type_name(type);
 
-    for (size_t at = 0; at + name.len <= all.len; at++) {
-        if (assay_ascii_has(all, at, old)) {
-            memcpy(text->data + at, name.data, name.len);
+        for (size_t at = assay_ascii_find(all, 0, word); at < all.len;
+             at = assay_ascii_find(all, at + 1, word)) {
+            rename_copy(blackout, type, text, at);
         }
     }
 }
@@ -34,15 +84,44 @@ bool blackout_is_ok(struct blackout *blackout, enum assay_err err)
     return err == ASSAY_OK && blackout->err == ASSAY_OK;
 }
 
+void blackout_add_part(struct blackout *blackout,
+                       const struct blackout_part *part)
+{
+    struct part_index *index = malloc(sizeof(*index));
+    enum assay_err err = ASSAY_E_NOMEM;
+
+    if (index != NULL) {
+        *index = (struct part_index){.entry.id = part->id,
+                                     .index = blackout->part_count};
+        err = SYSTEM_ARRAY_PUSH(blackout->parts, blackout->part_count, part);
+    }
+    if (err == ASSAY_OK) {
+        err = assay_id_table_add(&blackout->part_indexes, &index->entry);
+    }
+    if (err != ASSAY_OK) {
+        blackout_is_ok(blackout, err);
+        free(index);
+    }
+}
+
+void blackout_sort_parts(struct blackout *blackout, size_t first)
+{
+    if (blackout->err != ASSAY_OK || first == blackout->part_count) {
+        return;
+    }
+    qsort(blackout->parts + first, blackout->part_count - first,
+          sizeof(*blackout->parts), compare_parts);
+    for (size_t i = first; i < blackout->part_count; i++) {
+        index_of(blackout, &blackout->parts[i].id)->index = i;
+    }
+}
+
 struct blackout_part *blackout_part_of(const struct blackout *blackout,
                                        const struct assay_id *id)
 {
-    for (size_t i = 0; id != NULL && i < blackout->part_count; i++) {
-        if (assay_id_equal(&blackout->parts[i].id, id)) {
-            return &blackout->parts[i];
-        }
-    }
-    return NULL;
+    const struct part_index *found = id != NULL ? index_of(blackout, id) : NULL;
+
+    return found != NULL ? &blackout->parts[found->index] : NULL;
 }
 
 struct assay_id blackout_new_id(const struct blackout *blackout,
@@ -90,11 +169,7 @@ struct assay_bytes blackout_text(struct blackout *blackout,
     fmt_phrases_find(&blackout->phrases, text, &ranges);
     fmt_phrases_bar(text, &ranges, NULL, &out);
     assay_buffer_clear(&ranges);
-    for (size_t i = 0; i < blackout->part_count; i++) {
-        if (blackout->parts[i].has_copy) {
-            rename_copy(&blackout->parts[i], &out);
-        }
-    }
+    rename_copies(blackout, &out);
     return blackout_keep(blackout, &out);
 }
 
@@ -109,6 +184,13 @@ void blackout_clear(struct blackout *blackout)
     assay_buffer_clear(&blackout->phrases);
     assay_buffer_clear(&blackout->files);
     assay_buffer_clear(&blackout->remainders);
+    for (size_t i = 0; i < blackout->part_count; i++) {
+        blackout_file_free(blackout->parts[i].file);
+    }
+    while (blackout->part_indexes != NULL) {
+        free(assay_id_table_pop(&blackout->part_indexes));
+    }
+    free(blackout->checks);
     free(blackout->words);
     free(blackout->parts);
 }

@@ -18,6 +18,7 @@ struct blackout_part {
     struct assay_id id;
     uint64_t kind;
     uint64_t lsn;
+    size_t check_index; /* Of the first check that has it. */
     bool is_ours;
     bool is_signers;
     bool is_draft;
@@ -30,6 +31,8 @@ struct blackout_part {
     bool is_unread;   /* It has no text that a program reads reliably. */
     bool is_quoted;   /* By a live part of this desk. */
     bool is_original; /* Private material, of which only a copy goes out. */
+    bool has_users;   /* The checks that share it are gathered. */
+    struct blackout_file *file; /* Owned; open once it is copied. */
 
     bool is_copied;
     bool is_erased;
@@ -40,6 +43,15 @@ struct blackout_part {
 /* Notes a failure, and returns whether all went well so far.
  * ASSAY_E_NOT_FOUND is not noted. */
 bool blackout_is_ok(struct blackout *blackout, enum assay_err err);
+
+/* Adds a part that is new. Pointers to parts end here, and when they are
+ * sorted.
+ */
+void blackout_add_part(struct blackout *blackout,
+                       const struct blackout_part *part);
+
+/* Puts the parts from an index on each after those that it may name. */
+void blackout_sort_parts(struct blackout *blackout, size_t first);
 
 /* NULL if id is NULL, or no part. */
 struct blackout_part *blackout_part_of(const struct blackout *blackout,
@@ -66,7 +78,19 @@ bool blackout_search(struct blackout *blackout, uint64_t kind,
 
 /* gather.c */
 
+/* Adds the check that was named. */
 void blackout_gather(struct blackout *blackout, struct store_view *view);
+
+/* Adds the checks that share a file which is known to have the words. */
+void blackout_gather_sharing(struct blackout *blackout,
+                             struct store_view *view);
+
+/* repeat.c */
+
+/* Whether another check's black-out has done what is asked of the named check,
+ * and this is the first time that somebody asks since. */
+bool blackout_is_done_by_other(struct blackout *blackout,
+                               struct store_view *view);
 
 /* rewrite.c */
 
@@ -77,8 +101,7 @@ bool blackout_is_in_article_address(struct blackout *blackout,
                                     const struct assay_record *record);
 
 /* Makes a body that of the record's copy. */
-void blackout_rewrite(struct blackout *blackout, struct store_view *view,
-                      struct blackout_body *body);
+void blackout_rewrite(struct blackout *blackout, struct blackout_body *body);
 
 /* files.c */
 
@@ -88,10 +111,13 @@ void blackout_read_file(struct blackout *blackout,
                         struct blackout_part *part);
 
 /* Makes a capture's body that of the file's copy. */
-void blackout_file(struct blackout *blackout, struct assay_capture *capture);
+void blackout_copy_file(struct blackout *blackout, struct blackout_part *part,
+                        struct assay_capture *capture);
 
-/* Moves a place's quote into the copy of the file. */
-void blackout_quote(struct blackout *blackout, struct store_view *view,
+/* Moves a place's quote into the copy that a file has got. */
+void blackout_quote(struct blackout *blackout, const struct blackout_file *file,
                     struct assay_place *place);
+
+void blackout_file_free(struct blackout_file *file);
 
 #endif

@@ -20,11 +20,11 @@ struct step {
 typedef void (*pass_fn)(const struct step *step);
 
 static void each_part(struct blackout *blackout, struct store_view *view,
-                      pass_fn pass)
+                      size_t first, pass_fn pass)
 {
     struct store_row row;
 
-    for (size_t i = 0; i < blackout->part_count; i++) {
+    for (size_t i = first; i < blackout->part_count; i++) {
         struct blackout_part *part = &blackout->parts[i];
 
         if (blackout_is_ok(blackout,
@@ -48,6 +48,11 @@ static struct blackout_part *named(const struct step *step,
 {
     return blackout_part_of(step->blackout,
                             assay_record_about(step->record, relation));
+}
+
+static struct blackout_check *check_of(const struct step *step)
+{
+    return &step->blackout->checks[step->part->check_index];
 }
 
 static void find_words(const struct step *step)
@@ -114,50 +119,6 @@ static void spread(const struct step *step)
     spread_to_files(step);
 }
 
-/* Whether another check of this desk quotes a file. */
-static bool is_used_elsewhere(const struct step *step,
-                              const struct assay_id *id)
-{
-    struct store_item item;
-    struct store_row row;
-
-    for (uint64_t kind = ASSAY_KIND_CLAIM; kind <= ASSAY_KIND_SOURCE; kind++) {
-        uint64_t lsn = 0;
-
-        while (
-            blackout_is_ok(step->blackout,
-                           store_refs_next(step->view, id, kind, &lsn, &row))) {
-            if (blackout_part_of(step->blackout, &row.record.id) == NULL &&
-                !row.is_erased &&
-                blackout_is_ok(step->blackout, store_item_fill(step->view, &row,
-                                                               false, &item)) &&
-                item.validity.state == ASSAY_STANDS && !item.is_retracted &&
-                assay_id_equal(&item.validity.authority->team,
-                               &step->blackout->by.team)) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
-static bool has_post_used_elsewhere(const struct step *step,
-                                    const struct assay_id *thread)
-{
-    struct store_row row;
-    uint64_t lsn = 0;
-
-    while (blackout_is_ok(
-        step->blackout,
-        store_refs_next(step->view, thread, ASSAY_KIND_CAPTURE, &lsn, &row))) {
-        if (assay_record_names(&row.record, ASSAY_REL_POST_OF, thread) &&
-            is_used_elsewhere(step, &row.record.id)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void decide_file(const struct step *step)
 {
     struct blackout_part *part = step->part;
@@ -176,9 +137,6 @@ static void decide_file(const struct step *step)
         leave(step, "other-desk");
     } else if (part->is_original && !part->is_quoted) {
         leave(step, "original");
-    } else if (is_used_elsewhere(step, &whole->id) ||
-               has_post_used_elsewhere(step, &whole->id)) {
-        leave(step, "other-check");
     } else {
         part->is_erased = true;
     }
@@ -209,19 +167,16 @@ static bool names_copied(const struct step *step)
  * any source or verdict. Of the latter, only the newest is ever shown. */
 static void decide_note(const struct step *step)
 {
-    const struct blackout *blackout = step->blackout;
+    const struct blackout_check *check = check_of(step);
     const struct blackout_part *on = named(step, ASSAY_REL_ON);
     struct blackout_part *part = step->part;
     bool is_lost = part->has_words || (on != NULL && on->is_erased);
     bool is_wanted =
         part->is_live && (on == NULL || on->is_copied || !on->is_erased);
 
-    for (size_t i = 0;
-         part->kind == ASSAY_KIND_DRAFT && i < blackout->part_count; i++) {
-        const struct blackout_part *other = &blackout->parts[i];
-
-        is_lost |= other->is_erased;
-        is_wanted &= other->kind != ASSAY_KIND_DRAFT || other->lsn <= part->lsn;
+    if (part->kind == ASSAY_KIND_DRAFT) {
+        is_lost |= check->last_erased != NULL;
+        is_wanted &= part->lsn == check->draft_lsn;
     }
     part->is_copied = is_lost && is_wanted;
     part->is_erased = part->has_words;
@@ -356,6 +311,9 @@ static void decide(const struct step *step)
     } else {
         decide_statement(step);
     }
+    if (part->is_erased) {
+        check_of(step)->last_erased = part;
+    }
 }
 
 static enum blackout_refusal refusal_of(const struct blackout *blackout)
@@ -388,16 +346,48 @@ static enum blackout_refusal refusal_of(const struct blackout *blackout)
     return changes_any ? BLACKOUT_ALLOWED : BLACKOUT_FINDS_NOTHING;
 }
 
+/* A check that shares a file may have further files with the words. */
+static void gather_all(struct blackout *blackout, struct store_view *view)
+{
+    size_t first = 0;
+
+    blackout_gather(blackout, view);
+    while (blackout->err == ASSAY_OK && first < blackout->part_count) {
+        blackout_sort_parts(blackout, first);
+        each_part(blackout, view, first, find_words);
+        each_part(blackout, view, first, spread);
+        first = blackout->part_count;
+        blackout_gather_sharing(blackout, view);
+    }
+    blackout_sort_parts(blackout, 0);
+}
+
+static void find_newest_drafts(struct blackout *blackout)
+{
+    for (size_t i = 0; blackout->err == ASSAY_OK && i < blackout->part_count;
+         i++) {
+        const struct blackout_part *part = &blackout->parts[i];
+        struct blackout_check *check = &blackout->checks[part->check_index];
+
+        if (part->kind == ASSAY_KIND_DRAFT && part->lsn > check->draft_lsn) {
+            check->draft_lsn = part->lsn;
+        }
+    }
+}
+
 enum assay_err blackout_plan(struct blackout *blackout, struct store_view *view)
 {
     blackout_is_ok(blackout, assay_buffer_err(&blackout->phrases));
     blackout_is_ok(blackout, assay_buffer_err(&blackout->files));
-    blackout_gather(blackout, view);
-    each_part(blackout, view, find_words);
-    each_part(blackout, view, spread);
-    each_part(blackout, view, decide);
-    each_part(blackout, view, list_linked);
+    gather_all(blackout, view);
+    find_newest_drafts(blackout);
+    each_part(blackout, view, 0, decide);
+    each_part(blackout, view, 0, list_linked);
     blackout_is_ok(blackout, assay_buffer_err(&blackout->remainders));
     blackout->refusal = refusal_of(blackout);
+    if (blackout->refusal == BLACKOUT_FINDS_NOTHING &&
+        blackout_is_done_by_other(blackout, view)) {
+        blackout->refusal = BLACKOUT_ALLOWED;
+    }
     return blackout->err;
 }

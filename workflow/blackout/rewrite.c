@@ -148,8 +148,7 @@ bool blackout_is_in_article_address(struct blackout *blackout,
     return is_in_body(blackout, record, true);
 }
 
-void blackout_rewrite(struct blackout *blackout, struct store_view *view,
-                      struct blackout_body *body)
+void blackout_rewrite(struct blackout *blackout, struct blackout_body *body)
 {
     struct assay_place *place = NULL;
 
@@ -161,8 +160,8 @@ void blackout_rewrite(struct blackout *blackout, struct store_view *view,
             blackout_part_of(blackout, &place->capture);
 
         if (place->has_capture && file != NULL && file->has_copy) {
-            if (file->file_has_words) {
-                blackout_quote(blackout, view, place);
+            if (file->file != NULL) {
+                blackout_quote(blackout, file->file, place);
             }
             place->capture = file->copy;
         }

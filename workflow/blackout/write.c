@@ -94,8 +94,7 @@ static void copy_about(struct blackout *blackout,
 }
 
 /* False if the record gets no copy after all. */
-static bool copy_body(struct blackout *blackout, struct store_view *view,
-                      const struct blackout_part *part,
+static bool copy_body(struct blackout *blackout, struct blackout_part *part,
                       const struct store_item *old, struct blackout_body *body)
 {
     struct assay_buffer note = {0};
@@ -104,7 +103,7 @@ static bool copy_body(struct blackout *blackout, struct store_view *view,
         return blackout_is_ok(blackout, ASSAY_E_MALFORMED);
     }
     if (part->file_has_words) {
-        blackout_file(blackout, &body->capture);
+        blackout_copy_file(blackout, part, &body->capture);
     }
     if (part->kind == ASSAY_KIND_NOTE && !part->is_signers) {
         if (!blackout_note_repeat(body->note.text, old->member_name, &note)) {
@@ -112,7 +111,7 @@ static bool copy_body(struct blackout *blackout, struct store_view *view,
         }
         body->note.text = blackout_keep(blackout, &note);
     }
-    blackout_rewrite(blackout, view, body);
+    blackout_rewrite(blackout, body);
     return true;
 }
 
@@ -127,7 +126,7 @@ static void copy(struct blackout *blackout, struct store_batch *batch,
 
     if (!blackout_is_ok(blackout,
                         store_item_find(view, &part->id, &row, &item)) ||
-        !copy_body(blackout, view, part, &item, &body)) {
+        !copy_body(blackout, part, &item, &body)) {
         return;
     }
     copy_about(blackout, part, &row.record, &record);
@@ -171,18 +170,19 @@ static void retract_revived(struct blackout *blackout,
 
 /* A check that is only a draft has nothing to protect from late edits. */
 static void mark_removal(struct blackout *blackout, struct store_view *view,
+                         const struct blackout_check *check,
                          struct store_draft *retraction)
 {
     struct assay_id published;
 
-    if (blackout_is_ok(blackout, store_wordings_public(view, &blackout->claim,
-                                                       &published))) {
+    if (blackout_is_ok(
+            blackout, store_wordings_public(view, &check->claim, &published))) {
         blackout_is_ok(blackout, store_removal_mark(view, &blackout->by,
                                                     &published, retraction));
     }
 }
 
-/* The last retraction stands for the whole black-out. */
+/* The last retraction in a check stands for its whole black-out. */
 static void erase(struct blackout *blackout, struct store_batch *batch,
                   const struct blackout_part *part, bool is_last)
 {
@@ -196,7 +196,8 @@ static void erase(struct blackout *blackout, struct store_batch *batch,
     add_about(blackout, &record, ASSAY_REL_ERASES, part->id);
     add_about(blackout, &record, ASSAY_REL_EDITED_FROM, part->id);
     if (is_last) {
-        mark_removal(blackout, store_batch_view(batch), &record);
+        mark_removal(blackout, store_batch_view(batch),
+                     &blackout->checks[part->check_index], &record);
     }
     sign_text(blackout, &record, assay_bytes_of(REASON));
 }
@@ -213,30 +214,45 @@ static void copy_all(struct blackout *blackout, struct store_batch *batch,
     }
 }
 
+/* RECORDS 15.5: "The retractions of a black-out are those with the removal's
+ * time, up to the removal in its log." So all removals come last, behind the
+ * retractions of what the checks share. */
+static void erase_all(struct blackout *blackout, struct store_batch *batch,
+                      bool are_last)
+{
+    for (size_t i = 0; i < blackout->part_count; i++) {
+        const struct blackout_part *part = &blackout->parts[i];
+        const bool is_last =
+            part == blackout->checks[part->check_index].last_erased;
+
+        if (part->is_erased && is_last == are_last) {
+            erase(blackout, batch, part, is_last);
+        }
+    }
+}
+
+static void note_phrases(struct blackout *blackout, size_t check_index)
+{
+    struct assay_buffer note = {0};
+    struct store_draft record = reply(
+        blackout, ASSAY_KIND_NOTE,
+        blackout_new_id(blackout, &blackout->checks[check_index].claim), true);
+
+    blackout_note_write_phrases(&blackout->phrases, check_index > 0, &note);
+    sign_text(blackout, &record, blackout_keep(blackout, &note));
+}
+
 enum assay_err blackout_write(struct blackout *blackout,
                               struct store_batch *batch)
 {
-    struct assay_buffer note = {0};
-    size_t end = blackout->part_count;
-
-    while (end > 0 && !blackout->parts[end - 1].is_erased) {
-        end--;
-    }
     copy_all(blackout, batch, false);
-    for (size_t i = 0; i < end; i++) {
-        if (blackout->parts[i].is_erased) {
-            erase(blackout, batch, &blackout->parts[i], i + 1 == end);
-        }
-    }
+    erase_all(blackout, batch, false);
+    erase_all(blackout, batch, true);
     /* An erasure spares the notes that its author writes after it. */
     copy_all(blackout, batch, true);
-    blackout->claim = blackout_new_id(blackout, &blackout->claim);
-    if (blackout->phrases.len > 0) {
-        struct store_draft record =
-            reply(blackout, ASSAY_KIND_NOTE, blackout->claim, true);
-
-        blackout_note_write_phrases(&blackout->phrases, &note);
-        sign_text(blackout, &record, blackout_keep(blackout, &note));
+    for (size_t i = 0; i < blackout->check_count; i++) {
+        note_phrases(blackout, i);
     }
+    blackout->claim = blackout_new_id(blackout, &blackout->claim);
     return blackout->err;
 }

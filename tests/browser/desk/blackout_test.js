@@ -147,6 +147,18 @@ await step("removing a copy's text leads on to its quote", async () => {
   assert.doesNotMatch(await publicPage(), /Timmy/);
 });
 
+await step("the dialog lists the other checks of the same message", async () => {
+  await takeIn(ben, "Una Reed has seen the mill.");
+  await ben.fill({ "quote.claim": "The mill burns, says Una Reed." });
+  await ben.open(`quote=${await startCheck(ben)}`);
+  await ben.fill({ "quote.claim": "The mill is sold, says Una Reed." });
+  claim = await startCheck(ben);
+  await plan(ben, claim, "Una Reed");
+  await ben.sees("effect.other-checks");
+  await ben.reads(/The mill burns/);
+  await agree(ben);
+});
+
 await step("a picture with the words is erased", async () => {
   const picture = await browser.newPage({ viewport: { width: 800, height: 300 } });
   await picture.setContent(

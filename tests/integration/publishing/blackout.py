@@ -2,6 +2,7 @@
 """Words leave a whole check, and everything else about it stays."""
 
 import itertools
+import json
 import re
 import shutil
 
@@ -9,10 +10,12 @@ from driver import Ledger, check, files_with, found_in, main, new_desk, next_sec
 from integration.publishing.drafts import (new_reader, ratings_of, staffed_desk,
                                            waiting_in, write_verdict)
 from integration.publishing.rights import needs_editor, published, site_of, title_of
+from integration.room.viral import Counter
 
 NAME = "--words", "Zora Quill"
 FORMS = {"Zora", "zora", "ZORA", "Quill", "quill"}
 BAR = "█████"
+THREAD = "https://forum.example/item?id=1"
 
 
 def draft_check(desk):
@@ -199,6 +202,100 @@ def another_check_keeps_its_source_or_is_named(folder, _):
     same([(each["id"], each["reason"]) for each in stays], [(citing, "cites")])
 
 
+def write_thread(desk, posts):
+    by = {"author": "ann", "created_at": "2025-10-09T10:00:00.000Z", "story_id": 1}
+    children = [{"id": 2 + i, "type": "comment", "text": post, "parent_id": 1, "children": [], **by}
+                for i, post in enumerate(posts)]
+    story = {"id": 1, "type": "story", "title": "Bus", "children": children, **by}
+    return desk.write("thread.json", json.dumps(story))
+
+
+def it_covers_the_checks_that_share_a_file(folder, _):
+    """A thread leads to a second check, and that one's source to two more."""
+    desk = staffed_desk(folder)
+    posts = "Zora Quill took the bus.", "It rains.", "It snows."
+    thread = desk.by("ben", "capture", write_thread(desk, posts), "--url", THREAD)
+    page = desk.by("ben", "capture", desk.write("page.txt", "Zora Quill was ill. It hails."),
+                   "--url", "https://a.example/")
+    bus, rain, snow, hail, sleet = claims = [
+        desk.by("ben", "claim", "add", "--text", text, "--capture", file, "--quote", quote)
+        for text, file, quote in (*((post, thread, post) for post in posts),
+                                  ("It hails.", page, "It hails."), ("It sleets.", page, "was ill"))]
+    desk.by("ben", "source", "add", rain, "--stance", "context", "--capture", page)
+    verdicts = [write_verdict(desk, claim, "false", "Zora Quill says so.") for claim in claims]
+    for verdict in verdicts[0], verdicts[1], verdicts[3]:
+        desk.by("cyd", "endorse", verdict)
+    unrelated, _ = published(desk, "Zora Quill sings.", "true")
+    desk.by("harbor", "takedown", unrelated)
+    entries = feed_entries(desk)
+    next_second()
+    needs_editor(desk, "blackout", snow, *NAME)
+    desk.refuses("root key", "blackout", snow, *NAME, by="cyd", code=3)
+    effect = desk.json("blackout", snow, *NAME, "--dry-run", by="harbor")
+    same([{each["id"] for each in effect["other_checks"]}, effect["stays"]],
+         [{bus, rain, hail, sleet}, []])
+    said = desk.by("harbor", "blackout", snow, *NAME, "--dry-run")
+    check(re.search("(?s)also covers.*It hails", said), said)
+    desk.by("harbor", "blackout", snow, *NAME)
+    same([files_with(desk.path / "captures", "Zora"), desk.state(unrelated)["body"]], [[], "held"])
+    site = site_of(desk)
+    same(found_in(site, FORMS | {"snows", "sleets"}), set())
+    same(feed_entries(desk), entries)
+    for claim in bus, rain, hail:
+        text = (site / "claim" / claim / "index.html").read_text("utf-8")
+        check(re.search("(?s)<title>False.*by a fact-checker · approved", text), text)
+        desk.run("verify", site / "api/v1/claims" / claim / "proof")
+    # A script names each check, by the id that it has.
+    bus, _, hail, sleet = (desk.by("harbor", "blackout", claim, *NAME)
+                           for claim in (bus, rain, hail, sleet))
+    check("Warning" not in desk.said, desk.said)
+    desk.refuses("no part", "blackout", hail, *NAME, by="harbor", code=1)
+    same(desk.json("chain", hail)["claim"]["places"][0]["state"], "found")
+    for verdict in waiting_in(desk):
+        desk.by("harbor", "publish", verdict)
+    for claim in snow, sleet:
+        check(title_of(desk, claim).startswith("False"), title_of(desk, claim))
+    desk.run("check", "--complete")
+
+
+def each_covered_check_holds_late_edits_back(folder, _):
+    desk = staffed_desk(folder, ("--signoffs", "0"))
+    page = desk.by("harbor", "capture", desk.write("page.txt", "Zora Quill. Rain. Snow. Hail."),
+                   "--url", "https://a.example/")
+    claims = [desk.by("harbor", "claim", "add", "--text", text, "--capture", page, "--quote", text)
+              for text in ("Rain.", "Snow.", "Hail.")]
+    for claim in claims:
+        desk.add_verdict(claim, "false", "Wombat", "--publish", by="harbor")
+    desk.run("hide", claims[2], "--all")
+    laptop = desk.copy("laptop")
+    for claim in claims[:2]:
+        laptop.by("cyd", "challenge", claim, "--reason", "Zora Quill knows.")
+    desk.new_team("Hill")
+    theirs = desk.by("hill", "claim", "add", "--text", "Zora Quill ran.", "--capture", page)
+    desk.by("harbor", "blackout", claims[0], *NAME)
+    same(desk.state(theirs)["body"], "held")
+    desk.run("import", laptop.export("export", "--all"))
+    same(sum(each["needs_editor"] for each in desk.json("room", "list")["late"]), 2)
+    same(found_in(site_of(desk), {"knows", "Wombat", f"claim/{claims[2]}"}), {"Wombat"})
+
+
+def the_cost_follows_the_checks_on_a_thread(folder, _):
+    rows = []
+    for count in 6, 60:
+        desk = new_desk(folder, f"desk{count}")
+        posts = [f"Zora Quill took bus number {i}." for i in range(count)]
+        write_thread(desk, posts)
+        claims = desk.load(captures=[{"key": "t", "file": "thread.json", "url": THREAD}], claims=[
+            {"key": f"c{i}", "text": post, "places": [{"capture": "t", "quote": post}],
+             "verdicts": [{"rating": "false", "rationale": "No."}]} for i, post in enumerate(posts)])
+        counter = Counter(desk)
+        for words in "Zora Quill", "bus":
+            desk.run("blackout", claims["c0"], "--words", words, env=counter.env)
+        rows.append(counter.read())
+        same(files_with(desk.path / "captures", "Zora"), [])
+    check(0 < rows[1] <= 12 * rows[0], rows)
+
+
 def it_lists_what_it_cannot_reach(folder, _):
     desk = new_desk(folder)
     page = desk.run("capture", desk.write("post.txt", "Zora Quill took the bus. It rains."))
@@ -216,11 +313,11 @@ def it_lists_what_it_cannot_reach(folder, _):
     desk.add_verdict(claim, "true", "Zora Quill did.", by="hill")
     stays = desk.json("blackout", claim, *NAME, "--dry-run", by="desk")["stays"]
     same({each["id"]: each["reason"] for each in stays},
-         {page: "other-check", scan: "unread", verdict: "address", retraction: "final",
+         {scan: "unread", verdict: "address", retraction: "final",
           theirs: "other-desk"})
     desk.refuses("not part", "blackout", other, "--file", scan, by="desk", code=3)
     desk.by("desk", "blackout", claim, *NAME, "--file", scan)
-    same([desk.state(each)["body"] for each in (page, scan)], ["held", "erased"])
+    same([desk.state(each)["body"] for each in (page, scan)], ["erased", "erased"])
     same(found_in(site_of(desk) / "claim" / claim, {"Numbat"}), {"Numbat"})
     desk.by("desk", "blackout", other, *NAME)
     same(files_with(desk.path / "captures", "Zora"), [])
@@ -396,6 +493,9 @@ main([
     revocations_reach_through_a_blackout,
     a_draft_wording_stays_with_its_check,
     another_check_keeps_its_source_or_is_named,
+    it_covers_the_checks_that_share_a_file,
+    each_covered_check_holds_late_edits_back,
+    the_cost_follows_the_checks_on_a_thread,
     it_lists_what_it_cannot_reach,
     an_import_does_not_bring_the_words_back,
     it_warns_of_what_may_not_be_meant,

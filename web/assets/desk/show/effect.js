@@ -100,6 +100,11 @@ const moreView = ({ has_more }) =>
 /** @type {(effect: Json, ...more: unknown[]) => HTMLElement} */
 export function effectView(effect, ...more) {
   const groups = [
+    group(
+      t("effect.other-checks"),
+      (effect.other_checks ?? []).map(recordLine),
+      t("effect.other-checks.hint"),
+    ),
     group(t("effect.checks"), distinct(effect.checks).map(checkRow)),
     schedulesView(effect),
     ...CHANGES.map((change) =>
