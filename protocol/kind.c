@@ -37,31 +37,43 @@ static const struct assay_kind_row rows[] = {
                            .about_one = ON},
     [ASSAY_KIND_CAPTURE] = {.name = "capture",
                             .id_type = ASSAY_ID_CAPTURE,
-                            .body = ASSAY_BODY_CAPTURE},
+                            .body = ASSAY_BODY_CAPTURE,
+                            .waiting_rank = 8,
+                            .is_searched = true},
     [ASSAY_KIND_CLAIM] = {.name = "claim",
                           .id_type = ASSAY_ID_CLAIM,
                           .body = ASSAY_BODY_CLAIM,
-                          .about_any = CAPTURE},
+                          .about_any = CAPTURE,
+                          .waiting_rank = 2,
+                          .is_searched = true},
     [ASSAY_KIND_SOURCE] = {.name = "source",
                            .id_type = ASSAY_ID_SOURCE,
                            .body = ASSAY_BODY_SOURCE,
                            .about_one = ON,
                            .about_any = CAPTURE,
-                           .replies_to = KIND(ASSAY_KIND_CLAIM)},
+                           .replies_to = KIND(ASSAY_KIND_CLAIM),
+                           .waiting_rank = 4,
+                           .is_searched = true},
     [ASSAY_KIND_VERDICT] = {.name = "verdict",
                             .id_type = ASSAY_ID_VERDICT,
                             .body = ASSAY_BODY_VERDICT,
                             .about_one = ON,
                             .about_any = CITES | SUPERSEDES,
-                            .replies_to = KIND(ASSAY_KIND_CLAIM)},
+                            .replies_to = KIND(ASSAY_KIND_CLAIM),
+                            .waiting_rank = 1,
+                            .is_searched = true},
     [ASSAY_KIND_ENDORSE] = {.name = "endorse",
                             .text = "note",
                             .about_one = ON,
-                            .replies_to = KIND(ASSAY_KIND_VERDICT)},
+                            .replies_to = KIND(ASSAY_KIND_VERDICT),
+                            .waiting_rank = 7,
+                            .is_searched = true},
     [ASSAY_KIND_LINK] = {.name = "link",
                          .text = "note",
                          .about_one = ON | LINK,
-                         .replies_to = KIND(ASSAY_KIND_CLAIM)},
+                         .replies_to = KIND(ASSAY_KIND_CLAIM),
+                         .waiting_rank = 5,
+                         .is_searched = true},
     [ASSAY_KIND_CHALLENGE] = {.name = "challenge",
                               .text = "reason",
                               .text_rule = "a challenge must have a reason",
@@ -70,12 +82,15 @@ static const struct assay_kind_row rows[] = {
                               .replies_to = KIND(ASSAY_KIND_CLAIM) |
                                             KIND(ASSAY_KIND_SOURCE) |
                                             KIND(ASSAY_KIND_VERDICT),
-                              .challenge_word = "Challenged"},
+                              .challenge_word = "Challenged",
+                              .waiting_rank = 3,
+                              .is_searched = true},
     [ASSAY_KIND_CARRY] = {.name = "carry",
                           .text = "note",
                           .about_one = ON,
                           .replies_to = ALL_SAID & ~(KIND(ASSAY_KIND_CARRY) |
-                                                     KIND(ASSAY_KIND_RETRACT))},
+                                                     KIND(ASSAY_KIND_RETRACT)),
+                          .waiting_rank = 6},
     [ASSAY_KIND_RETRACT] = {.name = "retract",
                             .text = "reason",
                             .text_rule = "a retraction must have a reason",
@@ -85,7 +100,8 @@ static const struct assay_kind_row rows[] = {
     [ASSAY_KIND_PUBLISH] = {.name = "publish", .text = "note"},
     [ASSAY_KIND_SCHEDULE] = {.name = "schedule",
                              .text = "note",
-                             .about_one = ON},
+                             .about_one = ON,
+                             .waiting_rank = 9},
     [ASSAY_KIND_DESK] = {.name = "desk",
                          .text = "node",
                          .text_rule = "a desk record must have a node",
@@ -186,6 +202,20 @@ bool assay_kind_replies_to(uint64_t kind, uint64_t on)
 
     return row != NULL &&
            (row->replies_to & KIND(on < KIND_BITS ? on : 0)) != 0;
+}
+
+bool assay_kind_is_check_reply(uint64_t kind)
+{
+    const struct assay_kind_row *row = assay_kind_row(kind);
+
+    return row != NULL && row->replies_to != 0 && kind != ASSAY_KIND_RETRACT;
+}
+
+bool assay_kind_is_objection(uint64_t kind)
+{
+    const struct assay_kind_row *row = assay_kind_row(kind);
+
+    return row != NULL && row->challenge_word != NULL;
 }
 
 uint32_t assay_relation_bit(uint64_t relation)

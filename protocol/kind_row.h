@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * kind_row.h - the table of kinds. Each kind of record has a row in kind.c that
- * says how its records are read, checked, exported and shown. Not installed.
+ * says how its records are read, checked, exported, listed and shown. Not
+ * installed.
  */
 #ifndef ASSAY_PROTOCOL_KIND_ROW_H
 #define ASSAY_PROTOCOL_KIND_ROW_H
@@ -33,6 +34,10 @@ struct assay_kind_row {
                             export of a record includes its replies. */
     const char *challenge_word; /* What the chain says of a team that objects
                                    with it: "Challenged"; NULL: no objection. */
+    /* Its place in the list of drafts, from 1; 0: it is not listed. What goes
+     * out with an earlier entry gets none of its own. */
+    unsigned waiting_rank;
+    bool is_searched; /* A search finds its texts, and leads to its claim. */
 };
 
 /* The row of a kind; NULL if the kind is unknown. */
@@ -44,6 +49,13 @@ uint64_t assay_kind_next(uint64_t kind);
 /* Whether records of a kind reply to records of the kind on; 0 stands for any
  * unknown kind. */
 bool assay_kind_replies_to(uint64_t kind, uint64_t on);
+
+/* Whether records of a kind belong to the check of the record that they are on:
+ * all replies but retractions. Removals and takedowns reach them. */
+bool assay_kind_is_check_reply(uint64_t kind);
+
+/* Whether the kind has a challenge_word. */
+bool assay_kind_is_objection(uint64_t kind);
 
 /* The bit of a relation in a row: all links share one. 0 for relations that
  * records of every kind may have. */

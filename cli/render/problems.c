@@ -2,6 +2,7 @@
 #include "problems.h"
 
 #include "formats/quote/cut.h"
+#include "protocol/kind_row.h"
 #include "protocol/rules/trace.h"
 #include "store/fact_check/history.h"
 #include "store/fact_check/source_tree.h"
@@ -92,7 +93,7 @@ static void look_at_replies(const struct survey *survey,
         const struct assay_record *record = &reply->item.row->record;
 
         look_at_item(survey, &reply->item);
-        if (record->payload.kind == ASSAY_KIND_CHALLENGE &&
+        if (assay_kind_is_objection(record->payload.kind) &&
             assay_record_about(record, ASSAY_REL_REVIEWS) == NULL &&
             store_item_is_live(&reply->item) && !reply->item.is_waiting) {
             add(survey,

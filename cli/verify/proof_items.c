@@ -2,6 +2,7 @@
 #include "proof_items.h"
 
 #include "proof_roots.h"
+#include "protocol/kind_row.h"
 #include "protocol/rules/retraction.h"
 
 /* Room for some 10,000 sources. Parts that are joined share their records, so a
@@ -84,6 +85,45 @@ static void find_doubt(struct cli_proof_reader *reader,
     }
 }
 
+/* A place among the objections of all kinds to a record. */
+struct objections {
+    const struct assay_proof *proof;
+    const struct assay_id *on;
+    uint64_t kind;
+    uint64_t cursor;
+};
+
+/* NULL behind the last. */
+static const struct assay_record *next_objection(struct objections *at)
+{
+    do {
+        const struct assay_record *record =
+            assay_kind_is_objection(at->kind)
+                ? cli_proof_next_on(at->proof, at->on,
+                                    (enum assay_kind)at->kind, &at->cursor)
+                : NULL;
+
+        if (record != NULL) {
+            return record;
+        }
+        at->kind = assay_kind_next(at->kind);
+        at->cursor = 0;
+    } while (at->kind != 0);
+    return NULL;
+}
+
+static size_t count_objections(const struct assay_proof *proof,
+                               const struct assay_id *on)
+{
+    struct objections objections = {.proof = proof, .on = on};
+    size_t count = 0;
+
+    while (next_objection(&objections) != NULL) {
+        count++;
+    }
+    return count;
+}
+
 void *cli_proof_alloc(struct cli_proof_reader *reader, size_t count,
                       size_t size)
 {
@@ -116,18 +156,6 @@ const struct assay_record *cli_proof_next_on(const struct assay_proof *proof,
         }
     }
     return NULL;
-}
-
-size_t cli_proof_count_on(const struct assay_proof *proof,
-                          const struct assay_id *id, enum assay_kind kind)
-{
-    uint64_t cursor = 0;
-    size_t count = 0;
-
-    while (cli_proof_next_on(proof, id, kind, &cursor) != NULL) {
-        count++;
-    }
-    return count;
 }
 
 void cli_proof_item(struct cli_proof_reader *reader,
@@ -188,14 +216,12 @@ void cli_proof_challenges(struct cli_proof_reader *reader,
                           const struct assay_id *on,
                           struct store_replies *replies_out)
 {
-    const size_t count =
-        cli_proof_count_on(reader->proof, on, ASSAY_KIND_CHALLENGE);
+    const size_t count = count_objections(reader->proof, on);
     struct store_reply *list = cli_proof_alloc(reader, count, sizeof(*list));
-    uint64_t cursor = 0;
+    struct objections objections = {.proof = reader->proof, .on = on};
 
     for (size_t i = 0; list != NULL && i < count; i++) {
-        const struct assay_record *record =
-            cli_proof_next_on(reader->proof, on, ASSAY_KIND_CHALLENGE, &cursor);
+        const struct assay_record *record = next_objection(&objections);
 
         cli_proof_item(reader, record, &list[i].item);
         list[i].text = note_of(record);

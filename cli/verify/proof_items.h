@@ -35,9 +35,6 @@ const struct assay_record *cli_proof_next_on(const struct assay_proof *proof,
                                              enum assay_kind kind,
                                              uint64_t *cursor);
 
-/* The number of those records. */
-size_t cli_proof_count_on(const struct assay_proof *proof,
-                          const struct assay_id *id, enum assay_kind kind);
 
 void cli_proof_item(struct cli_proof_reader *reader,
                     const struct assay_record *record,

@@ -2,6 +2,7 @@
 #include "fields.h"
 
 #include "../words/url_terms.h"
+#include "protocol/kind_row.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
 #include "store/chain/chain.h"
@@ -101,7 +102,9 @@ static void add_capture(struct search_fields *fields, struct assay_bytes body)
 
 bool search_fields_has_kind(uint64_t kind)
 {
-    return kind >= ASSAY_KIND_CAPTURE && kind <= ASSAY_KIND_CHALLENGE;
+    const struct assay_kind_row *row = assay_kind_row(kind);
+
+    return row != NULL && row->is_searched;
 }
 
 void search_fields_of(const struct assay_record *record,

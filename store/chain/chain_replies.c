@@ -118,7 +118,7 @@ static enum assay_err gather_challenges(struct store_chain_walk *walk,
 
     for (uint64_t kind = assay_kind_next(0); err == ASSAY_OK && kind != 0;
          kind = assay_kind_next(kind)) {
-        if (assay_kind_row(kind)->challenge_word != NULL) {
+        if (assay_kind_is_objection(kind)) {
             err = gather(walk, on, (enum assay_kind)kind, assay_record_is_on,
                          list);
         }

@@ -10,6 +10,7 @@
 #include "../teams/trust.h"
 #include "gate.h"
 #include "imports.h"
+#include "protocol/kind_row.h"
 #include "reports.h"
 
 #define ITEMS 5
@@ -213,15 +214,17 @@ static bool is_named_by_counted(struct store_view *view,
                                 const struct store_teams *counted,
                                 const struct assay_id *id)
 {
-    static const enum assay_kind kinds[] = {
-        ASSAY_KIND_CLAIM, ASSAY_KIND_SOURCE,    ASSAY_KIND_VERDICT,
-        ASSAY_KIND_LINK,  ASSAY_KIND_CHALLENGE, ASSAY_KIND_CARRY};
     struct store_row row;
 
-    for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++) {
+    for (uint64_t kind = assay_kind_next(0); kind != 0;
+         kind = assay_kind_next(kind)) {
+        const bool may_show =
+            kind == ASSAY_KIND_CLAIM ||
+            (assay_kind_is_check_reply(kind) && kind != ASSAY_KIND_ENDORSE);
         uint64_t lsn = 0;
 
-        while (store_refs_next(view, id, kinds[i], &lsn, &row) == ASSAY_OK) {
+        while (may_show &&
+               store_refs_next(view, id, kind, &lsn, &row) == ASSAY_OK) {
             if (is_counted(view, counted, &row)) {
                 return true;
             }

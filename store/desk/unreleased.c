@@ -7,6 +7,7 @@
 #include "../lsn_memo.h"
 #include "../refs.h"
 #include "../view_rules.h"
+#include "protocol/kind_row.h"
 #include "protocol/rules/holding.h"
 #include "system/array.h"
 
@@ -90,9 +91,13 @@ static enum assay_err take_new(struct listing *listing,
     struct store_row row;
 
     for (uint64_t kind = ASSAY_KIND_CAPTURE;
-         err == ASSAY_E_NOT_FOUND && kind < ASSAY_KIND_NOTE; kind++) {
+         err == ASSAY_E_NOT_FOUND && kind != 0; kind = assay_kind_next(kind)) {
         uint64_t lsn = after_lsn;
 
+        if (kind >= ASSAY_KIND_NOTE &&
+            assay_kind_row(kind)->waiting_rank == 0) {
+            continue;
+        }
         do {
             err = store_refs_next(listing->view, team, kind, &lsn, &row);
             err = err == ASSAY_OK ? take(listing, &row) : err;

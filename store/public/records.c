@@ -74,8 +74,7 @@ static bool is_objection(const struct assay_record *record)
     uint64_t kind = record->payload.kind;
 
     return kind == ASSAY_KIND_CARRY ||
-           (assay_kind_is_known(kind) &&
-            assay_kind_row(kind)->challenge_word != NULL &&
+           (assay_kind_is_objection(kind) &&
             assay_record_about(record, ASSAY_REL_REVIEWS) == NULL);
 }
 
@@ -152,6 +151,21 @@ static bool brings_along(struct store_visibility *visibility,
            is_wanted(visibility, record) && is_public(visibility, record);
 }
 
+static bool is_cited(struct store_visibility *visibility,
+                     const struct assay_id *source)
+{
+    const uint32_t cites = assay_relation_bit(ASSAY_REL_CITES);
+
+    for (uint64_t kind = assay_kind_next(0); kind != 0;
+         kind = assay_kind_next(kind)) {
+        if ((assay_kind_row(kind)->about_any & cites) != 0 &&
+            is_named(visibility, source, (enum assay_kind)kind, brings_along)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool is_needed(struct store_visibility *visibility,
                       const struct assay_record *record)
 {
@@ -163,8 +177,7 @@ static bool is_needed(struct store_visibility *visibility,
                is_named(visibility, id, ASSAY_KIND_SOURCE, brings_along) ||
                is_named(visibility, id, ASSAY_KIND_LINK, brings_along);
     case ASSAY_KIND_SOURCE:
-        return is_named(visibility, id, ASSAY_KIND_VERDICT, brings_along) ||
-               is_named(visibility, id, ASSAY_KIND_CHALLENGE, brings_along);
+        return is_cited(visibility, id);
     default:
         return false;
     }

@@ -5,19 +5,12 @@
 #include "../fact_check/wordings.h"
 #include "../log.h"
 #include "../refs.h"
+#include "protocol/kind_row.h"
 #include "protocol/rules/ancestry.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/retraction.h"
 #include "system/array.h"
 #include "visibility.h"
-
-/* What may be on a claim. From REPLIES on, it may be on other records, too. */
-static const enum assay_kind kinds[] = {
-    ASSAY_KIND_SOURCE,    ASSAY_KIND_VERDICT, ASSAY_KIND_LINK,
-    ASSAY_KIND_CHALLENGE, ASSAY_KIND_ENDORSE, ASSAY_KIND_CARRY};
-
-#define KIND_COUNT (sizeof(kinds) / sizeof(kinds[0]))
-#define REPLIES 3
 
 /* ASSAY_E_NOT_FOUND if the record is another team's. */
 static enum assay_err find_own(struct store_view *view,
@@ -70,22 +63,34 @@ static enum assay_err read_removal(struct store_view *view,
     return ASSAY_OK;
 }
 
+/* A reply that is on the wrong kind of record is still reached, unless its kind
+ * is only for claims. */
+static bool may_be_on(uint64_t kind, const struct assay_record *record)
+{
+    return assay_kind_is_check_reply(kind) &&
+           (record->payload.kind == ASSAY_KIND_CLAIM ||
+            assay_kind_row(kind)->replies_to != UINT64_C(1)
+                                                    << ASSAY_KIND_CLAIM);
+}
+
 static enum assay_err add_replies(struct store_view *view,
                                   const struct assay_record *record,
                                   struct store_lsn_set *all)
 {
-    const bool is_claim = record->payload.kind == ASSAY_KIND_CLAIM;
     struct store_row row;
     enum assay_err err = ASSAY_OK;
 
-    for (size_t i = is_claim ? 0 : REPLIES; err == ASSAY_OK && i < KIND_COUNT;
-         i++) {
+    for (uint64_t kind = assay_kind_next(0); err == ASSAY_OK && kind != 0;
+         kind = assay_kind_next(kind)) {
         uint64_t lsn = 0;
 
+        if (!may_be_on(kind, record)) {
+            continue;
+        }
         while (err == ASSAY_OK) {
-            err = store_refs_next(view, &record->id, kinds[i], &lsn, &row);
+            err = store_refs_next(view, &record->id, kind, &lsn, &row);
             if (err == ASSAY_OK &&
-                (kinds[i] == ASSAY_KIND_LINK ||
+                (kind == ASSAY_KIND_LINK ||
                  assay_record_is_on(&row.record, &record->id))) {
                 err = store_lsn_set_add(all, lsn);
             }
@@ -169,14 +174,9 @@ static enum assay_err aim(struct store_view *view, const struct assay_id *team,
     return err;
 }
 
-static bool can_acknowledge(enum assay_kind kind)
+static bool can_acknowledge(uint64_t kind)
 {
-    for (size_t i = 0; i < KIND_COUNT; i++) {
-        if (kinds[i] == kind) {
-            return true;
-        }
-    }
-    return kind == ASSAY_KIND_PUBLISH;
+    return assay_kind_is_check_reply(kind) || kind == ASSAY_KIND_PUBLISH;
 }
 
 /* Adds the LSNs of a team's removals of a check to an array. A batch reads all

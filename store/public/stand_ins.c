@@ -4,6 +4,7 @@
 #include "../chain/lineage.h"
 #include "../log.h"
 #include "../refs.h"
+#include "protocol/kind_row.h"
 #include "system/array.h"
 
 struct listing {
@@ -36,17 +37,15 @@ static void add(const struct listing *listing,
 static enum assay_err add_own_replies(const struct listing *listing,
                                       const struct assay_id *foreign)
 {
-    static const enum assay_kind kinds[] = {
-        ASSAY_KIND_SOURCE,    ASSAY_KIND_VERDICT, ASSAY_KIND_LINK,
-        ASSAY_KIND_CHALLENGE, ASSAY_KIND_ENDORSE, ASSAY_KIND_CARRY};
     struct store_row row;
     enum assay_err err = ASSAY_OK;
 
-    for (size_t i = 0; err == ASSAY_OK && i < sizeof(kinds) / sizeof(*kinds);
-         i++) {
+    for (uint64_t kind = assay_kind_next(0); err == ASSAY_OK && kind != 0;
+         kind = assay_kind_next(kind)) {
         uint64_t lsn = 0;
 
-        while ((err = store_refs_next(listing->view, foreign, kinds[i], &lsn,
+        while (assay_kind_is_check_reply(kind) &&
+               (err = store_refs_next(listing->view, foreign, kind, &lsn,
                                       &row)) == ASSAY_OK) {
             if (assay_record_is_on(&row.record, foreign) &&
                 is_own(listing, &row.record)) {

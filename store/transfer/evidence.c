@@ -78,7 +78,7 @@ static bool may_be_left_out(const struct gathering *all,
     const uint64_t kind = record->payload.kind;
     const bool is_extra =
         kind == ASSAY_KIND_SOURCE ||
-        (kind == ASSAY_KIND_CHALLENGE &&
+        (assay_kind_is_objection(kind) &&
          assay_record_about(record, ASSAY_REL_REVIEWS) == NULL) ||
         (kind == ASSAY_KIND_LINK && !store_links_gives_shape(record)) ||
         (kind == ASSAY_KIND_VERDICT && all->choice.others_max == 0);

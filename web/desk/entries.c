@@ -5,6 +5,7 @@
 #include "../json/waiting.h"
 #include "../room/reports.h"
 #include "notes.h"
+#include "protocol/kind_row.h"
 #include "store/chain/answer.h"
 #include "store/chain/lineage.h"
 #include "store/fact_check/state.h"
@@ -193,7 +194,7 @@ static void finish_object(struct web_desk_call *call, json_t *object)
         fmt_doc_put(&call->doc, object, "signed",
                     web_entry_bytes(call, &row.record));
     } else if (find_row(call, json_object_get(object, "record"), &row) &&
-               row.record.payload.kind == ASSAY_KIND_CHALLENGE) {
+               assay_kind_is_objection(row.record.payload.kind)) {
         fmt_doc_put(&call->doc, object, "answer",
                     store_answer_find(call->view, &row.record, &answer,
                                       &text) == ASSAY_OK

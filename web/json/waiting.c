@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "waiting.h"
 
+#include "protocol/kind_row.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/names.h"
 #include "protocol/rules/trace.h"
@@ -14,17 +15,37 @@
 #include "store/view_rules.h"
 #include "system/array.h"
 
-/* What goes out with an earlier entry gets none of its own. */
-static const uint64_t kinds[] = {
-    ASSAY_KIND_VERDICT, ASSAY_KIND_CLAIM,   ASSAY_KIND_CHALLENGE,
-    ASSAY_KIND_SOURCE,  ASSAY_KIND_LINK,    ASSAY_KIND_CARRY,
-    ASSAY_KIND_ENDORSE, ASSAY_KIND_CAPTURE, ASSAY_KIND_SCHEDULE};
-
 struct walk {
     struct store_view *view;
     web_waiting_fn visit;
     void *context;
 };
+
+/* Orders kinds by their rank, then by number. 0 for those that are not listed.
+ */
+static uint64_t order_of(uint64_t kind)
+{
+    const struct assay_kind_row *row = assay_kind_row(kind);
+
+    return row != NULL && row->waiting_rank != 0
+               ? (uint64_t)row->waiting_rank << 32 | kind
+               : 0;
+}
+
+/* The listed kind after this one; 0 after the last. Begin with 0. */
+static uint64_t next_kind(uint64_t after)
+{
+    uint64_t next = 0;
+
+    for (uint64_t kind = assay_kind_next(0); kind != 0;
+         kind = assay_kind_next(kind)) {
+        if (order_of(kind) > order_of(after) &&
+            (next == 0 || order_of(kind) < order_of(next))) {
+            next = kind;
+        }
+    }
+    return next;
+}
 
 static enum assay_err find_editors(struct store_view *view,
                                    struct web_waiting *entry)
@@ -235,16 +256,15 @@ static enum assay_err add_around(const struct walk *walk,
     struct store_row row;
     enum assay_err err = ASSAY_E_NOT_FOUND;
 
-    for (size_t i = 0;
-         err == ASSAY_E_NOT_FOUND && i < sizeof(kinds) / sizeof(kinds[0]);
-         i++) {
+    for (uint64_t kind = next_kind(0); err == ASSAY_E_NOT_FOUND && kind != 0;
+         kind = next_kind(kind)) {
         uint64_t lsn = 0;
 
-        err = kinds[i] == named->record.payload.kind && is_new(named, shown)
+        err = kind == named->record.payload.kind && is_new(named, shown)
                   ? add(walk, named, shown)
                   : ASSAY_OK;
         while (err == ASSAY_OK) {
-            err = store_refs_next(walk->view, &named->record.id, kinds[i], &lsn,
+            err = store_refs_next(walk->view, &named->record.id, kind, &lsn,
                                   &row);
             if (err == ASSAY_OK && is_new(&row, shown)) {
                 err = add(walk, &row, shown);
@@ -254,16 +274,37 @@ static enum assay_err add_around(const struct walk *walk,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+/* Adds the verdicts, sources and objections that are on a record to a set. */
+static enum assay_err find_answered(struct store_view *view,
+                                    const struct assay_id *on,
+                                    struct store_lsn_set *parts)
+{
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    for (uint64_t kind = next_kind(0); kind != 0; kind = next_kind(kind)) {
+        const bool is_answered = kind == ASSAY_KIND_VERDICT ||
+                                 kind == ASSAY_KIND_SOURCE ||
+                                 assay_kind_is_objection(kind);
+        uint64_t lsn = 0;
+
+        while (is_answered && err == ASSAY_OK &&
+               store_refs_next(view, on, kind, &lsn, &row) == ASSAY_OK) {
+            if (assay_record_is_on(&row.record, on)) {
+                err = store_lsn_set_add(parts, lsn);
+            }
+        }
+    }
+    return err;
+}
+
 /* Adds the objections to a check's verdicts and sources, and the answers to all
  * objections. */
 static enum assay_err add_replies(const struct walk *walk, uint64_t claim_lsn,
                                   struct store_lsn_set *shown)
 {
-    static const uint64_t answered[] = {ASSAY_KIND_VERDICT, ASSAY_KIND_SOURCE,
-                                        ASSAY_KIND_CHALLENGE};
     struct store_lsn_set parts = {.count = 0};
     struct store_row part;
-    struct store_row row;
     enum assay_err err =
         store_lsn_set_init(&parts, store_view_last_lsn(walk->view));
 
@@ -272,16 +313,8 @@ static enum assay_err add_replies(const struct walk *walk, uint64_t claim_lsn,
     }
     for (size_t at = 0; err == ASSAY_OK && at < parts.count; at++) {
         err = store_view_by_lsn(walk->view, parts.list[at], &part);
-        for (size_t i = 0; i < sizeof(answered) / sizeof(answered[0]); i++) {
-            uint64_t lsn = 0;
-
-            while (err == ASSAY_OK &&
-                   store_refs_next(walk->view, &part.record.id, answered[i],
-                                   &lsn, &row) == ASSAY_OK) {
-                if (assay_record_is_on(&row.record, &part.record.id)) {
-                    err = store_lsn_set_add(&parts, lsn);
-                }
-            }
+        if (err == ASSAY_OK) {
+            err = find_answered(walk->view, &part.record.id, &parts);
         }
         if (err == ASSAY_OK && at > 0) {
             err = add_around(walk, &part, shown);
@@ -409,7 +442,7 @@ static enum assay_err add_imports(const struct walk *walk,
 /* A draft's place in the list. */
 struct draft {
     uint64_t team_lsn;
-    size_t kind; /* Its index in kinds. */
+    uint64_t kind_order;
     uint64_t lsn;
 };
 
@@ -421,27 +454,26 @@ static int compare_drafts(const void *left, const void *right)
     if (a->team_lsn != b->team_lsn) {
         return system_array_order(a->team_lsn, b->team_lsn);
     }
-    return a->kind != b->kind ? system_array_order(a->kind, b->kind)
-                              : system_array_order(a->lsn, b->lsn);
+    return a->kind_order != b->kind_order
+               ? system_array_order(a->kind_order, b->kind_order)
+               : system_array_order(a->lsn, b->lsn);
 }
 
 static void add_draft(struct store_view *view, const struct assay_id *team,
                       const struct store_row *row, struct assay_buffer *drafts)
 {
-    struct draft draft = {.lsn = row->lsn};
+    struct draft draft = {.kind_order = order_of(row->record.payload.kind),
+                          .lsn = row->lsn};
     struct store_log log;
 
-    if (store_log_find(view, assay_record_log(&row->record), &log) !=
+    if (draft.kind_order == 0 ||
+        store_log_find(view, assay_record_log(&row->record), &log) !=
             ASSAY_OK ||
         (team != NULL && !assay_id_equal(team, &log.team)) ||
         store_lsn_of(view, &log.team, &draft.team_lsn) != ASSAY_OK) {
         return;
     }
-    for (; draft.kind < sizeof(kinds) / sizeof(kinds[0]); draft.kind++) {
-        if (kinds[draft.kind] == row->record.payload.kind) {
-            SYSTEM_ARRAY_ADD(drafts, draft);
-        }
-    }
+    SYSTEM_ARRAY_ADD(drafts, draft);
 }
 
 static enum assay_err add_drafts(const struct walk *walk,

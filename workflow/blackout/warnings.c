@@ -7,6 +7,7 @@
 #include "formats/quote/phrases.h"
 #include "formats/text/json_writer.h"
 #include "notes.h"
+#include "protocol/kind_row.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
 #include "store/captures/page.h"
@@ -231,6 +232,13 @@ static void read_file(struct search *search, const struct assay_place *place)
     store_page_close(&page);
 }
 
+static bool is_for_readers(uint64_t kind)
+{
+    const struct assay_kind_row *row = assay_kind_row(kind);
+
+    return row != NULL && (row->is_searched || row->replies_to != 0);
+}
+
 static void read_record(struct search *search, const struct store_row *row)
 {
     const struct assay_place *place = NULL;
@@ -239,8 +247,7 @@ static void read_record(struct search *search, const struct store_row *row)
 
     search->read_count++;
     search->kind = row->record.payload.kind;
-    if (assay_kind_is_authority(search->kind) ||
-        search->kind >= ASSAY_KIND_PUBLISH ||
+    if (!is_for_readers(search->kind) ||
         store_gate_shows(search->view, STORE_ANYBODY, &row->record,
                          &is_public) != ASSAY_OK ||
         !is_public || !blackout_body_read(&row->record, &body)) {

@@ -92,6 +92,9 @@ static void every_row_is_whole(void **state)
             assert_int_equal(row->replies_to != 0, is_on);
         }
         assert_true(row->challenge_word == NULL || is_on);
+        /* Nobody could find or publish such a record. */
+        assert_true(!assay_kind_is_check_reply(kind) || row->waiting_rank > 0);
+        assert_true(!assay_kind_is_objection(kind) || row->is_searched);
     }
 }
 

@@ -2,6 +2,10 @@
 /* The date, the wording and the state that readers get of a check. */
 #include "desk.h"
 
+#include "cli/write/record_builder.h"
+#include "protocol/kind_row.h"
+#include "store/public/removal.h"
+#include "store/rows.h"
 #include "web/site/answer.h"
 
 #include <stdio.h>
@@ -283,10 +287,97 @@ static void an_erased_verdict_has_no_day_of_publication(void **state)
     assert_null(strstr(answer, " published: "));
 }
 
+/* Signs a draft whose text is "Wombat" and the name of its kind. */
+static struct desk_id write_draft(struct desk *desk, uint64_t kind,
+                                  const struct assay_about about[3])
+{
+    struct cli_context *context = desk_context(desk);
+    struct cli_signer signer = {.secret = NULL};
+    struct store_batch *batch = NULL;
+    static struct cli_builder builder;
+    struct assay_id id;
+    char text[64];
+
+    (void)snprintf(text, sizeof(text), "Wombat%s", assay_kind_name(kind));
+    cli_builder_begin(&builder, (enum assay_kind)kind);
+    for (size_t i = 0; i < 3 && about[i].relation != 0; i++) {
+        builder.store.about[builder.store.about_count++] = about[i];
+    }
+    assay_note_write(&(struct assay_note){assay_bytes_of(text)}, builder.salt,
+                     &builder.writer);
+    assert_int_equal(cli_builder_end(&builder), CLI_DONE);
+    assert_int_equal(cli_signer_choose(context, false, &signer), CLI_DONE);
+    assert_int_equal(cli_signer_unlock(context, &signer), CLI_DONE);
+    assert_int_equal(cli_context_batch(context, &batch), CLI_DONE);
+    builder.store.grant_id = signer.grant;
+    builder.store.time_s = desk->now_s;
+    assert_int_equal(store_author_write(batch, &builder.store,
+                                        signer.secret->bytes, &id, NULL),
+                     ASSAY_OK);
+    assert_int_equal(cli_context_batch_end(context, batch, CLI_DONE), CLI_DONE);
+    cli_signer_clear(&signer);
+    return desk_newest(desk, (enum assay_kind)kind);
+}
+
+static bool removal_reaches(struct desk *desk, struct desk_id claim,
+                            struct desk_id record)
+{
+    struct store_view *view = desk_view(desk);
+    struct store_lineage_entry wording = {.id = claim.id};
+    struct store_lsn_set all;
+    uint64_t lsn = 0;
+
+    assert_int_equal(store_lsn_of(view, &record.id, &lsn), ASSAY_OK);
+    assert_int_equal(store_removal_gather(view,
+                                          &(struct store_lineage){&wording, 1},
+                                          &desk->team.id, &all),
+                     ASSAY_OK);
+    const bool reaches = store_lsn_set_has(&all, lsn);
+
+    store_lsn_set_clear(&all);
+    return reaches;
+}
+
+static void each_reply_is_listed_and_found_as_its_row_says(void **state)
+{
+    struct desk *desk = *state;
+    const struct desk_id claim = add_claim(desk);
+    const struct desk_id verdict = rate(desk, claim, "false");
+    const struct desk_id other =
+        DESK_RUN(desk, "claim", "add", "--text", "No.");
+    char word[64];
+
+    for (uint64_t kind = assay_kind_next(0); kind != 0;
+         kind = assay_kind_next(kind)) {
+        const struct assay_kind_row *row = assay_kind_row(kind);
+        const bool is_on_claim = assay_kind_replies_to(kind, ASSAY_KIND_CLAIM);
+        struct assay_about about[3] = {
+            {ASSAY_REL_ON, is_on_claim ? claim.id : verdict.id},
+            {ASSAY_REL_HELD_FOR, desk->team.id}};
+
+        if (!assay_kind_is_check_reply(kind) || row->body != ASSAY_BODY_NOTE) {
+            continue;
+        }
+        if ((row->about_one & assay_relation_bit(ASSAY_REL_REPEATS)) != 0) {
+            about[2] = (struct assay_about){ASSAY_REL_REPEATS, other.id};
+        }
+        const struct desk_id draft = write_draft(desk, kind, about);
+
+        assert_true(removal_reaches(desk, claim, draft));
+        assert_int_equal(DESK_TRY(desk, "list", "waiting"), CLI_DONE);
+        (void)snprintf(word, sizeof(word), "%.14s", draft.text);
+        ASSERT_CONTAINS(desk->out, word);
+        (void)snprintf(word, sizeof(word), "Wombat%s", row->name);
+        assert_int_equal(DESK_TRY(desk, "search", word) == CLI_DONE,
+                         row->is_searched);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         DESK_TEST(a_check_is_dated_by_its_publication),
+        DESK_TEST(each_reply_is_listed_and_found_as_its_row_says),
         DESK_TEST(a_rating_stays_with_its_text),
         DESK_TEST(an_address_leads_over_more_wordings_than_are_joined),
         DESK_TEST(what_was_taken_back_is_not_unchecked),
