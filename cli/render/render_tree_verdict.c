@@ -160,7 +160,10 @@ void cli_tree_verdict(struct cli_tree *tree,
         cli_end(term);
     }
     if (verdict->item.publication.is_moved) {
-        cli_put(term, CLI_DIM, "Only the address differs from ");
+        cli_put(term, CLI_DIM,
+                verdict->item.publication.is_minor_edit
+                    ? "A minor edit of "
+                    : "Only the address differs from ");
         cli_tree_named(tree, ASSAY_ID_VERDICT,
                        &verdict->item.publication.moved_from);
         cli_end(term);

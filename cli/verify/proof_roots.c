@@ -139,6 +139,17 @@ static void add_cited(const struct assay_proof *proof,
     }
 }
 
+static bool was_public(const struct assay_proof *proof,
+                       const struct assay_record *record)
+{
+    struct assay_publication publication;
+
+    return assay_publication_find(assay_proof_view(proof),
+                                  assay_proof_validity(proof), record,
+                                  &publication) != ASSAY_OK ||
+           publication.was_public;
+}
+
 const struct assay_record *
 cli_proof_successor(const struct assay_proof *proof,
                     const struct assay_proof_item *source)
@@ -147,6 +158,7 @@ cli_proof_successor(const struct assay_proof *proof,
     const struct assay_id *claim =
         assay_record_about(source->record, ASSAY_REL_ON);
     struct assay_record other = *source->record;
+    struct assay_record edit;
     struct assay_source old;
     uint64_t cursor = 0;
 
@@ -154,6 +166,16 @@ cli_proof_successor(const struct assay_proof *proof,
         assay_publication_follow(view, assay_proof_validity(proof), &other) ==
             ASSAY_OK) {
         return assay_proof_find(proof, &other.id);
+    }
+    while (source->is_retracted && source->record->body.data == NULL &&
+           view->next_naming(view->context, &source->record->id,
+                             ASSAY_KIND_SOURCE, &cursor, &edit) == ASSAY_OK) {
+        if (assay_record_names(&edit, ASSAY_REL_EDIT_OF, &source->record->id) &&
+            is_live(proof, &edit) &&
+            is_same_team(proof, &edit, source->record) &&
+            !was_public(proof, source->record)) {
+            return assay_proof_find(proof, &edit.id);
+        }
     }
     if (!source->is_retracted || claim == NULL || other.body.data == NULL ||
         assay_source_read(other.body, &old, NULL) != ASSAY_OK) {
@@ -191,7 +213,8 @@ bool cli_proof_has_later_version(const struct assay_proof *proof,
            view->next_naming(view->context, claim, ASSAY_KIND_SOURCE, &cursor,
                              &other) == ASSAY_OK) {
         if (is_later(&other, record) && is_same_team(proof, &other, record) &&
-            assay_trace_may_be_same_evidence(source, &other)) {
+            (assay_record_names(&other, ASSAY_REL_EDIT_OF, &record->id) ||
+             assay_trace_may_be_same_evidence(source, &other))) {
             return true;
         }
     }

@@ -423,8 +423,11 @@ static bool is_buried(const struct pair *pair,
 static bool lacks_only_address(const struct pair *pair,
                                const struct assay_proof_item *item)
 {
+    const struct assay_publication publication =
+        publication_of(pair->merged, item->record);
+
     return assay_proof_find(pair->first, &item->record->id) == NULL &&
-           publication_of(pair->merged, item->record).is_moved &&
+           publication.is_moved && !publication.is_minor_edit &&
            corrects(pair->first, item) &&
            (!item->review.is_open ||
             assay_proof_find(pair->first, &item->review.mark) != NULL);

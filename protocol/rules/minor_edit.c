@@ -4,6 +4,7 @@
 #include "../text.h"
 #include "article.h"
 #include "holding.h"
+#include "retraction.h"
 #include "trace.h"
 
 /* The zero of each script's ten digits, in Unicode's basic plane. */
@@ -76,7 +77,8 @@ static bool read_verdict(const struct assay_record *record,
            assay_verdict_read(record->body, verdict_out, NULL) == ASSAY_OK;
 }
 
-/* Otherwise a desk could undo a correction by mending the version before it. */
+/* Otherwise a desk could undo a correction by mending the version before it.
+ * Another minor edit of that version is no correction. */
 static enum assay_err replaces_only_drafts(const struct assay_log_view *view,
                                            struct assay_validity *validity,
                                            const struct assay_record *verdict,
@@ -96,12 +98,42 @@ static enum assay_err replaces_only_drafts(const struct assay_log_view *view,
             continue;
         }
         err = view->load(view->context, &about->id, &other);
-        if (err == ASSAY_OK) {
+        if (err == ASSAY_OK &&
+            !assay_record_names(&other, ASSAY_REL_MINOR_EDIT_OF,
+                                &earlier->id)) {
             err = assay_holding_waits(view, validity, &other, &waits);
         }
         err = assay_allow_not_found(err);
     }
     return waits ? err : ASSAY_E_NOT_FOUND;
+}
+
+/* Whether both are one team's, and no withdrawn verdict comes back. A black-out
+ * of the earlier version withdraws nothing. */
+static enum assay_err continues(const struct assay_log_view *view,
+                                struct assay_validity *validity,
+                                const struct assay_record *verdict,
+                                const struct assay_record *earlier)
+{
+    struct assay_validity_result now;
+    struct assay_validity_result then;
+    struct assay_record retraction;
+    enum assay_err err = assay_validity_of(validity, verdict, &now);
+
+    if (err == ASSAY_OK) {
+        err = assay_validity_of(validity, earlier, &then);
+    }
+    if (err == ASSAY_OK && now.state == ASSAY_STANDS &&
+        then.state == ASSAY_STANDS &&
+        assay_id_equal(&now.authority->team, &then.authority->team) &&
+        assay_retraction_find(view, validity, earlier, then.authority,
+                              &retraction) == ASSAY_OK &&
+        assay_retraction_blacks_out(&retraction)) {
+        return ASSAY_OK;
+    }
+    return err == ASSAY_OK
+               ? assay_article_continues(view, validity, verdict, earlier)
+               : err;
 }
 
 const char *assay_minor_claim_obstacle(const struct assay_claim *now,
@@ -176,7 +208,6 @@ enum assay_err assay_minor_edit_of(const struct assay_log_view *view,
         return ASSAY_E_NOT_FOUND;
     }
     err = replaces_only_drafts(view, validity, verdict, earlier_out);
-    return err == ASSAY_OK
-               ? assay_article_continues(view, validity, verdict, earlier_out)
-               : err;
+    return err == ASSAY_OK ? continues(view, validity, verdict, earlier_out)
+                           : err;
 }

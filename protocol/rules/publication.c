@@ -3,6 +3,7 @@
 
 #include "article.h"
 #include "holding.h"
+#include "minor_edit.h"
 #include "retraction.h"
 #include "standing.h"
 
@@ -205,67 +206,78 @@ static enum assay_err find_original(const struct rules *rules,
     return is_copy ? ASSAY_OK : ASSAY_E_NOT_FOUND;
 }
 
-static enum assay_err date_by_originals(const struct rules *rules,
-                                        const struct assay_record *record,
-                                        struct assay_publication *publication)
+/* Moves to the original of a copy. ASSAY_E_NOT_FOUND unless both were public.
+ */
+static enum assay_err step_to_original(const struct rules *rules, bool is_first,
+                                       struct assay_record *version,
+                                       struct assay_publication *publication)
 {
-    struct assay_record copy = *record;
     struct assay_record original;
     struct assay_record retraction;
     struct assay_publication earlier;
+    enum assay_err err = find_original(rules, version, &original, &retraction);
 
-    for (size_t step = 0; step < ASSAY_ORIGINALS_MAX; step++) {
-        enum assay_err err =
-            find_original(rules, &copy, &original, &retraction);
-
-        if (err == ASSAY_OK) {
-            err = date_alone(rules, &original, &earlier);
-        }
-        if (err != ASSAY_OK || !earlier.was_public) {
-            return assay_allow_not_found(err);
-        }
-        if (step == 0 && !publication->is_moved) {
-            publication->is_copy = true;
-            publication->blackout = retraction.id;
-            publication->blackout_s = retraction.payload.time_s;
-        }
-        publication->time_s = earlier.time_s;
-        publication->by = earlier.by;
-        publication->origin = original.id;
-        copy = original;
+    if (err == ASSAY_OK) {
+        err = date_alone(rules, &original, &earlier);
     }
+    if (err != ASSAY_OK || !earlier.was_public) {
+        return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
+    }
+    if (is_first) {
+        publication->is_copy = true;
+        publication->blackout = retraction.id;
+        publication->blackout_s = retraction.payload.time_s;
+    }
+    *version = original;
     return ASSAY_OK;
 }
 
-/* Goes back to the article's first address, and from there to the originals. */
+/* Moves to the version before a move or a minor edit. The publication still has
+ * the date of the later one. */
+static enum assay_err step_before_move(const struct rules *rules,
+                                       struct assay_record *version,
+                                       struct assay_publication *publication)
+{
+    const struct assay_record later = *version;
+    const enum assay_err err =
+        assay_publication_before_move(rules->view, rules->validity, version);
+
+    if (err == ASSAY_OK && !publication->is_moved) {
+        publication->is_moved = true;
+        publication->is_minor_edit =
+            assay_record_names(&later, ASSAY_REL_MINOR_EDIT_OF, &version->id);
+        publication->moved_from = version->id;
+        publication->moved_by = publication->by;
+        publication->moved_s = publication->time_s;
+    }
+    return err;
+}
+
+/* Goes back to the origin, over black-outs, moves and minor edits. */
 static enum assay_err date_by_versions(const struct rules *rules,
                                        const struct assay_record *record,
                                        struct assay_publication *publication)
 {
-    struct assay_record first = *record;
+    struct assay_record version = *record;
     struct assay_publication earlier;
     enum assay_err err = ASSAY_OK;
 
     for (size_t step = 0; err == ASSAY_OK && step < ASSAY_ORIGINALS_MAX;
          step++) {
-        err =
-            assay_publication_before_move(rules->view, rules->validity, &first);
-        if (err == ASSAY_OK && step == 0) {
-            publication->is_moved = true;
-            publication->moved_from = first.id;
-            publication->moved_by = publication->by;
-            publication->moved_s = publication->time_s;
+        err = step_to_original(rules, step == 0, &version, publication);
+        if (err == ASSAY_E_NOT_FOUND) {
+            err = step_before_move(rules, &version, publication);
+        }
+        if (err == ASSAY_OK) {
+            err = date_alone(rules, &version, &earlier);
+        }
+        if (err == ASSAY_OK) {
+            publication->time_s = earlier.time_s;
+            publication->by = earlier.by;
+            publication->origin = version.id;
         }
     }
-    err = assay_allow_not_found(err);
-    if (err == ASSAY_OK && publication->is_moved) {
-        err = date_alone(rules, &first, &earlier);
-        publication->time_s = earlier.time_s;
-        publication->by = earlier.by;
-        publication->origin = first.id;
-    }
-    return err == ASSAY_OK ? date_by_originals(rules, &first, publication)
-                           : err;
+    return assay_allow_not_found(err);
 }
 
 /* Of several copies, the one with the smallest id; ASSAY_E_NOT_FOUND. */
@@ -347,9 +359,11 @@ enum assay_err assay_publication_before_move(const struct assay_log_view *view,
     struct assay_publication now;
     struct assay_publication then;
     struct assay_record earlier;
-    enum assay_err err =
-        assay_article_moved_from(view, validity, verdict, &earlier);
+    enum assay_err err = assay_minor_edit_of(view, validity, verdict, &earlier);
 
+    if (err == ASSAY_E_NOT_FOUND) {
+        err = assay_article_moved_from(view, validity, verdict, &earlier);
+    }
     if (err == ASSAY_OK) {
         err = date_alone(&rules, verdict, &now);
     }

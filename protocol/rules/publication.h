@@ -8,7 +8,8 @@
  * once keeps its date, whatever is retracted later. A blacked-out copy takes
  * the place of its original, and so has that one's date. So does a verdict that
  * only gives its article a new address, while both versions can be read
- * (section 12.11). Errors are the view's and ASSAY_E_NOMEM.
+ * (section 12.11), and a minor edit (section 12.12). Errors are the view's and
+ * ASSAY_E_NOMEM.
  */
 #ifndef ASSAY_PROTOCOL_RULES_PUBLICATION_H
 #define ASSAY_PROTOCOL_RULES_PUBLICATION_H
@@ -33,10 +34,11 @@ struct assay_publication {
     /* Of a copy: the retraction of its own original. */
     struct assay_id blackout;
     uint64_t blackout_s;
-    bool is_moved; /* It only gives the article a new address. If so: */
+    bool is_moved;              /* It is a move or a minor edit. If so: */
     struct assay_id moved_from; /* The version before it. */
     struct assay_id moved_by;   /* What by and time_s would otherwise be. */
     uint64_t moved_s;
+    bool is_minor_edit; /* With is_moved: it mends more than the address. */
 };
 
 ASSAY_MUST_CHECK
@@ -54,8 +56,8 @@ enum assay_err assay_publication_first_signed(const struct assay_log_view *view,
                                               const struct assay_record *record,
                                               uint64_t *time_s_out);
 
-/* Replaces a verdict by its version at the article's previous address.
- * ASSAY_E_NOT_FOUND unless it has moved. */
+/* Replaces a verdict by its version before a move or a minor edit.
+ * ASSAY_E_NOT_FOUND if it is neither. */
 ASSAY_MUST_CHECK
 enum assay_err assay_publication_before_move(const struct assay_log_view *view,
                                              struct assay_validity *validity,

@@ -6,6 +6,9 @@
 #include "protocol/rules/holding.h"
 #include "protocol/rules/trace.h"
 
+/* Earlier drafts that a version names, since a verdict may cite any of them. */
+#define DRAFTS_MAX 32
+
 #define EDITED "The source was edited."
 
 static void put_source(struct store_act *act, struct store_draft *draft,
@@ -110,11 +113,20 @@ static void put_version(struct store_act *act, const struct store_target *old,
     const bool is_draft = old->item.is_waiting;
     const bool makes_drafts = act->makes_drafts;
     struct store_draft draft = store_draft_on(ASSAY_KIND_SOURCE, &claim);
+    const struct assay_payload *earlier = &old->row.record.payload;
     struct store_target published;
+    const bool has_published = find_published(act, earlier, &published);
 
     store_act_name(act, &draft, ASSAY_REL_EDIT_OF, &id);
-    if (is_draft && find_published(act, &old->row.record.payload, &published)) {
-        store_act_name(act, &draft, ASSAY_REL_EDIT_OF, &published.item.id);
+    for (size_t i = 0; is_draft && i < earlier->about_count; i++) {
+        const struct assay_about *about = &earlier->about[i];
+
+        if (about->relation == ASSAY_REL_EDIT_OF &&
+            (draft.about_count < DRAFTS_MAX ||
+             (has_published &&
+              assay_id_equal(&about->id, &published.item.id)))) {
+            store_act_name(act, &draft, ASSAY_REL_EDIT_OF, &about->id);
+        }
     }
     act->makes_drafts = true;
     put_source(act, &draft, source);

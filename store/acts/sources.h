@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * sources.h - the versions of a source. Each names the one before it, and the
- * published one, with edit-of (docs/engineers/records.md, 12.12). Not
+ * sources.h - the versions of a source. Each names the published one and
+ * the drafts since, with edit-of (docs/engineers/records.md, 12.12). Not
  * installed.
  */
 #ifndef ASSAY_STORE_ACTS_SOURCES_H

@@ -54,6 +54,31 @@ static enum assay_err find_entered_again(struct store_chain_walk *walk,
     return err;
 }
 
+/* Readers never had the draft, so they lose nothing if its edit differs. */
+static enum assay_err find_edit(struct store_chain_walk *walk,
+                                const struct store_item *draft,
+                                struct assay_id *id_out)
+{
+    struct store_item item;
+    struct store_row row;
+    uint64_t lsn = 0;
+    enum assay_err err;
+
+    while ((err = store_refs_next(walk->view, &draft->id, ASSAY_KIND_SOURCE,
+                                  &lsn, &row)) == ASSAY_OK &&
+           (err = store_item_fill(walk->view, &row, false, &item)) ==
+               ASSAY_OK) {
+        if (assay_record_names(&row.record, ASSAY_REL_EDIT_OF, &draft->id) &&
+            is_same_team(&item, draft) &&
+            (store_item_is_live(&item) || item.publication.was_public) &&
+            store_filter_picks(walk->options->filter, &row)) {
+            *id_out = item.id;
+            break;
+        }
+    }
+    return err;
+}
+
 static enum assay_err find_later_version(struct store_chain_walk *walk,
                                          struct store_chain_source *source)
 {
@@ -68,7 +93,9 @@ static enum assay_err find_later_version(struct store_chain_walk *walk,
     while (err == ASSAY_OK && !source->has_later_version) {
         err = store_refs_next(walk->view, claim, ASSAY_KIND_SOURCE, &lsn, &row);
         if (err != ASSAY_OK ||
-            !assay_trace_may_be_same_evidence(&source->source, &row.record)) {
+            (!assay_record_names(&row.record, ASSAY_REL_EDIT_OF,
+                                 &source->item.id) &&
+             !assay_trace_may_be_same_evidence(&source->source, &row.record))) {
             continue;
         }
         err = store_item_fill(walk->view, &row, false, &item);
@@ -185,11 +212,17 @@ enum assay_err store_chain_successor(struct store_chain_walk *walk,
         return assay_id_equal(&copy.id, &source->id) ? ASSAY_E_NOT_FOUND
                                                      : ASSAY_OK;
     }
-    if (!source->is_retracted ||
-        !store_chain_can_read(source, ASSAY_KIND_SOURCE)) {
+    if (!source->is_retracted) {
         return ASSAY_E_NOT_FOUND;
     }
-    return find_entered_again(walk, source, id_out);
+    const enum assay_err err = source->is_waiting
+                                   ? find_edit(walk, source, id_out)
+                                   : ASSAY_E_NOT_FOUND;
+
+    return err == ASSAY_E_NOT_FOUND &&
+                   store_chain_can_read(source, ASSAY_KIND_SOURCE)
+               ? find_entered_again(walk, source, id_out)
+               : err;
 }
 
 enum assay_err store_chain_doubt(struct store_chain_walk *walk,

@@ -213,6 +213,18 @@ static bool changes_finding(const struct store_chain *whole,
     return false;
 }
 
+/* The edit of a wording is one event with that of its verdict. */
+static bool has_minor_edit(const struct store_chain *claim)
+{
+    for (size_t i = 0; i < claim->verdict_count; i++) {
+        if (is_public(&claim->verdicts[i]) &&
+            claim->verdicts[i].item.publication.is_minor_edit) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void visit_wording(const struct store_chain *whole,
                           const struct store_chain *claim, store_event_fn visit,
                           void *context)
@@ -222,7 +234,12 @@ static void visit_wording(const struct store_chain *whole,
     struct store_event event = publication(
         is_first ? STORE_EVENT_ENTERED : STORE_EVENT_REWORDED, &claim->item);
 
-    if (!claim->item.publication.is_copy) {
+    const bool is_minor =
+        !is_first && store_wordings_unmended(whole, claim) != claim;
+
+    event.kind = is_minor ? STORE_EVENT_MINOR_EDIT : event.kind;
+    if (!claim->item.publication.is_copy &&
+        !(is_minor && has_minor_edit(claim))) {
         visit(context, &event);
     }
     if (store_item_is_withdrawn(&claim->item) && !claim->is_replaced) {
@@ -238,8 +255,11 @@ static void visit_verdict(const struct store_chain *whole,
     const struct store_item *item = &verdict->item;
     struct store_event event = store_history_of(whole, verdict);
 
-    if (store_history_moved_from(whole, verdict) != NULL) {
-        event = (struct store_event){.kind = STORE_EVENT_MOVED,
+    if (item->publication.is_minor_edit ||
+        store_history_moved_from(whole, verdict) != NULL) {
+        event = (struct store_event){.kind = item->publication.is_minor_edit
+                                                 ? STORE_EVENT_MINOR_EDIT
+                                                 : STORE_EVENT_MOVED,
                                      .of = item,
                                      .record = item->publication.moved_by,
                                      .time_s = item->publication.moved_s};
@@ -412,10 +432,10 @@ static void notice(void *context, const struct store_event *event)
 
 const char *store_event_name(enum store_event_kind kind)
 {
-    static const char *const names[] = {NULL,        "entered",  "published",
-                                        "moved",     "reworded", "withdrawn",
-                                        "changed",   "error",    "new-facts",
-                                        "retracted", "review",   "blacked-out"};
+    static const char *const names[] = {
+        NULL,        "entered",   "published",  "moved", "minor-edit",
+        "reworded",  "withdrawn", "changed",    "error", "new-facts",
+        "retracted", "review",    "blacked-out"};
 
     return names[kind];
 }
@@ -433,8 +453,9 @@ const struct store_chain_verdict *
 store_history_moved_to(const struct store_chain *whole,
                        const struct store_chain_verdict *verdict)
 {
-    return verdict->is_superseded ? find_version(whole, verdict, has_moved_to)
-                                  : NULL;
+    return verdict->is_superseded || verdict->part == ASSAY_PART_NONE
+               ? find_version(whole, verdict, has_moved_to)
+               : NULL;
 }
 
 const struct store_chain_verdict *

@@ -13,6 +13,7 @@ enum store_event_kind {
     STORE_EVENT_ENTERED,
     STORE_EVENT_PUBLISHED,
     STORE_EVENT_MOVED, /* The article has a new address. */
+    STORE_EVENT_MINOR_EDIT,
     /* The rest change what readers were told. Of the claim: */
     STORE_EVENT_REWORDED,
     STORE_EVENT_WITHDRAWN,
@@ -39,7 +40,8 @@ struct store_event {
 /* "entered", "published", "reworded" and so on; NULL for none. */
 const char *store_event_name(enum store_event_kind kind);
 
-/* A verdict's version at the previous address of its article; or NULL. */
+/* A verdict's version before a move or a minor edit; or NULL. These functions
+ * treat the two alike. */
 const struct store_chain_verdict *
 store_history_moved_from(const struct store_chain *whole,
                          const struct store_chain_verdict *verdict);

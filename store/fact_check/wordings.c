@@ -4,6 +4,7 @@
 #include "../chain/links.h"
 #include "../log.h"
 #include "protocol/rules/holding.h"
+#include "protocol/rules/minor_edit.h"
 
 struct asking {
     struct store_view *view;
@@ -116,11 +117,46 @@ enum assay_err store_wordings_public(struct store_view *view,
     return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
 }
 
+/* The wording of which a claim is a minor edit; or NULL. */
+static const struct store_chain *mended_by(const struct store_chain *whole,
+                                           const struct store_chain *claim)
+{
+    const struct assay_id *id =
+        assay_record_about(&claim->item.row->record, ASSAY_REL_MINOR_EDIT_OF);
+
+    for (size_t i = 0; id != NULL && i <= whole->joined_count; i++) {
+        const struct store_chain *old = store_chain_at(whole, i);
+        const bool are_readable =
+            claim->claim.text.len > 0 && old->claim.text.len > 0;
+
+        if (assay_id_equal(&old->item.id, id) &&
+            old->current == claim->current &&
+            (!are_readable ||
+             assay_minor_claim_obstacle(&claim->claim, &old->claim) == NULL)) {
+            return old;
+        }
+    }
+    return NULL;
+}
+
+const struct store_chain *
+store_wordings_unmended(const struct store_chain *whole,
+                        const struct store_chain *claim)
+{
+    const struct store_chain *earlier;
+
+    while ((earlier = mended_by(whole, claim)) != NULL) {
+        claim = earlier;
+    }
+    return claim;
+}
+
 bool store_wordings_have_changed(const struct store_chain *whole)
 {
     return !assay_id_equal(
         &store_wordings_first(whole, whole)->item.publication.origin,
-        &whole->current->item.publication.origin);
+        &store_wordings_unmended(whole, whole->current)
+             ->item.publication.origin);
 }
 
 static bool is_replaced(const struct store_chain *whole,

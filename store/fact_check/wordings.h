@@ -29,7 +29,13 @@ enum assay_err store_wordings_public(struct store_view *view,
                                      const struct assay_id *claim,
                                      struct assay_id *public_out);
 
-/* Whether readers had another wording. A black-out is no change. */
+/* The wording that came before a claim's minor edits; it may be the claim. */
+const struct store_chain *
+store_wordings_unmended(const struct store_chain *whole,
+                        const struct store_chain *claim);
+
+/* Whether readers had another wording. A black-out or a minor edit is no
+ * change. */
 bool store_wordings_have_changed(const struct store_chain *whole);
 
 /* Whether the desk has moved its verdict on to a claim that is not joined: the

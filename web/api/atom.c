@@ -57,6 +57,7 @@ static void note_event(void *context, const struct store_event *event)
     struct store_row row;
 
     if (event->kind != STORE_EVENT_MOVED &&
+        event->kind != STORE_EVENT_MINOR_EDIT &&
         store_view_by_id(update->view, &event->record, &row) == ASSAY_OK) {
         update->last_s = later(update->last_s, row.received_s);
     }

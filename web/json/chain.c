@@ -310,6 +310,18 @@ static void put_finding(struct fmt_stream *out,
     fmt_stream_number(out, "signoffs_count", verdict->signoffs_count);
 }
 
+static void put_earlier(struct fmt_stream *out,
+                        const struct assay_publication *publication)
+{
+    const uint8_t *id =
+        publication->is_moved ? publication->moved_from.hash : NULL;
+
+    fmt_stream_id(out, "moved_from", ASSAY_ID_VERDICT,
+                  publication->is_minor_edit ? NULL : id);
+    fmt_stream_id(out, "minor_edit_of", ASSAY_ID_VERDICT,
+                  publication->is_minor_edit ? id : NULL);
+}
+
 static void put_credit(struct fmt_stream *out, const char *key,
                        const struct store_chain_verdict *origin)
 {
@@ -336,10 +348,7 @@ static void put_verdict(struct fmt_stream *out, const char *key,
     web_record_stream_brief(out, "record", &verdict->item);
     put_finding(out, verdict);
     web_record_stream_verdict(out, &verdict->item);
-    fmt_stream_id(out, "moved_from", ASSAY_ID_VERDICT,
-                  verdict->item.publication.is_moved
-                      ? verdict->item.publication.moved_from.hash
-                      : NULL);
+    put_earlier(out, &verdict->item.publication);
     put_credit(out, "credit", verdict->origin);
     fmt_stream_word(out, "joint_part", assay_part_name(verdict->part));
     put_doubt(out, "stale_source", verdict->stale_source);

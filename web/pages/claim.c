@@ -15,6 +15,7 @@
 #include "review.h"
 #include "sources.h"
 #include "store/fact_check/wordings.h"
+#include "store/refs.h"
 #include "taken_down.h"
 #include "thread.h"
 #include "tools.h"
@@ -102,6 +103,32 @@ static void write_correction(struct web_page *page,
     WEB_HTML(html, "</p>");
 }
 
+/* A minor edit doesn't remove the note of the rewording before it. A chain has
+ * only the links of its own wording. */
+static void write_earlier_notes(struct web_page *page,
+                                const struct store_item *wording)
+{
+    struct store_view *view = page->visit->view;
+    struct assay_note note;
+    struct store_item link;
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    while (web_page_is_ok(page, store_refs_next(view, &wording->id,
+                                                ASSAY_KIND_LINK, &lsn, &row)) &&
+           web_page_is_ok(page, store_item_fill(view, &row, false, &link))) {
+        if (assay_record_is_on(&row.record, &wording->id) &&
+            assay_record_about(&row.record, ASSAY_REL_REPLACES) != NULL &&
+            store_item_is_live(&link) &&
+            assay_id_equal(&link.validity.authority->team,
+                           &wording->validity.authority->team) &&
+            assay_note_read(ASSAY_KIND_LINK, row.record.body, &note, NULL) ==
+                ASSAY_OK) {
+            web_part_prose(page, note.text);
+        }
+    }
+}
+
 static void write_rewording(struct web_page *page,
                             const struct store_chain *chain)
 {
@@ -126,10 +153,16 @@ static void write_rewording(struct web_page *page,
                                             ? &chain->replaced_by
                                             : &chain->current->item.id));
     } else if (store_wordings_have_changed(chain)) {
+        const struct store_chain *reworded =
+            store_wordings_unmended(chain, chain);
+
         WEB_HTML(html,
                  "<div class='notice'><b>{change.reworded}</b>, {}. "
                  "<a href='#related'>{claim.first-wording}</a>",
-                 web_day(chain->item.publication.time_s));
+                 web_day(reworded->item.publication.time_s));
+        if (reworded != chain) {
+            write_earlier_notes(page, &reworded->item);
+        }
     } else {
         return;
     }

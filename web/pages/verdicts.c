@@ -136,10 +136,9 @@ static void write_endorsements(struct web_page *page,
     web_part_more(page, walk->chain, &replies->more);
 }
 
-static void write_reasons(struct web_page *page,
-                          const struct web_verdict_walk *walk)
+static void write_change(struct web_page *page,
+                         const struct web_verdict_walk *walk)
 {
-    const struct assay_verdict *verdict = &walk->verdict->verdict;
     const struct store_event change =
         store_history_of(walk->whole, walk->verdict);
     if (change.kind != STORE_EVENT_PUBLISHED) {
@@ -149,6 +148,13 @@ static void write_reasons(struct web_page *page,
         web_part_prose(page, change.text);
         WEB_HTML(&page->html, "</div>\n");
     }
+}
+
+static void write_reasons(struct web_page *page,
+                          const struct web_verdict_walk *walk)
+{
+    const struct assay_verdict *verdict = &walk->verdict->verdict;
+
     /* The leading verdict's headline is at the top of the page. */
     if (verdict->headline.len > 0 && walk->verdict != walk->first) {
         WEB_HTML(&page->html,
@@ -221,6 +227,21 @@ static void write_moved(struct web_page *page,
     write_endorsements(page, walk);
 }
 
+/* Readers can compare the two versions. Objections stand at the newer one. */
+static void write_mended(struct web_page *page,
+                         const struct web_verdict_walk *walk,
+                         const struct store_chain_verdict *later)
+{
+    WEB_HTML(&page->html,
+             "<p class='small'><a href='#{}'>{verdict.mended}</a></p>",
+             web_item_address(&later->item));
+    if (walk->verdict->item.body == STORE_BODY_HELD) {
+        write_reasons(page, walk);
+    } else {
+        WEB_HTML(&page->html, "<p><i>{text.gone}</i></p>");
+    }
+}
+
 static void write_contents(struct web_page *page,
                            const struct web_verdict_walk *walk)
 {
@@ -236,6 +257,7 @@ static void write_contents(struct web_page *page,
         write_notice(page, web_word("verdict.earlier", NULL), ASSAY_BYTES_NONE);
     }
     if (walk->verdict->item.body == STORE_BODY_HELD) {
+        write_change(page, walk);
         write_reasons(page, walk);
     } else {
         WEB_HTML(&page->html, "<p><i>{text.gone}</i></p>");
@@ -270,7 +292,9 @@ static void write_verdict(struct web_page *page,
     write_byline(page, verdict);
     web_witnesses_write(page, &verdict->item);
     web_histories_write(page, verdict);
-    if (later != NULL) {
+    if (later != NULL && later->item.publication.is_minor_edit) {
+        write_mended(page, walk, later);
+    } else if (later != NULL) {
         write_moved(page, walk, later);
     } else {
         write_contents(page, walk);

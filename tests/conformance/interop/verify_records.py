@@ -56,7 +56,7 @@ RELATIONS = {
     16: "same-as", 17: "contradicts", 18: "part-of", 19: "translation-of",
     20: "repeats", 21: "replaces", 22: "apart",
     32: "removes", 33: "removes-rating", 34: "saw", 35: "despite", 36: "admits",
-    37: "still-replaces",
+    37: "still-replaces", 38: "edit-of", 39: "minor-edit-of",
     40: "cancels",
 }
 STANCES = {1: "supports", 2: "refutes", 3: "context"}

@@ -48,6 +48,8 @@ static const struct {
     {35, "despite"},
     {36, "admits"},
     {37, "still-replaces"},
+    {38, "edit-of"},
+    {39, "minor-edit-of"},
     {40, "cancels"},
 };
 

@@ -129,6 +129,7 @@ function isBuried(pair, verdict) {
 function lacksOnlyAddress({ first, all }, verdict) {
   const mark = all.reviewOf(verdict);
   return !find(first, verdict.id) && !!movedFrom(all, verdict) &&
+    named(verdict, RELATION.minorEditOf).length === 0 &&
     (!mark || !!find(first, mark.id));
 }
 

@@ -7,7 +7,7 @@ import { decode } from "../../verify/cbor.js";
 import { formatId } from "../../verify/id.js";
 import { KIND, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
-import { naming, reply, retraction } from "./drafts.js";
+import { naming, reply } from "./drafts.js";
 import { DeskError, expect, need } from "./error.js";
 import { checkEntry, provenRecordOf } from "./evidence.js";
 import * as input from "./input.js";
@@ -181,7 +181,8 @@ async function reconcile(member, tie, id) {
         const isMeant = named(record, RELATION.on)[0] === hex(id);
         if (isMeant && leaves === (tie === "alliance")) {
             await member.call("part", { for: tie, id });
-            const draft = retraction(entry.id, "Working together again.");
+            const reason = "Working together again.";
+            const draft = reply(KIND.retract, entry.id, reason);
             await write(member, draft, (batch) => batch.sign(draft));
         }
     }

@@ -107,12 +107,14 @@ export async function loadCheck({ desk, overview }, wording) {
       source.newerCopy = await desk.record(source.doubt.by);
     }
   }
-  // Objections go with a verdict to its article's new address.
+  // Objections go with a verdict to its article's new address or minor edit.
   const byId = new Map(verdicts.map((each) => [each.record.id, each]));
+  /** @param {Json} it */
+  const earlier = (it) => byId.get(it.moved_from ?? it.minor_edit_of);
   for (const verdict of verdicts.filter(isPublic)) {
-    for (let at = byId.get(verdict.moved_from); at;) {
+    for (let at = earlier(verdict); at;) {
       verdict.challenges = unique([...at.challenges, ...verdict.challenges]);
-      at = byId.get(at.moved_from);
+      at = earlier(at);
     }
   }
   const published = ours.filter(isPublic);

@@ -6,7 +6,7 @@ import { toUtf8 } from "../bytes.js";
 import { byId } from "../collections.js";
 import { KIND, RELATION } from "../kinds.js";
 import { named } from "../payload.js";
-import { atAllAddresses, firstOriginalOf } from "./publication.js";
+import { originOf } from "./publication.js";
 
 /** @import { SignedRecord } from "../record.js" */
 /** @import { Author, Team } from "./authority.js" */
@@ -47,8 +47,7 @@ export function profileOf(rules, { roots }, time = Infinity) {
 export function wordOf(rules, verdict) {
   const { label, rating } = rules.bodyOf(verdict) ?? {};
   const team = rules.authorOf(verdict)?.team;
-  const first = atAllAddresses(rules, verdict).at(-1) ?? verdict;
-  const { time } = firstOriginalOf(rules, first);
+  const { time } = originOf(rules, verdict);
   return label ?? (team && profileOf(rules, team, time).words[rating]);
 }
 

@@ -6,6 +6,7 @@ import { byId } from "../collections.js";
 import { KIND, RELATION } from "../kinds.js";
 import { named } from "../payload.js";
 import { atEarlierAddress } from "./article.js";
+import { beforeMinorEdit } from "./minor-edit.js";
 
 /** @import { SignedRecord } from "../record.js" */
 /** @import { Rules } from "./counting.js" */
@@ -94,11 +95,13 @@ export const isSameButForBlackouts = (rules, a, b) =>
   firstOriginalOf(rules, a) === firstOriginalOf(rules, b);
 
 /**
- * A verdict's version at the previous address of its article.
+ * A verdict's version before a move or a minor edit. These functions treat
+ * the two alike.
  * @type {(rules: Rules, verdict: SignedRecord) => SignedRecord | undefined}
  */
 export function movedFrom(rules, verdict) {
-  const earlier = !rules.ignoresMoves && atEarlierAddress(rules, verdict);
+  const earlier = !rules.ignoresMoves &&
+    (beforeMinorEdit(rules, verdict) ?? atEarlierAddress(rules, verdict));
   return earlier && wasPublic(rules, verdict) && wasPublic(rules, earlier)
     ? earlier
     : undefined;
@@ -137,7 +140,7 @@ export const atNewestAddress = (rules, verdict) => follow(verdict, (at) =>
  * @type {(rules: Rules, record: SignedRecord) => SignedRecord}
  */
 export const originOf = (rules, record) =>
-  firstOriginalOf(rules, follow(record, (at) => movedFrom(rules, at)));
+  follow(record, (at) => originalOf(rules, at) ?? movedFrom(rules, at));
 
 /** @type {(rules: Rules, record: SignedRecord) => boolean} */
 function mayHaveWaited(rules, record) {

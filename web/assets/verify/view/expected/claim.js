@@ -6,6 +6,7 @@ import { idOf } from "../../id.js";
 import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
 import { joinedClaims, successorsOf } from "../../rules/joining.js";
+import { unmended } from "../../rules/minor-edit.js";
 import { partsOf, surveyParts } from "../../rules/parts.js";
 import {
   isSameButForBlackouts, originalOf, publicTimeOf, wasPublic,
@@ -40,10 +41,10 @@ function fileNotice(page) {
 
 /**
  * The notes of the links by which a desk corrected the claim, or to the claim.
- * @type {(page: Page, isReplaced: boolean) => string[]}
+ * @type {(page: Page, isReplaced: boolean, claim?: SignedRecord) => string[]}
  */
-function rewordingNotes(page, isReplaced) {
-  const { rules, claim } = page;
+function rewordingNotes(page, isReplaced, claim = page.claim) {
+  const { rules } = page;
   return rules.naming(claim.id, KIND.link).flatMap((each) => {
     const [old] = page.held(named(each, RELATION.replaces));
     const [better] = page.held(named(each, RELATION.on));
@@ -102,12 +103,13 @@ function rewording(page) {
   const first = [...rules.proof.records.values()].find((each) =>
     currentOf(each) === claim && !rules.isWaiting(each) &&
     rules.isSameTeam(each, claim));
-  const day = page.day(publicTimeOf(rules, claim));
-  return first && !isSameButForBlackouts(rules, first, claim)
+  const reworded = rules.ignoresMoves ? claim : unmended(rules, claim);
+  const day = page.day(publicTimeOf(rules, reworded));
+  return first && !isSameButForBlackouts(rules, first, reworded)
     ? [
       `${say("change.reworded")}, ${day}. ` +
         link("#related", say("claim.first-wording")),
-      ...rewordingNotes(page, false),
+      ...rewordingNotes(page, false, reworded),
     ]
     : [];
 }

@@ -5,7 +5,7 @@ import { idOf } from "../../id.js";
 import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
 import { subjectOf } from "../../rules/counting.js";
-import { newestCopyOf } from "../../rules/publication.js";
+import { newestCopyOf, wasPublic } from "../../rules/publication.js";
 import { signed } from "./page.js";
 import { placeLink } from "./places.js";
 
@@ -75,15 +75,22 @@ export function otherVersions({ rules }, source) {
     rules.bodyOf(other) && evidenceOf(other) === evidenceOf(source));
 }
 
+/** @type {(page: Page, source: SignedRecord) => SignedRecord[]} */
+export const editsOf = ({ rules }, source) =>
+  rules.naming(source.id, KIND.source).filter((edit) =>
+    named(edit, RELATION.editOf).includes(source.id) &&
+    rules.isSameTeam(edit, source) && wasPublic(rules, edit));
+
 /** @type {(page: Page, source: SignedRecord) => SignedRecord | undefined} */
 export function successorOf(page, source) {
   const { rules } = page;
   if (rules.isBlackedOut(source)) {
     return [newestCopyOf(rules, source)].find((copy) => copy !== source);
   }
-  return rules.isRetracted(source)
-    ? otherVersions(page, source).find((other) => page.speaks(other))
-    : undefined;
+  if (!rules.isRetracted(source)) return undefined;
+  return rules.isWaiting(source)
+    ? editsOf(page, source)[0]
+    : otherVersions(page, source).find((other) => page.speaks(other));
 }
 
 /**

@@ -10,7 +10,7 @@ import { FOLD, FOLD_END } from "../shown.js";
 import { sourcesOf } from "./citations.js";
 import { captureOf, evidence } from "./evidence.js";
 import { objections } from "./objections.js";
-import { otherVersions, successorOf, traces } from "./origins.js";
+import { editsOf, otherVersions, successorOf, traces } from "./origins.js";
 import { join, required, signed, siteOf } from "./page.js";
 import { placeLink, quoteAt } from "./places.js";
 import { reachedSources, treeOf } from "./tree.js";
@@ -97,7 +97,7 @@ function partOf(page, tree, entry) {
 
 /** @type {(page: Page, source: SignedRecord) => boolean} */
 const mayHaveLaterVersion = (page, source) =>
-  otherVersions(page, source).length > 0 ||
+  otherVersions(page, source).length + editsOf(page, source).length > 0 ||
   page.rules.repliesTo(subjectOf(source) ?? "", KIND.source)
     .some((other) =>
       !page.rules.bodyOf(other) && page.rules.isSameTeam(other, source));

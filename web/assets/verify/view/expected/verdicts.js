@@ -176,7 +176,6 @@ function endorsements(page, verdict) {
 function contents(page, verdict) {
   const { url, headline, ...body } = page.rules.bodyOf(verdict) ?? {};
   return [
-    ...change(page, verdict),
     verdict !== page.lead && signed(headline),
     ...reasons(page, body),
     url && link(url, page.say("verdict.article", { text: siteOf(url) })),
@@ -197,6 +196,11 @@ function belowByline(page, verdict) {
   const { rules, say } = page;
   const { rating, url } = rules.bodyOf(verdict) ?? {};
   const later = movedTo(rules, verdict);
+  const texts = rating ? contents(page, verdict) : [say("text.gone")];
+
+  if (later && named(later, RELATION.minorEditOf).includes(verdict.id)) {
+    return [link(`#${idOf(later)}`, say("verdict.mended")), ...texts];
+  }
   if (later) {
     return [
       link(`#${idOf(later)}`, say("verdict.moved")),
@@ -209,7 +213,8 @@ function belowByline(page, verdict) {
     ...state(page, verdict),
     staleNotice(page, verdict),
     isOnEarlier(page, verdict) && say("verdict.earlier"),
-    ...(rating ? contents(page, verdict) : [say("text.gone")]),
+    ...(rating ? change(page, verdict) : []),
+    ...texts,
     ...objections(page, verdict),
   ];
 }
