@@ -189,11 +189,12 @@ bool website_absences_judge(struct website_run *run, bool has_lists)
     }
     const unsigned signs =
         is_emptied ? ALL_SIGNS : believed_signs(run, has_lists);
-    SEARCH_SQL_RUN(run->sql,
-                   "UPDATE absent SET misses = misses + iif(sign = 1, 2, 1)"
-                   " WHERE missed = ? AND misses < 2 AND NOT is_settled AND (? "
-                   ">> sign) & 1",
-                   run->number, signs);
+    SEARCH_SQL_RUN(
+        run->sql,
+        "UPDATE absent SET misses = misses + iif(sign = " WEBSITE_SQL_DELETED
+        ", 2, 1) WHERE missed = ? AND misses < 2 AND NOT is_settled"
+        " AND (? >> sign) & 1",
+        run->number, signs);
     explain_doubt(run, signs);
     update_pending(run);
     search_sql_end(run->sql);

@@ -13,12 +13,15 @@
 
 #include "ask.h"
 
-/* The SQL has these as numbers. */
+/* Databases keep these numbers. */
 enum website_sign {
     WEBSITE_NOT_FOUND = 0, /* Also a redirect to another article or site. */
     WEBSITE_DELETED = 1,   /* 410 */
     WEBSITE_OTHER_PAGE = 2 /* One without the markup came in its place. */
 };
+
+/* The same inside SQL. */
+#define WEBSITE_SQL_DELETED "1"
 
 struct website_miss {
     enum website_sign sign;

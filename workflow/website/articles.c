@@ -51,9 +51,9 @@ uint64_t website_articles_add(struct website_run *run, const char *url,
     struct search_statement *add = SEARCH_SQL(
         run->sql,
         "INSERT INTO articles (key, is_inside, published_s, url, due)"
-        " VALUES (?1, ?2, ?3, ?4, 3)"
-        " ON CONFLICT DO UPDATE SET url = ?4, due = 3, retry_s = 0"
-        " RETURNING id",
+        " VALUES (?1, ?2, ?3, ?4, " WEBSITE_SQL_DUE_NEW ")"
+        " ON CONFLICT DO UPDATE SET url = ?4, due = " WEBSITE_SQL_DUE_NEW
+        ", retry_s = 0 RETURNING id",
         website_key(assay_bytes_of(url)), website_is_inside(run, url),
         published_s);
 
@@ -149,8 +149,9 @@ static void notice_many_changed(struct website_run *run)
         website_fact(run->site, WEBSITE_FACT_MANY_CHANGED) == 0) {
         website_fact_set(run->site, WEBSITE_FACT_MANY_CHANGED, 1);
         SEARCH_SQL_RUN(run->sql,
-                       "UPDATE articles SET due = 2 WHERE had_markup"
-                       " AND due = 0 AND visit < ? AND url NOT NULL",
+                       "UPDATE articles SET due = " WEBSITE_SQL_DUE_CHANGED
+                       " WHERE had_markup AND due = " WEBSITE_SQL_NOT_DUE
+                       " AND visit < ? AND url NOT NULL",
                        run->number);
     }
 }
@@ -158,10 +159,11 @@ static void notice_many_changed(struct website_run *run)
 void website_articles_read(struct website_run *run)
 {
     static const char fresh[] =
-        CHOOSE " AND due > 0 AND due >= 2"
+        CHOOSE " AND " WEBSITE_IS_DUE " AND due >= " WEBSITE_SQL_DUE_CHANGED
                " ORDER BY failures, due DESC, published_s DESC LIMIT ?4";
-    static const char old[] = CHOOSE " AND due > 0 AND due = 1"
-                                     " ORDER BY published_s DESC LIMIT ?4";
+    static const char old[] =
+        CHOOSE " AND " WEBSITE_IS_DUE " AND due = " WEBSITE_SQL_DUE_OLD
+               " ORDER BY published_s DESC LIMIT ?4";
 
     if (run->form != WEBSITE_IS_ARTICLE) {
         website_backlog_begin(run);
@@ -185,8 +187,9 @@ void website_articles_read(struct website_run *run)
                      " AND print > 0 ORDER BY visit LIMIT ?4",
               AGAIN_RECENT);
     read_some(run,
-              CHOOSE " AND visit > 0 AND had_markup = 0 AND due = 0"
-                     " ORDER BY visit LIMIT ?4",
+              CHOOSE
+              " AND visit > 0 AND had_markup = 0 AND due = " WEBSITE_SQL_NOT_DUE
+              " ORDER BY visit LIMIT ?4",
               AGAIN_BARE);
     probe(run);
     read_some(run, fresh, SIZE_MAX);

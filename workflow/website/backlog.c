@@ -52,7 +52,8 @@ void website_backlog_make_due(struct website_run *run)
     }
     search_sql_script(run->sql, "BEGIN IMMEDIATE");
     SEARCH_SQL_RUN(run->sql,
-                   "UPDATE articles SET due = 1, print = 0, visit = 0,"
+                   "UPDATE articles SET due = " WEBSITE_SQL_DUE_OLD
+                   ", print = 0, visit = 0,"
                    " etag = NULL, modified = NULL WHERE id IN (SELECT id"
                    "  FROM backlog CROSS JOIN articles ON id = article"
                    "  WHERE url NOT NULL AND is_inside >= ?"
@@ -60,7 +61,8 @@ void website_backlog_make_due(struct website_run *run)
                    website_is_narrow(run->site), room);
     search_sql_script(run->sql,
                       "DELETE FROM backlog WHERE article IN"
-                      " (SELECT id FROM articles WHERE due > 0 AND due = 1)");
+                      " (SELECT id FROM articles WHERE " WEBSITE_IS_DUE
+                      " AND due = " WEBSITE_SQL_DUE_OLD ")");
     search_sql_end(run->sql);
 }
 

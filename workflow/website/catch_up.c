@@ -32,8 +32,8 @@ void website_catch_up_choose(struct website_run *run)
     SEARCH_SQL_RUN(
         run->sql,
         "WITH unread AS (SELECT id, max(published_s, map_stamp, api_stamp) at"
-        "  FROM articles WHERE id > ?1 AND due = 1 AND NOT is_signed"
-        "  AND is_inside >= ?2)"
+        "  FROM articles WHERE id > ?1 AND due = " WEBSITE_SQL_DUE_OLD
+        " AND NOT is_signed AND is_inside >= ?2)"
         " INSERT OR IGNORE INTO sought SELECT id FROM unread"
         " WHERE at >= ?3 OR (SELECT count(*) FROM unread) <= ?4"
         " ORDER BY at DESC LIMIT ?4",

@@ -13,7 +13,8 @@
 #include "reading.h"
 
 /* A condition on the table articles: those that are still to be read. */
-#define WEBSITE_IS_SOUGHT "id IN sought AND +due = 1 AND failures < 3"
+#define WEBSITE_IS_SOUGHT                                                      \
+    "id IN sought AND +due = " WEBSITE_SQL_DUE_OLD " AND failures < 3"
 
 /* For each verdict with a saved copy that is indexed. */
 void website_catch_up_note(struct website_run *run, uint64_t signed_s);

@@ -33,7 +33,8 @@
 /* Several lists can name an article with different times, so only a later one
  * is a change. ?3: the list is watched. ?5: the time is a recent one. */
 #define UPDATE_TIME(stamp)                                                     \
-    "UPDATE articles SET due = iif(due < 2 AND (?3 OR visit > 0)"              \
+    "UPDATE articles SET due = iif(due < " WEBSITE_SQL_DUE_CHANGED             \
+    " AND (?3 OR visit > 0)"                                                   \
     " AND (" stamp " > 0 OR ?5), " MAYBE_CHANGED ", due),"                     \
     " url = iif(" stamp " > 0, ifnull(url, ?4), url), " stamp " = ?2"          \
     " WHERE key = ?1 AND " stamp " < ?2 RETURNING due"
@@ -79,8 +80,10 @@ void website_list_add(struct website_run *run, const struct website_list *list)
         "INSERT INTO lists (key, kind, due, depth, is_guess, is_late, dated_s,"
         " print, url) VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9)"
         " ON CONFLICT DO UPDATE SET is_guess = is_guess AND ?5, dated_s = ?7,"
-        " due = iif(dated_s != ?7 OR (?2 = 5 AND ?3 > 1), ?3, due),"
-        " is_late = is_late OR (?2 = 5 AND ?6) WHERE url NOT NULL",
+        " due = iif(dated_s != ?7 OR (?2 = " WEBSITE_SQL_FEED_PAGE
+        " AND ?3 > " WEBSITE_SQL_DUE_OLD "), ?3, due),"
+        " is_late = is_late OR (?2 = " WEBSITE_SQL_FEED_PAGE
+        " AND ?6) WHERE url NOT NULL",
         key, list->kind, list->due, list->depth, list->is_guess, list->is_late,
         list->dated_s, list->print);
     search_sql_bind(add, 9, url);
@@ -178,8 +181,8 @@ static void take_known(struct website_entries *entries, const char *url,
     if (feed_stamp(entries, listed) % FEED_IDS != 0) {
         update = SEARCH_SQL(
             sql,
-            "UPDATE articles SET due = iif(due < 2 AND ?3, " MAYBE_CHANGED
-            ", due),"
+            "UPDATE articles SET due = iif(due < " WEBSITE_SQL_DUE_CHANGED
+            " AND ?3, " MAYBE_CHANGED ", due),"
             " url = iif(feed_stamp % ?4 > 0, ifnull(url, ?5), url),"
             " feed_stamp = ?2 WHERE key = ?1 AND feed_stamp != ?2"
             " AND feed_stamp % ?4 IN (0, ?2 % ?4) RETURNING due",
@@ -302,7 +305,8 @@ static void notice_unlisted(struct search_sql *sql, struct assay_bytes before,
             NULL) {
             count += search_sql_value(SEARCH_SQL(
                 sql,
-                "UPDATE articles SET due = 2 WHERE key = ? AND due = 0"
+                "UPDATE articles SET due = " WEBSITE_SQL_DUE_CHANGED
+                " WHERE key = ? AND due = " WEBSITE_SQL_NOT_DUE
                 " AND (had_markup OR is_signed) AND url NOT NULL RETURNING 1",
                 key));
         }
@@ -384,16 +388,19 @@ void website_entries_end(struct website_entries *entries)
         new_max = SITEMAP_NEW_MAX;
     }
     SEARCH_SQL_RUN(run->sql,
-                   "UPDATE articles SET due = 3,"
+                   "UPDATE articles SET due = " WEBSITE_SQL_DUE_NEW ","
                    " published_s = iif(published_s > 0, published_s, ?3)"
                    " WHERE id IN (SELECT id FROM articles WHERE id > ?1"
                    "  ORDER BY published_s DESC, id LIMIT ?2)",
                    entries->last_id, new_max, run->now_s);
-    SEARCH_SQL_RUN(
-        run->sql,
-        "UPDATE articles SET retry_s = 0, due = iif(url IS NULL, 0,"
-        " iif(?, 2, visit = 0)) WHERE due > 0 AND due = " MAYBE_CHANGED,
-        is_believed);
+    SEARCH_SQL_RUN(run->sql,
+                   "UPDATE articles SET retry_s = 0,"
+                   " due = iif(url IS NULL, " WEBSITE_SQL_NOT_DUE ","
+                   " iif(?, " WEBSITE_SQL_DUE_CHANGED ","
+                   " iif(visit = 0, " WEBSITE_SQL_DUE_OLD
+                   ", " WEBSITE_SQL_NOT_DUE ")))"
+                   " WHERE " WEBSITE_IS_DUE " AND due = " MAYBE_CHANGED,
+                   is_believed);
     if (keeps_keys(entries)) {
         keep_keys(entries);
     }

@@ -9,7 +9,7 @@
 #include "ask.h"
 #include "formats/feeds/listing.h"
 
-/* They are read in this order. The SQL has these as numbers. */
+/* They are read in this order. Databases keep these numbers. */
 enum website_list_kind {
     WEBSITE_HOME = 0, /* The address that was given. */
     WEBSITE_FEED = 1,
@@ -19,6 +19,13 @@ enum website_list_kind {
     WEBSITE_FEED_PAGE = 5, /* These two are read once. */
     WEBSITE_POSTS_PAGE = 6
 };
+
+/* The same inside SQL. */
+#define WEBSITE_SQL_HOME "0"
+#define WEBSITE_SQL_FEED "1"
+#define WEBSITE_SQL_POSTS "3"
+#define WEBSITE_SQL_SITEMAP "4"
+#define WEBSITE_SQL_FEED_PAGE "5"
 
 struct website_list {
     uint64_t id;

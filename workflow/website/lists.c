@@ -28,6 +28,13 @@ struct types {
     size_t count;
 };
 
+/* Conditions on the table lists: an index of sitemaps, and the kinds that tell
+ * of new articles. */
+#define IS_INDEX "newest_s = 1"
+#define HAS_NEWS                                                               \
+    "kind IN (" WEBSITE_SQL_FEED ", " WEBSITE_SQL_POSTS                        \
+    ", " WEBSITE_SQL_SITEMAP ")"
+
 static void make_due(struct website_run *run)
 {
     /* The given address has no url, which may have words of a check. */
@@ -35,26 +42,30 @@ static void make_due(struct website_run *run)
                    "INSERT OR IGNORE INTO lists (id, key) VALUES (1, ?)",
                    website_key(assay_bytes_of(run->site->url)));
     /* What tells of news is read each time, and the rest once a day. */
-    SEARCH_SQL_RUN(
-        run->sql,
-        "UPDATE lists SET due = 3 WHERE kind < 5 AND"
-        " (tried_s NOT BETWEEN ?1 - 86400 AND ?1 AND"
-        "   (depth = 0 OR newest_s = 1)"
-        "  OR works AND kind IN (1, 3, 4) AND (depth = 0 OR"
-        "   dated_s = 0 AND (newest_s = 1 OR news_s > ?1 - 7 * 86400))"
-        "  OR id = 1 AND (?2 OR NOT works)"
-        "  OR NOT EXISTS (SELECT 1 FROM articles UNION ALL"
-        "   SELECT 1 FROM lists WHERE due > 1 AND tried_s = 0))",
-        run->now_s, run->form == WEBSITE_IS_FILE);
+    SEARCH_SQL_RUN(run->sql,
+                   "UPDATE lists SET due = " WEBSITE_SQL_DUE_NEW
+                   " WHERE kind < " WEBSITE_SQL_FEED_PAGE " AND"
+                   " (tried_s NOT BETWEEN ?1 - 86400 AND ?1 AND"
+                   "   (depth = 0 OR " IS_INDEX ")"
+                   "  OR works AND " HAS_NEWS " AND (depth = 0 OR"
+                   "   dated_s = 0 AND (" IS_INDEX
+                   " OR news_s > ?1 - 7 * 86400))"
+                   "  OR id = 1 AND (?2 OR NOT works)"
+                   "  OR NOT EXISTS (SELECT 1 FROM articles UNION ALL"
+                   "   SELECT 1 FROM lists WHERE due > " WEBSITE_SQL_DUE_OLD
+                   " AND tried_s = 0))",
+                   run->now_s, run->form == WEBSITE_IS_FILE);
     /* If all lists were lost at once, the website was probably down. */
     search_sql_script(
-        run->sql, "UPDATE lists SET due = 3 WHERE is_late AND kind IN (1, 3, 4)"
-                  " AND depth = 0 AND NOT EXISTS"
-                  " (SELECT 1 FROM lists WHERE works AND kind IN (1, 3, 4) AND "
-                  "depth = 0)");
+        run->sql,
+        "UPDATE lists SET due = " WEBSITE_SQL_DUE_NEW
+        " WHERE is_late AND " HAS_NEWS " AND depth = 0 AND NOT EXISTS"
+        " (SELECT 1 FROM lists WHERE works AND " HAS_NEWS " AND depth = 0)");
     SEARCH_SQL_RUN(run->sql,
-                   "UPDATE lists SET due = 3 WHERE id IN (SELECT id FROM lists"
-                   " WHERE kind = 4 AND due = 0 AND depth > 0"
+                   "UPDATE lists SET due = " WEBSITE_SQL_DUE_NEW
+                   " WHERE id IN (SELECT id FROM lists"
+                   " WHERE kind = " WEBSITE_SQL_SITEMAP
+                   " AND due = " WEBSITE_SQL_NOT_DUE " AND depth > 0"
                    " AND (dated_s = 0 OR tried_s < dated_s + 86400"
                    "  OR tried_s < ?1 - 86400)"
                    " ORDER BY visit, id DESC LIMIT ?2)",
@@ -366,7 +377,8 @@ static void mark_read(struct website_run *run, const struct website_list *list,
     struct search_statement *set = SEARCH_SQL(
         run->sql,
         "UPDATE lists SET kind = ?2, newest_s = ?3, visit = ?4, tried_s = ?5,"
-        " etag = ?6, modified = ?7, due = 0, works = 1, is_guess = 0,"
+        " etag = ?6, modified = ?7, due = " WEBSITE_SQL_NOT_DUE
+        ", works = 1, is_guess = 0,"
         " is_late = 0 WHERE id = ?1",
         list->id, list->kind, list->newest_s, run->number, run->now_s);
 
@@ -389,17 +401,18 @@ static void mark_failed(struct website_run *run,
          !(list->is_guess && run->last.problem == WEBSITE_HTTP_STATUS))) {
         website_show_trouble(run);
     }
-    SEARCH_SQL_RUN(
-        run->sql,
-        "UPDATE lists SET visit = ?2, tried_s = ?3, due = iif(?4, due, 0),"
-        " is_late = is_late OR (works AND ?5),"
-        " works = works AND NOT ?5 WHERE id = ?1",
-        list->id, run->number, run->now_s, is_fault && !list->is_guess,
-        is_missing && !list->is_given);
+    SEARCH_SQL_RUN(run->sql,
+                   "UPDATE lists SET visit = ?2, tried_s = ?3,"
+                   " due = iif(?4, due, " WEBSITE_SQL_NOT_DUE "),"
+                   " is_late = is_late OR (works AND ?5),"
+                   " works = works AND NOT ?5 WHERE id = ?1",
+                   list->id, run->number, run->now_s,
+                   is_fault && !list->is_guess, is_missing && !list->is_given);
     /* The site may have moved it. */
     if (is_missing && list->works) {
-        search_sql_script(run->sql, "UPDATE lists SET due = 3 WHERE kind = 0"
-                                    " OR is_guess");
+        search_sql_script(run->sql,
+                          "UPDATE lists SET due = " WEBSITE_SQL_DUE_NEW
+                          " WHERE kind = " WEBSITE_SQL_HOME " OR is_guess");
     }
 }
 
@@ -433,7 +446,8 @@ static void choose_newest(struct website_run *run)
 {
     const uint64_t is_narrow = website_is_narrow(run->site);
     static const char has_chosen[] =
-        "SELECT 1 FROM articles WHERE due > 1 AND is_inside >= ?";
+        "SELECT 1 FROM articles WHERE due > " WEBSITE_SQL_DUE_OLD
+        " AND is_inside >= ?";
 
     if (website_fact(run->site, WEBSITE_FACT_HAS_BEGUN) != 0) {
         return;
@@ -442,8 +456,9 @@ static void choose_newest(struct website_run *run)
         SEARCH_SQL_RUN(
             run->sql,
             "WITH old AS NOT MATERIALIZED (SELECT id, published_s FROM articles"
-            "  WHERE due = 1 AND is_inside >= ?1)"
-            " UPDATE articles SET due = 3 WHERE id IN (SELECT id FROM old"
+            "  WHERE due = " WEBSITE_SQL_DUE_OLD " AND is_inside >= ?1)"
+            " UPDATE articles SET due = " WEBSITE_SQL_DUE_NEW
+            " WHERE id IN (SELECT id FROM old"
             "  ORDER BY published_s DESC, id LIMIT ?2) OR id IN (SELECT id"
             "  FROM old ORDER BY published_s DESC, id DESC LIMIT ?2)",
             is_narrow, NEWEST_COUNT);

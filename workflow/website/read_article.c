@@ -98,8 +98,8 @@ static bool load(struct website_run *run, uint64_t id, struct article *article)
 static void mark_read(struct website_run *run, const struct article *article)
 {
     SEARCH_SQL_RUN(run->sql,
-                   "UPDATE articles SET visit = ?, due = 0, failures = 0,"
-                   " retry_s = 0 WHERE id = ?",
+                   "UPDATE articles SET visit = ?, due = " WEBSITE_SQL_NOT_DUE
+                   ", failures = 0, retry_s = 0 WHERE id = ?",
                    run->number, article->id);
 }
 
@@ -235,7 +235,8 @@ static bool make_room(struct website_run *run)
         search_sql_script(run->sql, "BEGIN IMMEDIATE");
         website_drop_page(run->site, id, run->now_s + WEBSITE_DAY_S);
         SEARCH_SQL_RUN(run->sql,
-                       "UPDATE articles SET due = 1, print = 0, had_markup = 0,"
+                       "UPDATE articles SET due = " WEBSITE_SQL_DUE_OLD
+                       ", print = 0, had_markup = 0,"
                        " visit = 0, etag = NULL, modified = NULL WHERE id = ?",
                        id);
         search_sql_end(run->sql);
@@ -270,9 +271,11 @@ static void save(struct keeping *keeping)
                               .take = take_saved};
 
     if (!keeping->article->is_pending && !make_room(run)) {
-        SEARCH_SQL_RUN(run->sql,
-                       "UPDATE articles SET due = max(due, 2) WHERE id = ?",
-                       keeping->article->id);
+        SEARCH_SQL_RUN(
+            run->sql,
+            "UPDATE articles SET due = max(due, " WEBSITE_SQL_DUE_CHANGED
+            ") WHERE id = ?",
+            keeping->article->id);
         end_as_full(run);
         return;
     }
@@ -281,7 +284,8 @@ static void save(struct keeping *keeping)
     run->budget = job.budget;
     if (reason == CAPTURE_OVER_BUDGET) {
         SEARCH_SQL_RUN(run->sql,
-                       "UPDATE articles SET due = 2 WHERE id = ? AND due = 0",
+                       "UPDATE articles SET due = " WEBSITE_SQL_DUE_CHANGED
+                       " WHERE id = ? AND due = " WEBSITE_SQL_NOT_DUE,
                        keeping->article->id);
         website_trouble_budget(run);
     } else if (reason != CAPTURE_OK) {
@@ -369,11 +373,10 @@ static void take_page(struct keeping *keeping,
 {
     if (is_only_watched(keeping, checks)) {
         pass_over(keeping, false);
-        SEARCH_SQL_RUN(
-            keeping->run->sql,
-            "UPDATE articles SET due = 1, etag = NULL, modified = NULL"
-            " WHERE id = ?",
-            keeping->article->id);
+        SEARCH_SQL_RUN(keeping->run->sql,
+                       "UPDATE articles SET due = " WEBSITE_SQL_DUE_OLD
+                       ", etag = NULL, modified = NULL WHERE id = ?",
+                       keeping->article->id);
     } else if (!is_news(keeping, checks)) {
         pass_over(keeping, false);
     } else if (keeping->reading->review_count == 0 && !checks->was_withdrawn) {

@@ -19,7 +19,8 @@ static void reopen(struct website *site, uint64_t article)
 {
     SEARCH_SQL_RUN(
         &site->sql,
-        "UPDATE articles SET due = 2, print = ?, retry_s = 0,"
+        "UPDATE articles SET due = " WEBSITE_SQL_DUE_CHANGED
+        ", print = ?, retry_s = 0,"
         " etag = NULL, modified = NULL WHERE id = ? AND url NOT NULL",
         WEBSITE_REOPENED, article);
     SEARCH_SQL_RUN(&site->sql,

@@ -110,7 +110,7 @@ static void index_check(const struct reader *reader)
     struct search_statement *add = SEARCH_SQL(
         run->sql,
         "INSERT INTO articles (key, is_inside, url, due, is_signed)"
-        " VALUES (?1, ?2, ?3, 1, 1)"
+        " VALUES (?1, ?2, ?3, " WEBSITE_SQL_DUE_OLD ", 1)"
         " ON CONFLICT DO UPDATE SET is_signed = 1, url = ifnull(url, ?3)",
         key, website_is_inside(run, url));
     search_sql_bind(add, 3, assay_bytes_of(url));

@@ -39,7 +39,7 @@ static const char schema[] =
     ", feed_stamp" NUMBER ", api_stamp" NUMBER ", map_stamp" NUMBER
     ", visit" NUMBER ", failures" NUMBER ", retry_s" NUMBER ", print" NUMBER
     ", had_markup" NUMBER ", is_gone" NUMBER ");"
-    "CREATE INDEX due ON articles (due, published_s) WHERE due > 0;"
+    "CREATE INDEX due ON articles (due, published_s) WHERE " WEBSITE_IS_DUE ";"
     "CREATE INDEX read ON articles (had_markup, visit) WHERE visit > 0;"
     "CREATE INDEX inside ON articles (id) WHERE is_inside;"
     "CREATE TABLE pages (version INTEGER PRIMARY KEY AUTOINCREMENT,"

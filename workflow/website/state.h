@@ -21,13 +21,22 @@
 /* A folder's name is the team's id, "-" and a hash of the address, in hex. */
 #define WEBSITE_NAME_SIZE (2 * ASSAY_ID_SIZE + 1 + 32 + 1)
 
-/* Why an article or a list is to be read. The SQL has these as numbers. */
+/* Why an article or a list is to be read. Databases keep these numbers. */
 enum website_due {
     WEBSITE_NOT_DUE = 0,
     WEBSITE_DUE_OLD = 1, /* Only for the archive. */
     WEBSITE_DUE_CHANGED = 2,
     WEBSITE_DUE_NEW = 3
 };
+
+/* The same inside SQL. */
+#define WEBSITE_SQL_NOT_DUE "0"
+#define WEBSITE_SQL_DUE_OLD "1"
+#define WEBSITE_SQL_DUE_CHANGED "2"
+#define WEBSITE_SQL_DUE_NEW "3"
+
+/* SQLite uses the index due only for a query that has this very condition. */
+#define WEBSITE_IS_DUE "due > " WEBSITE_SQL_NOT_DUE
 
 /* What the address has turned out to be. */
 enum website_form {

@@ -164,15 +164,17 @@ static void forget(struct website *site, struct store_view *view)
     list_waiting(site);
     search_sql_script(
         &site->sql,
-        "UPDATE articles SET url = NULL, etag = NULL, due = 0"
+        "UPDATE articles SET url = NULL, etag = NULL,"
+        " due = " WEBSITE_SQL_NOT_DUE
         " WHERE (id IN (SELECT article FROM signed)"
-        "  OR visit > 0 AND (print != 0 OR due = 0))"
+        "  OR visit > 0 AND (print != 0 OR due = " WEBSITE_SQL_NOT_DUE "))"
         " AND key NOT IN held;"
         "DELETE FROM absent"
         " WHERE article IN (SELECT id FROM articles WHERE url IS NULL);"
         "DELETE FROM backlog"
         " WHERE article IN (SELECT id FROM articles WHERE url IS NULL);"
-        "UPDATE articles SET print = 0, due = 2, etag = NULL,"
+        "UPDATE articles SET print = 0, due = " WEBSITE_SQL_DUE_CHANGED
+        ", etag = NULL,"
         " modified = NULL WHERE key IN held"
         " AND id IN (SELECT article FROM pages)");
     drop_pages(site);

@@ -189,7 +189,8 @@ static void ask_again(struct website *site, uint64_t article)
     search_sql_script(&site->sql, "BEGIN IMMEDIATE");
     website_drop_page(site, article, 0);
     SEARCH_SQL_RUN(&site->sql,
-                   "UPDATE articles SET due = 2, print = 0, etag = NULL,"
+                   "UPDATE articles SET due = " WEBSITE_SQL_DUE_CHANGED
+                   ", print = 0, etag = NULL,"
                    " modified = NULL WHERE id = ?",
                    article);
     search_sql_end(&site->sql);
@@ -251,7 +252,7 @@ static void count(struct website *site, struct website_status *status)
         "SELECT (SELECT count(*) FROM pages"
         "  WHERE NOT (?4 AND is_old AND is_bare)),"
         " (SELECT total(is_changed) FROM pages),"
-        " EXISTS (SELECT 1 FROM articles WHERE due >= ?2 AND due > 0"
+        " EXISTS (SELECT 1 FROM articles WHERE due >= ?2 AND " WEBSITE_IS_DUE
         "  AND failures = 0 AND is_inside >= ?1)"
         " OR EXISTS (SELECT 1 FROM lists"
         "  WHERE due >= ?2 AND visit < ?3 AND NOT is_guess)",
@@ -316,7 +317,7 @@ enum assay_err website_status(struct website *site,
     const enum assay_err err = website_brief_status(site, &status);
     struct search_statement *row =
         SEARCH_SQL(&site->sql,
-                   "SELECT count(*), total(due > 0 AND print = 0)"
+                   "SELECT count(*), total(" WEBSITE_IS_DUE " AND print = 0)"
                    "  + (SELECT count(*) FROM backlog), total(is_gone)"
                    " FROM articles WHERE is_inside >= ?",
                    website_is_narrow(site));
