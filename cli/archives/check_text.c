@@ -84,6 +84,10 @@ static void put_headline(struct cli_term *term, struct import_job *job,
         cli_put(term, CLI_PLAIN, "Headline: ");
         put_short(term, job, headline, CLAIM_MAX);
         cli_end(term);
+    } else if (import_entry_has_edited(entry, FMT_FIELD_TITLE)) {
+        cli_put(term, CLI_PLAIN, entry->title.len > 0 ? "Title: " : "No title");
+        put_short(term, job, entry->title, CLAIM_MAX);
+        cli_end(term);
     }
 }
 

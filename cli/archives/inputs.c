@@ -177,13 +177,15 @@ static void add_absence(void *context, const struct website_absence *found)
 /* The desk keeps its check as it is, so no signature will follow. */
 static bool is_declined(const struct import_entry *entry)
 {
-    return import_answer_for(entry, IMPORT_DOUBT_GONE) == IMPORT_ANSWER_SKIP ||
-           import_answer_for(entry, IMPORT_DOUBT_UNDONE) ==
-               IMPORT_ANSWER_SKIP ||
-           import_answer_for(entry, IMPORT_DOUBT_REMOVED) ==
-               IMPORT_ANSWER_SKIP ||
-           import_answer_for(entry, IMPORT_DOUBT_RESTORED) ==
-               IMPORT_ANSWER_SKIP;
+    static const enum import_doubt doubts[] = {
+        IMPORT_DOUBT_GONE, IMPORT_DOUBT_UNDONE, IMPORT_DOUBT_REMOVED,
+        IMPORT_DOUBT_RESTORED, IMPORT_DOUBT_RETITLED};
+    bool is_skipped = false;
+
+    for (size_t i = 0; i < sizeof(doubts) / sizeof(doubts[0]); i++) {
+        is_skipped |= import_answer_for(entry, doubts[i]) == IMPORT_ANSWER_SKIP;
+    }
+    return is_skipped;
 }
 
 static bool is_done(const struct import_job *job,

@@ -88,6 +88,10 @@ static const struct {
     [IMPORT_DOUBT_UNDONE] = {"The import of these articles was taken back, but "
                              "the website still says this. Sign them again?",
                              NULL, "yes, sign them again"},
+    [IMPORT_DOUBT_RETITLED] =
+        {"Articles without markup have another title than the one that was "
+         "signed. It could also be that of an error page. Correct the checks?",
+         NULL, "yes, sign the new titles"},
     [IMPORT_DOUBT_RESTORED] =
         {"These checks were withdrawn because they had left the website, and "
          "now they are back. Publish them again?",
@@ -125,10 +129,12 @@ static const char *meaning_of(const struct import_question *question,
         [IMPORT_ANSWER_EVIDENCE] = "no, import them as what other desks found",
         [IMPORT_ANSWER_ADD] = "no, they are further checks; the old ones stay",
         [IMPORT_ANSWER_WITHDRAW] = "yes, withdraw them",
-        [IMPORT_ANSWER_SKIP] = question->doubt == IMPORT_DOUBT_GONE ||
-                                       question->doubt == IMPORT_DOUBT_REMOVED
-                                   ? "no, keep what was signed"
-                                   : "leave these rows out"};
+        [IMPORT_ANSWER_SKIP] =
+            question->doubt == IMPORT_DOUBT_GONE ||
+                    question->doubt == IMPORT_DOUBT_REMOVED ||
+                    question->doubt == IMPORT_DOUBT_RETITLED
+                ? "no, keep what was signed"
+                : "leave these rows out"};
 
     return meanings[answer];
 }

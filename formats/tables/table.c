@@ -148,6 +148,19 @@ const char *fmt_table_cell(const struct fmt_table *table,
     return column == 0 || column > row->count ? "" : row->cells[column - 1];
 }
 
+const char *fmt_table_cell_or_page(const struct fmt_table *table,
+                                   const struct fmt_row *row,
+                                   enum fmt_field field)
+{
+    const char *const of_page[FMT_FIELD_COUNT] = {
+        [FMT_FIELD_TITLE] = row->page_title,
+        [FMT_FIELD_PUBLISHED] = row->page_date,
+        [FMT_FIELD_LANG] = row->page_language};
+    const char *cell = fmt_table_cell(table, row, field);
+
+    return cell[0] == '\0' && of_page[field] != NULL ? of_page[field] : cell;
+}
+
 enum fmt_field fmt_table_field(const struct fmt_table *table, size_t index)
 {
     size_t field = 0;

@@ -127,6 +127,12 @@ void fmt_table_drop(struct fmt_table *table, size_t count);
 const char *fmt_table_cell(const struct fmt_table *table,
                            const struct fmt_row *row, enum fmt_field field);
 
+/* The same, but the row's page fills an empty title, date or language. A check
+ * from a website is made of these, and both visits and imports compare them. */
+const char *fmt_table_cell_or_page(const struct fmt_table *table,
+                                   const struct fmt_row *row,
+                                   enum fmt_field field);
+
 /* The field of the cells at an index; FMT_FIELD_COUNT if they have none. */
 enum fmt_field fmt_table_field(const struct fmt_table *table, size_t index);
 

@@ -104,13 +104,12 @@ static struct assay_bytes unless_filler(struct assay_bytes text)
 static struct assay_bytes untrimmed(const struct reader *reader,
                                     enum fmt_field field)
 {
-    struct assay_bytes text = assay_bytes_of(
-        fmt_table_cell(reader->table, reader->entry->row, field));
+    const struct fmt_row *row = reader->entry->row;
+    struct assay_bytes text =
+        assay_bytes_of(field == FMT_FIELD_TITLE
+                           ? fmt_table_cell_or_page(reader->table, row, field)
+                           : fmt_table_cell(reader->table, row, field));
 
-    if (field == FMT_FIELD_TITLE && text.len == 0 &&
-        reader->entry->row->page_title != NULL) {
-        text = assay_bytes_of(reader->entry->row->page_title);
-    }
     if (assay_text_check(text, NULL) != ASSAY_OK) {
         text = without_controls(reader->table, text);
     }

@@ -96,6 +96,20 @@ static bool names_only_room(const struct import_job *job,
            fmt_claim_page_read(check->texts[FMT_CHECK_URL], &page);
 }
 
+/* Whether a page has edited the claim in a way that says nothing in a sheet. */
+static bool has_lost_detail(const struct import_job *job,
+                            const struct import_entry *entry)
+{
+    const struct fmt_check *check = &entry->check;
+    const struct fmt_check *held = &job->held.check;
+
+    return (import_entry_has_edited(entry, FMT_FIELD_SAID) &&
+            !assay_bytes_equal(check->texts[FMT_CHECK_SAID],
+                               held->texts[FMT_CHECK_SAID])) ||
+           (import_entry_has_edited(entry, FMT_FIELD_TOPICS) &&
+            import_change_has_more(&held->topics, &check->topics, false));
+}
+
 struct import_change import_change_of(struct import_job *job,
                                       struct store_view *view,
                                       const struct import_entry *entry,
@@ -110,6 +124,7 @@ struct import_change import_change_of(struct import_job *job,
     change.of_speaker = differs(job, check, FMT_CHECK_SPEAKER);
     change.of_claim =
         differs(job, check, FMT_CHECK_CLAIM) || change.of_speaker ||
+        has_lost_detail(job, entry) ||
         (entry->has_no_speaker && held->texts[FMT_CHECK_SPEAKER].len > 0) ||
         !begins_alike(check->texts[FMT_CHECK_SAID],
                       held->texts[FMT_CHECK_SAID]);
@@ -137,6 +152,9 @@ struct import_change import_change_of(struct import_job *job,
         (adds(job, check, FMT_CHECK_URL) && !names_only_room(job, check)) ||
         (is_strict && !held->is_verdict &&
          differs(job, check, FMT_CHECK_DESK)) ||
+        (import_entry_has_edited(entry, FMT_FIELD_LANG) &&
+         !begins_alike(check->texts[FMT_CHECK_LANG],
+                       held->texts[FMT_CHECK_LANG])) ||
         has_new_reasons || has_new_source(job, view, check);
     return change;
 }
@@ -163,12 +181,16 @@ void import_change_merge(struct import_job *job, struct import_entry *entry)
         if (check->texts[i].len == 0 && !is_of_reasons &&
             (is_rated_alike || i != FMT_CHECK_WORD) &&
             !(entry->is_unrelated && is_of_claim) &&
+            !(import_entry_has_edited(entry, FMT_FIELD_SAID) &&
+              i == FMT_CHECK_SAID) &&
             !(entry->has_no_speaker && i == FMT_CHECK_SPEAKER)) {
             check->texts[i] = keep(job, held->texts[i]);
         }
     }
     import_reasons_merge(job, entry);
-    merge_list(job, &check->topics, &held->topics);
+    if (!import_entry_has_edited(entry, FMT_FIELD_TOPICS)) {
+        merge_list(job, &check->topics, &held->topics);
+    }
     if (!entry->is_unrelated) {
         merge_list(job, &check->appearances, &held->appearances);
     }

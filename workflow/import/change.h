@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * change.h - how a row differs from the check in job->held. An empty cell says
- * nothing, since formats differ in what they have.
+ * nothing, since formats differ in what they have, unless a page has emptied
+ * it.
  */
 #ifndef ASSAY_WORKFLOW_IMPORT_CHANGE_H
 #define ASSAY_WORKFLOW_IMPORT_CHANGE_H

@@ -8,6 +8,7 @@
 #include "identity.h"
 #include "known_checks.h"
 #include "losses.h"
+#include "page_edits.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "rewrites.h"
@@ -16,77 +17,6 @@
 
 /* Leaves a verdict room for the longest rationale. */
 #define NOTE_MAX 4000
-
-static bool is_unchanged(const struct import_job *job,
-                         const struct import_entry *entry,
-                         const struct import_entry *review,
-                         enum fmt_field field)
-{
-    return review == NULL ||
-           strcmp(fmt_table_cell(&job->table, entry->row, field),
-                  fmt_table_cell(&job->table, review->row, field)) == 0;
-}
-
-static void keep_text(struct import_job *job, struct import_entry *entry,
-                      enum fmt_check_text text)
-{
-    entry->check.texts[text] =
-        import_job_keep(job, job->held.check.texts[text]);
-}
-
-/* A rating and its reasons belong together. */
-static void keep_finding(struct import_job *job, struct import_entry *entry)
-{
-    keep_text(job, entry, FMT_CHECK_WORD);
-    entry->check.rating = job->held.check.rating;
-    entry->is_rating_given = true;
-    entry->check.texts[FMT_CHECK_RATIONALE] = ASSAY_BYTES_NONE;
-    entry->title = ASSAY_BYTES_NONE;
-    entry->body = ASSAY_BYTES_NONE;
-}
-
-/* Without a review, nothing counts as changed. */
-static void keep_unchanged(struct import_job *job, struct import_entry *entry,
-                           const struct import_entry *review)
-{
-    static const enum fmt_field singles[] = {
-        FMT_FIELD_CLAIM, FMT_FIELD_SPEAKER, FMT_FIELD_SAID, FMT_FIELD_PUBLISHED,
-        FMT_FIELD_LANG};
-    static const enum fmt_field finding[] = {FMT_FIELD_CLAIM, FMT_FIELD_WORD,
-                                             FMT_FIELD_RATING, FMT_FIELD_TITLE,
-                                             FMT_FIELD_RATIONALE};
-    bool has_same_finding = true;
-
-    for (size_t i = 0; i < sizeof(singles) / sizeof(singles[0]); i++) {
-        if (is_unchanged(job, entry, review, singles[i]) &&
-            !(singles[i] == FMT_FIELD_SPEAKER && entry->has_no_speaker)) {
-            keep_text(job, entry, fmt_columns[singles[i]].text);
-        }
-    }
-    for (size_t i = 0; i < sizeof(finding) / sizeof(finding[0]); i++) {
-        has_same_finding &= is_unchanged(job, entry, review, finding[i]);
-    }
-    if (has_same_finding) {
-        keep_finding(job, entry);
-    }
-}
-
-/* The same for lists, once the row is sure to replace its pair. */
-static void keep_unchanged_lists(const struct import_job *job,
-                                 struct import_entry *entry,
-                                 const struct import_entry *review)
-{
-    if (is_unchanged(job, entry, review, FMT_FIELD_TOPICS)) {
-        entry->check.topics.count = 0;
-    }
-    if (is_unchanged(job, entry, review, FMT_FIELD_SOURCES)) {
-        entry->check.source_count = 0;
-    }
-    if (is_unchanged(job, entry, review, FMT_FIELD_APPEARANCES) &&
-        !entry->is_unrelated) {
-        entry->check.appearances.count = 0;
-    }
-}
 
 /* Whether a check from a sheet has only moved, as far as anyone can tell. */
 static bool is_moved_without_copy(struct import_job *job,
@@ -98,6 +28,17 @@ static bool is_moved_without_copy(struct import_job *job,
            pair->page->absence != NULL &&
            entry->check.rating == job->held.check.rating &&
            assay_id_equal(&pair->wording, &entry->keys[IMPORT_KEY_WORDING]);
+}
+
+/* Whether the map adds nothing to the check of an article without markup. */
+static bool is_typed_already(struct import_job *job,
+                             const struct import_entry *entry)
+{
+    const struct fmt_check *held = &job->held.check;
+
+    return entry->check.rating == held->rating &&
+           import_identity_same_text(job, entry->check.texts[FMT_CHECK_CLAIM],
+                                     held->texts[FMT_CHECK_CLAIM]);
 }
 
 /* Whether any version of the check in job->held has this note. */
@@ -217,7 +158,8 @@ static void compare(struct import_job *job, struct store_view *view,
     }
     import_compare(job, view, entry, known,
                    job->is_forced ||
-                       (pair->review != NULL && !pair->is_revived));
+                       ((pair->review != NULL || entry->edited_fields != 0) &&
+                        !pair->is_revived));
     entry->check.texts[FMT_CHECK_URL] = url;
 }
 
@@ -342,6 +284,19 @@ static void ask_removed(struct import_job *job)
     }
 }
 
+/* Without markup, a notice that the page is not found looks like a new title.
+ */
+static uint64_t find_retitled(struct import_job *job,
+                              const struct import_entry *entry)
+{
+    const bool is_doubtful =
+        !job->is_forced && entry->row->is_bare &&
+        import_entry_is(entry, IMPORT_DIFFERENCE_CORRECTED) &&
+        import_entry_has_edited(entry, FMT_FIELD_TITLE);
+
+    return is_doubtful ? entry->known->lsn : 0;
+}
+
 static uint64_t find_withdrawn(struct import_job *job,
                                const struct import_entry *entry)
 {
@@ -351,8 +306,8 @@ static uint64_t find_withdrawn(struct import_job *job,
                : 0;
 }
 
-/* Asks about each row that brings back a verdict, whose LSN find gives. */
-static void ask_again(struct import_job *job, enum import_doubt doubt,
+/* Asks about each row for which find gives the LSN of a verdict. */
+static void ask_about(struct import_job *job, enum import_doubt doubt,
                       uint64_t (*find)(struct import_job *job,
                                        const struct import_entry *entry))
 {
@@ -391,15 +346,18 @@ const char *import_difference_name(const struct import_entry *entry)
 void import_difference_keep_edits(struct import_job *job,
                                   struct import_entry *entry)
 {
-    const struct import_entry *review =
-        import_signed_review(job, entry->difference->pair);
+    struct import_signed *pair = entry->difference->pair;
+    const struct import_entry *copy = entry->row->is_bare
+                                          ? import_signed_bare(job, pair)
+                                          : import_signed_review(job, pair);
 
     if (import_article_is_blank(entry) || is_moved_without_copy(job, entry)) {
-        keep_unchanged(job, entry, NULL);
-        keep_unchanged_lists(job, entry, NULL);
+        import_page_edits_take(job, entry, copy);
+        import_page_edits_take_lists(job, entry, copy);
         drop_doubts_about_words(entry);
-    } else if (review != NULL && !job->is_forced) {
-        keep_unchanged(job, entry, review);
+    } else if (copy != NULL &&
+               (!entry->row->is_bare || is_typed_already(job, entry))) {
+        import_page_edits_take(job, entry, copy);
     }
     import_identity_keys(job, &entry->check, entry->keys);
 }
@@ -419,7 +377,7 @@ void import_difference_find(struct import_job *job, struct store_view *view,
     }
     if (review != NULL) {
         import_losses_find(job, entry, review);
-        keep_unchanged_lists(job, entry, review);
+        import_page_edits_take_lists(job, entry, review);
     }
     compare(job, view, entry, known);
     if (entry->status != IMPORT_ROW_STATUS_HERE &&
@@ -458,8 +416,9 @@ void import_difference_find(struct import_job *job, struct store_view *view,
 void import_differences_doubt(struct import_job *job)
 {
     if (job->is_site) {
-        ask_again(job, IMPORT_DOUBT_UNDONE, import_pages_find_undone);
+        ask_about(job, IMPORT_DOUBT_UNDONE, import_pages_find_undone);
+        ask_about(job, IMPORT_DOUBT_RETITLED, find_retitled);
         ask_removed(job);
-        ask_again(job, IMPORT_DOUBT_RESTORED, find_withdrawn);
+        ask_about(job, IMPORT_DOUBT_RESTORED, find_withdrawn);
     }
 }

@@ -3,10 +3,10 @@
  * differences.h - how a review differs from the check that pairing.h has found.
  *
  * There are three versions: today's page, the saved copy that was signed, and
- * the check in the ledger. Only what has changed between the first two is news.
- * So what people have added or corrected by hand stays, and a better reader of
- * pages changes nothing, since it reads both. Without a copy, the page is
- * compared like a row of a sheet, and nothing counts as removed.
+ * the check in the ledger. Only what has changed between the first two is news
+ * (page_edits.h). So what people have added or corrected by hand stays, and a
+ * better reader of pages changes nothing, since it reads both. Without a copy,
+ * the page is compared like a row of a sheet, and nothing counts as removed.
  */
 #ifndef ASSAY_WORKFLOW_IMPORT_DIFFERENCES_H
 #define ASSAY_WORKFLOW_IMPORT_DIFFERENCES_H

@@ -83,6 +83,12 @@ bool import_entry_is(const struct import_entry *entry,
     return entry->difference != NULL && entry->difference->kind == kind;
 }
 
+bool import_entry_has_edited(const struct import_entry *entry,
+                             enum fmt_field field)
+{
+    return (entry->edited_fields & 1U << field) != 0;
+}
+
 bool import_entry_defers_removal(const struct import_entry *entry)
 {
     return entry->difference != NULL && entry->difference->removal != NULL &&

@@ -130,6 +130,9 @@ struct import_entry {
     bool keeps_layout;           /* Its title stays a paragraph. */
     bool is_rating_given;        /* Not guessed from the word. */
     bool has_no_speaker;         /* Not even the one of its earlier version. */
+    /* A bit for each field that its page has changed since it was signed. Such
+     * a field counts as it is now, also if it is empty (page_edits.h). */
+    unsigned edited_fields;
     struct assay_id keys[IMPORT_KEY_COUNT];
     struct import_asked *questions;
     enum import_row_status status;
@@ -224,6 +227,9 @@ bool import_entry_is_written(const struct import_entry *entry);
 /* False for a row of a file. */
 bool import_entry_is(const struct import_entry *entry,
                      enum import_difference_kind kind);
+
+bool import_entry_has_edited(const struct import_entry *entry,
+                             enum fmt_field field);
 
 /* Whether a row is signed without a removal that nobody has declined. */
 bool import_entry_defers_removal(const struct import_entry *entry);

@@ -139,7 +139,7 @@ static bool has_new_wording(const struct search *search,
 }
 
 static bool fits_reworded(const struct search *search,
-                          const struct import_signed *check)
+                          struct import_signed *check)
 {
     struct import_job *job = search->job;
     const struct assay_bytes claim =
@@ -148,7 +148,9 @@ static bool fits_reworded(const struct search *search,
 
     if (import_article_is_blank(search->entry)) {
         return search->rule == ONLY_ONE && is_only_one(search, check) &&
-               (!is_own || check->state == IMPORT_SIGNED_GONE);
+               (!is_own || check->state == IMPORT_SIGNED_GONE ||
+                (check->state == IMPORT_SIGNED_LIVE &&
+                 import_signed_bare(job, check) != NULL));
     }
     if (search->rule == OTHER_VERSION) {
         return has_new_wording(search, check) ||

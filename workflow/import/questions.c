@@ -37,6 +37,7 @@ static const struct {
     [IMPORT_DOUBT_GONE] = {"gone", TAKES(WITHDRAW), false},
     [IMPORT_DOUBT_RESTORED] = {"restored", TAKES(IMPORT), false},
     [IMPORT_DOUBT_UNDONE] = {"undone", TAKES(IMPORT), false},
+    [IMPORT_DOUBT_RETITLED] = {"retitled", TAKES(IMPORT), false},
 };
 
 /* Whoever kept such a map has seen how its columns are read. */

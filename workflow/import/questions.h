@@ -47,6 +47,7 @@ enum import_doubt {
     IMPORT_DOUBT_GONE,      /* A check is no longer on the website. */
     IMPORT_DOUBT_RESTORED,  /* It was withdrawn for that, and is back. */
     IMPORT_DOUBT_UNDONE,    /* Its import was taken back. */
+    IMPORT_DOUBT_RETITLED,  /* An article without markup has another title. */
     IMPORT_DOUBT_COUNT
 };
 

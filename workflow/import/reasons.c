@@ -201,6 +201,73 @@ static void find_headline(struct import_job *job, struct import_entry *entry)
     texts[FMT_CHECK_RATIONALE] = rest;
 }
 
+/* Without the sentence that stands in for one. */
+static struct assay_bytes held_rationale(const struct import_job *job)
+{
+    const struct assay_bytes text = job->held.check.texts[FMT_CHECK_RATIONALE];
+
+    return assay_bytes_equal(text, assay_bytes_of(NO_RATIONALE))
+               ? ASSAY_BYTES_NONE
+               : text;
+}
+
+static bool is_first_paragraph(struct assay_bytes title,
+                               struct assay_bytes text)
+{
+    return title.len > 0 &&
+           assay_bytes_equal(assay_ascii_slice(text, 0, title.len), title) &&
+           (text.len == title.len ||
+            assay_ascii_has(text, title.len, EMPTY_LINE));
+}
+
+/* Then the row's reasons are whole: what they lack is gone. */
+static bool has_page_edited(const struct import_entry *entry)
+{
+    return import_entry_has_edited(entry, FMT_FIELD_TITLE) ||
+           import_entry_has_edited(entry, FMT_FIELD_RATIONALE);
+}
+
+static bool has_held_reasons(struct import_job *job,
+                             const struct import_entry *entry)
+{
+    const struct assay_bytes words = import_reasons_words(job, &entry->check);
+
+    return are_held_words(job, words) ||
+           are_same_words(job, words,
+                          join(job, job->held.check.texts[FMT_CHECK_HEADLINE],
+                               held_rationale(job)));
+}
+
+/* A title that did not lead may say what an earlier rating said, and so does an
+ * old headline above a rating of the other side. */
+static bool has_stale_title(const struct import_job *job,
+                            const struct import_entry *entry)
+{
+    const struct fmt_check *held = &job->held.check;
+    const struct assay_bytes headline = held->texts[FMT_CHECK_HEADLINE];
+
+    if (headline.len == 0) {
+        return assay_bytes_equal(entry->title,
+                                 first_line(held->texts[FMT_CHECK_RATIONALE]));
+    }
+    return assay_bytes_equal(entry->title, headline) &&
+           assay_rating_side(entry->check.rating) !=
+               assay_rating_side(held->rating);
+}
+
+/* The same words keep the layout and the marks that they have. */
+static void merge_edited(struct import_job *job, struct import_entry *entry)
+{
+    const bool are_same = has_held_reasons(job, entry);
+
+    if (are_same) {
+        take_held(job, entry, FMT_CHECK_HEADLINE);
+        take_held(job, entry, FMT_CHECK_RATIONALE);
+    }
+    take_held(job, entry, FMT_CHECK_FORMAT);
+    entry->keeps_layout = are_same || has_stale_title(job, entry);
+}
+
 /* Another desk's check becomes a note, which has neither headline nor format.
  */
 static void place_headline(struct import_job *job, struct import_entry *entry)
@@ -246,6 +313,27 @@ void import_reasons_make(struct import_job *job, struct import_entry *entry)
         import_cells_shorten(&job->table, text, len_max);
 }
 
+bool import_reasons_have_title(const struct import_job *job,
+                               struct assay_bytes title)
+{
+    return is_first_paragraph(title,
+                              job->held.check.texts[FMT_CHECK_HEADLINE]) ||
+           is_first_paragraph(title, held_rationale(job));
+}
+
+void import_reasons_retitle(struct import_job *job, struct import_entry *entry,
+                            struct assay_bytes old_title)
+{
+    struct assay_bytes text = held_rationale(job);
+
+    if (is_first_paragraph(old_title, text)) {
+        text = assay_ascii_slice(text, old_title.len + strlen(EMPTY_LINE),
+                                 text.len);
+    }
+    entry->body = import_job_keep(job, text);
+    import_reasons_make(job, entry);
+}
+
 struct assay_bytes import_reasons_words(struct import_job *job,
                                         const struct fmt_check *check)
 {
@@ -278,11 +366,14 @@ bool import_reasons_exist(const struct fmt_check *check)
 bool import_reasons_are_new(struct import_job *job,
                             const struct import_entry *entry, bool is_strict)
 {
+    if (has_page_edited(entry)) {
+        return !has_held_reasons(job, entry);
+    }
     if (!import_reasons_exist(&entry->check) ||
         !import_reasons_exist(&job->held.check)) {
         return import_reasons_exist(&entry->check);
     }
-    /* A title alone never replaces a rationale. */
+    /* In a sheet, a title alone never replaces a rationale. */
     if (entry->body.len == 0) {
         return entry->states_headline &&
                !has_held_text(job, entry, FMT_CHECK_HEADLINE);
@@ -339,6 +430,10 @@ void import_reasons_merge(struct import_job *job, struct import_entry *entry)
                          entry->body.len == 0 &&
                          (import_reasons_exist(held) || entry->title.len == 0);
 
+    if (has_page_edited(entry)) {
+        merge_edited(job, entry);
+        return;
+    }
     if (!keeps_reasons && texts[FMT_CHECK_RATIONALE].len == 0) {
         return;
     }
@@ -353,21 +448,15 @@ void import_reasons_merge(struct import_job *job, struct import_entry *entry)
     if (keeps_reasons) {
         take_held(job, entry, FMT_CHECK_RATIONALE);
     }
-    /* A title that did not lead may say what an earlier rating said. */
-    entry->keeps_layout =
-        has_held_text(job, entry, FMT_CHECK_RATIONALE) ||
-        (headline.len == 0 &&
-         assay_bytes_equal(entry->title,
-                           first_line(held->texts[FMT_CHECK_RATIONALE])));
+    entry->keeps_layout = has_held_text(job, entry, FMT_CHECK_RATIONALE) ||
+                          (headline.len == 0 && has_stale_title(job, entry));
     if (entry->states_headline || headline.len == 0) {
         return;
     }
     if (keeps_reasons) {
         take_held(job, entry, FMT_CHECK_HEADLINE);
-    } else if (assay_bytes_equal(entry->title, headline) &&
-               assay_rating_side(entry->check.rating) !=
-                   assay_rating_side(held->rating)) {
-        entry->keeps_layout = true; /* It says what the old rating said. */
+    } else if (has_stale_title(job, entry)) {
+        entry->keeps_layout = true;
     } else {
         find_headline(job, entry);
     }

@@ -17,6 +17,14 @@
 /* Fills them in, once it is known whether the row is a verdict. */
 void import_reasons_make(struct import_job *job, struct import_entry *entry);
 
+/* Whether the held reasons lead with this title, as headline or paragraph. */
+bool import_reasons_have_title(const struct import_job *job,
+                               struct assay_bytes title);
+
+/* Gives the entry the held reasons, under its own title in place of the old. */
+void import_reasons_retitle(struct import_job *job, struct import_entry *entry,
+                            struct assay_bytes old_title);
+
 /* Headline and rationale as one text, which lives as long as both the check and
  * the job. */
 struct assay_bytes import_reasons_words(struct import_job *job,

@@ -15,6 +15,7 @@ struct import_copy {
     uint8_t hash[ASSAY_HASH_SIZE];
     struct import_entry *reviews;
     size_t review_count;
+    const struct import_entry *bare; /* Of a page without markup; else NULL. */
 };
 
 /* The team's last version after a verdict, also if it is withdrawn, but not if
@@ -114,6 +115,11 @@ static const struct fmt_row *adopt(struct fmt_table *table,
         .cells = cells,
         .count = table->header.count,
         .links = fmt_table_keep(table, assay_bytes_of(from->links)),
+        .is_bare = from->is_bare,
+        .page_title = fmt_table_keep(table, assay_bytes_of(from->page_title)),
+        .page_date = fmt_table_keep(table, assay_bytes_of(from->page_date)),
+        .page_language =
+            fmt_table_keep(table, assay_bytes_of(from->page_language)),
         .page_url = fmt_table_keep(table, assay_bytes_of(from->page_url)),
         .corrections =
             fmt_table_keep(table, assay_bytes_of(from->corrections))};
@@ -138,9 +144,14 @@ static void read_copy(struct import_job *job,
         struct import_entry *review = &read->reviews[read->review_count];
 
         review->row = adopt(&job->table, &copy, &copy.rows[i]);
-        if (review->row != NULL && !copy.rows[i].is_bare) {
-            import_cells_read(job, &rules, review);
-            import_identity_keys(job, &review->check, review->keys);
+        if (review->row == NULL) {
+            break;
+        }
+        import_cells_read(job, &rules, review);
+        import_identity_keys(job, &review->check, review->keys);
+        if (review->row->is_bare) {
+            read->bare = review;
+        } else {
             read->review_count++;
         }
     }
@@ -169,6 +180,28 @@ static const struct import_entry *find_review(struct import_job *job,
         }
     }
     return found;
+}
+
+/* NULL if memory ran out. */
+static const struct import_copy *copy_of(struct import_job *job,
+                                         struct import_page *page,
+                                         const struct assay_record *version)
+{
+    const struct workflow_article article =
+        workflow_article_of(job->room.view, version);
+    struct import_copy **link = &page->copies;
+
+    while (*link != NULL &&
+           memcmp((*link)->hash, article.copy.sha256, ASSAY_HASH_SIZE) != 0) {
+        link = &(*link)->next;
+    }
+    if (*link == NULL) {
+        *link = fmt_table_alloc(&job->table, 1, sizeof(**link));
+        if (*link != NULL) {
+            read_copy(job, &article, *link);
+        }
+    }
+    return *link;
 }
 
 void import_pages_add(struct import_job *job, struct import_known *known,
@@ -368,8 +401,19 @@ const struct import_entry *import_signed_review(struct import_job *job,
         return check->review;
     }
     check->is_copy_read = true;
-    check->review = import_signed_review_in(job, check, &row.record);
+    const struct import_copy *copy = copy_of(job, check->page, &row.record);
+    if (copy != NULL) {
+        check->review = find_review(job, check, copy);
+        check->bare = copy->bare;
+    }
     return check->review;
+}
+
+const struct import_entry *import_signed_bare(struct import_job *job,
+                                              struct import_signed *check)
+{
+    (void)import_signed_review(job, check);
+    return check->bare;
 }
 
 const struct import_entry *
@@ -377,22 +421,9 @@ import_signed_review_in(struct import_job *job,
                         const struct import_signed *check,
                         const struct assay_record *version)
 {
-    const struct workflow_article article =
-        workflow_article_of(job->room.view, version);
-    struct import_copy **link = &check->page->copies;
+    const struct import_copy *copy = copy_of(job, check->page, version);
 
-    while (*link != NULL &&
-           memcmp((*link)->hash, article.copy.sha256, ASSAY_HASH_SIZE) != 0) {
-        link = &(*link)->next;
-    }
-    if (*link == NULL) {
-        *link = fmt_table_alloc(&job->table, 1, sizeof(**link));
-        if (*link == NULL) {
-            return NULL;
-        }
-        read_copy(job, &article, *link);
-    }
-    return find_review(job, check, *link);
+    return copy != NULL ? find_review(job, check, copy) : NULL;
 }
 
 bool import_pages_has_moved(struct import_job *job,

@@ -32,6 +32,7 @@ struct import_signed {
     struct import_entry *entry; /* The row that stands for it; or NULL. */
     bool is_copy_read;
     const struct import_entry *review;
+    const struct import_entry *bare; /* In its place, if it had no markup. */
 };
 
 /* A verdict whose import was taken back. */
@@ -97,7 +98,11 @@ bool import_signed_had_claim(struct import_job *job,
 const struct import_entry *import_signed_review(struct import_job *job,
                                                 struct import_signed *check);
 
-/* The same for any version of a check that has a page. */
+/* The row of a copy without markup, whose check somebody has typed; or NULL. */
+const struct import_entry *import_signed_bare(struct import_job *job,
+                                              struct import_signed *check);
+
+/* The review in any version of a check that has a page. */
 const struct import_entry *
 import_signed_review_in(struct import_job *job,
                         const struct import_signed *check,

@@ -129,7 +129,8 @@ static void expire_bare(struct website_run *run)
            (id = search_sql_value(SEARCH_SQL(
                 run->sql,
                 "SELECT id FROM pages CROSS JOIN articles ON id = article"
-                " WHERE is_bare AND NOT is_old AND published_s + ? <= ?",
+                " WHERE is_bare AND NOT is_old AND NOT is_signed"
+                " AND published_s + ? <= ?",
                 WEBSITE_LATELY_S, run->now_s))) != 0) {
         website_backlog_add(run, id);
         website_drop_page(run->site, id, run->now_s + WEBSITE_DAY_S);

@@ -20,9 +20,6 @@
 /* A capture's body: an address, and short texts. */
 #define BODY_SIZE (2 * ASSAY_URL_MAX)
 
-/* The extras of a page without links and notes. */
-#define NO_EXTRAS 1
-
 struct article {
     uint64_t id;
     struct website_request request;
@@ -30,6 +27,7 @@ struct article {
     uint64_t published_s;
     uint64_t print;
     uint64_t extras;
+    uint64_t texts; /* 0 if only released versions have read it. */
     uint64_t failures;
     uint64_t visit;
     uint64_t moved_to;
@@ -63,7 +61,7 @@ static bool load(struct website_run *run, uint64_t id, struct article *article)
         run->sql,
         "SELECT url, etag, modified, due, published_s, print, failures,"
         " had_markup, feed_stamp, version, is_changed, extras, visit,"
-        " is_signed, missed, moved_to"
+        " is_signed, missed, moved_to, texts"
         " FROM articles LEFT JOIN pages ON pages.article = id"
         " LEFT JOIN absent ON absent.article = id WHERE id = ?",
         id);
@@ -90,6 +88,7 @@ static bool load(struct website_run *run, uint64_t id, struct article *article)
         article->is_signed = search_sql_number(row, 13) != 0;
         article->is_absent = search_sql_number(row, 14) != 0;
         article->moved_to = search_sql_number(row, 15);
+        article->texts = search_sql_number(row, 16);
     }
     search_sql_end(run->sql);
     return request->url[0] != '\0';
@@ -144,14 +143,14 @@ static void mark_seen(const struct keeping *keeping)
         keeping->run->sql,
         "UPDATE articles SET print = ?2, had_markup = ?3, is_gone = 0,"
         " published_s = iif(?4 > 0 AND abs(?4 - published_s) > 86400, ?4,"
-        "  published_s), extras = ?5, etag = ?6, modified = ?7"
+        "  published_s), extras = ?5, texts = ?6, etag = ?7, modified = ?8"
         " WHERE id = ?1",
         keeping->article->id, keeping->reading->print,
         keeping->reading->review_count > 0, keeping->reading->published_s,
-        keeping->reading->extras);
+        keeping->reading->extras, keeping->reading->texts);
 
-    search_sql_bind(set, 6, assay_bytes_of(validators->etag));
-    search_sql_bind(set, 7, assay_bytes_of(validators->modified));
+    search_sql_bind(set, 7, assay_bytes_of(validators->etag));
+    search_sql_bind(set, 8, assay_bytes_of(validators->modified));
     (void)search_sql_next(set);
     if (keeping->article->is_absent) {
         SEARCH_SQL_RUN(keeping->run->sql,
@@ -174,6 +173,16 @@ static void bind_capture(struct search_statement *statement, int number,
                     (struct assay_bytes){capture->sha256, ASSAY_HASH_SIZE});
     search_sql_bind(statement, number + 1,
                     (struct assay_bytes){body, writer.len});
+}
+
+/* A print that was never noted shows no change. */
+static bool differs_from_last_visit(const struct keeping *keeping)
+{
+    const struct article *article = keeping->article;
+
+    return (article->print != keeping->reading->print &&
+            article->print != WEBSITE_REOPENED) ||
+           (article->texts != 0 && article->texts != keeping->reading->texts);
 }
 
 static bool take_saved(void *context, const struct capture_saved *saved)
@@ -202,9 +211,8 @@ static bool take_saved(void *context, const struct capture_saved *saved)
     website_backlog_remove(run, article->id);
     mark_seen(keeping);
     search_sql_end(run->sql);
-    run->report.changed_count += article->had_markup &&
-                                 article->print != keeping->reading->print &&
-                                 article->print != WEBSITE_REOPENED;
+    run->report.changed_count +=
+        article->had_markup && differs_from_last_visit(keeping);
     run->new_claim = keeping->reading->claim;
     run->report.new_count += !article->had_markup;
     return true;
@@ -338,12 +346,15 @@ static bool is_news(const struct keeping *keeping,
     const struct article *article = keeping->article;
     const struct website_reading *reading = keeping->reading;
     const bool is_same = reading->print == article->print;
+    const bool has_new_texts = reading->texts != article->texts;
 
     if (article->is_pending) {
-        return !is_same ||
+        return !is_same || has_new_texts ||
                (article->extras != 0 && article->extras != reading->extras);
     }
     if (checks->is_taken_back ||
+        (has_new_texts && checks->readable_count > 0 &&
+         !checks->has_same_texts) ||
         (checks->may_have_lost && was_never_compared(article))) {
         return true;
     }
@@ -379,7 +390,8 @@ static void take_page(struct keeping *keeping,
                        keeping->article->id);
     } else if (!is_news(keeping, checks)) {
         pass_over(keeping, false);
-    } else if (keeping->reading->review_count == 0 && !checks->was_withdrawn) {
+    } else if (keeping->reading->review_count == 0 && !checks->was_withdrawn &&
+               checks->copy_count == 0) {
         take_bare(keeping);
     } else {
         keeping->is_old &= !keeping->article->is_signed;
@@ -414,7 +426,8 @@ static struct website_signed checks_of(const struct keeping *keeping)
 
     if (!(article->is_signed || article->is_absent) ||
         (article->print == keeping->reading->print &&
-         article->extras == keeping->reading->extras && !article->is_absent &&
+         article->extras == keeping->reading->extras &&
+         article->texts == keeping->reading->texts && !article->is_absent &&
          !is_redirected(article, keeping->answer))) {
         return (struct website_signed){.check_count = 0};
     }
@@ -558,24 +571,12 @@ static enum website_outcome take_answer(struct website_run *run,
     return WEBSITE_GOT;
 }
 
-/* A 304 would hide a loss from before the first comparison. So a page with
- * anything to lose is asked for in full, once. */
-static void prepare_comparison(struct website_run *run, struct article *article)
+/* A 304 would hide a change that released versions passed over. So a signed
+ * page is asked for in full, once. */
+static void prepare_comparison(struct article *article)
 {
-    static const struct website_reading empty;
-    struct website_validators *validators = &article->request.validators;
-
-    if (!article->is_signed || !was_never_compared(article) ||
-        (validators->etag[0] == '\0' && validators->modified[0] == '\0')) {
-        return;
-    }
-    const struct website_signed checks =
-        website_signed_of(run, article->id, &empty);
-    if (checks.may_have_lost || checks.is_taken_back) {
-        *validators = (struct website_validators){.etag = ""};
-    } else {
-        SEARCH_SQL_RUN(run->sql, "UPDATE articles SET extras = ? WHERE id = ?",
-                       NO_EXTRAS, article->id);
+    if (article->is_signed && article->texts == 0) {
+        article->request.validators = (struct website_validators){.etag = ""};
     }
 }
 
@@ -610,7 +611,7 @@ void website_read_article(struct website_run *run, uint64_t id)
         end_as_full(run);
         return;
     }
-    prepare_comparison(run, &article);
+    prepare_comparison(&article);
     enum website_outcome outcome = ask(run, &article, &answer);
     if (outcome == WEBSITE_GOT) {
         outcome = take_answer(run, &article, &answer);

@@ -11,6 +11,12 @@
 /* A page of this size has no menus, so all its words are about itself. */
 #define NOTICE_SIZE_MAX 1024
 
+static void add_text(struct assay_hasher *hasher, const char *text)
+{
+    assay_hasher_add(
+        hasher, (struct assay_bytes){(const uint8_t *)text, strlen(text) + 1});
+}
+
 static void add_row(struct assay_hasher *hasher, const struct fmt_row *row)
 {
     for (size_t i = 0; i <= row->count; i++) {
@@ -18,8 +24,7 @@ static void add_row(struct assay_hasher *hasher, const struct fmt_row *row)
 
         /* Empty cells don't count, so that a new column changes nothing. */
         if (cell != NULL && cell[0] != '\0') {
-            assay_hasher_add(hasher, (struct assay_bytes){(const uint8_t *)cell,
-                                                          strlen(cell) + 1});
+            add_text(hasher, cell);
         }
     }
     assay_hasher_add(hasher, assay_bytes_of("\n"));
@@ -48,6 +53,18 @@ static void add_extras(struct website_reading *reading,
 
         reading->links[reading->link_count++] = link;
         reading->extras += link;
+    }
+}
+
+static void add_texts(struct assay_hasher *hasher,
+                      const struct fmt_table *table, const struct fmt_row *row)
+{
+    static const enum fmt_field fields[] = {
+        FMT_FIELD_TITLE, FMT_FIELD_RATIONALE, FMT_FIELD_PUBLISHED,
+        FMT_FIELD_LANG};
+
+    for (size_t i = 0; i < sizeof(fields) / sizeof(fields[0]); i++) {
+        add_text(hasher, fmt_table_cell_or_page(table, row, fields[i]));
     }
 }
 
@@ -96,8 +113,10 @@ struct website_reading website_read_table(const struct fmt_table *table,
     struct website_reading reading = {.print = 0};
     uint8_t hash[ASSAY_HASH_SIZE];
     struct assay_hasher hasher;
+    struct assay_hasher texts;
 
     assay_hasher_init(&hasher);
+    assay_hasher_init(&texts);
     for (size_t i = 0; i < table->row_count; i++) {
         const struct fmt_row *row = &table->rows[i];
         const bool is_own =
@@ -118,10 +137,13 @@ struct website_reading website_read_table(const struct fmt_table *table,
             reading.review_count++;
         }
         add_row(&hasher, row);
+        add_texts(&texts, table, row);
         reading.has_own_review |= is_own;
     }
     assay_hasher_end(&hasher, hash);
     reading.print = website_print(hash);
+    assay_hasher_end(&texts, hash);
+    reading.texts = website_print(hash);
     reading.extras = (reading.extras + reading.corrections) >> 1 | 1;
     return reading;
 }

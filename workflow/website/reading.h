@@ -23,6 +23,9 @@ struct website_reading {
     uint64_t links[FMT_TABLE_LINKS_MAX];
     size_t link_count;
     uint64_t extras; /* Both in one; never 0. */
+    /* Titles, reasons, dates and languages, also those that come from the page
+     * around the markup; never 0. */
+    uint64_t texts;
 };
 
 uint64_t website_text_print(struct assay_bytes text);

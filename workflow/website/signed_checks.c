@@ -179,7 +179,10 @@ static void compare_copy(const struct reader *reader,
         const struct website_reading copy =
             website_read_table(&table, article->url);
 
-        found->same_count += copy.print == page->print;
+        found->same_count +=
+            copy.print == page->print && copy.texts == page->texts;
+        found->has_same_texts |= copy.texts == page->texts;
+        found->readable_count++;
         found->had_markup |= copy.review_count > 0;
         found->has_same_title |= copy.title == page->title;
         found->is_taken_back |= website_reading_takes_back(page, &copy);

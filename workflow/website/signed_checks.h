@@ -23,7 +23,9 @@ struct website_signed {
     bool has_moved;     /* All were replaced by checks of other pages. */
     /* Of those with a saved copy, compared with today's page: */
     size_t copy_count;
-    size_t same_count; /* The markup is the same. */
+    size_t readable_count;
+    size_t same_count;   /* The markup and the texts are the same. */
+    bool has_same_texts; /* In any copy; see struct website_reading. */
     bool had_markup;
     bool has_same_title;
     bool is_taken_back; /* See website_reading_takes_back. */

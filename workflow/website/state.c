@@ -71,6 +71,8 @@ static const char signed_additions[] =
     " misses" NUMBER ", is_pending" NUMBER ", is_settled" NUMBER ");"
     "CREATE INDEX unsettled ON absent (article) WHERE NOT is_settled; COMMIT";
 
+static const char texts_addition[] = "ALTER TABLE articles ADD texts" NUMBER;
+
 static void delete_database(const struct website *site)
 {
     static const char *const names[] = {DATABASE, DATABASE "-wal",
@@ -112,6 +114,13 @@ static void open_database(struct website *site, const char *path)
             sql, "SELECT 1 FROM sqlite_schema WHERE name = 'signed'", NULL,
             0)) == 0) {
         search_sql_script(sql, signed_additions);
+    }
+    if (search_sql_value(
+            search_sql_begin(sql,
+                             "SELECT 1 FROM pragma_table_info('articles')"
+                             " WHERE name = 'texts'",
+                             NULL, 0)) == 0) {
+        search_sql_script(sql, texts_addition);
     }
 }
 

@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """Each difference between an article and what was signed from it."""
 
-import shutil
-
+import contextlib
 import json
+import shutil
+import sqlite3
 
 from driver import main, same
 from integration.website.newsdesk import BRIBES, BRIDGE, FERRY, WATER, review, with_newsdesk
@@ -29,7 +30,7 @@ def a_move_is_found_before_the_old_page_has_its_turn(desk):
     desk.signs(*["new"] * 60, words=["--archive"])
     for number in range(60):
         desk.put(f"/new/{number}", review(f"Ferry /{number} is free of charge.",
-                                          datePublished="1970-01-01"))
+                                          datePublished="1970-01-01"), title="")
         desk.pull(f"/{number}", (301 if number % 2 else 404, {"Location": f"/new/{number}"}, ""))
     desk.signs(*["moved"] * 60)
     desk.rests()
@@ -60,6 +61,85 @@ def a_clone_never_replaces_a_check(desk):
     desk.pull("/bribes")
     desk.put("/again", review(BRIBES, "True", datePublished="2025-06-02"))
     desk.asks("gone", "new", "withdrawn")
+
+
+def each_signed_field_of_a_page_is_followed(desk):
+    page = {"title": "Timmy did it", "lang": "en"}
+    markup = review(WATER, reviewBody="We asked.", keywords=["Timmy", "water"])
+    said = markup["itemReviewed"]
+    said.update(author={"name": "Bob"}, datePublished="2025-03-01", inLanguage="en")
+    desk.put("/water", markup, **page)
+    desk.signs("new")
+    filler = "Imported from the desk's archive."
+    for part, member, value, column, expected in [
+        (page, "title", "A pipe did it", "assay-headline", "A pipe did it"),
+        (page, "title", "Was it Timmy?", "rationale", "Was it Timmy?\n\nWe asked."),
+        (page, "title", "", "rationale", "We asked."),
+        (markup, "reviewBody", "We tested.", "rationale", "We tested."),
+        (markup, "name", "Timmy again", "assay-headline", "Timmy again"),
+        (markup, "reviewBody", None, "rationale", filler),
+        (markup, "name", "Rust did it", "assay-headline", "Rust did it"),
+        (markup, "name", None, "assay-headline", ""),
+        (page, "lang", "de", "language", "de"),
+        (markup, "inLanguage", "nl", "language", "nl"),
+        (markup, "datePublished", "2025-03-15", "published", "2025-03-15"),
+        (markup, "keywords", ["water"], "topics", "water"),
+        (markup, "keywords", None, "topics", ""),
+        (markup, "citation", ONE, "sources", ONE),
+        (markup, "reviewRating", {"alternateName": "True"}, "word", "True"),
+        (said, "author", {"name": "Eve"}, "speaker", "Eve"),
+        (said, "appearance", [TWO], "appearances", TWO),
+        (said, "inLanguage", "fr", "claim-language", "fr"),
+        (said, "datePublished", "2025-03", "said", "2025-03"),
+        (said, "datePublished", None, "said", ""),
+        (markup, "claimReviewed", WATER.replace("ed.", "ous."), "word", "True"),
+    ]:
+        part[member] = value
+        desk.put("/water", markup, **page)
+        desk.signs("corrected")
+        found = desk.public(column)[markup["claimReviewed"]]
+        assert expected in found if column == "sources" else found == expected, (member, found)
+    assert "Timmy" not in desk.run("export", "--csv")
+    desk.rests()
+
+
+def a_new_headline_changes_only_the_headline(desk):
+    desk.add_verdict(desk.claim(BRIDGE), "false", "By hand.", "--correction", "More.")
+    desk.add_verdict(desk.claim(FERRY), "mixed", "On Sundays.", "--correction", "Too harsh.")
+    for path, claim in ("/bridge", BRIDGE), ("/ferry", FERRY):
+        desk.put(path, review(claim), title="Not so")
+    desk.signs("corrected")
+    same(desk.public("assay-headline"), {BRIDGE: "Not so", FERRY: ""})
+    same(desk.public("rationale"), {BRIDGE: "By hand.", FERRY: "On Sundays."})
+    desk.put("/bridge", review(BRIDGE), title="Open as ever")
+    desk.signs("corrected", words=["--force"])
+    same(desk.public("assay-headline")[BRIDGE], "Open as ever")
+
+
+def an_upgrade_finds_only_the_headlines_that_were_missed(desk):
+    desk.site.has_etags = True
+    desk.put("/bridge", review(BRIDGE), title="Open as ever")
+    desk.visit(changed=1)
+    desk.settle()
+    with contextlib.closing(sqlite3.connect(next(desk.path.glob("websites/*/state.db")))) as state:
+        state.executescript("ALTER TABLE articles DROP texts")
+    desk.visit(changed=0, pending=1)
+    desk.signs("corrected")
+    desk.rests()
+
+
+def a_new_title_without_markup_is_asked_about(desk):
+    dated = '<meta name=date content=2020-01-01>'
+    url = desk.site.url + "/bare"
+    desk.put("/bare", title="Timmy did it", head=dated)
+    desk.write("site.map", f"# assay-map/2\nclaim {url} = {WATER}\nrating {url} = false\n")
+    desk.signs("new", words=["--archive"])
+    for title, answer in ("A pipe did it", "import"), ("Not found", "skip"):
+        desk.put("/bare", title=title, head=dated)
+        desk.answer(desk.asks("retitled", "corrected"), answer)
+        same(desk.public("assay-headline")[WATER], "A pipe did it")
+        (desk.folder / "site.map").unlink()  # The desk app keeps no claims in its map.
+        desk.rests()
 
 
 def a_correction_has_the_desks_new_note(desk):
@@ -316,6 +396,10 @@ main(with_newsdesk([
     a_move_is_found_before_the_old_page_has_its_turn,
     a_new_canonical_address_is_a_move,
     a_clone_never_replaces_a_check,
+    each_signed_field_of_a_page_is_followed,
+    a_new_headline_changes_only_the_headline,
+    an_upgrade_finds_only_the_headlines_that_were_missed,
+    a_new_title_without_markup_is_asked_about,
     a_correction_has_the_desks_new_note,
     new_facts_are_not_signed_as_an_error,
     only_the_new_note_decides_the_cause,

@@ -30,12 +30,12 @@ class Newsdesk(SiteFollower):
         self.put("/bridge", review(BRIDGE))
         self.put("/ferry", review(FERRY))
 
-    def put(self, path, *reviews, links=(), head=""):
+    def put(self, path, *reviews, links=(), head="", title="Our check", lang="en"):
         text = "".join(f'<p>The port says so in <a href="{link}">a notice</a> of today.</p>'
                        for link in links)
         self.site.post(path)
         self.site.routes[path] = 200, HTML, (
-            f"<html><title>Our check</title>{head}<script type=application/ld+json>"
+            f"<html lang={lang}><title>{title}</title>{head}<script type=application/ld+json>"
             f"{json.dumps(reviews)}</script><article>{text}</article>")
 
     def pull(self, path, answer=(410, HTML, "")):
