@@ -91,6 +91,17 @@ static void put_headline(struct cli_term *term, struct import_job *job,
     }
 }
 
+/* Whether a person has to judge a rating that put_finding doesn't show whole.
+ */
+static bool is_word_hidden(const struct import_entry *entry)
+{
+    if (entry->check.rating != 0) {
+        return entry->likely_rating != 0;
+    }
+    return import_entry_is_asked(entry, IMPORT_DOUBT_UNRATED) &&
+           entry->check.texts[FMT_CHECK_WORD].len > NAME_LEN_MAX;
+}
+
 void cli_check_put(struct cli_term *term, struct import_job *job,
                    const struct import_entry *entry, bool has_place)
 {
@@ -127,7 +138,7 @@ void cli_check_put(struct cli_term *term, struct import_job *job,
         cli_put_text(term, CLI_WARN, assay_bytes_of(entry->remark), CLI_LINE);
         cli_end(term);
     }
-    if (entry->likely_rating != 0 && entry->check.rating != 0) {
+    if (is_word_hidden(entry)) {
         cli_put(term, CLI_WARN, "The rating in full: ");
         put_short(term, job, texts[FMT_CHECK_WORD], ASSAY_NAME_MAX);
         cli_end(term);

@@ -237,6 +237,7 @@ static enum cli_exit perform(struct cli_import *import,
 
     if (!import->context->json && !cli_args_has(args, "quiet") &&
         cli_confirm_asks(args)) {
+        import->job->confirms_sheets = true;
         code = cli_questions_ask(import);
     }
     if (code == CLI_DONE) {

@@ -92,6 +92,16 @@ static const struct {
         {"Articles without markup have another title than the one that was "
          "signed. It could also be that of an error page. Correct the checks?",
          NULL, "yes, sign the new titles"},
+    [IMPORT_DOUBT_UNRATED] =
+        {"Articles have a rating that Assay doesn't know. "
+         "Which rating does each mean? Its own words then begin the reasons.",
+         NULL, NULL},
+    [IMPORT_DOUBT_SHEET] = {NULL, NULL, "yes, in every row"},
+    [IMPORT_DOUBT_CLAIMS] =
+        {"You said that this sheet is mixed. Which rows have "
+         "what was claimed, and who said it? Leave out those that have your "
+         "own finding.",
+         NULL, "yes, these are the claims that were rated"},
     [IMPORT_DOUBT_RESTORED] =
         {"These checks were withdrawn because they had left the website, and "
          "now they are back. Publish them again?",
@@ -116,6 +126,7 @@ static const char *const if_dropped[IMPORT_DOUBT_COUNT] = {
     [IMPORT_DOUBT_STRUCK] =
         "no, leave them out, and any row that loses its claim or rating",
     [IMPORT_DOUBT_SPEAKERS] = "no, import the checks without a speaker",
+    [IMPORT_DOUBT_SHEET] = "the claims are right, but leave out the names",
     [IMPORT_DOUBT_DATES] = "leave out the claim's date",
 };
 
@@ -129,6 +140,7 @@ static const char *meaning_of(const struct import_question *question,
         [IMPORT_ANSWER_EVIDENCE] = "no, import them as what other desks found",
         [IMPORT_ANSWER_ADD] = "no, they are further checks; the old ones stay",
         [IMPORT_ANSWER_WITHDRAW] = "yes, withdraw them",
+        [IMPORT_ANSWER_MIXED] = "only in some rows; show me all of them",
         [IMPORT_ANSWER_SKIP] =
             question->doubt == IMPORT_DOUBT_GONE ||
                     question->doubt == IMPORT_DOUBT_REMOVED ||
@@ -159,13 +171,10 @@ static size_t count_like(const struct import_asked *first)
     return count;
 }
 
-/* Shows those rows, each of a group after its number or its code. */
-static void put_question(struct cli_term *term, struct import_job *job,
-                         const struct import_asked *first, bool is_numbered)
+static void put_heading(struct cli_term *term, struct import_job *job,
+                        const struct import_asked *first)
 {
-    const bool is_group = first->question->codes != NULL;
-    size_t count = count_like(first);
-    size_t number = 0;
+    const size_t count = count_like(first);
 
     cli_gap_line(term);
     cli_putf(term, CLI_WARN, "Question on %zu row%s: ", count,
@@ -174,6 +183,17 @@ static void put_question(struct cli_term *term, struct import_job *job,
                  assay_bytes_of(cli_question_text(job, first->question)),
                  CLI_LINE);
     cli_end(term);
+}
+
+/* Shows those rows, each of a group after its number or its code. */
+static void put_question(struct cli_term *term, struct import_job *job,
+                         const struct import_asked *first, bool is_numbered)
+{
+    const bool is_group = first->question->codes != NULL;
+    size_t count = count_like(first);
+    size_t number = 0;
+
+    put_heading(term, job, first);
     count =
         is_group || count < IMPORT_EXAMPLES_MAX ? count : IMPORT_EXAMPLES_MAX;
     for (const struct import_asked *row = first; row != NULL && number < count;
@@ -210,6 +230,18 @@ static void put_hints(struct cli_term *term,
             "For another rating, import with --word \"RATING=WHOLE PHRASE\".");
         cli_end(term);
     }
+    if (question->doubt == IMPORT_DOUBT_SHEET) {
+        cli_put(term, CLI_PLAIN,
+                "For other columns, import with --column claim=NAME or "
+                "speaker=NAME.");
+        cli_end(term);
+    }
+    if (question->doubt == IMPORT_DOUBT_UNRATED) {
+        cli_put(term, CLI_PLAIN,
+                "If it is a word that you always use, import with --word "
+                "RATING=WORD.");
+        cli_end(term);
+    }
     if (import_doubt_takes_always(question->doubt)) {
         cli_putf(term, CLI_PLAIN,
                  "To answer for all later rows too, unseen, %s",
@@ -224,9 +256,16 @@ static void put_answers(struct cli_term *term, struct import_job *job,
 {
     const char *quote = strchr(question->key, ' ') != NULL ? "\"" : "";
 
+    if (question->doubt == IMPORT_DOUBT_UNRATED) {
+        cli_putf(term, CLI_BOLD, "--answer \"%s=RATING\"",
+                 import_asked_key(job, next_open(question->rows)));
+        cli_put(term, CLI_PLAIN, ": " ASSAY_RATING_NAMES);
+        cli_end(term);
+    }
     for (enum import_answer answer = 0; answer < IMPORT_ANSWER_COUNT;
          answer++) {
-        if (!import_doubt_takes(question->doubt, answer)) {
+        if (!import_question_offers(question, answer) ||
+            import_answer_rating(answer) != 0) {
             continue;
         }
         const char *name = import_answer_name(answer);
@@ -347,18 +386,80 @@ static void ask_one(struct cli_import *import,
     }
 }
 
+static void show_article(struct import_job *job,
+                         const struct import_entry *entry)
+{
+    struct cli_term term;
+
+    cli_term_open(&term, stderr, NULL);
+    cli_gap_line(&term);
+    cli_checks_put(&term, job, &entry, 1);
+    cli_term_close(&term);
+}
+
+static void introduce_ratings(struct import_job *job,
+                              const struct import_question *question)
+{
+    struct cli_term term;
+
+    cli_term_open(&term, stderr, NULL);
+    put_heading(&term, job, next_open(question->rows));
+    cli_put(&term, CLI_PLAIN, "The ratings are " ASSAY_RATING_NAMES ".");
+    cli_end(&term);
+    cli_term_close(&term);
+}
+
+static void ask_rating(struct cli_import *import,
+                       const struct import_asked *row)
+{
+    char line[LINE_SIZE];
+
+    show_article(import->job, row->entry);
+    struct assay_bytes typed = read_line(
+        "Type the rating, or skip, or Enter to let the article wait: ", line);
+    while (typed.len > 0 && import_answer_of(IMPORT_DOUBT_UNRATED, typed) ==
+                                IMPORT_ANSWER_OPEN) {
+        typed =
+            read_line("Type one of the ratings above, such as false: ", line);
+    }
+    if (typed.len > 0) {
+        add_answer(import, import_asked_key(import->job, row), typed);
+    }
+}
+
+/* Articles that are left to wait come back under a new key, so each one's own
+ * key goes into asked. */
+static void ask_ratings(struct cli_import *import,
+                        const struct import_question *question,
+                        struct fmt_dictionary *asked)
+{
+    bool is_first = true;
+
+    for (const struct import_asked *row = next_open(question->rows);
+         row != NULL && !feof(stdin); row = next_open(row->next)) {
+        const struct assay_bytes key = assay_bytes_of(fmt_table_say(
+            &import->job->table, "row %s", import_asked_key(import->job, row)));
+
+        if (fmt_dictionary_find(asked, key) != 0) {
+            continue;
+        }
+        if (is_first) {
+            introduce_ratings(import->job, question);
+        }
+        is_first = false;
+        fmt_dictionary_put(asked, key, 1);
+        ask_rating(import, row);
+    }
+}
+
 static void ask_article(struct cli_import *import,
                         const struct import_entry *entry)
 {
     const struct assay_bytes url = entry->check.texts[FMT_CHECK_URL];
     struct fmt_map *map = &import->job->map;
     char line[LINE_SIZE];
-    struct cli_term term;
 
-    cli_term_open(&term, stderr, NULL);
-    cli_gap_line(&term);
-    cli_checks_put(&term, import->job, &entry, 1);
-    cli_term_close(&term);
+    show_article(import->job, entry);
     struct assay_bytes typed = read_line(
         "Type the claim, or skip, or Enter to let the article wait: ", line);
     if (typed.len > 0 && !assay_ascii_is(typed, "skip")) {
@@ -418,11 +519,31 @@ static void put_unseen(struct cli_term *term, struct import_job *job,
     }
 }
 
+const char *cli_question_columns(struct import_job *job,
+                                 const struct import_question *question)
+{
+    const char *claims =
+        fmt_table_say(&job->table, "the column \"%s\" holds what was claimed",
+                      question->subject);
+
+    return question->speaker_column == NULL
+               ? claims
+               : fmt_table_say(&job->table, "%s, and \"%s\" who said it",
+                               claims, question->speaker_column);
+}
+
 const char *cli_question_text(struct import_job *job,
                               const struct import_question *question)
 {
     const char *after = texts[question->doubt].after;
 
+    if (question->doubt == IMPORT_DOUBT_SHEET) {
+        return fmt_table_say(&job->table,
+                             "Is it right that %s? " CLI_SHEET_WARNING
+                             ": if the column has your own finding, the rating "
+                             "would call it false.",
+                             cli_question_columns(job, question));
+    }
     if (job->is_site && website_texts[question->doubt] != NULL) {
         return website_texts[question->doubt];
     }
@@ -452,6 +573,8 @@ enum cli_exit cli_questions_ask(struct cli_import *import)
         fmt_dictionary_put(&asked, key, 1);
         if (question->doubt == IMPORT_DOUBT_UNMARKED) {
             ask_articles(import);
+        } else if (question->doubt == IMPORT_DOUBT_UNRATED) {
+            ask_ratings(import, question, &asked);
         } else {
             ask_one(import, question);
         }

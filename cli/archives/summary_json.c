@@ -252,7 +252,7 @@ static json_t *question_of(struct fmt_doc *doc, struct import_job *job,
 
     for (enum import_answer answer = 0; answer < IMPORT_ANSWER_COUNT;
          answer++) {
-        if (import_doubt_takes(question->doubt, answer)) {
+        if (import_question_offers(question, answer)) {
             fmt_doc_add_text(doc, answers,
                              assay_bytes_of(import_answer_name(answer)));
         }
@@ -260,6 +260,7 @@ static json_t *question_of(struct fmt_doc *doc, struct import_job *job,
     fmt_doc_put_word(doc, object, "key", question->key);
     fmt_doc_put_word(doc, object, "doubt", import_doubt_name(question->doubt));
     fmt_doc_put_word(doc, object, "subject", question->subject);
+    fmt_doc_put_word(doc, object, "speaker_column", question->speaker_column);
     fmt_doc_put_word(doc, object, "text", cli_question_text(job, question));
     fmt_doc_put(doc, object, "answers", answers);
     fmt_doc_put_word(doc, object, "answer", answer_or_null(question->answer));
@@ -270,16 +271,38 @@ static json_t *question_of(struct fmt_doc *doc, struct import_job *job,
     return object;
 }
 
-static json_t *questions_of(struct fmt_doc *doc, struct import_job *job)
+static json_t *unconfirmed_of(struct fmt_doc *doc,
+                              const struct import_question *question)
 {
-    json_t *list = fmt_doc_list(doc);
+    json_t *object = fmt_doc_object(doc);
+
+    fmt_doc_put_word(doc, object, "key", question->key);
+    fmt_doc_put_word(doc, object, "claim_column", question->subject);
+    fmt_doc_put_word(doc, object, "speaker_column", question->speaker_column);
+    fmt_doc_put_number(doc, object, "count", question->count);
+    return object;
+}
+
+static void put_questions(struct fmt_doc *doc, json_t *top,
+                          struct import_job *job)
+{
+    json_t *asked = fmt_doc_list(doc);
+    json_t *unconfirmed = fmt_doc_list(doc);
 
     for (size_t i = 0; i < job->question_count; i++) {
-        if (job->questions[i].count > 0) {
-            fmt_doc_add(doc, list, question_of(doc, job, &job->questions[i]));
+        const struct import_question *question = &job->questions[i];
+
+        if (question->count == 0) {
+            continue;
+        }
+        if (question->standing == IMPORT_STANDING_UNASKED) {
+            fmt_doc_add(doc, unconfirmed, unconfirmed_of(doc, question));
+        } else {
+            fmt_doc_add(doc, asked, question_of(doc, job, question));
         }
     }
-    return list;
+    fmt_doc_put(doc, top, "questions", asked);
+    fmt_doc_put(doc, top, "unconfirmed", unconfirmed);
 }
 
 static json_t *files_of(struct fmt_doc *doc, const struct fmt_table *table)
@@ -341,7 +364,7 @@ enum cli_exit cli_summary_json(const struct cli_import *import)
     fmt_doc_put_word(&doc, top, "refused_file", import->refused_path);
     fmt_doc_put_word(&doc, top, "lacks", cli_import_lacks(import));
     fmt_doc_put(&doc, top, "files", files_of(&doc, &job->table));
-    fmt_doc_put(&doc, top, "questions", questions_of(&doc, job));
+    put_questions(&doc, top, job);
     put_preview(&doc, top, import);
     fmt_doc_put_null(&doc, top, "website");
     enum assay_err err =

@@ -226,6 +226,7 @@ static const struct cli_option options[] = {
      false},
     {"quiet", NULL, "print only refusals, questions and errors, for cron",
      false, false},
+    {"yes", NULL, "don't ask on a terminal", false, false},
     {0},
 };
 
@@ -307,6 +308,7 @@ static enum cli_exit run(struct cli_context *context,
 const struct cli_command cli_cmd_import = {
     .name = "import",
     .team = CLI_TEAM_HEEDED,
+    .shows_own_plan = true,
     .summary = "Import checks from files or a website, or exported records.",
     .arguments = "FILE...",
     .positional_min = 1,
@@ -330,8 +332,11 @@ const struct cli_command cli_cmd_import = {
         "asks before it imports rows that could reverse a finding, name the "
         "wrong person or desk, publish a draft or rewrite many checks. Until "
         "you answer, those rows are not imported, and the exit code is 5. An "
-        "answer with a code covers only the rows that were shown.\n\nYou can "
-        "import a file again at any time: new checks are added, and changed "
+        "answer with a code covers only the rows that were shown. On a "
+        "terminal, it also asks once what the columns of a new sheet "
+        "hold.\n\n"
+        "You can import a file again at any time: new checks are added, and "
+        "changed "
         "ones replace the old. Refused rows don't stop the rest; the exit code "
         "is then 3. The command prints the id of the import, which \"assay "
         "endorse\" approves and \"assay retract\" takes back as a "

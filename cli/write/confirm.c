@@ -25,6 +25,7 @@ static bool has_effect(const struct cli_command *command,
                        const struct cli_args *args)
 {
     return has_option(command, "yes") && has_option(command, "dry-run") &&
+           !command->shows_own_plan &&
            (!has_option(command, "publish") || cli_args_has(args, "publish") ||
             cli_args_has(args, "at") || cli_args_has(args, "dry-run"));
 }

@@ -42,6 +42,7 @@ await ann.open("import");
 const page = await seconds(async () => {
   await ann.field("import.file").setInputFiles(file);
   await ann.press("import.own.yes");
+  await ann.press("import.doubt.sheet.import");
   await ann.page.getByText(ann.t("import.publish", { count: COUNT })).click();
   await ann.sees("import.done", { count: COUNT });
 });

@@ -481,6 +481,16 @@ void import_cells_fill_from_page(struct import_job *job,
     }
 }
 
+struct assay_bytes import_cells_text(struct import_job *job,
+                                     struct import_entry *entry,
+                                     enum fmt_field field)
+{
+    const struct reader reader = {
+        .job = job, .table = &job->table, .entry = entry};
+
+    return text_of(&reader, field);
+}
+
 bool import_cells_are_exact(const struct import_job *job,
                             const struct import_entry *entry)
 {

@@ -25,6 +25,11 @@ void import_cells_read(struct import_job *job,
                        const struct import_cell_rules *rules,
                        struct import_entry *entry);
 
+/* A whole cell, as a record may have it. */
+struct assay_bytes import_cells_text(struct import_job *job,
+                                     struct import_entry *entry,
+                                     enum fmt_field field);
+
 /* Whether a row is of our own export, and so is taken to the letter. */
 bool import_cells_are_exact(const struct import_job *job,
                             const struct import_entry *entry);

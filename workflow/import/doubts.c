@@ -8,6 +8,7 @@
 #include "own_checks.h"
 #include "protocol/reading/ascii.h"
 #include "rating_words.h"
+#include "sheets.h"
 
 #include <time.h>
 
@@ -148,6 +149,24 @@ static struct speaker_counts count_speakers(const struct doubter *doubter,
     return counts;
 }
 
+static void drop_speaker(struct import_entry *entry)
+{
+    if (entry->check.texts[FMT_CHECK_SPEAKER].len > 0) {
+        entry->check.texts[FMT_CHECK_SPEAKER] = ASSAY_BYTES_NONE;
+        entry->has_no_speaker = true;
+    }
+}
+
+static void drop_speakers_of_sheets(const struct doubter *doubter)
+{
+    for (size_t i = 0; i < doubter->count; i++) {
+        if (import_answer_for(doubter->entries[i], IMPORT_DOUBT_SHEET) ==
+            IMPORT_ANSWER_DROP) {
+            drop_speaker(doubter->entries[i]);
+        }
+    }
+}
+
 /* A desk has few checkers, who come up again and again. An answer also holds
  * for a later file with too few rows to show that. */
 static void doubt_speakers(const struct doubter *doubter, const bool *is_byline)
@@ -170,8 +189,7 @@ static void doubt_speakers(const struct doubter *doubter, const bool *is_byline)
             (are_all || is_vague(doubter, entry)) &&
             ask(doubter, IMPORT_DOUBT_SPEAKERS, FMT_FIELD_SPEAKER, entry) ==
                 IMPORT_ANSWER_DROP) {
-            entry->check.texts[FMT_CHECK_SPEAKER] = ASSAY_BYTES_NONE;
-            entry->has_no_speaker = true;
+            drop_speaker(entry);
         }
     }
 }
@@ -287,7 +305,9 @@ void import_doubts_raise(struct import_job *job,
                                           .count = doubter.count};
 
         doubt_columns(&doubter);
+        import_sheets_doubt(job, &rows);
         import_headlines_doubt(job, words, &rows);
+        drop_speakers_of_sheets(&doubter);
         doubt_speakers(&doubter, is_byline);
         import_own_doubt(job, profile, is_byline);
         import_drafts_doubt(job, words);

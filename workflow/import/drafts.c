@@ -65,22 +65,13 @@ static void ask(struct import_job *job, struct assay_bytes mark,
                 const char *column, struct import_entry *entry)
 {
     struct fmt_table *table = &job->table;
-    size_t others = 0;
 
     mark.len = assay_ascii_until(mark, 0, "=\"\r\n");
     mark = fmt_chars_trimmed(import_cells_shorten(table, mark, MARK_LEN_MAX));
     const char *name =
         mark.len > 0 ? fmt_table_keep(table, mark) : FMT_MAP_NO_WORD;
-    for (size_t i = 0; i < job->question_count; i++) {
-        if (job->questions[i].doubt != IMPORT_DOUBT_STATUS) {
-            continue;
-        }
-        if (strcmp(job->questions[i].detail, name) == 0) {
-            break;
-        }
-        others++;
-    }
-    if (others + IMPORT_DOUBT_COUNT > IMPORT_QUESTIONS_MAX) {
+    if (import_questions_before(job, IMPORT_DOUBT_STATUS, name) >=
+        IMPORT_STATUSES_MAX) {
         import_entry_refuse(entry, "The file has too many different statuses. "
                                    "Use one word for all published checks.");
         return;

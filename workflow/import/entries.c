@@ -77,6 +77,8 @@ static void rate(const struct maker *maker, struct import_entry *entry)
     entry->check.rating = (enum assay_rating)(
         rating != 0 ? rating : fmt_dictionary_find(&map->usual_words, word));
     take_stated_rating(maker->job, entry);
+    entry->has_unknown_word =
+        entry->check.rating == 0 && entry->likely_rating == 0;
 }
 
 static void make(const struct maker *maker, struct import_entry *entry)
@@ -194,7 +196,8 @@ void import_entries_check(struct import_job *job, struct import_entry *entry)
         import_entry_refuse(entry,
                             "The address of the check is missing. Add it, "
                             "or add --own if your desk made the check.");
-    } else if (check->is_verdict && check->rating == 0) {
+    } else if (check->is_verdict && check->rating == 0 &&
+               !import_entry_is_asked(entry, IMPORT_DOUBT_UNRATED)) {
         import_entry_refuse(
             entry,
             fmt_table_say(&job->table,

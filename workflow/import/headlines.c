@@ -456,7 +456,9 @@ void import_headlines_doubt(struct import_job *job,
                           is_skipped_with_column(&judge)
                     : is_debunk || are_all || is_doubtful(&judge) ||
                           import_row_is_declined(&answers, entry);
-        if (!is_asked || judge.claim.len == 0) {
+        /* A person looks at each row of a mixed sheet anyway. */
+        if (!is_asked || judge.claim.len == 0 ||
+            import_entry_is_asked(entry, IMPORT_DOUBT_CLAIMS)) {
             continue;
         }
         if (is_debunk) {

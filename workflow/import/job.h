@@ -129,7 +129,8 @@ struct import_entry {
     bool states_headline;        /* Or that the verdict has none. */
     bool keeps_layout;           /* Its title stays a paragraph. */
     bool is_rating_given;        /* Not guessed from the word. */
-    bool has_no_speaker;         /* Not even the one of its earlier version. */
+    bool has_unknown_word; /* Neither the map nor Assay has a rating for it. */
+    bool has_no_speaker;   /* Not even the one of its earlier version. */
     /* A bit for each field that its page has changed since it was signed. Such
      * a field counts as it is now, also if it is empty (page_edits.h). */
     unsigned edited_fields;
@@ -178,8 +179,9 @@ struct import_job {
     uint64_t now_s;
     struct import_input *inputs; /* By the file of a row. */
     bool is_forced;
-    bool is_upset; /* A website has changed many articles at once. */
-    bool is_site;  /* The rows are from articles. Then: */
+    bool confirms_sheets; /* A person is there to do so (sheets.h). */
+    bool is_upset;        /* A website has changed many articles at once. */
+    bool is_site;         /* The rows are from articles. Then: */
     const struct import_absence *absences;
     size_t absence_count;
     struct assay_authority signer;

@@ -15,6 +15,7 @@
 #include "rewrites.h"
 #include "signed_pages.h"
 #include "store/teams/profile.h"
+#include "unrated.h"
 #include "withdrawals.h"
 
 /* Checks of one page or one wording among which an edited row is looked for. */
@@ -224,6 +225,7 @@ static void make(struct import_job *job, struct store_view *view,
     import_addresses_doubt(job, view);
     import_duplicates_settle(job);
     import_pairing_find(job, view);
+    import_unrated_doubt(job, view, &profile);
     for_each(job, view, match_exactly);
     for_each(job, view, match_edited);
     import_rewrites_doubt_wordings(job, view);

@@ -10,6 +10,7 @@
 
 #define CODE_LEN 8
 #define TAKES(answer) (1U << IMPORT_ANSWER_##answer)
+#define TAKES_RATINGS (TAKES(SKIP) - TAKES(RATING))
 
 /* Each takes skip, too. */
 static const struct {
@@ -38,6 +39,10 @@ static const struct {
     [IMPORT_DOUBT_RESTORED] = {"restored", TAKES(IMPORT), false},
     [IMPORT_DOUBT_UNDONE] = {"undone", TAKES(IMPORT), false},
     [IMPORT_DOUBT_RETITLED] = {"retitled", TAKES(IMPORT), false},
+    [IMPORT_DOUBT_UNRATED] = {"unrated", TAKES_RATINGS, false},
+    [IMPORT_DOUBT_SHEET] = {"sheet", TAKES(IMPORT) | TAKES(DROP) | TAKES(MIXED),
+                            false},
+    [IMPORT_DOUBT_CLAIMS] = {"claims", TAKES(IMPORT), false},
 };
 
 /* Whoever kept such a map has seen how its columns are read. */
@@ -235,6 +240,17 @@ static bool decides_unwritten(const struct import_asked *asked,
              question->doubt == IMPORT_DOUBT_STRUCK));
 }
 
+static const struct import_asked *find_asked(const struct import_entry *entry,
+                                             enum import_doubt doubt)
+{
+    const struct import_asked *asked = entry->questions;
+
+    while (asked != NULL && asked->question->doubt != doubt) {
+        asked = asked->next_of_entry;
+    }
+    return asked;
+}
+
 const char *import_doubt_name(enum import_doubt doubt)
 {
     return doubts[doubt].name;
@@ -243,9 +259,12 @@ const char *import_doubt_name(enum import_doubt doubt)
 const char *import_answer_name(enum import_answer answer)
 {
     static const char *const names[IMPORT_ANSWER_COUNT] = {
-        "?", "import", "drop", "swap", "evidence", "add", "withdraw", "skip"};
+        "?",        "import",   "drop",
+        "swap",     "evidence", "add",
+        "withdraw", "mixed",    [IMPORT_ANSWER_SKIP] = "skip"};
+    const enum assay_rating rating = import_answer_rating(answer);
 
-    return names[answer];
+    return rating != 0 ? assay_rating_name(rating) : names[answer];
 }
 
 bool import_doubt_takes(enum import_doubt doubt, enum import_answer answer)
@@ -256,6 +275,25 @@ bool import_doubt_takes(enum import_doubt doubt, enum import_answer answer)
 bool import_doubt_takes_always(enum import_doubt doubt)
 {
     return doubts[doubt].takes_always;
+}
+
+bool import_question_offers(const struct import_question *question,
+                            enum import_answer answer)
+{
+    const bool drops_nothing = question->doubt == IMPORT_DOUBT_SHEET &&
+                               answer == IMPORT_ANSWER_DROP &&
+                               question->speaker_column == NULL;
+
+    return import_doubt_takes(question->doubt, answer) && !drops_nothing;
+}
+
+enum assay_rating import_answer_rating(enum import_answer answer)
+{
+    const bool is_rating =
+        answer >= IMPORT_ANSWER_RATING && answer < IMPORT_ANSWER_SKIP;
+
+    return (enum assay_rating)(is_rating ? answer - IMPORT_ANSWER_RATING + 1
+                                         : 0);
 }
 
 enum import_doubt import_doubt_of(struct assay_bytes key)
@@ -307,6 +345,23 @@ struct import_question *import_question_get(struct import_job *job,
         question->standing = IMPORT_STANDING_OLD_MAP;
     }
     return question;
+}
+
+size_t import_questions_before(const struct import_job *job,
+                               enum import_doubt doubt, const char *detail)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < job->question_count; i++) {
+        if (job->questions[i].doubt != doubt) {
+            continue;
+        }
+        if (strcmp(job->questions[i].detail, detail) == 0) {
+            break;
+        }
+        count++;
+    }
+    return count;
 }
 
 enum import_answer import_question_ask(struct import_job *job,
@@ -431,14 +486,17 @@ bool import_row_is_declined(const struct fmt_dictionary *answers,
            IMPORT_ANSWER_IMPORT;
 }
 
+bool import_entry_is_asked(const struct import_entry *entry,
+                           enum import_doubt doubt)
+{
+    return find_asked(entry, doubt) != NULL;
+}
+
 enum import_answer import_answer_for(const struct import_entry *entry,
                                      enum import_doubt doubt)
 {
-    const struct import_asked *asked = entry->questions;
+    const struct import_asked *asked = find_asked(entry, doubt);
 
-    while (asked != NULL && asked->question->doubt != doubt) {
-        asked = asked->next_of_entry;
-    }
     return asked != NULL ? asked->answer : IMPORT_ANSWER_OPEN;
 }
 

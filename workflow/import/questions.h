@@ -19,9 +19,13 @@
 #define ASSAY_WORKFLOW_IMPORT_QUESTIONS_H
 
 #include "formats/tables/table.h"
+#include "protocol/kinds/verdict.h"
 
-/* Leaves room for twenty statuses. */
-#define IMPORT_QUESTIONS_MAX (IMPORT_DOUBT_COUNT + 20)
+/* Each status and each set of columns has a question of its own. */
+#define IMPORT_STATUSES_MAX 21
+#define IMPORT_SHEETS_MAX 100
+#define IMPORT_QUESTIONS_MAX                                                   \
+    (IMPORT_DOUBT_COUNT + IMPORT_STATUSES_MAX + IMPORT_SHEETS_MAX)
 /* Rows that stand for a whole column in a question. */
 #define IMPORT_EXAMPLES_MAX 3
 /* In place of a code: the answer also holds for later rows. */
@@ -48,6 +52,9 @@ enum import_doubt {
     IMPORT_DOUBT_RESTORED,  /* It was withdrawn for that, and is back. */
     IMPORT_DOUBT_UNDONE,    /* Its import was taken back. */
     IMPORT_DOUBT_RETITLED,  /* An article without markup has another title. */
+    IMPORT_DOUBT_UNRATED,   /* An article's rating is unknown. */
+    IMPORT_DOUBT_SHEET,     /* Nobody has confirmed what its columns hold. */
+    IMPORT_DOUBT_CLAIMS,    /* The rows are of a sheet that is mixed. */
     IMPORT_DOUBT_COUNT
 };
 
@@ -59,7 +66,9 @@ enum import_answer {
     IMPORT_ANSWER_EVIDENCE, /* As other desks' checks. */
     IMPORT_ANSWER_ADD,      /* As new checks; the known ones stay. */
     IMPORT_ANSWER_WITHDRAW,
-    IMPORT_ANSWER_SKIP,
+    IMPORT_ANSWER_MIXED,  /* Some rows are right, so each is asked about. */
+    IMPORT_ANSWER_RATING, /* The first of them; the others follow. */
+    IMPORT_ANSWER_SKIP = IMPORT_ANSWER_RATING + ASSAY_RATING_COUNT,
     IMPORT_ANSWER_COUNT
 };
 
@@ -71,7 +80,8 @@ enum import_standing {
     IMPORT_STANDING_NONE,
     IMPORT_STANDING_ALWAYS,
     IMPORT_STANDING_CODELESS, /* It means always, but doesn't say so. */
-    IMPORT_STANDING_OLD_MAP   /* The map is older than the question. */
+    IMPORT_STANDING_OLD_MAP,  /* The map is older than the question. */
+    IMPORT_STANDING_UNASKED   /* Nobody is there to confirm a sheet. */
 };
 
 /* One question about one row. */
@@ -90,6 +100,7 @@ struct import_question {
     const char *detail;
     const char *key;     /* As in the map: "answer KEY = skip". */
     const char *subject; /* The column or the value in doubt; may be empty. */
+    const char *speaker_column; /* Of a sheet that has one; else NULL. */
     /* Of a group: the codes of the rows that the key stands for. Else NULL. */
     const char *codes;
     enum import_standing standing; /* Unless it is about a group. */
@@ -105,6 +116,13 @@ const char *import_answer_name(enum import_answer answer);
 bool import_doubt_takes(enum import_doubt doubt, enum import_answer answer);
 bool import_doubt_takes_always(enum import_doubt doubt);
 
+/* Whether the doubt takes the answer, and it would change something. */
+bool import_question_offers(const struct import_question *question,
+                            enum import_answer answer);
+
+/* 0 if the answer is no rating. */
+enum assay_rating import_answer_rating(enum import_answer answer);
+
 /* By a question's key; IMPORT_DOUBT_COUNT if there is no such doubt. */
 enum import_doubt import_doubt_of(struct assay_bytes key);
 
@@ -118,6 +136,10 @@ struct import_question *import_question_get(struct import_job *job,
                                             enum import_doubt doubt,
                                             const char *detail,
                                             const char *column);
+
+/* How many questions of the doubt come before the one with this detail. */
+size_t import_questions_before(const struct import_job *job,
+                               enum import_doubt doubt, const char *detail);
 
 /* Makes a row depend on such a question, and returns the answer. Skips the row
  * if that is the answer; other answers are for the caller to follow. */
@@ -169,6 +191,9 @@ struct fmt_dictionary import_row_answers(struct import_job *job,
  * the rest of the file must keep such a row, or the answer would be lost. */
 bool import_row_is_declined(const struct fmt_dictionary *answers,
                             const struct import_entry *entry);
+
+bool import_entry_is_asked(const struct import_entry *entry,
+                           enum import_doubt doubt);
 
 /* IMPORT_ANSWER_OPEN also if the row wasn't asked about. */
 enum import_answer import_answer_for(const struct import_entry *entry,

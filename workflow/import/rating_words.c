@@ -188,8 +188,11 @@ struct import_tally import_tally_of(struct import_job *job)
         const struct import_entry *entry = &job->entries[i];
         const struct assay_bytes word = entry->rating_phrase;
         size_t number = fmt_dictionary_find(&seen, word);
+        /* The rating of one article doesn't say what its word always means. */
+        const bool is_rated_alone =
+            job->is_site && entry->has_unknown_word && entry->check.rating != 0;
 
-        if (word.len == 0 || entry->row->problem != NULL ||
+        if (word.len == 0 || is_rated_alone || entry->row->problem != NULL ||
             entry->row->is_bare) {
             continue;
         }

@@ -313,6 +313,17 @@ void import_reasons_make(struct import_job *job, struct import_entry *entry)
         import_cells_shorten(&job->table, text, len_max);
 }
 
+void import_reasons_begin_with(struct import_job *job,
+                               struct import_entry *entry,
+                               struct assay_bytes paragraph)
+{
+    if (!assay_bytes_equal(assay_ascii_slice(entry->body, 0, paragraph.len),
+                           paragraph)) {
+        entry->body = join(job, paragraph, entry->body);
+        import_reasons_make(job, entry);
+    }
+}
+
 bool import_reasons_have_title(const struct import_job *job,
                                struct assay_bytes title)
 {

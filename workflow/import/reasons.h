@@ -17,6 +17,11 @@
 /* Fills them in, once it is known whether the row is a verdict. */
 void import_reasons_make(struct import_job *job, struct import_entry *entry);
 
+/* Puts a paragraph before the rationale, unless that begins with it. */
+void import_reasons_begin_with(struct import_job *job,
+                               struct import_entry *entry,
+                               struct assay_bytes paragraph);
+
 /* Whether the held reasons lead with this title, as headline or paragraph. */
 bool import_reasons_have_title(const struct import_job *job,
                                struct assay_bytes title);

@@ -18,6 +18,12 @@ static bool is_rated_otherwise(const struct import_entry *entry)
            entry->check.rating != entry->earlier->rating;
 }
 
+static bool waits_for_rating(const struct import_entry *entry)
+{
+    return entry->check.rating == 0 &&
+           import_entry_is_asked(entry, IMPORT_DOUBT_UNRATED);
+}
+
 /* "unsafe" for "safe" */
 static bool has_other_prefix(struct assay_bytes longer,
                              struct assay_bytes shorter)
@@ -83,8 +89,8 @@ static struct assay_bytes day_of(const struct fmt_check *check)
 static bool disagree(struct import_job *job, const struct fmt_check *a,
                      const struct fmt_check *b)
 {
-    return a->rating != b->rating && day_of(a).len > 0 &&
-           assay_bytes_equal(day_of(a), day_of(b)) &&
+    return a->rating != 0 && b->rating != 0 && a->rating != b->rating &&
+           day_of(a).len > 0 && assay_bytes_equal(day_of(a), day_of(b)) &&
            import_identity_same_text(job, a->texts[FMT_CHECK_SPEAKER],
                                      b->texts[FMT_CHECK_SPEAKER]);
 }
@@ -216,7 +222,7 @@ void import_rewrites_doubt_number(struct import_job *job)
         struct import_entry *entry = &job->entries[i];
 
         if (import_entry_is_written(entry) && !entry->is_wording_asked &&
-            (entry->rewrites || is_upset)) {
+            !waits_for_rating(entry) && (entry->rewrites || is_upset)) {
             group.entries[group.count++] = entry;
             grave_count +=
                 is_rated_otherwise(entry) || entry->has_other_speaker;

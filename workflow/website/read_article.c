@@ -20,6 +20,9 @@
 /* A capture's body: an address, and short texts. */
 #define BODY_SIZE (2 * ASSAY_URL_MAX)
 
+/* The extras of a page without links and notes. */
+#define NO_EXTRAS 1
+
 struct article {
     uint64_t id;
     struct website_request request;
@@ -571,12 +574,24 @@ static enum website_outcome take_answer(struct website_run *run,
     return WEBSITE_GOT;
 }
 
-/* A 304 would hide a change that released versions passed over. So a signed
- * page is asked for in full, once. */
-static void prepare_comparison(struct article *article)
+/* A 304 would hide a loss from before the first comparison. So a page with
+ * anything to lose is asked for in full, once. */
+static void prepare_comparison(struct website_run *run, struct article *article)
 {
-    if (article->is_signed && article->texts == 0) {
-        article->request.validators = (struct website_validators){.etag = ""};
+    static const struct website_reading empty;
+    struct website_validators *validators = &article->request.validators;
+
+    if (!article->is_signed || !was_never_compared(article) ||
+        (validators->etag[0] == '\0' && validators->modified[0] == '\0')) {
+        return;
+    }
+    const struct website_signed checks =
+        website_signed_of(run, article->id, &empty);
+    if (checks.may_have_lost || checks.is_taken_back) {
+        *validators = (struct website_validators){.etag = ""};
+    } else {
+        SEARCH_SQL_RUN(run->sql, "UPDATE articles SET extras = ? WHERE id = ?",
+                       NO_EXTRAS, article->id);
     }
 }
 
@@ -611,7 +626,7 @@ void website_read_article(struct website_run *run, uint64_t id)
         end_as_full(run);
         return;
     }
-    prepare_comparison(&article);
+    prepare_comparison(run, &article);
     enum website_outcome outcome = ask(run, &article, &answer);
     if (outcome == WEBSITE_GOT) {
         outcome = take_answer(run, &article, &answer);

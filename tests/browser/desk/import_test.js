@@ -45,6 +45,14 @@ async function choose(label, value) {
   assert.equal(await page.locator(":focus").getAttribute("aria-label"), label);
 }
 
+const settled = () => page.locator(".plan:not([aria-busy])").waitFor();
+
+async function answer(name, value) {
+  await settled();
+  await page.locator(`[name^="answer ${name}"][value=${value}]`).first().click();
+  await settled();
+}
+
 const sign = (key, count) =>
   page.getByRole("button", { name: ann.t(key, { count }) }).click();
 
@@ -65,6 +73,10 @@ await step("she corrects the columns, a word and the dates", async () => {
   await choose("Humbug", "false");
   await ann.sees("import.own.open");
   await ann.press("import.own.yes");
+  await ann.sees("import.doubt.sheet", { subject: "Gossip" });
+  await ann.sees("import.doubt.sheet.warning");
+  await ann.look("import-confirm");
+  await answer("sheet", "import");
   await ann.sees("import.waiting.one");
   await ann.reads("The claim is missing.");
   await ann.look("import-plan");
@@ -72,7 +84,7 @@ await step("she corrects the columns, a word and the dates", async () => {
 });
 
 await step("she answers the question, and signs", async () => {
-  await ann.front.getByRole("radio", { name: ann.t("import.skip") }).click();
+  await answer("status", "skip");
   await ann.sees("import.count.skipped");
   await ann.press("import.drafts");
   await ann.sees("import.done.waiting", { count: 2 });
@@ -118,6 +130,7 @@ await step("she leaves out a hidden row and a struck-out rating", async () => {
   await ann.sees("import.count.skipped");
   await ann.front.getByRole("radio", { name: ann.t("import.doubt.struck.drop") }).click();
   await ann.press("import.own.yes");
+  await answer("sheet", "import");
   await sign("import.publish.one");
   await ann.sees("import.done.one");
   assert.match(exported(), /The bridge is closed,False/);
@@ -141,11 +154,12 @@ const radio = (name) => page.getByRole("radio", { name, exact: true }).first();
 await step("she ticks off the rumours among the headlines", async () => {
   await drop("doubtful.csv", DOUBTFUL);
   await ann.press("import.own.yes");
+  await answer("sheet", "import");
   await ann.sees("import.full-rating", { word: "Verified: fake" });
   await box("Life jackets").click();
   await box("Buses never").click();
   await ann.sees("import.for-rest", { count: 2 });
-  await radio(ann.t("import.skip")).click();
+  await answer("headlines", "skip");
   await ann.sees("import.count.skipped");
   await ann.look("import-ticks");
   await radio(ann.t("import.doubt.ratings.import")).click();
@@ -169,20 +183,31 @@ await step("a later headline is asked about, until she says always", async () =>
 await step("always doesn't outlast the skips that the app forgets", async () => {
   const rows = Array.from({ length: 801 }, (_, n) => `Hoax: ${n} boats,False\n`);
   const sheet = `Claim,Rating\nFerries swim.,True\n${rows.join("")}`;
-  const answer = (name, value) =>
-    page.locator(`[name="answer ${name}"][value=${value}]`).click();
   await drop("many.csv", sheet);
   await ann.press("import.own.yes");
-  await page.locator(".plan:not([aria-busy])").waitFor();
+  await answer("sheet", "import");
   await answer("headlines", "skip");
   await ann.sees("import.count.skipped");
   await page.getByText(ann.t("import.always")).click();
   await answer("headlines always", "import");
-  await page.locator(".plan:not([aria-busy])").waitFor();
   await sign("import.publish.one");
   await ann.sees("import.done.one");
   await drop("many.csv", `${sheet}Hoax: cars fly,False\n`);
   await ann.sees("import.for-rest", { count: 2 });
+});
+
+await step("she ticks the rumours of a mixed sheet", async () => {
+  await drop("mixed.csv", "Claim,Rating,Speaker\nCats vote.,False,Bo\nIt is from 2015.,False,Al\n");
+  await ann.press("import.own.yes");
+  await ann.sees("import.doubt.sheet.speakers", { subject: "Claim", speakers: "Speaker" });
+  await answer("sheet", "mixed");
+  await box("Cats vote").click();
+  await answer("claims", "skip");
+  await ann.look("import-mixed");
+  await sign("import.publish.one");
+  await ann.sees("import.done.one");
+  assert.match(exported(), /Cats vote/);
+  assert.doesNotMatch(exported(), /from 2015/);
 });
 
 await browser.close();

@@ -229,8 +229,8 @@ def a_person_at_the_terminal_answers_by_number(folder, _):
     desk = desk_with_site(folder)
     words = [ASSAY, "--ledger", f"{folder}/harbor", "import",
              save_file(desk, hoaxes(4)), "--map", f"{folder}/map"]
-    code, seen = terminal.run(words, b"skip 2-5\nskip 1, 3-4\nimport\n")
-    check(code == 0 and "numbers 1 to 4" in seen and "row 3" not in seen.split("Type")[0], seen)
+    code, seen = terminal.run(words, b"import\nskip 2-5\nskip 1, 3-4\nimport\n")
+    check(code == 0 and "numbers 1 to 4" in seen and "row 3" not in seen.split("Type")[1], seen)
     same(exported_column(desk, "claim"), [f"Hoax: {CLAIMS[1]}"])
     takes(desk, hoaxes(5), "--map=map", unchanged=1, skipped=3, waiting=1)
     same(terminal.run(words, b"skip always\n")[0], 0)
@@ -417,10 +417,53 @@ def a_person_at_the_terminal_is_asked_once(folder, _):
                                  [*HEADER, "Status"]))
     words = [ASSAY, "--ledger", f"{folder}/harbor", "import", path, "--map",
              f"{folder}/map"]
-    code, seen = terminal.run(words, b"maybe\nskip\n")
+    code, seen = terminal.run(words, b"import\nmaybe\nskip\n")
     check(code == 0 and "such as skip" in seen, seen)
     code, seen = terminal.run(words)
     check(code == 0 and "1 skipped" in seen and "Question" not in seen, seen)
+
+
+def at_terminal(desk, text, typed, *words):
+    return terminal.run([ASSAY, "--ledger", desk.path, "import", save_file(desk, text),
+                         "--map", f"{desk.folder}/map", *words], typed)
+
+
+def a_person_confirms_a_new_sheet_once(folder, _):
+    desk = desk_with_site(folder)
+    code, seen = at_terminal(desk, sheet([row(1)]), b"\n")
+    words = " ".join(seen.split())
+    check(code == 5 and '"Claim" holds what was claimed, and "Speaker" who' in words and
+          "can't tell findings from rumours" in words and "said by Zoë Marsh" in words, seen)
+    same(exported_rows(desk), [])
+    same(at_terminal(desk, sheet([row(1)]), b"drop\n")[0], 0)
+    code, seen = at_terminal(desk, sheet([row(1), row(2)]), b"\n")
+    check(code == 0 and "Question" not in seen and "Nobody" not in seen, seen)
+    same(exported_column(desk, "speaker"), ["", ""])
+    same(at_terminal(desk, sheet([row(3)]), b"\n", "--column", "claim=Explanation")[0], 5)
+    same(at_terminal(desk, review(row(4)), b"\n")[0], 0)
+
+
+def each_row_of_a_mixed_sheet_is_asked_about(folder, _):
+    desk = desk_with_site(folder)
+    rows = [row(1), row(2, Claim="Hoax: boats fly"), row(3, Rating="True")]
+    code, seen = at_terminal(desk, sheet(rows), b"mixed\nskip 2\nimport\n")
+    check(code == 0 and "3. true" in seen and "headlines" not in seen, seen)
+    same(asks(takes(desk, sheet([*rows, row(4)]), "--map=map", unchanged=2, skipped=1, waiting=1)),
+         {"claims": 1})
+
+
+def a_script_is_told_what_nobody_has_confirmed(folder, _):
+    desk = desk_with_site(folder)
+    report = takes(desk, sheet([row(1)]), "--map=map", new=1)
+    [found] = report["unconfirmed"]
+    same((report["questions"], found["claim_column"], found["speaker_column"], found["count"]),
+         ([], "Claim", "Speaker", 1))
+    with open(f"{folder}/map", encoding="utf-8") as file:
+        check("answer" not in file.read(), "older versions can read the map")
+    for words in ["--dry-run"], ["--yes", "--publish"]:
+        code, seen = at_terminal(desk, sheet([row(2)]), b"\n", *words)
+        check(code == 0 and "Nobody has confirmed" in seen and "Question" not in seen, seen)
+    same(takes(desk, sheet([row(3)]), f"--answer={found['key']}=import", new=1)["unconfirmed"], [])
 
 
 def filler_and_sentences_are_read_as_people_mean_them(folder, _):
@@ -499,6 +542,9 @@ if __name__ == "__main__":
         a_second_claim_of_an_article_leaves_the_first,
         a_map_from_before_raises_no_question,
         a_person_at_the_terminal_is_asked_once,
+        a_person_confirms_a_new_sheet_once,
+        each_row_of_a_mixed_sheet_is_asked_about,
+        a_script_is_told_what_nobody_has_confirmed,
         filler_and_sentences_are_read_as_people_mean_them,
         html_in_a_claim_gets_a_note,
         a_folder_accounts_for_each_file,

@@ -144,7 +144,8 @@ def a_dry_run_fits_a_screen_and_keeps_a_map(folder, _):
     done = try_import(desk, text, "--dry-run", "--own", "--map", "map", "--column",
                       "claim=Gossip")
     lines = done.stdout.splitlines()
-    check(len(lines) < 16 and max(map(len, lines)) <= 80, done)
+    unconfirmed_lines = 3
+    check(len(lines) < 16 + unconfirmed_lines and max(map(len, lines)) <= 80, done)
     check("Falso = false" in done.stdout and "row 4" in done.stderr, done)
     same(exported_rows(desk), [])
     kept = (desk.folder / "map").read_text("utf-8").replace(

@@ -6,7 +6,7 @@ import json
 import shutil
 import sqlite3
 
-from driver import main, same
+from driver import ASSAY, main, same, terminal
 from integration.website.newsdesk import BRIBES, BRIDGE, FERRY, WATER, review, with_newsdesk
 
 ONE, TWO, THREE = (f"https://port.example/{number}" for number in (1, 2, 3))
@@ -30,7 +30,7 @@ def a_move_is_found_before_the_old_page_has_its_turn(desk):
     desk.signs(*["new"] * 60, words=["--archive"])
     for number in range(60):
         desk.put(f"/new/{number}", review(f"Ferry /{number} is free of charge.",
-                                          datePublished="1970-01-01"), title="")
+                                          datePublished="1970-01-01"), title="Ferries")
         desk.pull(f"/{number}", (301 if number % 2 else 404, {"Location": f"/new/{number}"}, ""))
     desk.signs(*["moved"] * 60)
     desk.rests()
@@ -117,7 +117,6 @@ def a_new_headline_changes_only_the_headline(desk):
 
 
 def an_upgrade_finds_only_the_headlines_that_were_missed(desk):
-    desk.site.has_etags = True
     desk.put("/bridge", review(BRIDGE), title="Open as ever")
     desk.visit(changed=1)
     desk.settle()
@@ -126,6 +125,9 @@ def an_upgrade_finds_only_the_headlines_that_were_missed(desk):
     desk.visit(changed=0, pending=1)
     desk.signs("corrected")
     desk.rests()
+    desk.put("/ferry", review(FERRY), title="Fares stay")
+    shutil.rmtree(desk.path / "websites")
+    desk.signs("corrected")
 
 
 def a_new_title_without_markup_is_asked_about(desk):
@@ -140,6 +142,42 @@ def a_new_title_without_markup_is_asked_about(desk):
         same(desk.public("assay-headline")[WATER], "A pipe did it")
         (desk.folder / "site.map").unlink()  # The desk app keeps no claims in its map.
         desk.rests()
+
+
+def an_unknown_rating_is_a_question_about_its_article(desk):
+    sentence = "Nobody has found any such thing" + ", there or elsewhere" * 15 + "."
+    desk.put("/water", review(WATER, sentence, reviewBody="We asked."))
+    desk.put("/bribes", review(BRIBES, sentence))
+    question = desk.asks("unrated", "new", "new")
+    same(len(question["answers"]), 9 + 1)
+    row = next(each for each in question["rows"] if each["check"]["claim"] == WATER)
+    assert f"answer {row['key']} = ?" in (desk.folder / "site.map").read_text()
+    desk.answer(row, "unproven", code=5)
+    same((desk.public("assay-rating")[WATER], desk.public("rationale")[WATER]),
+         ("unproven", sentence + "\n\nWe asked."))
+    desk.answer(desk.asks("unrated", "new"), "skip")
+    desk.rests()
+    for title, words in ("Clean", []), ("Pure", ["--force"]):
+        desk.put("/water", review(WATER, sentence, reviewBody="We asked."), title=title)
+        desk.signs("corrected", words=words)
+        same(desk.public("rationale")[WATER], sentence + "\n\nWe asked.")
+    desk.put("/water", review(WATER, "It is so after all."))
+    desk.answer(desk.asks("unrated", "corrected"), "true")
+    same(desk.public("rationale")[WATER], "It is so after all.")
+    desk.put("/gulls", review("Gulls may vote.", "Humbug"))
+    desk.signs("new", words=["--word", "false=Humbug"])
+    same(desk.public("word")["Gulls may vote."], "Humbug")
+
+
+def a_person_at_the_terminal_rates_each_article(desk):
+    desk.put("/water", review(WATER, "Nobody found that."))
+    desk.put("/bribes", review(BRIBES, "Nobody found that."))
+    code, seen = terminal.run(
+        [ASSAY, "--ledger", desk.path, "import", desk.url, "--own", "--allow-private", "--map",
+         desk.folder / "site.map"], b"wrong\nfalse\n\n")
+    assert code == 5 and seen.count("Type the rating") == 2 and "such as false" in seen, seen
+    same(len(desk.public()), 3)
+    desk.asks("unrated", "new")
 
 
 def a_correction_has_the_desks_new_note(desk):
@@ -400,6 +438,8 @@ main(with_newsdesk([
     a_new_headline_changes_only_the_headline,
     an_upgrade_finds_only_the_headlines_that_were_missed,
     a_new_title_without_markup_is_asked_about,
+    an_unknown_rating_is_a_question_about_its_article,
+    a_person_at_the_terminal_rates_each_article,
     a_correction_has_the_desks_new_note,
     new_facts_are_not_signed_as_an_error,
     only_the_new_note_decides_the_cause,

@@ -156,6 +156,17 @@ await step("a copied post that names its original is asked about", async () => {
   assert.equal(things(), "bus,ferry,lift,museum,pool,tram,zoo");
 });
 
+await step("she rates an article whose rating is a sentence", async () => {
+  pages.sauna = { ...review("sauna"), ...rated("Nobody gets in for free.") };
+  await lookNow();
+  await ann.sees("import.full-rating", { word: "Nobody gets in for free." });
+  await shows("proposals-unrated", { sauna: "new" });
+  await row("sauna").getByRole("combobox").selectOption("false");
+  await sign("import.publish.one", "import.done.one");
+  assert.match(published(), /"reviewBody": ?"Nobody gets in for free/);
+  await inboxHas(0);
+});
+
 await step("readers get one copy of each article, on pages that verify", async () => {
   const reader = await newPage(browser);
   for (const { id } of desk.ledger.json("list", "claims").records) {

@@ -32,8 +32,12 @@ static const char *questions(struct desk *desk)
 /* The line of a map that answers the first question, with its code. */
 static const char *answer(struct desk *desk, const char *word)
 {
-    return fmt_table_say(&desk->texts, "answer %s = %s",
-                         desk->import.job->questions[0].key, word);
+    const struct import_question *question = desk->import.job->questions;
+
+    while (question->standing == IMPORT_STANDING_UNASKED) {
+        question++;
+    }
+    return fmt_table_say(&desk->texts, "answer %s = %s", question->key, word);
 }
 
 static void yes_and_no_are_no_rating_until_a_person_says_so(void **state)

@@ -204,6 +204,25 @@ export const leaveOutButton = ({ set }, { url }) =>
   quietButton("import.leave-out", () => set([`rating ${url}`, "skip"]));
 
 /**
+ * Asks for the rating of an article whose own is unknown.
+ * @type {(editing: Editing, question: Json, row: Json) => unknown}
+ */
+export function ratingField(editing, question, row) {
+  /** @type {(...lines: [string, string][]) => Promise<void>} */
+  const set = ([, rating]) => editing.answer(question, [row], rating);
+  const label = t("import.doubt.unrated.of", {
+    claim: excerpt(row.check.claim, EXAMPLE_MAX),
+  });
+  return acts(
+    menu({ ...editing, set }, row.key, label, row.answer ?? "", [
+      ["", t("import.words.unknown")],
+      ...worded("rating", RATINGS),
+    ]),
+    leaveOutButton(editing, row.check),
+  );
+}
+
+/**
  * Asks for what an article without markup lacks.
  * @type {(editing: Editing, check: Json) => unknown}
  */

@@ -18,6 +18,8 @@ const PASSING = /^(answer|rows) ((wording|shuffled|changes) |\w+ withdraw$)/;
 const OF_ARTICLE = /^(?:claim|rating|link|note|update) (http.*)/;
 const STANDING =
   /^answer (headlines|ratings|sites|future|address)(?: always)?$/;
+// The rows of these groups raise no question once they are signed.
+const SIGNED = / import$|^rows unrated (?!skip)/;
 // The codes of rows that fit into a note beside the other lines.
 const CODES_MAX = 800;
 
@@ -126,15 +128,15 @@ export class ImportMap {
   }
 
   /**
-   * Imported rows give way first, since they raise no question once signed.
-   * If others do, so does an "always" that would import them.
+   * Rows that are signed give way first. If others do, so does an "always"
+   * that would import them.
    */
   lasting() {
     const lines = [...this.values].filter(
       ([key]) => !PASSING.test(key) && !OF_ARTICLE.test(key),
     );
     /** @param {string[]} line */
-    const rank = ([key]) => Number(key.endsWith(" import"));
+    const rank = ([key]) => Number(SIGNED.test(key));
     const groups = lines.filter(([key]) => key.startsWith("rows "));
     const forgotten = new Set();
     let room = CODES_MAX;

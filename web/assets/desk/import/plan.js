@@ -225,6 +225,7 @@ export class Planner {
       ...this.source,
       map: this.map.lines(),
       force: this.force,
+      confirm: true,
       publish,
     };
   }

@@ -3,10 +3,10 @@
 // The questions of a plan. One about single rows shows them all, each with a
 // box, and its radio buttons answer for the rest at once.
 import { folded } from "../page/controls.js";
-import { h, list } from "../page/dom.js";
+import { h, list, said } from "../page/dom.js";
 import { say, section, t } from "../page/words.js";
 import { isAboutArticles } from "./articles.js";
-import { radios } from "./fields.js";
+import { radios, ratingField } from "./fields.js";
 import { proposal } from "./proposal.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -21,13 +21,20 @@ const optionsOf = (doubt, answers) =>
   answers.map((answer) => [answer, meaning(doubt, answer)]);
 
 /** @type {(doubt: string, check: Json) => unknown} */
-const shown = (doubt, check) =>
-  doubt === "ratings"
-    ? [
-        proposal({ ...check, word: null }),
-        h("small", "", t("import.full-rating", { word: check.word })),
-      ]
-    : proposal(check);
+function shown(doubt, check) {
+  if (doubt === "ratings" || (doubt === "unrated" && !check.rating)) {
+    return [
+      proposal({ ...check, word: check.rating ? null : "…" }),
+      h("small", "", t("import.full-rating", { word: check.word })),
+    ];
+  }
+  // The reasons may be all that changes.
+  const hasReasons = ["retitled", "changes", "unrated"].includes(doubt);
+  return [
+    proposal(check),
+    hasReasons && check.rationale && h("small", "", said(check.rationale)),
+  ];
+}
 
 /** @type {(editing: Editing, question: Json, row: Json) => HTMLElement} */
 function rowField(editing, question, row) {
@@ -84,7 +91,18 @@ function rowFields(editing, question) {
 }
 
 /** @type {(editing: Editing, question: Json) => unknown} */
+const ratingFields = (editing, question) =>
+  list(
+    "claims",
+    question.rows.map((/** @type {Json} */ row) => [
+      shown(question.doubt, row.check),
+      ratingField(editing, question, row),
+    ]),
+  );
+
+/** @type {(editing: Editing, question: Json) => unknown} */
 const columnAnswers = ({ set }, { key, doubt, count, ...question }) => [
+  doubt === "sheet" && say("import.doubt.sheet.warning"),
   say("import.affected", { count }),
   list("claims", question.checks.map(proposal)),
   radios(
@@ -116,20 +134,32 @@ function alwaysField({ standing, set }, doubt, answers) {
   return field;
 }
 
+/** @param {Json} question */
+const wording = ({ doubt, subject, speaker_column: speakers }) =>
+  speakers
+    ? t("import.doubt.sheet.speakers", { subject, speakers })
+    : t(`import.doubt.${doubt}`, { subject });
+
 /** @type {(question: Json, ...fields: unknown[]) => HTMLElement} */
-const frame = ({ doubt, subject, answer }, ...fields) =>
+const frame = (question, ...fields) =>
   h(
     "fieldset",
-    answer ? "question" : "question open",
-    h("legend", "", t(`import.doubt.${doubt}`, { subject })),
+    question.answer ? "question" : "question open",
+    h("legend", "", wording(question)),
     fields,
   );
+
+/** @param {Json} question */
+function fieldsFor({ doubt, rows }) {
+  if (doubt === "unrated") return ratingFields;
+  return rows.length > 0 ? rowFields : columnAnswers;
+}
 
 /** @type {(editing: Editing, question: Json) => HTMLElement} */
 const questionField = (editing, question) =>
   frame(
     question,
-    (question.rows.length > 0 ? rowFields : columnAnswers)(editing, question),
+    fieldsFor(question)(editing, question),
     question.takes_always &&
       alwaysField(editing, question.doubt, question.answers),
   );

@@ -156,7 +156,8 @@ function morning(note, planner) {
   const count = plan.waiting + plan.refused + (hasChecks ? 0 : ready) -
     decisions.filter(({ answer }) => !answer).length;
   const isOverruled = plan.questions.some(
-    (/** @type {Json} */ it) => it.answer === "import" && !isAboutArticles(it),
+    (/** @type {Json} */ it) =>
+      it.answer === "import" && it.doubt !== "sheet" && !isAboutArticles(it),
   );
   const href = `#website=${note.id}`;
   return section(

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * sheets.h - has a person confirm what the columns of a spreadsheet hold. No
+ * rule can tell a finding from a rumour, or a checker from a speaker.
+ *
+ * A sheet is known by the names of its columns of claims and speakers, so
+ * choosing another column asks again. Without job->confirms_sheets, a sheet
+ * that has no answer is imported, and its question has IMPORT_STANDING_UNASKED.
+ */
+#ifndef ASSAY_WORKFLOW_IMPORT_SHEETS_H
+#define ASSAY_WORKFLOW_IMPORT_SHEETS_H
+
+#include "job.h"
+
+/* Asks about the sheet of each row, and about each row of a mixed sheet. The
+ * answer drop is for the caller to follow. */
+void import_sheets_doubt(struct import_job *job,
+                         const struct import_group *rows);
+
+#endif
