@@ -67,37 +67,6 @@ static bool shows(const struct search_filter *filter,
            filter->asker->shows(filter->asker->context, row);
 }
 
-/* Leaves NULL for a claim that the asker doesn't get. */
-static enum assay_err walk(struct search_filter *filter,
-                           const struct assay_id *claim, uint32_t page_max,
-                           struct store_chain **chain_out)
-{
-    const struct search_asker *asker = filter->asker;
-    const struct store_chain_options options = {.page_max = page_max,
-                                                .desk = asker->desk,
-                                                .is_for_list = true,
-                                                .own_teams = asker->own_teams,
-                                                .own_team_count =
-                                                    asker->own_team_count};
-    struct store_chain *chain = NULL;
-    const enum assay_err err =
-        asker->chain != NULL
-            ? asker->chain(asker->context, claim, &options, &chain)
-            : store_check_chain(filter->view, store_view_ledger(filter->view),
-                                claim, &options, &chain);
-
-    if (err != ASSAY_OK) {
-        store_chain_free(chain);
-        *chain_out = NULL;
-        return err == ASSAY_E_NOT_FOUND || err == ASSAY_E_AUTH ? ASSAY_OK : err;
-    }
-    filter->work += CHAIN_WORK * (1 + chain->joined_count) +
-                    chain->verdict_count + chain->source_count +
-                    chain->link_count;
-    *chain_out = chain;
-    return ASSAY_OK;
-}
-
 static bool is_in_force(const struct store_item *item)
 {
     return item->validity.state == ASSAY_STANDS && !item->is_retracted;
@@ -357,7 +326,8 @@ static enum assay_err follow_links(struct search_filter *filter,
                        i < chain->link_count;
          i++) {
         if (translates(filter, &chain->links[i])) {
-            err = walk(filter, &chain->links[i].other.id, 0, original);
+            err = search_filter_walk(filter, &chain->links[i].other.id, 0,
+                                     original);
         }
         if (*original != NULL &&
             (*original)->joint.standing == ASSAY_STANDING_NONE) {
@@ -390,7 +360,8 @@ static enum assay_err find_original(struct search_filter *filter,
 
         if (store_wordings_have(chain, &chain->joined[i]) &&
             may_translate(filter->view, &chain->joined[i].item.id)) {
-            err = walk(filter, &chain->joined[i].item.id, 0, &wording);
+            err = search_filter_walk(filter, &chain->joined[i].item.id, 0,
+                                     &wording);
         }
         err = err == ASSAY_OK ? follow_links(filter, wording, original) : err;
         store_chain_free(wording);
@@ -505,6 +476,37 @@ static bool needs_more(const struct search_query *query,
            (chain->challenges.more.count > 0 && has_words);
 }
 
+enum assay_err search_filter_walk(struct search_filter *filter,
+                                  const struct assay_id *claim,
+                                  uint32_t page_max,
+                                  struct store_chain **chain_out)
+{
+    const struct search_asker *asker = filter->asker;
+    const struct store_chain_options options = {.page_max = page_max,
+                                                .desk = asker->desk,
+                                                .is_for_list = true,
+                                                .own_teams = asker->own_teams,
+                                                .own_team_count =
+                                                    asker->own_team_count};
+    struct store_chain *chain = NULL;
+    const enum assay_err err =
+        asker->chain != NULL
+            ? asker->chain(asker->context, claim, &options, &chain)
+            : store_check_chain(filter->view, store_view_ledger(filter->view),
+                                claim, &options, &chain);
+
+    if (err != ASSAY_OK) {
+        store_chain_free(chain);
+        *chain_out = NULL;
+        return err == ASSAY_E_NOT_FOUND || err == ASSAY_E_AUTH ? ASSAY_OK : err;
+    }
+    filter->work += CHAIN_WORK * (1 + chain->joined_count) +
+                    chain->verdict_count + chain->source_count +
+                    chain->link_count;
+    *chain_out = chain;
+    return ASSAY_OK;
+}
+
 struct store_chain *search_filter_chain(struct search_filter *filter,
                                         const struct store_row *claim)
 {
@@ -515,11 +517,12 @@ struct store_chain *search_filter_chain(struct search_filter *filter,
         return NULL;
     }
     struct store_chain *chain = NULL;
-    enum assay_err err = walk(filter, &claim->record.id, 0, &chain);
+    enum assay_err err =
+        search_filter_walk(filter, &claim->record.id, 0, &chain);
 
     if (chain != NULL && needs_more(filter->query, chain)) {
         store_chain_free(chain);
-        err = walk(filter, &claim->record.id, LONG_PAGE, &chain);
+        err = search_filter_walk(filter, &claim->record.id, LONG_PAGE, &chain);
     }
     (void)search_sql_ok(&filter->index->sql, err);
     return chain;
@@ -563,7 +566,8 @@ enum assay_err search_hit_read(struct store_view *view,
         .view = view, .asker = asker, .query = &query};
 
     *hit_out = (struct search_hit){.chain = NULL};
-    const enum assay_err err = walk(&filter, claim, 0, &hit_out->chain);
+    const enum assay_err err =
+        search_filter_walk(&filter, claim, 0, &hit_out->chain);
 
     if (err != ASSAY_OK) {
         return err;

@@ -53,6 +53,14 @@ bool search_filter_has_standing(const struct search_filter *filter,
 bool search_filter_has_date(const struct search_filter *filter,
                             uint64_t date_s);
 
+/* Walks a claim's chain, whatever the filters. Leaves NULL for a claim that the
+ * asker doesn't get. The errors of store_chain_walk. */
+ASSAY_MUST_CHECK
+enum assay_err search_filter_walk(struct search_filter *filter,
+                                  const struct assay_id *claim,
+                                  uint32_t page_max,
+                                  struct store_chain **chain_out);
+
 /* The chain of a claim; NULL if the asker does not see it or it can't pass. */
 struct store_chain *search_filter_chain(struct search_filter *filter,
                                         const struct store_row *claim);

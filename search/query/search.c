@@ -3,6 +3,7 @@
 
 #include "../index/update.h"
 #include "candidates.h"
+#include "split.h"
 #include "store/handle.h"
 #include "store/numbers.h"
 
@@ -115,8 +116,12 @@ static bool is_hit(struct search *search,
     struct search_judged *judged = SEARCH_CLAIM_ENTRY(matcher->judged, row.lsn);
     if (judged->lsn != row.lsn || is_at(search, judged->position, proposed)) {
         const struct search_position position =
-            search_matcher_claim(matcher, &row, hit);
+            matcher->filter.query->is_split_once
+                ? search_split_claim(matcher, &row, hit)
+                : search_matcher_claim(matcher, &row, hit);
 
+        /* Judging other claims may have taken the entry. */
+        judged = SEARCH_CLAIM_ENTRY(matcher->judged, row.lsn);
         *judged = (struct search_judged){row.lsn, position};
     }
     return is_at(search, judged->position, proposed);

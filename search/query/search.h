@@ -75,6 +75,7 @@ struct search_query {
     bool is_corrected;   /* A verdict (of team) was superseded or retracted. */
     bool skips_settled;  /* May leave out what is settled: see unsettled.h. */
     bool is_joined_once; /* Of joined claims, only the first that fits. */
+    bool is_split_once; /* Whole claims stand for their parts; without words. */
     bool with_withdrawn; /* Also retracted, superseded and invalid ones. */
     bool with_erased;  /* Also published claims that were dropped and erased. */
     bool with_pages;   /* Also saved pages. Never for the public. */
@@ -140,6 +141,7 @@ struct search_hit {
         cursor[SEARCH_CURSOR_SIZE]; /* Of the hits behind it; not if similar. */
     uint32_t spread; /* Its places, and the claims linked as repeating it. */
 
+    bool has_parts; /* It stands for the parts of its chain, too. */
     struct store_chain *original; /* Of a translation, if that has verdicts. */
 
     struct assay_capture page;   /* Only for saved pages. */
@@ -214,6 +216,15 @@ enum assay_err search_original_find(struct store_view *view,
                                     const struct search_asker *asker,
                                     const struct store_chain *chain,
                                     struct store_chain **original_out);
+
+/* Finds the claim under which is_split_once lists a part. *whole_out is NULL
+ * before, and stays so without one. The errors of store_chain_walk. */
+ASSAY_MUST_CHECK
+enum assay_err search_whole_find(struct store_view *view,
+                                 const struct search_asker *asker,
+                                 const struct search_query *query,
+                                 const struct store_chain *chain,
+                                 struct store_chain **whole_out);
 
 /* Reads "best", "newest", "spread" or "speaker". */
 bool search_sort_by_name(struct assay_bytes name, enum search_sort *sort_out);

@@ -40,8 +40,9 @@ struct feed {
     struct web_visit *visit;
     struct search_query query;
     struct assay_buffer filters; /* As in the address; empty without any. */
-    /* New, retracted, under review, and corrected out of the filters. */
-    struct entry entries[4 * ENTRIES_MAX];
+    /* New, retracted, under review, and corrected out of the filters. The last
+     * change of each sort may bring a part and its whole claim. */
+    struct entry entries[4 * (ENTRIES_MAX + 1)];
     size_t count;
 };
 
@@ -69,6 +70,9 @@ static uint64_t updated_s(struct store_view *view,
     struct update update = {view, 0};
 
     store_history_each(whole, note_event, &update);
+    for (size_t i = 0; i < whole->part_count; i++) {
+        store_history_each(whole->parts[i], note_event, &update);
+    }
     return update.last_s != 0 ? update.last_s : whole->item.row->received_s;
 }
 
@@ -102,6 +106,31 @@ static void write_verdict(struct web_html *xml,
     assay_buffer_clear_for(&words, xml->out);
 }
 
+/* What is true comes first. The brackets keep the rating away from it. */
+static void write_title(struct web_html *xml, const struct store_chain *chain)
+{
+    const struct store_chain_verdict *of = web_finding_headline(chain);
+
+    if (of == NULL) {
+        web_finding_news(xml, chain);
+        return;
+    }
+    WEB_HTML(xml, "{} (",
+             web_excerpt(of->verdict.headline, WEB_HEADLINE_LEN_MAX));
+    web_finding_news(xml, chain);
+    WEB_HTML(xml, ")");
+}
+
+static void write_parts(struct web_html *xml, const struct store_chain *whole)
+{
+    for (size_t i = 0; i < whole->part_count; i++) {
+        WEB_HTML(xml, "<p dir='auto'><a href='{/}claim/{}/'>",
+                 web_id(ASSAY_ID_CLAIM, &whole->parts[i]->item.id));
+        write_title(xml, whole->parts[i]);
+        WEB_HTML(xml, "</a></p>\n");
+    }
+}
+
 static void write_content(struct web_html *xml, const struct store_chain *whole,
                           const struct store_event *notice)
 {
@@ -125,22 +154,8 @@ static void write_content(struct web_html *xml, const struct store_chain *whole,
             count++;
         }
     }
+    write_parts(xml, whole);
     WEB_HTML(xml, "</div></content>\n");
-}
-
-/* What is true comes first. The brackets keep the rating away from it. */
-static void write_title(struct web_html *xml, const struct store_chain *chain)
-{
-    const struct store_chain_verdict *of = web_finding_headline(chain);
-
-    if (of == NULL) {
-        web_finding_news(xml, chain);
-        return;
-    }
-    WEB_HTML(xml, "{} (",
-             web_excerpt(of->verdict.headline, WEB_HEADLINE_LEN_MAX));
-    web_finding_news(xml, chain);
-    WEB_HTML(xml, ")");
 }
 
 static void write_entry(struct web_html *xml, struct web_visit *visit,
@@ -196,7 +211,8 @@ static void write_head(struct web_html *xml, const struct web_call *call,
 }
 
 /* Whether subscribers may have an entry for a claim: it had a verdict, or has
- * lost the records that would tell, by a rewording or an erasure. */
+ * lost the records that would tell, by a rewording or an erasure, or it stood
+ * for its parts. */
 static bool was_in_feed(const struct store_chain *chain,
                         const struct assay_id *team)
 {
@@ -211,8 +227,11 @@ static bool was_in_feed(const struct store_chain *chain,
     }
     bool may_have_lost = chain->item.body != STORE_BODY_HELD;
     for (size_t i = 0; i < chain->link_count; i++) {
-        may_have_lost |= chain->links[i].relation == ASSAY_REL_REPLACES &&
-                         !chain->links[i].is_outward;
+        const struct store_chain_link *link = &chain->links[i];
+
+        may_have_lost |= (link->relation == ASSAY_REL_REPLACES ||
+                          link->relation == ASSAY_REL_PART_OF) &&
+                         !link->is_outward;
     }
     return (chain->has_retracted ||
             (may_have_lost && chain->item.is_retracted)) &&
@@ -282,6 +301,42 @@ static bool stands_for(const struct store_chain *entry,
     return false;
 }
 
+static bool has_entry(const struct feed *feed, const struct assay_id *claim)
+{
+    for (size_t i = 0; i < feed->count; i++) {
+        if (stands_for(feed->entries[i].chain, claim)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Takes the chain over. The entry of a whole claim has its parts' ratings.
+ * Subscribers may also have one of the part, from before the whole claim was
+ * published, and that must not keep a rating which is gone or under review. */
+static enum assay_err add_check(struct feed *feed, struct store_chain *chain,
+                                bool is_correction)
+{
+    const struct search_asker asker = web_visit_asker(feed->visit);
+    struct store_chain *whole = NULL;
+    enum assay_err err = ASSAY_OK;
+
+    if (feed->query.is_split_once) {
+        err = search_whole_find(feed->visit->view, &asker, &feed->query, chain,
+                                &whole);
+    }
+    if (err != ASSAY_OK || (whole != NULL && is_correction)) {
+        store_chain_free(chain);
+    } else {
+        err = add_entry(feed, chain);
+    }
+    if (err == ASSAY_OK && whole != NULL && !has_entry(feed, &whole->item.id)) {
+        return add_entry(feed, whole);
+    }
+    store_chain_free(whole);
+    return err;
+}
+
 /* Adds the check that a record changes, unless it is there. */
 static enum assay_err add_subject(struct feed *feed, struct store_row *row)
 {
@@ -289,12 +344,11 @@ static enum assay_err add_subject(struct feed *feed, struct store_row *row)
     struct store_chain *chain = NULL;
     bool has_passed = true;
     const bool is_shown = web_visit_shows(feed->visit, row);
+    const bool is_correction = row->record.payload.kind == ASSAY_KIND_VERDICT;
     enum assay_err err = move_to_claim(feed->visit->view, row);
 
-    for (size_t i = 0; err == ASSAY_OK && i < feed->count; i++) {
-        err = stands_for(feed->entries[i].chain, &row->record.id)
-                  ? ASSAY_E_NOT_FOUND
-                  : ASSAY_OK;
+    if (err == ASSAY_OK && has_entry(feed, &row->record.id)) {
+        return ASSAY_OK;
     }
     if (err == ASSAY_OK) {
         err = web_visit_chain(feed->visit, &row->record.id, &options, &chain);
@@ -305,7 +359,7 @@ static enum assay_err add_subject(struct feed *feed, struct store_row *row)
     if (err == ASSAY_OK && has_passed && (is_shown || chain->has_retracted) &&
         was_in_feed(chain, feed->query.team) &&
         !store_wordings_is_dropped_later(chain)) {
-        return add_entry(feed, chain);
+        return add_check(feed, chain, is_correction);
     }
     store_chain_free(chain);
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
@@ -421,6 +475,7 @@ static enum assay_err write_feed(struct web_call *call,
     }
     query->sort = SEARCH_SORT_NEWEST;
     query->is_joined_once = true;
+    query->is_split_once = query->words.len + query->url.len == 0;
     query->spares_model = true;
     query->limit = ENTRIES_MAX;
     web_filters_write(call, &feed.filters);

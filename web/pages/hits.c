@@ -15,6 +15,7 @@
 #define FULL_LEN_MAX 500
 #define TEASER_LEN_MAX 320
 #define DESKS_MAX 3
+#define PARTS_MAX 8
 
 static struct web_value piece(struct assay_bytes text, size_t from, size_t to)
 {
@@ -105,6 +106,25 @@ static void write_original(struct web_page *page,
         web_part_headline(page, original, BRIEF_LEN_MAX);
         WEB_HTML(&page->html, "</a></p>");
     }
+}
+
+/* The claim's page has the rest. */
+static void write_parts(struct web_page *page, const struct store_chain *whole)
+{
+    WEB_HTML(&page->html, "<ul class='parts'>");
+    for (size_t i = 0; i < whole->part_count && i < PARTS_MAX; i++) {
+        WEB_HTML(&page->html, "<li><a href='{~}claim/{}/' dir='auto'>",
+                 web_item_address(&whole->parts[i]->item));
+        web_part_headline(page, whole->parts[i], BRIEF_LEN_MAX);
+        WEB_HTML(&page->html, "</a></li>");
+    }
+    if (whole->part_count > PARTS_MAX) {
+        WEB_HTML(
+            &page->html, "<li><a href='{~}claim/{}/'>{}</a></li>",
+            web_item_address(&whole->item),
+            WEB_SAY("more.show", web_count(whole->part_count - PARTS_MAX)));
+    }
+    WEB_HTML(&page->html, "</ul>");
 }
 
 static void write_teaser(struct web_page *page, const struct store_chain *chain)
@@ -209,6 +229,9 @@ static void write_hit(struct web_page *page, const struct search_hit *hit,
     }
     if (!write_link(page, hit, form) && form == WEB_HIT_LEAD) {
         write_teaser(page, hit->chain);
+    }
+    if (form != WEB_HIT_BRIEF && hit->has_parts) {
+        write_parts(page, hit->chain);
     }
     if (form != WEB_HIT_BRIEF) {
         write_match(&page->html, hit);

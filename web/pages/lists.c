@@ -14,13 +14,15 @@ static const struct list {
     const char *heading_key;
     unsigned standings;
     bool is_corrected;
+    bool is_split_once;
 } lists[] = {
-    {"list", "list.all", 0, false},
-    {"checks", "list.checks", SEARCH_STANDINGS_CHECKED, false},
+    {"list", "list.all", 0, false, false},
+    {"checks", "list.checks", SEARCH_STANDINGS_CHECKED, false, true},
     {"differ", "list.differ", SEARCH_STANDING_BIT(ASSAY_STANDING_CONTESTED),
-     false},
-    {"corrections", "list.corrections", 0, true},
-    {"open", "list.open", SEARCH_STANDING_BIT(ASSAY_STANDING_NONE), false},
+     false, false},
+    {"corrections", "list.corrections", 0, true, false},
+    {"open", "list.open", SEARCH_STANDING_BIT(ASSAY_STANDING_NONE), false,
+     true},
 };
 
 static const struct list *find_list(struct assay_bytes name)
@@ -45,6 +47,7 @@ static struct search_query query_of(const struct list *list,
         /* In static files, a page is written only if a list leads to it. */
         .with_withdrawn = list->standings == 0,
         .is_joined_once = list->standings != 0,
+        .is_split_once = list->is_split_once,
         .spares_links = true,
         .sort = SEARCH_SORT_NEWEST,
         .limit = PAGE_COUNT,

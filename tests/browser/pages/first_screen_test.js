@@ -94,7 +94,9 @@ await check("title, card, list, feed and parts lead alike", async () => {
   assert.equal(await page.getAttribute(".verdicts article", "id"), own);
   assert.match(await page.getAttribute("[name=description]", "content"), /^Burglaries fell/);
   assert.equal(await page.getAttribute("[name=format-detection]", "content"), "telephone=no");
-  assert.ok((await get("feed.atom")).includes(`<title>Burglaries fell by a tenth, not by half (${title})</title>`));
+  const news = `Burglaries fell by a tenth, not by half (${title})`;
+  assert.ok((await get("feed.atom?q=halved")).includes(`<title>${news}</title>`));
+  assert.ok((await get("feed.atom")).includes(`>${news}</a>`));
   await page.goto(`${node.url}card/${ids.disputed}/`);
   assert.match(await textOf("#card"), /^False Burglaries.* Harbor Desk False.* Valley Facts Mostly true/);
   for (const url of [`${node.url}differ/`, urlOf("whole")]) {
