@@ -147,7 +147,9 @@ static bool is_allowed(struct store_view *view,
                        const struct node_desk_talk *talk,
                        const struct store_decision *decision)
 {
-    if (talk->is_unheeded && decision->sort != STORE_DECISION_REPORT) {
+    /* A checker's node may bring a reader's report, but not close one. */
+    if (talk->is_unheeded &&
+        (decision->sort != STORE_DECISION_REPORT || !decision->is_on)) {
         return false;
     }
     return is_takedown(decision) ? !is_operators(view, &talk->team, decision)

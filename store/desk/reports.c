@@ -20,6 +20,10 @@
 #define TURN ".turn"
 #define TURN_NAME_SIZE (NAME_LEN + sizeof(TURN))
 
+/* The ending of the file with the traces of a claim's closed reports. */
+#define CLOSED ".closed"
+#define CLOSED_NAME_SIZE (ASSAY_ID_TEXT_MAX + sizeof(CLOSED))
+
 /* Open and closed ones that are taken from other nodes: a working life's. */
 #define TAKEN_MAX 50000
 
@@ -59,6 +63,13 @@ static void name_turn(uint64_t number, char name_out[TURN_NAME_SIZE])
 {
     store_report_name(number, name_out);
     memcpy(name_out + NAME_LEN, TURN, sizeof(TURN));
+}
+
+static void name_traces(const struct assay_id *claim,
+                        char name_out[CLOSED_NAME_SIZE])
+{
+    assay_id_format(ASSAY_ID_CLAIM, claim->hash, name_out);
+    memcpy(name_out + strlen(name_out), CLOSED, sizeof(CLOSED));
 }
 
 static enum assay_err list(int box, bool with_closed,
@@ -106,6 +117,46 @@ static enum assay_err load(int box, const char *name,
     }
     system_files_close(fd);
     return err == ASSAY_E_LIMIT ? ASSAY_E_NOT_FOUND : err; /* It is damaged. */
+}
+
+static enum assay_err load_traces(int box, const char *name,
+                                  struct assay_buffer *lines)
+{
+    struct assay_buffer memory = {0};
+    const enum assay_err err = load(box, name, &memory);
+
+    if (err == ASSAY_OK) {
+        assay_buffer_add(lines, assay_buffer_bytes(&memory));
+    }
+    assay_buffer_clear(&memory);
+    return err == ASSAY_OK ? assay_buffer_err(lines)
+                           : assay_allow_not_found(err);
+}
+
+static enum assay_err load_all_traces(int box, struct assay_buffer *lines)
+{
+    struct system_listing files = system_listing_open(box, ".");
+
+    while (system_listing_next(&files)) {
+        const char *ending = strchr(files.name, '.');
+
+        if (ending != NULL && strcmp(ending, CLOSED) == 0) {
+            files.err = load_traces(box, files.name, lines);
+        }
+    }
+    return system_listing_close(&files);
+}
+
+/* The last whole lines that fit into a file. */
+static struct assay_bytes newest_of(struct assay_bytes lines)
+{
+    size_t at = 0;
+
+    while (at < lines.len && (lines.len - at > STORE_REPORT_SIZE_MAX ||
+                              (at > 0 && lines.data[at - 1] != '\n'))) {
+        at++;
+    }
+    return (struct assay_bytes){lines.data + at, lines.len - at};
 }
 
 static enum assay_err read_report(int box, struct store_report *report,
@@ -243,6 +294,52 @@ enum assay_err store_reports_close(struct store_ledger *ledger,
     assay_buffer_clear(&memory);
     system_files_close(box);
     return err;
+}
+
+enum assay_err store_reports_add_trace(struct store_ledger *ledger,
+                                       const struct assay_id *team,
+                                       const struct assay_id *claim,
+                                       struct assay_bytes line)
+{
+    struct assay_buffer lines = {0};
+    char name[CLOSED_NAME_SIZE];
+    int box = -1;
+    enum assay_err err = open_box(ledger, team, false, &box);
+
+    name_traces(claim, name);
+    if (err == ASSAY_OK) {
+        err = load_traces(box, name, &lines);
+    }
+    if (err == ASSAY_OK) {
+        assay_buffer_add(&lines, line);
+        err = assay_buffer_err(&lines);
+    }
+    if (err == ASSAY_OK) {
+        err = system_aside_replace(box, name,
+                                   newest_of(assay_buffer_bytes(&lines)));
+    }
+    assay_buffer_clear(&lines);
+    system_files_close(box);
+    return err;
+}
+
+enum assay_err store_reports_traces(struct store_ledger *ledger,
+                                    const struct assay_id *team,
+                                    const struct assay_id *claim,
+                                    struct assay_buffer *lines)
+{
+    char name[CLOSED_NAME_SIZE];
+    int box = -1;
+    enum assay_err err = open_box(ledger, team, false, &box);
+
+    if (err == ASSAY_OK && claim != NULL) {
+        name_traces(claim, name);
+        err = load_traces(box, name, lines);
+    } else if (err == ASSAY_OK) {
+        err = load_all_traces(box, lines);
+    }
+    system_files_close(box);
+    return assay_allow_not_found(err);
 }
 
 enum assay_err store_reports_take(struct store_ledger *ledger,

@@ -60,6 +60,21 @@ enum assay_err store_reports_close(struct store_ledger *ledger,
                                    const struct assay_id *team,
                                    uint64_t number);
 
+/* Adds a line, with its end, to the traces of a claim's closed reports. The
+ * oldest give way when they would exceed STORE_REPORT_SIZE_MAX. */
+ASSAY_MUST_CHECK
+enum assay_err store_reports_add_trace(struct store_ledger *ledger,
+                                       const struct assay_id *team,
+                                       const struct assay_id *claim,
+                                       struct assay_bytes line);
+
+/* Adds those lines to a buffer: of one claim, or with NULL of all. */
+ASSAY_MUST_CHECK
+enum assay_err store_reports_traces(struct store_ledger *ledger,
+                                    const struct assay_id *team,
+                                    const struct assay_id *claim,
+                                    struct assay_buffer *lines);
+
 /* Takes a report from another node of the desk, if it is later than the one
  * here. ASSAY_E_LIMIT if the team has far too many. */
 ASSAY_MUST_CHECK

@@ -2,6 +2,7 @@
 #include "check_view.h"
 
 #include "../json/chain.h"
+#include "../room/reports.h"
 #include "entries.h"
 #include "protocol/kinds/ratings.h"
 #include "store/public/check_chain.h"
@@ -125,6 +126,19 @@ static enum assay_err put_wordings(struct web_desk_call *call,
     return assay_allow_not_found(err);
 }
 
+static enum assay_err put_closed_reports(struct web_desk_call *call,
+                                         const struct store_wordings *wordings)
+{
+    json_t *list = web_desk_list(call, call->out, "closed_reports");
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < wordings->all.count; i++) {
+        err = web_reports_list_closed(call->view, &call->me.team,
+                                      &wordings->all.claims[i].id, list);
+    }
+    return err;
+}
+
 static enum assay_err find_wordings(struct web_desk_call *call,
                                     struct store_wordings *wordings_out)
 {
@@ -158,6 +172,7 @@ enum assay_err web_desk_chain(struct web_desk_call *call)
     json_decref(call->out);
     call->out = web_chain_json(&call->doc, chain);
     put_notes(call, chain, &wordings);
+    web_entries_put_waiting_parts(call, call->out, chain);
     err = put_keepable(call, chain);
     store_chain_free(chain);
     if (err == ASSAY_OK) {
@@ -168,6 +183,9 @@ enum assay_err web_desk_chain(struct web_desk_call *call)
     }
     if (err == ASSAY_OK) {
         err = web_entries_put_reports(call, &wordings);
+    }
+    if (err == ASSAY_OK) {
+        err = put_closed_reports(call, &wordings);
     }
     /* The client of 0.1.0 refuses what waits on another wording. */
     if (!json_is_true(json_object_get(call->in, "all_wordings"))) {

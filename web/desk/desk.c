@@ -95,6 +95,7 @@ static const struct route {
     {"news", web_desk_news, 0},
     {"notes", web_desk_notes, 0},
     {"notices", web_desk_notices, 0},
+    {"notices-carry", web_desk_notices_carry, CHANGES},
     {"notices-confirm", web_desk_notices_confirm, CHANGES},
     {"notices-set", web_desk_notices_set, CHANGES},
     {"notices-test", web_desk_notices_test, CHANGES},

@@ -9,6 +9,7 @@
 #include "store/chain/answer.h"
 #include "store/chain/lineage.h"
 #include "store/fact_check/state.h"
+#include "store/fact_check/whole.h"
 #include "store/public/check_chain.h"
 #include "store/public/cover.h"
 #include "store/refs.h"
@@ -110,6 +111,16 @@ static void add_all_on(struct web_desk_call *call, const struct assay_id *on,
     }
 }
 
+/* Puts the whole claim, if a current wording is that of a part. */
+static void put_whole(struct web_desk_call *call, json_t *entry,
+                      const struct assay_id *current)
+{
+    const struct assay_id id = web_entry_find_whole(call, current);
+
+    fmt_doc_put_id(&call->doc, entry, "part_of", ASSAY_ID_CLAIM,
+                   assay_id_equal(&id, current) ? NULL : id.hash);
+}
+
 /* Says how an entry stands to the wordings of its claim. Returns whether it is
  * a verdict that can't go out, because its draft claim was reworded. */
 static bool put_wording(struct web_desk_call *call, json_t *entry,
@@ -124,6 +135,7 @@ static bool put_wording(struct web_desk_call *call, json_t *entry,
         fmt_doc_put(&call->doc, entry, "wording",
                     web_entry_of(call, &wording.current));
     }
+    put_whole(call, entry, &wording.current);
     fmt_doc_put_bool(&call->doc, entry, "is_stranded", wording.is_stranded);
     fmt_doc_put_bool(&call->doc, entry, "is_rewording", wording.is_rewording);
     return wording.is_stranded;
@@ -352,6 +364,14 @@ json_t *web_entry_of_claim(struct web_desk_call *call,
         return NULL;
     }
     json_t *entry = web_entry_of_chain(call, chain);
+    json_t *parts = web_desk_list(call, entry, "parts");
+
+    for (size_t i = 0; i < chain->part_count; i++) {
+        fmt_doc_add(&call->doc, parts,
+                    web_entry_of_chain(call, chain->parts[i]));
+    }
+    web_entries_put_waiting_parts(call, entry, chain);
+    put_whole(call, entry, claim);
     store_chain_free(chain);
     return entry;
 }
@@ -444,6 +464,18 @@ bool web_entry_find_wording(struct web_desk_call *call,
     return true;
 }
 
+struct assay_id web_entry_find_whole(struct web_desk_call *call,
+                                     const struct assay_id *claim)
+{
+    const struct store_whole_query query = {.team = call->me.team,
+                                            .reader = STORE_FOR_DESK};
+    struct assay_id id = *claim;
+
+    call->doc.has_failed |= assay_allow_not_found(store_whole_find(
+                                call->view, &query, claim, &id)) != ASSAY_OK;
+    return id;
+}
+
 void web_entries_put_rewordings(struct web_desk_call *call,
                                 const struct store_wordings *wordings)
 {
@@ -485,6 +517,25 @@ enum assay_err web_entries_put_waiting(struct web_desk_call *call,
                ? web_waiting_each(call->view, &call->me.team, unit, add_waiting,
                                   &to)
                : web_waiting_on(call->view, wordings, add_waiting, &to);
+}
+
+void web_entries_put_waiting_parts(struct web_desk_call *call, json_t *object,
+                                   const struct store_chain *whole)
+{
+    struct store_wordings wordings;
+
+    for (size_t i = 0; i < whole->part_count; i++) {
+        json_t *part = json_array_get(json_object_get(object, "parts"), i);
+        struct waiting_list to = {call, &wordings,
+                                  web_desk_list(call, part, "waiting")};
+        enum assay_err err =
+            web_entries_wordings(call, &whole->parts[i]->item.id, &wordings);
+
+        if (err == ASSAY_OK) {
+            err = web_waiting_on(call->view, &wordings, add_waiting, &to);
+        }
+        call->doc.has_failed |= err != ASSAY_OK;
+    }
 }
 
 enum assay_err web_entries_put_reports(struct web_desk_call *call,

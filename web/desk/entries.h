@@ -23,7 +23,7 @@ json_t *web_entry_of(struct web_desk_call *call, const struct assay_id *id);
 json_t *web_entry_of_chain(struct web_desk_call *call,
                            const struct store_chain *chain);
 
-/* The same by the id of a claim that is held. */
+/* The same by the id of a claim that is held, with its parts. */
 json_t *web_entry_of_claim(struct web_desk_call *call,
                            const struct assay_id *claim);
 
@@ -62,6 +62,11 @@ bool web_entry_find_wording(struct web_desk_call *call,
                             const struct store_row *row,
                             struct web_wording *wording_out);
 
+/* The claim that stands for a claim in the desk's lists, in its current
+ * wording: the one that the desk has split, or else the claim itself. */
+struct assay_id web_entry_find_whole(struct web_desk_call *call,
+                                     const struct assay_id *claim);
+
 /* Puts the links by which the wordings replace each other. */
 void web_entries_put_rewordings(struct web_desk_call *call,
                                 const struct store_wordings *wordings);
@@ -70,7 +75,11 @@ void web_entries_put_rewordings(struct web_desk_call *call,
 enum assay_err web_entries_put_waiting(struct web_desk_call *call,
                                        const struct store_wordings *wordings);
 
-/* The same for readers' open reports. */
+/* Gives each object in the list "parts" what waits on that part of a chain. */
+void web_entries_put_waiting_parts(struct web_desk_call *call, json_t *object,
+                                   const struct store_chain *whole);
+
+/* As web_entries_put_waiting, for readers' open reports. */
 enum assay_err web_entries_put_reports(struct web_desk_call *call,
                                        const struct store_wordings *wordings);
 

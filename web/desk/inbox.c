@@ -57,11 +57,6 @@ static const struct web_inbox_source sources[] = {
     {web_inbox_add_conditions, WEB_INBOX_UNCACHED},
 };
 
-static bool has_claim(const struct web_inbox_item *item)
-{
-    return sodium_is_zero(item->claim.hash, ASSAY_ID_SIZE) == 0;
-}
-
 static bool is_among(struct store_view *view, const struct assay_id *grants,
                      size_t count, const struct assay_authority *member)
 {
@@ -227,6 +222,11 @@ bool web_inbox_is_for_anybody(const struct web_desk_call *call,
     return false;
 }
 
+bool web_inbox_has_claim(const struct web_inbox_item *item)
+{
+    return sodium_is_zero(item->claim.hash, ASSAY_ID_SIZE) == 0;
+}
+
 const struct assay_id *web_inbox_done_on(const struct web_inbox_item *item)
 {
     if (!kinds[item->kind].may_be_done) {
@@ -235,7 +235,8 @@ const struct assay_id *web_inbox_done_on(const struct web_inbox_item *item)
     /* A request stays closed when its claim gets a new wording. */
     const bool is_request = item->kind == WEB_INBOX_TAKE_DOWN;
 
-    return has_claim(item) && !is_request ? &item->claim : &item->subject;
+    return web_inbox_has_claim(item) && !is_request ? &item->claim
+                                                    : &item->subject;
 }
 
 const char *web_inbox_kind_name(enum web_inbox_kind kind)
@@ -252,7 +253,7 @@ void web_inbox_route(const struct web_inbox_item *item,
 
     if (item->is_import || item->kind == WEB_INBOX_WEBSITE) {
         assay_id_format(ASSAY_ID_RECORD, item->subject.hash, id);
-    } else if (has_claim(item)) {
+    } else if (web_inbox_has_claim(item)) {
         screen = "claim";
         assay_id_format(ASSAY_ID_CLAIM, item->claim.hash, id);
     }

@@ -93,6 +93,9 @@ bool web_inbox_is_for(struct store_view *view,
 bool web_inbox_is_for_anybody(const struct web_desk_call *call,
                               const struct web_inbox_item *item);
 
+/* False for an import, and for what is about the desk itself. */
+bool web_inbox_has_claim(const struct web_inbox_item *item);
+
 /* The record on which a "done" note closes the item; NULL if none can. */
 const struct assay_id *web_inbox_done_on(const struct web_inbox_item *item);
 

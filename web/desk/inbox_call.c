@@ -4,12 +4,28 @@
 #include "../room/reports.h"
 #include "entries.h"
 #include "inbox_sources.h"
+#include "system/array.h"
 
 #include <sodium.h>
 #include <stdlib.h>
 
 /* Items of one kind in an answer. */
 #define LISTED_MAX 50
+
+/* Checks in an answer. */
+#define CHECKS_MAX 100
+
+/* The items of one check make one row, with those of its parts. */
+struct check {
+    struct assay_id claim;
+    size_t counts[WEB_INBOX_KIND_COUNT];
+};
+
+struct rows {
+    struct check *checks; /* In the order of their most urgent items. */
+    size_t check_count;
+    size_t other_count; /* Items without a check have a row each. */
+};
 
 static json_t *find_report(const json_t *reports, const char *id)
 {
@@ -50,6 +66,71 @@ static json_t *json_of(struct web_desk_call *call,
     return object;
 }
 
+static enum assay_err add_to_check(struct rows *rows,
+                                   const struct assay_id *claim,
+                                   enum web_inbox_kind kind)
+{
+    struct check check = {.claim = *claim};
+
+    for (size_t i = 0; i < rows->check_count; i++) {
+        if (assay_id_equal(&rows->checks[i].claim, claim)) {
+            rows->checks[i].counts[kind]++;
+            return ASSAY_OK;
+        }
+    }
+    check.counts[kind] = 1;
+    return SYSTEM_ARRAY_PUSH(rows->checks, rows->check_count, &check);
+}
+
+/* Names the row's check in the item's object, unless that is NULL. */
+static enum assay_err add_to_row(struct web_desk_call *call, struct rows *rows,
+                                 const struct web_inbox_item *item,
+                                 json_t *object)
+{
+    const bool has_check = web_inbox_has_claim(item);
+    const struct assay_id claim =
+        has_check ? web_entry_find_whole(call, &item->claim) : item->claim;
+
+    if (object != NULL) {
+        fmt_doc_put_id(&call->doc, object, "check", ASSAY_ID_CLAIM,
+                       has_check ? claim.hash : NULL);
+    }
+    rows->other_count += has_check ? 0 : 1;
+    return has_check ? add_to_check(rows, &claim, item->kind) : ASSAY_OK;
+}
+
+static json_t *json_of_check(struct web_desk_call *call,
+                             const struct check *check)
+{
+    struct fmt_doc *doc = &call->doc;
+    json_t *object = fmt_doc_object(doc);
+    json_t *counts = fmt_doc_object(doc);
+
+    for (enum web_inbox_kind kind = 0; kind < WEB_INBOX_KIND_COUNT; kind++) {
+        if (check->counts[kind] > 0) {
+            fmt_doc_put_number(doc, counts, web_inbox_kind_name(kind),
+                               check->counts[kind]);
+        }
+    }
+    fmt_doc_put_id(doc, object, "id", ASSAY_ID_CLAIM, check->claim.hash);
+    fmt_doc_put(doc, object, "claim", web_entry_of(call, &check->claim));
+    fmt_doc_put(doc, object, "counts", counts);
+    return object;
+}
+
+static void put_rows(struct web_desk_call *call, const struct rows *rows,
+                     bool is_listed)
+{
+    json_t *list = web_desk_list(call, call->out, "checks");
+
+    for (size_t i = 0; is_listed && i < rows->check_count && i < CHECKS_MAX;
+         i++) {
+        fmt_doc_add(&call->doc, list, json_of_check(call, &rows->checks[i]));
+    }
+    fmt_doc_put_number(&call->doc, call->out, "row_count",
+                       rows->check_count + rows->other_count);
+}
+
 enum assay_err web_desk_inbox(struct web_desk_call *call)
 {
     const bool is_listed =
@@ -59,6 +140,7 @@ enum assay_err web_desk_inbox(struct web_desk_call *call)
     size_t counts[WEB_INBOX_KIND_COUNT] = {0};
     size_t total = 0;
     struct web_inbox inbox = {0};
+    struct rows rows = {0};
     enum assay_err err = web_inbox_read(call, &inbox);
 
     if (err == ASSAY_OK && is_listed) {
@@ -66,17 +148,24 @@ enum assay_err web_desk_inbox(struct web_desk_call *call)
     }
     for (size_t i = 0; err == ASSAY_OK && i < inbox.count; i++) {
         const struct web_inbox_item *item = &inbox.items[i];
+        json_t *object = NULL;
 
         if (!web_inbox_is_for(call->view, item, &call->me)) {
             continue;
         }
         total++;
         if (is_listed && counts[item->kind]++ < LISTED_MAX) {
-            fmt_doc_add(&call->doc, list, json_of(call, item, reports));
+            object = json_of(call, item, reports);
+        }
+        err = add_to_row(call, &rows, item, object);
+        if (object != NULL) {
+            fmt_doc_add(&call->doc, list, object);
         }
     }
     fmt_doc_put_number(&call->doc, call->out, "count", total);
+    put_rows(call, &rows, is_listed);
     json_decref(reports);
+    free(rows.checks);
     free(inbox.items);
     return err;
 }

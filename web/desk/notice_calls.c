@@ -2,6 +2,7 @@
 #include "notice_calls.h"
 
 #include "formats/url/split.h"
+#include "notes.h"
 #include "protocol/text.h"
 #include "system/array.h"
 #include "system/smtp.h"
@@ -12,6 +13,10 @@
 /* Tests and wrong codes of one desk. Each test may go to a stranger. */
 #define TESTS_A_DAY 30
 #define DAY_S 86400
+
+/* How long a lost key's address waits for the new key: as an invitation does.
+ */
+#define KEPT_S (7 * (uint64_t)DAY_S)
 
 typedef enum assay_err (*change_fn)(struct web_desk_call *call,
                                     struct notice_channels *channels,
@@ -94,11 +99,21 @@ static enum assay_err check_address(struct web_desk_call *call,
 
 /* A guest desk must not write to strangers in the operator's name. So it
  * chooses no link, and its members prove that they read their address. */
+static void set_app_url(const struct web_desk_call *call,
+                        struct notice_channel *channel)
+{
+    const char *url = text_of(call, "app_url");
+    const bool is_taken = !store_hosted_is_guest(call->view, &call->me.team) &&
+                          is_url(url) && strpbrk(url, "<>@`#") == NULL;
+
+    (void)snprintf(channel->app_url, sizeof(channel->app_url), "%s",
+                   is_taken ? url : "");
+}
+
 static void fill_channel(const struct web_desk_call *call,
                          struct notice_channel *channel)
 {
     const bool is_guest = store_hosted_is_guest(call->view, &call->me.team);
-    const char *app_url = text_of(call, "app_url");
     const char *lang = text_of(call, "lang");
 
     (void)snprintf(channel->address, sizeof(channel->address), "%s",
@@ -106,10 +121,7 @@ static void fill_channel(const struct web_desk_call *call,
     if (assay_text_is_lang(assay_bytes_of(lang))) {
         (void)snprintf(channel->lang, sizeof(channel->lang), "%s", lang);
     }
-    if (!is_guest && is_url(app_url) && strpbrk(app_url, "<>@`#") == NULL) {
-        (void)snprintf(channel->app_url, sizeof(channel->app_url), "%s",
-                       app_url);
-    }
+    set_app_url(call, channel);
     if (is_guest && !notice_channel_is_webhook(channel)) {
         for (size_t i = 0; i + 1 < sizeof(channel->code); i++) {
             channel->code[i] = (char)('0' + randombytes_uniform(10));
@@ -186,6 +198,90 @@ static enum assay_err confirm(struct web_desk_call *call,
     return err;
 }
 
+static enum assay_err read_key(const struct web_desk_call *call,
+                               const char *name, struct assay_key *key_out)
+{
+    const enum assay_err err =
+        web_desk_id(json_object_get(call->in, name), key_out->bytes);
+
+    return err == ASSAY_OK && assay_key_equal(key_out, &webhook)
+               ? ASSAY_E_MALFORMED
+               : err;
+}
+
+/* The mail channel of the call's "lost" key, if its address was confirmed. */
+static struct notice_channel *find_lost(const struct web_desk_call *call,
+                                        const struct notice_channels *channels)
+{
+    struct notice_channel *channel = NULL;
+    struct assay_key lost;
+
+    if (read_key(call, "lost", &lost) == ASSAY_OK) {
+        channel = notice_channels_find(channels, &lost);
+    }
+    return channel != NULL && channel->code[0] == '\0' ? channel : NULL;
+}
+
+/* Whoever had the lost key may have changed the address and the link. So the
+ * root key names the address that its holder has seen, and gives the link anew.
+ */
+static enum assay_err hand_over(struct web_desk_call *call,
+                                struct notice_channels *channels,
+                                struct notice_channel *channel)
+{
+    const struct assay_authority *member = NULL;
+    struct assay_key key;
+    enum assay_err err = read_key(call, "to", &key);
+
+    if (err == ASSAY_OK) {
+        err = web_note_find_member(call->view, &call->me.team, &key, &member);
+    }
+    if (err != ASSAY_OK || member == NULL) {
+        return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
+    }
+    if (strcmp(channel->address, text_of(call, "address")) != 0 ||
+        notice_channels_find(channels, &key) != NULL) {
+        notice_channels_remove(channels, channel);
+        return ASSAY_OK;
+    }
+    channel->member = key;
+    channel->kept_until_s = 0;
+    set_app_url(call, channel);
+    return ASSAY_OK;
+}
+
+/* Without a new key yet, the address is kept beyond the revocation. */
+static enum assay_err carry(struct web_desk_call *call,
+                            struct notice_channels *channels,
+                            const struct assay_key *owner)
+{
+    struct notice_channel *channel = find_lost(call, channels);
+
+    (void)owner;
+    if (channel == NULL) {
+        return ASSAY_OK;
+    }
+    if (json_object_get(call->in, "to") != NULL) {
+        return hand_over(call, channels, channel);
+    }
+    channel->kept_until_s = call->request->now_s + KEPT_S;
+    return ASSAY_OK;
+}
+
+/* An editor fills in the form before the root key is opened. */
+static const char *lost_address(const struct web_desk_call *call,
+                                const struct notice_channels *channels)
+{
+    const struct notice_channel *channel = find_lost(call, channels);
+
+    if (channel == NULL || call->me.role != ASSAY_ROLE_EDITOR) {
+        return NULL;
+    }
+    return call->me.is_root || call->request->now_s < channel->kept_until_s
+               ? channel->address
+               : NULL;
+}
+
 static enum assay_err change(struct web_desk_call *call, change_fn how)
 {
     const bool is_webhook = strcmp(text_of(call, "channel"), "webhook") == 0;
@@ -226,6 +322,8 @@ enum assay_err web_desk_notices(struct web_desk_call *call)
                 call->me.role == ASSAY_ROLE_EDITOR
                     ? json_of(doc, notice_channels_find(&channels, &webhook))
                     : json_null());
+    fmt_doc_put_word(doc, call->out, "lost_address",
+                     lost_address(call, &channels));
     notice_channels_close(&channels);
     return err;
 }
@@ -243,4 +341,14 @@ enum assay_err web_desk_notices_test(struct web_desk_call *call)
 enum assay_err web_desk_notices_confirm(struct web_desk_call *call)
 {
     return change(call, confirm);
+}
+
+enum assay_err web_desk_notices_carry(struct web_desk_call *call)
+{
+    if (!call->me.is_root) {
+        return web_desk_refuse(
+            call, WEB_FORBIDDEN,
+            "Only the root key can give a member's address to a new key.");
+    }
+    return change(call, carry);
 }

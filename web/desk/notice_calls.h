@@ -12,5 +12,6 @@ enum assay_err web_desk_notices(struct web_desk_call *call);
 enum assay_err web_desk_notices_set(struct web_desk_call *call);
 enum assay_err web_desk_notices_test(struct web_desk_call *call);
 enum assay_err web_desk_notices_confirm(struct web_desk_call *call);
+enum assay_err web_desk_notices_carry(struct web_desk_call *call);
 
 #endif

@@ -158,6 +158,13 @@ static enum assay_err update_mail(struct round *round,
     if (member != NULL) {
         return update(round, channel, member);
     }
+    /* Nothing is sent while the address waits for the member's new key. */
+    if (round->query->now_s < channel->kept_until_s) {
+        round->has_changed |= channel->wants_test;
+        channel->wants_test = false;
+        set_due(round, channel, false);
+        return ASSAY_OK;
+    }
     /* A key without any log has joined since the view began. */
     err = store_log_next_of(round->call->view, &query, &after, &log);
     if (err == ASSAY_OK) {

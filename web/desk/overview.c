@@ -82,7 +82,8 @@ static enum assay_err touch_log(struct store_view *view,
     return assay_allow_not_found(err);
 }
 
-/* Keeps each check once, in its current wording. */
+/* Keeps each check once, in its current wording. Work on a part is also work on
+ * the whole claim. */
 static struct recent current_of(struct web_desk_call *call,
                                 const struct recent *touched)
 {
@@ -92,6 +93,10 @@ static struct recent current_of(struct web_desk_call *call,
     for (size_t i = 0; i < touched->count; i++) {
         if (web_entries_wordings(call, &touched->list[i].claim, &wordings) ==
             ASSAY_OK) {
+            const struct assay_id whole =
+                web_entry_find_whole(call, &wordings.current);
+
+            touch(&current, &whole, touched->list[i].lsn);
             touch(&current, &wordings.current, touched->list[i].lsn);
         }
     }
@@ -327,7 +332,14 @@ enum assay_err web_desk_close_report(struct web_desk_call *call)
 {
     const char *id = json_string_value(json_object_get(call->in, "id"));
 
-    return id == NULL ? ASSAY_E_MALFORMED
-                      : assay_allow_not_found(web_reports_close(
-                            call->desk->ledger, &call->me.team, id));
+    if (call->me.role != ASSAY_ROLE_EDITOR) {
+        return web_desk_refuse(call, WEB_FORBIDDEN,
+                               "Only an editor can close a reader's report.");
+    }
+    if (id == NULL) {
+        return ASSAY_E_MALFORMED;
+    }
+    return assay_allow_not_found(
+        web_reports_close(call->desk->ledger, &call->me.team, id, &call->me.key,
+                          call->request->now_s));
 }

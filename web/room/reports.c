@@ -2,7 +2,9 @@
 #include "reports.h"
 
 #include "store/desk/reports.h"
+#include "store/handle.h"
 #include "store/public/visibility.h"
+#include "store/teams/grants.h"
 #include "system/array.h"
 
 #include <sodium.h>
@@ -102,15 +104,25 @@ static bool is_report(const json_t *report, uint64_t number)
     return strcmp(json_string_value(json_object_get(report, "id")), id) == 0;
 }
 
-/* A damaged file must not hide the others. */
-static enum assay_err insert(const struct store_report *stored, json_t *list)
+/* NULL if it is damaged, which must not hide the others. */
+static json_t *parse(const struct store_report *stored)
 {
-    size_t index = json_array_size(list);
     json_t *report = json_loadb((const char *)stored->bytes.data,
                                 stored->bytes.len, JSON_ALLOW_NUL, NULL);
 
     if (!is_report(report, stored->number)) {
         json_decref(report);
+        return NULL;
+    }
+    return report;
+}
+
+/* Takes the report, which may be NULL. */
+static enum assay_err insert(json_t *report, json_t *list)
+{
+    size_t index = json_array_size(list);
+
+    if (report == NULL) {
         return ASSAY_OK;
     }
     while (index > 0 && strcmp(time_of(json_array_get(list, index - 1)),
@@ -134,7 +146,7 @@ enum assay_err web_reports_list(struct store_ledger *ledger,
 
         err = store_reports_get(ledger, team, &report, &memory);
         if (err == ASSAY_OK && report.is_open) {
-            err = insert(&report, list);
+            err = insert(parse(&report), list);
         }
         err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err; /* Just closed. */
     }
@@ -143,12 +155,127 @@ enum assay_err web_reports_list(struct store_ledger *ledger,
     return err;
 }
 
-enum assay_err web_reports_close(struct store_ledger *ledger,
-                                 const struct assay_id *team, const char *id)
+/* A damaged report names no claim, and leaves no trace. */
+static enum assay_err add_trace(struct store_ledger *ledger,
+                                const struct assay_id *team,
+                                const json_t *report,
+                                const struct assay_key *by, uint64_t now_s)
 {
-    uint64_t number = 0;
+    struct fmt_doc doc = {false};
+    struct assay_buffer line = {0};
+    struct assay_id claim;
 
-    return store_report_number(id, &number)
-               ? store_reports_close(ledger, team, number)
-               : ASSAY_E_NOT_FOUND;
+    if (!fmt_doc_id(report, "claim", ASSAY_ID_CLAIM, claim.hash)) {
+        return ASSAY_OK;
+    }
+    json_t *trace = fmt_doc_object(&doc);
+
+    fmt_doc_put_text(&doc, trace, "id", fmt_doc_text(report, "id"));
+    fmt_doc_put_id(&doc, trace, "team", ASSAY_ID_TEAM, team->hash);
+    fmt_doc_put_id(&doc, trace, "claim", ASSAY_ID_CLAIM, claim.hash);
+    fmt_doc_put_text(&doc, trace, "time", fmt_doc_text(report, "time"));
+    fmt_doc_put_time(&doc, trace, "closed", now_s);
+    fmt_doc_put_id(&doc, trace, "closed_by", ASSAY_ID_KEY,
+                   by != NULL ? by->bytes : NULL);
+    char *text = doc.has_failed ? NULL : json_dumps(trace, JSON_COMPACT);
+    enum assay_err err = ASSAY_E_NOMEM;
+
+    if (text != NULL) {
+        assay_buffer_add(&line, assay_bytes_of(text));
+        assay_buffer_add(&line, assay_bytes_of("\n"));
+        err = assay_buffer_err(&line);
+    }
+    if (err == ASSAY_OK) {
+        err = store_reports_add_trace(ledger, team, &claim,
+                                      assay_buffer_bytes(&line));
+    }
+    assay_buffer_clear(&line);
+    free(text);
+    json_decref(trace);
+    return err;
+}
+
+/* The trace comes last, so that a full disk doesn't keep a report open. */
+enum assay_err web_reports_close(struct store_ledger *ledger,
+                                 const struct assay_id *team, const char *id,
+                                 const struct assay_key *by, uint64_t now_s)
+{
+    struct store_report stored = {.number = 0};
+    struct assay_buffer memory = {0};
+    enum assay_err err = store_report_number(id, &stored.number)
+                             ? store_reports_get(ledger, team, &stored, &memory)
+                             : ASSAY_E_NOT_FOUND;
+
+    if (err == ASSAY_OK) {
+        err = store_reports_close(ledger, team, stored.number);
+    }
+    if (err == ASSAY_OK) {
+        json_t *report = parse(&stored);
+
+        err = add_trace(ledger, team, report, by, now_s);
+        json_decref(report);
+    }
+    assay_buffer_clear(&memory);
+    return err;
+}
+
+/* A trace has only the key, since a member's name can be erased. */
+static enum assay_err put_name(struct store_view *view,
+                               const struct assay_id *team, json_t *trace)
+{
+    struct assay_bytes name = ASSAY_BYTES_NONE;
+    struct fmt_doc doc = {false};
+    struct store_team_grant grant;
+    struct assay_key key;
+    uint64_t after = 0;
+    enum assay_err err = fmt_doc_id(trace, "closed_by", ASSAY_ID_KEY, key.bytes)
+                             ? ASSAY_OK
+                             : ASSAY_E_NOT_FOUND;
+
+    while (err == ASSAY_OK && name.len == 0) {
+        err = store_team_grants_next(view, team, &after, &grant);
+        if (err == ASSAY_OK && assay_key_equal(&grant.log.key, &key)) {
+            name = grant.name;
+        }
+    }
+    fmt_doc_put_text(&doc, trace, "closed_by_name", name);
+    return doc.has_failed ? ASSAY_E_NOMEM : assay_allow_not_found(err);
+}
+
+static enum assay_err insert_trace(struct store_view *view,
+                                   const struct assay_id *team,
+                                   struct assay_bytes line, json_t *list)
+{
+    json_t *trace = json_loadb((const char *)line.data, line.len, 0, NULL);
+    const enum assay_err err = json_is_string(json_object_get(trace, "closed"))
+                                   ? put_name(view, team, trace)
+                                   : ASSAY_E_NOT_FOUND; /* It is damaged. */
+
+    if (err != ASSAY_OK) {
+        json_decref(trace);
+        return assay_allow_not_found(err);
+    }
+    return insert(trace, list);
+}
+
+enum assay_err web_reports_list_closed(struct store_view *view,
+                                       const struct assay_id *team,
+                                       const struct assay_id *claim,
+                                       json_t *list)
+{
+    struct assay_buffer lines = {0};
+    enum assay_err err =
+        store_reports_traces(store_view_ledger(view), team, claim, &lines);
+    size_t begin = 0;
+
+    for (size_t at = 0; err == ASSAY_OK && at < lines.len; at++) {
+        if (lines.data[at] == '\n') {
+            const struct assay_bytes line = {lines.data + begin, at - begin};
+
+            err = insert_trace(view, team, line, list);
+            begin = at + 1;
+        }
+    }
+    assay_buffer_clear(&lines);
+    return err;
 }

@@ -41,9 +41,20 @@ ASSAY_MUST_CHECK
 enum assay_err web_reports_list(struct store_ledger *ledger,
                                 const struct assay_id *team, json_t *list);
 
-/* Deletes the report with this "id". ASSAY_E_NOT_FOUND. */
+/* Deletes the report with this "id", and keeps a trace on this node: who closed
+ * it and when, without the reader's text and contact. by is an editor's key, or
+ * NULL for the operator. ASSAY_E_NOT_FOUND. */
 ASSAY_MUST_CHECK
 enum assay_err web_reports_close(struct store_ledger *ledger,
-                                 const struct assay_id *team, const char *id);
+                                 const struct assay_id *team, const char *id,
+                                 const struct assay_key *by, uint64_t now_s);
+
+/* Adds those traces to a list, which stays sorted by the time of the reports:
+ * of one claim, or with NULL of all. Also the view's errors. */
+ASSAY_MUST_CHECK
+enum assay_err web_reports_list_closed(struct store_view *view,
+                                       const struct assay_id *team,
+                                       const struct assay_id *claim,
+                                       json_t *list);
 
 #endif

@@ -52,6 +52,7 @@ static enum assay_err add_channel(struct notice_channels *channels,
         .attempt_count = number_of(object, "attempts"),
         .notified_s = number_of(object, "notified"),
         .result_s = number_of(object, "tried"),
+        .kept_until_s = number_of(object, "kept_until"),
         .result.status = number_of(object, "status")};
 
     (void)fmt_doc_id(object, "member", ASSAY_ID_KEY, channel.member.bytes);
@@ -90,6 +91,7 @@ static json_t *json_of(struct fmt_doc *doc,
     fmt_doc_put_number(doc, object, "attempts", channel->attempt_count);
     fmt_doc_put_number(doc, object, "notified", channel->notified_s);
     fmt_doc_put_number(doc, object, "tried", channel->result_s);
+    fmt_doc_put_number(doc, object, "kept_until", channel->kept_until_s);
     fmt_doc_put_number(doc, object, "status", channel->result.status);
     fmt_doc_put_word(doc, object, "failure",
                      failure_names[channel->result.failure]);

@@ -34,6 +34,7 @@ struct notice_channel {
     uint64_t notified_s;    /* The last notice that arrived, tests aside. */
     uint64_t result_s;      /* The last attempt, tests included. */
     struct notice_result result;
+    uint64_t kept_until_s; /* The key is lost, and the address outlasts it. */
 };
 
 struct notice_channels {

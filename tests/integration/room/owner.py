@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The commands of a room's owner: choices, confirmed names, readers' reports."""
+"""A room's owner: choices, confirmed names, readers' reports, split claims."""
 
-from driver import check, main
+import re
+
+from driver import check, main, same, until
 from driver.web import Web, answer
-from integration.publishing.drafts import Check, refuses_key, words_at
+from integration.publishing.drafts import NAMES, Check, refuses_key, words_at
 from integration.room.public import ReadingRoom
 
 FILE = "/.well-known/assay.txt"
@@ -61,9 +63,61 @@ def a_report_reaches_its_team_alone(folder, start):
     check("\x1b" not in room.run("room", "reports"), "a reader moves the cursor")
     room.shows([], but_not=["wrong-year"])
     room.run("room", "reports", "--done", "../../node.key", code=1)
+    refuses_key(room, "only an editor", "ben", "room", "reports", "--done", report["id"])
+    room.run("room", "reports", "--closed", code=1)
     room.run("room", "reports", "--done", report["id"])
-    check(not words_at(room, ["wrong-year"]), "the report is still on the disk")
+    room.get(f"/claim/{claim}/report/", {"team": room.team, "text": text, "contact": "kim-reader"})
+    room.by("cyd", "room", "reports", "--done", room.json("room", "reports")["reports"][0]["id"])
+    check(not words_at(room, ["wrong-year", "kim-reader"]), "the report is still on the disk")
+    room.run("room", "reports", code=1)
+    closed = room.json("room", "reports", "--closed")["closed"]
+    same([(each["claim"], each["closed_by_name"]) for each in closed],
+         [(claim, None), (claim, NAMES["cyd"])])
+    check("Closed by the operator" in room.run("room", "reports", "--closed"), "nobody closed it")
+
+
+def a_split_claim_is_listed_once(folder, start):
+    room = ReadingRoom(folder, start)
+
+    def run(*words):
+        return room.by("cyd", *words)
+
+    def rate(claim, rating):
+        return run("verdict", "add", claim, "--rating", rating, "--rationale", "So.")
+
+    def listed(path):
+        page = room.get(path)[1].decode()
+        if "atom" in path:
+            return re.findall(r"<id>assay:(claim1\w+)", page)
+        page = re.sub(r"<aside.*</aside>|<ul class=.parts.>.*?</ul>", "", page, flags=re.S)
+        return re.findall(r"claim/(claim1\w+)/", page)
+
+    room.by("harbor", "team", "profile", "--hold", "no")
+    whole, old, narrow, red, other = (
+        run("claim", "add", "--text", f"The {words}.") for words in
+        ("bridge is old, narrow and red", "bridge is old", "bridge is narrow", "bridge is red",
+         "ferry is free"))
+    for part in old, narrow, red:
+        run("link", part, "part-of", whole)
+    until(lambda: listed("/open/") == [other, whole], "the open claims")
+    verdicts = [rate(old, "true"), rate(other, "false"), rate(narrow, "false")]
+    partner, _ = room.other_team("Inland", ("link", other, "part-of", whole))
+    room.run("trust", "add", partner)
+    for path in "/", "/checks/", f"/team/{room.team}/checks/", "/feed.atom":
+        until(lambda: listed(path) == [whole, other], path)
+        check(re.search(b"True.*is old.*False.*is narrow", room.get(path)[1], re.S), path)
+    same((listed("/open/"), listed("/feed.atom?rating=true")), ([], [whole]))
+    check(narrow in listed("/feed.atom?q=narrow"), "words find no part")
+    check(narrow.encode() in room.get("/api/v1/claims")[1], "the API lacks a part")
+
+    room.run("hide", whole)
+    until(lambda: listed("/checks/") == [narrow, other, old], "the parts stand alone")
+    room.run("hide", whole, "--undo")
+    for verdict in verdicts[0], verdicts[2]:
+        run("retract", verdict, "--reason", "No.", "--yes")
+    until(lambda: listed("/checks/") == [other], "no part is rated")
+    same(sorted(listed("/feed.atom")), sorted([whole, old, narrow, other]))
 
 
 main([choices_outlast_a_repair, only_the_teams_own_file_confirms,
-      a_report_reaches_its_team_alone])
+      a_report_reaches_its_team_alone, a_split_claim_is_listed_once])

@@ -48,7 +48,7 @@ CALLS_WITHOUT_MODEL = {
         "media-part, media-ticket, media-type",
     "Readers never see reports.": "close-report",
     "It tells members of their work, and changes no check.":
-        "inbox, notices, notices-confirm, notices-set, notices-test",
+        "inbox, notices, notices-carry, notices-confirm, notices-set, notices-test",
 }
 
 
