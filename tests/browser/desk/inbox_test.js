@@ -26,6 +26,7 @@ const inland = newLedger("inland");
 const NAME = "Quillwort";
 const SOURCE = "https://court.example/ruling";
 let claim;
+let pier;
 
 const counts = (count) =>
   until(`a count of ${count}`, async () => (await page.title()).startsWith(`(${count}) `));
@@ -44,7 +45,7 @@ function receive(ledger) {
 async function look(who, name) {
   const size = who.page.viewportSize();
   await who.look(name);
-  for (const width of process.env.ASSAY_SHOTS ? [375, 1280] : []) {
+  for (const width of process.env.ASSAY_SHOTS ? [390, 1280] : []) {
     await who.page.setViewportSize({ width, height: 800 });
     await screenshot(who.page, `inbox-${name}-${width}`);
   }
@@ -128,7 +129,7 @@ await step("a desk has a checker, and an editor at the command line", async () =
 await step("an editor carries on after a takedown, at the second try", async () => {
   const theirs = removedClaim("sank the ferry", "takedown");
   await hasRows(1);
-  await page.locator(".inbox a").click();
+  await ann.press("inbox.review");
   await ann.sees("check-change.words-removed");
   await look(ann, "removed");
   await carryOn(ann, "Somebody sank it.");
@@ -219,11 +220,15 @@ await step("an editor reads a late edit, and lets it out", async () => {
   await ann.confirm("let-out");
   await hasRows(0);
   assert.ok((await publicPage(id)).includes(NAME));
+  pier = late;
 });
 
 await step("waiting work is on a phone's first screen", async () => {
   await takeIn(ann, "The ferry is free.");
   claim = await startCheck(ann);
+  await ben.open(`claim=${claim}`);
+  await ben.press("on-it.take");
+  await ben.confirm("on-it.take");
   await rate(ann, "false");
   await ann.fill({ "judge.reasons": "It costs two euros." });
   await page.keyboard.press("Control+Enter");
@@ -237,13 +242,64 @@ await step("waiting work is on a phone's first screen", async () => {
     await report(harbor.url, claim, `It is free on ${day}.`);
   }
   await client(harbor.node).askToJoin({ signer: newKey(), name: "Cem", secret });
-  await counts(6);
-  await ann.sees("inbox.more.one");
+  await counts(2);
+  await ann.sees("inbox.more", { count: 3 });
   const { y, height } = await boxOf(ann.control("people.admit"));
   assert.ok(y + height < 660);
   await ann.look("inbox");
+  assert.equal(await page.getByText(ann.t("on-it", { name: ben.name })).count(), 0);
   await ann.press("people.decline");
-  await counts(5);
+  await counts(1);
+});
+
+await step("only an editor closes a report, and the check shows who did", async () => {
+  await ben.open(`claim=${claim}`);
+  await ben.sees("reader.open");
+  assert.equal(await ben.control("reader.close.do").count(), 0);
+  await ann.control("reader.close.do").first().click();
+  await ann.confirm("reader.close");
+  await ben.open(`claim=${claim}`);
+  await ben.sees("reader.closed", { name: ann.name });
+});
+
+await step("a split claim has one row, and its parts show what they wait for", async () => {
+  await takeIn(ben, "The quay is old and unsafe.");
+  const whole = await startCheck(ben);
+  await ben.open(`claim=${whole}`);
+  await ben.press("split");
+  await ben.fill({ "split.parts": "The quay is old.\nThe quay is unsafe." });
+  await ben.confirm("split");
+  for (const { claim: { record } } of harbor.ledger.json("chain", whole).parts) {
+    await ben.open(`judge=${record.id}`);
+    await rate(ben, "false");
+    await ben.fill({ "judge.reasons": "It was built last year." });
+    await ben.press("judge.send");
+    await ben.sees("check.waiting");
+  }
+  for (const route of [`claim=${whole}`, "today"]) {
+    await ben.open(route);
+    const parts = ben.page.locator(".claims li", { hasText: "The quay is unsafe." });
+    assert.match(await parts.last().innerText(), RegExp(`^${ben.t("rating.false")}`));
+    assert.equal(await ben.page.locator(".claims").getByText("The quay is unsafe.").count(), 1);
+  }
+  await hasRows(2);
+  await counts(2);
+  await look(ann, "rows");
+  await ann.control("inbox.review").first().click();
+  await ann.sees("claim.parts");
+});
+
+await step("a form stops saying that the server is away when it is back", async () => {
+  await ann.press("remark");
+  await ann.fill({ "remark.field": "Which quay?" });
+  await page.context().setOffline(true);
+  await page.locator("dialog .primary").click();
+  await ann.sees("error.offline");
+  await page.context().setOffline(false);
+  await ann.sees("form.connected");
+  assert.equal(await page.getByText(ann.t("error.offline")).count(), 0);
+  page.problems.length = 0; // The browser has logged the failed requests.
+  await ann.confirm("remark");
 });
 
 await step("a failing webhook is explained", async () => {
@@ -259,12 +315,33 @@ await step("a failing webhook is explained", async () => {
   await ann.sees("notices.sent");
 });
 
+await step("a new key takes the place of a lost one, and is told that it gets no mail", async () => {
+  await ann.open("people");
+  await ann.control("people.revoke", page.locator("li", { hasText: ben.name })).click();
+  await ann.press("revoke.why.lost");
+  await ann.fill({ "root.code": harbor.codes[0] });
+  await ben.page.close();
+  await ann.confirm("revoke");
+  const again = await Person.arrive(browser, ben.name);
+  await again.page.route("**/api/notices", (route) => route.fulfill({ json: { has_mail: true } }));
+  await acceptInvitation(again, ann);
+  await compareCodes(again, ann);
+  await ann.look("heir");
+  await ann.fill({ "root.code": harbor.codes[0] });
+  await ann.confirm("admit");
+  assert.equal(await page.locator(".people > li", { hasText: ben.name }).count(), 1);
+  await again.sees("notices.new-key");
+  await again.press("inbox.done");
+  await again.open("today");
+  assert.equal(await again.control("notices.mail.add").count(), 0);
+});
+
 await step("the count follows on any screen, in the background, too", async () => {
   await page.evaluate(() => Object.defineProperty(document, "hidden", { value: true }));
-  await report(harbor.url, claim, "It is free for dogs.");
+  await report(harbor.url, pier, "It is open to dogs.");
   await page.clock.fastForward(11_000);
-  await counts(6);
-  assert.equal(await page.locator("#count").innerText(), "6");
+  await counts(3);
+  assert.equal(await page.locator("#count").innerText(), "3");
 });
 
 await browser.close();

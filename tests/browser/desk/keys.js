@@ -134,6 +134,10 @@ export async function moving({ browser, harbor, inland, ann, ben, ida }) {
     await phone.sees("recover.done");
     await phone.reads("The zoo has 12 otters.");
     await ida.sees("ended");
+    await phone.open("people");
+    await phone.sees("people.members");
+    assert.equal(await phone.page.locator(".people > li", { hasText: ida.name }).count(), 1);
+    await phone.open("today");
     // Her log has two ends since the set hour; both stay valid.
     const { by_validity } = inland.ledger.json("verify", "--all");
     assert.equal(by_validity.revoked, before.revoked);

@@ -167,8 +167,8 @@ await check("no call fails on wrong input", async () => {
   const own = { "Assay-Session": await wire.logIn(ben.signer, ben.grant) };
   const names = `bundle bytes chain close-report decline end fetch found grants
     invitation invite join log login markup notes records save similar text
-    write inbox notices notices-confirm notices-set notices-test`.split(/\s+/);
-  const keys = "id ids key team url text secret code role records from to size";
+    write inbox notices notices-carry notices-confirm notices-set notices-test`.split(/\s+/);
+  const keys = "id ids key team url text secret code role records from to size lost";
   const bodies = [null, -1, "", "../x", team, [[1, 2]]].map((value) =>
     JSON.stringify(Object.fromEntries(keys.split(" ").map((k) => [k, value]))));
   for (const name of names) {

@@ -7,7 +7,7 @@ import fs from "node:fs";
 import {
   Clock, Ledger, allowFetching, check, newHost, startNode, until,
 } from "../../driver/index.js";
-import { client, draft, foundAt, hire, newKey, report, servePage } from "./support.js";
+import { client, draft, foundAt, hire, newKey, refuses, report, servePage } from "./support.js";
 
 const site = await servePage(`<script type="application/ld+json">${JSON.stringify({
   "@context": "https://schema.org",
@@ -46,7 +46,7 @@ await check("a draft goes to the editor, back to its author, and out", async () 
   const { claim, verdict } = await draft(ben, "The pier is sinking.");
   const item = await has(ann, "approval");
   assert.deepEqual([item.route, item.subject.id], [`claim=${claim}`, verdict]);
-  assert.deepEqual(await ann.inbox({ countOnly: true }), { count: 1, items: [] });
+  assert.deepEqual(await ann.inbox({ countOnly: true }), { count: 1, items: [], row_count: 1, checks: [] });
   await has(ben);
   await has(ida);
   await ann.note("remark", claim, { text: "Only a comment." });
@@ -143,8 +143,46 @@ await check("a reader's report names its check, and the check shows it", async (
   assert.equal((await ann.chain(claim)).reports[0].id, item.report.id);
   assert.deepEqual((await ann.chain(other.claim)).reports, []);
   assert.deepEqual((await ida.chain(claim)).reports, []);
-  await ben.closeReport(item.report.id);
+  await refuses("forbidden", ben.closeReport(item.report.id));
+  await has(ann, "report");
+  for (let i = 0; i < 2; i++) await ann.closeReport(item.report.id);
   await has(ann);
+  const [trace, ...more] = (await ben.chain(claim)).closed_reports;
+  assert.deepEqual([trace.id, trace.closed_by_name, more], [item.report.id, "Ann", []]);
+  assert.doesNotMatch(JSON.stringify(trace), /Sundays|contact/);
+  assert.deepEqual((await ann.chain(other.claim)).closed_reports, []);
+  assert.deepEqual((await ida.chain(claim)).closed_reports, []);
+});
+
+await check("a check has one row, with all its wordings and parts", async () => {
+  const desk = await foundAt(host, "Parts", 0);
+  const [ann, ben] = [desk.ann, await hire(desk, "Ben", "checker")];
+  const { claim, verdict } = await draft(ann, "The quay is old and unsafe.");
+  await ann.publish(verdict);
+  await report(host.url, claim, "Which quay?");
+  await ann.chain(claim);
+  const whole = await ann.reword(claim, { text: "The east quay is old and unsafe.", note: "Which." });
+  const [old, unsafe] = await ben.split(whole, ["It is old.", "It is unsafe."]);
+  const [inner] = await ben.split(unsafe, ["It has no rail."]);
+  for (const part of [old, inner]) await ben.verdict({ claim: part, rating: "false", rationale: "No." });
+  // Another desk's link moves nothing.
+  await ida.link(claim, "part-of", await ida.claim({ text: "All is bad." }));
+  const { items, checks, count, row_count: rows } = await ann.inbox();
+  assert.deepEqual([rows, checks.map(({ id }) => id)], [1, [whole]]);
+  assert.deepEqual([checks[0].counts.approval, checks[0].counts.report], [2, 1]);
+  assert.deepEqual(items.map((item) => item.check), Array(count).fill(whole));
+
+  const { claims, waiting } = await ann.overview();
+  const { parts } = claims.find(({ id }) => id === whole);
+  for (const [first] of [parts, (await ann.chain(whole)).parts]) {
+    assert.ok(first.waiting.some(({ kind }) => kind === "verdict"));
+  }
+  assert.equal(claims.find(({ id }) => id === inner).part_of, whole);
+  assert.equal(waiting.find((entry) => entry.claim?.id === inner).part_of, whole);
+
+  await ann.withdraw(whole, "Dropped.", { all: true });
+  const alone = (await ann.inbox()).items.find((item) => item.claim.id === old);
+  assert.equal(alone.check, old);
 });
 
 await check("only a published contradiction counts, until an editor closes it", async () => {

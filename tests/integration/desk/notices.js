@@ -8,6 +8,8 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { json } from "node:stream/consumers";
 
+import { lostKeys } from "../../../web/assets/desk/core/index.js";
+import { Wire } from "../../../web/assets/desk/core/wire.js";
 import { freePort } from "../../driver/http.js";
 import { Clock, check, condition, newLedger, serve, startHost, until } from "../../driver/index.js";
 import { scratch, source, startProgram } from "../../driver/programs.js";
@@ -169,6 +171,49 @@ await check("a leaver's address is deleted", async () => {
   assert.ok(isKept());
   await ann.revoke(harbor.root, ben.key);
   await inTime("the deletion", () => !isKept());
+});
+
+await check("a lost key's address goes to the new key, on the root key's word", async () => {
+  const state = join(host.ledger.folder, "reports/notices", harbor.team);
+  const isKept = (address) => fs.readFileSync(state, "utf8").includes(address);
+  async function lose(name) {
+    const member = await hire(harbor, name, "checker");
+    await tried(member, "mail", `${name}@example.org`);
+    await nextMail();
+    assert.equal(await ann.lostAddress(member.key), null);
+    await ann.markLost(harbor.root, member.key);
+    await ann.revoke(harbor.root, member.key);
+    return member.key;
+  }
+  const [fay, gil, hal] = [await lose("fay"), await lose("gil"), await lose("hal")];
+  const heir = await hire(harbor, "Fay", "checker");
+  const to = (address) => ({ key: heir.key, address });
+  clock.advance(600);
+  assert.deepEqual([await ann.lostAddress(fay), await heir.lostAddress(fay)], ["fay@example.org", null]);
+  for (const { signer, grant } of [heir, ann]) {
+    const call = new Wire(new URL(`${app}api/`), fetch).as(signer, grant);
+    const said = { channel: "mail", lost: fay, to: heir.key, address: "fay@example.org" };
+    await refuses("forbidden", call("notices-carry", said));
+  }
+  await ann.replaceKey(harbor.root, gil, to("seen-before@example.org"));
+  assert.deepEqual([(await heir.notices()).mail, isKept("gil@")], [null, false]);
+  await ann.replaceKey(harbor.root, fay, to("fay@example.org"));
+  assert.equal((await heir.notices()).mail.address, "fay@example.org");
+  assert.deepEqual(lostKeys(await ann.overview()), { [fay]: heir.key, [gil]: heir.key, [hal]: null });
+
+  const { claim, verdict } = await draft(heir, "The laptop is new.");
+  await ann.note("remark", claim, { text: "Whose?", verdict });
+  await inTime("her notice", () => mails.some(({ to }) => to === "fay@example.org"));
+  await ann.withdraw(claim, "Dropped.", { all: true });
+  await heir.setNotices("mail", "");
+
+  // A week passes.
+  assert.ok(isKept("hal@"));
+  await host.node.stop();
+  fs.writeFileSync(state, fs.readFileSync(state, "utf8").replace(/"kept_until":\d+/g, '"kept_until":1'));
+  await restart(PLAIN);
+  await inTime("the deletion", () => !isKept("hal@"));
+  mails.length = posts.length = 0;
 });
 
 await check("a damaged file of addresses is reported until an editor has seen it", async () => {

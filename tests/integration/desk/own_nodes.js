@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 
 import { check, newLedger, startNode, until } from "../../driver/index.js";
-import { draft, hire, newDesk } from "./support.js";
+import { draft, hire, newDesk, report } from "./support.js";
 
 const { ledger, node, team, root, ann } = await newDesk("Dune Desk", { signoffs: 0 });
 const main = { ledger, node };
@@ -107,6 +107,22 @@ await check("a closed desk is told its host's reason, and can't undo it", async 
   second.ledger.run("host", "close", team);
   assert.match(await staysHidden(second, "Closed"), /lawyer/);
   second.ledger.run("host", "open", team);
+});
+
+await check("a checker's node brings a reader's report, but closes none", async () => {
+  const claim = await published("A reader doubts this.");
+  const laptop = await follower("laptop", { isNamed: false, isHost: true });
+  await (await hire({ node, root, ann }, "Cem", "checker")).addNode(laptop.node.peer);
+  const open = (at) => JSON.parse(at.ledger.attempt("--json", "room", "reports").stdout).reports;
+  await report(node.url, claim, "First.");
+  const { id } = await until("the report", () => open(laptop)[0]);
+  laptop.ledger.run("room", "reports", "--done", id);
+  laptop.ledger.run("room", "show", team, "--ours");
+  await shown(claim, true, laptop);
+  await report(laptop.node.url, claim, "Second.");
+  await until("the second", () => open(main).some(({ text }) => text === "Second."));
+  assert.equal(open(main).length, 2);
+  await laptop.node.stop();
 });
 
 await check("a node that was removed hears nothing more", async () => {

@@ -97,7 +97,7 @@ async function recount() {
   const inbox = await session?.desk.inbox({ countOnly: true }).catch(() => {});
   counted.isRunning = false;
   if (!session) showCount(0);
-  else if (inbox) showCount(inbox.count);
+  else if (inbox) showCount(inbox.row_count);
 }
 
 async function route() {

@@ -7,6 +7,7 @@ import { keyOf } from "./core/seal.js";
 import { signerOf } from "./keys/key.js";
 import { describeRecovery } from "./keys/root-key.js";
 import { forget, keep, kept } from "./keys/store.js";
+import { showConnected } from "./page/stage.js";
 
 /** @typedef {import("./page/dom.js").Json} Json */
 /** @typedef {Awaited<ReturnType<typeof node.login>>} Desk */
@@ -16,7 +17,14 @@ import { forget, keep, kept } from "./keys/store.js";
  * @property {Json} overview As it was when the screen was opened.
  */
 
-export const node = connect(new URL("api/", location.href));
+/** @type {typeof fetch} */
+async function send(...request) {
+  const response = await fetch(...request);
+  if (response.ok) showConnected();
+  return response;
+}
+
+export const node = connect(new URL("api/", location.href), { send });
 
 /** @type {{grant: string, desk: Desk} | undefined} */
 let current;

@@ -9,10 +9,12 @@ import { checkEntry } from "./evidence.js";
 
 /** @param {import("./member.js").Member} member */
 export const inboxCalls = (member) => ({
-  /** @returns {Promise<{count: number, items: Json[]}>} */
+  /** @returns {Promise<Json>} */
   async inbox({ countOnly = false } = {}) {
     const inbox = await member.call("inbox", { count_only: countOnly });
-    for (const { claim, subject, late = [] } of inbox.items) {
+    inbox.checks ??= []; // An older node has none.
+    const all = [...inbox.items, ...inbox.checks];
+    for (const { claim, subject, late = [] } of all) {
       [claim, subject, ...late].filter(Boolean).forEach(checkEntry);
     }
     return inbox;

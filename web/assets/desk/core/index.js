@@ -12,6 +12,7 @@ import { need } from "./error.js";
 import { importing } from "./importing.js";
 import { inboxCalls } from "./inbox.js";
 import { answerTo, askToJoin, grantsOf } from "./joining.js";
+import { lostKeyCalls } from "./lost-keys.js";
 import { entryOf, readGrant } from "./member.js";
 import { moveTo, stopMove } from "./moving.js";
 import { networking } from "./network.js";
@@ -27,6 +28,7 @@ import { Wire } from "./wire.js";
 export { DeskError } from "./error.js";
 export { mayRetract } from "./holding.js";
 export { withoutOptions } from "./error.js";
+export { lostKeys } from "./lost-keys.js";
 export { devicesOf, latestGrant } from "./regrant.js";
 export { blankSigner } from "./rehearsal.js";
 
@@ -208,6 +210,7 @@ export function connect(url, options = {}) {
         ...networking(member),
         ...importing(member),
         ...inboxCalls(member),
+        ...lostKeyCalls(member, wire),
         ...blackingOut(member),
         ...trying(member),
         mediaUrl: captures.mediaUrl.bind(null, member, wire.url),

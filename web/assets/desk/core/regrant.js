@@ -24,16 +24,23 @@ const NOTE = "successors";
 const ADDRESS = 2; // The key in a desk record.
 
 /**
- * Maps replaced grants to their successors. Only a root's notes count.
- * @type {(overview: Json) => Record<string, string>}
+ * The values of the notes on the team that a root key has signed.
+ * @type {(overview: Json, type: string) => Json[]}
  */
-function successors(overview) {
+export function rootNotes(overview, type) {
   /** @type {Record<string, Json[]>} */
   const { notes, grants } = { ...overview.team, notes: overview.notes };
   const roots = grants.filter((one) => one.is_root).map(({ key }) => key);
-  const own = notes.filter((n) => n.type === NOTE && roots.includes(n.key));
-  return Object.assign({}, ...own.map(({ value }) => value));
+  const own = notes.filter((n) => n.type === type && roots.includes(n.key));
+  return own.map(({ value }) => value);
 }
+
+/**
+ * Maps replaced grants to their successors.
+ * @type {(overview: Json) => Record<string, string>}
+ */
+const successors = (overview) =>
+  Object.assign({}, ...rootNotes(overview, NOTE));
 
 /** @type {(overview: Json, key: string) => Json[]} */
 const grantsInForce = ({ team }, key) =>

@@ -30,8 +30,8 @@ const notesIn = (entries) =>
     .sort((a, b) => a.lsn - b.lsn)
     .map(({ id, about, body, time, key, speaker }) => {
       const { type, value } = parseNote(body.text);
-      const name = speaker.member_name;
-      return { id, type, on: about[0].id, value, time, name, key };
+      const { member_name: name, team } = speaker;
+      return { id, type, on: about[0].id, value, time, name, key, team };
     })
     .filter(({ type, value }) => type && !((value?.until ?? NaN) < now()));
 
@@ -47,6 +47,17 @@ const claimIn = (entry) => ({
   verdicts: entry.verdicts.map(checkEntry),
   notes: notesIn(entry.notes),
 });
+
+/** @param {Json} part Of a claim. An older node has no `waiting`. */
+function openWaiting(part) {
+  part.waiting ??= [];
+  part.waiting.map(checkEntry).forEach(openSentBack);
+  return part;
+}
+
+/** @type {(entry: Json) => Json} */
+const claimWithParts = ({ parts = [], ...entry }) =>
+  ({ ...claimIn(entry), parts: parts.map(claimIn).map(openWaiting) });
 
 /** @param {Json} entry Of a similar claim. */
 const hitIn = (entry) =>
@@ -67,7 +78,7 @@ export async function overview(member, { wholeImports } = {}) {
   return {
     ...all,
     me: { ...me, name: all.name },
-    claims: claims.map(claimIn),
+    claims: claims.map(claimWithParts),
     others: claims
       .flatMap((claim) => claim.verdicts)
       .filter((verdict) => verdict.speaker.team !== me.team)
@@ -87,7 +98,7 @@ export async function chain({ call, seen }, id) {
     return own.includes(part) ? ids : [];
   });
   answer.parts ??= []; // An older node has none.
-  answer.parts.forEach(checkPart);
+  answer.parts.map(openWaiting).forEach(checkPart);
   answer.wordings = own.map(({ claim }) => claim.record.id);
   for (const entry of answer.waiting) {
     expect(answer.wordings.includes(checkEntry(entry).claim?.id));
@@ -96,6 +107,7 @@ export async function chain({ call, seen }, id) {
   }
   answer.waiting.forEach(openSentBack);
   answer.reports ??= []; // An older node has none.
+  answer.closed_reports ??= [];
   for (const { claim } of answer.reports) if (claim) checkEntry(claim);
   answer.takedowns ??= []; // An older node has none.
   for (const { kind, about, subject } of answer.takedowns.map(checkEntry)) {

@@ -39,6 +39,17 @@ export function showTrouble(error) {
   }
 }
 
+/**
+ * Ends every message that the server can't be reached. What failed has not been
+ * done, so a form or a part of the screen says that it can be tried again.
+ */
+export function showConnected() {
+  if (byId("trouble").querySelector(".offline")) showTrouble(null);
+  for (const message of document.querySelectorAll(".offline")) {
+    message.replaceWith(h("span", "connected", t("form.connected")));
+  }
+}
+
 /** @param {Element} within */
 export function focusStart(within, preventScroll = true) {
   const start =

@@ -92,6 +92,8 @@ const DETAILED = [
 export function explain(error) {
   const key = `error.${error.code}`;
   if (!has(key)) reportError(error);
+  // The class lets showConnected() find it again.
+  if (error.code === "offline") return [h("span", "offline", t(key))];
   return [
     t(has(key) ? key : "error.unexpected"),
     (!has(key) || DETAILED.includes(error.code)) &&

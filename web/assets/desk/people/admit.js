@@ -11,6 +11,7 @@ import { whisper } from "../page/stage.js";
 import { t, when } from "../page/words.js";
 import { membersOf } from "../session.js";
 import { mayPublish, signoffsFor } from "./approval-rule.js";
+import { heirChoice, replaceKey } from "./lost-key.js";
 import { requireRecovery } from "./recovery.js";
 import { askKeeper } from "./root.js";
 
@@ -49,28 +50,34 @@ export function inviteButton(session, more) {
 }
 
 /** @type {(session: Session, request: Json) => Promise<boolean>} */
-export function admit(session, request) {
-  const { team } = session.overview;
+export async function admit(session, request) {
+  const { desk, overview: { team } } = session;
   const members = membersOf(team).filter(({ isActive }) => isActive);
   const member = members.find(({ key }) => key === request.key);
   const name = member?.name ?? request.name;
+  const lost = member ? undefined : await heirChoice(session, name);
+  let grant = "";
   /** @type {(root: import("./root.js").Root, values: Json) => Promise<void>} */
   async function send(root, values) {
     const role = member?.role ?? values.role;
     const signoffs = member?.signoffs ?? signoffsFor(team, role);
     const terms = { role, signoffs };
     if (mayPublish(terms)) await requireRecovery(session);
-    await session.desk.admit(root.signer, { key: request.key, name }, terms);
+    grant ||= await desk.admit(root.signer, { key: request.key, name }, terms);
+    const heir = lost?.heirs[values.heir];
+    if (heir) await replaceKey(desk, root.signer, request.key, heir);
   }
   const roles = worded("admit.role", ["checker", "editor"]);
   const isNamesake = !member && members.some((one) => one.name === name);
+  const values = { role: request.role ?? "checker", heir: lost?.preset };
   return askKeeper(
     session,
     member ? "admit.device" : "admit",
-    { send, words: { name }, values: { role: request.role ?? "checker" } },
+    { send, words: { name }, values },
     h("p", "fingerprint", request.check),
     isNamesake && h("p", "notice", t("admit.namesake", { name })),
     !member && choice("role", "admit.role", roles),
+    lost?.field,
   );
 }
 

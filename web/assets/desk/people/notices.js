@@ -11,10 +11,12 @@ import { language, problem, say, section, t, when } from "../page/words.js";
 /** @typedef {import("../session.js").Desk} Desk */
 /** @typedef {import("../core/inbox.js").Channel} Channel */
 
+export const appUrl = () => new URL(".", location.href).href;
+
 /** @type {(desk: Desk, name: Channel) => HTMLElement} */
-function setUpButton(desk, name) {
+export function setUpButton(desk, name) {
   const key = `notices.${name}.add`;
-  const options = { lang: language, appUrl: new URL(".", location.href).href };
+  const options = { lang: language, appUrl: appUrl() };
   /** @param {Json} values */
   const send = ({ address }) => desk.setNotices(name, address, options);
   const type = name === "mail" ? "email" : "url";

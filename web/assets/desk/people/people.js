@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The screen of the desk's members, and of those who ask to join.
-import { devicesOf } from "../core/index.js";
+import { devicesOf, lostKeys } from "../core/index.js";
 import { button, hotkey, primary, quietButton } from "../page/controls.js";
 import { acts, byline, columns, h, list, said } from "../page/dom.js";
 import { refresh, watch } from "../page/stage.js";
@@ -63,7 +63,8 @@ function draw(session) {
   const rows = (all, row) =>
     list("rows people", all.map((each) => row(session, each)));
   const active = members.filter(({ isActive }) => isActive);
-  const ended = members.filter(({ isActive }) => !isActive);
+  const lost = lostKeys(overview);
+  const ended = members.filter(({ key, isActive }) => !isActive && !lost[key]);
   return columns(
     [
       section("people.requests", rows(overview.requests, requestRow)),

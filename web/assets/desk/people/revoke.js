@@ -9,6 +9,7 @@ import { schedulesView } from "../show/effect.js";
 import { invitation } from "./admit.js";
 import { syncNotice } from "./key-risks.js";
 import { endingFields, lastGood } from "./last-good.js";
+import { markLost } from "./lost-key.js";
 import { ensureRecovery } from "./recovery.js";
 import { askKeeper, codeHolders } from "./root.js";
 import { replaceCodes } from "./rotate.js";
@@ -33,6 +34,7 @@ export async function revoke(session, member) {
   async function send(root, values) {
     isLost = values.why === "lost";
     const last = isLost ? lastGood(member, values) : undefined;
+    if (isLost) await markLost(desk, root.signer, member.key);
     await desk.revoke(root.signer, member.key, { last });
   }
   const isSent = await askKeeper(

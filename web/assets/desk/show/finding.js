@@ -89,6 +89,20 @@ export const publishedOn = ({ verdicts = [] }) =>
   verdicts.filter((/** @type {Json} */ each) => !each.state.is_waiting);
 
 /**
+ * Whether a desk has published a check: with its verdict, or in parts.
+ * @type {(claim: Json, team: string) => boolean}
+ */
+export const isPublishedBy = (claim, team) =>
+  (claim.check_state === "in-parts" && !claim.state.is_waiting) ||
+  publishedOn(claim).some(({ speaker }) => speaker.team === team);
+
+/** @param {Json} claim Nobody is on a check that their desk has published. */
+export const whoIsOn = (claim) =>
+  notesOf(claim, "on-it")
+    .filter(({ team }) => !isPublishedBy(claim, team))
+    .map(onIt);
+
+/**
  * A claim with who has checked it, and who is on it.
  * @type {(claim: Json, ...facts: unknown[]) => unknown[]}
  */
@@ -106,9 +120,7 @@ export function checkedRow(claim, ...facts) {
     other && t("source.check", { name: other.desk, text: other.desk_word }),
     verdicts.some(({ rests_on }) => rests_on?.is_stale) &&
       h("mark", "", t("check.stale")),
-    ...notesOf(claim, "on-it")
-      .filter((note) => !verdicts.some(({ key }) => key === note.key))
-      .map((note) => h("mark", "", onIt(note))),
+    ...whoIsOn(claim).map((words) => h("mark", "", words)),
     ...[...new Set(verdicts.map(deskOf))].map(said),
     date ? day(date) : when((verdicts[0] ?? claim).public_since ?? claim.time),
   );

@@ -17,6 +17,7 @@ import { section, t } from "../page/words.js";
 import { signoffsFor } from "../people/approval-rule.js";
 import { makeIdentity, openRoot, rootFields } from "../people/keyforms.js";
 import { endingFields, lastGood } from "../people/last-good.js";
+import { heirsOf, markLost, replaceKey } from "../people/lost-key.js";
 import { exportSpare } from "../people/rotate.js";
 import { membersOf, node } from "../session.js";
 
@@ -39,6 +40,8 @@ async function keyScreen({ root, desk }, member) {
   let endsOld = member.isActive && !keepsOld;
   /** @type {import("../keys/store.js").Identity | undefined} */
   let identity;
+  let grant = "";
+  const heirs = member.key ? await heirsOf(desk, member) : [];
   /** @param {Json} values */
   async function send(values) {
     identity ??= await makeIdentity(values);
@@ -46,18 +49,25 @@ async function keyScreen({ root, desk }, member) {
     const key = formatId("key", toHex(identity.key.publicKey));
     await keep("identity", identity);
     if (endsOld) {
+      await markLost(desk, root, member.key);
       await desk.revoke(root, member.key, { last: lastGood(member, values) });
       endsOld = false;
     }
     const { role, signoffs } = member;
-    const grant = await desk.admit(root, { key, name }, { role, signoffs });
+    grant ||= await desk.admit(root, { key, name }, { role, signoffs });
     await keep("identity", { ...identity, grant });
+    const heir = heirs[values.heir ?? 0];
+    if (heir) await replaceKey(desk, root, key, heir);
     prefer(IS_RESTORED, false);
     go("today", t(keepsOld ? "recover.keep.text" : "recover.done"));
   }
+  /** @type {[string, string][]} */
+  const ways = heirs.map((heir, i) =>
+    [`${i}`, t(heir.address ? "recover.mail.keep" : "recover.mail.end", heir)]);
   const body = form(
-    { send, values: { name: member.name } },
+    { send, values: { name: member.name, heir: "0" } },
     input("name", "key.name", FIRST),
+    ways.length > 1 && choice("heir", "recover.mail", ways),
     endsOld && (await endingFields(desk, member)).box,
     acts(submit("recover.do")),
   );

@@ -7,9 +7,8 @@ import { acts, h, list, said } from "../page/dom.js";
 import { form } from "../page/form.js";
 import { go } from "../page/stage.js";
 import { day, say, t } from "../page/words.js";
-import { notesOf } from "../session.js";
 import {
-  authorOf, claimRow, finding, onIt, publishedOn, stateBadge,
+  authorOf, claimRow, finding, publishedOn, stateBadge, whoIsOn,
 } from "../show/finding.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -64,7 +63,7 @@ function row(team, claim) {
     claim.is_taken_down && h("mark", "", t("takedown.mark")),
     claim.is_hidden && h("mark", "", t("check.hidden")),
     claim.is_late && h("mark", "", t("check.late")),
-    ...(isDone ? [] : notesOf(claim, "on-it").map(onIt)),
+    ...(isDone ? [] : whoIsOn(claim)),
     ...[...authors, ...(claim.body?.topics ?? [])].map(said),
     day(claim.dated.slice(0, "YYYY-MM-DD".length)),
   );

@@ -22,7 +22,7 @@ import { objectionsTo } from "./objections.js";
 import { originsSection } from "./origins.js";
 import { partsSection, splitButton } from "./parts.js";
 import { placesSection } from "./places.js";
-import { reportRow } from "./reports.js";
+import { closedReportsSection, reportRow } from "./reports.js";
 import { ownSources, sourceForm } from "./sources.js";
 import { takedownButton, takedownSection } from "./takedown.js";
 import { verdictForm } from "./verdict-form.js";
@@ -96,6 +96,7 @@ function rail(session, check) {
     elsewhere(check),
     section("remarks", remarkList(check), acts(remarkButton(desk, check))),
     check.published.length === 0 && onItSection(session, check),
+    closedReportsSection(check),
     originsSection(check),
     links(session, check),
     acts(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// What waits for this member. The node says what that is (web/desk/inbox.h).
+// What waits for this member: a row for each check, and one for each matter of
+// the desk itself. The node says what that is (web/desk/inbox.h).
 import { importRow } from "../import/whole.js";
 import { button, link, quietButton } from "../page/controls.js";
 import { acts, byline, h, list, prose, said } from "../page/dom.js";
@@ -8,7 +9,7 @@ import { refresh } from "../page/stage.js";
 import { has, section, t, when } from "../page/words.js";
 import { admit } from "../people/admit.js";
 import { membersOf } from "../session.js";
-import { authorOf, claimRow, deskOf, finding } from "../show/finding.js";
+import { authorOf, deskOf, excerpt, finding, quoted } from "../show/finding.js";
 import { objectionView } from "./objections.js";
 import { staleWords } from "./origins.js";
 import { reportRow } from "./reports.js";
@@ -18,19 +19,41 @@ import { letOut, takeDown } from "./takedown.js";
 /** @typedef {import("../session.js").Session} Session */
 /** @typedef {(session: Session, item: Json) => unknown} Row */
 
-// The rest is folded, so that the form for a new check stays near.
-const UNFOLDED_MAX = 5;
+// Further checks are folded, so that the form for a new check stays near.
+const UNFOLDED_CHECKS_MAX = 5;
 
-let isUnfolded = false;
+// The same for items of one kind in a row, such as readers' reports.
+const UNFOLDED_ITEMS_MAX = 2;
+
+/** The names of the folds that are open. They stay so when drawn again. */
+const unfolded = new Set();
+
+/** @type {(name: string, count: number, content: unknown) => HTMLElement} */
+function fold(name, count, content) {
+  const summary = h("summary", "", t("inbox.more", { count }));
+  const toggle = () => (box.open ? unfolded.add(name) : unfolded.delete(name));
+  const box =
+    h("details", { open: unfolded.has(name), toggle }, summary, content);
+  return box;
+}
 
 /** @param {Json} item */
 const markOf = ({ kind }) => h("mark", "", t(`inbox.${kind}`));
 
-/** @type {(item: Json, badge: unknown, ...facts: unknown[]) => unknown} */
-const headOf = (item, badge, ...facts) =>
-  item.claim
-    ? claimRow(item.claim, badge, markOf(item), ...facts)
-    : byline(markOf(item), ...facts);
+/** @type {(claim: Json, more?: Json) => HTMLElement} */
+const claimLink = ({ id, body }, more) =>
+  h("a", { href: `#claim=${id}`, ...more }, quoted(body, excerpt(body?.text)));
+
+/**
+ * Says what waits. It names its claim if that is a part of the row's, or
+ * another wording.
+ * @type {(item: Json, ...facts: unknown[]) => unknown}
+ */
+function headOf(item, ...facts) {
+  const { claim, check } = item;
+  const part = claim && claim.id !== check && claimLink(claim);
+  return byline(markOf(item), part, ...facts);
+}
 
 /** @type {(item: Json, ...facts: unknown[]) => unknown} */
 const linkRow = ({ kind, route }, ...facts) =>
@@ -59,7 +82,7 @@ function takeDownRow(session, item) {
   return [
     colleagueRow(session, item),
     prose(String(value.text)),
-    acts(button("takedown.do", open)),
+    acts(quietButton("takedown.do", open)),
   ];
 }
 
@@ -69,7 +92,7 @@ function lateRow(session, item) {
   return [
     colleagueRow(session, item),
     h("p", "small", t(`late.${item.cause}`)),
-    item.late.length > 0 && acts(button("let-out.do", open)),
+    item.late.length > 0 && acts(quietButton("let-out.do", open)),
   ];
 }
 
@@ -119,21 +142,21 @@ function conditionRow(_, item) {
 const ROWS = {
   "take-down": takeDownRow,
   cancelled: (_, item) =>
-    [headOf(item, ""), prose(t(`inbox.cancelled.${item.cause}`))],
+    [headOf(item), prose(t(`inbox.cancelled.${item.cause}`))],
   late: lateRow,
   join: joinRow,
   report: (session, item) =>
-    [headOf(item, ""), item.report && reportRow(session, item.report)],
+    [headOf(item), item.report && reportRow(session, item.report)],
   objection(session, item) {
     const record = item.subject;
     return [
-      headOf(item, "", when(record.time)),
+      headOf(item, when(record.time)),
       objectionView(session, { record, reason: record.body?.reason }, true),
     ];
   },
   contradiction(_, item) {
     const theirs = item.subject;
-    return headOf(item, "", [said(deskOf(theirs)), " ", finding([theirs])]);
+    return headOf(item, [said(deskOf(theirs)), " ", finding([theirs])]);
   },
   changed: (_, item) =>
     headOf(item, finding([item.subject]), t(`check-change.${item.cause}`)),
@@ -149,20 +172,58 @@ const ROWS = {
 };
 
 /** @type {Row} */
-function row(session, item) {
+function itemView(session, item) {
   const done = () => session.desk.markDone(item).then(refresh);
-  return [
+  return h(
+    "div",
+    "item",
     (ROWS[item.kind] ?? colleagueRow)(session, item),
     item.done_on && acts(quietButton("inbox.done", done)),
+  );
+}
+
+/**
+ * The node lists only the newest items of a kind, but counts all.
+ * @type {(session: Session, check: Json, kind: string, all: Json[]) => unknown}
+ */
+function kindView(session, { id, counts }, kind, all) {
+  const views = all
+    .filter((item) => item.check === id && item.kind === kind)
+    .map((item) => itemView(session, item));
+  if (views.length === 0) return h("div", "item", headOf({ kind }));
+  const rest = views.splice(UNFOLDED_ITEMS_MAX);
+  const count = counts[kind] - views.length;
+  return [views, rest.length > 0 && fold(`${id}/${kind}`, count, rest)];
+}
+
+/** @type {(session: Session, check: Json, items: Json[]) => unknown} */
+function checkRow(session, check, items) {
+  const title = claimLink(check.claim ?? check, { id: `row-${check.id}` });
+  const more = { class: "primary", "aria-describedby": title.id };
+  const review = link("inbox.review", `#claim=${check.id}`, more);
+  return [
+    h("div", "head", title, acts(review)),
+    Object.keys(check.counts)
+      .map((kind) => kindView(session, check, kind, items)),
   ];
 }
 
-/** @type {(session: Session, inbox: Json) => unknown} */
-export function inboxSection(session, { count, items }) {
-  const rows = items.map((/** @type {Json} */ item) => row(session, item));
-  const rest = list("claims inbox", rows.splice(UNFOLDED_MAX));
-  const more = t("inbox.more", { count: count - rows.length });
-  const fold = h("details", { open: isUnfolded }, h("summary", "", more), rest);
-  fold.addEventListener("toggle", () => (isUnfolded = fold.open));
-  return section("today.mine", list("claims inbox", rows), rest && fold);
+/**
+ * Matters of the desk come first, and are never folded.
+ * @type {(session: Session, inbox: Json) => unknown}
+ */
+export function inboxSection(session, { items, checks, row_count: count }) {
+  const ofChecks = checks.map(
+    (/** @type {Json} */ check) => checkRow(session, check, items),
+  );
+  const rest = list("claims inbox", ofChecks.splice(UNFOLDED_CHECKS_MAX));
+  const rows = items
+    .filter((/** @type {Json} */ item) => !item.check)
+    .map((/** @type {Json} */ item) => itemView(session, item))
+    .concat(ofChecks);
+  return section(
+    "today.mine",
+    list("claims inbox", rows),
+    rest && fold("checks", count - rows.length, rest),
+  );
 }

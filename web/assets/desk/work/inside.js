@@ -28,6 +28,7 @@ export async function takeOn(desk, claim, hours) {
 
 /** @type {(session: Session, check: Check) => unknown} */
 export function onItSection({ desk, overview }, { id, chain }) {
+  if (chain.check_state === "in-parts" && chain.last_published) return false;
   const notes = notesOf(chain, "on-it");
   const mine = notes.find(({ key }) => key === overview.me.key);
   /** @param {Json} values */

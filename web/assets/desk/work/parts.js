@@ -5,7 +5,8 @@ import { FIRST, quietButton, textarea } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { h, list } from "../page/dom.js";
 import { section, t } from "../page/words.js";
-import { claimRow, quoted, stateBadge } from "../show/finding.js";
+import { claimRow, finding, quoted, stateBadge } from "../show/finding.js";
+import { waitsFor } from "./approve.js";
 import { isLive } from "./check.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -38,15 +39,26 @@ export function splitButton({ desk }, { id, chain }) {
 }
 
 /** @param {Json} part */
-function partRow(part) {
-  const { id, state } = part.claim.record;
+export const waitingVerdict = ({ waiting }) =>
+  waiting.find((/** @type {Json} */ { kind }) => kind === "verdict");
+
+/**
+ * A verdict that waits gives the rating, unless another one counts.
+ * @type {(claim: Json, part: Json, verdicts: Json[]) => unknown[]}
+ */
+export function partRow(claim, part, verdicts) {
+  const entry = waitingVerdict(part);
+  const isUnrated = entry && verdicts.length === 0;
   return claimRow(
-    { id, body: part.claim },
-    stateBadge(part, part.verdicts),
-    state.is_waiting && t("check.inside"),
+    claim,
+    isUnrated ? finding([entry]) : stateBadge(part, verdicts),
+    entry ? waitsFor(entry) : claim.state.is_waiting && t("check.inside"),
   );
 }
 
 /** @param {Check} check */
-export const partsSection = ({ chain }) =>
-  section("claim.parts", list("claims", chain.parts.map(partRow)));
+export function partsSection({ chain }) {
+  const rows = chain.parts.map((/** @type {Json} */ part) =>
+    partRow({ ...part.claim.record, body: part.claim }, part, part.verdicts));
+  return section("claim.parts", list("claims", rows));
+}

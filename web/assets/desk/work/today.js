@@ -10,15 +10,18 @@ import { showCount, watch, whenReady } from "../page/stage.js";
 import { say, section, t, when } from "../page/words.js";
 import { inviteButton } from "../people/admit.js";
 import { deletionReminder, subfolderNotice } from "../people/key-risks.js";
+import { mailNotice } from "../people/lost-key.js";
 import { moveNotice } from "../people/moving.js";
 import { nodeNotice } from "../people/settings.js";
 import { membersOf } from "../session.js";
 import {
-  authorOf, checkedRow, claimRow, deskOf, excerpt, finding, publishedOn,
+  authorOf, checkedRow, claimRow, deskOf, excerpt, finding, isPublishedBy,
+  publishedOn,
 } from "../show/finding.js";
 import { needsDecision, waitsFor } from "./approve.js";
 import { inboxSection } from "./inbox.js";
 import { intake } from "./intake.js";
+import { partRow, waitingVerdict } from "./parts.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 
@@ -46,10 +49,21 @@ function ownRow(claim, team) {
   return checkedRow({ ...claim, verdicts }, ...theirs);
 }
 
+/** @param {Json} [claim] */
+const partList = (claim) =>
+  list("parts", (claim?.parts ?? []).map((/** @type {Json} */ part) =>
+    partRow(part, part, publishedOn(part))));
+
+/** @param {Json} claim One that has no rating says no more than its parts. */
+const splitRow = (claim) =>
+  claim.check_state === "none" && claim.parts.some(waitingVerdict)
+    ? claimRow(claim, "", t("check.waiting"))
+    : checkedRow(claim);
+
 /** @param {Json[]} entries */
 const oncePerCheck = (entries) =>
   entries.filter(
-    (one, i) => entries.findIndex((e) => e.wording.id === one.wording.id) === i,
+    (one, i) => entries.findIndex((e) => e.check === one.check) === i,
   );
 
 /**
@@ -63,38 +77,71 @@ const isImported = (lsn, imports) =>
 const isCarriedOn = ({ check_state, is_taken_down, state }) =>
   check_state === "replaced" && (is_taken_down || !state.stands);
 
-/** @param {Json} overview */
-function work({ team, inbox, ...overview }) {
+/**
+ * The checks that the desk has last worked on, by id. The whole claim stands
+ * for its parts.
+ * @type {(overview: Json) => Map<string, Json>}
+ */
+function recentChecks({ claims, imports }) {
   /** @type {Json[]} */
-  const waiting = overview.waiting
+  const all = claims.filter(
+    (/** @type {Json} */ { lsn, state }) =>
+      !state.retraction && !(state.is_waiting && isImported(lsn, imports)),
+  );
+  /** @param {Json} claim */
+  const isInWhole = ({ part_of: whole }) =>
+    all.some((one) => one.id === whole && !isCarriedOn(one));
+  return new Map(all.filter((c) => !isInWhole(c)).map((c) => [c.id, c]));
+}
+
+/**
+ * What waits for a decision. `check` names the row to which it belongs.
+ * @type {(overview: Json, checks: Map<string, Json>) => Json[]}
+ */
+function waitingIn(overview, checks) {
+  /** @type {Json[]} */
+  const all = overview.waiting
     .filter((/** @type {Json} */ one) => one.claim && needsDecision(one))
     .map((/** @type {Json} */ one) => ({ wording: one.claim, ...one }));
   // A schedule gives its check the state.
-  waiting.sort((a, b) => Number(!a.schedule) - Number(!b.schedule));
-  /** @type {Json[]} */
-  const claims = overview.claims.filter(
-    (/** @type {Json} */ { id, lsn, state }) =>
-      !state.retraction &&
-      !waiting.some((entry) => entry.wording.id === id) &&
-      !(state.is_waiting && isImported(lsn, overview.imports)),
-  );
+  all.sort((a, b) => Number(!a.schedule) - Number(!b.schedule));
+  return all.map((one) => ({
+    ...one,
+    check: checks.has(one.part_of) ? one.part_of : one.wording.id,
+  }));
+}
+
+/** @param {Json} overview */
+function work(overview) {
+  const { team, inbox } = overview;
+  const checks = recentChecks(overview);
+  const waiting = waitingIn(overview, checks);
+  const claims = [...checks.values()]
+    .filter(({ id }) => !waiting.some(({ check }) => check === id));
   /** @param {Json} entry */
-  const isForOthers = ({ id, sent_back: remark }) =>
-    !inbox.items.some((/** @type {Json} */ { subject }) =>
+  const isForMe = ({ id, sent_back: remark }) =>
+    inbox.items.some((/** @type {Json} */ { subject }) =>
       subject && [id, remark?.id].includes(subject.id));
-  /** @param {Json} claim */
-  const isDone = (claim) =>
-    (claim.check_state === "in-parts" && !claim.state.is_waiting) ||
-    publishedOn(claim).some(({ speaker }) => speaker.team === team.id);
+  const mine = waiting.filter(isForMe).map(({ check }) => check);
+  /** @param {Json} entry */
+  function rowOf(entry) {
+    const claim = checks.get(entry.check);
+    const isOfPart = claim && entry.check !== entry.wording.id;
+    return [isOfPart ? splitRow(claim) : waitingRow(entry), partList(claim)];
+  }
   const open = [
-    ...overview.imports.filter(isForOthers).map(importRow),
-    ...oncePerCheck(waiting).filter(isForOthers).map(waitingRow),
+    ...overview.imports.filter((/** @type {Json} */ one) => !isForMe(one))
+      .map(importRow),
+    ...oncePerCheck(waiting).filter(({ check }) => !mine.includes(check))
+      .map(rowOf),
     ...claims
-      .filter((claim) => !isDone(claim) && !isCarriedOn(claim))
-      .map((claim) => checkedRow(claim)),
+      .filter((claim) => !isPublishedBy(claim, team.id) && !isCarriedOn(claim))
+      .map((claim) => [checkedRow(claim), partList(claim)]),
   ];
   const isIdle = open.length + inbox.count === 0;
-  const done = claims.filter(isDone).map((claim) => ownRow(claim, team.id));
+  const done = claims
+    .filter((claim) => isPublishedBy(claim, team.id))
+    .map((claim) => [ownRow(claim, team.id), partList(claim)]);
   return [
     section("today.open", list("claims", open), isIdle && say("today.empty")),
     section("today.done", list("claims", done)),
@@ -132,7 +179,7 @@ async function load(desk) {
     const first = await desk.record(entry.about[0].id);
     imports.push({ ...entry, firstLsn: first.lsn });
   }
-  showCount(inbox.count);
+  showCount(inbox.row_count);
   return { ...overview, imports, inbox };
 }
 
@@ -157,6 +204,7 @@ export async function todayScreen(session) {
   const reminder = await deletionReminder(session);
   return [
     h("div", "today-top", top),
+    await mailNotice(session),
     subfolderNotice(),
     h("h1", { "data-title": t("today") }, t("today.title")),
     intake(desk),
