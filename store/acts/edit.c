@@ -111,16 +111,21 @@ static bool changes_wording(const struct store_editing *editing)
                                &editing->claims[STORE_NEWEST].fields);
 }
 
-/* Dropping a withdrawn source is no change that the member has made. */
+/* Dropping a withdrawn source is no change that the member has made. Nor is it
+ * one to put the reasons in other words for a claim that readers never had. */
 static bool changes_verdict(const struct store_editing *editing)
 {
     const struct store_edited_verdict *published =
         &editing->verdicts[STORE_PUBLIC];
+    const struct assay_verdict *newest =
+        &editing->verdicts[STORE_NEWEST].fields;
 
-    return published->is_there &&
-           (store_verdicts_differ(&published->fields,
-                                  &editing->verdicts[STORE_NEWEST].fields) ||
-            store_editing_cites_more(editing, STORE_PUBLIC));
+    if (!published->is_there || !editing->claims[STORE_PUBLIC].is_there) {
+        return published->is_there &&
+               published->fields.rating != newest->rating;
+    }
+    return store_verdicts_differ(&published->fields, newest) ||
+           store_editing_cites_more(editing, STORE_PUBLIC);
 }
 
 static void check_minor(const struct store_editing *editing)
@@ -278,6 +283,22 @@ static struct assay_id put_verdict(struct store_editing *editing,
     return store_act_put_body(act, &editing->draft, &body);
 }
 
+/* New reasons may take the place of those that are kept from readers. Any other
+ * edit would bring the old ones back. */
+static void check_covered(const struct store_editing *editing)
+{
+    const struct store_edited_verdict *published =
+        &editing->verdicts[STORE_PUBLIC];
+
+    (void)store_act_need(
+        editing->act,
+        !editing->is_covered ||
+            !assay_bytes_equal(
+                published->fields.rationale,
+                editing->verdicts[STORE_NEWEST].fields.rationale),
+        STORE_REFUSAL_COVERED, &published->id);
+}
+
 static void decide(struct store_editing *editing, struct decision *decision)
 {
     const struct store_edit *edit = editing->edit;
@@ -285,6 +306,7 @@ static void decide(struct store_editing *editing, struct decision *decision)
     take_cause(editing, decision);
     decision->has_new_wording = merge_claim(editing);
     decision->has_new_fields = merge_verdict(editing);
+    check_covered(editing);
     for (size_t i = 0; i < edit->source_count; i++) {
         if (store_act_draft_source(editing->act, &edit->sources[i])) {
             decision->has_new_sources = true;

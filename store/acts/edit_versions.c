@@ -162,10 +162,8 @@ static void read_verdicts(struct store_editing *editing,
     const struct store_chain_verdict *published =
         find_public(succession, newest);
 
-    (void)store_act_need(act,
-                         newest->item.is_waiting ||
-                             !store_act_is_covered_alone(act, &newest->item),
-                         STORE_REFUSAL_COVERED, &newest->item.id);
+    editing->is_covered =
+        published != NULL && store_act_is_covered_alone(act, &published->item);
     copy_verdict(act, &newest->item.id, &verdicts[STORE_NEWEST]);
     copy_verdict(act, from != NULL ? from : &newest->item.id,
                  &verdicts[STORE_FROM]);

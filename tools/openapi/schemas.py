@@ -7,7 +7,7 @@ import sys
 
 # Patterns for "object/member", or for a member of any object.
 IDS = ("(origin|trace|doubt)/source|resting|"
-       "moved_from|"
+       "moved_from|minor_edit_of|"
        "id|other_history|key|log|team|cut_by|by|auth|prev|last|ends|node|capture|picture|"
        "missing|cites|superseded_by|replaced_by|root_key|grant|claims|"
        "(takedown|mark)/claim")

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// An editor and a checker change their minds: two tabs, a reworded claim, an
-// edited source, and a check that is taken down.
+// An editor and a checker change their minds: two tabs, edits of a published
+// check, two people in one form, and a check that is taken down.
 import assert from "node:assert/strict";
 
 import { Person } from "./person.js";
@@ -102,11 +102,9 @@ await step("a source is edited, and its author sees the real page", async () => 
 });
 
 await step("a reworded draft is published without its old words", async () => {
-  await ben.press("reword");
+  await ben.press("approve.revise");
   await ben.fill({ "quote.claim": "A child sank the peer." });
-  await ben.confirm("reword");
-  await ben.sees("waits.stranded");
-  await ben.press("approve.again", "judge.send");
+  await ben.press("judge.send");
   await ben.sees("waits.signoff.one", { names: ann.name });
   await approve(ann, claim);
   const [{ id }] = harbor.ledger.json("list", "verdicts").records;
@@ -115,38 +113,37 @@ await step("a reworded draft is published without its old words", async () => {
   assert.doesNotMatch(await publicPage(), /Kim/);
 });
 
-await step("a new wording of a published check waits for an editor", async () => {
+await step("an edit of claim and source waits for an editor, and goes out as one", async () => {
   await ben.sees("share");
-  await ben.press("reword");
-  await ben.fill({
-    "quote.claim": "A child sank the pier.",
-    "reword.said": "2025-03",
-    "reword.note": "A typing error.",
-  });
-  await look(ben, "reword");
-  await ben.confirm("reword");
+  await ben.press("check.correct", "edit-source.open");
+  await ben.fill({ "source.title": "List of piers", "source.note": "It lists two piers." });
+  await ben.confirm("edit-source");
+  await ben.fill({ "quote.claim": "A child sank the pier.", "reword.said": "2025-03" });
+  await ben.press("judge.send");
+  await ben.sees("error.needs-cause");
+  await ben.press("judge.cause.minor", "judge.send");
+  await ben.sees("error.not-minor");
+  await ben.press("judge.cause.error");
+  await ben.fill({ "judge.what": "A typing error." });
+  await look(ben, "edit");
+  await ben.press("judge.send");
+  await ben.sees("check.waiting");
+  assert.match(await publicPage(), /<title>False – Claim: A child sank the peer/);
+  assert.doesNotMatch(await publicPage(), /two piers/);
   await ann.open("today");
   await ann.sees("today.mine");
   assert.equal(await ann.page.getByText("A child sank").count(), 1);
   await ann.page.getByText("A child sank the pier.").click();
   await ann.sees("changes.wording");
+  await ann.sees("changes.source");
   await ann.reads("A typing error.");
   await look(ann, "reworded");
-  await ann.press("publish.open");
+  await ann.press("approve.last");
   await ann.shownPage.getByText("March 2025").first().waitFor();
   await look(ann, "real-page");
   await ann.confirm("publish");
-  assert.match(await publicPage(), /sank the pier/);
-});
-
-await step("a published source is replaced in one step", async () => {
-  await ann.press("check.sources", "edit-source.open");
-  await ann.fill({ "source.title": "List of piers", "source.note": "It lists two piers." });
-  await ann.press("edit-source.do");
-  await ann.shownPage.getByText("It lists two piers.").waitFor();
-  await ann.page.locator("dialog:has(iframe) .primary").click();
-  await ann.page.locator("dialog").first().waitFor({ state: "detached" });
-  assert.match(await publicPage(), /List of piers[^]*It lists two piers/);
+  assert.match(await publicPage(), /<title>False – Claim: A child sank the pier[^]*List of piers[^]*It lists two piers/);
+  assert.doesNotMatch(await publicPage(), /was withdrawn/);
 });
 
 await step("a verdict on the new wording replaces the old one", async () => {
@@ -212,7 +209,7 @@ await step("a checker asks, and an editor takes all of it down", async () => {
   await ann.page.locator("ul.claims a", { hasText: "not available" }).waitFor();
 });
 
-await step("a verdict is kept for a mended text, with its address", async () => {
+await step("a checker's minor edit needs approval, and keeps the verdict with its address", async () => {
   await takeIn(ben, "The fery is free.");
   claim = await startCheck(ben);
   await rate(ben, "false");
@@ -221,21 +218,94 @@ await step("a verdict is kept for a mended text, with its address", async () => 
   await ben.press("judge.send");
   await ben.sees("check.waiting");
   await approve(ann, claim);
-  const [{ public_since: since }] = current(harbor, claim);
-  await ann.press("reword");
-  await ann.fill({ "quote.claim": "The ferry is free.", "reword.note": "A slip." });
-  await ann.confirm("reword");
-  await ann.press("publish.open");
-  await ann.confirm("publish");
-  await ben.open("today");
-  await ben.open(`claim=${claim}`);
-  await ben.press("check.same");
+  const [first] = current(harbor, claim);
+  await ben.sees("share");
+  await ben.press("check.correct");
+  await ben.fill({ "quote.claim": "The ferry is free." });
+  await ben.press("judge.cause.minor", "judge.send");
   await ben.sees("check.waiting");
+  assert.match(await publicPage(), /<title>False – Claim: The fery/);
+  await ann.open(`claim=${claim}`);
+  await ann.sees("judge.cause.minor.waits");
   await approve(ann, claim);
   const [kept] = harbor.ledger.json("chain", claim).joined[0].verdicts;
-  assert.deepEqual([kept.review_url, kept.published], [`${site}ferry`, since.slice(0, 10)]);
+  assert.deepEqual([kept.review_url, kept.minor_edit_of], [`${site}ferry`, first.record.id]);
   assert.match(await publicPage(), /<title>False – Claim: The ferry/);
   assert.doesNotMatch(await publicPage(), /changed its verdict/);
+});
+
+await step("a typing error is mended on a phone in four clicks, with the rating always there", async () => {
+  const titles = new Set();
+  let isMended = false;
+  const watching = (async () => {
+    while (!isMended) titles.add(/<title>(.*?)</.exec(await publicPage())[1]);
+  })();
+  await ann.page.setViewportSize(viewport);
+  await ann.open(`claim=${claim}`);
+  await ann.page.evaluate("inputCount = 0");
+  await ann.press("check.correct");
+  await ann.field("quote.claim").click();
+  await ann.fill({ "quote.claim": "The Ferry is free." });
+  await ann.page.locator(".changes ins", { hasText: "Ferry" }).waitFor();
+  await ann.press("judge.cause.minor");
+  await look(ann, "minor");
+  await ann.press("publish.open");
+  await ann.sees("share");
+  isMended = true;
+  await watching;
+  assert.ok(await ann.page.evaluate("inputCount") <= 4);
+  assert.match(await publicPage(), /<title>False – Claim: The Ferry/);
+  assert.deepEqual([...titles].filter((title) => !title.startsWith("False – ")), []);
+  assert.doesNotMatch(await (await fetch(`${harbor.node.url}corrections/`)).text(), /ferry is free/i);
+});
+
+await step("an editor's form takes in what the author has sent, and shows a conflict", async () => {
+  await takeIn(ben, "The bridge cost 40 million.");
+  claim = await startCheck(ben);
+  await rate(ben, "false");
+  await ben.fill({ "judge.headline": "It cost 12 milion", "judge.reasons": "The council confirmed it." });
+  await ben.press("judge.send");
+  await ben.sees("check.waiting");
+  await ann.open(`claim=${claim}`);
+  await ann.press("approve.edit");
+  await ann.fill({ "judge.headline": "It cost 12 million" });
+  await ben.press("approve.revise");
+  await ben.fill({ "judge.headline": "It cost 13 million", "judge.reasons": "The council did not answer." });
+  await ben.press("judge.send");
+  await ann.sees("conflict.merged", ben);
+  assert.equal(await reasonsOf(ann), "The council did not answer.");
+  await ann.page.reload();
+  await ann.reads("It cost 13 million");
+  await ann.press("approve.last");
+  await ann.sees("error.conflict");
+  await look(ann, "conflict");
+  await ann.press("conflict.mine", "approve.last");
+  await ann.confirm("publish");
+  const [{ headline, rationale }] = current(harbor, claim);
+  assert.deepEqual([headline, rationale], ["It cost 12 million", "The council did not answer."]);
+});
+
+await step("the parts of a claim are approved at once", async () => {
+  await takeIn(ben, "The bus is fast and cheap.");
+  claim = await startCheck(ben);
+  await ben.press("split");
+  await ben.fill({ "split.parts": "The bus is fast.\nThe bus is cheap." });
+  await ben.confirm("split");
+  for (const part of harbor.ledger.json("chain", claim).parts) {
+    await ben.open(`judge=${part.claim.record.id}`);
+    await rate(ben, "false");
+    await ben.fill({ "judge.reasons": `Not so: ${part.claim.text}` });
+    await ben.press("judge.send");
+    await ben.sees("check.waiting");
+  }
+  await ann.open(`claim=${claim}`);
+  await ann.sees("parts.waiting", { count: 2 });
+  await ann.press("parts.open");
+  await ann.reads("Not so: The bus is cheap.");
+  await look(ann, "parts");
+  await ann.confirm("parts");
+  assert.match(await publicPage(), /Checked in parts[^]*bus is fast\.[^]*bus is cheap\./);
+  assert.deepEqual(harbor.ledger.json("list", "waiting").records, []);
 });
 
 await browser.close();

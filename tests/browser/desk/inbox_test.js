@@ -141,9 +141,8 @@ await step("an editor carries on after a takedown, at the second try", async () 
   await ann.open(`claim=${theirs}`);
   await carryOn(ann, "A pupil snak the ferry.");
   await ann.open(`claim=${theirs}`);
-  await ann.press("carry-on.go", "reword");
+  await ann.press("carry-on.go", "judge.claim");
   await ann.fill({ "quote.claim": "A pupil sank the ferry." });
-  await ann.confirm("reword");
   await ann.fill({ "judge.reasons": "The pupil was at home." });
   await ann.press("publish.open");
   await ann.shownPage.getByText("The pupil was at home.").first().waitFor();

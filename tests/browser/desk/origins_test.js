@@ -48,9 +48,10 @@ await step("a draft is split, and keeps its parts in a new wording", async () =>
   await ann.fill({ "split.parts": "1. The ferry is fast.\n\n2. The ferry is free." });
   await ann.confirm("split");
   await ann.sees("claim.parts");
-  await ann.press("reword");
+  await ann.press("judge.claim");
   await ann.fill({ "quote.claim": "The ferry is fast and free." });
-  await ann.confirm("reword");
+  await ann.press("judge.claim.save");
+  await ann.page.locator("h1", { hasText: "fast and free" }).waitFor();
   whole = chain(first).joined[0].claim.record.id;
   assert.equal(chain(whole).parts.length, 2);
   part = chain(whole).parts[0].claim.record.id;
@@ -94,9 +95,12 @@ await step("the whole is checked in parts, without the draft part", async () => 
 await step("an edited study is no cause for doubt, a withdrawn one is", async () => {
   await ann.open(`judge=${part}`);
   await editStudy("Page 3.");
-  await ann.press("edit-source.do");
-  await ann.page.getByRole("button", { name: ann.t("replace-source.do"), exact: true }).click();
-  await ann.page.locator("dialog").first().waitFor({ state: "detached" });
+  await ann.confirm("edit-source");
+  await ann.press("judge.cause.new-facts");
+  await ann.fill({ "judge.what": "It is on another page." });
+  await ann.press("publish.open");
+  await ann.confirm("publish");
+  await ann.press("check.sources");
   const text = await read(part, "edited");
   assert.match(text, /Rests on: Winter timetable/);
   assert.doesNotMatch(text, /This verdict rests/);

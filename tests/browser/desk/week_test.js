@@ -88,9 +88,9 @@ await step("the address is wrong, and then the speaker", async () => {
   await ben.fill({ "quote.speaker": "The captain" });
   await startCheck(ben);
   await lookAt(ben, "form", "judge.send");
-  await ben.press("reword");
+  await ben.press("judge.claim");
   await ben.fill({ "quote.speaker": "The mayor" });
-  await ben.confirm("reword");
+  await ben.press("judge.claim.save");
   await ben.sees("check.speaker", { name: "The mayor" });
   claim = ferry = harbor.ledger.json("list", "waiting").records.find(({ kind }) => kind === "claim").id;
 });

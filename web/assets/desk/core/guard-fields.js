@@ -153,7 +153,8 @@ function checkReplaced({ member, wish }, old) {
  *   Promise<void>}
  */
 async function checkEvidence(plan, verdict, later) {
-  const { from, isEdit, ...wanted } = plan.wish.verdict ?? {};
+  const wanted = plan.wish.verdict ?? { fields: {} };
+  const { from, isEdit } = wanted;
   const asked = wanted.cites?.map(hex) ?? (from ? named(from, cites) : []);
   const cited = await plan.named(verdict, cites);
   const kept = [...asked, ...[from ?? [], later].flat()

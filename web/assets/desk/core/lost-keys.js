@@ -4,9 +4,9 @@
 // is the same member's. Notes on the team tell the desk, and the node hands the
 // member's mail address over.
 import { note } from "./drafts.js";
-import { say } from "./holding.js";
 import { rootNotes } from "./regrant.js";
 import { asRoot } from "./team.js";
+import { say } from "./turns.js";
 
 /** @import { Json } from "./evidence.js" */
 /** @import { Member } from "./member.js" */

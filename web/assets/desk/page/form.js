@@ -52,13 +52,22 @@ export function setValues(form, values) {
   }
 }
 
+/** @type {(values: Json, names: Iterable<string>) => Json} */
+export const pick = (values, names) =>
+  Object.fromEntries([...names].map((name) => [name, values[name]]));
+
+/** @type {(before: Json, after: Json) => string[]} */
+export const differing = (before, after) =>
+  Object.keys(after).filter((name) => before[name] !== after[name]);
+
 /**
  * All values, with that of the pressed button. Throws if one is not valid.
  * @type {(form: HTMLFormElement, button: HTMLElement | null) => Json}
  */
 function submitted(form, button) {
   const values = valuesOf(form);
-  for (const control of controlsOf(form)) {
+  const isChecked = !button?.hasAttribute("formnovalidate");
+  for (const control of isChecked ? controlsOf(form) : []) {
     const { type, name, validity } = control;
     if (type === "url" && !validity.valid && cleanAddress(control.value)) {
       values[name] = control.value = cleanAddress(control.value);

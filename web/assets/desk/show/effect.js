@@ -127,17 +127,19 @@ const sizeOf = (size) =>
     unit: "kilobyte",
   });
 
+/** @type {(effect: Json) => Json[]} */
+export const publishedFiles = ({ records }) =>
+  records.filter((/** @type {Json} */ { kind, change }) =>
+    kind === "capture" && change === "published");
+
 /**
  * The page as readers will have it, and every file that partners will get.
  * @type {(desk: Desk, trial: Trial) => unknown[]}
  */
 export function publicationView(desk, { effect, page }) {
-  /** @type {Json[]} */
-  const records = effect.records;
   /** @param {Json} about */
   const isOriginal = ({ relation }) => relation === "edited-from";
-  const files = records
-    .filter(({ kind, change }) => kind === "capture" && change === "published")
+  const files = publishedFiles(effect)
     .map((entry) => [
       said(wordsOf(entry) || t("saved.file")),
       byline(sizeOf(entry.body.size)),

@@ -146,12 +146,13 @@ const edit = (tag, content) =>
 
 /** @type {(old: string | null, now: string | null) => unknown} */
 const swap = (old, now) =>
-  old !== now &&
+  (old || "") !== (now || "") &&
   h("p", "", old && edit("del", said(old)), now && edit("ins", said(now)));
 
-/** @type {(old: string, now: string) => HTMLElement} */
+/** @type {(old: string | null, now: string | null) => unknown} */
 function textChanges(old, now) {
-  const text = difference(old, now).map(([kind, words]) =>
+  if ((old ?? "") === (now ?? "")) return undefined;
+  const text = difference(old ?? "", now ?? "").map(([kind, words]) =>
     kind === "same" ? tame(words) : edit(kind, tame(words)),
   );
   return h("p", { class: "prose", dir: "auto" }, text);
@@ -170,19 +171,37 @@ function placeChanges(before, after) {
   return [only("del", before, after), only("ins", after, before)];
 }
 
-/** @type {(before: Json, after: Json) => HTMLElement} Of two claims. */
+/**
+ * Nothing, if nothing has changed.
+ * @type {(key: string, ...changes: unknown[]) => unknown}
+ */
+const changesBox = (key, ...changes) =>
+  changes.flat(2).some(Boolean) &&
+  h("div", "changes", h("b", "", t(key)), changes);
+
+/** @type {(before: Json, after: Json) => unknown} Of two claims. */
 export const wordingChanges = (before, after) =>
-  h(
-    "div",
-    "changes",
-    h("b", "", t("changes.wording")),
-    textChanges(before.text ?? "", after.text ?? ""),
+  changesBox(
+    "changes.wording",
+    textChanges(before.text, after.text),
     swap(before.speaker, after.speaker),
     swap(before.said, after.said),
     placeChanges(before.places ?? [], after.places ?? []),
   );
 
-/** @type {(before: Json, after: Json, sources: Json[]) => HTMLElement} */
+/** @type {(before: Json, after: Json) => unknown} */
+export const sourceChanges = (before, after) =>
+  changesBox(
+    "changes.source",
+    h("p", "small", placeLink(after.place, after.title)),
+    swap(t(`source.${before.stance}`), t(`source.${after.stance}`)),
+    swap(before.title, after.title),
+    textChanges(before.place.quote, after.place.quote),
+    textChanges(before.note, after.note),
+    placeChanges([before.place], [after.place]),
+  );
+
+/** @type {(before: Json, after: Json, sources: Json[]) => unknown} */
 export function changesView(before, after, sources) {
   /** @param {Json} verdict */
   const word = (verdict) => verdict.word ?? t(`rating.${verdict.rating}`);
@@ -190,10 +209,8 @@ export function changesView(before, after, sources) {
     const [was, is] = [before, after].map((v) => v.cites.includes(record.id));
     return was !== is && h("p", "", edit(is ? "ins" : "del", placeLink(place)));
   });
-  return h(
-    "div",
+  return changesBox(
     "changes",
-    h("b", "", t("changes")),
     swap(word(before), word(after)),
     swap(before.headline, after.headline),
     textChanges(before.rationale, after.rationale),

@@ -5,11 +5,12 @@
 import { button, hotkey, link, primary } from "../page/controls.js";
 import { eitherOf, t, when } from "../page/words.js";
 import { changeApprovalRule } from "../people/approval-rule.js";
+import { editedSources } from "./check.js";
 import { sharedDraft } from "./draft.js";
+import { formValues } from "./form-values.js";
 import { sendBackButton } from "./inside.js";
 import { askToPublish, askWithPage } from "./publish.js";
 import { scheduleControls } from "./schedule.js";
-import { formValues } from "./versions.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
@@ -92,7 +93,8 @@ export function unpublishedEdit(check, entry) {
     entry.waits_for === "signoff" && !leadingEntry(check)?.schedule;
   if (!isOpen || !note || note.key === entry.key) return undefined;
   const verdict = check.drafts.find(({ record }) => record.id === entry.id);
-  const differs = Object.entries(formValues(verdict ?? {})).some(
+  const unsent = { text: "", speaker: "", said: "" };
+  const differs = Object.entries({ ...unsent, ...formValues(verdict) }).some(
     ([name, sent]) => (note.value.values?.[name] || "") !== (sent || ""),
   );
   return differs ? note : undefined;
@@ -136,6 +138,15 @@ function approvalControls(session, check, entry) {
   ];
 }
 
+/**
+ * Whether a wording or a source's version has to go out with a verdict, which
+ * says what kind of edit this is.
+ * @type {(check: Check, entry: Json) => boolean}
+ */
+const isHalfAnEdit = (check, { id, is_rewording: isRewording }) =>
+  check.published.length > 0 &&
+  (isRewording || editedSources(check).some(([, it]) => it.record.id === id));
+
 /** @type {(session: Session, check: Check, entry: Json) => unknown} */
 function controlsFor(session, check, entry) {
   const form = `#judge=${check.id}`;
@@ -143,7 +154,9 @@ function controlsFor(session, check, entry) {
   // The schedule has to be cancelled before another verdict can go out.
   const isScheduled = leadingEntry(check)?.schedule;
   if (isScheduled && entry.kind === "verdict") return undefined;
-  if (entry.is_stranded) return link("approve.again", form, primary("e"));
+  if (entry.is_stranded || isHalfAnEdit(check, entry)) {
+    return link("begun.continue", form, primary("e"));
+  }
   if (entry.waits_for === "signoff") {
     return approvalControls(session, check, entry);
   }
@@ -164,6 +177,10 @@ function controlsFor(session, check, entry) {
 export function waitingStep(session, check, entry) {
   const edit =
     entry.may_approve && !sentBack(entry) && unpublishedEdit(check, entry);
+  if (!entry.schedule && isHalfAnEdit(check, entry)) {
+    const controls = controlsFor(session, check, entry);
+    return { state: t("step.begun"), controls };
+  }
   const words = edit && { name: edit.name ?? t("member") };
   return {
     state: words ? t("waits.edited", words) : waitsFor(entry),

@@ -2,14 +2,12 @@
 //
 // The desk has rated another desk's claim, which is gone. A claim in the desk's
 // own words takes its place, and the verdict's form then opens on that claim.
-import {
-  FIRST, button, hotkey, input, link, primary, textarea,
-} from "../page/controls.js";
+import { button, hotkey, link, primary } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { go } from "../page/stage.js";
-import { language, problem, t } from "../page/words.js";
+import { language, t } from "../page/words.js";
 import { isLive, ownReplacements } from "./check.js";
-import { DATE } from "./edit.js";
+import { checkSaid, claimFields } from "./form-values.js";
 
 /** @import { Json } from "../page/dom.js" */
 /** @import { Desk, Session } from "../session.js" */
@@ -22,16 +20,10 @@ async function askForWords(desk, { id, published }) {
   let claim = "";
   /** @param {Json} values */
   async function send({ text, speaker, said }) {
-    if (!DATE.test(said)) throw problem("date", "said");
+    checkSaid({ said });
     claim = await desk.carryOn(id, { text, speaker, said, lang });
   }
-  await ask(
-    "carry-on",
-    { send, keep: `${id}/carry-on` },
-    textarea("text", "quote.claim", FIRST),
-    input("speaker", "quote.speaker"),
-    input("said", "reword.said"),
-  );
+  await ask("carry-on", { send, keep: `${id}/carry-on` }, claimFields());
   if (claim) go(`judge=${claim}`);
 }
 

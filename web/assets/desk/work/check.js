@@ -29,6 +29,10 @@ const isPublic = (verdict) =>
 const unique = (items) =>
   [...new Map(items.map((item) => [item.record.id, item])).values()];
 
+/** @type {(next: Json, old: Json) => boolean} Of two sources. */
+const isVersionOf = (next, old) =>
+  named(recordOf(next.record), RELATION.editOf).includes(hex(old.record.id));
+
 /** @type {(chain: Json, isOurs: (item: Json) => boolean) => Json[]} */
 export const ownReplacements = ({ links }, isOurs) =>
   links.filter((/** @type {Json} */ link) =>
@@ -92,9 +96,11 @@ export async function loadCheck({ desk, overview }, wording) {
   const inherited = former
     .flatMap((evidence) => evidence.sources)
     .filter(({ record }) => !record.state.is_waiting);
-  const sources = unique([...own.flatMap((e) => e.sources), ...inherited])
+  const versions = unique([...own.flatMap((e) => e.sources), ...inherited])
     .filter(isOurs)
-    .filter(isLive)
+    .filter(isLive);
+  const sources = versions
+    .filter((old) => !versions.some((next) => isVersionOf(next, old)))
     .sort((a, b) => a.record.lsn - b.record.lsn);
   const reached = all.flatMap((e) => [...e.sources, ...e.traced_sources ?? []]);
   for (const trace of reached.flatMap(({ traces = [] }) => traces)) {
@@ -143,6 +149,23 @@ export const citedBy = ({ allSources }, { cites }) =>
 
 /** @param {Check} check The wording that readers have, if they have any. */
 export const publicId = ({ id, chain }) => chain.last_published ?? id;
+
+/** @type {(check: Check) => Json | undefined} */
+export const publicWording = ({ chain, wordings }) =>
+  wordings.find(({ record }) => record.id === chain.last_published);
+
+/** @param {Check} check */
+export const mayReword = (check) =>
+  check.isOurs(check.chain.claim) && isLive(check.chain.claim);
+
+/**
+ * The published sources whose next version waits, each with that version.
+ * @type {(check: Check) => [Json, Json][]}
+ */
+export const editedSources = ({ sources, allSources }) =>
+  sources.flatMap((next) => allSources
+    .filter((old) => isLive(old) && isVersionOf(next, old))
+    .map((old) => /** @type {[Json, Json]} */ ([old, next])));
 
 /** @type {(check: Check, verdict: Json) => Json[]} */
 const replacedBy = ({ ours }, { record }) =>

@@ -11,21 +11,22 @@ import { publicAddress } from "../show/share.js";
 import { aside } from "../show/verdict.js";
 import { leadingEntry, sentBack, undecided, waitsFor } from "./approve.js";
 import { blackoutButton } from "./blackout.js";
-import { isLive, loadCheck, publicId } from "./check.js";
+import {
+  isLive, loadCheck, mayReword, publicId, publicWording,
+} from "./check.js";
 import { sharedDraft, unsentDrafts } from "./draft.js";
-import { mayReword, rewordButton } from "./edit.js";
+import { editForm } from "./edit-form.js";
 import {
   askedSection, onItSection, remarkButton, remarkList,
 } from "./inside.js";
 import { nextStep, stepBar } from "./next-step.js";
 import { objectionsTo } from "./objections.js";
 import { originsSection } from "./origins.js";
-import { partsSection, splitButton } from "./parts.js";
+import { partsSection, splitButton, waitingVerdict } from "./parts.js";
 import { placesSection } from "./places.js";
 import { closedReportsSection, reportRow } from "./reports.js";
 import { ownSources, sourceForm } from "./sources.js";
 import { takedownButton, takedownSection } from "./takedown.js";
-import { verdictForm } from "./verdict-form.js";
 import { earlierSection, othersSection, publishedSection } from "./verdicts.js";
 import { waitingSection } from "./waiting.js";
 import { mayWithdraw, removeButton, withdraw } from "./withdraw.js";
@@ -52,18 +53,18 @@ function elsewhere({ published, theirs, ours }) {
 
 /** @type {(session: Session, check: Check) => unknown} */
 function material(session, check) {
-  const rows = ownSources(session, check);
+  const rows = ownSources(session, check, false);
   if (check.sources.some(({ newerCopy }) => newerCopy)) {
     return section("check.sources", rows);
   }
   return rows && folded("check.sources", rows);
 }
 
-/** @type {(session: Session, check: Check) => unknown} */
-function origin(session, check) {
+/** @type {(session: Session, check: Check, isWriting: boolean) => unknown} */
+function origin(session, check, isWriting) {
   const { claim, challenges } = check.chain;
   const objections = objectionsTo(session, claim.record, challenges);
-  return placesSection(session, check, objections);
+  return placesSection(session, check, isWriting, objections);
 }
 
 /** @type {(session: Session, check: Check) => unknown} */
@@ -89,9 +90,7 @@ function links(session, { chain }) {
 function rail(session, check) {
   const { desk } = session;
   // A check with a draft wording is still published in an earlier one.
-  const shown = check.wordings.find(
-    ({ record }) => record.id === check.chain.last_published,
-  );
+  const shown = publicWording(check) ?? check.chain.claim;
   return [
     elsewhere(check),
     section("remarks", remarkList(check), acts(remarkButton(desk, check))),
@@ -103,7 +102,7 @@ function rail(session, check) {
       splitButton(session, check),
       blackoutButton(session, check),
       takedownButton(session, check),
-      removeButton(session, "check.drop", (shown ?? check.chain.claim).record),
+      removeButton(session, "check.drop", shown.record),
     ),
   ];
 }
@@ -132,7 +131,6 @@ function heading(session, check) {
     isDown && h("mark", "", t("takedown.mark")),
     isLate && h("mark", "", t("check.late")),
     !isInside && !isHidden && !isDown && !isLate && link("check.page", page),
-    rewordButton(session, check),
   );
   return [headline(t("check.title"), mark, claim), h("p", "said", facts)];
 }
@@ -169,9 +167,8 @@ const readingParts = (session, live) => ({
 /** @type {(session: Session, live: Live) => Parts} */
 function writingParts(session, live) {
   const source = sourceForm(session.desk, live);
-  const sources = live.part((check) => ownSources(session, check));
-  const { view, borrowed, step, addReason } =
-    verdictForm(session, live, source);
+  const sources = live.part((check) => ownSources(session, check, true));
+  const { view, borrowed, step, addReason } = editForm(session, live, source);
   return {
     body: [
       view,
@@ -197,7 +194,8 @@ function isTimeToWrite({ overview }, check) {
     isBegun &&
     undecided(check).length === 0 &&
     check.ours.every(({ record }) => record.state.is_waiting) &&
-    check.chain.check_state !== "in-parts"
+    check.chain.check_state !== "in-parts" &&
+    !check.chain.parts.some(waitingVerdict)
   );
 }
 
@@ -215,7 +213,7 @@ export async function claimScreen(session, id, wantsForm = false) {
     partsSection(check),
     earlierSection(session, check),
     othersSection(session, check),
-    origin(session, check),
+    origin(session, check, isWriting),
   ]);
   return h(
     "div",

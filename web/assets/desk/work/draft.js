@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// Keeps an unfinished verdict: in this browser with every key, and on the node
+// Keeps an unfinished edit: in this browser with every key, and on the node
 // for the colleagues a little later. A draft names the verdicts that existed
 // when it was written, so it lapses once it has become a verdict. A form saves
 // only the fields that were changed in it, over the newest draft.
 import { button } from "../page/controls.js";
 import { acts, fill, h } from "../page/dom.js";
-import { setValues, valuesOf } from "../page/form.js";
+import { differing, pick, setValues, valuesOf } from "../page/form.js";
 import { dropUnsent, keepUnsent, unsent, unsentNames } from "../page/local.js";
 import { explain, problem, t, when } from "../page/words.js";
 import { notesOf } from "../session.js";
+import { claimValues } from "./form-values.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("./check.js").Check} Check */
@@ -67,14 +68,6 @@ export async function discardDraft(desk, check) {
   unsentDrafts(check).forEach(({ name }) => dropUnsent(name));
 }
 
-/** @type {(values: Json, names: Iterable<string>) => Json} */
-const pick = (values, names) =>
-  Object.fromEntries([...names].map((name) => [name, values[name]]));
-
-/** @type {(before: Json, after: Json) => string[]} */
-const differing = (before, after) =>
-  Object.keys(after).filter((name) => before[name] !== after[name]);
-
 /** @type {(local: Json, shared: Json | undefined) => boolean} */
 const isAhead = (local, shared) =>
   !shared?.values?.rationale || local.typedAt >= (shared.typedAt ?? 0);
@@ -110,7 +103,7 @@ export class Draft {
       setValues(form, value.values ?? {});
       fill(this.status, t("draft.by", { name, time: when(time) }));
     }
-    this.values = valuesOf(form);
+    this.values = this.read();
     if (skipsShared) this.touched = new Set(Object.keys(this.values));
     if (local && isAhead(local, shared?.value)) {
       const { values, touched = Object.keys(values) } = local;
@@ -119,6 +112,24 @@ export class Draft {
       this.keep();
     }
     form.addEventListener("input", () => this.keep());
+  }
+
+  /** Unchanged fields of the claim are left out, or they could undo an edit. */
+  read() {
+    const values = valuesOf(this.form);
+    const claim = claimValues(this.live.data.chain.claim);
+    for (const name of Object.keys(claim)) {
+      if (values[name] === claim[name]) values[name] = undefined;
+    }
+    return values;
+  }
+
+  /** @param {string[]} changed What the form has beyond the newer version. */
+  rebase(changed) {
+    this.values = this.read();
+    this.touched = new Set(changed.length > 0 ? [...changed, "conflicts"] : []);
+    if (changed.length > 0) this.keep();
+    else this.finish();
   }
 
   /**
@@ -130,11 +141,11 @@ export class Draft {
     this.name = newName(this.live.data);
     setValues(this.form, values);
     this.touched = new Set(Object.keys(this.values));
-    this.keep();
+    this.form.dispatchEvent(new Event("input"));
   }
 
   keep() {
-    const values = valuesOf(this.form);
+    const values = this.read();
     differing(this.values, values).forEach((name) => this.touched.add(name));
     this.values = values;
     this.typedAt = Date.now();
@@ -172,7 +183,7 @@ export class Draft {
   /** @param {number} [at] The hour for which this text is being planned. */
   async send(at) {
     const { name, typedAt, live: { data } } = this;
-    const own = valuesOf(this.form);
+    const own = this.read();
     const version = crypto.randomUUID();
     this.pause();
     try {
@@ -198,19 +209,24 @@ export class Draft {
     dropUnsent(this.name);
   }
 
-  /** Offers a version from another tab or browser; never overwrites unasked. */
-  notice() {
+  /**
+   * Offers a version from another tab or browser; never overwrites unasked.
+   * @param {string} myKey
+   */
+  notice(myKey) {
     const note = sharedDraft(this.live.data);
     if (note && !this.known.has(note.value.version)) this.offered = note;
     const { offered } = this;
+    if (offered?.value.base !== baseOf(this.live.data)) return undefined;
     if (!offered || this.known.has(offered.value.version)) return undefined;
     const take = button("draft.take", async () => {
       this.known.add(offered.value.version);
       await this.take(offered.value.values ?? {});
       box.remove();
     });
+    const key = offered.key === myKey ? "draft.own" : "draft.other";
     const words = { name: offered.name, time: when(offered.time) };
-    const box = h("div", "notice", t("draft.other", words), acts(take));
+    const box = h("div", "notice", t(key, words), acts(take));
     return box;
   }
 }

@@ -13,7 +13,7 @@ import { leadingEntry, waitingStep } from "./approve.js";
 import { carryOnStep } from "./carry-on.js";
 import { isLive, publicId } from "./check.js";
 import { discardDraft, hasBegunDraft } from "./draft.js";
-import { sameVerdictButton } from "./same-verdict.js";
+import { partsStep } from "./parts.js";
 import { showAgainButton, wholeTakedown } from "./takedown.js";
 
 /** @import { Session } from "../session.js" */
@@ -26,9 +26,8 @@ function publishedStep(session, check) {
     check.published.find((each) => !check.outdated.includes(each));
   const correct = link("check.correct", `#judge=${check.id}`, hotkey("e"));
   if (!verdict) {
-    const keep = check.published.map((old) =>
-      sameVerdictButton(session, check, old));
-    return { state: t("step.reworded"), controls: [keep, correct] };
+    const controls = link("check.correct", `#judge=${check.id}`, primary("e"));
+    return { state: t("step.reworded"), controls };
   }
   const { chain } = check;
   if (chain.is_hidden || chain.is_taken_down || chain.is_late) {
@@ -55,6 +54,8 @@ export function nextStep(session, check) {
   const { id, chain } = check;
   const entry = leadingEntry(check);
   const takedown = wholeTakedown(check);
+  const parts = partsStep(session, check);
+  if (parts) return parts;
   if (entry) return waitingStep(session, check, entry);
   const carryOn = carryOnStep(session, check);
   if (carryOn) return carryOn;

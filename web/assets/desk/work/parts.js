@@ -1,13 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// Splitting a claim into parts, which are checked one by one.
-import { FIRST, quietButton, textarea } from "../page/controls.js";
+// Splitting a claim into parts, which are checked one by one and approved
+// together.
+import {
+  FIRST, button, hotkey, link, primary, quietButton, textarea,
+} from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { h, list } from "../page/dom.js";
 import { section, t } from "../page/words.js";
 import { claimRow, finding, quoted, stateBadge } from "../show/finding.js";
+import { sourceList, verdictView } from "../show/verdict.js";
 import { waitsFor } from "./approve.js";
-import { isLive } from "./check.js";
+import { isLive, loadCheck } from "./check.js";
+import { askToPublishNow } from "./publish.js";
+import { credits } from "./verdicts.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
@@ -61,4 +67,45 @@ export function partsSection({ chain }) {
   const rows = chain.parts.map((/** @type {Json} */ part) =>
     partRow({ ...part.claim.record, body: part.claim }, part, part.verdicts));
   return section("claim.parts", list("claims", rows));
+}
+
+/** @param {Check} part */
+const waitingView = (part) => part.drafts.map((verdict) => [
+  h("h3", "", quoted(part.chain.claim)),
+  verdictView(verdict, credits(part, verdict), sourceList(part.sources)),
+]);
+
+/** @type {(session: Session, check: Check) => Promise<boolean>} */
+async function approveParts(session, check) {
+  /** @type {Json[]} */
+  const waiting = check.chain.parts.filter(waitingVerdict);
+  const parts = await Promise.all(
+    waiting.map(({ claim }) => loadCheck(session, claim.record.id)));
+  const views = [check, ...parts].map(waitingView);
+
+  return askToPublishNow(session, "parts", (it) => it.approve(check.id), views);
+}
+
+/**
+ * The step of a claim while verdicts on its parts wait.
+ * @type {(session: Session, check: Check) =>
+ *   import("./next-step.js").Step | undefined}
+ */
+export function partsStep(session, check) {
+  /** @type {Json[]} */
+  const entries = check.chain.parts.flatMap(
+    (/** @type {Json} */ part) => waitingVerdict(part) ?? []);
+  const mayPublish = session.overview.me.may_publish;
+  const isMyTurn = entries.some(({ may_approve, waits_for }) =>
+    may_approve || (mayPublish && waits_for === "publish"));
+  const approve = () => approveParts(session, check);
+
+  if (entries.length === 0 || !isLive(check.chain.claim)) return undefined;
+  return {
+    state: t("parts.waiting", { count: entries.length }),
+    controls: [
+      isMyTurn && button("parts.open", approve, primary("a")),
+      link("check.correct", `#judge=${check.id}`, hotkey("e")),
+    ],
+  };
 }

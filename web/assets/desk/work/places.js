@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// Where a claim was made. Changing that gives the claim a new wording.
+// Where a claim was made. Changing that gives the claim a new wording, which
+// waits and goes out with the check's edit.
 import { FIRST, folded, input, link, quietButton } from "../page/controls.js";
+import { ask } from "../page/dialog.js";
 import { acts, h } from "../page/dom.js";
-import { section, t } from "../page/words.js";
+import { problem, section, t } from "../page/words.js";
 import { savedButton } from "../show/saved.js";
 import { PICTURE, isRecording } from "../show/showing.js";
 import { placeLink, placeQuote } from "../show/verdict.js";
 import { blackOut } from "./blackout.js";
-import { askToReword, mayReword, showingEditor } from "./edit.js";
+import { mayReword } from "./check.js";
+import { showingEditor } from "./edit-source.js";
 import { placeFields, placeFinder } from "./new-place.js";
 import { removeButton } from "./withdraw.js";
 
@@ -21,6 +24,27 @@ const placesOf = ({ chain }) => chain.claim.places ?? [];
 
 /** @param {Check} check */
 const allKept = (check) => placesOf(check).map((_, kept) => ({ kept }));
+
+/**
+ * A dialog that ends in a new wording. Its change may give nothing, to cancel.
+ * @param {Desk} desk
+ * @param {Check} check
+ * @param {object} plan
+ * @param {string} plan.key
+ * @param {(values: Json, progress: (text: string) => void) =>
+ *   Promise<Json | undefined>} plan.change
+ * @param {unknown[]} fields
+ */
+function askToReword(desk, { id, chain }, { key, change }, ...fields) {
+  const { text, speaker, said } = chain.claim;
+  /** @type {import("../page/form.js").Plan["send"]} */
+  async function send(values, progress) {
+    const changes = await change(values, progress);
+    if (!changes) throw problem("unsent");
+    await desk.reword(id, { text, speaker, said, ...changes });
+  }
+  return ask(key, { send, keep: `${id}/${key}` }, fields);
+}
 
 /** @type {(desk: Desk, check: Check) => Promise<boolean>} */
 function addPlace(desk, check) {
@@ -73,8 +97,8 @@ export function removeCopyButton(session, check, place) {
   return record?.state && removeButton(session, "saved.remove", record, sequel);
 }
 
-/** @type {(session: Session, check: Check, index: number) => unknown} */
-function placeView(session, check, index) {
+/** @type {(s: Session, c: Check, index: number, edits: boolean) => unknown} */
+function placeView(session, check, index, edits) {
   const { desk } = session;
   const place = placesOf(check)[index];
   const { media_type: type = "", record } = place.archived ?? {};
@@ -85,7 +109,7 @@ function placeView(session, check, index) {
     h("figure", "", placeQuote(place), caption),
     acts(
       savedButton(desk, place),
-      mayReword(check) && [
+      edits && [
         canShow &&
           quietButton("place.show", () => changeShowing(desk, check, index)),
         placesOf(check).length > 1 &&
@@ -96,18 +120,23 @@ function placeView(session, check, index) {
   ];
 }
 
-/** @type {(session: Session, check: Check, ...more: unknown[]) => unknown} */
-export function placesSection(session, check, ...more) {
+/**
+ * @param {Session} session
+ * @param {Check} check
+ * @param {boolean} isWriting
+ * @param {unknown} more
+ */
+export function placesSection(session, check, isWriting, more) {
+  const edits = isWriting && mayReword(check);
   const tools = [
-    mayReword(check) &&
-      quietButton("place.add", () => addPlace(session.desk, check)),
+    edits && quietButton("place.add", () => addPlace(session.desk, check)),
     placesOf(check).length > 0 &&
       link("place.another", `#quote=${check.id}`, { class: "quiet" }),
   ];
   return section(
     "check.origin",
-    placesOf(check).map((_, index) => placeView(session, check, index)),
+    placesOf(check).map((_, index) => placeView(session, check, index, edits)),
     tools.some(Boolean) && acts(tools),
-    ...more,
+    more,
   );
 }

@@ -5,9 +5,10 @@
 import { choice, input, worded } from "../page/controls.js";
 import { ask, tell } from "../page/dialog.js";
 import { h } from "../page/dom.js";
+import { announce } from "../page/stage.js";
 import { language, problem, t } from "../page/words.js";
 import { recoveryStep } from "../people/recovery.js";
-import { publicationView } from "../show/effect.js";
+import { publicationView, publishedFiles } from "../show/effect.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Desk} Desk */
@@ -61,4 +62,37 @@ export async function askToPublish(session, act) {
     recovery.view,
     publicationView(desk, trial),
   );
+}
+
+/**
+ * @type {(session: Session, key: string, act: Act, more: unknown) =>
+ *   Promise<boolean>}
+ */
+export async function askToPublishNow(session, key, act, more) {
+  const { desk } = session;
+  const trial = await tryOut(desk, act);
+  const recovery = await recoveryStep(session);
+  /** @param {Json} values */
+  async function send(values) {
+    await recovery.confirm(values);
+    return act(desk.agreeing(trial));
+  }
+  return ask(key, { send }, recovery.view, more, publicationView(desk, trial));
+}
+
+/**
+ * The form has shown both versions. So a dialog is needed only for a warning or
+ * for something else that goes out with the edit.
+ * @type {(session: Session, act: Act) => Promise<boolean>}
+ */
+export async function publishMinorEdit(session, act) {
+  const trial = await tryOut(session.desk, act);
+  const { effect } = trial;
+  const hasMore = effect.warnings.length + publishedFiles(effect).length > 0 ||
+    effect.has_more || (await recoveryStep(session)).view;
+
+  if (hasMore) return askToPublish(session, act);
+  await act(session.desk.agreeing(trial));
+  announce(t("judge.cause.minor.done"));
+  return true;
 }

@@ -8,7 +8,7 @@ import { h } from "../page/dom.js";
 import { t } from "../page/words.js";
 import { isLive } from "./check.js";
 import { startDraft } from "./draft.js";
-import { formValues } from "./versions.js";
+import { formValues } from "./form-values.js";
 import { mayWithdraw } from "./withdraw.js";
 
 /** @import { Json } from "../page/dom.js" */
@@ -38,7 +38,7 @@ function stop(session, check, entry) {
     await desk.withdraw(entry.id, t("discard.reason"), { along });
     const text = `${t("stop.remark")} ${reason}`.trim();
     await desk.note("remark", check.id, { text });
-    startDraft(check, formValues(verdict ?? {}));
+    startDraft(check, formValues(verdict));
   }
   const options = { ...FIRST, required: false, rows: 2 };
   return ask("stop", { send }, textarea("reason", "stop.reason", options));

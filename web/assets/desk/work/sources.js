@@ -13,7 +13,7 @@ import { refresh, whisper } from "../page/stage.js";
 import { problem, t } from "../page/words.js";
 import { savedButton } from "../show/saved.js";
 import { sourceList } from "../show/verdict.js";
-import { editSourceButton } from "./edit.js";
+import { editSourceButton } from "./edit-source.js";
 import { interviewFields, interviewPlace } from "./interview.js";
 import { placeFields, placeFinder } from "./new-place.js";
 import { newerCopyButtons, saveAgainButton, traceButtons } from "./origins.js";
@@ -22,6 +22,7 @@ import { removeButton } from "./withdraw.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Desk} Desk */
+/** @typedef {import("../session.js").Session} Session */
 /** @typedef {import("./check.js").Check} Check */
 
 /** @type {(desk: Desk, claim: string) => Promise<boolean>} */
@@ -96,12 +97,12 @@ export function sourceForm(desk, live) {
   return acceptFiles(box);
 }
 
-/** @type {(session: import("../session.js").Session, c: Check) => unknown} */
-export const ownSources = (session, check) =>
+/** @type {(session: Session, check: Check, isWriting: boolean) => unknown} */
+export const ownSources = (session, check, isWriting) =>
   sourceList(check.sources, (source) =>
     acts(
       !source.place.interview && savedButton(session.desk, source.place),
-      editSourceButton(session, source),
+      isWriting && editSourceButton(session, source),
       traceButtons(session, check, source),
       saveAgainButton(session, source.place),
       newerCopyButtons(session, source),

@@ -10,10 +10,10 @@ import { authorOf, deskOf } from "../show/finding.js";
 import { aside, sourceList, verdictView } from "../show/verdict.js";
 import { citedBy, draftsBehind, isLive } from "./check.js";
 import { startDraft } from "./draft.js";
+import { formValues } from "./form-values.js";
 import { requestButton } from "./inside.js";
 import { objectionsTo, orProposal, replyButton } from "./objections.js";
 import { staleWords } from "./origins.js";
-import { formValues } from "./versions.js";
 import { removeButton } from "./withdraw.js";
 
 /** @import { Json } from "../page/dom.js" */

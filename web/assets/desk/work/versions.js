@@ -8,27 +8,13 @@ import { acts, byline, h, list, prose, said } from "../page/dom.js";
 import { say, t, when } from "../page/words.js";
 import { authorOf, badge } from "../show/finding.js";
 import { unsentDrafts } from "./draft.js";
-import { fromPlain } from "./markdown.js";
+import { formValues } from "./form-values.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("./check.js").Check} Check */
 /**
  * @typedef {{values: Json, ms: number, name?: string, stage: string}} Version
  */
-
-/** @param {Json} verdict Of a chain. Gives the values of the form. */
-export const formValues = (verdict) => ({
-  rating: verdict.rating,
-  headline: verdict.headline ?? "",
-  rationale: verdict.rationale_format || !verdict.rationale
-    ? verdict.rationale
-    : fromPlain(verdict.rationale),
-  url: verdict.review_url ?? "",
-  lang: verdict.lang,
-  basis: verdict.rests_on?.id ?? "",
-  cause: verdict.change_cause,
-  what: verdict.change,
-});
 
 /** @type {(check: Check, verdict: Json) => string} */
 function stageOf({ drafts, published }, verdict) {

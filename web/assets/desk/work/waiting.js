@@ -8,14 +8,14 @@ import { kindWord } from "../show/effect.js";
 import { authorOf } from "../show/finding.js";
 import { savedButton } from "../show/saved.js";
 import {
-  aside, changesView, sourceList, verdictView, wordingChanges,
+  aside, changesView, sourceChanges, sourceList, verdictView, wordingChanges,
 } from "../show/verdict.js";
 import {
   hasScheduledEdit, leadingEntry, undecided, waitingStep,
 } from "./approve.js";
-import { citedBy, isLive } from "./check.js";
+import { citedBy, editedSources, isLive, publicWording } from "./check.js";
 import { sharedDraft } from "./draft.js";
-import { draftLinks } from "./edit.js";
+import { callsItselfMinor } from "./form-values.js";
 import { credits } from "./verdicts.js";
 import { mayWithdraw, withdraw } from "./withdraw.js";
 
@@ -43,8 +43,9 @@ const alsoGoesOut = ({ chain }, { endorsements }) =>
     });
 
 /** @param {Check} check How a draft wording differs from the published one. */
-function rewording({ chain, wordings }) {
-  const before = wordings.find((w) => w.record.id === chain.last_published);
+function rewording(check) {
+  const { chain } = check;
+  const before = publicWording(check);
   /** @type {Json[]} */
   const links = chain.rewordings;
   const notes = links
@@ -63,26 +64,38 @@ function linkedClaim({ chain }, { id }) {
   return it && aside(has(key) ? t(key) : it.relation, it.other_text);
 }
 
+/**
+ * @type {(check: Check, entry: Json, verdict: Json,
+ *   shown: (sources: Json[]) => unknown) => unknown}
+ */
+function verdictContent(check, entry, verdict, shown) {
+  const isMinor = callsItselfMinor(verdict);
+  // Whoever approves a minor edit has to see all that readers are not told.
+  const before = (isMinor && check.published[0]) || lastVersion(check, entry);
+  const edited = editedSources(check);
+  const others = check.allSources.filter((s) => !edited.flat().includes(s));
+  const borrowed = citedBy(check, verdict).filter((s) => !check.isOurs(s));
+  // All of the desk's sources go out with a verdict, cited or not.
+  return verdictView(
+    verdict,
+    [...credits(check, verdict), when(entry.time)],
+    shown([...check.sources, ...borrowed]),
+    check.carried.length > 0 && h("p", "notice", t("carry-on.waiting")),
+    alsoGoesOut(check, verdict),
+    isMinor && h("p", "notice", t("judge.cause.minor.waits")),
+    entry.claim.id === check.id && rewording(check),
+    before && changesView(before, verdict, others),
+    edited.map(([old, next]) => sourceChanges(old, next)),
+  );
+}
+
 /** @type {(session: Session, check: Check, entry: Json) => unknown} */
 function content({ desk }, check, entry) {
   const verdict = check.drafts.find(({ record }) => record.id === entry.id);
   /** @param {Json[]} sources */
   const shown = (sources) =>
     sourceList(sources, ({ place }) => acts(savedButton(desk, place)));
-  if (verdict) {
-    const before = lastVersion(check, entry);
-    const borrowed = citedBy(check, verdict).filter((s) => !check.isOurs(s));
-    // All of the desk's sources go out with a verdict, cited or not.
-    return verdictView(
-      verdict,
-      [...credits(check, verdict), when(entry.time)],
-      shown([...check.sources, ...borrowed]),
-      check.carried.length > 0 && h("p", "notice", t("carry-on.waiting")),
-      alsoGoesOut(check, verdict),
-      entry.claim.id === check.id && rewording(check),
-      before && changesView(before, verdict, check.allSources),
-    );
-  }
+  if (verdict) return verdictContent(check, entry, verdict, shown);
   const plan = sharedDraft(check)?.value;
   if (plan?.at === Date.parse(entry.publish_at) / 1000) {
     return verdictView(plan.values, [], shown(check.sources));
@@ -108,6 +121,16 @@ function content({ desk }, check, entry) {
       prose(entry.body?.reason ?? entry.body?.note),
   ];
 }
+
+/**
+ * The links of the current wording that are not published yet.
+ * @type {(check: Check) => Json[]}
+ */
+const draftLinks = ({ id, chain }) =>
+  chain.rewordings.filter(
+    (/** @type {Json} */ { state, about }) =>
+      state.is_waiting && about[0].id === id,
+  );
 
 /** @type {(session: Session, check: Check) => unknown} */
 export function waitingSection(session, check) {

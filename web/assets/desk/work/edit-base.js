@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The version of a check that a form began from. Only the fields that differ
+// from it are sent. When a colleague sends a newer version, that becomes the
+// base: their changes enter the form, and a field that both have changed is a
+// conflict, which the member has to settle. The names of such fields stand in a
+// hidden field of the form, so that a saved draft keeps them.
+import { button } from "../page/controls.js";
+import { acts, fill, h, prose } from "../page/dom.js";
+import { differing, pick, setValues, valuesOf } from "../page/form.js";
+import { language, t } from "../page/words.js";
+import { authorOf, badge, deskOf } from "../show/finding.js";
+import { claimValues, formValues } from "./form-values.js";
+
+/** @import { Json } from "../page/dom.js" */
+/** @import { Check } from "./check.js" */
+
+/** @type {Record<string, string>} The labels of the fields that are merged. */
+const LABELS = {
+  text: "quote.claim", speaker: "quote.speaker", said: "reword.said",
+  rating: "judge.rating", headline: "judge.headline",
+  rationale: "judge.reasons", basis: "judge.basis", url: "judge.url",
+  lang: "field.language",
+};
+
+/** @type {(check: Check) => Json | undefined} */
+export const newestVerdict = ({ drafts, published, carried }) =>
+  drafts[0] ?? published[0] ?? carried[0];
+
+/** @param {Check} check */
+export function newestValues(check) {
+  const verdict = newestVerdict(check);
+  const { cause, what } = formValues(check.drafts[0]);
+  const { claim } = check.chain;
+  return {
+    ...{ ...claimValues(claim), ...formValues(verdict), cause, what },
+    lang: verdict?.lang ?? claim.lang ?? language,
+  };
+}
+
+/** @type {(check: Check, name: string, value: string) => unknown} */
+function valueView({ theirs }, name, value) {
+  const basis = theirs.find(({ record }) => record.id === value);
+  if (name === "rating") return h("p", "", badge(value));
+  return prose(basis ? deskOf(basis.record) : value || t("conflict.empty"));
+}
+
+export class EditBase {
+  view = h("div", { role: "status" });
+  /** Who has sent a version since the form was opened. */
+  colleague = "";
+
+  /**
+   * @param {HTMLFormElement} form It has the check's newest values.
+   * @param {Check} check
+   */
+  constructor(form, check) {
+    this.form = form;
+    this.check = check;
+    this.values = valuesOf(form);
+    this.open = h("input", { type: "hidden", name: "conflicts" });
+    this.open.addEventListener("filled", () => this.draw());
+    form.prepend(this.open);
+  }
+
+  /** @param {Json} values The names of the fields that the member changed. */
+  changed(values = valuesOf(this.form)) {
+    return differing(this.values, values).filter((name) => name in LABELS);
+  }
+
+  conflicts() {
+    return this.open.value.split(" ").filter((name) => name in LABELS);
+  }
+
+  /** @param {Check} check As fields would hold them, which trim and clean. */
+  valuesIn(check) {
+    const copy = /** @type {HTMLFormElement} */ (this.form.cloneNode(true));
+    setValues(copy, newestValues(check));
+    return pick(valuesOf(copy), Object.keys(this.values));
+  }
+
+  /**
+   * Makes the check's newest version the base. Gives whether it is another.
+   * @type {(check: Check, myKey: string) => boolean}
+   */
+  moveTo(check, myKey) {
+    const was = newestVerdict(this.check)?.record;
+    const is = newestVerdict(check)?.record;
+    if (check.id === this.check.id && is?.id === was?.id) return false;
+    const now = valuesOf(this.form);
+    const next = this.valuesIn(check);
+    const mine = differing(this.values, now);
+    const theirs = differing(this.values, next);
+    const clashes = [...this.conflicts(), ...mine.filter((name) =>
+      theirs.includes(name))].filter((name) => now[name] !== next[name]);
+    const newer = is?.id === was?.id ? check.chain.claim.record : is;
+
+    this.colleague = newer.key === myKey ? "" : authorOf(newer);
+    this.check = check;
+    this.values = next;
+    setValues(this.form, {
+      ...pick(next, theirs.filter((name) => !mine.includes(name))),
+      conflicts: [...new Set(clashes)].join(" "),
+    });
+    return true;
+  }
+
+  /** @type {(name: string, values: Json) => void} */
+  settle(name, values) {
+    const conflicts = this.conflicts().filter((it) => it !== name).join(" ");
+    setValues(this.form, { ...values, conflicts });
+    this.form.dispatchEvent(new Event("input"));
+  }
+
+  /** @param {string} name */
+  conflictView(name) {
+    const theirs = pick(this.values, [name]);
+    return h(
+      "div",
+      "objection",
+      h("b", "", t("conflict", { field: t(LABELS[name]) })),
+      valueView(this.check, name, theirs[name]),
+      acts(
+        button("conflict.theirs", () => this.settle(name, theirs)),
+        button("conflict.mine", () => this.settle(name, {})),
+      ),
+    );
+  }
+
+  draw() {
+    const { colleague: name } = this;
+    fill(
+      this.view,
+      name && h("p", "notice", t("conflict.merged", { name })),
+      this.conflicts().map((field) => this.conflictView(field)),
+    );
+  }
+}

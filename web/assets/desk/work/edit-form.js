@@ -1,0 +1,320 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The form in which a check is written and edited: its claim and its verdict.
+import { RATINGS } from "../../verify/kinds.js";
+import {
+  button, choice, folded, input, languageField, link, newId, primary, select,
+  submit,
+} from "../page/controls.js";
+import { acts, fill, h } from "../page/dom.js";
+import { form, valuesOf, warnOfLanguage, warnOnce } from "../page/form.js";
+import { go, refresh } from "../page/stage.js";
+import { problem, t } from "../page/words.js";
+import { membersOf } from "../session.js";
+import { authorOf, badge, deskOf, ownWord } from "../show/finding.js";
+import { sourceList } from "../show/verdict.js";
+import {
+  askToApprove, leadingEntry, ruleButton, unpublishedEdit,
+} from "./approve.js";
+import { isLive, mayReword, publicWording } from "./check.js";
+import { Draft } from "./draft.js";
+import { EditBase, newestValues, newestVerdict } from "./edit-base.js";
+import { causeFields } from "./edit-cause.js";
+import {
+  CLAIM_NAMES, borrowedSources, citesOf, claimEditOf, editOf, hasReaders,
+} from "./edit-request.js";
+import { claimFields } from "./form-values.js";
+import { askToPublish, publishMinorEdit, showPage } from "./publish.js";
+import { reasonsField } from "./reasons.js";
+import { versionsButton } from "./versions.js";
+
+/** @import { Edit } from "../core/editing.js" */
+/** @import { Json } from "../page/dom.js" */
+/** @import { Session } from "../session.js" */
+/** @import { Check } from "./check.js" */
+/** @import { Step } from "./next-step.js" */
+/** @import { Act } from "./publish.js" */
+/**
+ * @typedef {{session: Session, live: {data: Check}, box: HTMLFormElement,
+ *   base: EditBase, draft: Draft}} Editing
+ */
+
+/** @param {Check} check Another rating would be a correction without a note. */
+function ratingsFor({ published, carried }) {
+  if (published.length > 0 || carried.length === 0) return RATINGS;
+  return RATINGS.filter((rating) => carried.some((v) => v.rating === rating));
+}
+
+/** @param {Check} check A new check opens on its rating. */
+function claimPart(check) {
+  const part = folded("judge.claim", claimFields({ rows: 2 }));
+  part.toggleAttribute("open", hasReaders(check) || check.drafts.length > 0);
+  return mayReword(check) && part;
+}
+
+/** @type {(team: Json, live: {data: Check}) => unknown[]} */
+function fields(team, live) {
+  const { drafts, published, carried, theirs, isOurs } = live.data;
+  const earlier = [...drafts, ...published, ...carried];
+  /** @type {[string, unknown][]} */
+  const words = ratingsFor(live.data).map((rating) => {
+    const kept = earlier.find((v) => v.rating === rating);
+    const own = kept?.word ?? ownWord(team, rating);
+    const standard = own && h("small", "", t(`rating.${rating}`));
+    return [rating, [badge(rating, own), " ", standard]];
+  });
+  const ratings = choice("rating", "judge.rating", words, "ratings");
+  ratings.querySelectorAll("input").forEach((radio, index) => {
+    radio.ariaKeyShortcuts = `${index + 1}`;
+  });
+  /** @type {[string, string][]} */
+  const bases = theirs
+    .filter((verdict) => !isOurs(verdict))
+    .map(({ record }) => [record.id, deskOf(record)]);
+  return [
+    carried.length > 0 && h("p", "notice", t("carry-on.read")),
+    claimPart(live.data),
+    ratings,
+    input("headline", "judge.headline"),
+    reasonsField(live),
+    bases.length > 0 &&
+      select("basis", "judge.basis", [["", t("judge.own")], ...bases]),
+    folded(
+      "judge.more",
+      input("url", "judge.url", { type: "url" }),
+      languageField(),
+    ),
+  ];
+}
+
+/** @type {(check: Check, values: Json) => void} */
+function warnOfLeftovers({ published: [last] }, values) {
+  const { headline, rating, rationale, lang } = values;
+  if (headline && last?.headline === headline && last.rating !== rating) {
+    warnOnce("old-headline", "headline", headline);
+  }
+  warnOfLanguage(rationale, lang);
+}
+
+/**
+ * Gives whether the edit was signed.
+ * @type {(editing: Editing, edit: Edit) => Promise<boolean>}
+ */
+function publish({ session, draft }, edit) {
+  /** @type {Act} */
+  async function act(acts, at) {
+    // A planned verdict is stored only at its hour. The draft keeps its text.
+    if (at) await draft.send(at);
+    return acts.edit({ ...edit, at, publish: !at });
+  }
+  return edit.cause === "minor"
+    ? publishMinorEdit(session, act)
+    : askToPublish(session, act);
+}
+
+/** @type {(editing: Editing, values: Json) => Promise<void>} */
+function preview({ session: { desk, overview }, live, base }, values) {
+  if (!values.rating || !values.rationale) throw problem("no-verdict");
+  const edit = editOf(live.data, base, values);
+  const isOut = overview.me.signoffs === 0;
+  return showPage(desk, (acts) => acts.edit({ ...edit, publish: isOut }));
+}
+
+/**
+ * The colleague's verdict that the member could approve as it is.
+ * @param {Check} check
+ */
+function approvable(check) {
+  const entry = leadingEntry(check);
+  return entry?.may_approve && !entry.is_stranded ? entry : undefined;
+}
+
+/** @type {(editing: Editing, values: Json) => boolean} */
+const isUnchanged = ({ live: { data: check }, base }, values) =>
+  Object.entries(base.values).every(([name, was]) => values[name] === was) &&
+  citesOf(check, base, values)
+    .every((id) => check.drafts[0].cites.includes(id));
+
+/** @type {(editing: Editing, values: Json) => Promise<boolean>} */
+async function sendVerdict(editing, values) {
+  const { session, live: { data: check }, base } = editing;
+  const edit = editOf(check, base, values);
+  const entry = approvable(check);
+
+  warnOfLeftovers(check, values);
+  // Without a change, the editor approves it and its author stays the same.
+  if (entry && isUnchanged(editing, values)) {
+    return askToApprove(session, entry);
+  }
+  if (session.overview.me.signoffs === 0) return publish(editing, edit);
+  await session.desk.edit(edit);
+  return true;
+}
+
+/**
+ * Saves a claim that has no verdict yet. A verdict that was begun stays.
+ * @type {(editing: Editing, values: Json) => Promise<void>}
+ */
+async function saveClaim(editing, values) {
+  const { session: { desk, overview }, live: { data: check }, base } = editing;
+  const edit = claimEditOf(check, base, values);
+  const goesOut = hasReaders(check) && overview.me.may_publish;
+  const isSigned = await (goesOut ? publish(editing, edit) : desk.edit(edit));
+
+  await refresh();
+  if (isSigned && hasReaders(check)) go(`claim=${check.id}`);
+}
+
+/** @param {Json} overview */
+const lacksApprovers = ({ me, team }) =>
+  membersOf(team)
+    .filter(({ isActive, role }) => isActive && role === "editor")
+    .filter(({ key }) => key !== me.key).length < me.signoffs;
+
+/** @type {(overview: Json, check: Check) => string} */
+function stateOf(overview, check) {
+  const { key, signoffs } = overview.me;
+  const draft = check.drafts[0]?.record;
+  if (lacksApprovers(overview)) return t("step.no-approver");
+  if (draft && draft.key !== key) {
+    const words = { name: authorOf(draft) };
+    return t(signoffs > 0 ? "step.taking-over" : "step.editing", words);
+  }
+  return t(check.published[0] ? "step.changing" : "step.draft");
+}
+
+/** @type {(editing: Editing, saving: HTMLElement) => Step} */
+function writingStep(editing, saving) {
+  const { session, live: { data: check }, box } = editing;
+  const { overview } = session;
+  const needsApproval = overview.me.signoffs > 0;
+  const last = approvable(check) ? "approve.last" : "publish.open";
+  const isSent = check.drafts.length + check.published.length > 0;
+  const back = isSent && !leadingEntry(check)?.sent_back;
+  const controls = [
+    submit(needsApproval ? "judge.send" : last, { ...primary(), form: box.id }),
+    saving,
+    button("judge.preview", () => preview(editing, valuesOf(box))),
+    lacksApprovers(overview) && ruleButton(session),
+    link("judge.later", back ? `#claim=${check.id}` : "#today", {
+      class: "quiet",
+    }),
+  ];
+  return { state: stateOf(overview, check), controls };
+}
+
+/**
+ * Whether somebody has scheduled or withdrawn the check meanwhile. While a
+ * stopped schedule waits to be cancelled, its author can write on.
+ * @type {(editing: Editing) => boolean}
+ */
+const isOvertaken = ({ session, live: { data: now }, base }) =>
+  Boolean(newestVerdict(base.check) && !newestVerdict(now)) ||
+  now.waiting.some((it) => it.waits_for === "hour") ||
+  (session.overview.me.may_publish && now.waiting.some((it) => it.schedule)) ||
+  !isLive(now.chain.claim);
+
+/** @type {(check: Check) => Step} */
+const overtakenStep = ({ id }) => ({
+  state: t("step.overtaken"),
+  controls: button("step.reopen", () => go(`claim=${id}`), primary()),
+});
+
+/** @type {(live: {data: Check}, box: HTMLFormElement) => HTMLElement} */
+function borrowedView(live, box) {
+  const view = h("div");
+  function draw() {
+    const rows = sourceList(borrowedSources(live.data, box.basis?.value));
+    fill(view, rows && [h("p", "small", t("judge.borrowed")), rows]);
+  }
+  box.basis?.addEventListener("input", draw);
+  box.basis?.addEventListener("filled", draw);
+  draw();
+  return view;
+}
+
+/** @type {(editing: Editing, values: Json) => Promise<void>} */
+async function send(editing, values) {
+  if (isOvertaken(editing)) throw problem("newer-verdict");
+  if (values.only === "claim") return saveClaim(editing, values);
+  if (!await sendVerdict(editing, values)) return;
+  editing.draft.finish();
+  go(`claim=${editing.live.data.id}`);
+}
+
+/** @type {(editing: Editing) => boolean} */
+const hasClaimToSave = ({ live: { data: check }, base }) =>
+  !newestVerdict(check) &&
+  (base.changed().some((name) => CLAIM_NAMES.includes(name)) ||
+    (publicWording(check) ?? check.chain.claim) !== check.chain.claim);
+
+/** @param {Editing} editing Takes in what colleagues have sent. */
+function catchUp(editing) {
+  const { session, live, base, draft } = editing;
+  const hasMoved =
+    !isOvertaken(editing) && base.moveTo(live.data, session.overview.me.key);
+
+  if (hasMoved) draft.rebase(base.changed());
+}
+
+/**
+ * @param {Session["desk"]} desk
+ * @param {{data: Check}} live
+ * @param {HTMLFormElement} box
+ */
+function openDraft(desk, live, box) {
+  // An editor starts from what was sent, not from what its author typed since.
+  const sent = approvable(live.data);
+  const skipsShared = Boolean(sent && !unpublishedEdit(live.data, sent));
+
+  return new Draft(desk, live, box, skipsShared);
+}
+
+/**
+ * @param {Session} session
+ * @param {{data: Check, part: (draw: () => unknown) => unknown}} live
+ * @param {HTMLFormElement} source The form for a new source.
+ */
+export function editForm(session, live, source) {
+  const { desk, overview: { team } } = session;
+  /** @param {Json} values */
+  async function submitted(values) {
+    if (source.url.value || source.file.value) throw problem("source-left");
+    await send(editing, values);
+  }
+  const cause = causeFields(team);
+  const plan = { send: submitted, values: newestValues(live.data) };
+  const box = Object.assign(
+    form(plan, fields(team, live), cause.view), { id: newId() });
+  const base = new EditBase(box, live.data);
+  const draft = openDraft(desk, live, box);
+  const editing = { session, live, box, base, draft };
+  const saving = submit("judge.claim.save", {
+    form: box.id, name: "only", value: "claim", formnovalidate: true,
+  });
+  function draw() {
+    cause.draw(live.data, base, valuesOf(box));
+    saving.hidden = !hasClaimToSave(editing);
+  }
+  box.addEventListener("input", draw);
+  const news = live.part(() => {
+    catchUp(editing);
+    draw();
+    return draft.notice(session.overview.me.key);
+  });
+  const saved = acts(draft.status, versionsButton(draft));
+  return {
+    view: h("div", "writing", news, base.view, box, saved),
+    borrowed: borrowedView(live, box),
+    /** @param {Check} check */
+    step: (check) => (isOvertaken(editing)
+      ? overtakenStep(check)
+      : writingStep(editing, saving)),
+    /** @param {string} sentence */
+    addReason(sentence) {
+      box.rationale.value = `${box.rationale.value}\n\n${sentence}`.trim();
+      box.rationale.dispatchEvent(new Event("input", { bubbles: true }));
+      box.rationale.focus();
+    },
+  };
+}

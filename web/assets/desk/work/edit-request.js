@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Turns the values of a check's form into an edit (core/editing.js).
+import { pick } from "../page/form.js";
+import { problem } from "../page/words.js";
+import { citedBy } from "./check.js";
+import { newestVerdict } from "./edit-base.js";
+import { checkSaid } from "./form-values.js";
+import { roomFor } from "./reasons.js";
+
+/** @import { Edit } from "../core/editing.js" */
+/** @import { Json } from "../page/dom.js" */
+/** @import { Check } from "./check.js" */
+/** @import { EditBase } from "./edit-base.js" */
+
+export const CLAIM_NAMES = ["text", "speaker", "said"];
+const VERDICT_NAMES = ["rating", "headline", "rationale", "url", "lang"];
+
+/** @param {Json} values */
+const isExplained = ({ cause }) => Boolean(cause) && cause !== "minor";
+
+/**
+ * Whether readers have a version that the edit changes.
+ * @param {Check} check
+ */
+export const hasReaders = ({ chain, published, isOurs }) =>
+  published.length > 0 || Boolean(isOurs(chain.claim) && chain.last_published);
+
+/**
+ * A verdict that rests on another desk's cites that desk's sources, too.
+ * @type {(check: Check, basis?: string) => Json[]}
+ */
+export const borrowedSources = (check, basis) =>
+  check.theirs
+    .filter(({ record }) => record.id === basis)
+    .flatMap((verdict) => citedBy(check, verdict))
+    .filter((source) => !check.isOurs(source));
+
+/**
+ * A verdict cites all the desk's sources. A minor edit leaves out those that
+ * readers have had beside the verdict so far.
+ * @type {(check: Check, base: EditBase, values: Json) => string[]}
+ */
+export function citesOf(check, base, values) {
+  const isSlight = check.published.length > 0 && !isExplained(values);
+  const own = check.sources
+    .filter(({ record }) => !isSlight || record.state.is_waiting);
+  const dropped = base.changed(values).includes("basis")
+    ? borrowedSources(check, base.values.basis).map(({ record }) => record.id)
+    : [];
+  /** @type {string[]} */
+  const kept = newestVerdict(base.check)?.cites ?? [];
+
+  return [...new Set([
+    ...kept.filter((id) => !dropped.includes(id)),
+    ...[...own, ...isSlight ? [] : borrowedSources(check, values.basis)]
+      .map(({ record }) => record.id),
+  ])];
+}
+
+/** @type {(check: Check, base: EditBase, values: Json) => Edit["verdict"]} */
+function verdictOf(check, base, values) {
+  const changed = base.changed(values);
+  const names = VERDICT_NAMES
+    .filter((name) => !newestVerdict(base.check) || changed.includes(name));
+  const { label } = [...check.drafts, ...check.published]
+    .find(({ rating }) => rating === values.rating) ?? {};
+
+  if (roomFor(values.rationale) < 0) {
+    throw problem("reasons-too-long", "rationale");
+  }
+  return {
+    ...pick(values, names),
+    ...(names.includes("rating") && label && { label }),
+    ...(names.includes("rationale") && { format: "commonmark" }),
+    ...(changed.includes("basis") && { restsOn: values.basis }),
+    cites: citesOf(check, base, values),
+  };
+}
+
+/**
+ * The edit without its verdict.
+ * @type {(check: Check, base: EditBase, values: Json) => Edit}
+ */
+export function claimEditOf(check, base, values) {
+  const names = base.changed(values).filter((it) => CLAIM_NAMES.includes(it));
+  const [conflict] = base.conflicts();
+  const isTold = hasReaders(check) && isExplained(values);
+
+  if (conflict) throw problem("conflict", conflict);
+  if (values.text === "") throw problem("empty", "text");
+  if (isTold && !values.what) throw problem("empty", "what");
+  checkSaid(values);
+  return {
+    claim: base.check.id,
+    wording: pick(values, names),
+    cause: (hasReaders(check) && values.cause) || undefined,
+    what: isTold ? values.what : undefined,
+  };
+}
+
+/** @type {(check: Check, base: EditBase, values: Json) => Edit} */
+export const editOf = (check, base, values) => ({
+  ...claimEditOf(check, base, values),
+  from: newestVerdict(base.check)?.record.id,
+  verdict: verdictOf(check, base, values),
+});
