@@ -168,6 +168,7 @@ static enum cli_exit sign(struct cli_statement *statement,
                             &statement->post, &statement->new_post->capture);
     }
     attempt->act.batch = batch;
+    attempt->act.view = NULL;
     if (code == CLI_DONE) {
         code = plan(statement, attempt, batch, text);
     }

@@ -84,6 +84,7 @@ static void schedule(struct store_act *act)
     store_act_name(act, &draft, ASSAY_REL_HELD_FOR, &act->by.team);
     store_batch_abort(act->batch);
     act->batch = NULL;
+    act->view = NULL;
     if (act->err == ASSAY_OK) {
         act->err = store_batch_begin(ledger, act->now_s, &act->batch);
     }
@@ -135,5 +136,6 @@ enum assay_err store_act_end(struct store_act *act)
         act->err = store_batch_end(act->batch, act->err);
     }
     act->batch = NULL;
+    act->view = NULL;
     return act->err;
 }

@@ -96,7 +96,8 @@ struct store_act {
     /* The rest is the planners'. */
     enum assay_err err;
     struct store_batch *batch;
-    struct store_view *view; /* Of an act that has no batch, and only reads. */
+    struct store_view *view; /* The batch's, unless the act only reads. */
+    uint64_t view_lsn;
     struct assay_authority by;
     const uint8_t *secret;
     uint64_t now_s;

@@ -100,9 +100,16 @@ bool store_act_need_field(struct store_act *act, bool holds,
     return store_act_need(act, holds, refusal, NULL);
 }
 
+/* Asking the batch anew frees the authorities that earlier items point to. */
 struct store_view *store_act_view(struct store_act *act)
 {
-    return act->batch != NULL ? store_batch_view(act->batch) : act->view;
+    if (act->batch != NULL &&
+        (act->view == NULL ||
+         store_view_last_lsn(act->view) != act->view_lsn)) {
+        act->view = store_batch_view(act->batch);
+        act->view_lsn = store_view_last_lsn(act->view);
+    }
+    return act->view;
 }
 
 bool store_act_find(struct store_act *act, const struct assay_id *id,
