@@ -20,9 +20,10 @@ struct hint {
 /* For records, also after "claim", "source" or "verdict". */
 static const struct hint record_hints[] = {
     {"edit change correct fix modify update",
-     "A signed record cannot be changed. To reword a claim: assay claim "
-     "correct CLAIM. To replace a verdict: assay verdict add CLAIM "
-     "--supersedes VERDICT. To withdraw a record: assay retract RECORD"},
+     "To change a check: assay edit CLAIM. To reword only a claim: assay claim "
+     "correct CLAIM. To replace a verdict: assay verdict add CLAIM. To "
+     "withdraw "
+     "a record: assay retract RECORD"},
     {"undo withdraw revert",
      "To withdraw a record of your team: assay retract RECORD"},
     {"delete remove rm del",

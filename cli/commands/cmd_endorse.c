@@ -10,6 +10,20 @@ static const struct cli_option options[] = {
     CLI_EFFECT_OPTIONS,
     {NULL, NULL, NULL, false, false}};
 
+/* Only an id that says so is looked for among the claims. */
+static enum cli_exit read_request(struct cli_statement *statement)
+{
+    const char *text = cli_args_positional(statement->args, 0);
+    struct assay_id_prefix prefix;
+    const bool is_claim =
+        assay_id_parse(assay_bytes_of(text), &prefix, NULL) == ASSAY_OK &&
+        prefix.type == ASSAY_ID_CLAIM;
+
+    return cli_context_record(statement->view, text,
+                              is_claim ? ASSAY_KIND_CLAIM : ASSAY_KIND_VERDICT,
+                              statement->request);
+}
+
 static void plan(struct cli_statement *statement, struct store_act *act,
                  struct assay_bytes note)
 {
@@ -30,7 +44,7 @@ static enum cli_exit run_one(struct cli_context *context,
 {
     static const struct cli_statement_form form = {.name = "endorse",
                                                    .option = "note",
-                                                   .read = cli_statement_record,
+                                                   .read = read_request,
                                                    .plan = plan,
                                                    .warn = warn};
     const enum cli_exit code = cli_act_options(context, args);

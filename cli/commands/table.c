@@ -55,8 +55,8 @@
     X(claim_correct, WRITE, false) \
     X(source_add, WRITE, true) \
     X(verdict_add, WRITE, true) \
-    X(edit, WRITE, false) \
     X(verdict_review, WRITE, false) \
+    X(edit, WRITE, false) \
     X(endorse, WRITE, true) \
     X(publish, WRITE, true) \
     X(retract, WRITE, true) \

@@ -153,13 +153,23 @@ static enum assay_err refuse(struct web_desk_call *call,
     return ASSAY_E_ACCESS;
 }
 
+/* The records will have the client's time, and its clock may be behind. */
+static uint64_t time_of(const struct web_desk_call *call)
+{
+    const json_int_t given =
+        json_integer_value(json_object_get(call->in, "now"));
+
+    return given > 0 && (uint64_t)given < call->request->now_s
+               ? (uint64_t)given
+               : call->request->now_s;
+}
+
 static enum assay_err plan(struct web_desk_call *call)
 {
     const uint64_t before_lsn = store_view_last_lsn(call->view);
     struct store_act act;
 
-    store_act_begin(&act, call->batch, &call->me.grant, NULL,
-                    call->request->now_s);
+    store_act_begin(&act, call->batch, &call->me.grant, NULL, time_of(call));
     web_plan_run(call->in, &act);
     if (act.err == ASSAY_OK) {
         act.err = put_records(call, "records", before_lsn);

@@ -288,9 +288,13 @@ static bool is_left(const struct web_comparison *comparison,
     if (comparison->has_erased) {
         return true;
     }
-    return !item->is_retracted && stands(item) &&
-           ((comparison->has_withdrawn && kind != ASSAY_KIND_ENDORSE) ||
-            (comparison->has_released && item->is_waiting));
+    if (item->is_retracted || !stands(item)) {
+        return false;
+    }
+    /* A publication withdraws only the earlier version of a source. */
+    return comparison->has_released
+               ? item->is_waiting
+               : comparison->has_withdrawn && kind != ASSAY_KIND_ENDORSE;
 }
 
 static enum assay_err list_left(struct web_comparison *comparison,

@@ -347,12 +347,12 @@ NOT_SEEN |= {"witness", "witnessed record", "files of a folder", "second opinion
 NOT_SEEN |= {"checked passage", "refused node"}
 # With a website: tests/integration/website/visits.py.
 NOT_SEEN |= {"assay-visit/1", "website"}
-# tests/integration/publishing/blackout.py has this one.
-NOT_SEEN |= {"warning"}
+# tests/integration/publishing/blackout.py has these.
+NOT_SEEN |= {"warning", "credit", "approved credit"}
 # tests/integration/conditions/network.js has this one.
 NOT_SEEN |= {"condition"}
-# tests/integration/room/owner.py has this one.
-NOT_SEEN |= {"report"}
+# tests/integration/room/owner.py has these.
+NOT_SEEN |= {"report", "closed report"}
 # Only a browser writes these: tests/integration/desk/work.js.
 NOT_SEEN |= {"body of note", "body of draft"}
 # Only after the import of an archive: tests/integration/search/finding.py.

@@ -43,7 +43,8 @@ def the_first_help_is_short_and_names_everything(folder, start):
 def a_word_for_another_command_leads_there(folder, start):
     desk = new_desk(folder)
     for words, command in (
-            ("edit", "assay verdict add"), ("edit", "assay retract"),
+            ("change", "assay edit CLAIM"), ("change", "assay retract"),
+            ("verdict edit", "assay verdict add"),
             ("undo", "assay retract"), ("delete", "assay erase"),
             ("share", "assay endorse"), ("share", "assay sync"),
             ("correct", "assay claim correct"),

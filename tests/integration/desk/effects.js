@@ -4,9 +4,11 @@
 // and withdrawn.
 import assert from "node:assert/strict";
 
+import * as drafts from "../../../web/assets/desk/core/drafts.js";
 import { blankSigner } from "../../../web/assets/desk/core/index.js";
+import { KIND } from "../../../web/assets/verify/kinds.js";
 import { check } from "../../driver/index.js";
-import { draft, foundAt, hire, logIn, newDesk, refuses } from "./support.js";
+import { draft, foundAt, hire, logIn, newDesk, planned, refuses } from "./support.js";
 
 const desk = await newDesk("Harbor");
 const { ann, node, root } = desk;
@@ -145,6 +147,18 @@ await check("a published claim and source are edited", async () => {
   assert.ok((await stateOf(cited)).retraction);
 });
 
+await check("an edit of a source has the same effect a second later", async () => {
+  const { claim, cited, verdict } = await published("Sleds fly.");
+  await eve.chain(claim);
+  const sources = [{ id: cited, note: "See item 4." }];
+  const edit = (d) => d.edit({ claim, from: verdict, sources, cause: "minor", publish: true });
+  const trial = await eve.effect(edit);
+  assert.deepEqual(trial.effect.stays, []);
+  await signingSlowly(eve, () => edit(eve.agreeing(trial)));
+  assert.match(await pageOf(claim), /See item 4/);
+  assert.doesNotMatch(await pageOf(claim), /withdrawn/i);
+});
+
 await check("an interview is edited, and keeps its file and page", async () => {
   const claim = await eve.claim({ text: "The ministry wrote back." });
   const type = "text/plain";
@@ -180,9 +194,11 @@ await check("only an editor takes a check down, with its parts", async () => {
   for (const id of [claim, cited, verdict]) {
     await refuses("forbidden", ben.retract(id, "Mine."));
   }
-  // The client believes that it is a draft, so the node has to refuse.
-  const answer = ({ records }) => records.forEach((r) => (r.state.is_waiting = true));
-  const misled = await altering(ben, "records", { answer });
+  // The plan was for a draft, so the node has to refuse the write.
+  const retraction = await planned(ben, drafts.reply(KIND.retract, verdict, "Mine."));
+  const request = (asked) => Object.assign(asked, { act: "note" });
+  const answer = (plan) => Object.assign(plan, { id: retraction.id, records: [retraction.item] });
+  const misled = await altering(ben, "plan", { request, answer });
   await assert.rejects(misled.retract(verdict, "Mine."), /Only an editor can take down/);
   const alone = await ann.effect((d) => d.withdraw(verdict, "Wrong."));
   assert.deepEqual(changes(alone), ["verdict withdrawn"]);
@@ -220,10 +236,8 @@ await check("the client withdraws no part of another desk", async () => {
   const other = await foundAt(desk, "Upland", 0);
   const theirs = await other.ann.claim({ text: "Theirs." });
   await other.ann.publish(theirs);
-  const entry = await ann.record(theirs);
-  entry.speaker.team = desk.team;
-  const answer = ({ records }) => records.push(entry);
-  const misled = await altering(ann, "parts", { answer });
+  const { item } = await planned(ann, drafts.reply(KIND.retract, theirs, "No."));
+  const misled = await altering(ann, "plan", { answer: ({ records }) => records.push(item) });
   const ours = await ann.claim({ text: "Ours." });
   await refuses("node-lies", misled.withdraw(ours, "No.", { all: true }));
 });

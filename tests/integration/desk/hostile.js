@@ -13,7 +13,7 @@ import { Wire } from "../../../web/assets/desk/core/wire.js";
 import { KIND, RELATION } from "../../../web/assets/verify/kinds.js";
 import { check, newLedger, startNode, until } from "../../driver/index.js";
 import {
-  client, draft, foundAt, hire, logIn, newDesk, newKey, refuses,
+  client, draft, foundAt, hire, logIn, newDesk, newKey, planned, refuses,
 } from "./support.js";
 
 const harbor = await newDesk("Harbor");
@@ -75,7 +75,9 @@ await check("nothing withheld or foreign is published", async () => {
   await Promise.all([ann.chain(work.claim), ann.chain(secret.claim)]);
   for (const id of [...Object.values(secret), remark, file, ben.grant]) {
     const entry = await ann.record(id);
-    await resists({ bundle: (b) => b.records.push(entry) }, approve);
+    const about = drafts.naming(RELATION.releases, id);
+    const { item } = await planned(ann, { kind: KIND.publish, body: {}, about });
+    await resists({ plan: ({ records }) => records.push(item) }, approve);
     await resists({ records: (r) => (r.records = [entry]) }, approve);
   }
 });
@@ -121,10 +123,13 @@ await check("the intruder's own key counts for nothing", async () => {
   const { signer, grant } = intruder.ann;
   const releases = drafts.naming(RELATION.releases, Object.values(secret));
   const said = { ...work, rating: "true", rationale: "Yes." };
+  const replaces = [
+    ...drafts.naming(RELATION.on, work.claim), ...drafts.naming(RELATION.supersedes, work.verdict),
+  ];
   const records = [];
   for (const made of [
     drafts.reply(KIND.retract, work.verdict, "We were wrong."),
-    drafts.verdict({ ...said, supersedes: work.verdict }),
+    { kind: KIND.verdict, body: drafts.readFields(drafts.VERDICT_FIELDS, said), about: replaces },
     drafts.reply(KIND.endorse, secret.verdict),
     { kind: KIND.publish, body: {}, about: releases },
   ]) {

@@ -5,6 +5,8 @@ import assert from "node:assert/strict";
 import { generateKeyPairSync, sign, webcrypto } from "node:crypto";
 
 import { connect } from "../../../web/assets/desk/core/index.js";
+import { hex } from "../../../web/assets/desk/core/input.js";
+import { posted, seal } from "../../../web/assets/desk/core/seal.js";
 import { newLedger, serve, startNode } from "../../driver/index.js";
 
 globalThis.crypto ??= webcrypto;
@@ -103,4 +105,11 @@ export async function report(room, claim, text) {
   const [, team] = (await (await fetch(url)).text()).match(/value="(team1\w+)"/) ?? [];
   const body = new URLSearchParams({ text, ...(team && { team }) });
   assert.ok((await fetch(url, { method: "POST", body })).ok);
+}
+
+/** A record as a node's plan for a member would have it. */
+export async function planned({ grant }, made) {
+  const auth = hex(grant);
+  const record = await seal(newKey(), made, { auth, seq: 1, prev: [] });
+  return { id: record.id, item: posted([record])[0] };
 }

@@ -19,6 +19,7 @@ import { expect, need } from "./error.js";
 import { checkPlan } from "./guard.js";
 import { hex } from "./input.js";
 import { blankBatch } from "./rehearsal.js";
+import { now } from "./seal.js";
 import { write } from "./turns.js";
 
 /** @import { SignedRecord } from "../../verify/record.js" */
@@ -120,7 +121,7 @@ export async function signPlan(batch, request, wish) {
   const { call, rehearsal, agreed } = batch.member;
   const { at } = request;
   const isTried = Boolean(rehearsal ?? agreed);
-  const plan = await call("plan", { ...request, imagine: isTried });
+  const plan = await call("plan", { ...request, now: now(), imagine: isTried });
   /** @type {SignedRecord[]} */
   const records = plan.records.map(parsed);
   const main = records.find((record) => idOf(record) === plan.id);

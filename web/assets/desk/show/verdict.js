@@ -193,7 +193,7 @@ export const wordingChanges = (before, after) =>
 export const sourceChanges = (before, after) =>
   changesBox(
     "changes.source",
-    h("p", "small", placeLink(after.place, after.title)),
+    h("p", "small", said(titleOf(after.place, after.title))),
     swap(t(`source.${before.stance}`), t(`source.${after.stance}`)),
     swap(before.title, after.title),
     textChanges(before.place.quote, after.place.quote),
