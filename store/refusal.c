@@ -88,6 +88,9 @@ static const struct {
     [STORE_REFUSAL_NEEDS_CAUSE] =
         {"needs-cause",
          "Say whether this is a minor edit, an update or a correction."},
+    [STORE_REFUSAL_REPLACES_SEVERAL] =
+        {"several",
+         "This replaces several published verdicts, so it is not minor."},
     [STORE_REFUSAL_NOT_MINOR] =
         {"not-minor",
          "A changed rating, speaker or number is never a minor edit."},

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../report.h"
+#include "../terminal/lines.h"
 #include "../write/statement.h"
 #include "formats/text/display.h"
 #include "store/fact_check/wordings.h"
@@ -7,6 +8,12 @@
 #include "workflow/takedown_reason.h"
 
 #include <stdlib.h>
+
+struct request {
+    struct assay_id id; /* It stands first, for cli_statement_record. */
+    uint64_t first_lsn; /* Of the retractions of --undo. */
+    uint64_t last_lsn;
+};
 
 static void plan_down(struct cli_statement *statement, struct store_act *act,
                       struct assay_bytes reason)
@@ -27,8 +34,26 @@ static void plan_down(struct cli_statement *statement, struct store_act *act,
 static void plan_undo(struct cli_statement *statement, struct store_act *act,
                       struct assay_bytes text)
 {
+    struct request *request = statement->request;
+
     (void)text;
-    store_act_show_again(act, statement->request);
+    request->first_lsn = store_view_last_lsn(store_act_view(act)) + 1;
+    store_act_show_again(act, &request->id);
+    request->last_lsn = store_view_last_lsn(store_act_view(act));
+}
+
+/* Each takedown has its own retraction, and the first is printed already. */
+static void print_further_ids(struct store_view *view,
+                              const struct request *request)
+{
+    struct store_row row;
+
+    for (uint64_t lsn = request->first_lsn + 1;
+         lsn <= request->last_lsn &&
+         store_view_by_lsn(view, lsn, &row) == ASSAY_OK;
+         lsn++) {
+        cli_print_id(ASSAY_ID_RECORD, row.record.id.hash);
+    }
 }
 
 static void warn(struct cli_statement *statement, struct store_act *act)
@@ -72,6 +97,9 @@ static void tell_other_covers(struct cli_statement *statement,
             CLI_DONE) {
         return;
     }
+    if (code == CLI_DONE) {
+        print_further_ids(room.view, statement->request);
+    }
     if (store_wordings_public(room.view, shown, &published) == ASSAY_OK) {
         shown = &published;
     }
@@ -106,13 +134,13 @@ static enum cli_exit run(struct cli_context *context,
                                                    .plan = plan_undo,
                                                    .then = tell_other_covers};
     const bool undoes = cli_args_has(args, "undo");
-    struct assay_id id;
+    struct request request = {.first_lsn = 0};
 
     if (undoes && cli_args_has(args, "reason")) {
         cli_report("--undo keeps no reason. Leave --reason out.");
         return CLI_USAGE;
     }
-    return cli_statement_make(context, args, undoes ? &undo : &down, &id);
+    return cli_statement_make(context, args, undoes ? &undo : &down, &request);
 }
 
 static const struct cli_option options[] = {

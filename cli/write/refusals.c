@@ -201,6 +201,10 @@ static const struct row {
     {STORE_REFUSAL_NEEDS_CAUSE, CLI_USAGE, NULL,
      "readers have this check, so say what the edit is: --minor, --update TEXT "
      "or --correction TEXT."},
+    {STORE_REFUSAL_REPLACES_SEVERAL, CLI_REFUSED, NULL,
+     "the edit would replace several published verdicts, so it is not minor. "
+     "Compare them with assay chain, and use --correction TEXT or --update "
+     "TEXT."},
     {STORE_REFUSAL_NOT_MINOR, CLI_REFUSED, NULL,
      "the change of \"{field}\" is not minor: a changed rating, speaker or "
      "number never is. Use --correction TEXT or --update TEXT."},

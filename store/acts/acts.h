@@ -131,7 +131,8 @@ struct store_evidence {
 struct store_judgement {
     struct assay_id claim;
     /* While the rating stays, an absent label, lang, review_url or published
-     * is that of the replaced verdict. An empty text stands for none. */
+     * is that of the replaced verdict; an update takes no date. An empty
+     * text stands for none. */
     struct assay_verdict verdict;
     struct store_evidence evidence;
     /* NULL: all the team's verdicts and drafts, on any wording. */
@@ -193,6 +194,7 @@ struct store_edit {
     size_t source_count;
     enum store_edit_cause cause;
     struct assay_bytes note; /* For readers of an update or correction. */
+    bool resends; /* A verdict that waits is signed again, even unchanged. */
 };
 
 /* Signs all that follows from an edit, so that it goes out in one publication.

@@ -134,6 +134,8 @@ static void check_minor(const struct store_editing *editing)
     const struct store_edited_verdict *verdicts = editing->verdicts;
     const char *field = NULL;
 
+    (void)store_act_need(editing->act, editing->public_count <= 1,
+                         STORE_REFUSAL_REPLACES_SEVERAL, NULL);
     if (claims[STORE_PUBLIC].is_there) {
         field = assay_minor_claim_obstacle(&claims[STORE_NEWEST].fields,
                                            &claims[STORE_PUBLIC].fields);
@@ -227,11 +229,15 @@ static bool needs_verdict(const struct store_editing *editing,
         store_editing_cites_differ(editing, STORE_NEWEST)) {
         return true;
     }
-    if (!published->is_there || assay_id_equal(&newest->id, &published->id)) {
+    if (!published->is_there) {
+        return editing->edit->resends;
+    }
+    if (assay_id_equal(&newest->id, &published->id)) {
         return change.cause != ASSAY_CAUSE_NONE &&
                !assay_bytes_equal(change.what, newest->fields.change.what);
     }
-    return change.cause != newest->fields.change.cause ||
+    return editing->edit->resends ||
+           change.cause != newest->fields.change.cause ||
            !assay_bytes_equal(change.what, newest->fields.change.what) ||
            store_draft_names(&newest->named, ASSAY_REL_MINOR_EDIT_OF,
                              &published->id) !=
@@ -272,7 +278,9 @@ static struct assay_id put_verdict(struct store_editing *editing,
     } else if (verdict.label.data == NULL &&
                published->fields.rating == verdict.rating &&
                published->fields.label.len == 0) {
-        verdict.label = assay_buffer_bytes(&published->word);
+        verdict.label = is_explained(decision)
+                            ? assay_buffer_bytes(&published->word)
+                            : ASSAY_BYTES_NONE;
     } else if (verdict.label.data == NULL) {
         verdict.label = store_act_label(act, verdict.rating);
     }

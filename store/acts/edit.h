@@ -48,7 +48,8 @@ struct store_editing {
     const struct store_edit *edit;
     struct store_edited_claim claims[STORE_VERSIONS];
     struct store_edited_verdict verdicts[STORE_VERSIONS];
-    bool is_covered; /* The public verdict alone is hidden or taken down. */
+    size_t public_count; /* Laptops that were offline may each publish one. */
+    bool is_covered;     /* The public verdict alone is hidden or taken down. */
     struct store_draft draft; /* The next verdict, without its claim. */
 };
 

@@ -171,6 +171,8 @@ static void read_verdicts(struct store_editing *editing,
         copy_verdict(act, &published->item.id, &verdicts[STORE_PUBLIC]);
     }
     for (size_t i = 0; i < succession->count; i++) {
+        editing->public_count +=
+            store_succession_is_public(succession->open[i]);
         store_act_name(act, &editing->draft, ASSAY_REL_SUPERSEDES,
                        &succession->open[i]->item.id);
     }

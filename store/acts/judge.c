@@ -92,12 +92,24 @@ static void hint_at_rest(struct store_act *act,
     }
 }
 
-/* From the newest replaced verdict that has the same rating. */
+/* What readers have goes before a draft. */
+static bool goes_before(const struct store_chain_verdict *a,
+                        const struct store_chain_verdict *b)
+{
+    const bool is_public = store_succession_is_public(a);
+
+    return is_public != store_succession_is_public(b)
+               ? is_public
+               : a->item.row->lsn > b->item.row->lsn;
+}
+
+/* From a replaced verdict that has the same rating. An update is news, so it
+ * doesn't take the date. */
 static void inherit(const struct store_succession *succession,
                     const struct store_draft *draft,
                     struct assay_verdict *verdict)
 {
-    const struct store_chain_verdict *newest = NULL;
+    const struct store_chain_verdict *giver = NULL;
 
     for (size_t i = 0; i < succession->count; i++) {
         const struct store_chain_verdict *old = succession->open[i];
@@ -105,15 +117,18 @@ static void inherit(const struct store_succession *succession,
         if (old->item.rating == verdict->rating &&
             store_succession_is_latest(old) &&
             store_draft_names(draft, ASSAY_REL_SUPERSEDES, &old->item.id) &&
-            (newest == NULL || old->item.row->lsn > newest->item.row->lsn)) {
-            newest = old;
+            (giver == NULL || goes_before(old, giver))) {
+            giver = old;
         }
     }
-    if (newest != NULL) {
-        fill_in(&verdict->label, newest->item.word);
-        fill_in(&verdict->lang, newest->verdict.lang);
-        fill_in(&verdict->review_url, newest->verdict.review_url);
-        fill_in(&verdict->published, newest->verdict.published);
+    if (giver == NULL) {
+        return;
+    }
+    fill_in(&verdict->label, giver->item.word);
+    fill_in(&verdict->lang, giver->verdict.lang);
+    fill_in(&verdict->review_url, giver->verdict.review_url);
+    if (verdict->change.cause != ASSAY_CAUSE_NEW_FACTS) {
+        fill_in(&verdict->published, giver->verdict.published);
     }
 }
 

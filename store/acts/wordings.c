@@ -123,14 +123,22 @@ static void check_rewording(struct store_act *act, const struct assay_id *claim,
     store_chain_free(old);
 }
 
-/* A retraction is final. A text that is erased can be given anew. */
+/* A retraction is final. A text that is erased can be given anew, and so can a
+ * discarded draft of which readers have no wording. */
 bool store_act_may_reword(struct store_act *act, const struct store_item *claim)
 {
+    struct assay_id published;
+    const bool is_private =
+        claim->is_waiting &&
+        !store_act_found(act, store_wordings_public(store_act_view(act),
+                                                    &claim->id, &published));
+
     return store_act_need(act, store_act_is_own(act, claim),
                           STORE_REFUSAL_OTHER_DESK, &claim->id) &&
-           store_act_need(
-               act, !claim->is_retracted || claim->body != STORE_BODY_HELD,
-               STORE_REFUSAL_DROPPED, &claim->id);
+           store_act_need(act,
+                          !claim->is_retracted ||
+                              claim->body != STORE_BODY_HELD || is_private,
+                          STORE_REFUSAL_DROPPED, &claim->id);
 }
 
 /* The note is for readers of a published wording. On the link to a draft it

@@ -240,7 +240,8 @@ static void edit(const struct reader *reader)
         .sources = sources,
         .source_count = count,
         .cause = (enum store_edit_cause)read_choice(reader, "cause", causes),
-        .note = reader->text};
+        .note = reader->text,
+        .resends = is_true(reader, "resends")};
 
     for (size_t i = 0; sources != NULL && i < count; i++) {
         (void)read_source(reader, json_array_get(list, i), &sources[i]);
@@ -350,6 +351,7 @@ void web_plan_run(const json_t *request, struct store_act *act)
                                 json_object_get(request, "text")))};
 
     act->publishes = is_true(&reader, "publish");
+    act->makes_drafts |= is_true(&reader, "waits");
     act->at_s = (uint64_t)at_s;
     (void)store_act_need(act, !has(request, "at") || at_s > 0,
                          STORE_REFUSAL_PAST, NULL);

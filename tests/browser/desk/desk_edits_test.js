@@ -143,7 +143,7 @@ await step("an edit of claim and source waits for an editor, and goes out as one
   await look(ann, "real-page");
   await ann.confirm("publish");
   assert.match(await publicPage(), /<title>False – Claim: A child sank the pier[^]*List of piers[^]*It lists two piers/);
-  assert.doesNotMatch(await publicPage(), /was withdrawn/);
+  assert.equal((await publicPage()).match(/.*was withdrawn.*/)?.[0], undefined);
 });
 
 await step("a verdict on the new wording replaces the old one", async () => {

@@ -150,8 +150,8 @@ await check("a published claim and source are edited", async () => {
 await check("an edit of a source has the same effect a second later", async () => {
   const { claim, cited, verdict } = await published("Sleds fly.");
   await eve.chain(claim);
-  const sources = [{ id: cited, note: "See item 4." }];
-  const edit = (d) => d.edit({ claim, from: verdict, sources, cause: "minor", publish: true });
+  await eve.editSource(cited, { stance: "refutes", note: "See item 4.", waits: true });
+  const edit = (d) => d.edit({ claim, from: verdict, cause: "minor", publish: true });
   const trial = await eve.effect(edit);
   assert.deepEqual(trial.effect.stays, []);
   await signingSlowly(eve, () => edit(eve.agreeing(trial)));

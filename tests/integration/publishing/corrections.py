@@ -8,7 +8,7 @@ import pathlib
 import re
 import shutil
 
-from driver import check, main, new_ledger, next_second
+from driver import check, main, new_desk, new_ledger, next_second
 from integration.publishing.drafts import (Check, new_reader, ratings_of, staffed_desk,
                                            write_claim, write_verdict)
 
@@ -148,6 +148,16 @@ def a_verdict_keeps_its_word(folder, _):
               "the word is not signed")
 
 
+def a_new_verdict_keeps_its_article_and_an_update_gets_a_new_date(folder, _):
+    desk = new_desk(folder)
+    claim = desk.run("claim", "add", "--text", "The ferry is free.")
+    words = ("verdict", "add", claim, "--rating", "false", "--rationale", "No.")
+    desk.run(*words, "--review-url", URL, "--published", "2024-03-01")
+    for cause, date in ("--correction", "2024-03-01"), ("--update", None):
+        body = desk.json("show", desk.run(*words, cause, "So."))["body"]
+        check((body["review_url"], body["published"]) == (URL, date), body)
+
+
 if __name__ == "__main__":
     main([
         each_change_is_shown_with_its_day,
@@ -156,4 +166,5 @@ if __name__ == "__main__":
         the_note_of_a_replaced_correction_stays_inside,
         crossed_signoffs_leave_the_old_verdict,
         a_verdict_keeps_its_word,
+        a_new_verdict_keeps_its_article_and_an_update_gets_a_new_date,
     ])

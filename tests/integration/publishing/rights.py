@@ -84,7 +84,8 @@ def evidence_and_wording_are_guarded_where_nothing_waits(folder, _):
     desk.by("cyd", "takedown", claim)
     mended = desk.by("ben", "claim", "correct", claim, "--text", "Wombat Pier sinks.")
     same(found_in(site_of(desk), {"Wombat"}), set())
-    desk.by("cyd", "takedown", claim, "--undo")
+    desk.by("cyd", "takedown", claim)
+    same(len(desk.by("cyd", "takedown", claim, "--undo").split()), 2)
     desk.by("cyd", "publish", mended)
     check("Wombat" in title_of(desk, claim), title_of(desk, claim))
 

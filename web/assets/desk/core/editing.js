@@ -37,6 +37,7 @@ import { write } from "./turns.js";
  * @property {(SourceEdit & {id: string})[]} [sources]
  * @property {string} [cause]
  * @property {Typed} [what]
+ * @property {boolean} [resends] Signs a waiting verdict again, even unchanged.
  * @property {boolean} [publish]
  * @property {number | null} [at]
  */
@@ -128,15 +129,16 @@ function changedSource(entry, typed, names) {
  * Gives the id of the new wording.
  * @param {Member} member
  * @param {string} id
- * @param {Wording & {note?: Typed}} typed
+ * @param {Wording & {note?: Typed, waits?: boolean}} typed
  */
 export async function reword(member, id, typed) {
   const from = recordOf(await entryOfKind(member, id, "claim"));
   const { fields } = changedClaim(from, typed, ["text", "speaker", "said"]);
   const text = input.text("note", typed.note);
-  const request = { act: "reword", id, claim: encoded(fields), text };
+  const how = { text, waits: typed.waits };
+  const request = { act: "reword", id, claim: encoded(fields), ...how };
 
-  return (await act(member, request, { claim: { fields }, text })).id;
+  return (await act(member, request, { claim: { fields }, ...how })).id;
 }
 
 /** @type {(m: Member, theirs: string, c: drafts.Claim) => Promise<string>} */
@@ -219,6 +221,7 @@ export const edit = (member, typed) =>
 
     return signPlan(batch, {
       ...{ act: "edit", id, from, cause, text, publish, at },
+      resends: typed.resends,
       claim: givenIn(wording).length > 0 ? encoded(claim.fields) : undefined,
       verdict: hasVerdict ? encoded(verdict.fields) : undefined,
       ...(hasVerdict && { cites: verdict.cites, basis: verdict.basis }),

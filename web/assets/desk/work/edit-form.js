@@ -48,6 +48,7 @@ function ratingsFor({ published, carried }) {
 /** @param {Check} check A new check opens on its rating. */
 function claimPart(check) {
   const part = folded("judge.claim", claimFields({ rows: 2 }));
+  part.className = "claim-fields";
   part.toggleAttribute("open", hasReaders(check) || check.drafts.length > 0);
   return mayReword(check) && part;
 }

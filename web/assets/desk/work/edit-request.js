@@ -104,4 +104,5 @@ export const editOf = (check, base, values) => ({
   ...claimEditOf(check, base, values),
   from: newestVerdict(base.check)?.record.id,
   verdict: verdictOf(check, base, values),
+  resends: true,
 });

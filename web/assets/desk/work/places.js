@@ -41,7 +41,7 @@ function askToReword(desk, { id, chain }, { key, change }, ...fields) {
   async function send(values, progress) {
     const changes = await change(values, progress);
     if (!changes) throw problem("unsent");
-    await desk.reword(id, { text, speaker, said, ...changes });
+    await desk.reword(id, { text, speaker, said, ...changes, waits: true });
   }
   return ask(key, { send, keep: `${id}/${key}` }, fields);
 }
