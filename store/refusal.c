@@ -94,6 +94,11 @@ static const struct {
     [STORE_REFUSAL_NOT_MINOR] =
         {"not-minor",
          "A changed rating, speaker or number is never a minor edit."},
+    [STORE_REFUSAL_TOO_MANY_MINOR_EDITS] =
+        {"too-many-minor-edits",
+         "This check can't have a further minor edit before its next update."},
+    [STORE_REFUSAL_TOO_MANY_WORDINGS] =
+        {"too-many-wordings", "This claim has too many wordings already."},
 };
 
 const char *store_refusal_code(enum store_refusal refusal)

@@ -71,7 +71,9 @@ enum store_refusal {
     STORE_REFUSAL_CONFLICT,
     STORE_REFUSAL_NEEDS_CAUSE,
     STORE_REFUSAL_REPLACES_SEVERAL,
-    STORE_REFUSAL_NOT_MINOR
+    STORE_REFUSAL_NOT_MINOR,
+    STORE_REFUSAL_TOO_MANY_MINOR_EDITS,
+    STORE_REFUSAL_TOO_MANY_WORDINGS
 };
 
 /* The error code of docs/engineers/desk-api.md, such as "forbidden". Several

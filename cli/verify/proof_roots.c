@@ -167,13 +167,12 @@ cli_proof_successor(const struct assay_proof *proof,
             ASSAY_OK) {
         return assay_proof_find(proof, &other.id);
     }
-    while (source->is_retracted && source->record->body.data == NULL &&
+    while (source->is_retracted &&
            view->next_naming(view->context, &source->record->id,
                              ASSAY_KIND_SOURCE, &cursor, &edit) == ASSAY_OK) {
         if (assay_record_names(&edit, ASSAY_REL_EDIT_OF, &source->record->id) &&
-            is_live(proof, &edit) &&
             is_same_team(proof, &edit, source->record) &&
-            !was_public(proof, source->record)) {
+            was_public(proof, &edit)) {
             return assay_proof_find(proof, &edit.id);
         }
     }
@@ -181,6 +180,7 @@ cli_proof_successor(const struct assay_proof *proof,
         assay_source_read(other.body, &old, NULL) != ASSAY_OK) {
         return NULL;
     }
+    cursor = 0;
     while (view->next_naming(view->context, claim, ASSAY_KIND_SOURCE, &cursor,
                              &other) == ASSAY_OK) {
         if (assay_trace_is_same_evidence(&old, &other) &&
@@ -213,8 +213,7 @@ bool cli_proof_has_later_version(const struct assay_proof *proof,
            view->next_naming(view->context, claim, ASSAY_KIND_SOURCE, &cursor,
                              &other) == ASSAY_OK) {
         if (is_later(&other, record) && is_same_team(proof, &other, record) &&
-            (assay_record_names(&other, ASSAY_REL_EDIT_OF, &record->id) ||
-             assay_trace_may_be_same_evidence(source, &other))) {
+            assay_trace_may_be_same_evidence(source, &other)) {
             return true;
         }
     }

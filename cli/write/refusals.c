@@ -52,7 +52,8 @@ static const struct row {
      "that verdict belongs to another team. You can approve only verdicts of "
      "your own team."},
     {STORE_REFUSAL_OTHER_DESK, CLI_REFUSED, "edit",
-     "{id} belongs to another team, which alone can edit it."},
+     "{id} belongs to another team, which alone can edit it. To object to it: "
+     "assay challenge {id}"},
     {STORE_REFUSAL_OTHER_DESK, CLI_REFUSED, NULL,
      "{id} belongs to another team, which alone can publish it."},
     {STORE_REFUSAL_OWN_VERDICT, CLI_REFUSED, NULL,
@@ -80,7 +81,8 @@ static const struct row {
      "{id} was withdrawn, and a retraction can't be undone. To check the claim "
      "again: assay claim add"},
     {STORE_REFUSAL_DROPPED, CLI_REFUSED, "edit",
-     "{id} was withdrawn or erased, so it can't be edited. Nothing was saved."},
+     "{id} was withdrawn or erased, so it can't be edited. Write a new one "
+     "instead. See: assay help {kind} add"},
     {STORE_REFUSAL_DROPPED, CLI_REFUSED, NULL,
      "{id} was withdrawn, erased or replaced, so it can't be published. See: "
      "assay list waiting"},
@@ -163,7 +165,8 @@ static const struct row {
      "--correction and --update need an earlier verdict to replace, and this "
      "verdict replaces none. Leave out that option, or --beside."},
     {STORE_REFUSAL_OTHER_CLAIM, CLI_REFUSED, "edit",
-     "--from: that verdict is not your team's on this claim."},
+     "--from: that verdict is not your team's on this claim. Name one that is, "
+     "or leave out --from."},
     {STORE_REFUSAL_OTHER_CLAIM, CLI_REFUSED, NULL,
      "--supersedes: that verdict is about another claim."},
     {STORE_REFUSAL_BASIS_IS_OWN, CLI_REFUSED, NULL,
@@ -182,7 +185,8 @@ static const struct row {
      "the check would stay the same, so nothing was saved. See: assay help "
      "edit"},
     {STORE_REFUSAL_NO_VERDICT, CLI_USAGE, "edit",
-     "your team has no verdict on this claim yet. To give one: assay verdict "
+     "your team has no verdict on this claim to edit. To give one: assay "
+     "verdict "
      "add {id}"},
     {STORE_REFUSAL_NO_VERDICT, CLI_USAGE, NULL,
      "--rating RATING is required. See: assay help verdict add"},
@@ -197,7 +201,8 @@ static const struct row {
      "See: assay list waiting"},
     {STORE_REFUSAL_CONFLICT, CLI_REFUSED, NULL,
      "a colleague has changed \"{field}\" since the version that you began "
-     "from, so nothing was saved. Read the check again with assay chain."},
+     "from, so nothing was saved. Read the check again with assay chain, "
+     "then repeat the edit without --from."},
     {STORE_REFUSAL_NEEDS_CAUSE, CLI_USAGE, NULL,
      "readers have this check, so say what the edit is: --minor, --update TEXT "
      "or --correction TEXT."},
@@ -206,8 +211,14 @@ static const struct row {
      "Compare them with assay chain, and use --correction TEXT or --update "
      "TEXT."},
     {STORE_REFUSAL_NOT_MINOR, CLI_REFUSED, NULL,
-     "the change of \"{field}\" is not minor: a changed rating, speaker or "
-     "number never is. Use --correction TEXT or --update TEXT."},
+     "the change of \"{field}\" is not minor: a changed rating, speaker, date "
+     "or number never is. Use --correction TEXT or --update TEXT."},
+    {STORE_REFUSAL_TOO_MANY_MINOR_EDITS, CLI_REFUSED, NULL,
+     "this check has had too many edits for another minor one. Use --update "
+     "TEXT or --correction TEXT."},
+    {STORE_REFUSAL_TOO_MANY_WORDINGS, CLI_REFUSED, NULL,
+     "this claim has too many wordings for another one. Enter the new one as a "
+     "claim of its own: assay claim add"},
 };
 
 static bool fits(const struct row *row, const struct store_outcome *outcome,

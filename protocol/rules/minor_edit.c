@@ -7,13 +7,14 @@
 #include "retraction.h"
 #include "trace.h"
 
-/* The zero of each script's ten digits, in Unicode's basic plane. */
+/* The zero of each script's ten digits, in Unicode's basic plane, and Adlam's.
+ */
 static const uint32_t zeros[] = {
     0x0030, 0x0660, 0x06f0, 0x07c0, 0x0966, 0x09e6, 0x0a66, 0x0ae6,
     0x0b66, 0x0be6, 0x0c66, 0x0ce6, 0x0d66, 0x0de6, 0x0e50, 0x0ed0,
     0x0f20, 0x1040, 0x1090, 0x17e0, 0x1810, 0x1946, 0x19d0, 0x1a80,
     0x1a90, 0x1b50, 0x1bb0, 0x1c40, 0x1c50, 0xa620, 0xa8d0, 0xa900,
-    0xa9d0, 0xa9f0, 0xaa50, 0xabf0, 0xff10};
+    0xa9d0, 0xa9f0, 0xaa50, 0xabf0, 0xff10, 0x1e950};
 
 static bool is_digit(uint32_t c)
 {
@@ -23,10 +24,13 @@ static bool is_digit(uint32_t c)
             return true;
         }
     }
-    /* Raised digits, fractions and the numerals of Chinese and Japanese. */
-    return assay_text_is_in(
-        c, U"\u00b2\u00b3\u00b9\u00bc\u00bd\u00be\u3007\u4e00\u4e8c\u4e09\u56db"
-           U"\u4e94\u516d\u4e03\u516b\u4e5d");
+    /* Raised digits, fractions, and East Asian numerals. */
+    return (c >= 0x2074 && c <= 0x2079) || (c >= 0x2150 && c <= 0x215e) ||
+           assay_text_is_in(
+               c, U"\u00b2\u00b3\u00b9\u2070\u00bc\u00bd\u00be\u3007\u96f6"
+                  U"\u4e00\u4e8c\u4e24\u5169\u4e09\u56db\u4e94\u516d\u4e03"
+                  U"\u516b\u4e5d\u5341\u767e\u5343\u4e07\u842c\u4ebf\u5104"
+                  U"\u5146");
 }
 
 static bool has_digit_at(struct assay_bytes text, size_t pos)
@@ -34,8 +38,8 @@ static bool has_digit_at(struct assay_bytes text, size_t pos)
     return pos < text.len && is_digit(assay_text_next(text, &pos));
 }
 
-/* RECORDS 12.12: "A number is a run of digits, with each full stop, comma or
- * minus sign that stands directly before a digit." Empty at the end. */
+/* A number is a run of digits, with each separator or minus sign that stands
+ * directly before a digit. Empty at the end. */
 static struct assay_bytes next_number(struct assay_bytes text, size_t *pos)
 {
     struct assay_bytes number = ASSAY_BYTES_NONE;
@@ -45,7 +49,8 @@ static struct assay_bytes next_number(struct assay_bytes text, size_t *pos)
         const uint32_t c = assay_text_next(text, pos);
 
         if (is_digit(c) ||
-            (assay_text_is_in(c, U".,-\u2212") && has_digit_at(text, *pos))) {
+            (assay_text_is_in(c, U".,-\u2212\u066b\u066c\uff0e") &&
+             has_digit_at(text, *pos))) {
             number.data = number.len == 0 ? text.data + start : number.data;
             number.len += *pos - start;
         } else if (number.len > 0) {
@@ -75,6 +80,49 @@ static bool read_verdict(const struct assay_record *record,
 {
     return record->body.data != NULL &&
            assay_verdict_read(record->body, verdict_out, NULL) == ASSAY_OK;
+}
+
+static bool read_claim(const struct assay_record *record,
+                       struct assay_claim *claim_out)
+{
+    return record->body.data != NULL &&
+           assay_claim_read(record->body, claim_out, NULL) == ASSAY_OK;
+}
+
+/* True also if one of them can't be read. */
+static bool claims_allow_minor(const struct assay_record *claim,
+                               const struct assay_record *earlier)
+{
+    struct assay_claim now;
+    struct assay_claim then;
+
+    return !read_claim(claim, &now) || !read_claim(earlier, &then) ||
+           assay_minor_claim_obstacle(&now, &then) == NULL;
+}
+
+/* ASSAY_E_NOT_FOUND if the verdicts' claims differ by more than a minor edit.
+ */
+static enum assay_err compare_claims(const struct assay_log_view *view,
+                                     const struct assay_record *verdict,
+                                     const struct assay_record *earlier)
+{
+    const struct assay_id *on = assay_record_about(verdict, ASSAY_REL_ON);
+    const struct assay_id *old = assay_record_about(earlier, ASSAY_REL_ON);
+    struct assay_record now;
+    struct assay_record then;
+
+    if (on == NULL || old == NULL || assay_id_equal(on, old)) {
+        return ASSAY_OK;
+    }
+    enum assay_err err = view->load(view->context, on, &now);
+
+    if (err == ASSAY_OK) {
+        err = view->load(view->context, old, &then);
+    }
+    if (err == ASSAY_OK && !claims_allow_minor(&now, &then)) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    return assay_allow_not_found(err);
 }
 
 /* Otherwise a desk could undo a correction by mending the version before it.
@@ -182,6 +230,16 @@ const char *assay_minor_source_obstacle(const struct assay_source *now,
                : "place";
 }
 
+bool assay_minor_is_wording_of(const struct assay_record *claim,
+                               const struct assay_record *earlier)
+{
+    const struct assay_id *id =
+        assay_record_about(claim, ASSAY_REL_MINOR_EDIT_OF);
+
+    return id != NULL && assay_id_equal(id, &earlier->id) &&
+           claims_allow_minor(claim, earlier);
+}
+
 enum assay_err assay_minor_edit_of(const struct assay_log_view *view,
                                    struct assay_validity *validity,
                                    const struct assay_record *verdict,
@@ -207,7 +265,10 @@ enum assay_err assay_minor_edit_of(const struct assay_log_view *view,
          assay_minor_verdict_obstacle(&now, &then) != NULL)) {
         return ASSAY_E_NOT_FOUND;
     }
-    err = replaces_only_drafts(view, validity, verdict, earlier_out);
+    err = compare_claims(view, verdict, earlier_out);
+    if (err == ASSAY_OK) {
+        err = replaces_only_drafts(view, validity, verdict, earlier_out);
+    }
     return err == ASSAY_OK ? continues(view, validity, verdict, earlier_out)
                            : err;
 }

@@ -23,6 +23,11 @@ const char *assay_minor_verdict_obstacle(const struct assay_verdict *now,
 const char *assay_minor_source_obstacle(const struct assay_source *now,
                                         const struct assay_source *then);
 
+/* Whether a claim calls itself a minor edit of another, and their texts, if
+ * both can be read, allow that. */
+bool assay_minor_is_wording_of(const struct assay_record *claim,
+                               const struct assay_record *earlier);
+
 /* Finds the version of which a verdict is a minor edit, whether the two were
  * public or not. ASSAY_E_NOT_FOUND, the view's errors and ASSAY_E_NOMEM;
  * *earlier_out is then undefined. */

@@ -136,7 +136,8 @@ static bool was_taken_back(const struct search_filter *filter,
     return is_asked_for(filter, verdict) && !verdict->item.is_waiting &&
            verdict->item.validity.state == ASSAY_STANDS &&
            (store_history_is_taken_back(whole, verdict) ||
-            (verdict->is_current && verdict->part == ASSAY_PART_NONE)) &&
+            (verdict->is_current && verdict->part == ASSAY_PART_NONE &&
+             store_history_moved_to(whole, verdict) == NULL)) &&
            !store_history_is_copied(whole, &verdict->item) &&
            shows(filter, verdict->item.row);
 }

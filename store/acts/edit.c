@@ -13,6 +13,12 @@
 #include <stdlib.h>
 #include <time.h>
 
+/* So many versions fit on a check's page, however they are spread over its
+ * wordings. The first of them has the note and the objections. */
+#define MINOR_EDITS_MAX 30
+/* The rest of a check's joined claims is for other desks' links. */
+#define WORDINGS_MAX (ASSAY_JOINED_ALL_MAX - ASSAY_JOINED_MAX)
+
 #define DAY_S 86400
 #define DAY_SIZE sizeof("YYYY-MM-DD")
 
@@ -66,7 +72,9 @@ static bool merge_claim(struct store_editing *editing)
     }
     return store_merge_claim(act, &from->fields, wanted, &newest->fields) &&
            store_act_find(act, &newest->id, 0, &claim) &&
-           store_act_may_reword(act, &claim.item);
+           store_act_may_reword(act, &claim.item) &&
+           store_act_need(act, editing->wording_count < WORDINGS_MAX,
+                          STORE_REFUSAL_TOO_MANY_WORDINGS, NULL);
 }
 
 /* The old rating's word must not stand beside a new rating. */
@@ -128,6 +136,20 @@ static bool changes_verdict(const struct store_editing *editing)
            store_editing_cites_more(editing, STORE_PUBLIC);
 }
 
+static size_t count_minor_edits(struct store_act *act, struct assay_id verdict)
+{
+    struct store_target version;
+    size_t count = 0;
+
+    while (count < MINOR_EDITS_MAX &&
+           store_act_find(act, &verdict, 0, &version) &&
+           version.item.publication.is_moved) {
+        verdict = version.item.publication.moved_from;
+        count++;
+    }
+    return count;
+}
+
 static void check_minor(const struct store_editing *editing)
 {
     const struct store_edited_claim *claims = editing->claims;
@@ -147,6 +169,12 @@ static void check_minor(const struct store_editing *editing)
     }
     (void)store_act_need_field(editing->act, field == NULL,
                                STORE_REFUSAL_NOT_MINOR, field);
+    (void)store_act_need(
+        editing->act,
+        !verdicts[STORE_PUBLIC].is_there ||
+            count_minor_edits(editing->act, verdicts[STORE_PUBLIC].id) <
+                MINOR_EDITS_MAX,
+        STORE_REFUSAL_TOO_MANY_MINOR_EDITS, NULL);
 }
 
 static bool is_explained(const struct decision *decision)
@@ -325,6 +353,28 @@ static void decide(struct store_editing *editing, struct decision *decision)
     settle_cause(editing, decision);
 }
 
+/* Readers would take the verdict for an unexplained change if they ignored its
+ * mark, as after a rewording that left the verdict behind. */
+static void check_mark(struct store_act *act, const struct assay_id *id)
+{
+    struct assay_validity *validity = NULL;
+    struct store_target verdict;
+    struct assay_record earlier;
+
+    if (store_act_find(act, id, 0, &verdict) &&
+        assay_record_about(&verdict.row.record, ASSAY_REL_MINOR_EDIT_OF) !=
+            NULL &&
+        store_act_ok(act,
+                     store_view_validity(store_act_view(act), &validity))) {
+        const enum assay_err err =
+            assay_minor_edit_of(store_view_logs(store_act_view(act)), validity,
+                                &verdict.row.record, &earlier);
+
+        (void)store_act_need_field(act, store_act_found(act, err),
+                                   STORE_REFUSAL_NOT_MINOR, "verdict");
+    }
+}
+
 /* Returns whether there is anything to publish. */
 static bool sign(struct store_editing *editing, struct decision *decision)
 {
@@ -348,6 +398,7 @@ static bool sign(struct store_editing *editing, struct decision *decision)
     }
     if (needs_verdict(editing, decision, &claim)) {
         decision->last = put_verdict(editing, decision, &claim);
+        check_mark(act, &decision->last);
         return true;
     }
     return has_wording || decision->has_new_sources;

@@ -48,6 +48,7 @@ struct store_editing {
     const struct store_edit *edit;
     struct store_edited_claim claims[STORE_VERSIONS];
     struct store_edited_verdict verdicts[STORE_VERSIONS];
+    size_t wording_count;
     size_t public_count; /* Laptops that were offline may each publish one. */
     bool is_covered;     /* The public verdict alone is hidden or taken down. */
     struct store_draft draft; /* The next verdict, without its claim. */

@@ -43,10 +43,11 @@ static void read_claims(struct store_editing *editing)
 
     (void)store_act_need(act, is_own || !newest.item.is_waiting,
                          STORE_REFUSAL_TEXT_MISSING, &newest.item.id);
-    if (is_own) {
-        (void)store_act_ok(act, store_wordings_find(store_act_view(act),
-                                                    &editing->edit->claim,
-                                                    STORE_FOR_DESK, &wordings));
+    if (is_own &&
+        store_act_ok(act, store_wordings_find(store_act_view(act),
+                                              &editing->edit->claim,
+                                              STORE_FOR_DESK, &wordings))) {
+        editing->wording_count = wordings.all.count;
     }
     copy_claim(act, &editing->edit->claim, &claims[STORE_FROM]);
     copy_claim(act, &wordings.current, &claims[STORE_NEWEST]);

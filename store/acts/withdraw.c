@@ -76,6 +76,25 @@ static void add_due(const struct withdrawing *withdrawing,
     }
 }
 
+/* For readers, a verdict and its minor edits are one. */
+static void list_mended(const struct withdrawing *withdrawing,
+                        const struct store_item *named,
+                        struct assay_buffer *ids)
+{
+    const bool erases = withdrawing->request->eraser != NULL;
+    struct assay_publication publication = named->publication;
+    struct store_target earlier;
+
+    while (publication.is_minor_edit &&
+           store_act_find(withdrawing->act, &publication.moved_from, 0,
+                          &earlier)) {
+        if (is_due(withdrawing, &earlier.item, erases)) {
+            SYSTEM_ARRAY_ADD(ids, earlier.item.id);
+        }
+        publication = earlier.item.publication;
+    }
+}
+
 static void list_parts(const struct withdrawing *withdrawing,
                        const struct store_item *named, struct assay_buffer *ids)
 {
@@ -95,6 +114,9 @@ static void list_parts(const struct withdrawing *withdrawing,
                             store_parts_gather(store_act_view(act),
                                                &request->id, reach, &parts))) {
         add_due(withdrawing, &parts.own, erases, ids);
+    }
+    if (request->reach == STORE_WITH_COPIES) {
+        list_mended(withdrawing, named, ids);
     }
     store_parts_clear(&parts);
 }

@@ -222,6 +222,7 @@ struct store_chain_source {
     /* It has no successor, but its desk entered it again. That version is
      * retracted, too, or may not be read. */
     bool has_later_version;
+    bool has_successor;
 };
 
 struct store_chain_verdict {

@@ -54,9 +54,9 @@ static enum assay_err find_entered_again(struct store_chain_walk *walk,
     return err;
 }
 
-/* Readers never had the draft, so they lose nothing if its edit differs. */
+/* The version that names a source. Only a draft has a draft as its next one. */
 static enum assay_err find_edit(struct store_chain_walk *walk,
-                                const struct store_item *draft,
+                                const struct store_item *source,
                                 struct assay_id *id_out)
 {
     struct store_item item;
@@ -64,19 +64,47 @@ static enum assay_err find_edit(struct store_chain_walk *walk,
     uint64_t lsn = 0;
     enum assay_err err;
 
-    while ((err = store_refs_next(walk->view, &draft->id, ASSAY_KIND_SOURCE,
+    while ((err = store_refs_next(walk->view, &source->id, ASSAY_KIND_SOURCE,
                                   &lsn, &row)) == ASSAY_OK &&
            (err = store_item_fill(walk->view, &row, false, &item)) ==
                ASSAY_OK) {
-        if (assay_record_names(&row.record, ASSAY_REL_EDIT_OF, &draft->id) &&
-            is_same_team(&item, draft) &&
-            (store_item_is_live(&item) || item.publication.was_public) &&
+        if (assay_record_names(&row.record, ASSAY_REL_EDIT_OF, &source->id) &&
+            is_same_team(&item, source) &&
+            (item.publication.was_public ||
+             (source->is_waiting && store_item_is_live(&item))) &&
             store_filter_picks(walk->options->filter, &row)) {
             *id_out = item.id;
             break;
         }
     }
     return err;
+}
+
+static enum assay_err find_next_version(struct store_chain_walk *walk,
+                                        const struct store_item *source,
+                                        struct assay_id *id_out)
+{
+    if (source->is_blacked_out) {
+        struct assay_record copy = source->row->record;
+        const enum assay_err err = assay_publication_follow(
+            store_view_logs(walk->view), walk->validity, &copy);
+
+        if (err != ASSAY_OK) {
+            return err;
+        }
+        *id_out = copy.id;
+        return assay_id_equal(&copy.id, &source->id) ? ASSAY_E_NOT_FOUND
+                                                     : ASSAY_OK;
+    }
+    if (!source->is_retracted) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    const enum assay_err err = find_edit(walk, source, id_out);
+
+    return err == ASSAY_E_NOT_FOUND &&
+                   store_chain_can_read(source, ASSAY_KIND_SOURCE)
+               ? find_entered_again(walk, source, id_out)
+               : err;
 }
 
 static enum assay_err find_later_version(struct store_chain_walk *walk,
@@ -200,29 +228,26 @@ enum assay_err store_chain_successor(struct store_chain_walk *walk,
                                      const struct store_item *source,
                                      struct assay_id *id_out)
 {
-    if (source->is_blacked_out) {
-        struct assay_record copy = source->row->record;
-        const enum assay_err err = assay_publication_follow(
-            store_view_logs(walk->view), walk->validity, &copy);
+    struct store_item version;
+    struct store_row row;
+    enum assay_err err = find_next_version(walk, source, id_out);
 
-        if (err != ASSAY_OK) {
-            return err;
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    for (size_t step = 1; err == ASSAY_OK && step < ASSAY_ORIGINALS_MAX;
+         step++) {
+        struct assay_id next;
+
+        err = store_item_find(walk->view, id_out, &row, &version);
+        if (err == ASSAY_OK) {
+            err = find_next_version(walk, &version, &next);
         }
-        *id_out = copy.id;
-        return assay_id_equal(&copy.id, &source->id) ? ASSAY_E_NOT_FOUND
-                                                     : ASSAY_OK;
+        if (err == ASSAY_OK) {
+            *id_out = next;
+        }
     }
-    if (!source->is_retracted) {
-        return ASSAY_E_NOT_FOUND;
-    }
-    const enum assay_err err = source->is_waiting
-                                   ? find_edit(walk, source, id_out)
-                                   : ASSAY_E_NOT_FOUND;
-
-    return err == ASSAY_E_NOT_FOUND &&
-                   store_chain_can_read(source, ASSAY_KIND_SOURCE)
-               ? find_entered_again(walk, source, id_out)
-               : err;
+    return assay_allow_not_found(err);
 }
 
 enum assay_err store_chain_doubt(struct store_chain_walk *walk,

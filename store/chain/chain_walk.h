@@ -204,7 +204,8 @@ enum assay_err store_chain_source(struct store_chain_walk *walk,
                                   struct store_chain_source *source);
 
 /* Finds the source that has taken the place of a retracted one: its blacked-out
- * copy, or the same evidence entered again. ASSAY_E_NOT_FOUND. */
+ * copy, its edit, or the same evidence entered again; or what has succeeded
+ * that in turn. ASSAY_E_NOT_FOUND. */
 ASSAY_MUST_CHECK
 enum assay_err store_chain_successor(struct store_chain_walk *walk,
                                      const struct store_item *source,

@@ -114,6 +114,16 @@ size_t store_source_graph_find(const struct store_source_graph *graph,
 void store_source_replace(struct store_chain_source *old,
                           struct store_chain_source *successor)
 {
+    const struct store_chain_source *known = successor->replaced;
+
+    old->has_successor = true;
+    /* Several joined claims may list one source. */
+    while (known != NULL && !assay_id_equal(&known->item.id, &old->item.id)) {
+        known = known->next_replaced;
+    }
+    if (known != NULL) {
+        return;
+    }
     old->next_replaced = successor->replaced;
     successor->replaced = old;
 }

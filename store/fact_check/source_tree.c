@@ -4,6 +4,8 @@
 #include "sources.h"
 #include "system/array.h"
 
+#include <string.h>
+
 /* The sources that have no place in the tree yet; NULL for those that have. */
 struct waiting {
     const struct store_chain *whole;
@@ -45,15 +47,52 @@ static bool is_cited(const struct store_chain *whole,
     return old != NULL || is_cited_itself(whole, source);
 }
 
+/* When its first version arrived. */
+static uint64_t first_lsn(const struct store_chain_source *source)
+{
+    uint64_t lsn = source->item.row->lsn;
+
+    for (const struct store_chain_source *old = source->replaced; old != NULL;
+         old = old->next_replaced) {
+        lsn = old->item.row->lsn < lsn ? old->item.row->lsn : lsn;
+    }
+    return lsn;
+}
+
+/* Moves each new version of a source to the place of its first one. */
+static void keep_places(const struct store_chain_source **list, size_t count)
+{
+    for (size_t i = 1; i < count; i++) {
+        const struct store_chain_source *source = list[i];
+        size_t at = i;
+
+        for (size_t n = i; source->replaced != NULL && n > 0 &&
+                           list[n - 1]->source.stance == source->source.stance;
+             n--) {
+            at = first_lsn(list[n - 1]) > first_lsn(source) ? n - 1 : at;
+        }
+        memmove(list + at + 1, list + at, (i - at) * sizeof(*list));
+        list[at] = source;
+    }
+}
+
 static void gather(const struct store_chain *whole, struct assay_buffer *list)
 {
     for (int are_cited = 1; are_cited >= 0; are_cited--) {
         struct store_source_walk walk = {.whole = whole};
+        const size_t size = sizeof(const struct store_chain_source *);
+        const size_t first = list->len / size;
 
         while (store_source_next(&walk)) {
-            if (is_cited(whole, walk.source) == are_cited) {
+            if (!walk.source->has_successor &&
+                is_cited(whole, walk.source) == are_cited) {
                 SYSTEM_ARRAY_ADD(list, walk.source);
             }
+        }
+        if (list->len / size > first) {
+            const struct store_chain_source **all = system_array_items(list);
+
+            keep_places(all + first, list->len / size - first);
         }
         for (size_t i = 0; i < whole->traced_count; i++) {
             if (is_cited(whole, whole->traced[i]) == are_cited) {

@@ -117,22 +117,33 @@ enum assay_err store_wordings_public(struct store_view *view,
     return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
 }
 
+/* A blacked-out copy stands for its original. */
+static const struct store_chain *original_of(const struct store_chain *whole,
+                                             const struct store_chain *claim)
+{
+    for (size_t i = 0;
+         claim->item.publication.is_copy && i <= whole->joined_count; i++) {
+        const struct store_chain *other = store_chain_at(whole, i);
+
+        if (assay_id_equal(&other->item.id, &claim->item.publication.origin)) {
+            return other;
+        }
+    }
+    return claim;
+}
+
 /* The wording of which a claim is a minor edit; or NULL. */
 static const struct store_chain *mended_by(const struct store_chain *whole,
                                            const struct store_chain *claim)
 {
-    const struct assay_id *id =
-        assay_record_about(&claim->item.row->record, ASSAY_REL_MINOR_EDIT_OF);
+    const struct assay_record *record =
+        &original_of(whole, claim)->item.row->record;
 
-    for (size_t i = 0; id != NULL && i <= whole->joined_count; i++) {
+    for (size_t i = 0; i <= whole->joined_count; i++) {
         const struct store_chain *old = store_chain_at(whole, i);
-        const bool are_readable =
-            claim->claim.text.len > 0 && old->claim.text.len > 0;
 
-        if (assay_id_equal(&old->item.id, id) &&
-            old->current == claim->current &&
-            (!are_readable ||
-             assay_minor_claim_obstacle(&claim->claim, &old->claim) == NULL)) {
+        if (old->current == claim->current &&
+            assay_minor_is_wording_of(record, &old->item.row->record)) {
             return old;
         }
     }

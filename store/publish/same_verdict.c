@@ -4,6 +4,7 @@
 #include "../chain/chain.h"
 #include "../handle.h"
 #include "../public/cover.h"
+#include "protocol/rules/minor_edit.h"
 
 enum assay_err store_same_verdict_check(struct store_view *view,
                                         const struct assay_id *team,
@@ -39,11 +40,7 @@ static bool is_repeated(const struct assay_record *earlier,
     const struct assay_id *claim = assay_record_about(verdict, ASSAY_REL_ON);
     struct assay_verdict said[2];
 
-    /* A review passes on to a minor edit. */
-    return claim != NULL &&
-           !assay_record_names(verdict, ASSAY_REL_MINOR_EDIT_OF,
-                               &earlier->id) &&
-           !assay_record_is_on(earlier, claim) &&
+    return claim != NULL && !assay_record_is_on(earlier, claim) &&
            assay_verdict_read(earlier->body, &said[0], NULL) == ASSAY_OK &&
            assay_verdict_read(verdict->body, &said[1], NULL) == ASSAY_OK &&
            said[0].rating == said[1].rating &&
@@ -55,6 +52,15 @@ static bool is_repeated(const struct assay_record *earlier,
 bool store_same_verdict_ends_review(struct store_view *view,
                                     const struct assay_record *verdict)
 {
+    struct assay_validity *validity = NULL;
+    struct assay_record earlier;
+
+    /* A review passes on to a minor edit. */
+    if (store_view_validity(view, &validity) == ASSAY_OK &&
+        assay_minor_edit_of(store_view_logs(view), validity, verdict,
+                            &earlier) == ASSAY_OK) {
+        return false;
+    }
     for (size_t i = 0; i < verdict->payload.about_count; i++) {
         const struct assay_about *about = &verdict->payload.about[i];
         struct store_item item;

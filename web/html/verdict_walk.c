@@ -64,7 +64,8 @@ bool web_verdict_next_current(struct web_verdict_walk *walk)
 size_t web_verdict_teams(const struct store_chain *chain, size_t max,
                          const struct store_chain_verdict **verdicts_out)
 {
-    struct web_verdict_walk walk = {.whole = chain};
+    struct web_verdict_walk walk = {.whole = chain,
+                                    .first = chain->summary.lead};
     size_t count = 0;
     while (count < max && web_verdict_next_current(&walk)) {
         const struct assay_id *team =

@@ -10,8 +10,10 @@ static void write_citation(struct web_page *page,
 {
     struct web_value id = web_item_address(&source->item);
     if (!store_item_is_live(&source->item)) {
-        WEB_HTML(&page->html, "<li data-record='{}'>{source.withdrawn}</li>",
-                 id);
+        WEB_HTML(&page->html, "<li data-record='{}'>{}</li>", id,
+                 web_word(source->has_successor ? "source.edited"
+                                                : "source.withdrawn",
+                          NULL));
         return;
     }
     WEB_HTML(&page->html,

@@ -175,6 +175,13 @@ static bool begin_source(struct web_page *page, struct web_verdict_walk walk,
     const bool is_open = write_details(page, walk.whole, entry);
     const size_t len = page->html.out->len;
 
+    /* A desk must not get rid of an objection by editing its source. */
+    for (const struct store_chain_source *old = source->replaced; old != NULL;
+         old = old->next_replaced) {
+        if (old->challenges.count > 0) {
+            web_objections_write(page, walk.whole, &old->challenges);
+        }
+    }
     web_objections_write(page, walk.whole, &source->challenges);
     return is_open || page->html.out->len > len;
 }

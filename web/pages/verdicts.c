@@ -56,9 +56,12 @@ static void write_byline(struct web_page *page,
                             assay_role_name(author->validity.authority->role)));
     write_approvals(page, credit);
     if (verdict->verdict.published.len > 0) {
+        const struct store_item *dated =
+            item->publication.is_minor_edit ? author : item;
+
         WEB_HTML(html, " · {}",
                  WEB_SAY("verdict.signed",
-                         web_day(item->row->record.payload.time_s)));
+                         web_day(dated->row->record.payload.time_s)));
     }
     WEB_HTML(html, "</p>\n");
 }

@@ -8,9 +8,10 @@ import { test } from "node:test";
 import { blackOut, contactsIn } from "../../../web/assets/desk/core/blackout.js";
 import { url } from "../../../web/assets/desk/core/input.js";
 import { decode } from "../../../web/assets/verify/cbor.js";
-import { RATINGS, RATING_SIDES } from "../../../web/assets/verify/kinds.js";
+import { KIND, RATINGS, RATING_SIDES } from "../../../web/assets/verify/kinds.js";
 import { findInPassage, readPassage } from "../../../web/assets/verify/quotes.js";
 import { Refusal } from "../../../web/assets/verify/refusal.js";
+import { obstacleOf } from "../../../web/assets/verify/rules/minor-edit.js";
 
 const at = (path) => new URL(`../../../${path}`, import.meta.url);
 const load = (path) => JSON.parse(readFileSync(at(path)));
@@ -61,6 +62,19 @@ test("private details are found and become bars", () => {
   }
   for (const [words, text, barred] of bars) {
     assert.equal(blackOut(text, [words]), barred);
+  }
+});
+
+test("a changed rating, speaker or number is never minor", () => {
+  const { numbers, ...edits } = load("tests/vectors/minor_edits.json");
+  for (const [then, now, sort] of numbers) {
+    const field = obstacleOf(KIND.claim, { text: now }, { text: then });
+    assert.equal(field ? "changed" : "same", sort, now);
+  }
+  for (const kind of ["claim", "verdict"]) {
+    for (const { then, now, obstacle } of edits[kind]) {
+      assert.equal(obstacleOf(KIND[kind], now, then), obstacle, JSON.stringify(now));
+    }
   }
 });
 

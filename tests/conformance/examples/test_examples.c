@@ -5,6 +5,7 @@
 #include "formats/url/compare.h"
 #include "protocol/kinds/verdict.h"
 #include "protocol/proof/passages.h"
+#include "protocol/rules/minor_edit.h"
 #include "testing.h"
 #include "vectors.h"
 
@@ -190,10 +191,100 @@ static void passages_show_their_quotes(void **state)
     json_decref(rows);
 }
 
+static void numbers_are_compared_in_any_script(void **state)
+{
+    json_t *rows = load("minor_edits.json", "numbers");
+
+    (void)state;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const struct assay_claim then = {.text =
+                                             assay_bytes_of(cell(rows, i, 0))};
+        const struct assay_claim now = {.text =
+                                            assay_bytes_of(cell(rows, i, 1))};
+
+        if ((assay_minor_claim_obstacle(&now, &then) == NULL) !=
+            (strcmp(cell(rows, i, 2), "same") == 0)) {
+            fail_msg("%s and %s", cell(rows, i, 0), cell(rows, i, 1));
+        }
+    }
+    json_decref(rows);
+}
+
+static struct assay_bytes text_in(const json_t *object, const char *name)
+{
+    const char *text = json_string_value(json_object_get(object, name));
+
+    return text != NULL ? assay_bytes_of(text) : ASSAY_BYTES_NONE;
+}
+
+static struct assay_claim claim_in(const json_t *row, const char *version)
+{
+    const json_t *body = json_object_get(row, version);
+
+    return (struct assay_claim){.text = text_in(body, "text"),
+                                .speaker = text_in(body, "speaker"),
+                                .said = text_in(body, "said")};
+}
+
+static struct assay_verdict verdict_in(const json_t *row, const char *version)
+{
+    const json_t *body = json_object_get(row, version);
+
+    return (struct assay_verdict){
+        .rating = assay_rating_by_name(text_in(body, "rating")),
+        .label = text_in(body, "label"),
+        .published = text_in(body, "published"),
+        .headline = text_in(body, "headline"),
+        .rationale = text_in(body, "rationale"),
+        .lang = text_in(body, "lang"),
+        .review_url = text_in(body, "url")};
+}
+
+static void expect_obstacle(const json_t *row, const char *field)
+{
+    const char *wanted = json_string_value(json_object_get(row, "obstacle"));
+
+    assert_string_equal(field != NULL ? field : "",
+                        wanted != NULL ? wanted : "");
+}
+
+static void a_changed_speaker_is_never_minor(void **state)
+{
+    json_t *rows = load("minor_edits.json", "claim");
+
+    (void)state;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        const struct assay_claim then = claim_in(row, "then");
+        const struct assay_claim now = claim_in(row, "now");
+
+        expect_obstacle(row, assay_minor_claim_obstacle(&now, &then));
+    }
+    json_decref(rows);
+}
+
+static void a_changed_rating_is_never_minor(void **state)
+{
+    json_t *rows = load("minor_edits.json", "verdict");
+
+    (void)state;
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        const json_t *row = json_array_get(rows, i);
+        const struct assay_verdict then = verdict_in(row, "then");
+        const struct assay_verdict now = verdict_in(row, "now");
+
+        expect_obstacle(row, assay_minor_verdict_obstacle(&now, &then));
+    }
+    json_decref(rows);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(passages_show_their_quotes),
+        cmocka_unit_test(numbers_are_compared_in_any_script),
+        cmocka_unit_test(a_changed_speaker_is_never_minor),
+        cmocka_unit_test(a_changed_rating_is_never_minor),
         cmocka_unit_test(phone_numbers_are_told_from_other_numbers),
         cmocka_unit_test(whole_words_become_bars),
         cmocka_unit_test(addresses_are_cleaned_or_refused_with_a_reason),

@@ -38,7 +38,7 @@ export class Rules extends Authority {
 
   /**
    * @param {Proof} proof
-   * @param {boolean} ignoresMoves Takes an article's new address for a change,
+   * @param {boolean} ignoresMoves Takes a move or an edit for a change,
    *   as older rooms do.
    */
   constructor(proof, ignoresMoves = false) {

@@ -6,7 +6,7 @@ import { byId } from "../collections.js";
 import { KIND, RELATION } from "../kinds.js";
 import { named } from "../payload.js";
 import { atEarlierAddress } from "./article.js";
-import { beforeMinorEdit } from "./minor-edit.js";
+import { beforeMinorEdit, mendedBy } from "./minor-edit.js";
 
 /** @import { SignedRecord } from "../record.js" */
 /** @import { Rules } from "./counting.js" */
@@ -95,6 +95,15 @@ export const isSameButForBlackouts = (rules, a, b) =>
   firstOriginalOf(rules, a) === firstOriginalOf(rules, b);
 
 /**
+ * The wording that came before a claim's minor edits; it may be the claim.
+ * @type {(rules: Rules, claim: SignedRecord) => SignedRecord}
+ */
+export function unmended(rules, claim) {
+  const earlier = mendedBy(rules, firstOriginalOf(rules, claim));
+  return earlier ? unmended(rules, earlier) : claim;
+}
+
+/**
  * A verdict's version before a move or a minor edit. These functions treat
  * the two alike.
  * @type {(rules: Rules, verdict: SignedRecord) => SignedRecord | undefined}
@@ -105,6 +114,17 @@ export function movedFrom(rules, verdict) {
   return earlier && wasPublic(rules, verdict) && wasPublic(rules, earlier)
     ? earlier
     : undefined;
+}
+
+/**
+ * Whether a verdict, or the original of its copy, is a minor edit.
+ * @type {(rules: Rules, verdict: SignedRecord) => boolean}
+ */
+export function isMinorEdit(rules, verdict) {
+  const original = firstOriginalOf(rules, verdict);
+  const earlier = movedFrom(rules, original);
+  return !!earlier &&
+    named(original, RELATION.minorEditOf).includes(earlier.id);
 }
 
 /** @type {(rules: Rules, at: SignedRecord) => SignedRecord | undefined} */

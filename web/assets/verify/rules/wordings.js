@@ -3,12 +3,17 @@
 // With which words a check is shown (records.md, 9.10). As the second step of
 // store/chain/summary.c.
 import { successorsOf } from "./joining.js";
+import { mendedBy } from "./minor-edit.js";
 import { isSameButForBlackouts } from "./publication.js";
 import { haveSameWords } from "./same-words.js";
 
 /** @import { SignedRecord } from "../record.js" */
 /** @import { Rules } from "./counting.js" */
 /** @import { join } from "./joining.js" */
+/** @typedef {("speaker" | "said")[]} Fields Equal, besides the words. */
+
+/** @type {Fields} */
+const STATEMENT = ["speaker", "said"];
 
 /** The wordings of some joined claims, for the desk of a proof. */
 export class Wordings {
@@ -33,31 +38,48 @@ export class Wordings {
     return successorsOf(this.joined, claim).at(-1) ?? claim;
   }
 
+  /** @type {(a: SignedRecord, b: SignedRecord, fields: Fields) => boolean} */
+  #saysSame(a, b, fields) {
+    const [first, second] = [a, b].map((each) => this.rules.bodyOf(each));
+    return haveSameWords(first?.text, second?.text) &&
+      fields.every((field) => first?.[field] === second?.[field]);
+  }
+
   /**
    * A text that is gone may have said anything, unless it has a copy.
-   * @param {SignedRecord} claim
-   * @param {SignedRecord} other
-   * @param {("speaker" | "said")[]} fields That must be equal, too.
+   * @type {(a: SignedRecord, b: SignedRecord, fields: Fields) => boolean}
    */
   #isSame(claim, other, fields) {
-    const wanted = this.rules.bodyOf(other);
     return [...this.joined.keys()]
       .filter((copy) => isSameButForBlackouts(this.rules, claim, copy))
-      .some((copy) => {
-        const body = this.rules.bodyOf(copy);
-        return copy === other || (haveSameWords(body?.text, wanted?.text) &&
-          fields.every((field) => body?.[field] === wanted?.[field]));
-      });
+      .some((copy) => copy === other || this.#saysSame(copy, other, fields));
+  }
+
+  /**
+   * Whether only minor edits, black-outs and trifles lead to a later wording.
+   * @type {(a: SignedRecord, b: SignedRecord, fields: Fields) => boolean}
+   */
+  #isMendedTo(claim, later, fields) {
+    const { rules } = this;
+    const way = successorsOf(this.joined, claim);
+    /** @type {(last: SignedRecord, next: SignedRecord) => boolean} */
+    const keeps = (last, next) => mendedBy(rules, next) === last ||
+      this.#saysSame(last, next, fields) ||
+      isSameButForBlackouts(rules, last, next);
+    return later === way.slice(0, way.indexOf(later) + 1)
+      .reduce((last, next) => (keeps(last, next) ? next : last), claim);
   }
 
   /** @type {(claim: SignedRecord, other: SignedRecord) => boolean} */
   #hasSameStatement(claim, other) {
-    return this.#isSame(claim, other, ["speaker", "said"]);
+    return this.#isSame(claim, other, STATEMENT);
   }
 
   /** @param {SignedRecord} claim */
   isOutdated(claim) {
-    return !this.#isSame(claim, this.currentOf(claim), []);
+    const current = this.currentOf(claim);
+    return !this.#isSame(claim, current, []) &&
+      !this.#isMendedTo(claim, current, []);
   }
 
   /** @param {SignedRecord} claim */
@@ -173,8 +195,10 @@ export class Wordings {
     }
     if (this.isKept(first)) {
       const shown = this.shownOf(first);
-      return claim !== first && (!this.isKept(claim, shown) ||
-        (isRated && this.shownOf(claim) !== shown));
+      const isAlike = this.isKept(claim, shown) ||
+        this.#isMendedTo(shown, claim, STATEMENT);
+      return claim !== first &&
+        (!isAlike || (isRated && this.shownOf(claim) !== shown));
     }
     return this.isOutdated(claim) || this.isKept(claim);
   }

@@ -76,6 +76,21 @@ function showsErased(rules, main) {
 }
 
 /**
+ * Whether a review or an objection has passed on to a later version. An older
+ * room then leaves it out.
+ * @param {Rules} rules
+ */
+const hasInheritedReply = (rules) =>
+  [...rules.proof.records.values()].some((each) => {
+    if (each.kind === KIND.source) {
+      return rules.isRetracted(each) &&
+        rules.repliesTo(each.id, KIND.challenge).length > 0;
+    }
+    const mark = movedFrom(rules, each) && rules.reviewOf(each);
+    return mark && subjectOf(mark) !== each.id;
+  });
+
+/**
  * A page that leads to more entries, or is a later one, may lack records.
  * @type {(differences: Difference[], isLater: boolean) => Difference[]}
  */
@@ -108,8 +123,6 @@ const positionsOf = (shown, parent) =>
  */
 export function comparer(proof, quotes, setting) {
   const rules = new Rules(readProof(proof));
-  const moved =
-    [...rules.proof.records.values()].filter((each) => movedFrom(rules, each));
   const quotesOf = indexBy(quotes, ({ record }) => [record]);
   const expected = remembered((/** @type {string} */ choices) => {
     const { count, ignoresMoves, ...whose } = JSON.parse(choices);
@@ -131,13 +144,9 @@ export function comparer(proof, quotes, setting) {
     if (!fails(differences)) {
       return differences;
     }
-    // An older room shows a new address as a change, which ends a review.
-    if (moved.length > 0 && !fails(compare(0, true))) {
-      const lacksReview = moved.some((each) => {
-        const mark = rules.reviewOf(each);
-        return mark && subjectOf(mark) !== each.id;
-      });
-      return lacksReview ? [gap("older")] : compare(0, true);
+    // An older room shows a new address and every edit as a change.
+    if (!fails(compare(0, true))) {
+      return hasInheritedReply(rules) ? [gap("older")] : compare(0, true);
     }
     if (showsErased(rules, main)) {
       return [gap("erased")];

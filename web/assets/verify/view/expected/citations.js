@@ -6,7 +6,8 @@ import { idOf } from "../../id.js";
 import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
 import { isArticleCopy } from "../../rules/article.js";
-import { link } from "./page.js";
+import { successorOf } from "./origins.js";
+import { link, required } from "./page.js";
 import { titleOf } from "./places.js";
 
 /** @import { SignedRecord } from "../../record.js" */
@@ -63,9 +64,13 @@ export function citations(page, citing) {
   const parts = cited.filter((source) => all.has(source)).map((source) => {
     const id = idOf(source);
     const body = rules.bodyOf(source) ?? {};
+    // A room may hide the next version.
+    const gone = successorOf(page, source)
+      ? ["source.edited", "source.withdrawn"]
+      : ["source.withdrawn"];
     const line = page.speaks(source)
       ? `${say(`stance.${body.stance}`)} ${link(`#${id}`, titleOf(page, body))}`
-      : say("source.withdrawn");
+      : required(gone.map((key) => say(key)));
     return { id, items: [line], ...all.get(source) };
   });
   return { parts };

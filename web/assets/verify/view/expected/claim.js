@@ -6,10 +6,9 @@ import { idOf } from "../../id.js";
 import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
 import { joinedClaims, successorsOf } from "../../rules/joining.js";
-import { unmended } from "../../rules/minor-edit.js";
 import { partsOf, surveyParts } from "../../rules/parts.js";
 import {
-  isSameButForBlackouts, originalOf, publicTimeOf, wasPublic,
+  isSameButForBlackouts, originalOf, publicTimeOf, unmended, wasPublic,
 } from "../../rules/publication.js";
 import { jointOf } from "../../rules/standing.js";
 import { marked, tidy } from "../shown.js";
@@ -103,7 +102,7 @@ function rewording(page) {
   const first = [...rules.proof.records.values()].find((each) =>
     currentOf(each) === claim && !rules.isWaiting(each) &&
     rules.isSameTeam(each, claim));
-  const reworded = rules.ignoresMoves ? claim : unmended(rules, claim);
+  const reworded = unmended(rules, claim);
   const day = page.day(publicTimeOf(rules, reworded));
   return first && !isSameButForBlackouts(rules, first, reworded)
     ? [

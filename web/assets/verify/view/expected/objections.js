@@ -4,11 +4,13 @@
 import { idOf } from "../../id.js";
 import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
+import { subjectOf } from "../../rules/counting.js";
 import { joinedClaims, successorsOf } from "../../rules/joining.js";
 import {
   isSameButForBlackouts, movedFrom, movedTo,
 } from "../../rules/publication.js";
 import { citations } from "./citations.js";
+import { successorOf } from "./origins.js";
 import { signed } from "./page.js";
 
 /** @import { SignedRecord } from "../../record.js" */
@@ -41,8 +43,8 @@ function title(page, objection) {
 }
 
 /**
- * A claim in all its wordings, or a verdict with its blacked-out originals and
- * its versions at earlier addresses.
+ * A claim in all its wordings, a source in all its versions, or a verdict with
+ * its blacked-out originals and its versions at earlier addresses.
  * @type {(page: Page, record: SignedRecord) => SignedRecord[]}
  */
 function versionsOf(page, record) {
@@ -52,6 +54,11 @@ function versionsOf(page, record) {
     /** @param {SignedRecord} claim */
     const currentOf = (claim) => successorsOf(joined, claim).at(-1) ?? claim;
     return joint.claims.filter((each) => currentOf(each) === currentOf(record));
+  }
+  if (record.kind === KIND.source) {
+    return rules.repliesTo(subjectOf(record) ?? "", KIND.source).filter((it) =>
+      it === record ||
+      (!rules.ignoresMoves && successorOf(page, it) === record));
   }
   const earlier = movedFrom(rules, record);
   if (earlier && rules.isPublished(earlier) &&

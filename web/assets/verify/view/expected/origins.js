@@ -82,15 +82,21 @@ export const editsOf = ({ rules }, source) =>
     rules.isSameTeam(edit, source) && wasPublic(rules, edit));
 
 /** @type {(page: Page, source: SignedRecord) => SignedRecord | undefined} */
-export function successorOf(page, source) {
+function nextVersionOf(page, source) {
   const { rules } = page;
   if (rules.isBlackedOut(source)) {
     return [newestCopyOf(rules, source)].find((copy) => copy !== source);
   }
   if (!rules.isRetracted(source)) return undefined;
-  return rules.isWaiting(source)
-    ? editsOf(page, source)[0]
-    : otherVersions(page, source).find((other) => page.speaks(other));
+  const knowsEdits = rules.isWaiting(source) || !rules.ignoresMoves;
+  return editsOf(page, source).find(() => knowsEdits) ??
+    otherVersions(page, source).find((other) => page.speaks(other));
+}
+
+/** @type {typeof nextVersionOf} */
+export function successorOf(page, source) {
+  const next = nextVersionOf(page, source);
+  return next && (successorOf(page, next) ?? next);
 }
 
 /**

@@ -10,8 +10,8 @@ import { subjectOf } from "../../rules/counting.js";
 import { memberName, wordOf } from "../../rules/names.js";
 import { surveyParts } from "../../rules/parts.js";
 import {
-  hasOnlyMoved, isSameButForBlackouts, movedFrom, movedTo, originOf,
-  publicTimeOf,
+  hasOnlyMoved, isMinorEdit, isSameButForBlackouts, movedFrom, movedTo,
+  originOf, publicTimeOf,
 } from "../../rules/publication.js";
 import { haveSameWords } from "../../rules/same-words.js";
 import { basisOf } from "../../rules/standing.js";
@@ -55,7 +55,7 @@ function byline(page, verdict) {
     ?.replace(/[A-Z]/g, (letter) => letter.toLowerCase());
   const name = signerOf(page, credited);
   const role = rules.authorOf(credited)?.role;
-  const day = page.day(verdict.time);
+  const day = page.day((isMinorEdit(rules, verdict) ? credited : verdict).time);
   return join([
     !!word && word !== rating &&
       say("verdict.means", { word: say(`rated.${rating}`) }),
@@ -198,7 +198,7 @@ function belowByline(page, verdict) {
   const later = movedTo(rules, verdict);
   const texts = rating ? contents(page, verdict) : [say("text.gone")];
 
-  if (later && named(later, RELATION.minorEditOf).includes(verdict.id)) {
+  if (later && isMinorEdit(rules, later)) {
     return [link(`#${idOf(later)}`, say("verdict.mended")), ...texts];
   }
   if (later) {
