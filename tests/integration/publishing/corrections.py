@@ -158,6 +158,75 @@ def a_new_verdict_keeps_its_article_and_an_update_gets_a_new_date(folder, _):
         check((body["review_url"], body["published"]) == (URL, date), body)
 
 
+def refuses_edit(desk, code, sentence, *words):
+    """Nothing is saved, and the sentence fits a terminal."""
+    count = desk.json("stats")["records"]
+    seen = desk.on_terminal("--as=cyd", "edit", *words, "--yes", code=code)
+    check(sentence in " ".join(seen.split()), f"{words}: {seen}")
+    check(max(map(len, seen.splitlines())) <= 80, seen)
+    check(desk.json("stats")["records"] == count, f"{words} has written")
+
+
+def edit_says_what_to_do(folder, _):
+    desk = staffed_desk(folder, ())
+    other = new_desk(folder, "other")
+    theirs, bare, gone = other.add_claim("It is red."), *(
+        write_claim(desk, text) for text in ("It is old.", "It is gone."))
+    desk.run("import", other.export())
+    desk.by("cyd", "retract", gone, "--reason=No.")
+    claim = write_claim(desk, "It has 2 lanes.")
+    verdict = write_verdict(desk, claim, "false", "It has 4.")
+    check("--minor" in desk.run("help", "edit"), "the help")
+    for code, sentence, *words in (
+            (2, "Usage: assay edit CLAIM"),
+            (2, "would stay the same", claim),
+            (2, "say what the edit is: --minor", claim, "--headline=No"),
+            (2, "only one of --minor", claim, "--headline=No", "--minor", "--update=More."),
+            (2, "Name it with --source", claim, "--note=So."),
+            (2, "--clear takes speaker", claim, "--clear=text"),
+            (2, "--rating", claim, "--rating=wrong"),
+            (2, "use --at", claim, "--published=2999-01-01", "--update=Later."),
+            (2, "To give one: assay verdict add", bare, "--headline=No", "--minor"),
+            (3, '"text" is not minor', claim, "--text=It has 3 lanes.", "--minor"),
+            (3, '"rating" is not minor', claim, "--rating=true", "--minor"),
+            (3, "Use --correction TEXT", claim, "--speaker=Ann", "--minor"),
+            (3, "leave out --from", bare, "--from", verdict, "--text=It is new.", "--minor"),
+            (3, "To object to it: assay challenge", theirs, "--text=It is blue.", "--minor"),
+            (3, "See: assay help claim add", gone, "--text=It is back.", "--minor")):
+        refuses_edit(desk, code, sentence, *words)
+    desk.by("cyd", "claim", "correct", claim, "--text=It has 3 lanes.")
+    refuses_edit(desk, 3, "is not minor", claim, "--headline=No", "--minor")
+
+
+def edit_lays_its_fields_over_the_newest_version(folder, _):
+    desk = staffed_desk(folder, ())
+    claim = write_claim(desk, "the ferry is free.")
+    first = write_verdict(desk, claim, "false", "It costs 2.")
+    words = "edit", claim, "--text=The ferry is free.", "--minor"
+    count = desk.json("stats")["records"]
+    told = desk.by("cyd", *words, "--dry-run")
+    check("then: False – Claim: The ferry" in told and "before: the ferry" in desk.said, told)
+    effect = desk.json(*words, "--dry-run", by="cyd")
+    check([each["after"] for each in effect["checks"]] == ["False – Claim: The ferry is free."] and
+          desk.json("stats")["records"] == count, effect)
+    desk.by("ben", "edit", claim, "--rationale=It costs 3.", "--correction=We misread.")
+    refuses_edit(desk, 3, 'a colleague has changed "rationale"',
+                 claim, "--from", first, "--rationale=It costs 2!", "--minor")
+    last = desk.json("show", desk.by("cyd", "--json", *words, "--from", first))
+    check(last["body"]["rationale"] == "It costs 3.", last)
+
+
+def minor_edits_end_before_the_page_is_full(folder, _):
+    desk = staffed_desk(folder, ())
+    claim = write_claim(desk, "The ferry is free.")
+    write_verdict(desk, claim, "false", "No.")
+    for count in range(1, 31):
+        desk.by("cyd", "edit", claim, f"--headline=N{'o' * count}", "--minor")
+    refuses_edit(desk, 3, "Use --update TEXT", claim, "--headline=No", "--minor")
+    desk.by("cyd", "edit", claim, "--headline=No", "--update=It is shorter.")
+    desk.by("cyd", "edit", claim, "--headline=No!", "--minor")
+
+
 if __name__ == "__main__":
     main([
         each_change_is_shown_with_its_day,
@@ -167,4 +236,7 @@ if __name__ == "__main__":
         crossed_signoffs_leave_the_old_verdict,
         a_verdict_keeps_its_word,
         a_new_verdict_keeps_its_article_and_an_update_gets_a_new_date,
+        edit_says_what_to_do,
+        edit_lays_its_fields_over_the_newest_version,
+        minor_edits_end_before_the_page_is_full,
     ])

@@ -17,7 +17,7 @@ from stories.newsroom.model import RATINGS
 from stories.newsroom.pictures import check_pictures
 from stories.newsroom.world import DAY_S, URL, expect
 
-MARKER = r"qz\d{8}x"
+MARKER = r"qz\d{8}[a-j]*x"
 
 
 def found_on(text, markers):
@@ -214,7 +214,7 @@ def check_lists(check, site):
     first, current = check.public_wordings()[0], check.current()
     if not check.verdicts or any(each.is_hidden for each in check.verdicts):
         return
-    if len(check.verdicts) > 1 or first is not current:
+    if any(not each.mends for each in check.verdicts[1:] + check.public_wordings()[1:]):
         expect(current.marker in markers_at(site / "corrections"),
                "a correction is not listed", current.marker)
     if len(check.joined) == 1:

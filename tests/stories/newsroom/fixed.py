@@ -44,6 +44,9 @@ GUARDS = {
         schedule, night, hide_verdict, second_opinion, night, black_out editor desk,
         second_opinion, add root, second_opinion 1, withdraw 1, hide_verdict 1, second_opinion 1,
         witness""",
+    "an edit changes only what was edited": """
+        add, approve editor, partner_judges 10, night, edit root desk 30, edit checker 0,
+        edit archivist raw 30, edit neighbour desk, edit checker desk 40, edit root 80, withdraw 20""",
     "restores": f"""
         {TWO_CHECKS}, partner_judges 1, add, schedule, back_up, cancel, take_down, part, night,
         restore_alone, restore_desk, show_again, hide, restore, mirror, erase 1, restore_alone""",

@@ -6,6 +6,8 @@
                   claim's words, withdraws the claim, or changes a borrowed basis
     Order         nodes with the same records and decisions show the same
 
+The fourth, that an edit changes only what was edited, is in edit_law.py.
+
 A check is known by a verdict that its desk has published."""
 
 import collections

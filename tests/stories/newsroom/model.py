@@ -26,11 +26,16 @@ class Text:
         self.is_erased = False  # By a retraction, so everywhere.
         self.is_wiped = False  # By `assay erase`, so on Harbor's nodes.
         self.is_hidden = False
+        self.mends = None  # The text of which it is a minor edit.
         self.reason = None  # The marker in the public reason for withdrawing a source.
 
     @property
     def id(self):
         return self.ids[-1]
+
+    def unmended(self):
+        """Its versions before its minor edits, the newest first."""
+        return [self.mends, *self.mends.unmended()] if self.mends else []
 
     def may_reach_partners(self):
         return self.is_public and not self.is_erased
@@ -130,7 +135,7 @@ class Check:
             if not text.is_public:
                 text.is_public, text.first_public = True, len(text.ids) - 1
             if isinstance(text, Verdict):
-                text.day = day
+                text.day = text.mends.day if text.mends else day
                 self.drafts.remove(text)
                 self.verdicts.append(text)
                 self.pending = None
@@ -161,7 +166,8 @@ class Check:
         return [words for words, holds in reasons.items() if holds]
 
     def is_headline(self, words):
-        current = [check.current() for check in self.joined]
+        current = [wording for check in self.joined
+                   for wording in (check.current(), *check.current().unmended())]
         counting = self.counting()
         if any(check.verdicts for check in self.joined):  # Then no other desk's stands in.
             counting = [each for each in counting if each.desk == "harbor"]
@@ -200,9 +206,12 @@ class Model:
         self.reasons = set()  # The markers of reasons that stay in the desk.
         self.operators_reasons = set()  # Those of them that a mirror gets.
 
-    def marker(self):
-        """Too long to be part of an id or a signature by chance."""
+    def marker(self, mends=None):
+        """Too long to be part of an id or a signature by chance. That of a minor edit
+        has the number of the earlier one."""
         self.count += 1
+        if mends:
+            return f"{mends.marker[:10]}{''.join('abcdefghij'[int(it)] for it in str(self.count))}x"
         return f"qz{self.count:08}x"
 
     def counts_valley(self):

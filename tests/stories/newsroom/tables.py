@@ -10,8 +10,8 @@ from stories.newsroom.browser import CLIENT_SOURCE
 from stories.newsroom.turn import ACTIONS
 from stories.newsroom.world import help_text
 
-MODULES = ("writing", "importing", "taking_back", "membership", "operating", "witnesses",
-           "vectors", "following")
+MODULES = ("writing", "editing", "importing", "taking_back", "membership", "operating",
+           "witnesses", "vectors", "following")
 
 COMMANDS_WITHOUT_MODEL = {
     "It only reads a ledger, for somebody who has its folder anyway.":

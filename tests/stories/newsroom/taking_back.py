@@ -33,7 +33,9 @@ def withdraw(turn, check):
                     ["retract", verdict.id, "--reason", "Wrong.", *["--erase"] * erases],
                     ["retract", verdict.id, "Wrong.", {"erase": erases}],
                     [forged.retraction(verdict.id, erases)], is_same=True, is_foreseen=True):
-        verdict.is_withdrawn, verdict.is_erased = True, erases
+        for each in verdict, *verdict.unmended():
+            each.is_withdrawn = True
+            each.is_erased |= erases
 
 
 @action(0, fits=public_sources)

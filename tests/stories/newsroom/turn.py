@@ -70,9 +70,10 @@ class Turn:
     def rating(self):
         return self.pick(list(RATINGS))
 
-    def text(self, *details, sort=Text, **more):
+    def text(self, *details, sort=Text, mends=None, **more):
         """A text that the next attempt writes."""
-        self.new_texts.append(sort(self.model.marker(), *details, **more))
+        self.new_texts.append(sort(self.model.marker(mends), *details, **more))
+        self.new_texts[-1].mends = mends
         return self.new_texts[-1]
 
     def has_written(self, text):

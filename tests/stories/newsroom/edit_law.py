@@ -1,0 +1,196 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The fourth law: an edit changes only what was edited.
+
+A reader's view of a check is its page, its rows in lists, its entry in the feed,
+its ClaimReview and its chain. After a minor edit, the view differs by the field
+and one line of history. An update or a correction is a new verdict, so it may
+also differ in what belongs to a verdict: date, credit, review and replies."""
+
+import collections
+import difflib
+import json
+import re
+
+from stories.newsroom.laws import MESSAGES, text_of
+from stories.newsroom.world import expect
+
+LISTS = "", "checks/", "corrections/"
+ID = r"(claim|source|verdict|record|capture)1[a-z0-9]{50,}"
+DATE = r"\d{1,2} [A-Z][a-z]+ \d{4}|\d{4}-\d\d-\d\d(T[\d:]+Z)?"
+MINOR_EDIT, REVIEW = (MESSAGES[f"event.{kind}"].format(name="") for kind in ("minor-edit", "review"))
+
+# The parts of a page that tell its history.
+WAY = r'<ol class="way".*?</ol>'
+HISTORY = (WAY, rf'<h2>{MESSAGES["claim.past"]}</h2>.*?(?=<section id="related">)',
+           r'<section id="related">.*?</section>')
+# Another desk's verdict says which words it has rated.
+WORDING = rf'<p class="small">{MESSAGES["verdict.wording"]}.*?</p>'
+NOTICES = r'<(div|p) class="notice">.*?</\1>'
+# How ClaimReview and the feed's titles tell of a change.
+CHANGES = "|".join(re.escape(words) for key, words in MESSAGES.items() if key.startswith("change."))
+TOLD = (r'"dateModified": ?"[^"]*",', r'"correction": ?\{.*?\},', rf" – ({CHANGES}), ({DATE})",
+        r'<p dir="auto"><strong>.*?</p>')
+# What belongs to one verdict: notices, replies, dates and credit.
+OF_A_VERDICT = (NOTICES, r'<div class="objection".*?(?=</article>|</li>|<h2)', *TOLD, DATE,
+                r'(?<=</h3>)\s*<p class="small">.*?</p>', r"<small[ >].*?</small>",
+                r'"of the verdict[^\n]*')
+# A partner's verdict may be about other words now, or rest on one that is replaced.
+OF_THE_PARTNER = (r'<article[^\n]*Valley.*?</article>', r"<h2>(Checked by|One check).*?</h2>",
+                  r'<ul class="desks.*?</ul>', r'\{"desk": "Valley"[^\n]*',
+                  r"<p><strong>Valley.*?</p>.*?</p>", r'<p class="small">Cited.*?</p>',
+                  r'<details id="cite">.*?</details>', " – Valley disagrees")
+
+# texts has the check's part of each surface, and places its position in each list.
+View = collections.namedtuple("View", "texts places events page")
+
+
+def without(patterns, text):
+    for pattern in patterns:
+        text = re.sub(pattern, "", text, flags=re.S)
+    return text
+
+
+def events_on(page):
+    """A long history ends with the number of the events that it leaves out. A review
+    is in it only while it is open, and the page's notice stands for that."""
+    way = "".join(re.findall(WAY, page, re.S))
+    events = [text_of(each) for each in re.findall(r"<bdi>.*?</(?:a|span)>", way)]
+    left_out = re.search(r"<li><small>\D*(\d+)[^<]*</small></li>", way)
+    return ([each for each in events if not each.endswith(REVIEW)] +
+            ["?"] * int(left_out[1] if left_out else 0))
+
+
+def verdict_facts(verdict):
+    credit = verdict["credit"] or verdict
+    return {"desk": verdict["record"]["speaker"]["team_name"],
+            **{name: verdict[name] for name in (
+                "rating", "word", "lang", "headline", "rationale", "review_url", "published")},
+            "stale": verdict["stale_source"] and verdict["stale_source"]["cause"],
+            "of the verdict": [
+                verdict["public_since"], verdict["joint_part"], credit["record"]["key"],
+                [each["record"]["key"] for each in credit["endorsements"]],
+                bool(verdict["record"]["state"]["review"]),
+                verdict["rests_on"] and verdict["rests_on"]["state"]]}
+
+
+def chain_facts(chain):
+    """What a script reads in `assay chain --json`, one fact on each line."""
+    wordings = [chain, *chain["joined"]]
+    sources = {each["record"]["id"]: each for wording in wordings for each in wording["sources"]}
+    facts = [
+        {name: value for name, value in chain["claim"].items() if name not in ("record", "places")},
+        {"state": chain["check_state"], "rating": chain["lead"] and chain["lead"]["rating"]},
+        {"of the verdict": chain["joint_standing"]}, {"parts": len(chain["parts"])},
+        *(verdict_facts(each) for wording in wordings if not wording["is_outdated"]
+          for each in wording["verdicts"] if each["joint_part"]),
+        *({"source": [each["stance"], each["title"], each["note"], each["place"]["url"],
+                      each["doubt"] and each["doubt"]["cause"]]}
+          for each in sources.values()
+          if each["stance"] and (each["doubt"] or not each["record"]["state"]["retraction"]))]
+    return "\n".join(json.dumps(each, ensure_ascii=False) for each in facts)
+
+
+def find_in(entries, claim):
+    """The entry that leads to a check, and its position."""
+    at = next((at for at, each in enumerate(entries) if f"claim/{claim}/" in each), None)
+    return at, "" if at is None else entries[at]
+
+
+def view_of(get, team, claim):
+    """get(path) reads a room. The claim is any wording that readers have had."""
+    page = get(f"claim/{claim}/")
+    shown, = re.findall(r'data-claim="(\w+)"', page) or [claim]
+    chain = json.loads(get(f"api/v1/claims/{shown}/chain.json"))
+    texts = {"page": without(HISTORY, page), "chain": "claim" in chain and chain_facts(chain) or ""}
+    places = {}
+    for path in LISTS:
+        rows = re.findall(r"<li[ >].*?</li>", get(path).partition("<aside")[0], re.S)
+        places[f"/{path}"], texts[f"/{path}"] = find_in(rows, shown)
+    entries = re.findall(r"<entry>.*?</entry>", get("feed.atom"), re.S)
+    places["feed"], entry = find_in(entries, shown)
+    texts["feed"] = re.sub(r"<id>assay:\D*1", "<id>", entry)  # This id must stay.
+    reviews = [item for each in json.loads(get(f"api/v1/teams/{team}/feed.json"))["dataFeedElement"]
+               for item in each["item"]
+               if item["claimReviewed"] == chain.get("claim", {}).get("text")]
+    for review in reviews:
+        review.get("citation", []).sort(key=str)
+    texts["ClaimReview"] = json.dumps(reviews, indent=0, ensure_ascii=False)
+    return View(texts, places, events_on(page), page)
+
+
+def lines_of(text, patterns):
+    """Ids, a picture's hash and the standing of one wording differ with each record."""
+    text = re.sub(ID, r"\1", without(patterns, text))
+    text = re.sub(r'preview-\w+|data-standing="\w+"', "", text)
+    return [line for each in re.split(r"(?=<)|\n", text) if (line := each.strip())]
+
+
+def expect_same_texts(before, after, patterns, left_out=()):
+    for surface in before.texts.keys() - left_out:
+        old, new = (lines_of(each.texts[surface], patterns) for each in (before, after))
+        if surface == "chain":
+            old, new = sorted(set(old)), sorted(set(new))
+        expect(old == new, f"Edits: more than the field has changed in {surface}",
+               old != new and "".join(difflib.unified_diff(old, new, n=1, lineterm=""))[:1500])
+
+
+def expect_unchanged(before, after):
+    expect_same_texts(before, after, ())
+    expect(before.events == after.events, "Edits: the history has changed", after.events)
+
+
+def expect_no_loss(before, after):
+    words = "withdrawn", MESSAGES["finding.reworded"]
+    expect(all(after.page.count(each) <= before.page.count(each) for each in words),
+           "Edits: the page tells of a loss", re.findall(r".{0,60}withdrawn", after.page))
+    replies = [set(re.findall(r'class="objection" data-record="(\w+)', each.page))
+               for each in (before, after)]
+    expect(replies[0] <= replies[1], "Edits: an objection or an answer is gone")
+
+
+def added_events(before, after):
+    lost = collections.Counter(before.events) - collections.Counter(after.events)
+    expect(not lost or "?" in after.events, "Edits: the history has lost a line", lost)
+    return after.events[:len(after.events) - len(before.events)]
+
+
+def expect_minor(before, after, field):
+    """field has the patterns of the old and the new value, wherever they stand."""
+    expect_no_loss(before, after)
+    expect_same_texts(before, after, (WORDING, *field))
+    expect(before.places == after.places, "Edits: a place in a list has changed",
+           before.places, after.places)
+    events = added_events(before, after)
+    expect(len(events) == 1 and events[0].endswith(MINOR_EDIT),
+           "Edits: a minor edit is not one line of history", events)
+
+
+def expect_explained(before, after, field, note):
+    """For an update or a correction, with its note for readers."""
+    expect_no_loss(before, after)
+    patterns = (*field, *OF_A_VERDICT, *OF_THE_PARTNER)
+    # The front page has only the newest checks, and sets the first one apart.
+    expect_same_texts(before, after, (*patterns, ' class="lead"'), ["/", "/corrections/"])
+    expect(note in after.texts["page"], "Edits: the page lacks the note", note)
+    expect(1 <= len(added_events(before, after)) <= 2, "Edits: a wrong history", after.events)
+
+
+def expect_blacked_out(before, after, name):
+    """It is listed as a change, and says so on the page."""
+    expect_no_loss(before, after)
+    words = MESSAGES["change.blacked-out"]
+    told = (r'<div class="notice">[^\n]*blacked out.*?</div>', rf" · <b>{words}[^<]*</b>",
+            *TOLD, r"<updated>.*?</updated>", WORDING, " The desk made this copy[^<]*")
+    expect_same_texts(before, after, (*told, *name), ["/corrections/"])
+
+
+def expect_independent(before, after, is_minor):
+    """For another desk's own check of the claim. It keeps the words that it has rated,
+    and tells of the new ones."""
+    expect_no_loss(before, after)
+    if is_minor:
+        heads = [without([ID], re.search("<header data.*?</header>", each.page, re.S)[0])
+                 for each in (before, after)]
+        expect(len({re.sub(r'<p class="kicker.*', "", head) for head in heads}) == 1,
+               "Edits: a partner's check has changed", *heads)
+        expect(not after.texts["/corrections/"], "Edits: a minor edit is among the corrections")
