@@ -8,6 +8,10 @@
 
 #include <stdlib.h>
 
+/* From so many verdicts on, the superseded ones are listed newest first. A page
+ * needs the versions before a minor edit, for their note and objections. */
+#define MANY_VERDICTS 40
+
 /* Where a verdict stands in the list. */
 enum place_in_list {
     PLACE_DESKS, /* Current, of the desk that asks, in a list that is cut. */
@@ -22,6 +26,7 @@ enum place_in_list {
 struct rank {
     enum place_in_list place;
     size_t index; /* Into the findings. */
+    bool is_newest_first;
 };
 
 static enum place_in_list place_of(const struct assay_finding *finding,
@@ -50,7 +55,9 @@ static int compare_ranks(const void *a, const void *b)
     if (first->place != second->place) {
         return first->place < second->place ? -1 : 1;
     }
-    return (first->index > second->index) - (first->index < second->index);
+    const int order = system_array_order(first->index, second->index);
+
+    return first->is_newest_first ? -order : order;
 }
 
 static int compare_lsn(const void *lsn, const void *seen)
@@ -394,10 +401,12 @@ static enum assay_err rank_and_fill(struct store_chain_walk *walk,
     }
     for (size_t i = 0; i < findings->count; i++) {
         if (findings->seen[i].is_listed) {
-            ranks[count++] =
-                (struct rank){place_of(&findings->list[i],
-                                       is_cut && findings->seen[i].is_desks),
-                              i};
+            const enum place_in_list place = place_of(
+                &findings->list[i], is_cut && findings->seen[i].is_desks);
+
+            ranks[count++] = (struct rank){
+                place, i,
+                place == PLACE_SUPERSEDED && findings->count >= MANY_VERDICTS};
         }
     }
     qsort(ranks, count, sizeof(*ranks), compare_ranks);

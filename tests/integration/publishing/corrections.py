@@ -223,8 +223,10 @@ def minor_edits_end_before_the_page_is_full(folder, _):
     for count in range(1, 31):
         desk.by("cyd", "edit", claim, f"--headline=N{'o' * count}", "--minor")
     refuses_edit(desk, 3, "Use --update TEXT", claim, "--headline=No", "--minor")
-    desk.by("cyd", "edit", claim, "--headline=No", "--update=It is shorter.")
-    desk.by("cyd", "edit", claim, "--headline=No!", "--minor")
+    for count in range(25):
+        updated = desk.by("cyd", "edit", claim, f"--headline=No. {count}", "--update=More.")
+    desk.by("cyd", "edit", claim, "--headline=No, 24!", "--minor")
+    check(desk.json("chain", claim)["verdicts"][1]["record"]["id"] == updated, "its note is cut off")
 
 
 if __name__ == "__main__":

@@ -169,8 +169,9 @@ def expect_explained(before, after, field, note):
     """For an update or a correction, with its note for readers."""
     expect_no_loss(before, after)
     patterns = (*field, *OF_A_VERDICT, *OF_THE_PARTNER)
-    # The front page has only the newest checks, and sets the first one apart.
-    expect_same_texts(before, after, (*patterns, ' class="lead"'), ["/", "/corrections/"])
+    # It may come into a list, also in the place of a joined check.
+    entered = [surface for surface, at in before.places.items() if at is None]
+    expect_same_texts(before, after, (*patterns, ' class="lead"'), ["/", "/corrections/", *entered])
     expect(note in after.texts["page"], "Edits: the page lacks the note", note)
     expect(1 <= len(added_events(before, after)) <= 2, "Edits: a wrong history", after.events)
 

@@ -46,8 +46,13 @@ class Verdict(Text):
         super().__init__(marker, "verdict", wording, desk)
         self.rating = rating
         self.word = RATINGS[rating]
-        self.day = None  # On which it became public.
+        self.own_day = None  # On which it became public.
         self.stated_day = None  # Of an import.
+
+    @property
+    def day(self):
+        """A minor edit keeps the day, unless the version before it is withdrawn."""
+        return self.mends.day if self.mends and not self.mends.is_withdrawn else self.own_day
 
 
 class Check:
@@ -135,7 +140,7 @@ class Check:
             if not text.is_public:
                 text.is_public, text.first_public = True, len(text.ids) - 1
             if isinstance(text, Verdict):
-                text.day = text.mends.day if text.mends else day
+                text.own_day = day
                 self.drafts.remove(text)
                 self.verdicts.append(text)
                 self.pending = None
