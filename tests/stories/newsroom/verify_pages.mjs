@@ -13,12 +13,12 @@ import { launch } from "../../browser/harness.js";
 async function differencesOf({ html, proof }) {
   const [{ verify }, { comparer }, { translator }] = await Promise.all(
     ["index", "view/compare", "view/messages"].map((name) => import(`/assets/verify/${name}.js`)));
-  window.words ??= await (await fetch("/assets/messages/en.json")).json();
-  const page = new DOMParser().parseFromString(html, "text/html");
+  globalThis.words ??= await (await fetch("/assets/messages/en.json")).json();
+  const page = new globalThis.DOMParser().parseFromString(html, "text/html");
   const bytes = Uint8Array.from(proof.match(/../g), (byte) => parseInt(byte, 16));
   const { quotes, witnessed } = (await verify(bytes)).chain;
   const { root } = page.querySelector("#check").dataset;
-  const say = translator("en", window.words);
+  const say = translator("en", globalThis.words);
   return comparer(bytes, quotes, { witnessed, say, root, language: "en", isFile: false })(
     page.querySelector("main"),
   ).map(({ code, isFailure, signed, at }) => ({ code, isFailure, signed, shown: at?.textContent }));
