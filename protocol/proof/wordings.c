@@ -3,7 +3,6 @@
 
 #include "../kinds/claim.h"
 #include "../rules/decisions.h"
-#include "../rules/minor_edit.h"
 #include "../rules/publication.h"
 #include "../rules/same_words.h"
 
@@ -139,39 +138,6 @@ static struct assay_bytes text_of(const struct assay_record *record)
     return claim.text;
 }
 
-static bool are_copies(const struct assay_proof *proof,
-                       const struct assay_record *a,
-                       const struct assay_record *b)
-{
-    const struct assay_id first = publication_of(proof, a).origin;
-    const struct assay_id second = publication_of(proof, b).origin;
-
-    return assay_id_equal(&first, &second);
-}
-
-/* Whether only minor edits, black-outs and trifles lead to the current wording.
- */
-static bool is_only_mended(const struct assay_proof *proof,
-                           const struct assay_joined *joined, size_t index)
-{
-    const size_t current = current_of(joined, index);
-    const struct assay_record *last =
-        assay_proof_find(proof, &joined->claims[index].id);
-
-    while (index != current) {
-        index = assay_joining_index(joined, &joined->claims[index].replaced_by);
-        const struct assay_record *next =
-            assay_proof_find(proof, &joined->claims[index].id);
-
-        if (assay_minor_is_wording_of(next, last) ||
-            assay_same_words(text_of(last), text_of(next)) ||
-            are_copies(proof, last, next)) {
-            last = next;
-        }
-    }
-    return assay_id_equal(&last->id, &joined->claims[current].id);
-}
-
 bool assay_wordings_is_outdated(const struct assay_proof *proof,
                                 const struct assay_joined *joined, size_t index)
 {
@@ -193,5 +159,5 @@ bool assay_wordings_is_outdated(const struct assay_proof *proof,
             return false;
         }
     }
-    return !is_only_mended(proof, joined, index);
+    return true;
 }

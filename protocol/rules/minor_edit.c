@@ -38,8 +38,8 @@ static bool has_digit_at(struct assay_bytes text, size_t pos)
     return pos < text.len && is_digit(assay_text_next(text, &pos));
 }
 
-/* A number is a run of digits, with each separator or minus sign that stands
- * directly before a digit. Empty at the end. */
+/* RECORDS 12.12: "A number is a run of digits, with each separator or minus
+ * sign that stands directly before a digit." Empty at the end. */
 static struct assay_bytes next_number(struct assay_bytes text, size_t *pos)
 {
     struct assay_bytes number = ASSAY_BYTES_NONE;
@@ -218,6 +218,9 @@ const char *assay_minor_verdict_obstacle(const struct assay_verdict *now,
 const char *assay_minor_source_obstacle(const struct assay_source *now,
                                         const struct assay_source *then)
 {
+    if (now->stance != then->stance) {
+        return "stance";
+    }
     if (!has_same_numbers(now->title, then->title) && then->title.len > 0) {
         return "title";
     }

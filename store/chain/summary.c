@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "summary.h"
 
-#include "protocol/rules/minor_edit.h"
 #include "protocol/rules/same_words.h"
 
 #include <stdlib.h>
@@ -116,14 +115,12 @@ static bool has_same_statement(const struct store_chain *a,
            assay_bytes_equal(a->claim.said, b->claim.said);
 }
 
-typedef bool (*likeness_fn)(const struct store_chain *a,
-                            const struct store_chain *b);
-
 /* A text that is gone may have said anything, unless it has a blacked-out copy.
  */
-static bool is_same(const struct store_chain *whole,
-                    const struct store_chain *claim,
-                    const struct store_chain *other, likeness_fn fits)
+static bool
+is_same(const struct store_chain *whole, const struct store_chain *claim,
+        const struct store_chain *other,
+        bool (*fits)(const struct store_chain *a, const struct store_chain *b))
 {
     for (size_t i = 0; i <= whole->joined_count; i++) {
         const struct store_chain *copy = store_chain_at(whole, i);
@@ -133,25 +130,6 @@ static bool is_same(const struct store_chain *whole,
         }
     }
     return false;
-}
-
-/* Whether only minor edits, black-outs and trifles lead to a later wording. */
-static bool is_mended_to(const struct store_chain *claim,
-                         const struct store_chain *later, likeness_fn fits)
-{
-    const struct store_chain *last = claim;
-
-    for (const struct store_chain *at = claim;
-         at != later && at != claim->current;) {
-        at = at->next;
-        if (!at->item.is_waiting &&
-            (are_copies(last, at) || fits(last, at) ||
-             assay_minor_is_wording_of(&at->item.row->record,
-                                       &last->item.row->record))) {
-            last = at;
-        }
-    }
-    return last == later;
 }
 
 /* Of the wordings from a claim on, the last that is no draft; or the claim. */
@@ -172,10 +150,7 @@ static bool is_outdated(const struct store_chain *whole,
     if (claim->is_replaced && claim->next == NULL) {
         return true;
     }
-    const struct store_chain *last = last_published(claim);
-
-    return !is_same(whole, claim, last, has_same_text) &&
-           !is_mended_to(claim, last, has_same_text);
+    return !is_same(whole, claim, last_published(claim), has_same_text);
 }
 
 static bool is_rated(const struct store_chain *claim)
@@ -381,12 +356,9 @@ static bool has_other_words(const struct store_chain *whole,
                is_rival(whole, claim);
     }
     if (is_kept(whole, whole, whole->shown)) {
-        const bool is_alike =
-            is_kept(whole, claim, whole->shown) ||
-            is_mended_to(whole->shown, claim, has_same_statement);
-
         return claim != whole &&
-               (!is_alike || (is_rated(claim) && claim->shown != whole->shown));
+               (!is_kept(whole, claim, whole->shown) ||
+                (is_rated(claim) && claim->shown != whole->shown));
     }
     return claim->is_outdated || is_kept(whole, claim, claim->shown);
 }

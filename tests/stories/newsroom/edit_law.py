@@ -165,6 +165,14 @@ def expect_minor(before, after, field):
            "Edits: a minor edit is not one line of history", events)
 
 
+def expect_partner_set_apart(before, after, field):
+    """A partner has rated other words, whatever the desk calls its edit. So that rating
+    doesn't count for the new ones."""
+    expect('"desk": "Valley"' not in after.texts["chain"],
+           "Edits: a partner's rating is on words that it hasn't rated")
+    expect_minor(before, after, (*field, *OF_THE_PARTNER, r'\{"of the verdict[^\n]*'))
+
+
 def expect_explained(before, after, field, note):
     """For an update or a correction, with its note for readers."""
     expect_no_loss(before, after)

@@ -25,9 +25,8 @@ from stories.newsroom import edit_law as law
 from stories.newsroom.forged_edits import forged_pages
 from stories.newsroom.world import DAY_S, MORNING_S, Fault, expect
 
-# The stance comes last, since it moves a source to another place.
-MINOR = "text note topic title headline url rationale lang review-url stance".split()
-NEVER_MINOR = ["speaker", "said", "rating"]
+MINOR = "text note topic title headline url rationale lang review-url".split()
+NEVER_MINOR = ["speaker", "said", "rating", "stance"]
 IS_ALL = "--all" in sys.argv
 OF_A_CLAIM = "text", "topic", "speaker", "said"
 OF_A_SOURCE = "note", "title", "url", "stance"
@@ -266,7 +265,7 @@ def from_a_website(it):
 
 def much_edited(it):
     it.publish()
-    fields = itertools.cycle(MINOR[:-1])
+    fields = itertools.cycle(MINOR)
     for count in range(it.story.many):
         it.edit([next(fields)], "--minor" if count % 7 else f"--update=Number {count}.")
 
@@ -403,7 +402,9 @@ def obeys(it, fields, pattern, cause, room, before, after):
     else:
         expect(all(it.values[field] in after.texts["chain"] for field in fields),
                "Edits: readers don't get the new value")
-        if cause == "--minor":
+        if cause == "--minor" and "text" in fields and "valley's own" in it.rooms:
+            law.expect_partner_set_apart(before, after, pattern)
+        elif cause == "--minor":
             law.expect_minor(before, after, pattern)
         else:
             law.expect_explained(before, after, pattern, cause.partition("=")[2])
@@ -428,12 +429,10 @@ def explained(at):
 
 
 def minor_rounds(story):
-    *groups, last = in_groups(MINOR)
-    for at, round in enumerate(rounds(story, groups, lambda _: "--minor")):
+    for at, round in enumerate(rounds(story, in_groups(MINOR), lambda _: "--minor")):
         story.play_round(*round)
         if at == 1:
             story.restore()
-    story.play_round(*next(rounds(story, [last], lambda _: "--minor")))
 
 
 def black_outs(story):

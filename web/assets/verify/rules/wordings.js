@@ -3,17 +3,12 @@
 // With which words a check is shown (records.md, 9.10). As the second step of
 // store/chain/summary.c.
 import { successorsOf } from "./joining.js";
-import { mendedBy } from "./minor-edit.js";
 import { isSameButForBlackouts } from "./publication.js";
 import { haveSameWords } from "./same-words.js";
 
 /** @import { SignedRecord } from "../record.js" */
 /** @import { Rules } from "./counting.js" */
 /** @import { join } from "./joining.js" */
-/** @typedef {("speaker" | "said")[]} Fields Equal, besides the words. */
-
-/** @type {Fields} */
-const STATEMENT = ["speaker", "said"];
 
 /** The wordings of some joined claims, for the desk of a proof. */
 export class Wordings {
@@ -38,48 +33,31 @@ export class Wordings {
     return successorsOf(this.joined, claim).at(-1) ?? claim;
   }
 
-  /** @type {(a: SignedRecord, b: SignedRecord, fields: Fields) => boolean} */
-  #saysSame(a, b, fields) {
-    const [first, second] = [a, b].map((each) => this.rules.bodyOf(each));
-    return haveSameWords(first?.text, second?.text) &&
-      fields.every((field) => first?.[field] === second?.[field]);
-  }
-
   /**
    * A text that is gone may have said anything, unless it has a copy.
-   * @type {(a: SignedRecord, b: SignedRecord, fields: Fields) => boolean}
+   * @param {SignedRecord} claim
+   * @param {SignedRecord} other
+   * @param {("speaker" | "said")[]} fields That must be equal, too.
    */
   #isSame(claim, other, fields) {
+    const wanted = this.rules.bodyOf(other);
     return [...this.joined.keys()]
       .filter((copy) => isSameButForBlackouts(this.rules, claim, copy))
-      .some((copy) => copy === other || this.#saysSame(copy, other, fields));
-  }
-
-  /**
-   * Whether only minor edits, black-outs and trifles lead to a later wording.
-   * @type {(a: SignedRecord, b: SignedRecord, fields: Fields) => boolean}
-   */
-  #isMendedTo(claim, later, fields) {
-    const { rules } = this;
-    const way = successorsOf(this.joined, claim);
-    /** @type {(last: SignedRecord, next: SignedRecord) => boolean} */
-    const keeps = (last, next) => mendedBy(rules, next) === last ||
-      this.#saysSame(last, next, fields) ||
-      isSameButForBlackouts(rules, last, next);
-    return later === way.slice(0, way.indexOf(later) + 1)
-      .reduce((last, next) => (keeps(last, next) ? next : last), claim);
+      .some((copy) => {
+        const body = this.rules.bodyOf(copy);
+        return copy === other || (haveSameWords(body?.text, wanted?.text) &&
+          fields.every((field) => body?.[field] === wanted?.[field]));
+      });
   }
 
   /** @type {(claim: SignedRecord, other: SignedRecord) => boolean} */
   #hasSameStatement(claim, other) {
-    return this.#isSame(claim, other, STATEMENT);
+    return this.#isSame(claim, other, ["speaker", "said"]);
   }
 
   /** @param {SignedRecord} claim */
   isOutdated(claim) {
-    const current = this.currentOf(claim);
-    return !this.#isSame(claim, current, []) &&
-      !this.#isMendedTo(claim, current, []);
+    return !this.#isSame(claim, this.currentOf(claim), []);
   }
 
   /** @param {SignedRecord} claim */
@@ -195,10 +173,8 @@ export class Wordings {
     }
     if (this.isKept(first)) {
       const shown = this.shownOf(first);
-      const isAlike = this.isKept(claim, shown) ||
-        this.#isMendedTo(shown, claim, STATEMENT);
-      return claim !== first &&
-        (!isAlike || (isRated && this.shownOf(claim) !== shown));
+      return claim !== first && (!this.isKept(claim, shown) ||
+        (isRated && this.shownOf(claim) !== shown));
     }
     return this.isOutdated(claim) || this.isKept(claim);
   }
