@@ -7,6 +7,7 @@ set(ASSAY_STORE_HEADERS
   chain/chain.h
   check/check.h
   desk/gate.h
+  fact_check/event_kind.h
   keys/keyring.h
   keys/node_key.h
   ledger.h
@@ -14,6 +15,7 @@ set(ASSAY_STORE_HEADERS
   log.h
   peers/blob_view.h
   peers/sync_view.h
+  public/check.h
   refs.h
   refusal.h
   teams/drop.h

@@ -27,6 +27,7 @@
 #ifndef ASSAY_STORE_ACTS_ACTS_H
 #define ASSAY_STORE_ACTS_ACTS_H
 
+#include "../keys/keyring.h"
 #include "../refusal.h"
 #include "../write/author.h"
 #include "protocol/kinds/claim.h"
@@ -111,6 +112,15 @@ struct store_act {
 void store_act_begin(struct store_act *act, struct store_batch *batch,
                      const struct assay_id *grant, const uint8_t *secret,
                      uint64_t now_s);
+
+/* The same with a batch of its own, under the grant that a key has in a team.
+ * The key is borrowed. ASSAY_E_AUTH if it may not sign for the team; the errors
+ * of store_batch_begin. After a failure there is no act to end. */
+ASSAY_MUST_CHECK
+enum assay_err store_act_begin_as(struct store_act *act,
+                                  struct store_ledger *ledger,
+                                  const struct store_secret *key,
+                                  const struct assay_id *team, uint64_t now_s);
 
 /* Commits the batch, or aborts it after a failure and without a secret. With
  * at_s, the approval or verdict and the publication go into a schedule. */

@@ -7,25 +7,7 @@
 #define ASSAY_STORE_FACT_CHECK_HISTORY_H
 
 #include "../chain/chain.h"
-
-enum store_event_kind {
-    STORE_EVENT_NONE,
-    STORE_EVENT_ENTERED,
-    STORE_EVENT_PUBLISHED,
-    STORE_EVENT_MOVED, /* The article has a new address. */
-    STORE_EVENT_MINOR_EDIT,
-    /* The rest change what readers were told. Of the claim: */
-    STORE_EVENT_REWORDED,
-    STORE_EVENT_WITHDRAWN,
-    /* Of a verdict: */
-    STORE_EVENT_CHANGED, /* Replaced without a stated cause. */
-    STORE_EVENT_ERROR,
-    STORE_EVENT_NEW_FACTS,
-    STORE_EVENT_RETRACTED,
-    STORE_EVENT_REVIEW,
-    /* Of any part. What the desk found stays as it was. */
-    STORE_EVENT_BLACKED_OUT
-};
+#include "event_kind.h"
 
 /* Borrows from the chain. */
 struct store_event {
@@ -36,9 +18,6 @@ struct store_event {
     struct assay_bytes date; /* or the date that a first verdict states. */
     struct assay_bytes text; /* The desk's explanation; may be none. */
 };
-
-/* "entered", "published", "reworded" and so on; NULL for none. */
-const char *store_event_name(enum store_event_kind kind);
 
 /* A verdict's version before a move or a minor edit; or NULL. These functions
  * treat the two alike. */

@@ -2,6 +2,7 @@
 #include "visit.h"
 
 #include "store/public/cover.h"
+#include "store/public/reader_view.h"
 #include "store/refs.h"
 #include "store/teams/counted.h"
 #include "store/teams/own_teams_cache.h"
@@ -9,17 +10,6 @@
 #include "store/view_cache.h"
 
 #include <stdlib.h>
-
-static bool gives_body(void *visibility, const struct store_row *row)
-{
-    return store_visibility_gives_body(visibility, &row->record);
-}
-
-static bool shows(void *visibility, const struct store_row *row)
-{
-    return row->record.body.data != NULL ||
-           store_visibility_shows(visibility, &row->record);
-}
 
 static void add_mask_key(void *context, struct assay_buffer *key)
 {
@@ -48,9 +38,7 @@ static enum assay_err begin(struct web_visit *visit,
                                               &visibility->view);
     }
     if (err == ASSAY_OK) {
-        err = store_view_mask(visibility->view, as_of_s,
-                              (struct store_filter){gives_body, visibility},
-                              &visit->view);
+        err = store_reader_view(visibility, as_of_s, &visit->view);
     }
     if (err == ASSAY_OK) {
         store_view_share_names(visit->view, add_mask_key);
@@ -139,10 +127,7 @@ const struct assay_site *web_visit_site(struct web_visit *visit)
     enum assay_err err = find_owner(visit, &team);
 
     if (err == ASSAY_OK && store_view_as_of(visit->view) != STORE_NOW) {
-        err = store_view_mask(
-            visit->visibility->view, STORE_NOW,
-            (struct store_filter){gives_body, visit->visibility},
-            &visit->today);
+        err = store_reader_view(visit->visibility, STORE_NOW, &visit->today);
     }
     if (err == ASSAY_OK && web_visit_shows_team(visit, &team) &&
         store_team_site(visit->today != NULL ? visit->today : visit->view,
@@ -179,17 +164,6 @@ bool web_visit_upholds(struct web_visit *visit, const struct store_row *row)
     return store_visibility_upholds(visit->visibility, &row->record);
 }
 
-static bool shows_id(struct store_visibility *visibility,
-                     const struct assay_id *id, enum assay_kind kind)
-{
-    struct store_row row;
-
-    return store_visibility_is_ok(
-               visibility, store_view_by_id(visibility->view, id, &row)) &&
-           row.record.payload.kind == kind &&
-           store_visibility_shows(visibility, &row.record);
-}
-
 enum assay_err web_visit_chain(struct web_visit *visit,
                                const struct assay_id *claim,
                                const struct store_chain_options *options,
@@ -197,7 +171,6 @@ enum assay_err web_visit_chain(struct web_visit *visit,
 {
     struct store_chain_options ours = *options;
     struct store_chain *chain = NULL;
-    enum assay_err err = ASSAY_E_NOT_FOUND;
 
     for (size_t i = 0; i < visit->chain_count; i++) {
         if (assay_id_equal(&visit->chains[i]->item.id, claim) &&
@@ -206,18 +179,10 @@ enum assay_err web_visit_chain(struct web_visit *visit,
             return ASSAY_OK;
         }
     }
-    ours.own_teams = web_visit_teams(visit, &ours.own_team_count);
-    ours.ignores_trust = true;
     ours.desk = web_visit_desk(visit);
-    ours.filter = (struct store_filter){shows, visit->visibility};
-    if (shows_id(visit->visibility, claim, ASSAY_KIND_CLAIM)) {
-        err = store_chain_walk(visit->view, visit->room->ledger, claim, &ours,
-                               &chain);
-    }
-    if (web_visit_err(visit) != ASSAY_OK) {
-        store_chain_free(chain);
-        return web_visit_err(visit);
-    }
+    const enum assay_err err = store_reader_chain(
+        visit->visibility, visit->view, claim, &ours, &chain);
+
     if (err != ASSAY_OK) {
         return err;
     }
@@ -249,8 +214,13 @@ static bool has_hidden_post(struct web_visit *visit,
 
 bool web_visit_releases(struct web_visit *visit, const struct assay_id *capture)
 {
-    return store_visibility_has(visit->visibility, STORE_CHOICE_RELEASED,
-                                capture) &&
-           shows_id(visit->visibility, capture, ASSAY_KIND_CAPTURE) &&
+    struct store_visibility *room = visit->visibility;
+    struct store_row row;
+
+    return store_visibility_has(room, STORE_CHOICE_RELEASED, capture) &&
+           store_visibility_is_ok(
+               room, store_view_by_id(room->view, capture, &row)) &&
+           row.record.payload.kind == ASSAY_KIND_CAPTURE &&
+           store_visibility_shows(room, &row.record) &&
            !has_hidden_post(visit, capture);
 }

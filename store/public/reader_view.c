@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "reader_view.h"
+
+#include "../fact_check/wordings.h"
+#include "../refs.h"
+
+static bool gives_body(void *room, const struct store_row *row)
+{
+    return store_visibility_gives_body(room, &row->record);
+}
+
+static bool shows(void *room, const struct store_row *row)
+{
+    return row->record.body.data != NULL ||
+           store_visibility_shows(room, &row->record);
+}
+
+/* Finds a claim on which the room has a later version of a verdict. */
+static bool find_moved(struct store_visibility *room, struct store_view *view,
+                       const struct store_item *verdict,
+                       struct assay_id *claim_out)
+{
+    struct store_item later;
+    struct store_row row;
+    struct store_row claim;
+    uint64_t lsn = 0;
+
+    while (store_refs_next(view, &verdict->id, ASSAY_KIND_VERDICT, &lsn,
+                           &row) == ASSAY_OK) {
+        const struct assay_id *on =
+            assay_record_about(&row.record, ASSAY_REL_ON);
+
+        if (on != NULL && !assay_record_is_on(&verdict->row->record, on) &&
+            assay_record_names(&row.record, ASSAY_REL_SUPERSEDES,
+                               &verdict->id) &&
+            store_item_fill(view, &row, false, &later) == ASSAY_OK &&
+            store_item_is_live(&later) &&
+            assay_id_equal(&later.validity.authority->team,
+                           &verdict->validity.authority->team) &&
+            store_view_by_id(view, on, &claim) == ASSAY_OK &&
+            store_visibility_shows(room, &claim.record)) {
+            *claim_out = *on;
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The address that readers have stays with the desk's verdict. */
+static void follow_desk(struct store_visibility *room, struct store_view *view,
+                        const struct store_chain *chain, struct assay_id *next)
+{
+    for (size_t i = 0; i < chain->verdict_count; i++) {
+        const struct store_chain_verdict *verdict = &chain->verdicts[i];
+
+        if (verdict->is_current &&
+            assay_id_equal(&verdict->item.validity.authority->team,
+                           &chain->summary.desk) &&
+            find_moved(room, view, &verdict->item, next)) {
+            return;
+        }
+    }
+}
+
+enum assay_err store_reader_view(struct store_visibility *room,
+                                 uint64_t as_of_s, struct store_view **view_out)
+{
+    return store_view_mask(room->view, as_of_s,
+                           (struct store_filter){gives_body, room}, view_out);
+}
+
+enum assay_err store_reader_chain(struct store_visibility *room,
+                                  struct store_view *view,
+                                  const struct assay_id *claim,
+                                  const struct store_chain_options *options,
+                                  struct store_chain **chain_out)
+{
+    struct store_chain_options ours = *options;
+    struct store_chain *chain = NULL;
+    struct store_row row;
+    enum assay_err err = ASSAY_E_NOT_FOUND;
+
+    ours.own_teams = store_visibility_teams(room, &ours.own_team_count);
+    ours.ignores_trust = true;
+    ours.filter = (struct store_filter){shows, room};
+    if (store_visibility_is_ok(room,
+                               store_view_by_id(room->view, claim, &row)) &&
+        row.record.payload.kind == ASSAY_KIND_CLAIM &&
+        store_visibility_shows(room, &row.record)) {
+        err = store_chain_walk(view, room->ledger, claim, &ours, &chain);
+    }
+    if (room->err != ASSAY_OK) {
+        store_chain_free(chain);
+        return room->err;
+    }
+    if (err == ASSAY_OK) {
+        *chain_out = chain;
+    }
+    return err;
+}
+
+bool store_reader_next_wording(struct store_visibility *room,
+                               struct store_view *view,
+                               const struct store_chain *chain,
+                               struct assay_id *next_out)
+{
+    if (chain->as_of_s != STORE_NOW) {
+        return false;
+    }
+    const bool leads_on =
+        chain->shown == chain && chain->state == STORE_STATE_REPLACED;
+
+    *next_out = leads_on ? chain->replaced_by : chain->shown->item.id;
+    if (store_wordings_is_left_behind(chain)) {
+        follow_desk(room, view, chain, next_out);
+    }
+    return !assay_id_equal(next_out, &chain->item.id);
+}
