@@ -135,7 +135,8 @@ void store_editing_cite(struct store_editing *editing, bool is_minor)
         }
     }
     for (size_t i = 0; i < wanted.about_count; i++) {
-        if (!store_draft_names(&from, ASSAY_REL_CITES, &wanted.about[i].id)) {
+        if (!store_draft_names(&from, ASSAY_REL_CITES, &wanted.about[i].id) &&
+            store_act_has(act, &wanted.about[i].id, ASSAY_KIND_SOURCE)) {
             cite(editing, &wanted.about[i].id, false);
         }
     }

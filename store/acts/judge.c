@@ -225,7 +225,7 @@ void store_act_judge(struct store_act *act,
         store_act_name_all(act, &draft, ASSAY_REL_SUPERSEDES,
                            *judgement->supersedes);
     }
-    store_act_name_all(act, &draft, ASSAY_REL_CITES, evidence->cites);
+    store_act_cite(act, &draft, evidence->cites);
     if (evidence->basis != NULL) {
         store_act_name(act, &draft, ASSAY_REL_RESTS_ON, evidence->basis);
     }

@@ -239,6 +239,16 @@ void store_act_name_all(struct store_act *act, struct store_draft *draft,
     }
 }
 
+void store_act_cite(struct store_act *act, struct store_draft *draft,
+                    struct store_ids sources)
+{
+    for (size_t i = 0; i < sources.count; i++) {
+        if (store_act_has(act, &sources.items[i], ASSAY_KIND_SOURCE)) {
+            store_act_name(act, draft, ASSAY_REL_CITES, &sources.items[i]);
+        }
+    }
+}
+
 struct assay_id store_act_put(struct store_act *act, struct store_draft *draft)
 {
     const struct store_mark_author author = {

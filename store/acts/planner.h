@@ -90,6 +90,10 @@ void store_act_name(struct store_act *act, struct store_draft *draft,
 void store_act_name_all(struct store_act *act, struct store_draft *draft,
                         uint64_t relation, struct store_ids ids);
 
+/* Names evidence, which has to be sources that are held. */
+void store_act_cite(struct store_act *act, struct store_draft *draft,
+                    struct store_ids sources);
+
 /* Marks and writes a record that has its body, and returns its id; zeros after
  * a failure. This is for records that have no planner. */
 struct assay_id store_act_put(struct store_act *act, struct store_draft *draft);

@@ -78,7 +78,7 @@ void store_act_challenge(struct store_act *act, const struct assay_id *id,
                                   target.row.record.payload.kind),
             STORE_REFUSAL_WRONG_KIND, id);
     }
-    store_act_name_all(act, &challenge, ASSAY_REL_CITES, cites);
+    store_act_cite(act, &challenge, cites);
     act->outcome.id = store_act_put_note(act, &challenge, reason);
 }
 

@@ -50,11 +50,15 @@ static enum assay_err check_subject(struct store_view *view,
     const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
     const bool is_verdict = record->payload.kind == ASSAY_KIND_VERDICT;
     const bool is_empty = plan->records.count == 0;
+    const bool is_foreign_draft =
+        stage->waits && stage->author != NULL &&
+        !assay_id_equal(&stage->author->team, &by->team);
 
     store_release_refuse_if(plan, is_empty && !stage->waits,
                             STORE_REFUSAL_ALREADY_PUBLIC, record);
-    store_release_refuse_if(plan, is_empty && !stage->is_dropped,
-                            STORE_REFUSAL_OTHER_DESK, record);
+    store_release_refuse_if(
+        plan, (is_empty || is_foreign_draft) && !stage->is_dropped,
+        STORE_REFUSAL_OTHER_DESK, record);
     check_kept(plan, record, stage);
     store_release_refuse_if(
         plan, stage->waits && store_same_verdict_ends_review(view, record),
