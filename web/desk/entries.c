@@ -6,6 +6,7 @@
 #include "../room/reports.h"
 #include "notes.h"
 #include "protocol/kind_row.h"
+#include "protocol/rules/retraction.h"
 #include "store/chain/answer.h"
 #include "store/chain/lineage.h"
 #include "store/fact_check/state.h"
@@ -476,6 +477,20 @@ struct assay_id web_entry_find_whole(struct web_desk_call *call,
     return id;
 }
 
+/* The wordings of a withdrawn check stay one check, and the client has to see
+ * why. */
+static bool still_replaces(struct web_desk_call *call, struct store_row *link)
+{
+    struct store_item item;
+    struct store_row retraction;
+
+    return store_item_fill(call->view, link, false, &item) == ASSAY_OK &&
+           item.is_retracted &&
+           store_view_by_id(call->view, &item.retracted_by, &retraction) ==
+               ASSAY_OK &&
+           assay_retraction_still_replaces(&retraction.record);
+}
+
 void web_entries_put_rewordings(struct web_desk_call *call,
                                 const struct store_wordings *wordings)
 {
@@ -495,7 +510,7 @@ void web_entries_put_rewordings(struct web_desk_call *call,
             if (old != NULL && assay_record_is_on(&row.record, claim) &&
                 assay_joining_index(&wordings->all, old) <
                     wordings->all.count &&
-                web_entry_is_live(call, &row)) {
+                (web_entry_is_live(call, &row) || still_replaces(call, &row))) {
                 fmt_doc_add(&call->doc, list, whole(call, &row));
             }
         }

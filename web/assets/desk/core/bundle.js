@@ -6,6 +6,7 @@ import { bodyOf } from "../../verify/body.js";
 import { KIND, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { expect, need } from "./error.js";
+import { waits } from "./holding.js";
 import { endsOf } from "./wordings.js";
 
 /** @import { SignedRecord } from "../../verify/record.js" */
@@ -79,11 +80,42 @@ async function subjectsOf(plan, parts) {
   return [subject, ...plan.records, ...(plan.wish.verdict ? [] : verdicts)];
 }
 
+/**
+ * No new wording goes out without its rating, and no verdict without its words.
+ * @type {(plan: Plan, parts: SignedRecord[]) => Promise<void>}
+ */
+async function checkWhole(plan, parts) {
+  const { verdict, sources, approves } = plan.wish;
+  const [subject] = await plan.find([plan.id]);
+  /** @param {string} id */
+  const goesOut = (id) => parts.some((part) => part.id === id);
+  const needed = [
+    ...plan.records.filter(({ kind }) =>
+      kind === KIND.claim || kind === KIND.verdict).map(({ id }) => id),
+    ...parts.flatMap((it) => (it.kind === KIND.verdict ? named(it, on) : [])),
+  ];
+  const isClaim = subject.kind === KIND.claim;
+
+  // A split claim waits until its last part is approved.
+  if (!verdict && !sources && !(isClaim && approves)) needed.push(subject.id);
+  if (!verdict && isClaim && goesOut(subject.id)) {
+    const open = (await plan.openVerdicts()).filter((it) => waits(it.record));
+    const ratings = plan.own(open)
+      .filter((it) => named(it, on).includes(subject.id));
+
+    expect(ratings.length === 0 || ratings.some(({ id }) => goesOut(id)));
+  }
+  await plan.find(needed);
+  expect(needed.filter((id) => plan.isOwn(id) && plan.waits(id))
+    .every(goesOut));
+}
+
 /** @param {Plan} plan */
 export async function checkReleases(plan) {
   const parts = await plan.released();
 
   if (parts.length === 0) return;
+  await checkWhole(plan, parts);
   const reached = await subjectsOf(plan, parts);
   const isOfCheck = parts.some(({ kind }) =>
     kind === KIND.source || kind === KIND.link);

@@ -191,15 +191,13 @@ async function changedVerdict(member, { from: id, verdict = {}, cause }) {
     id ? recordOf(await entryOfKind(member, id, "verdict")) : undefined;
   const before = from ? fieldsOf(from) : {};
   const typed = readFields(VERDICT_FIELDS, verdict, givenIn(verdict));
-  // The old rating's word goes with it.
-  const label = (typed[1] ?? before[1]) === before[1] ? {} : { 2: undefined };
   /** @param {number} relation */
   const kept = (relation) => (from ? named(from, relation) : [])
     .map((it) => formatId("record", it));
 
   return {
     ...{ from, cause, isEdit: true },
-    fields: { ...before, ...label, ...typed, 7: undefined },
+    fields: { ...before, ...typed, 7: undefined },
     cites: verdict.cites ?? kept(RELATION.cites),
     basis: (verdict.restsOn ?? kept(RELATION.restsOn)[0]) || undefined,
   };

@@ -104,13 +104,18 @@ export function recordOf(brief) {
   return record;
 }
 
+/** The envelopes with a good signature. Each check takes a millisecond. */
+const proven = new Set();
+
 /**
- * The same, with the check of its signature, which takes a millisecond.
+ * The same, with the check of its signature.
  * @param {Json} brief
  */
 export function provenRecordOf(brief) {
   const record = recordOf(brief);
-  expect(unlessRefused(() => [checkRecord(record)]));
+  const [envelope] = brief.signed;
+  expect(proven.has(envelope) || unlessRefused(() => [checkRecord(record)]));
+  proven.add(envelope);
   return record;
 }
 

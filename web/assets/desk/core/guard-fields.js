@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Checks a planned claim, source or verdict (guard.js). A field is what the
-// member typed. One that they left alone may be a colleague's, from a later
-// version that they have seen.
+// member typed. One that they left alone is the newest version's, which they
+// have seen.
 
 import { toHex } from "../../verify/bytes.js";
-import { RATINGS, RELATION } from "../../verify/kinds.js";
+import { KIND, RATINGS, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { checkSeen } from "./bundle.js";
 import { fieldsOf } from "./drafts.js";
 import { expect, need } from "./error.js";
 import { recordOf } from "./evidence.js";
+import { waits } from "./holding.js";
 import { hex } from "./input.js";
 import { hasOnly, isEqual } from "./planned.js";
 import { endsOf, ownParts } from "./wordings.js";
@@ -23,8 +24,11 @@ import { endsOf, ownParts } from "./wordings.js";
 
 const { on, capture, cites, supersedes, restsOn, editOf, minorEditOf } =
   RELATION;
-const [RATING, LABEL, PUBLISHED, CHANGE] = [1, 2, 6, 7];
-const CAUSES = ["error", "new-facts"];
+const [RATING, LABEL, PUBLISHED] = [1, 2, 6];
+// A verdict has no room to name many more that wait.
+const OPEN_MAX = 16;
+export const CHANGE = 7;
+export const CAUSES = ["error", "new-facts"];
 
 /** @type {(a: unknown, b: unknown) => boolean} */
 const isSame = (a, b) => isEqual({ 1: a }, { 1: b });
@@ -33,17 +37,24 @@ const isSame = (a, b) => isEqual({ 1: a }, { 1: b });
  * @param {Plan} plan
  * @param {Fields} planned
  * @param {Change} change
- * @param {SignedRecord[]} later The versions that came after the member's.
+ * @param {SignedRecord[]} newest The version to which the change is applied, or
+ *   those that it may be. Without one, that is the member's.
+ * @param {number[]} settled Keys that were checked otherwise.
  */
-function checkFields({ member }, planned, { fields, from }, later) {
+function checkFields(plan, planned, { fields, from }, newest, settled = []) {
   const before = from && fieldsOf(from);
+  const all = Object.assign({}, fields, planned, ...newest.map(fieldsOf));
 
-  for (const key of Object.keys({ ...fields, ...planned }).map(Number)) {
-    if (isSame(planned[key], fields[key])) continue;
-    const giver = later.find((it) => isSame(fieldsOf(it)[key], planned[key]));
+  for (const key of Object.keys(all).map(Number)) {
+    if (settled.includes(key)) continue;
+    if (newest.length === 0 || !isSame(before?.[key], fields[key])) {
+      expect(isSame(planned[key], fields[key]));
+      continue;
+    }
+    const giver = newest.find((it) => isSame(fieldsOf(it)[key], planned[key]));
 
-    expect(giver && before && isSame(before[key], fields[key]));
-    checkSeen(member, giver);
+    expect(giver);
+    if (!isSame(planned[key], fields[key])) checkSeen(plan.member, giver);
   }
 }
 
@@ -54,39 +65,66 @@ function checkCaptures(record, places) {
   expect(named(record, capture).every((id) => quoted.includes(id)));
 }
 
-/** @type {(plan: Plan, from: string) => Promise<SignedRecord[]>} */
-async function laterWordings(plan, from) {
-  /** @type {Json[]} */
-  const links = (await plan.chain()).rewordings;
-  const found = new Set([from]);
+/**
+ * The wording that has taken the place of the act's, if one has.
+ * @type {(plan: Plan) => Promise<SignedRecord[]>}
+ */
+async function newestWording(plan) {
+  const chain = await plan.chain();
+  /** @type {string[][]} */
+  const links = chain.rewordings.map(recordOf).map(endsOf);
+  const current = hex(chain.current);
 
-  // The set grows while it is read.
-  for (const id of found) {
-    for (const [next, old] of links.map(recordOf).map(endsOf)) {
-      if (old === id) found.add(next);
-    }
-  }
-  return plan.find([...found].slice(1));
+  if (current === plan.id || !plan.isOwn(plan.id)) return [];
+  expect(links.some(([next]) => next === current));
+  return plan.find([current]);
 }
 
-/** @type {(plan: Plan, wording: SignedRecord) => Promise<void>} */
-async function checkMinorMark(plan, wording) {
-  const { cause, isEdit, from } = plan.wish.verdict ?? {};
+/** @param {Json} verdict Of a chain. */
+const isOut = (verdict) => verdict.is_published && !waits(verdict.record);
 
-  if (named(wording, minorEditOf).length === 0) return;
-  expect(isEdit && (cause ?? "minor") === "minor");
+/** @param {Json} verdict Whether it is a draft, or readers get it. */
+const isLatest = (verdict) => !verdict.is_current || verdict.joint_part;
+
+/** @param {Plan} plan Whether readers have a verdict of the desk. */
+const isRated = async (plan) => (await plan.openVerdicts())
+  .some((it) => isOut(it) && isLatest(it) && it.rating);
+
+/**
+ * A minor edit names the version that readers have.
+ * @type {(plan: Plan, record: SignedRecord, old: SignedRecord[]) =>
+ *   Promise<void>}
+ */
+async function checkMinorMark(plan, record, old) {
+  const { cause, isEdit } = plan.wish.verdict ?? {};
+  const mended = named(record, minorEditOf);
+  const published = old.filter(({ id }) => plan.isOwn(id) && !plan.waits(id));
+
+  if (mended.length === 0 && cause !== "minor") return;
+  if (mended.length === 0) {
+    expect(record.kind === KIND.verdict
+      ? !await isRated(plan)
+      : published.every((it) => isEqual(fieldsOf(it), fieldsOf(record))));
+    return;
+  }
   // Without a cause, an edit of a waiting edit keeps what that one says.
-  expect(cause ?? (from && named(from, minorEditOf).length > 0));
+  const waiting = (await plan.openVerdicts()).filter((it) => !isOut(it));
+  const wasMinor =
+    plan.own(waiting).some((it) => named(it, minorEditOf).length > 0);
+
+  expect(isEdit && published.some(({ id }) => id === `${mended}`));
+  expect(cause ? cause === "minor" : wasMinor);
 }
 
 /** @type {Check} */
 export async function checkClaim(plan, claim) {
   const { parts, claim: change } = plan.wish;
   const planned = fieldsOf(claim);
+  const replaced = plan.records.flatMap((it) => named(it, RELATION.replaces));
 
   expect(hasOnly(claim, capture, minorEditOf));
   checkCaptures(claim, /** @type {any} */ (planned[6] ?? []));
-  await checkMinorMark(plan, claim);
+  await checkMinorMark(plan, claim, await plan.find(replaced));
   if (parts) {
     const [whole] = await plan.find([plan.id]);
 
@@ -95,9 +133,8 @@ export async function checkClaim(plan, claim) {
     return;
   }
   expect(change);
-  const later = change.from ? await laterWordings(plan, change.from.id) : [];
-
-  checkFields(plan, planned, change, later);
+  checkFields(
+    plan, planned, change, change.from ? await newestWording(plan) : []);
 }
 
 /** @type {(plan: Plan, source: SignedRecord) => Promise<SignedRecord[]>} */
@@ -133,18 +170,23 @@ export async function checkSource(plan, source) {
 }
 
 /**
- * Each verdict that it replaces was named or seen, or is an earlier version of
- * such a one.
- * @type {(plan: Plan, old: SignedRecord[]) => void}
+ * It replaces the verdicts that were named, or else those of the check, which
+ * were seen. Any other is an earlier version of such a one.
+ * @type {(plan: Plan, old: SignedRecord[]) => Promise<void>}
  */
-function checkReplaced({ member, wish }, old) {
-  const given = wish.verdict?.supersedes?.map(hex);
+async function checkReplaced(plan, old) {
+  const given = plan.wish.verdict?.supersedes?.map(hex);
   const behind = old.flatMap((record) => named(record, supersedes));
+  const chain = await plan.chain();
+  const claims = [chain, ...chain.joined].map((it) => hex(it.claim.record.id));
+  const open = plan.own(await plan.openVerdicts()).map(({ id }) => id);
+  const wanted = given ?? (open.length > OPEN_MAX ? [] : open);
 
-  expect((given ?? []).every((id) => old.some((it) => it.id === id)));
+  expect(wanted.every((id) => old.some((it) => it.id === id)));
   for (const record of old.filter(({ id }) => !behind.includes(id))) {
     if (given) expect(given.includes(record.id));
-    else if (record.body) checkSeen(member, record);
+    else expect(claims.includes(named(record, on)[0]));
+    if (!given && record.body) checkSeen(plan.member, record);
   }
 }
 
@@ -170,14 +212,19 @@ async function checkEvidence(plan, verdict, later) {
       checkSeen(plan.member, source);
     }
   }
-  for (const { id } of await plan.find(asked)) {
-    const isGone = plan.entries.get(id).is_dropped ||
-      later.some((version) => !named(version, cites).includes(id));
+  for (const source of await plan.find(asked)) {
+    if (covered.includes(source.id)) continue;
+    const versions = [source, ...await earlierSources(plan, source)];
+    /** @param {SignedRecord} it */
+    const hasIt = (it) =>
+      versions.some(({ id }) => named(it, cites).includes(id));
+    const isTakenOut = from && hasIt(from) && !later.every(hasIt);
 
-    expect(covered.includes(id) || (isEdit && isGone));
+    expect(isEdit && (plan.entries.get(source.id).is_dropped || isTakenOut));
   }
-  const bases = [wanted.basis ? hex(wanted.basis) : "",
-    ...later.map((version) => `${named(version, restsOn)}`)];
+  const basis = wanted.basis ? hex(wanted.basis) : "";
+  const isKept = from && `${named(from, restsOn)}` === basis;
+  const bases = isKept ? later.map((it) => `${named(it, restsOn)}`) : [basis];
 
   expect(bases.includes(`${named(verdict, restsOn)}`));
 }
@@ -197,42 +244,89 @@ async function isOwnWord(plan, planned) {
 }
 
 /**
- * The fields that a planner has added to those of the member.
- * @type {(plan: Plan, planned: Fields, old: SignedRecord[]) => Promise<Fields>}
+ * Whether the label is none that the member typed, but fits the rating.
+ * @type {(plan: Plan, planned: Fields, newest: SignedRecord[]) =>
+ *   Promise<boolean>}
  */
-async function addedFields(plan, planned, old) {
+async function isLabelFilled(plan, planned, newest) {
+  const { fields = {}, from, isEdit } = plan.wish.verdict ?? {};
+  const isKept = from && isSame(fieldsOf(from)[LABEL], fields[LABEL]);
+  const rating = RATINGS[Number(planned[RATING]) - 1];
+  // The old rating's word goes with it.
+  const isFree = isKept
+    ? newest.map(fieldsOf)
+      .some((it) => !it[LABEL] || it[RATING] !== planned[RATING])
+    : !fields[LABEL];
+
+  if (!isFree) return false;
+  if (!planned[LABEL]) return true;
+  if (!await isOwnWord(plan, planned)) return false;
+  need(!isEdit || plan.member.seen.has(`${rating}: ${planned[LABEL]}`),
+    "changed", "The desk's words have changed.");
+  return true;
+}
+
+/**
+ * The keys of the fields that a planner has filled in.
+ * @type {(plan: Plan, planned: Fields, old: SignedRecord[]) =>
+ *   Promise<number[]>}
+ */
+async function filledKeys(plan, planned, old) {
   const { fields, inherits = [], isEdit, cause } = plan.wish.verdict ?? {};
   const alike =
     old.map(fieldsOf).filter((it) => it[RATING] === planned[RATING]);
   const keys = inherits.filter((key) =>
     alike.some((it) => isSame(it[key], planned[key])));
-  const rating = RATINGS[Number(planned[RATING]) - 1];
-  const wasShown = plan.member.seen.has(`${rating}: ${planned[LABEL]}`);
-
-  if (!fields?.[LABEL] && planned[LABEL] && !keys.includes(LABEL) &&
-    await isOwnWord(plan, planned)) {
-    need(wasShown || !isEdit, "changed", "The desk's words have changed.");
-    keys.push(LABEL);
-  }
   // A verdict that is only carried over states the day of its publication.
-  if (isEdit && !cause && old.length > 0 && !fields?.[PUBLISHED]) {
-    keys.push(PUBLISHED);
-  }
-  return Object.fromEntries(keys.map((key) => [key, planned[key]]));
+  const isDated = isEdit && !cause && !fields?.[PUBLISHED] &&
+    planned[PUBLISHED] && (await plan.ownVerdicts())
+    .some((it) => it.public_since?.slice(0, 10) === planned[PUBLISHED]);
+
+  return [...keys, ...isEdit ? [CHANGE] : [], ...isDated ? [PUBLISHED] : []];
+}
+
+/**
+ * While the rating stays, a verdict loses no field that was left out.
+ * @type {(plan: Plan, planned: Fields, old: SignedRecord[]) => Promise<void>}
+ */
+async function checkKept(plan, planned, old) {
+  const newestFirst = (await plan.openVerdicts()).filter(isLatest)
+    .sort((a, b) => b.record.lsn - a.record.lsn);
+  const before = plan.own(newestFirst)
+    .filter(({ id }) => old.some((it) => it.id === id)).map(fieldsOf)
+    .find((it) => it[RATING] === planned[RATING]);
+
+  expect((plan.wish.verdict?.inherits ?? [])
+    .every((key) => planned[key] || !before?.[key]));
+}
+
+/**
+ * What has come of the member's version; or else the verdicts that are left.
+ * @type {(plan: Plan, from: SignedRecord) => Promise<SignedRecord[]>}
+ */
+async function newestVerdicts(plan, from) {
+  const open = await plan.openVerdicts();
+  const behind = plan.own(open).flatMap((it) => named(it, supersedes));
+  const heads =
+    plan.own(open.filter(isLatest)).filter(({ id }) => !behind.includes(id));
+  const later = heads.filter((it) =>
+    it.id === from.id || named(it, supersedes).includes(from.id));
+
+  return later.length > 0 ? later : heads;
 }
 
 /**
  * An edit tells readers why, unless they never had the verdict.
- * @type {(plan: Plan, planned: Fields, versions: SignedRecord[]) => void}
+ * @type {(plan: Plan, planned: Fields, versions: SignedRecord[]) =>
+ *   Promise<void>}
  */
-function checkCause({ wish, entries }, planned, versions) {
+async function checkCause(plan, planned, versions) {
+  const { wish } = plan;
   const number = CAUSES.indexOf(wish.verdict?.cause ?? "") + 1;
   const stated = new Map(/** @type {[number, unknown][]} */ (
     [[1, number], [2, wish.text]]));
-  const isPublic = versions.some(({ id }) =>
-    entries.get(id)?.state.is_waiting === false);
 
-  if (!planned[CHANGE]) expect(!number || !isPublic);
+  if (!planned[CHANGE]) expect(!number || !await isRated(plan));
   else if (wish.verdict?.cause) expect(isSame(planned[CHANGE], stated));
   else {
     expect(versions.some((it) =>
@@ -249,24 +343,24 @@ export async function checkVerdict(plan, verdict) {
 
   expect(change);
   const { from, isEdit } = change;
-  const later =
-    old.filter((it) => from && named(it, supersedes).includes(from.id));
-  const fields = { ...change.fields, ...await addedFields(plan, planned, old) };
+  const newest = from ? await newestVerdicts(plan, from) : [];
+  const settled = await filledKeys(plan, planned, old);
 
   expect(hasOnly(verdict, on, cites, supersedes, restsOn, minorEditOf));
-  if (claim !== plan.id && !plan.has(claim)) {
-    const wording = (await laterWordings(plan, plan.id))
-      .find(({ id }) => id === claim);
+  if (!plan.has(claim)) {
+    const [wording] = isEdit ? await newestWording(plan) : [];
 
-    expect(isEdit && wording);
-    checkSeen(plan.member, wording);
+    expect(claim === (wording?.id ?? plan.id));
+    if (wording) checkSeen(plan.member, wording);
   }
-  checkReplaced(plan, old);
-  await checkMinorMark(plan, verdict);
-  await checkEvidence(plan, verdict, later);
-  if (isEdit) {
-    checkCause(plan, planned, [from ?? [], later].flat());
-    fields[CHANGE] = planned[CHANGE];
+  await checkReplaced(plan, old);
+  await checkKept(plan, planned, old);
+  await checkMinorMark(plan, verdict, old);
+  await checkEvidence(plan, verdict, newest);
+  if (isEdit) await checkCause(plan, planned, [from ?? [], newest].flat());
+  if (await isLabelFilled(plan, planned, newest)) settled.push(LABEL);
+  else if (from && isSame(fieldsOf(from)[LABEL], change.fields[LABEL])) {
+    expect(newest.some((it) => fieldsOf(it)[RATING] === planned[RATING]));
   }
-  checkFields(plan, planned, { fields, from }, later);
+  checkFields(plan, planned, change, newest, settled);
 }

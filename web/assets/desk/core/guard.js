@@ -4,18 +4,19 @@
 // that a node gains no power over a key. It knows no rule for writing. It only
 // asks of each field and each reference where it comes from.
 
-import { fromHex } from "../../verify/bytes.js";
-import { formatId } from "../../verify/id.js";
 import { KIND, RELATION, kindName } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { checkReleases, checkSeen } from "./bundle.js";
 import { fieldsOf } from "./drafts.js";
 import { expect } from "./error.js";
-import { checkClaim, checkSource, checkVerdict } from "./guard-fields.js";
-import { holds } from "./holding.js";
+import {
+  CAUSES, CHANGE, checkClaim, checkSource, checkVerdict,
+} from "./guard-fields.js";
+import { checkMarks } from "./guard-marks.js";
+import { checkReach, checkWithdrawn } from "./guard-withdrawal.js";
 import { hex } from "./input.js";
-import { readGrant } from "./member.js";
-import { Plan, hasOnly, isDraft, isEqual } from "./planned.js";
+import { Plan, hasOnly, isEqual } from "./planned.js";
+import { endsOf } from "./wordings.js";
 
 /** @import { SignedRecord } from "../../verify/record.js" */
 /** @import { Draft, Fields } from "./drafts.js" */
@@ -32,6 +33,7 @@ import { Plan, hasOnly, isDraft, isEqual } from "./planned.js";
  * @property {string} [text] A note or a reason.
  * @property {boolean} [approves]
  * @property {boolean} [publishes]
+ * @property {number} [at] The hour of the publication.
  * @property {boolean} [waits] Every record is a draft.
  * @property {string[]} [admits]
  * @property {{reach: string, erase: boolean, along: string[]}} [withdraws]
@@ -46,9 +48,7 @@ import { Plan, hasOnly, isDraft, isEqual } from "./planned.js";
  * @typedef {(plan: Plan, record: SignedRecord) => Promise<void>} Check
  */
 
-const { on, replaces, partOf, restsOn, editOf, erases } = RELATION;
-const PARTS = [KIND.claim, KIND.source, KIND.verdict];
-const REPLACED = "A later verdict has replaced it.";
+const { on, replaces, partOf, restsOn, editOf, releases, admits } = RELATION;
 const EDITED = "The source was edited.";
 const SHOWN_AGAIN = "Shown again.";
 
@@ -56,19 +56,49 @@ const SHOWN_AGAIN = "Shown again.";
 const says = (record, ...texts) =>
   texts.some((text) => isEqual(fieldsOf(record), { 1: text }));
 
+/** @type {(a: SignedRecord, b: SignedRecord) => boolean} */
+const isTwin = (a, b) => a.kind === b.kind &&
+  isEqual(fieldsOf(a), fieldsOf(b)) &&
+  [on, restsOn, partOf, replaces, editOf, releases, admits]
+    .every((relation) => `${named(a, relation)}` === `${named(b, relation)}`);
+
+/** @type {(plan: Plan, record: SignedRecord) => number} Itself included. */
+const countTwins = ({ records }, record) =>
+  records.filter((it) => isTwin(it, record)).length;
+
 /**
  * Whether a link or trace repeats one of the desk's for a new version.
  * @type {(plan: Plan, record: SignedRecord, all: SignedRecord[]) => boolean}
  */
 const isCopy = (plan, record, all) =>
-  all.some((old) =>
-    isEqual(fieldsOf(old), fieldsOf(record)) &&
+  countTwins(plan, record) <= all.filter((old) =>
+    isEqual(fieldsOf(old), fieldsOf(record)) && !isTwin(old, record) &&
     hasOnly(record, ...old.about.map(({ relation }) => Number(relation))) &&
     [on, restsOn, partOf, replaces].every((relation) => {
-      const [now, then] = [record, old].map((it) => named(it, relation)[0]);
+      const [now, then] = [record, old].map((it) => named(it, relation));
 
-      return now === then || (Boolean(then) && plan.has(now));
-    }));
+      return `${now}` === `${then}` ||
+        (then.length === 1 && now.length === 1 && plan.has(now[0]));
+    })).length;
+
+/**
+ * The note is for the readers of a published wording, unless a verdict has it.
+ * @type {Check}
+ */
+async function checkRewording(plan, link) {
+  const { text, verdict } = plan.wish;
+  const [next, old] = await plan.find(endsOf(link));
+  const isTold = plan.records.some((it) =>
+    it.kind === KIND.verdict && fieldsOf(it)[CHANGE]);
+  const hasNote = !plan.waits(old.id) && !isTold &&
+    (!verdict?.isEdit || CAUSES.includes(verdict.cause ?? ""));
+  const isUndone = verdict?.isEdit && isEqual(fieldsOf(next), fieldsOf(old));
+
+  expect(hasOnly(link, on, replaces) && plan.has(next.id));
+  expect(named(link, replaces).length === 1 && countTwins(plan, link) === 1);
+  expect(says(link, hasNote ? text : undefined) ||
+    (isUndone && says(link, undefined)));
+}
 
 /** @type {Check} */
 async function checkLink(plan, link) {
@@ -81,11 +111,11 @@ async function checkLink(plan, link) {
   if (wish.parts) {
     expect(hasOnly(link, on, partOf) && plan.has(from));
     expect(`${named(link, partOf)}` === plan.id && says(link, undefined));
+    expect(countTwins(plan, link) === 1);
   } else if (!older || !(await plan.wordings()).has(older)) {
     expect(isCopy(plan, link, await plan.links()));
   } else {
-    expect(hasOnly(link, on, replaces) && plan.has(from));
-    expect(says(link, wish.text, undefined));
+    await checkRewording(plan, link);
   }
 }
 
@@ -110,43 +140,19 @@ async function checkApproval(plan, approval) {
 
 /** @type {Check} */
 async function checkPublish(plan, record) {
-  const { publishes, admits = [] } = plan.wish;
+  const { publishes, admits: late = [] } = plan.wish;
 
   expect(says(record, undefined));
-  expect(hasOnly(record, publishes ? RELATION.releases : RELATION.admits));
-  expect(named(record, RELATION.admits).every((id) =>
-    admits.map(hex).includes(id)));
-}
-
-/**
- * The node proposes the parts, and the member sees them in the act's effect.
- * @type {(plan: Plan, retraction: SignedRecord, old: SignedRecord) =>
- *   Promise<void>}
- */
-async function checkWithdrawal({ wish, id, member }, retraction, old) {
-  const { reach, erase, along = [] } = wish.withdraws ?? {};
-  const { 1: reason, 2: article, ...rest } = fieldsOf(retraction);
-  const isRevived = reason === REPLACED && old.kind === KIND.verdict;
-  const removals = reach === "parts"
-    ? [RELATION.removes, RELATION.removesRating, RELATION.saw]
-    : [];
-  const { team } = await readGrant(
-    member.call, formatId("record", old.auth), fromHex(old.key));
-
-  expect(team === member.me.team && isEqual(rest, {}));
-  expect(reach !== "alone" || [id, ...along.map(hex)].includes(old.id));
-  expect(reason === wish.text || isRevived);
-  expect(hasOnly(retraction, on, erases, RELATION.stillReplaces, ...removals));
-  expect(`${named(retraction, erases)}` === (erase ? old.id : "") ||
-    (isRevived && named(retraction, erases).length === 0));
-  expect(erase || !article);
+  expect(hasOnly(record, publishes ? releases : admits));
+  expect(named(record, publishes ? releases : admits).length > 0);
+  expect(named(record, admits).every((id) => late.map(hex).includes(id)));
 }
 
 /** @type {Check} */
 async function checkRetraction(plan, retraction) {
+  if (plan.wish.withdraws) return checkWithdrawn(plan, retraction);
   const [old] = await plan.named(retraction, on);
 
-  if (plan.wish.withdraws) return checkWithdrawal(plan, retraction, old);
   expect(hasOnly(retraction, on));
   if (plan.wish.takes === "again") {
     expect(says(retraction, SHOWN_AGAIN) && old.kind === KIND.takedown);
@@ -201,30 +207,44 @@ function checkExact({ records }, { kind, body, about }) {
 }
 
 /**
+ * A schedule is on the check that it publishes.
+ * @type {(plan: Plan, id: string | undefined) => Promise<void>}
+ */
+async function checkSchedule(plan, id) {
+  const checks = [...await plan.find([plan.id]), ...await plan.released()]
+    .flatMap((record) => [record.id, ...named(record, on)]);
+
+  expect(id && checks.includes(hex(id)));
+}
+
+/**
  * Throws "node-lies", or "changed" if a plan has words that the member hasn't
- * seen. It may be empty if the member has said the same before.
+ * seen.
  * @param {Batch} batch
  * @param {SignedRecord[]} records
  * @param {Wish} wish
- * @param {string} id Of the record that the member asked for.
+ * @param {{id: string, scheduled_on?: string}} outcome
  */
-export async function checkPlan(batch, records, wish, id) {
+export async function checkPlan(batch, records, wish, outcome) {
   const plan = new Plan(batch.member, records, wish);
   /** @param {number} kind */
   const count = (kind) => records.filter((it) => it.kind === kind).length;
 
-  expect(records.length === 0 || plan.has(hex(id)));
+  expect(plan.has(hex(outcome.id)));
   expect(count(KIND.claim) <= (wish.parts?.length ?? 1));
   expect(count(KIND.verdict) <= 1);
   for (const record of records) {
-    const isPart = PARTS.includes(Number(record.kind));
     const check = CHECKS[kindName(record.kind)];
+    const mayBeCopy = record.kind === KIND.link || record.kind === KIND.carry;
 
     expect(named(record, on).length <= 1);
-    expect(isDraft(record) || !(wish.waits || (isPart && holds(batch))));
+    expect(mayBeCopy || countTwins(plan, record) === 1);
     if (wish.record) checkExact(plan, wish.record);
     else if (check) await check(plan, record);
     else expect(false);
+    await checkMarks(batch, plan, record);
   }
+  if (wish.withdraws) await checkReach(plan);
   await checkReleases(plan);
+  if (wish.at !== undefined) await checkSchedule(plan, outcome.scheduled_on);
 }

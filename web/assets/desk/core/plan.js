@@ -10,7 +10,7 @@
 
 import { fromBase64, fromHex, toBase64 } from "../../verify/bytes.js";
 import { encode } from "../../verify/cbor-write.js";
-import { formatId, idOf } from "../../verify/id.js";
+import { formatId } from "../../verify/id.js";
 import { KIND } from "../../verify/kinds.js";
 import { parseRecord } from "../../verify/record.js";
 import { unlessRefused } from "../../verify/refusal.js";
@@ -111,7 +111,12 @@ async function imagine(batch, records, ids) {
   batch.tried = [batch, ...others.values()].flatMap((each) => each.records);
 }
 
+/** @type {(plan: Json, id: string) => Outcome} */
+const outcomeOf = (plan, id) =>
+  ({ id, is_published: plan.is_published === true, schedule: null });
+
 /**
+ * Signs nothing if the member has said the same before.
  * @param {Batch} batch
  * @param {Json} request Of the call "plan".
  * @param {Wish} wish
@@ -124,25 +129,23 @@ export async function signPlan(batch, request, wish) {
   const plan = await call("plan", { ...request, now: now(), imagine: isTried });
   /** @type {SignedRecord[]} */
   const records = plan.records.map(parsed);
-  const main = records.find((record) => idOf(record) === plan.id);
+  const main = records.findIndex(({ id }) => id === hex(plan.id));
   const first = batch.records.length;
   /** @type {Ids} */
   const ids = new Map();
 
-  await checkPlan(batch, records, { id: request.id, ...wish }, plan.id);
+  if (records.length === 0) return outcomeOf(plan, plan.id);
+  await checkPlan(batch, records, { id: request.id, at, ...wish }, plan);
   for (const record of records) await signCopy(batch, record, ids, at);
   if (plan.imagined?.length > 0) {
     await imagine(batch, plan.imagined.map(parsed), ids);
   }
   if (wish.showsPage) batch.aim = { subject: plan.subject, claim: plan.claim };
-  const id = main ? batch.records[first + records.indexOf(main)].id : plan.id;
+  const { id } = batch.records[first + main];
   const from = records.findIndex(({ kind }) =>
     [KIND.verdict, KIND.endorse, KIND.publish].includes(Number(kind)));
 
-  if (at === undefined) {
-    return { id, is_published: plan.is_published === true, schedule: null };
-  }
-  expect(from >= 0);
+  if (at === undefined) return outcomeOf(plan, id);
   const on = hex(plan.scheduled_on);
   const held = await schedule(batch, first + from, ids.get(on) ?? on, at);
 

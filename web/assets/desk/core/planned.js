@@ -11,6 +11,7 @@ import { named } from "../../verify/payload.js";
 import { LIST_MAX } from "../../verify/shapes.js";
 import { mapOf } from "./drafts.js";
 import { recordOf } from "./evidence.js";
+import { waits } from "./holding.js";
 import { hex } from "./input.js";
 import { entriesOf } from "./member.js";
 import { chain } from "./views.js";
@@ -23,7 +24,7 @@ import { ownParts } from "./wordings.js";
 /** @import { Member } from "./member.js" */
 
 // These only hold a record back, or tell other nodes what its signer knew.
-const MARKS = [
+export const MARKS = [
   RELATION.heldFor, RELATION.releasedBy, RELATION.despite, RELATION.cancels,
 ];
 
@@ -42,8 +43,8 @@ export const isDraft = (record) => named(record, RELATION.heldFor).length > 0;
 export class Plan {
   /** @type {Map<string, Json>} */
   entries = new Map();
-  /** @type {Json} */
-  check;
+  /** @type {Map<string, Json>} */
+  chains = new Map();
 
   /**
    * @param {Member} member
@@ -89,18 +90,35 @@ export class Plan {
       .flatMap((record) => named(record, RELATION.releases)));
   }
 
-  /** The check of the act. Reading it here shows nothing to the member. */
-  async chain() {
-    await this.find([this.id]);
-    const entry = this.entries.get(this.id);
-    const unseen = { ...this.member, seen: new Set() };
+  /** @param {string} id Of a planned record, or of one that was found. */
+  waits(id) {
+    const planned = this.records.find((record) => record.id === id);
 
-    return (this.check ??= await chain(unseen, (entry.claim ?? entry).id));
+    return planned ? isDraft(planned) : waits(this.entries.get(id));
   }
 
-  async wordings() {
+  /** @param {string} id The same. */
+  isOwn(id) {
+    return this.has(id) ||
+      this.entries.get(id).speaker?.team === this.member.me.team;
+  }
+
+  /** A stored record's check. Reading it here shows nothing to the member. */
+  async chain(id = this.id) {
+    await this.find([id]);
+    const entry = this.entries.get(id);
+    const claim = (entry.claim ?? entry).id;
+    const unseen = { ...this.member, seen: new Set() };
+
+    if (!this.chains.has(claim)) {
+      this.chains.set(claim, await chain(unseen, claim));
+    }
+    return this.chains.get(claim);
+  }
+
+  async wordings(id = this.id) {
     /** @type {string[]} */
-    const ids = (await this.chain()).wordings;
+    const ids = (await this.chain(id)).wordings;
 
     return new Set(ids.map(hex));
   }
@@ -110,6 +128,20 @@ export class Plan {
     return items
       .filter(({ record }) => record.speaker?.team === this.member.me.team)
       .map(({ record }) => recordOf(record));
+  }
+
+  /** The desk's verdicts on the check, as items of its chain. */
+  async ownVerdicts() {
+    return ownParts(await this.chain())
+      .flatMap(({ verdicts }) => verdicts)
+      .filter(({ record }) => record.speaker?.team === this.member.me.team);
+  }
+
+  /** Those that nothing has replaced or ended. */
+  async openVerdicts() {
+    return (await this.ownVerdicts())
+      .filter(({ is_superseded: isOld, record: { state } }) =>
+        !isOld && state.stands && !state.retraction);
   }
 
   /** The desk's links of the check's newest wording. */

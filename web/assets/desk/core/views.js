@@ -6,7 +6,7 @@ import { checkChain, checkEntry, checkPart } from "./evidence.js";
 import { hex } from "./input.js";
 import { openRequest } from "./joining.js";
 import { now } from "./seal.js";
-import { ownParts } from "./wordings.js";
+import { ownParts, wordingsOf } from "./wordings.js";
 
 /** @import { Json } from "./evidence.js" */
 /** @import { Member } from "./member.js" */
@@ -100,8 +100,10 @@ export async function chain({ call, seen }, id) {
   answer.parts ??= []; // An older node has none.
   answer.parts.map(openWaiting).forEach(checkPart);
   answer.wordings = own.map(({ claim }) => claim.record.id);
+  // The wordings of a desk that this one doesn't count are not joined.
+  const linked = wordingsOf(hex(id), answer.rewordings);
   for (const entry of answer.waiting) {
-    expect(answer.wordings.includes(checkEntry(entry).claim?.id));
+    expect(checkEntry(entry).claim && linked.has(hex(entry.claim.id)));
     // An answer is read in this list; the chain has only the newest.
     if (entry.kind === "carry") seen.add(hex(entry.id));
   }

@@ -21,7 +21,7 @@ export const endsOf = (link) =>
  * @param {string} claim In hex.
  * @param {Json[]} links The node's "rewordings".
  */
-function wordingsOf(claim, links) {
+export function wordingsOf(claim, links) {
   const records = links.map(checkEntry).map(recordOf);
   expect(records.every((r) => r.kind === KIND.link && endsOf(r).length === 2));
   const found = new Set([claim]);
