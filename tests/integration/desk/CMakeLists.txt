@@ -5,6 +5,12 @@ foreach(name work copies effects guards hostile laptop moving
   assay_script_test(NAME desk_${name} LABELS tsan TIMEOUT 600
     COMMAND sh ../../browser/run.sh ${name}.js)
 endforeach()
+add_executable(parity_library parity/library.c)
+target_link_libraries(parity_library PRIVATE assay_options assay_store)
+assay_script_test(NAME desk_parity
+  COMMAND sh ../../browser/run.sh parity.js 200 1)
+set_property(TEST desk_parity APPEND PROPERTY ENVIRONMENT
+  "PARITY_LIBRARY=$<TARGET_FILE:parity_library>")
 assay_script_test(NAME desk_reserve
   COMMAND sh ../../browser/run.sh reserve.js)
 assay_script_test(NAME desk_all_work LABELS extra
