@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Histories that random acts reach only once in thousands. A row has the act, the
+// member and the fields, where a small number stands for that row's record. A
+// fourth value is the refusal that it must meet.
+import { LATER } from "./history.js";
+
+const text = "The ferry is free.";
+const rated = { rating: "false", rationale: "No." };
+const stats = { stance: "refutes", url: "https://stats.example/a" };
+const corrected = { cause: "error", what: "We misread it." };
+
+export const CORNERS = {
+  "a draft on an earlier wording of a withdrawn check": [
+    ["claim", "ann", { text: "The fery is free." }],
+    ["verdict", "ann", { id: 0, ...rated, publish: true }],
+    ["reword", "ann", { id: 0, text }],
+    ["publish", "ann", { id: 2 }],
+    ["withdraw", "ann", { id: 2, note: "Entered twice.", all: true }],
+    ["source", "ben", { id: 0, ...stats }],
+    ["verdict", "ann", { id: 2, ...rated }],
+  ],
+  "a draft on an earlier wording of a desk that is not counted": [
+    ["claim", "val", { text: "The fery is free." }],
+    ["verdict", "ben", { id: 0, ...rated }],
+    ["reword", "val", { id: 0, text }],
+    ["source", "ben", { id: 2, ...stats }],
+    ["carry-on", "ben", { id: 2, text }],
+    ["edit", "ben", { id: 4, text: "It is free.", cause: "minor" }],
+  ],
+  "an editor edits a verdict that is unapproved, but no draft": [
+    ["claim", "wes", { text }],
+    ["verdict", "wes", { id: 0, ...rated }],
+    ["edit", "val", { id: 0, from: 1, text: "It is free.", ...corrected, publish: true }],
+    ["reword", "wes", { id: 0, text: "It was free." }, "REWORDED"],
+  ],
+  "an approval is repeated with an hour": [
+    ["claim", "ben", { text }],
+    ["verdict", "ben", { id: 0, ...rated }],
+    ["approve", "eve", { id: 1 }],
+    ["approve", "eve", { id: 1, at: LATER }],
+  ],
+  "another desk's verdict publishes no claim, and only sources are cited": [
+    ["claim", "ben", { text }],
+    ["verdict", "val", { id: 0, ...rated }],
+    ["publish", "ann", { id: 1 }, "OTHER_DESK"],
+    ["verdict", "ann", { id: 0, ...rated, cites: [0], flawed: true }, "WRONG_KIND"],
+    ["challenge", "ann", { id: 0, note: "No.", cites: [1], flawed: true }, "WRONG_KIND"],
+  ],
+};
