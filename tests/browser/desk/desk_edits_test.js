@@ -6,8 +6,8 @@ import assert from "node:assert/strict";
 
 import { Person } from "./person.js";
 import {
-  acceptInvitation, approve, compareCodes, create, current, rate, reasonsOf, site,
-  startCheck, startDesk, step, takeIn,
+  acceptInvitation, approve, compareCodes, create, current, rate, reasonsOf, setRule,
+  site, startCheck, startDesk, step, takeIn,
 } from "./world.js";
 import { launch, screenshot } from "../harness.js";
 
@@ -113,7 +113,7 @@ await step("a reworded draft is published without its old words", async () => {
   assert.doesNotMatch(await publicPage(), /Kim/);
 });
 
-await step("an edit of claim and source waits for an editor, and goes out as one", async () => {
+await step("an edit of claim, source and verdict waits for an editor, and goes out as one", async () => {
   await ben.sees("share");
   await ben.press("check.correct", "edit-source.open");
   await ben.fill({ "source.title": "List of piers", "source.note": "It lists two piers." });
@@ -123,6 +123,7 @@ await step("an edit of claim and source waits for an editor, and goes out as one
   await ben.sees("error.needs-cause");
   await ben.press("judge.cause.minor", "judge.send");
   await ben.sees("error.not-minor");
+  await rate(ben, "misleading");
   await ben.press("judge.cause.error");
   await ben.fill({ "judge.what": "A typing error." });
   await look(ben, "edit");
@@ -142,18 +143,8 @@ await step("an edit of claim and source waits for an editor, and goes out as one
   await ann.shownPage.getByText("March 2025").first().waitFor();
   await look(ann, "real-page");
   await ann.confirm("publish");
-  assert.match(await publicPage(), /<title>False – Claim: A child sank the pier[^]*List of piers[^]*It lists two piers/);
+  assert.match(await publicPage(), /<title>Misleading – Claim: A child sank the pier[^]*List of piers[^]*It lists two piers/);
   assert.equal((await publicPage()).match(/.*was withdrawn.*/)?.[0], undefined);
-});
-
-await step("a verdict on the new wording replaces the old one", async () => {
-  await ben.open(`judge=${claim}`);
-  await rate(ben, "misleading");
-  await ben.press("judge.cause.error");
-  await ben.fill({ "judge.what": "We were too harsh." });
-  await ben.press("judge.send");
-  await ben.sees("waits.signoff.one", { names: ann.name });
-  await approve(ann, claim);
   for (const screen of [`claim=${claim}`, "today"]) {
     await ann.open(screen);
     await ann.page.locator(".finding", { hasText: /^Misleading$/ }).first().waitFor();
@@ -235,6 +226,8 @@ await step("a checker's minor edit needs approval, and keeps the verdict with it
 });
 
 await step("a typing error is mended on a phone in four clicks, with the rating always there", async () => {
+  await ann.open("settings");
+  await setRule(ann, "editor", harbor.codes[0]);
   const titles = new Set();
   let isMended = false;
   const watching = (async () => {
@@ -305,7 +298,8 @@ await step("the parts of a claim are approved at once", async () => {
   await look(ann, "parts");
   await ann.confirm("parts");
   assert.match(await publicPage(), /Checked in parts[^]*bus is fast\.[^]*bus is cheap\./);
-  assert.deepEqual(harbor.ledger.json("list", "waiting").records, []);
+  await ann.sees("finding.in-parts");
+  assert.equal(await ann.control("parts.open").count(), 0);
 });
 
 await browser.close();

@@ -170,7 +170,8 @@ def expect_partner_set_apart(before, after, field):
     doesn't count for the new ones."""
     expect('"desk": "Valley"' not in after.texts["chain"],
            "Edits: a partner's rating is on words that it hasn't rated")
-    expect_minor(before, after, (*field, *OF_THE_PARTNER, r'\{"of the verdict[^\n]*'))
+    expect_minor(before, after,
+                 (*field, *OF_THE_PARTNER, r'\{"of the verdict[^\n]*', r", <bdi>Valley</bdi>"))
 
 
 def expect_explained(before, after, field, note):
@@ -193,12 +194,13 @@ def expect_blacked_out(before, after, name):
     expect_same_texts(before, after, (*told, *name), ["/corrections/"])
 
 
-def expect_independent(before, after, is_minor):
+def expect_independent(before, after, is_minor, is_reworded):
     """For another desk's own check of the claim. It keeps the words that it has rated,
-    and tells of the new ones."""
+    and tells of the new ones. Its head names no rating of those."""
     expect_no_loss(before, after)
     if is_minor:
-        heads = [without([ID], re.search("<header data.*?</header>", each.page, re.S)[0])
+        patterns = [ID, r'data-standing="\w+"', *[r'<ul class="desks.*?</ul>\n'] * is_reworded]
+        heads = [without(patterns, re.search("<header data.*?</header>", each.page, re.S)[0])
                  for each in (before, after)]
         expect(len({re.sub(r'<p class="kicker.*', "", head) for head in heads}) == 1,
                "Edits: a partner's check has changed", *heads)

@@ -39,6 +39,11 @@ PAIRS = {"lang": ("nl", "sv", r"\b(nl|sv)\b"),
          "said": ("2019-05-06", "2019-05-07", r"[67] May 2019|2019-05-0[67]")}
 # The others have a word that is found nowhere else, without digits.
 WORDS = ("zq" + "".join(each) + "x" for each in itertools.product("bdfgklmnprstv", repeat=4))
+# Of several wordings with the text that a partner has rated, a black-out may keep another one
+# for its site. That one has its own topic, and its own place in the lists.
+OF_A_WORDING = [r'<category term="\w+"/>', r'<a href="[^"]*topic=\w+">.*?</a>',
+                r'"(topics|keywords)": \[.*?\]', ' class="lead"',
+                r'(?<=</a>)\s*<p dir="auto" lang="">.*?</p>']
 BAR = r"(█|\\u2588)+"
 
 
@@ -398,7 +403,7 @@ def obeys(it, fields, pattern, cause, room, before, after):
     if not it.is_shown or it.is_down:
         law.expect_unchanged(before, after)
     elif room == "valley's own":
-        law.expect_independent(before, after, cause == "--minor")
+        law.expect_independent(before, after, cause == "--minor", "text" in fields)
     else:
         expect(all(it.values[field] in after.texts["chain"] for field in fields),
                "Edits: readers don't get the new value")
@@ -440,7 +445,8 @@ def black_outs(story):
     story.pass_time(DAY_S)
     patterns = {it: black_out(it) for it in named}
     story.judge(story.look(named), lambda _: "black-out",
-                lambda it, _, *views: law.expect_blacked_out(*views, [patterns[it]]))
+                lambda it, room, *views: law.expect_blacked_out(
+                    *views, [patterns[it], *OF_A_WORDING * (room == "valley's own")]))
 
 
 def changed_article(story, it):

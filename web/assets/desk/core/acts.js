@@ -64,7 +64,9 @@ export async function verdict(member, typed) {
   /** @type {("lang" | "url" | "published")[]} */
   const optional = ["lang", "url", "published"];
   const emptied = optional.filter((name) => typeof typed[name] === "string");
+  const isUpdate = typed.change?.cause === "new-facts";
   const inherits = ["label", ...optional.filter((it) => !emptied.includes(it))]
+    .filter((name) => name !== "published" || !isUpdate)
     .map((name) => drafts.VERDICT_FIELDS[name][0])
     .filter((key) => fields[key] === undefined);
   const cleared = emptied

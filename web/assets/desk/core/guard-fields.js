@@ -290,9 +290,10 @@ async function filledKeys(plan, planned, old) {
  * @type {(plan: Plan, planned: Fields, old: SignedRecord[]) => Promise<void>}
  */
 async function checkKept(plan, planned, old) {
-  const newestFirst = (await plan.openVerdicts()).filter(isLatest)
-    .sort((a, b) => b.record.lsn - a.record.lsn);
-  const before = plan.own(newestFirst)
+  const publicFirst = (await plan.openVerdicts()).filter(isLatest)
+    .sort((a, b) =>
+      Number(isOut(b)) - Number(isOut(a)) || b.record.lsn - a.record.lsn);
+  const before = plan.own(publicFirst)
     .filter(({ id }) => old.some((it) => it.id === id)).map(fieldsOf)
     .find((it) => it[RATING] === planned[RATING]);
 
@@ -312,7 +313,8 @@ async function newestVerdicts(plan, from) {
   const later = heads.filter((it) =>
     it.id === from.id || named(it, supersedes).includes(from.id));
 
-  return later.length > 0 ? later : heads;
+  // A verdict that is carried on is not on one of the check's own wordings.
+  return [later, heads].find((some) => some.length > 0) ?? [from];
 }
 
 /**
@@ -343,6 +345,9 @@ export async function checkVerdict(plan, verdict) {
 
   expect(change);
   const { from, isEdit } = change;
+
+  need(!isEdit || from || old.length === 0, "changed",
+    "The check has got a verdict. Read it again.");
   const newest = from ? await newestVerdicts(plan, from) : [];
   const settled = await filledKeys(plan, planned, old);
 
