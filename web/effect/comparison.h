@@ -25,6 +25,7 @@ struct web_comparison {
     struct store_lsn_set claims;  /* Whose checks may have. */
     bool has_erased;
     bool has_withdrawn;
+    bool has_publish_record;
     bool has_released;
     bool has_taken_down;
 };

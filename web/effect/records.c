@@ -140,6 +140,7 @@ static enum assay_err add_new(struct web_comparison *comparison)
                ASSAY_OK) {
         const uint64_t kind = row.record.payload.kind;
 
+        comparison->has_publish_record |= kind == ASSAY_KIND_PUBLISH;
         err = kind == ASSAY_KIND_REVOKE || kind == ASSAY_KIND_ROTATE
                   ? add_ended_logs(comparison, &row.record)
                   : touch(comparison, &row);
@@ -292,8 +293,8 @@ static bool is_left(const struct web_comparison *comparison,
         return false;
     }
     /* A publication withdraws only the earlier version of a source. */
-    return comparison->has_released
-               ? item->is_waiting
+    return comparison->has_publish_record
+               ? comparison->has_released && item->is_waiting
                : comparison->has_withdrawn && kind != ASSAY_KIND_ENDORSE;
 }
 

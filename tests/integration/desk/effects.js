@@ -150,6 +150,9 @@ await check("a published claim and source are edited", async () => {
 await check("an edit of a source has the same effect a second later", async () => {
   const { claim, cited, verdict } = await published("Sleds fly.");
   await eve.chain(claim);
+  const sources = [{ id: cited, note: "See item 3." }];
+  const atOnce = (d) => d.edit({ claim, from: verdict, sources, cause: "minor", publish: true });
+  assert.deepEqual((await eve.effect(atOnce)).effect.stays, []);
   await eve.editSource(cited, { stance: "refutes", note: "See item 4.", waits: true });
   const edit = (d) => d.edit({ claim, from: verdict, cause: "minor", publish: true });
   const trial = await eve.effect(edit);
