@@ -88,6 +88,14 @@ static const struct {
     [STORE_REFUSAL_NEEDS_CAUSE] =
         {"needs-cause",
          "Say whether this is a minor edit, an update or a correction."},
+    [STORE_REFUSAL_OTHER_CHECK] = {"invalid",
+                                   "This source belongs to another check."},
+    [STORE_REFUSAL_COLLEAGUES_DRAFT] =
+        {"changed",
+         "A colleague's edit waits, and would go out with this one."},
+    [STORE_REFUSAL_EDITS_REMOVED] =
+        {"edits-removed",
+         "This edit would bring back what was withdrawn or taken down."},
     [STORE_REFUSAL_REPLACES_SEVERAL] =
         {"several",
          "This replaces several published verdicts, so it is not minor."},

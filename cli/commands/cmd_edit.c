@@ -296,6 +296,9 @@ static enum cli_exit read_request(struct cli_statement *statement)
         cli_args_positional(statement->args, 0), &request->edit.claim);
 
     if (code == CLI_DONE) {
+        code = read_cause(statement->args, &request->edit);
+    }
+    if (code == CLI_DONE) {
         code = read_versions(statement, request);
     }
     if (code == CLI_DONE) {
@@ -307,9 +310,6 @@ static enum cli_exit read_request(struct cli_statement *statement)
     request->after = request->before;
     if (code == CLI_DONE) {
         code = read_fields(statement->args, &request->after);
-    }
-    if (code == CLI_DONE) {
-        code = read_cause(statement->args, &request->edit);
     }
     return code == CLI_DONE ? show_changes(statement, request) : code;
 }
@@ -328,7 +328,14 @@ static void plan(struct cli_statement *statement, struct store_act *act,
 
 static void warn(struct cli_statement *statement, struct store_act *act)
 {
-    (void)statement;
+    const struct request *request = statement->request;
+    const struct store_editing *versions = &request->versions;
+
+    if (versions->claims[STORE_NEWEST].is_colleagues_draft ||
+        versions->verdicts[STORE_NEWEST].is_colleagues_draft) {
+        cli_note("Your edit is laid over a colleague's draft, and has its "
+                 "changes, too.");
+    }
     if ((act->outcome.hints & STORE_HINT_NOTE_LEFT_OUT) != 0) {
         cli_note(
             "Readers never saw the earlier version, so the note is left out.");

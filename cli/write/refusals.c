@@ -206,6 +206,16 @@ static const struct row {
     {STORE_REFUSAL_NEEDS_CAUSE, CLI_USAGE, NULL,
      "readers have this check, so say what the edit is: --minor, --update TEXT "
      "or --correction TEXT."},
+    {STORE_REFUSAL_OTHER_CHECK, CLI_REFUSED, NULL,
+     "--source: {id} belongs to another check. Name that check's claim."},
+    {STORE_REFUSAL_COLLEAGUES_DRAFT, CLI_REFUSED, NULL,
+     "a colleague's draft, {id}, would go out as a part of your minor edit. "
+     "Publish or discard it first. See: assay list waiting"},
+    {STORE_REFUSAL_EDITS_REMOVED, CLI_REFUSED, NULL,
+     "this edit would bring back the words of {id}, which was withdrawn, "
+     "hidden "
+     "or taken down. Discard the edit with assay retract, or write the text "
+     "anew as a correction."},
     {STORE_REFUSAL_REPLACES_SEVERAL, CLI_REFUSED, NULL,
      "the edit would replace several published verdicts, so it is not minor. "
      "Compare them with assay chain, and use --correction TEXT or --update "

@@ -141,7 +141,7 @@ struct store_evidence {
 struct store_judgement {
     struct assay_id claim;
     /* While the rating stays, an absent label, lang, review_url or published
-     * is that of the replaced verdict; an update takes no date. An empty
+     * is that of the published verdict; an update takes no date. An empty
      * text stands for none. */
     struct assay_verdict verdict;
     struct store_evidence evidence;

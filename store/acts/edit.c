@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "edit.h"
 
+#include "../fact_check/wordings.h"
 #include "../publish/same_verdict.h"
 #include "judge.h"
 #include "merge.h"
@@ -156,6 +157,8 @@ static void check_minor(const struct store_editing *editing)
     const struct store_edited_verdict *verdicts = editing->verdicts;
     const char *field = NULL;
 
+    store_editing_check_named(editing, &editing->edit->claim,
+                              editing->edit->from_verdict);
     (void)store_act_need(editing->act, editing->public_count <= 1,
                          STORE_REFUSAL_REPLACES_SEVERAL, NULL);
     if (claims[STORE_PUBLIC].is_there) {
@@ -190,7 +193,8 @@ static void settle_cause(const struct store_editing *editing,
 {
     struct store_act *act = editing->act;
     const bool is_noticed =
-        changes_wording(editing) || changes_verdict(editing);
+        changes_wording(editing) || changes_verdict(editing) ||
+        (decision->has_new_sources && editing->verdicts[STORE_PUBLIC].is_there);
 
     if (!is_noticed && !editing->verdicts[STORE_PUBLIC].is_there) {
         act->outcome.hints |=
@@ -319,20 +323,44 @@ static struct assay_id put_verdict(struct store_editing *editing,
     return store_act_put_body(act, &editing->draft, &body);
 }
 
-/* New reasons may take the place of those that are kept from readers. Any other
- * edit would bring the old ones back. */
-static void check_covered(const struct store_editing *editing)
+/* A new headline and new reasons may take the place of those that are kept from
+ * readers. Any other edit would bring the old ones back. */
+static void check_covered(const struct store_editing *editing,
+                          const struct decision *decision)
 {
     const struct store_edited_verdict *published =
         &editing->verdicts[STORE_PUBLIC];
+    const struct assay_verdict *old = &published->fields;
+    const struct assay_verdict *next = &editing->verdicts[STORE_NEWEST].fields;
+    const bool is_anew = is_explained(decision) &&
+                         !assay_bytes_equal(old->rationale, next->rationale) &&
+                         (old->headline.len == 0 ||
+                          !assay_bytes_equal(old->headline, next->headline));
 
-    (void)store_act_need(
-        editing->act,
-        !editing->is_covered ||
-            !assay_bytes_equal(
-                published->fields.rationale,
-                editing->verdicts[STORE_NEWEST].fields.rationale),
-        STORE_REFUSAL_COVERED, &published->id);
+    (void)store_act_need(editing->act, !editing->is_covered || is_anew,
+                         STORE_REFUSAL_EDITS_REMOVED, &published->id);
+}
+
+static bool is_of_check(const struct store_editing *editing,
+                        const struct assay_id *id)
+{
+    struct store_act *act = editing->act;
+    struct store_wordings wordings;
+    struct store_target source;
+
+    if (!store_act_find(act, id, ASSAY_KIND_SOURCE, &source) ||
+        !store_act_ok(act, store_wordings_find(store_act_view(act),
+                                               &editing->edit->claim,
+                                               STORE_FOR_DESK, &wordings))) {
+        return false;
+    }
+    const struct assay_id *on =
+        assay_record_about(&source.row.record, ASSAY_REL_ON);
+
+    return store_act_need(act,
+                          on != NULL && assay_joining_index(&wordings.all, on) <
+                                            wordings.all.count,
+                          STORE_REFUSAL_OTHER_CHECK, id);
 }
 
 static void decide(struct store_editing *editing, struct decision *decision)
@@ -342,9 +370,10 @@ static void decide(struct store_editing *editing, struct decision *decision)
     take_cause(editing, decision);
     decision->has_new_wording = merge_claim(editing);
     decision->has_new_fields = merge_verdict(editing);
-    check_covered(editing);
+    check_covered(editing, decision);
     for (size_t i = 0; i < edit->source_count; i++) {
-        if (store_act_draft_source(editing->act, &edit->sources[i])) {
+        if (is_of_check(editing, &edit->sources[i].from) &&
+            store_act_draft_source(editing->act, &edit->sources[i])) {
             decision->has_new_sources = true;
             decision->last = editing->act->outcome.id;
         }
@@ -385,6 +414,9 @@ static bool sign(struct store_editing *editing, struct decision *decision)
     struct store_act *act = editing->act;
     struct assay_id claim = newest->id;
 
+    /* The parts wait for each other, and go out in one publication. */
+    act->makes_drafts |=
+        decision->has_new_sources || (has_wording && has_verdict);
     if (has_wording) {
         const struct store_rewording rewording = {
             newest->id, &newest->fields,
@@ -392,7 +424,6 @@ static bool sign(struct store_editing *editing, struct decision *decision)
                                                      : decision->note,
             decision->cause == STORE_EDIT_MINOR};
 
-        act->makes_drafts |= has_verdict || decision->has_new_sources;
         claim = store_act_put_wording(act, &rewording);
         decision->last = claim;
     }

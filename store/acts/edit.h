@@ -27,6 +27,7 @@ struct store_edited_claim {
     bool is_there;
     struct assay_id id;
     bool is_minor;
+    bool is_colleagues_draft;
     struct assay_buffer body;
     struct assay_claim fields;
 };
@@ -34,6 +35,7 @@ struct store_edited_claim {
 struct store_edited_verdict {
     bool is_there;
     struct assay_id id;
+    bool is_colleagues_draft;
     struct store_draft named; /* Only its about. */
     struct assay_buffer body;
     struct assay_verdict fields;
@@ -70,6 +72,12 @@ void store_editing_read(struct store_editing *editing);
  * the wording to begin from: that of from_verdict, or else the newest. */
 void store_edit_begin(struct store_act *act, struct store_edit *edit,
                       struct store_editing *editing);
+
+/* Refuses a minor edit that would take along a colleague's draft which the
+ * member has not named. verdict is NULL if they named none. */
+void store_editing_check_named(const struct store_editing *editing,
+                               const struct assay_id *claim,
+                               const struct assay_id *verdict);
 
 void store_editing_clear(struct store_editing *editing);
 

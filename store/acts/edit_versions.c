@@ -15,6 +15,8 @@ static void copy_claim(struct store_act *act, const struct assay_id *id,
         return;
     }
     copy->id = claim.item.id;
+    copy->is_colleagues_draft =
+        claim.item.is_waiting && !store_act_is_own_work(act, &claim.item);
     copy->is_minor =
         assay_record_about(&claim.row.record, ASSAY_REL_MINOR_EDIT_OF) != NULL;
     copy->is_there =
@@ -73,6 +75,8 @@ static void copy_verdict(struct store_act *act, const struct assay_id *id,
         act, assay_verdict_read(store_act_copy_body(act, &verdict, &copy->body),
                                 &copy->fields, NULL));
     copy->id = verdict.item.id;
+    copy->is_colleagues_draft =
+        verdict.item.is_waiting && !store_act_is_own_work(act, &verdict.item);
     assay_buffer_add(&copy->word, verdict.item.word);
     copy->dated_s = store_date_of(&verdict.item).time_s;
     copy->named.about_count = payload->about_count;
@@ -191,9 +195,32 @@ void store_editing_read(struct store_editing *editing)
     store_succession_clear(&succession);
 }
 
+void store_editing_check_named(const struct store_editing *editing,
+                               const struct assay_id *claim,
+                               const struct assay_id *verdict)
+{
+    const struct store_edited_claim *wording = &editing->claims[STORE_NEWEST];
+    const struct store_edited_verdict *newest =
+        &editing->verdicts[STORE_NEWEST];
+
+    if (!editing->claims[STORE_PUBLIC].is_there) {
+        return;
+    }
+    (void)store_act_need(
+        editing->act,
+        !newest->is_colleagues_draft ||
+            (verdict != NULL && assay_id_equal(verdict, &newest->id)),
+        STORE_REFUSAL_COLLEAGUES_DRAFT, &newest->id);
+    (void)store_act_need(editing->act,
+                         !wording->is_colleagues_draft ||
+                             assay_id_equal(claim, &wording->id),
+                         STORE_REFUSAL_COLLEAGUES_DRAFT, &wording->id);
+}
+
 void store_edit_begin(struct store_act *act, struct store_edit *edit,
                       struct store_editing *editing)
 {
+    const struct assay_id named = edit->claim;
     struct store_wordings wordings;
     struct store_target target;
 
@@ -215,6 +242,9 @@ void store_edit_begin(struct store_act *act, struct store_edit *edit,
     editing->act = act;
     editing->edit = edit;
     store_editing_read(editing);
+    if (edit->cause == STORE_EDIT_MINOR && edit->from_verdict == NULL) {
+        store_editing_check_named(editing, &named, NULL);
+    }
 }
 
 void store_editing_clear(struct store_editing *editing)

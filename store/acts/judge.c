@@ -92,19 +92,8 @@ static void hint_at_rest(struct store_act *act,
     }
 }
 
-/* What readers have goes before a draft. */
-static bool goes_before(const struct store_chain_verdict *a,
-                        const struct store_chain_verdict *b)
-{
-    const bool is_public = store_succession_is_public(a);
-
-    return is_public != store_succession_is_public(b)
-               ? is_public
-               : a->item.row->lsn > b->item.row->lsn;
-}
-
-/* From a replaced verdict that has the same rating. An update is news, so it
- * doesn't take the date. */
+/* From the replaced verdict that readers have, if it has the same rating. An
+ * update is news, so it doesn't take the date. */
 static void inherit(const struct store_succession *succession,
                     const struct store_draft *draft,
                     struct assay_verdict *verdict)
@@ -115,9 +104,9 @@ static void inherit(const struct store_succession *succession,
         const struct store_chain_verdict *old = succession->open[i];
 
         if (old->item.rating == verdict->rating &&
-            store_succession_is_latest(old) &&
+            store_succession_is_public(old) &&
             store_draft_names(draft, ASSAY_REL_SUPERSEDES, &old->item.id) &&
-            (giver == NULL || goes_before(old, giver))) {
+            (giver == NULL || old->item.row->lsn > giver->item.row->lsn)) {
             giver = old;
         }
     }

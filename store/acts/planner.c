@@ -2,7 +2,7 @@
 #include "planner.h"
 
 #include "../handle.h"
-#include "../public/cover.h"
+#include "../publish/edited.h"
 #include "../publish/mark_new_record.h"
 #include "../refs.h"
 #include "protocol/rules/holding.h"
@@ -42,8 +42,9 @@ static bool is_about_same(const struct assay_record *record,
 }
 
 /* Whether a record counts as much as what the member would say now. */
-static bool is_said_by(const struct assay_authority *by,
-                       const struct store_item *item, struct assay_bytes text)
+static bool is_same_statement(const struct assay_authority *by,
+                              const struct store_item *item,
+                              struct assay_bytes text)
 {
     const struct assay_record *record = &item->row->record;
     const struct assay_authority *author = item->validity.authority;
@@ -164,6 +165,15 @@ bool store_act_is_own(const struct store_act *act,
            assay_id_equal(&item->validity.authority->team, &act->by.team);
 }
 
+bool store_act_is_own_work(const struct store_act *act,
+                           const struct store_item *item)
+{
+    const struct assay_authority *author = item->validity.authority;
+
+    return author != NULL && (assay_key_equal(&author->key, &act->by.key) ||
+                              assay_validity_same_person(author, &act->by));
+}
+
 bool store_act_may_retract(const struct store_act *act,
                            const struct store_item *item)
 {
@@ -180,16 +190,13 @@ bool store_act_is_publishing(const struct store_act *act)
 bool store_act_is_covered_alone(struct store_act *act,
                                 const struct store_item *item)
 {
-    const struct assay_id *claim =
-        assay_record_about(&item->row->record, ASSAY_REL_ON);
     struct store_view *view = store_act_view(act);
     struct store_visibility room = {.ledger = store_view_ledger(view),
                                     .view = view,
                                     .team = &act->by.team,
                                     .ignores_hidden_teams = true};
     const bool is_covered =
-        store_cover_find_id(&room, &item->id, NULL) &&
-        (claim == NULL || !store_cover_find_id(&room, claim, NULL));
+        store_edited_is_covered_alone(&room, &item->row->record);
 
     (void)store_act_ok(act, room.err);
     store_visibility_clear(&room);
@@ -344,19 +351,19 @@ struct assay_id store_act_put_note(struct store_act *act,
 void store_act_put_once(struct store_act *act, struct store_draft *draft,
                         struct assay_bytes text)
 {
-    struct store_target said;
+    struct store_target earlier;
     uint64_t cursor = 0;
 
     while (act->err == ASSAY_OK &&
            store_act_found(act, store_refs_next(store_act_view(act),
                                                 &draft->about[0].id,
                                                 (uint64_t)draft->kind, &cursor,
-                                                &said.row))) {
-        if (is_about_same(&said.row.record, draft) &&
-            store_act_ok(act, store_item_fill(store_act_view(act), &said.row,
-                                              false, &said.item)) &&
-            is_said_by(&act->by, &said.item, text)) {
-            act->outcome.id = said.item.id;
+                                                &earlier.row))) {
+        if (is_about_same(&earlier.row.record, draft) &&
+            store_act_ok(act, store_item_fill(store_act_view(act), &earlier.row,
+                                              false, &earlier.item)) &&
+            is_same_statement(&act->by, &earlier.item, text)) {
+            act->outcome.id = earlier.item.id;
             act->outcome.is_repeat = true;
             return;
         }

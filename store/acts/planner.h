@@ -65,13 +65,15 @@ bool store_act_next_own(struct store_act *act, const struct assay_id *id,
 bool store_act_is_own(const struct store_act *act,
                       const struct store_item *item);
 
+bool store_act_is_own_work(const struct store_act *act,
+                           const struct store_item *item);
+
 bool store_act_may_retract(const struct store_act *act,
                            const struct store_item *item);
 
 bool store_act_is_publishing(const struct store_act *act);
 
-/* Whether a published record is hidden, taken down or late, and its claim is
- * not. A new version would then bring its words back. */
+/* As store_edited_is_covered_alone, for the team's own room. */
 bool store_act_is_covered_alone(struct store_act *act,
                                 const struct store_item *item);
 

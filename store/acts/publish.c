@@ -26,6 +26,9 @@ static bool is_allowed(struct store_act *act, const struct store_release *plan)
 
     act->outcome.signoffs_lacking = plan->approvals.lacking;
     act->outcome.scheduled_s = plan->schedule.at_s;
+    if (act->err == ASSAY_OK) {
+        act->outcome.field = plan->field;
+    }
     return store_act_need(act, plan->reason == STORE_ALLOWED, plan->reason,
                           is_scheduled ? &plan->schedule.id : &plan->culprit) &&
            store_act_need(act, act->at_s == 0 || act->at_s > act->now_s,
@@ -71,13 +74,15 @@ static struct assay_id release_with(struct store_act *act,
     return last;
 }
 
-/* Adds the team's verdicts that wait on a claim. */
+/* Adds the team's verdict that waits on a claim. Of several, a person has to
+ * choose one. */
 static void add_waiting(struct store_act *act, const struct assay_id *claim,
                         struct assay_buffer *ids)
 {
     struct store_view *view = store_act_view(act);
     struct store_stage stage;
     struct store_row row;
+    const size_t len = ids->len;
     uint64_t cursor = 0;
 
     while (store_act_found(act, store_refs_next(view, claim, ASSAY_KIND_VERDICT,
@@ -90,15 +95,8 @@ static void add_waiting(struct store_act *act, const struct assay_id *claim,
         }
     }
     (void)store_act_ok(act, assay_buffer_err(ids));
-}
-
-static bool is_own_work(const struct store_act *act,
-                        const struct store_item *verdict)
-{
-    const struct assay_authority *author = verdict->validity.authority;
-
-    return assay_key_equal(&author->key, &act->by.key) ||
-           assay_validity_same_person(author, &act->by);
+    (void)store_act_need(act, ids->len - len <= sizeof(*claim),
+                         STORE_REFUSAL_SEVERAL_VERDICTS, claim);
 }
 
 static void approve(struct store_act *act, const struct store_item *verdict,
@@ -109,7 +107,7 @@ static void approve(struct store_act *act, const struct store_item *verdict,
 
     (void)store_act_need(act, store_act_is_own(act, verdict),
                          STORE_REFUSAL_OTHER_DESK, &id);
-    (void)store_act_need(act, !is_own_work(act, verdict),
+    (void)store_act_need(act, !store_act_is_own_work(act, verdict),
                          STORE_REFUSAL_OWN_VERDICT, &id);
     if (act->by.role != ASSAY_ROLE_EDITOR) {
         act->outcome.hints |= STORE_HINT_NO_SIGNOFF;
@@ -137,7 +135,7 @@ static bool settle(struct store_act *act, const struct assay_id *id,
         act->outcome.id = release_with(act, id, true);
         return true;
     }
-    if (is_own_work(act, &verdict.item) ||
+    if (store_act_is_own_work(act, &verdict.item) ||
         store_approvals_have(&approvals, &act->by)) {
         return false;
     }
@@ -281,8 +279,7 @@ void store_act_publish(struct store_act *act, const struct assay_id *id)
         return;
     }
     add_waiting(act, id, &verdicts);
-    if (store_act_need(act, verdicts.len <= sizeof(*id),
-                       STORE_REFUSAL_SEVERAL_VERDICTS, id)) {
+    if (act->err == ASSAY_OK) {
         act->outcome.id = release_with(
             act, verdicts.len > 0 ? system_array_items(&verdicts) : id, true);
     }

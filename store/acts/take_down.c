@@ -28,6 +28,42 @@ static bool is_taken_down(struct store_act *act, const struct assay_id *id)
     return cover.is_taken_down;
 }
 
+/* Moves to the version of which a verdict is a minor edit. For readers, the two
+ * are one. */
+static bool move_to_mended(struct store_act *act, struct assay_id *verdict)
+{
+    struct store_target target;
+
+    if (!store_act_found(act, store_item_find(store_act_view(act), verdict,
+                                              &target.row, &target.item)) ||
+        !target.item.publication.is_minor_edit) {
+        return false;
+    }
+    *verdict = target.item.publication.moved_from;
+    return true;
+}
+
+static struct assay_id put_takedown(struct store_act *act,
+                                    const struct assay_id *on)
+{
+    struct store_draft takedown = store_draft_on(ASSAY_KIND_TAKEDOWN, on);
+
+    return store_act_put_note(act, &takedown, ASSAY_BYTES_NONE);
+}
+
+/* Whether a takedown is of the record or of a version that it has mended. */
+static bool is_of_version(struct store_act *act,
+                          const struct store_takedown *takedown,
+                          struct assay_id id)
+{
+    while (!assay_id_equal(&takedown->on, &id)) {
+        if (!move_to_mended(act, &id)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 void store_act_take_down(struct store_act *act, const struct assay_id *id)
 {
     struct store_target target;
@@ -50,9 +86,10 @@ void store_act_take_down(struct store_act *act, const struct assay_id *id)
     if (act->err == ASSAY_OK && is_taken_down(act, &on)) {
         act->outcome.hints |= STORE_HINT_DOWN_ALREADY;
     }
-    struct store_draft takedown = store_draft_on(ASSAY_KIND_TAKEDOWN, &on);
-
-    act->outcome.id = store_act_put_note(act, &takedown, ASSAY_BYTES_NONE);
+    act->outcome.id = put_takedown(act, &on);
+    while (move_to_mended(act, &on)) {
+        (void)put_takedown(act, &on);
+    }
 }
 
 void store_act_show_again(struct store_act *act, const struct assay_id *id)
@@ -73,7 +110,8 @@ void store_act_show_again(struct store_act *act, const struct assay_id *id)
         act, store_takedown_next(store_act_view(act), NULL, &takedown))) {
         if (!assay_id_equal(&takedown.team, &act->by.team) ||
             (!store_lineage_has(&lineage, &takedown.on) &&
-             !assay_id_equal(&takedown.id, id))) {
+             !assay_id_equal(&takedown.id, id) &&
+             !is_of_version(act, &takedown, on))) {
             continue;
         }
         struct store_draft retraction =

@@ -143,9 +143,10 @@ static enum assay_err list_seen(struct store_view *view,
 
 /* On another desk's claim, a verdict stands for the team's whole check.
  * ASSAY_E_NOT_FOUND if the subject stands for nothing. */
-static enum assay_err aim(struct store_view *view, const struct assay_id *team,
-                          const struct assay_id *subject,
-                          struct assay_about *about_out)
+static enum assay_err find_removed(struct store_view *view,
+                                   const struct assay_id *team,
+                                   const struct assay_id *subject,
+                                   struct assay_about *about_out)
 {
     struct store_stage stage;
     struct store_row row;
@@ -346,7 +347,7 @@ enum assay_err store_removal_mark(struct store_view *view,
     struct assay_buffer tips = {0};
     struct assay_about removes;
     enum assay_err err = by->role == ASSAY_ROLE_EDITOR
-                             ? aim(view, &by->team, subject, &removes)
+                             ? find_removed(view, &by->team, subject, &removes)
                              : ASSAY_E_NOT_FOUND;
 
     /* By its grant a removal is found without reading every retraction. The

@@ -16,6 +16,7 @@ struct store_release {
     enum store_refusal reason; /* The first obstacle, */
     struct assay_id culprit;   /* and the record that has it. */
     uint64_t culprit_kind;
+    const char *field; /* The field at fault, or NULL; static. */
 
     /* These hold whatever the reason is. */
     struct store_lsn_set records;

@@ -2,6 +2,7 @@
 #include "release.h"
 
 #include "bundle.h"
+#include "edited.h"
 #include "protocol/kinds/plan.h"
 #include "protocol/rules/holding.h"
 #include "same_verdict.h"
@@ -117,6 +118,12 @@ enum assay_err store_release_plan(struct store_view *view,
     }
     if (err == ASSAY_OK) {
         err = check_subject(view, by, &row.record, &stage, plan);
+    }
+    if (err == ASSAY_OK) {
+        err = store_edited_check(
+            view, &by->team,
+            assay_record_about(&row.record, ASSAY_REL_MINOR_EDIT_OF) != NULL,
+            plan);
     }
     for (size_t i = 0; err == ASSAY_OK && i < plan->records.count; i++) {
         err = store_view_by_lsn(view, plan->records.list[i], &row);

@@ -38,15 +38,16 @@ static bool is_repeated(const struct assay_record *earlier,
                         const struct assay_record *verdict)
 {
     const struct assay_id *claim = assay_record_about(verdict, ASSAY_REL_ON);
-    struct assay_verdict said[2];
+    struct assay_verdict now;
+    struct assay_verdict then;
 
     return claim != NULL && !assay_record_is_on(earlier, claim) &&
-           assay_verdict_read(earlier->body, &said[0], NULL) == ASSAY_OK &&
-           assay_verdict_read(verdict->body, &said[1], NULL) == ASSAY_OK &&
-           said[0].rating == said[1].rating &&
-           (said[1].change.cause == ASSAY_CAUSE_NONE ||
-            assay_bytes_equal(said[0].change.what, said[1].change.what)) &&
-           assay_bytes_equal(said[0].rationale, said[1].rationale);
+           assay_verdict_read(earlier->body, &then, NULL) == ASSAY_OK &&
+           assay_verdict_read(verdict->body, &now, NULL) == ASSAY_OK &&
+           then.rating == now.rating &&
+           (now.change.cause == ASSAY_CAUSE_NONE ||
+            assay_bytes_equal(then.change.what, now.change.what)) &&
+           assay_bytes_equal(then.rationale, now.rationale);
 }
 
 bool store_same_verdict_ends_review(struct store_view *view,

@@ -242,7 +242,7 @@ await step("a typing error is mended on a phone in four clicks, with the rating 
   await ann.page.locator(".changes ins", { hasText: "Ferry" }).waitFor();
   await ann.press("judge.cause.minor");
   await look(ann, "minor");
-  await ann.press("publish.open");
+  await ann.press("judge.cause.minor.do");
   await ann.sees("share");
   isMended = true;
   await watching;

@@ -198,6 +198,75 @@ def edit_says_what_to_do(folder, _):
     refuses_edit(desk, 3, "is not minor", claim, "--headline=No", "--minor")
 
 
+def entered(desk, text):
+    """A published check by Ben, with a source that it cites and one that it doesn't."""
+    claim = write_claim(desk, text)
+    cited, spare = (desk.by("ben", "source", "add", claim, "--stance=refutes", "--note", note,
+                            "--url", URL + note) for note in ("Wombat", "Spare"))
+    verdict = write_verdict(desk, claim, "false", "Quokka did it.", "--cite", cited)
+    desk.by("cyd", "endorse", verdict)
+    return claim, cited, spare, verdict
+
+
+def no_edit_brings_back_what_was_removed(folder, _):
+    desk = staffed_desk(folder)
+    for how in ("takedown", "--reason=No."), ("retract", "--erase", "--reason=No."):
+        for at in 1, 3:
+            ids = entered(desk, f"It is {how[0]} {at}.")
+            edit = desk.by("ben", "edit", ids[0], "--source", ids[1], "--title=A", "--minor")
+            desk.by("cyd", how[0], ids[at], *how[1:])
+            desk.by("cyd", "endorse", edit, code=3)
+            check("would bring back" in " ".join(desk.said.split()), desk.said)
+    claim, *_ = entered(desk, "It is mendd.")
+    mended = desk.by("harbor", "edit", claim, "--text=It is mended.", "--minor", "--publish")
+    newest = desk.json("show", mended)["about"][0]["id"]
+    desk.by("cyd", "takedown", mended)
+    check("Quokka" not in page(desk, f"claim/{newest}/index.html"), "the earlier version stays")
+    for cause in "--minor", "--update=More.":
+        words = "--rationale=Quokka did It." if cause == "--minor" else "--headline=No"
+        desk.by("harbor", "edit", claim, words, cause, "--publish", code=3)
+    check(len(desk.by("cyd", "takedown", mended, "--undo").split()) == 2, desk.said)
+
+
+def no_edit_takes_along_what_its_author_has_not_named(folder, _):
+    desk = staffed_desk(folder)
+    claim, cited, spare, verdict = entered(desk, "It is slow.")
+    other, *_ = entered(desk, "It is fast.")
+    mend = "edit", claim, "--headline=No", "--minor", "--publish"
+    desk.by("harbor", "edit", other, "--source", cited, "--title=A", "--minor", code=3)
+    desk.by("harbor", *mend, "--source", spare, "--stance=supports", code=3)
+    theirs = desk.by("ben", "edit", claim, "--text=It is Slow.", "--review-url", URL,
+                     "--correction=We erred.")
+    for words in (), ("--from", verdict):
+        desk.by("harbor", *mend, *words, code=3)
+        check("colleague's draft" in " ".join(desk.said.split()), desk.said)
+    own = desk.by("cyd", "verdict", "add", claim, "--rating=false", "--rationale=No.")
+    check(desk.json("show", own)["body"]["review_url"] is None, "a draft's address is taken")
+    for id in own, theirs:
+        desk.by("cyd", "retract", id, "--reason=No.")
+    desk.by("harbor", *mend, code=3)
+
+
+def an_uncited_source_goes_out_with_its_edit(folder, _):
+    desk = new_desk(folder)
+    claim = desk.add_claim("It is red.")
+    source = desk.run("source", "add", claim, "--stance=refutes", "--url", URL)
+    desk.run("verdict", "add", claim, "--rating=false", "--rationale=No.")
+    desk.run("edit", claim, "--source", source, "--note=Wombat", code=2)
+    desk.run("edit", claim, "--source", source, "--note=Wombat", "--minor")
+    check("Wombat" in page(desk, f"claim/{claim}/index.html"), "the source waits")
+
+
+def a_part_with_rival_drafts_is_not_approved_with_its_whole(folder, _):
+    desk = staffed_desk(folder)
+    whole, part = write_claim(desk, "Two things."), write_claim(desk, "One thing.")
+    desk.by("ben", "link", part, "part-of", whole)
+    for rating in "true", "false":
+        write_verdict(desk, part, rating, "So.", "--beside")
+    desk.by("cyd", "endorse", whole, code=(2, 3))
+    check("several" in desk.said, desk.said)
+
+
 def edit_lays_its_fields_over_the_newest_version(folder, _):
     desk = staffed_desk(folder, ())
     claim = write_claim(desk, "the ferry is free.")
@@ -239,6 +308,10 @@ if __name__ == "__main__":
         a_verdict_keeps_its_word,
         a_new_verdict_keeps_its_article_and_an_update_gets_a_new_date,
         edit_says_what_to_do,
+        no_edit_brings_back_what_was_removed,
+        no_edit_takes_along_what_its_author_has_not_named,
+        an_uncited_source_goes_out_with_its_edit,
+        a_part_with_rival_drafts_is_not_approved_with_its_whole,
         edit_lays_its_fields_over_the_newest_version,
         minor_edits_end_before_the_page_is_full,
     ])

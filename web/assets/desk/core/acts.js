@@ -195,7 +195,7 @@ export async function signWithdrawal(batch, id, reason, how) {
     { text, withdraws: { reach, erase, along } },
   );
 
-  if (reach !== "alone") batch.aim = { subject: id };
+  if (reach !== "alone") batch.trial = { subject: id };
   return outcome.id;
 }
 

@@ -290,10 +290,9 @@ async function filledKeys(plan, planned, old) {
  * @type {(plan: Plan, planned: Fields, old: SignedRecord[]) => Promise<void>}
  */
 async function checkKept(plan, planned, old) {
-  const publicFirst = (await plan.openVerdicts()).filter(isLatest)
-    .sort((a, b) =>
-      Number(isOut(b)) - Number(isOut(a)) || b.record.lsn - a.record.lsn);
-  const before = plan.own(publicFirst)
+  const newestFirst = (await plan.openVerdicts()).filter(isLatest).filter(isOut)
+    .sort((a, b) => b.record.lsn - a.record.lsn);
+  const before = plan.own(newestFirst)
     .filter(({ id }) => old.some((it) => it.id === id)).map(fieldsOf)
     .find((it) => it[RATING] === planned[RATING]);
 
@@ -318,7 +317,8 @@ async function newestVerdicts(plan, from) {
 }
 
 /**
- * An edit tells readers why, unless they never had the verdict.
+ * An edit tells readers why, unless they never had the verdict. Without a cause
+ * of its own, it keeps that of the newest version, if that waits.
  * @type {(plan: Plan, planned: Fields, versions: SignedRecord[]) =>
  *   Promise<void>}
  */
@@ -327,8 +327,13 @@ async function checkCause(plan, planned, versions) {
   const number = CAUSES.indexOf(wish.verdict?.cause ?? "") + 1;
   const stated = new Map(/** @type {[number, unknown][]} */ (
     [[1, number], [2, wish.text]]));
+  const open = await plan.openVerdicts();
+  const waiting = plan.own(open.filter((it) => !isOut(it)));
+  const isKept = !wish.verdict?.cause && versions.length > 0 &&
+    versions.every(({ id }) =>
+      waiting.some((it) => it.id === id && fieldsOf(it)[CHANGE]));
 
-  if (!planned[CHANGE]) expect(!number || !await isRated(plan));
+  if (!planned[CHANGE]) expect(!(number || isKept) || !await isRated(plan));
   else if (wish.verdict?.cause) expect(isSame(planned[CHANGE], stated));
   else {
     expect(versions.some((it) =>
@@ -362,7 +367,7 @@ export async function checkVerdict(plan, verdict) {
   await checkKept(plan, planned, old);
   await checkMinorMark(plan, verdict, old);
   await checkEvidence(plan, verdict, newest);
-  if (isEdit) await checkCause(plan, planned, [from ?? [], newest].flat());
+  if (isEdit) await checkCause(plan, planned, newest);
   if (await isLabelFilled(plan, planned, newest)) settled.push(LABEL);
   else if (from && isSame(fieldsOf(from)[LABEL], change.fields[LABEL])) {
     expect(newest.some((it) => fieldsOf(it)[RATING] === planned[RATING]));

@@ -176,7 +176,7 @@ async function checkTakedown(plan, takedown) {
 
   expect(plan.wish.takes === "down" && hasOnly(takedown, on));
   expect(says(takedown, undefined));
-  expect(id === plan.id || (await plan.wordings()).has(id));
+  expect((await plan.mended()).has(id) || (await plan.wordings()).has(id));
 }
 
 /** @type {Record<string, Check | undefined>} */

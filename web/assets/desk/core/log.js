@@ -82,7 +82,7 @@ export class Batch {
     /** @type {Sealed[] | undefined} What has the effect, if records don't. */
     this.tried = undefined;
     /** @type {{subject?: string, claim?: string, at?: number}} For a trial. */
-    this.aim = {};
+    this.trial = {};
   }
 
   /** @type {(seq: number) => Promise<Head[]>} */

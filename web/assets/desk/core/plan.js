@@ -81,7 +81,7 @@ function schedule(batch, from, on, at) {
   const { team } = batch.member.me;
 
   batch.tried = [...batch.records];
-  batch.aim.at = at;
+  batch.trial.at = at;
   const plan = batch.records.splice(from).map(({ item }) => item);
 
   need(plan.length <= SCHEDULED_MAX, "too-long", "The check is too large.");
@@ -140,7 +140,7 @@ export async function signPlan(batch, request, wish) {
   if (plan.imagined?.length > 0) {
     await imagine(batch, plan.imagined.map(parsed), ids);
   }
-  if (wish.showsPage) batch.aim = { subject: plan.subject, claim: plan.claim };
+  if (wish.showsPage) batch.trial = { subject: plan.subject, claim: plan.claim };
   const { id } = batch.records[first + main];
   const from = records.findIndex(({ kind }) =>
     [KIND.verdict, KIND.endorse, KIND.publish].includes(Number(kind)));

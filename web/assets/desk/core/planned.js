@@ -123,6 +123,22 @@ export class Plan {
     return new Set(ids.map(hex));
   }
 
+  /** The act's record, and the versions of which it is a minor edit. */
+  async mended() {
+    const { minorEditOf, editedFrom } = RELATION;
+    const ids = new Set([this.id]);
+
+    // The set grows while it is read.
+    for (const id of ids) {
+      const [record] = await this.find([id]);
+      const earlier = [minorEditOf, editedFrom]
+        .flatMap((relation) => named(record, relation));
+
+      if (record.kind === KIND.verdict) earlier.forEach((it) => ids.add(it));
+    }
+    return ids;
+  }
+
   /** @param {Json[]} items Of a chain. */
   own(items) {
     return items

@@ -47,7 +47,7 @@ export async function rehearse(member, rehearsal, build) {
   const result = await build(batch);
 
   need(batch.records.length > 0, "already", "This was done before.");
-  const { subject, at, claim } = batch.aim;
+  const { subject, at, claim } = batch.trial;
   const request = { subject, at, lang: rehearsal.lang };
   const { effect, page } = await member.call("effect", {
     ...request,

@@ -101,14 +101,15 @@ function warnOfLeftovers({ published: [last] }, values) {
  * Gives whether the edit was signed.
  * @type {(editing: Editing, edit: Edit) => Promise<boolean>}
  */
-function publish({ session, draft }, edit) {
+function publish(editing, edit) {
+  const { session, draft } = editing;
   /** @type {Act} */
   async function act(acts, at) {
     // A planned verdict is stored only at its hour. The draft keeps its text.
     if (at) await draft.send(at);
     return acts.edit({ ...edit, at, publish: !at });
   }
-  return edit.cause === "minor"
+  return sendingKey(editing) === "judge.cause.minor.do"
     ? publishMinorEdit(session, act)
     : askToPublish(session, act);
 }
@@ -184,17 +185,26 @@ function stateOf(overview, check) {
   return t(check.published[0] ? "step.changing" : "step.draft");
 }
 
-/** @type {(editing: Editing, saving: HTMLElement) => Step} */
-function writingStep(editing, saving) {
+/**
+ * No dialog follows a minor edit, so its button has no dots.
+ * @type {(editing: Editing) => string}
+ */
+function sendingKey({ session, live: { data: check }, box }) {
+  if (session.overview.me.signoffs > 0) return "judge.send";
+  if (approvable(check)) return "approve.last";
+  return hasReaders(check) && box.cause.value === "minor"
+    ? "judge.cause.minor.do"
+    : "publish.open";
+}
+
+/** @type {(editing: Editing, submits: HTMLElement[]) => Step} */
+function writingStep(editing, submits) {
   const { session, live: { data: check }, box } = editing;
   const { overview } = session;
-  const needsApproval = overview.me.signoffs > 0;
-  const last = approvable(check) ? "approve.last" : "publish.open";
   const isSent = check.drafts.length + check.published.length > 0;
   const back = isSent && !leadingEntry(check)?.sent_back;
   const controls = [
-    submit(needsApproval ? "judge.send" : last, { ...primary(), form: box.id }),
-    saving,
+    submits,
     button("judge.preview", () => preview(editing, valuesOf(box))),
     lacksApprovers(overview) && ruleButton(session),
     link("judge.later", back ? `#claim=${check.id}` : "#today", {
@@ -249,6 +259,23 @@ const hasClaimToSave = ({ live: { data: check }, base }) =>
   (base.changed().some((name) => CLAIM_NAMES.includes(name)) ||
     (publicWording(check) ?? check.chain.claim) !== check.chain.claim);
 
+/** @param {Editing} editing The buttons follow what is typed. */
+function submitButtons(editing) {
+  const { id } = editing.box;
+  const sending = submit(sendingKey(editing), { ...primary(), form: id });
+  const saving = submit("judge.claim.save", {
+    form: id, name: "only", value: "claim", formnovalidate: true,
+  });
+
+  return {
+    view: [sending, saving],
+    draw() {
+      sending.textContent = t(sendingKey(editing));
+      saving.hidden = !hasClaimToSave(editing);
+    },
+  };
+}
+
 /** @param {Editing} editing Takes in what colleagues have sent. */
 function catchUp(editing) {
   const { session, live, base, draft } = editing;
@@ -290,12 +317,10 @@ export function editForm(session, live, source) {
   const base = new EditBase(box, live.data);
   const draft = openDraft(desk, live, box);
   const editing = { session, live, box, base, draft };
-  const saving = submit("judge.claim.save", {
-    form: box.id, name: "only", value: "claim", formnovalidate: true,
-  });
+  const submits = submitButtons(editing);
   function draw() {
     cause.draw(live.data, base, valuesOf(box));
-    saving.hidden = !hasClaimToSave(editing);
+    submits.draw();
   }
   box.addEventListener("input", draw);
   const news = live.part(() => {
@@ -310,7 +335,7 @@ export function editForm(session, live, source) {
     /** @param {Check} check */
     step: (check) => (isOvertaken(editing)
       ? overtakenStep(check)
-      : writingStep(editing, saving)),
+      : writingStep(editing, submits.view)),
     /** @param {string} sentence */
     addReason(sentence) {
       box.rationale.value = `${box.rationale.value}\n\n${sentence}`.trim();

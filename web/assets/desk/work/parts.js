@@ -70,7 +70,7 @@ export function partsSection({ chain }) {
 }
 
 /** @param {Check} part */
-const waitingView = (part) => part.drafts.map((verdict) => [
+const waitingViews = (part) => part.drafts.map((verdict) => [
   h("h3", "", quoted(part.chain.claim)),
   verdictView(verdict, credits(part, verdict), sourceList(part.sources)),
 ]);
@@ -81,7 +81,7 @@ async function approveParts(session, check) {
   const waiting = check.chain.parts.filter(waitingVerdict);
   const parts = await Promise.all(
     waiting.map(({ claim }) => loadCheck(session, claim.record.id)));
-  const views = [check, ...parts].map(waitingView);
+  const views = list("rows", [check, ...parts].flatMap(waitingViews));
 
   return askToPublishNow(session, "parts", (it) => it.approve(check.id), views);
 }

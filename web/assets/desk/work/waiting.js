@@ -132,14 +132,31 @@ const draftLinks = ({ id, chain }) =>
       state.is_waiting && about[0].id === id,
   );
 
+/**
+ * What goes when an edit is discarded. Otherwise the next one would have it.
+ * @type {(check: Check, entry: Json) => Json[]}
+ */
+function partsOfEdit(check, entry) {
+  const { record: wording } = check.chain.claim;
+  const isEdit = entry.kind === "verdict" && check.published.length > 0;
+
+  if (entry.is_rewording) return draftLinks(check);
+  if (!isEdit) return [];
+  return [
+    ...wording.state.is_waiting ? [wording, ...draftLinks(check)] : [],
+    ...editedSources(check).map(([, { record }]) => record),
+  ];
+}
+
 /** @type {(session: Session, check: Check) => unknown} */
 export function waitingSection(session, check) {
   const { desk } = session;
   /** @param {Json} entry */
   function discard(entry) {
-    const links = draftLinks(check).filter((it) => mayWithdraw(session, it));
-    const along = links.map(({ id }) => id);
-    return withdraw(desk, entry, entry.is_rewording ? { along } : {});
+    const along = partsOfEdit(check, entry)
+      .filter((it) => it.id !== entry.id && mayWithdraw(session, it))
+      .map(({ id }) => id);
+    return withdraw(desk, entry, along.length > 0 ? { along } : {});
   }
   /** @param {Json} entry The bar has the step of the leading one. */
   function row(entry) {

@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "edited.h"
+
+#include "../chain/chain.h"
+#include "../handle.h"
+#include "../public/cover.h"
+#include "protocol/rules/minor_edit.h"
+
+struct checking {
+    struct store_visibility room;
+    bool is_minor;
+    struct store_release *plan;
+};
+
+static const char *minor_source_obstacle(const struct assay_record *next,
+                                         const struct assay_record *old)
+{
+    struct assay_source now;
+    struct assay_source then;
+
+    if (next->payload.kind != ASSAY_KIND_SOURCE || next->body.data == NULL ||
+        old->body.data == NULL ||
+        assay_source_read(next->body, &now, NULL) != ASSAY_OK ||
+        assay_source_read(old->body, &then, NULL) != ASSAY_OK) {
+        return NULL;
+    }
+    return assay_minor_source_obstacle(&now, &then);
+}
+
+/* A black-out takes its words out of drafts, too. */
+static void compare(struct checking *checking, const struct assay_record *next,
+                    const struct store_item *old)
+{
+    const struct assay_record *record = &old->row->record;
+    struct store_release *plan = checking->plan;
+    const bool is_removed =
+        !old->is_blacked_out &&
+        (!store_item_is_live(old) ||
+         store_edited_is_covered_alone(&checking->room, record));
+
+    store_release_refuse_if(plan, is_removed, STORE_REFUSAL_EDITS_REMOVED,
+                            record);
+    if (checking->is_minor && plan->reason == STORE_ALLOWED) {
+        plan->field = minor_source_obstacle(next, record);
+        store_release_refuse_if(plan, plan->field != NULL,
+                                STORE_REFUSAL_NOT_MINOR, record);
+    }
+}
+
+static enum assay_err check_record(struct checking *checking,
+                                   const struct assay_record *next)
+{
+    struct store_item old;
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < next->payload.about_count; i++) {
+        const struct assay_about *about = &next->payload.about[i];
+
+        if (about->relation != ASSAY_REL_EDIT_OF &&
+            about->relation != ASSAY_REL_MINOR_EDIT_OF) {
+            continue;
+        }
+        err = store_item_find(checking->room.view, &about->id, &row, &old);
+        if (err == ASSAY_OK && !old.is_waiting) {
+            compare(checking, next, &old);
+        }
+        err = assay_allow_not_found(err);
+    }
+    return err;
+}
+
+bool store_edited_is_covered_alone(struct store_visibility *room,
+                                   const struct assay_record *record)
+{
+    const struct assay_id *claim = assay_record_about(record, ASSAY_REL_ON);
+
+    return claim != NULL && store_cover_find_id(room, &record->id, NULL) &&
+           !store_cover_find_id(room, claim, NULL);
+}
+
+enum assay_err store_edited_check(struct store_view *view,
+                                  const struct assay_id *team, bool is_minor,
+                                  struct store_release *plan)
+{
+    struct checking checking = {{.ledger = store_view_ledger(view),
+                                 .view = view,
+                                 .team = team,
+                                 .ignores_hidden_teams = true},
+                                is_minor,
+                                plan};
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < plan->records.count; i++) {
+        err = store_view_by_lsn(view, plan->records.list[i], &row);
+        if (err == ASSAY_OK) {
+            err = check_record(&checking, &row.record);
+        }
+    }
+    err = err == ASSAY_OK ? checking.room.err : err;
+    store_visibility_clear(&checking.room);
+    return err;
+}

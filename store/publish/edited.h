@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * edited.h - what keeps the next version of a published record from going out.
+ * An edit may wait for days, so this is asked when it is published. Not
+ * installed.
+ */
+#ifndef ASSAY_STORE_PUBLISH_EDITED_H
+#define ASSAY_STORE_PUBLISH_EDITED_H
+
+#include "../public/visibility.h"
+#include "plan.h"
+
+/* Whether a published record is hidden, taken down or late, and its claim is
+ * not. A new version would then bring its words back. */
+bool store_edited_is_covered_alone(struct store_visibility *room,
+                                   const struct assay_record *record);
+
+/* Notes an obstacle in a team's plan. is_minor says whether the publication
+ * calls itself a minor edit. */
+ASSAY_MUST_CHECK
+enum assay_err store_edited_check(struct store_view *view,
+                                  const struct assay_id *team, bool is_minor,
+                                  struct store_release *plan);
+
+#endif
