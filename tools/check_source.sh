@@ -126,6 +126,7 @@ function after_quote(rest, mark,    at, c)
 function may_include(from, to)
 {
     return from == "tests" ||
+           (from == "samples" && (to == "protocol" || to == "store")) ||
            (to != "node" && is_folder[to] < is_folder[from])
 }
 

@@ -6,7 +6,9 @@
 #include "../write/confirm.h"
 #include "../write/statement.h"
 #include "../write/verdict_options.h"
+#include "formats/text/display.h"
 #include "store/acts/edit.h"
+#include "store/acts/sources.h"
 
 #include <string.h>
 
@@ -20,7 +22,8 @@ static const struct cli_option options[] = {
     {"text", "TEXT", "the claim's wording", false, false},
     {"speaker", "NAME", "who said it", false, false},
     {"said", "DATE", "when it was said", false, false},
-    {"topic", "WORD", "a topic of the claim (repeatable)", false, true},
+    {"topic", "WORD", "a topic in place of all old ones (repeatable)", false,
+     true},
     {"rating", "RATING", "the rating, such as misleading", false, false},
     {"label", "TEXT", "your team's own word for the rating", false, false},
     {"headline", "TITLE", "the headline of the reasons", false, false},
@@ -157,6 +160,24 @@ static enum cli_exit read_cause(const struct cli_args *args,
     return code;
 }
 
+static void tell_of_newer(const struct cli_statement *statement,
+                          const struct assay_id *source)
+{
+    char text[ASSAY_ID_TEXT_MAX];
+    struct store_act act;
+
+    store_act_begin_reading(&act, statement->view, &statement->signer.grant);
+    const struct assay_id newest = store_act_newest_source(&act, source);
+
+    if (!assay_id_equal(&newest, source) &&
+        statement->context->effect.agreed == NULL) {
+        fmt_id_short(ASSAY_ID_SOURCE, newest.hash, 0, text);
+        cli_note("That source has a newer version. Only what you change in the "
+                 "old one is laid over it. To begin from it, use --source %s",
+                 text);
+    }
+}
+
 static enum cli_exit read_source(const struct cli_statement *statement,
                                  struct request *request)
 {
@@ -181,6 +202,7 @@ static enum cli_exit read_source(const struct cli_statement *statement,
     }
     request->source.from = row.record.id;
     request->edit.sources = &request->source;
+    tell_of_newer(statement, &request->source.from);
     request->edit.source_count = 1;
     assay_buffer_add(&request->source_body, row.record.body);
     if (assay_source_read(assay_buffer_bytes(&request->source_body),
@@ -256,6 +278,28 @@ static void show_change(const char *name, struct assay_bytes before,
     }
 }
 
+static void join_topics(const struct assay_text_list *topics,
+                        struct assay_buffer *out)
+{
+    for (size_t i = 0; i < topics->count; i++) {
+        assay_buffer_add(out, assay_bytes_of(i > 0 ? ", " : ""));
+        assay_buffer_add(out, topics->items[i]);
+    }
+}
+
+static void show_topics(const struct request *request)
+{
+    struct assay_buffer before = {0};
+    struct assay_buffer after = {0};
+
+    join_topics(&request->before.claim.topics, &before);
+    join_topics(&request->after.claim.topics, &after);
+    show_change("topics", assay_buffer_bytes(&before),
+                assay_buffer_bytes(&after));
+    assay_buffer_clear(&before);
+    assay_buffer_clear(&after);
+}
+
 /* Whoever calls an edit minor has seen both versions. With --publish, the
  * command asks by itself. */
 static enum cli_exit show_changes(const struct cli_statement *statement,
@@ -274,6 +318,7 @@ static enum cli_exit show_changes(const struct cli_statement *statement,
     for (size_t i = 0; i < TEXT_COUNT; i++) {
         show_change(before[i].option, *before[i].text, *after[i].text);
     }
+    show_topics(request);
     show_change(
         "rating",
         assay_bytes_of(assay_rating_name(request->before.verdict.rating)),

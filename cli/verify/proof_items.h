@@ -35,7 +35,6 @@ const struct assay_record *cli_proof_next_on(const struct assay_proof *proof,
                                              enum assay_kind kind,
                                              uint64_t *cursor);
 
-
 void cli_proof_item(struct cli_proof_reader *reader,
                     const struct assay_record *record,
                     struct store_item *item_out);

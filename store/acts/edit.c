@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "edit.h"
 
+#include "../desk/schedule.h"
 #include "../fact_check/wordings.h"
 #include "../publish/same_verdict.h"
 #include "judge.h"
@@ -450,6 +451,18 @@ static bool publishes_anyway(const struct store_editing *editing)
            (act->by.signoffs == 0 || !has_verdict);
 }
 
+/* The scheduled verdict would stand beside the edit's, and not replace it. */
+static void check_schedule(struct store_act *act, const struct assay_id *claim)
+{
+    struct store_schedule schedule;
+
+    if (store_act_found(act, store_schedule_find(store_act_view(act), claim,
+                                                 &act->by, &schedule))) {
+        act->outcome.scheduled_s = schedule.at_s;
+        (void)store_act_need(act, false, STORE_REFUSAL_SCHEDULED, &schedule.id);
+    }
+}
+
 static void carry_out(struct store_editing *editing)
 {
     struct store_act *act = editing->act;
@@ -462,6 +475,10 @@ static void carry_out(struct store_editing *editing)
         store_act_is_own(act, &claim.item)) {
         (void)store_act_need(act, !store_item_is_withdrawn(&claim.item),
                              STORE_REFUSAL_DROPPED, &claim.item.id);
+    }
+    if (editing->verdicts[STORE_PUBLIC].is_there) {
+        check_schedule(act, &editing->claims[STORE_NEWEST].id);
+        check_schedule(act, &editing->claims[STORE_PUBLIC].id);
     }
     act->publishes |= publishes_anyway(editing);
     decide(editing, &decision);

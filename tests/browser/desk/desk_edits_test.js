@@ -278,6 +278,61 @@ await step("an editor's form takes in what the author has sent, and shows a conf
   assert.deepEqual([headline, rationale], ["It cost 12 million", "The council did not answer."]);
 });
 
+await step("a colleague's correction and source don't go out as a minor edit", async () => {
+  await ann.press("check.correct");
+  await ann.fill({ "judge.headline": "It cost 12 Million" });
+  await ann.press("judge.cause.minor");
+  await ben.open(`judge=${claim}`);
+  await ben.fill({ "judge.reasons": "Tilly Vane did not answer.", "source.url": `${site}express` });
+  await ben.press("source.refutes");
+  await ben.control("edit-source.open").waitFor();
+  await ben.press("judge.cause.error");
+  await ben.fill({ "judge.what": "We named the wrong office." });
+  await ben.press("judge.send");
+  await ann.sees("conflict.merged", ben);
+  await ann.press("approve.last");
+  await ann.sees("error.conflict");
+  await ann.press("conflict.theirs", "approve.last", "publish.time.later");
+  await ann.fill({ "publish.hour": "2099-01-01T12:00" });
+  await ann.confirm("publish");
+  await ann.press("unschedule");
+  await ann.confirm("unschedule");
+  await ann.press("approve.edit", "approve.last");
+  await ann.confirm("publish");
+  assert.equal(current(harbor, claim)[0].change, "We named the wrong office.");
+});
+
+await step("an open form doesn't write blacked-out words back", async () => {
+  await ben.sees("share");
+  await ben.press("check.correct");
+  await ben.fill({ "judge.reasons": "Tilly Vane did not reply." });
+  await ann.press("blackout.open");
+  await ann.fill({ "blackout.words": "Tilly Vane" });
+  await ann.press("blackout.do");
+  await ann.sees("blackout.confirm");
+  await ann.confirm("blackout.confirm");
+  await ben.sees("conflict.blacked-out", ann);
+  assert.match(await reasonsOf(ben), /^█+ did not answer/);
+  await ben.open("today");
+});
+
+await step("a saved draft doesn't undo a newer wording", async () => {
+  await takeIn(ben, "Kim Child stole a bike.");
+  claim = await startCheck(ben);
+  await ben.press("judge.claim");
+  await ben.fill({ "quote.claim": "Kim Child stole the bike.", "judge.reasons": FIRST });
+  await leave(ben);
+  await ann.open(`judge=${claim}`);
+  await ann.press("judge.claim");
+  await ann.fill({ "quote.claim": "A child stole the bike." });
+  await ann.press("judge.claim.save");
+  await ann.page.locator("h1", { hasText: "A child stole" }).waitFor();
+  await ben.open(`judge=${claim}`);
+  assert.equal(await ben.field("quote.claim").inputValue(), "A child stole the bike.");
+  assert.equal(await reasonsOf(ben), FIRST);
+  await ben.open("today");
+});
+
 await step("the parts of a claim are approved at once", async () => {
   await takeIn(ben, "The bus is fast and cheap.");
   claim = await startCheck(ben);

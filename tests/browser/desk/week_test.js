@@ -346,6 +346,15 @@ await step("a partner's check is used, with its sources and credit", async () =>
   await ann.open("today");
   const row = ann.page.locator("li", { hasText: "Valley Facts Mostly false" });
   assert.equal(await row.locator("a .finding").innerText(), "Rests on a check that has changed");
+  await ann.open(`judge=${claim}`);
+  await ann.press("judge.cause.new-facts");
+  await ann.fill({ "judge.what": "We have checked it ourselves." });
+  await ann.press("publish.open");
+  await ann.sees("error.old-basis");
+  await ann.field("judge.basis").selectOption("");
+  await ann.press("publish.open");
+  await ann.confirm("publish");
+  assert.ok(current(harbor, claim).every(({ rests_on: basis }) => !basis));
 });
 
 await step("a check is entered twice, and the checker leaves with a mistyped code", async () => {

@@ -257,6 +257,22 @@ def an_uncited_source_goes_out_with_its_edit(folder, _):
     check("Wombat" in page(desk, f"claim/{claim}/index.html"), "the source waits")
 
 
+def an_edit_waits_for_a_scheduled_one_and_shows_what_it_changes(folder, _):
+    desk = new_desk(folder)
+    claim = desk.run("claim", "add", "--text=It is red.", "--topic=paint", "--topic=cars")
+    source = desk.run("source", "add", claim, "--stance=refutes", "--url", URL)
+    desk.run("verdict", "add", claim, "--rating=false", "--rationale=No.")
+    desk.run("edit", claim, "--topic=boats", "--minor", "--dry-run")
+    check("paint" in desk.said and "boats" in desk.said, desk.said)
+    for note in "One", "Two":
+        desk.run("edit", claim, "--source", source, "--title" if note == "One" else "--note",
+                 note, "--minor")
+    check("has a newer version" in desk.said, desk.said)
+    desk.run("edit", claim, "--rating=true", "--update=So.", "--at=2099-01-01T00:00:00Z")
+    desk.run("edit", claim, "--headline=No", "--minor", code=3)
+    check("Cancel that first" in " ".join(desk.said.split()), desk.said)
+
+
 def a_part_with_rival_drafts_is_not_approved_with_its_whole(folder, _):
     desk = staffed_desk(folder)
     whole, part = write_claim(desk, "Two things."), write_claim(desk, "One thing.")
@@ -311,6 +327,7 @@ if __name__ == "__main__":
         no_edit_brings_back_what_was_removed,
         no_edit_takes_along_what_its_author_has_not_named,
         an_uncited_source_goes_out_with_its_edit,
+        an_edit_waits_for_a_scheduled_one_and_shows_what_it_changes,
         a_part_with_rival_drafts_is_not_approved_with_its_whole,
         edit_lays_its_fields_over_the_newest_version,
         minor_edits_end_before_the_page_is_full,

@@ -140,7 +140,9 @@ export async function signPlan(batch, request, wish) {
   if (plan.imagined?.length > 0) {
     await imagine(batch, plan.imagined.map(parsed), ids);
   }
-  if (wish.showsPage) batch.trial = { subject: plan.subject, claim: plan.claim };
+  if (wish.showsPage) {
+    batch.trial = { subject: plan.subject, claim: plan.claim };
+  }
   const { id } = batch.records[first + main];
   const from = records.findIndex(({ kind }) =>
     [KIND.verdict, KIND.endorse, KIND.publish].includes(Number(kind)));

@@ -171,13 +171,15 @@ function placeChanges(before, after) {
   return [only("del", before, after), only("ins", after, before)];
 }
 
+/** @param {unknown[]} changes */
+const hasAny = (changes) => changes.flat(Infinity).some(Boolean);
+
 /**
  * Nothing, if nothing has changed.
  * @type {(key: string, ...changes: unknown[]) => unknown}
  */
 const changesBox = (key, ...changes) =>
-  changes.flat(2).some(Boolean) &&
-  h("div", "changes", h("b", "", t(key)), changes);
+  hasAny(changes) && h("div", "changes", h("b", "", t(key)), changes);
 
 /** @type {(before: Json, after: Json) => unknown} Of two claims. */
 export const wordingChanges = (before, after) =>
@@ -190,16 +192,17 @@ export const wordingChanges = (before, after) =>
   );
 
 /** @type {(before: Json, after: Json) => unknown} */
-export const sourceChanges = (before, after) =>
-  changesBox(
-    "changes.source",
-    h("p", "small", said(titleOf(after.place, after.title))),
+export function sourceChanges(before, after) {
+  const changes = [
     swap(t(`source.${before.stance}`), t(`source.${after.stance}`)),
     swap(before.title, after.title),
     textChanges(before.place.quote, after.place.quote),
     textChanges(before.note, after.note),
     placeChanges([before.place], [after.place]),
-  );
+  ];
+  const name = h("p", "small", said(titleOf(after.place, after.title)));
+  return changesBox("changes.source", hasAny(changes) && name, changes);
+}
 
 /** @type {(before: Json, after: Json, sources: Json[]) => unknown} */
 export function changesView(before, after, sources) {
@@ -215,6 +218,9 @@ export function changesView(before, after, sources) {
     swap(before.headline, after.headline),
     textChanges(before.rationale, after.rationale),
     swap(before.review_url, after.review_url),
+    swap(before.lang, after.lang),
+    before.rests_on?.id !== after.rests_on?.id &&
+      h("p", "", t("changes.basis")),
     cited,
   );
 }

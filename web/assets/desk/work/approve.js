@@ -154,9 +154,7 @@ function controlsFor(session, check, entry) {
   // The schedule has to be cancelled before another verdict can go out.
   const isScheduled = leadingEntry(check)?.schedule;
   if (isScheduled && entry.kind === "verdict") return undefined;
-  if (entry.is_stranded || isHalfAnEdit(check, entry)) {
-    return link("begun.continue", form, primary("e"));
-  }
+  if (entry.is_stranded) return link("begun.continue", form, primary("e"));
   if (entry.waits_for === "signoff") {
     return approvalControls(session, check, entry);
   }
@@ -178,7 +176,7 @@ export function waitingStep(session, check, entry) {
   const edit =
     entry.may_approve && !sentBack(entry) && unpublishedEdit(check, entry);
   if (!entry.schedule && isHalfAnEdit(check, entry)) {
-    const controls = controlsFor(session, check, entry);
+    const controls = link("begun.continue", `#judge=${check.id}`, primary("e"));
     return { state: t("step.begun"), controls };
   }
   const words = edit && { name: edit.name ?? t("member") };

@@ -113,13 +113,15 @@ export async function loadCheck({ desk, overview }, wording) {
       source.newerCopy = await desk.record(source.doubt.by);
     }
   }
-  // Objections go with a verdict to its article's new address or minor edit.
+  // Objections and notes go with a verdict to a new address or a minor edit.
   const byId = new Map(verdicts.map((each) => [each.record.id, each]));
   /** @param {Json} it */
   const earlier = (it) => byId.get(it.moved_from ?? it.minor_edit_of);
   for (const verdict of verdicts.filter(isPublic)) {
     for (let at = earlier(verdict); at;) {
       verdict.challenges = unique([...at.challenges, ...verdict.challenges]);
+      verdict.change ??= at.change;
+      verdict.change_cause ??= at.change_cause;
       at = earlier(at);
     }
   }
@@ -158,17 +160,25 @@ export const publicWording = ({ chain, wordings }) =>
 export const mayReword = (check) =>
   check.isOurs(check.chain.claim) && isLive(check.chain.claim);
 
+/** @type {(check: Check, verdict: Json) => Json | undefined} */
+export const wordingOf = ({ wordings }, { record }) =>
+  wordings.find((it) =>
+    named(recordOf(record), RELATION.on).includes(hex(it.record.id)));
+
 /**
- * The published sources whose next version waits, each with that version.
- * @type {(check: Check) => [Json, Json][]}
+ * The published sources whose next version waits, each with that version. Cited
+ * drafts count as well.
+ * @type {(check: Check, cited?: string[]) => [Json, Json][]}
  */
-export const editedSources = ({ sources, allSources }) =>
+export const editedSources = ({ sources, allSources }, cited = []) =>
   sources.flatMap((next) => allSources
-    .filter((old) => isLive(old) && isVersionOf(next, old))
+    .filter((old) => old.stance && isVersionOf(next, old))
+    .filter((old) => isLive(old) || cited.includes(old.record.id))
+    .slice(0, 1)
     .map((old) => /** @type {[Json, Json]} */ ([old, next])));
 
 /** @type {(check: Check, verdict: Json) => Json[]} */
-const replacedBy = ({ ours }, { record }) =>
+export const replacedBy = ({ ours }, { record }) =>
   ours.filter((older) =>
     named(recordOf(record), RELATION.supersedes)
       .includes(recordOf(older.record).id));

@@ -67,6 +67,11 @@ function origin(session, check, isWriting) {
   return placesSection(session, check, isWriting, objections);
 }
 
+/** @type {(chain: Json, link: Json) => boolean} Of a part's earlier wording. */
+const isOldPart = ({ parts, has_more_parts: hasMore }, link) =>
+  link.relation === "part-of" && !link.is_outward && !hasMore &&
+  parts.every((/** @type {Json} */ it) => it.claim.record.id !== link.other.id);
+
 /** @type {(session: Session, check: Check) => unknown} */
 function links(session, { chain }) {
   /** @param {Json} item */
@@ -82,7 +87,8 @@ function links(session, { chain }) {
   ];
   const others = chain.links
     .filter(isLive)
-    .filter((/** @type {Json} */ l) => !chain.wordings.includes(l.other.id));
+    .filter((/** @type {Json} */ l) => !chain.wordings.includes(l.other.id))
+    .filter((/** @type {Json} */ l) => !isOldPart(chain, l));
   return section("linked", list("rows", others.map(row)));
 }
 

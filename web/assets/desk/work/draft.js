@@ -20,7 +20,7 @@ const FIRST_MS = 3000;
 const NEXT_MS = 30_000;
 
 /** @param {Check} check */
-export const baseOf = ({ ours }) =>
+const baseOf = ({ ours }) =>
   ours.map(({ record }) => record.id.slice(-8)).sort().join();
 
 /** @type {(check: Check, holder?: Json) => Json | undefined} */
@@ -68,6 +68,19 @@ export async function discardDraft(desk, check) {
   unsentDrafts(check).forEach(({ name }) => dropUnsent(name));
 }
 
+/**
+ * The values of a draft, without those of the claim that somebody has changed
+ * since it was written.
+ * @type {(check: Check, draft?: Json) => Json}
+ */
+function valuesIn({ wordings, chain }, { values = {}, wording } = {}) {
+  const old = wordings.find(({ record }) => record.id === wording) ?? {};
+  const changed = differing(claimValues(old), claimValues(chain.claim));
+
+  return pick(
+    values, Object.keys(values).filter((name) => !changed.includes(name)));
+}
+
 /** @type {(local: Json, shared: Json | undefined) => boolean} */
 const isAhead = (local, shared) =>
   !shared?.values?.rationale || local.typedAt >= (shared.typedAt ?? 0);
@@ -100,14 +113,14 @@ export class Draft {
     if (shared) {
       const { value, name, time } = shared;
       this.known.add(value.version);
-      setValues(form, value.values ?? {});
+      setValues(form, valuesIn(live.data, value));
       fill(this.status, t("draft.by", { name, time: when(time) }));
     }
     this.values = this.read();
     if (skipsShared) this.touched = new Set(Object.keys(this.values));
     if (local && isAhead(local, shared?.value)) {
-      const { values, touched = Object.keys(values) } = local;
-      setValues(form, pick(values, touched));
+      const { touched = Object.keys(local.values) } = local;
+      setValues(form, pick(valuesIn(live.data, local), touched));
       dropUnsent(local.name);
       this.keep();
     }
@@ -152,6 +165,7 @@ export class Draft {
     const isKept = keepUnsent(this.name, {
       values,
       base: baseOf(this.live.data),
+      wording: this.live.data.id,
       touched: [...this.touched],
       typedAt: this.typedAt,
     });
@@ -177,7 +191,7 @@ export class Draft {
     const changed = pick(own, this.touched);
     const notes = await this.desk.notes(data.id);
     const newest = sharedDraft(data, { notes }) ?? sharedDraft(data);
-    return { ...own, ...newest?.value.values, ...changed };
+    return { ...own, ...(newest && valuesIn(data, newest.value)), ...changed };
   }
 
   /** @param {number} [at] The hour for which this text is being planned. */
@@ -190,7 +204,7 @@ export class Draft {
       const values = at ? own : await this.overNewest(own);
       if (differing(values, own).length === 0) this.known.add(version);
       const draft = { base: baseOf(data), version, values, typedAt, at };
-      await this.desk.note("draft", data.id, draft);
+      await this.desk.note("draft", data.id, { ...draft, wording: data.id });
       this.sharedAt = Date.now();
       if (differing(own, this.values).length > 0) return;
       this.touched.clear();
@@ -221,7 +235,7 @@ export class Draft {
     if (!offered || this.known.has(offered.value.version)) return undefined;
     const take = button("draft.take", async () => {
       this.known.add(offered.value.version);
-      await this.take(offered.value.values ?? {});
+      await this.take(valuesIn(this.live.data, offered.value));
       box.remove();
     });
     const key = offered.key === myKey ? "draft.own" : "draft.other";

@@ -20,8 +20,10 @@ const LABELS = {
   text: "quote.claim", speaker: "quote.speaker", said: "reword.said",
   rating: "judge.rating", headline: "judge.headline",
   rationale: "judge.reasons", basis: "judge.basis", url: "judge.url",
-  lang: "field.language",
+  lang: "field.language", cause: "judge.cause", what: "judge.what",
 };
+// These say what an edit is, and are no change by themselves.
+const OF_THE_EDIT = ["cause", "what"];
 
 /** @type {(check: Check) => Json | undefined} */
 export const newestVerdict = ({ drafts, published, carried }) =>
@@ -42,13 +44,25 @@ export function newestValues(check) {
 function valueView({ theirs }, name, value) {
   const basis = theirs.find(({ record }) => record.id === value);
   if (name === "rating") return h("p", "", badge(value));
+  if (name === "cause" && value) return prose(t(`judge.cause.${value}`));
   return prose(basis ? deskOf(basis.record) : value || t("conflict.empty"));
+}
+
+/**
+ * Whether words were taken out of the versions that an earlier look had.
+ * @type {(check: Check, earlier: Check) => boolean}
+ */
+function wasBlackedOut({ ours, wordings }, earlier) {
+  const ids = [earlier.id, newestVerdict(earlier)?.record.id];
+
+  return [...ours, ...wordings].some(({ record }) =>
+    ids.includes(record.id) && record.state.erasure);
 }
 
 export class EditBase {
   view = h("div", { role: "status" });
-  /** Who has sent a version since the form was opened. */
-  colleague = "";
+  /** What has happened since the form was opened. */
+  news = "";
 
   /**
    * @param {HTMLFormElement} form It has the check's newest values.
@@ -65,7 +79,8 @@ export class EditBase {
 
   /** @param {Json} values The names of the fields that the member changed. */
   changed(values = valuesOf(this.form)) {
-    return differing(this.values, values).filter((name) => name in LABELS);
+    return differing(this.values, values)
+      .filter((name) => name in LABELS && !OF_THE_EDIT.includes(name));
   }
 
   conflicts() {
@@ -89,18 +104,24 @@ export class EditBase {
     if (check.id === this.check.id && is?.id === was?.id) return false;
     const now = valuesOf(this.form);
     const next = this.valuesIn(check);
-    const mine = differing(this.values, now);
     const theirs = differing(this.values, next);
-    const clashes = [...this.conflicts(), ...mine.filter((name) =>
-      theirs.includes(name))].filter((name) => now[name] !== next[name]);
+    // The member's version of such a field would bring the words back.
+    const isBarred = wasBlackedOut(check, this.check);
+    const mine = differing(this.values, now)
+      .filter((name) => !(isBarred && theirs.includes(name)));
+    const clashes = mine.filter((name) => now[name] !== next[name] &&
+      (theirs.includes(name) || this.conflicts().includes(name)));
     const newer = is?.id === was?.id ? check.chain.claim.record : is;
+    const key = isBarred ? "conflict.blacked-out" : "conflict.merged";
 
-    this.colleague = newer.key === myKey ? "" : authorOf(newer);
+    this.news = newer.key === myKey && !isBarred
+      ? ""
+      : t(key, { name: authorOf(newer) });
     this.check = check;
     this.values = next;
     setValues(this.form, {
       ...pick(next, theirs.filter((name) => !mine.includes(name))),
-      conflicts: [...new Set(clashes)].join(" "),
+      conflicts: clashes.join(" "),
     });
     return true;
   }
@@ -128,10 +149,9 @@ export class EditBase {
   }
 
   draw() {
-    const { colleague: name } = this;
     fill(
       this.view,
-      name && h("p", "notice", t("conflict.merged", { name })),
+      this.news && h("p", "notice", this.news),
       this.conflicts().map((field) => this.conflictView(field)),
     );
   }

@@ -6,12 +6,9 @@ import { choice, textarea, worded } from "../page/controls.js";
 import { fill, h } from "../page/dom.js";
 import { pick } from "../page/form.js";
 import { ownWord } from "../show/finding.js";
-import {
-  changesView, sourceChanges, wordingChanges,
-} from "../show/verdict.js";
-import { editedSources, publicWording } from "./check.js";
+import { bothVersions } from "./both-versions.js";
 import { newestVerdict } from "./edit-base.js";
-import { CLAIM_NAMES, citesOf, hasReaders } from "./edit-request.js";
+import { asksForCause, changedWording, citesOf } from "./edit-request.js";
 
 /** @import { Json } from "../page/dom.js" */
 /** @import { Check } from "./check.js" */
@@ -21,7 +18,7 @@ const CAUSES = ["minor", "new-facts", "error"];
 
 /** @type {(team: Json, check: Check, base: EditBase, values: Json) => Json} */
 function nextVerdict(team, check, base, values) {
-  const { url, ...changed } = pick(values, base.changed(values));
+  const { url, basis, ...changed } = pick(values, base.changed(values));
   const isKept = check.published[0].rating === values.rating;
   const word = isKept ? check.published[0].word : ownWord(team, values.rating);
 
@@ -29,25 +26,18 @@ function nextVerdict(team, check, base, values) {
     ...{ ...newestVerdict(check), ...changed },
     ...(changed.rating && { word }),
     ...(url !== undefined && { review_url: url }),
+    ...(basis !== undefined && { rests_on: basis && { id: basis } }),
     cites: citesOf(check, base, values),
   };
 }
 
 /** @type {(team: Json, c: Check, base: EditBase, values: Json) => unknown} */
-function bothVersions(team, check, base, values) {
-  const names = base.changed(values).filter((it) => CLAIM_NAMES.includes(it));
+function changesOf(team, check, base, values) {
   const [before] = check.published;
-  const wording = publicWording(check);
-  const edited = editedSources(check);
-  const others = check.allSources.filter((it) => !edited.flat().includes(it));
+  const claim = { ...check.chain.claim, ...changedWording(base, values) };
+  const verdict = before && nextVerdict(team, check, base, values);
 
-  return [
-    wording &&
-      wordingChanges(wording, { ...check.chain.claim, ...pick(values, names) }),
-    before &&
-      changesView(before, nextVerdict(team, check, base, values), others),
-    edited.map(([old, next]) => sourceChanges(old, next)),
-  ];
+  return bothVersions(check, before, claim, verdict);
 }
 
 /** @param {Json} team */
@@ -63,8 +53,8 @@ export function causeFields(team) {
     view,
     /** @type {(check: Check, base: EditBase, values: Json) => void} */
     draw(check, base, values) {
-      view.hidden = !hasReaders(check);
-      fill(changes, !view.hidden && bothVersions(team, check, base, values));
+      view.hidden = !asksForCause(check, base, values);
+      fill(changes, !view.hidden && changesOf(team, check, base, values));
     },
   };
 }

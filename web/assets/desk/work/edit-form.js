@@ -16,12 +16,12 @@ import { sourceList } from "../show/verdict.js";
 import {
   askToApprove, leadingEntry, ruleButton, unpublishedEdit,
 } from "./approve.js";
-import { isLive, mayReword, publicWording } from "./check.js";
+import { isLive, mayReword } from "./check.js";
 import { Draft } from "./draft.js";
 import { EditBase, newestValues, newestVerdict } from "./edit-base.js";
 import { causeFields } from "./edit-cause.js";
 import {
-  CLAIM_NAMES, borrowedSources, citesOf, claimEditOf, editOf, hasReaders,
+  borrowedSources, citesOf, claimEditOf, editOf, hasReaders, isReworded,
 } from "./edit-request.js";
 import { claimFields } from "./form-values.js";
 import { askToPublish, publishMinorEdit, showPage } from "./publish.js";
@@ -45,6 +45,22 @@ function ratingsFor({ published, carried }) {
   return RATINGS.filter((rating) => carried.some((v) => v.rating === rating));
 }
 
+/**
+ * The present basis is among them even if its desk has withdrawn it.
+ * @type {(check: Check) => [string, string][]}
+ */
+function basesFor(check) {
+  /** @type {[string, string][]} */
+  const bases = check.theirs
+    .filter((verdict) => !check.isOurs(verdict))
+    .map(({ record }) => [record.id, deskOf(record)]);
+  const present = newestVerdict(check)?.rests_on?.id;
+
+  return present && bases.every(([id]) => id !== present)
+    ? [...bases, [present, t("judge.basis.old")]]
+    : bases;
+}
+
 /** @param {Check} check A new check opens on its rating. */
 function claimPart(check) {
   const part = folded("judge.claim", claimFields({ rows: 2 }));
@@ -55,7 +71,7 @@ function claimPart(check) {
 
 /** @type {(team: Json, live: {data: Check}) => unknown[]} */
 function fields(team, live) {
-  const { drafts, published, carried, theirs, isOurs } = live.data;
+  const { drafts, published, carried } = live.data;
   const earlier = [...drafts, ...published, ...carried];
   /** @type {[string, unknown][]} */
   const words = ratingsFor(live.data).map((rating) => {
@@ -68,10 +84,7 @@ function fields(team, live) {
   ratings.querySelectorAll("input").forEach((radio, index) => {
     radio.ariaKeyShortcuts = `${index + 1}`;
   });
-  /** @type {[string, string][]} */
-  const bases = theirs
-    .filter((verdict) => !isOurs(verdict))
-    .map(({ record }) => [record.id, deskOf(record)]);
+  const bases = basesFor(live.data);
   return [
     carried.length > 0 && h("p", "notice", t("carry-on.read")),
     claimPart(live.data),
@@ -158,9 +171,9 @@ async function sendVerdict(editing, values) {
  * @type {(editing: Editing, values: Json) => Promise<void>}
  */
 async function saveClaim(editing, values) {
-  const { session: { desk, overview }, live: { data: check }, base } = editing;
+  const { session: { desk }, live: { data: check }, base } = editing;
   const edit = claimEditOf(check, base, values);
-  const goesOut = hasReaders(check) && overview.me.may_publish;
+  const goesOut = publishesClaim(editing);
   const isSigned = await (goesOut ? publish(editing, edit) : desk.edit(edit));
 
   await refresh();
@@ -192,7 +205,7 @@ function stateOf(overview, check) {
 function sendingKey({ session, live: { data: check }, box }) {
   if (session.overview.me.signoffs > 0) return "judge.send";
   if (approvable(check)) return "approve.last";
-  return hasReaders(check) && box.cause.value === "minor"
+  return check.published.length > 0 && box.cause.value === "minor"
     ? "judge.cause.minor.do"
     : "publish.open";
 }
@@ -253,17 +266,20 @@ async function send(editing, values) {
   go(`claim=${editing.live.data.id}`);
 }
 
-/** @type {(editing: Editing) => boolean} */
-const hasClaimToSave = ({ live: { data: check }, base }) =>
-  !newestVerdict(check) &&
-  (base.changed().some((name) => CLAIM_NAMES.includes(name)) ||
-    (publicWording(check) ?? check.chain.claim) !== check.chain.claim);
+/**
+ * A claim that readers have is published, and not only saved.
+ * @type {(editing: Editing) => boolean}
+ */
+const publishesClaim = ({ session, live }) =>
+  hasReaders(live.data) && session.overview.me.may_publish;
 
 /** @param {Editing} editing The buttons follow what is typed. */
 function submitButtons(editing) {
-  const { id } = editing.box;
+  const { live, base, box } = editing;
+  const { id } = box;
   const sending = submit(sendingKey(editing), { ...primary(), form: id });
-  const saving = submit("judge.claim.save", {
+  const claimKey = `judge.claim.${publishesClaim(editing) ? "do" : "save"}`;
+  const saving = submit(claimKey, {
     form: id, name: "only", value: "claim", formnovalidate: true,
   });
 
@@ -271,7 +287,8 @@ function submitButtons(editing) {
     view: [sending, saving],
     draw() {
       sending.textContent = t(sendingKey(editing));
-      saving.hidden = !hasClaimToSave(editing);
+      saving.hidden = Boolean(newestVerdict(live.data)) ||
+        !isReworded(live.data, base, valuesOf(box));
     },
   };
 }
@@ -282,7 +299,7 @@ function catchUp(editing) {
   const hasMoved =
     !isOvertaken(editing) && base.moveTo(live.data, session.overview.me.key);
 
-  if (hasMoved) draft.rebase(base.changed());
+  if (hasMoved) draft.rebase([...base.changed(), ...base.conflicts()]);
 }
 
 /**

@@ -3,7 +3,7 @@
 // Turns the values of a check's form into an edit (core/editing.js).
 import { pick } from "../page/form.js";
 import { problem } from "../page/words.js";
-import { citedBy } from "./check.js";
+import { citedBy, publicWording } from "./check.js";
 import { newestVerdict } from "./edit-base.js";
 import { checkSaid } from "./form-values.js";
 import { roomFor } from "./reasons.js";
@@ -13,7 +13,7 @@ import { roomFor } from "./reasons.js";
 /** @import { Check } from "./check.js" */
 /** @import { EditBase } from "./edit-base.js" */
 
-export const CLAIM_NAMES = ["text", "speaker", "said"];
+const CLAIM_NAMES = ["text", "speaker", "said"];
 const VERDICT_NAMES = ["rating", "headline", "rationale", "url", "lang"];
 
 /** @param {Json} values */
@@ -25,6 +25,27 @@ const isExplained = ({ cause }) => Boolean(cause) && cause !== "minor";
  */
 export const hasReaders = ({ chain, published, isOurs }) =>
   published.length > 0 || Boolean(isOurs(chain.claim) && chain.last_published);
+
+/** @type {(base: EditBase, values: Json) => Json} */
+export const changedWording = (base, values) =>
+  pick(values, base.changed(values).filter((it) => CLAIM_NAMES.includes(it)));
+
+/**
+ * Whether the claim differs from the wording that was saved, or that readers
+ * have.
+ * @type {(check: Check, base: EditBase, values: Json) => boolean}
+ */
+export const isReworded = (check, base, values) =>
+  Object.keys(changedWording(base, values)).length > 0 ||
+  (publicWording(check) ?? check.chain.claim) !== check.chain.claim;
+
+/**
+ * A first verdict changes nothing that readers have.
+ * @type {(check: Check, base: EditBase, values: Json) => boolean}
+ */
+export const asksForCause = (check, base, values) =>
+  check.published.length > 0 ||
+  (hasReaders(check) && isReworded(check, base, values));
 
 /**
  * A verdict that rests on another desk's cites that desk's sources, too.
@@ -65,7 +86,11 @@ function verdictOf(check, base, values) {
     .filter((name) => !newestVerdict(base.check) || changed.includes(name));
   const { label } = [...check.drafts, ...check.published]
     .find(({ rating }) => rating === values.rating) ?? {};
+  const basis = newestVerdict(base.check)?.rests_on;
 
+  if (basis?.is_stale && !changed.includes("basis") && isExplained(values)) {
+    throw problem("old-basis", "basis");
+  }
   if (roomFor(values.rationale) < 0) {
     throw problem("reasons-too-long", "rationale");
   }
@@ -83,9 +108,9 @@ function verdictOf(check, base, values) {
  * @type {(check: Check, base: EditBase, values: Json) => Edit}
  */
 export function claimEditOf(check, base, values) {
-  const names = base.changed(values).filter((it) => CLAIM_NAMES.includes(it));
   const [conflict] = base.conflicts();
-  const isTold = hasReaders(check) && isExplained(values);
+  const hasCause = asksForCause(check, base, values);
+  const isTold = hasCause && isExplained(values);
 
   if (conflict) throw problem("conflict", conflict);
   if (values.text === "") throw problem("empty", "text");
@@ -93,8 +118,8 @@ export function claimEditOf(check, base, values) {
   checkSaid(values);
   return {
     claim: base.check.id,
-    wording: pick(values, names),
-    cause: (hasReaders(check) && values.cause) || undefined,
+    wording: changedWording(base, values),
+    cause: (hasCause && values.cause) || undefined,
     what: isTold ? values.what : undefined,
   };
 }

@@ -158,5 +158,6 @@ export function fromPlain(text) {
   if (read.replace(/\s/g, "") === text.replace(/\s/g, "")) return text;
   return text
     .replace(/[\\`*_[\]<&]/g, "\\$&")
-    .replace(/^[ \t]*(\d*)([-+#>=~.)])/gm, "$1\\$2");
+    .replace(/^[ \t]*([-+#>=~])/gm, "\\$1")
+    .replace(/^[ \t]*(\d+)([.)])(?!\d)/gm, "$1\\$2");
 }

@@ -54,7 +54,7 @@ export function nextStep(session, check) {
   const { id, chain } = check;
   const entry = leadingEntry(check);
   const takedown = wholeTakedown(check);
-  const parts = partsStep(session, check);
+  const parts = !takedown && !entry?.schedule && partsStep(session, check);
   if (parts) return parts;
   if (entry) return waitingStep(session, check, entry);
   const carryOn = carryOnStep(session, check);

@@ -9,11 +9,10 @@ import { ask } from "../page/dialog.js";
 import { h, list } from "../page/dom.js";
 import { section, t } from "../page/words.js";
 import { claimRow, finding, quoted, stateBadge } from "../show/finding.js";
-import { sourceList, verdictView } from "../show/verdict.js";
 import { waitsFor } from "./approve.js";
 import { isLive, loadCheck } from "./check.js";
 import { askToPublishNow } from "./publish.js";
-import { credits } from "./verdicts.js";
+import { waitingVerdictView } from "./waiting.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
@@ -69,10 +68,10 @@ export function partsSection({ chain }) {
   return section("claim.parts", list("claims", rows));
 }
 
-/** @param {Check} part */
-const waitingViews = (part) => part.drafts.map((verdict) => [
+/** @type {(session: Session, part: Check) => unknown[]} */
+const waitingViews = (session, part) => part.drafts.map((verdict) => [
   h("h3", "", quoted(part.chain.claim)),
-  verdictView(verdict, credits(part, verdict), sourceList(part.sources)),
+  waitingVerdictView(session, part, verdict),
 ]);
 
 /** @type {(session: Session, check: Check) => Promise<boolean>} */
@@ -81,7 +80,8 @@ async function approveParts(session, check) {
   const waiting = check.chain.parts.filter(waitingVerdict);
   const parts = await Promise.all(
     waiting.map(({ claim }) => loadCheck(session, claim.record.id)));
-  const views = list("rows", [check, ...parts].flatMap(waitingViews));
+  const rows = [check, ...parts].flatMap((it) => waitingViews(session, it));
+  const views = list("rows", rows);
 
   return askToPublishNow(session, "parts", (it) => it.approve(check.id), views);
 }

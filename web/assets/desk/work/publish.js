@@ -11,6 +11,7 @@ import { recoveryStep } from "../people/recovery.js";
 import { publicationView, publishedFiles } from "../show/effect.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
+/** @typedef {import("../core/rehearsal.js").Trial} Trial */
 /** @typedef {import("../session.js").Desk} Desk */
 /** @typedef {import("../session.js").Session} Session */
 /**
@@ -30,6 +31,17 @@ export async function askWithPage(desk, key, act) {
   const trial = await tryOut(desk, act);
   const send = () => act(desk.agreeing(trial));
   return ask(key, { send }, publicationView(desk, trial));
+}
+
+/**
+ * At another hour, the page that was shown has another date, and nothing else.
+ * @type {(desk: Desk, act: Act, shown: Trial, at: number) => Promise<Trial>}
+ */
+async function tryLater(desk, act, shown, at) {
+  const later = await desk.effect((acts) => act(acts, at));
+  const now = await desk.effect(act, { lang: language });
+  if (now.effect.digest !== shown.effect.digest) throw problem("changed");
+  return later;
 }
 
 function timeFields() {
@@ -53,7 +65,8 @@ export async function askToPublish(session, act) {
     if (time === "later" && !hour) throw problem("date", "hour");
     await recovery.confirm(values);
     const at = time === "later" ? new Date(hour).getTime() / 1000 : undefined;
-    return act(desk.agreeing(trial), at);
+    const agreed = at ? await tryLater(desk, act, trial, at) : trial;
+    return act(desk.agreeing(agreed), at);
   }
   return ask(
     "publish",
@@ -81,15 +94,17 @@ export async function askToPublishNow(session, key, act, more) {
 }
 
 /**
- * The form has shown both versions. So a dialog is needed only for a warning or
- * for something else that goes out with the edit.
+ * The form has shown both versions. So a dialog is needed only for a warning,
+ * or for a file or a colleague's work that goes out with the edit.
  * @type {(session: Session, act: Act) => Promise<boolean>}
  */
 export async function publishMinorEdit(session, act) {
   const trial = await tryOut(session.desk, act);
   const { effect } = trial;
+  const hasColleagues = effect.records.some((/** @type {Json} */ it) =>
+    it.change === "published" && it.key !== session.overview.me.key);
   const hasMore = effect.warnings.length + publishedFiles(effect).length > 0 ||
-    effect.has_more || (await recoveryStep(session)).view;
+    hasColleagues || effect.has_more || (await recoveryStep(session)).view;
 
   if (hasMore) return askToPublish(session, act);
   await act(session.desk.agreeing(trial));

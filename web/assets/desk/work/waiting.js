@@ -7,13 +7,14 @@ import { has, section, t, when } from "../page/words.js";
 import { kindWord } from "../show/effect.js";
 import { authorOf } from "../show/finding.js";
 import { savedButton } from "../show/saved.js";
-import {
-  aside, changesView, sourceChanges, sourceList, verdictView, wordingChanges,
-} from "../show/verdict.js";
+import { aside, sourceList, verdictView } from "../show/verdict.js";
 import {
   hasScheduledEdit, leadingEntry, undecided, waitingStep,
 } from "./approve.js";
-import { citedBy, editedSources, isLive, publicWording } from "./check.js";
+import { bothVersions } from "./both-versions.js";
+import {
+  citedBy, editedSources, isLive, replacedBy, wordingOf,
+} from "./check.js";
 import { sharedDraft } from "./draft.js";
 import { callsItselfMinor } from "./form-values.js";
 import { credits } from "./verdicts.js";
@@ -23,13 +24,11 @@ import { mayWithdraw, withdraw } from "./withdraw.js";
 /** @import { Session } from "../session.js" */
 /** @import { Check } from "./check.js" */
 
-/** @type {(check: Check, entry: Json) => Json | undefined} */
-function lastVersion({ ours }, entry) {
-  const named = entry.about.map((/** @type {Json} */ { id }) => id);
-  return ours
-    .filter(({ record, rationale }) => rationale && named.includes(record.id))
+/** @type {(check: Check, verdict: Json) => Json | undefined} */
+const lastVersion = (check, verdict) =>
+  replacedBy(check, verdict)
+    .filter(({ rationale }) => rationale)
     .sort((a, b) => b.record.lsn - a.record.lsn)[0];
-}
 
 /** @type {(check: Check, verdict: Json) => unknown} */
 const alsoGoesOut = ({ chain }, { endorsements }) =>
@@ -42,20 +41,11 @@ const alsoGoesOut = ({ chain }, { endorsements }) =>
       return aside(title, other_text, prose(note));
     });
 
-/** @param {Check} check How a draft wording differs from the published one. */
-function rewording(check) {
-  const { chain } = check;
-  const before = publicWording(check);
-  /** @type {Json[]} */
-  const links = chain.rewordings;
-  const notes = links
-    .filter(({ state, body }) => state.is_waiting && body.note)
-    .map(({ body }) => aside(t("changed.error"), body.note));
-  return (
-    before &&
-    before !== chain.claim && [wordingChanges(before, chain.claim), notes]
-  );
-}
+/** @param {Check} check What a draft wording says about the published one. */
+const rewordingNotes = ({ chain }) =>
+  chain.rewordings
+    .filter((/** @type {Json} */ it) => it.state.is_waiting && it.body.note)
+    .map((/** @type {Json} */ it) => aside(t("changed.error"), it.body.note));
 
 /** @type {(check: Check, entry: Json) => unknown} */
 function linkedClaim({ chain }, { id }) {
@@ -64,45 +54,48 @@ function linkedClaim({ chain }, { id }) {
   return it && aside(has(key) ? t(key) : it.relation, it.other_text);
 }
 
-/**
- * @type {(check: Check, entry: Json, verdict: Json,
- *   shown: (sources: Json[]) => unknown) => unknown}
- */
-function verdictContent(check, entry, verdict, shown) {
+/** @type {(desk: Session["desk"], sources: Json[]) => unknown} */
+const withCopies = (desk, sources) =>
+  sourceList(sources, ({ place }) => acts(savedButton(desk, place)));
+
+/** @type {(session: Session, check: Check, verdict: Json) => unknown} */
+export function waitingVerdictView({ desk }, check, verdict) {
   const isMinor = callsItselfMinor(verdict);
   // Whoever approves a minor edit has to see all that readers are not told.
-  const before = (isMinor && check.published[0]) || lastVersion(check, entry);
-  const edited = editedSources(check);
-  const others = check.allSources.filter((s) => !edited.flat().includes(s));
+  const before = (isMinor && check.published[0]) || lastVersion(check, verdict);
   const borrowed = citedBy(check, verdict).filter((s) => !check.isOurs(s));
+  const claim = wordingOf(check, verdict) ?? check.chain.claim;
   // All of the desk's sources go out with a verdict, cited or not.
   return verdictView(
     verdict,
-    [...credits(check, verdict), when(entry.time)],
-    shown([...check.sources, ...borrowed]),
+    [...credits(check, verdict), when(verdict.record.time)],
+    withCopies(desk, [...check.sources, ...borrowed]),
     check.carried.length > 0 && h("p", "notice", t("carry-on.waiting")),
     alsoGoesOut(check, verdict),
     isMinor && h("p", "notice", t("judge.cause.minor.waits")),
-    entry.claim.id === check.id && rewording(check),
-    before && changesView(before, verdict, others),
-    edited.map(([old, next]) => sourceChanges(old, next)),
+    bothVersions(check, before, claim, verdict),
+    claim === check.chain.claim && rewordingNotes(check),
   );
 }
 
 /** @type {(session: Session, check: Check, entry: Json) => unknown} */
-function content({ desk }, check, entry) {
+function content(session, check, entry) {
   const verdict = check.drafts.find(({ record }) => record.id === entry.id);
   /** @param {Json[]} sources */
-  const shown = (sources) =>
-    sourceList(sources, ({ place }) => acts(savedButton(desk, place)));
-  if (verdict) return verdictContent(check, entry, verdict, shown);
+  const shown = (sources) => withCopies(session.desk, sources);
+  if (verdict) return waitingVerdictView(session, check, verdict);
   const plan = sharedDraft(check)?.value;
   if (plan?.at === Date.parse(entry.publish_at) / 1000) {
     return verdictView(plan.values, [], shown(check.sources));
   }
   if (entry.is_rewording) {
     const sources = check.sources.filter((s) => s.record.state.is_waiting);
-    return [h("h3", "", t("reword.new")), rewording(check), shown(sources)];
+    return [
+      h("h3", "", t("reword.new")),
+      bothVersions(check, undefined, check.chain.claim),
+      rewordingNotes(check),
+      shown(sources),
+    ];
   }
   if (entry.kind === "claim" && check.chain.check_state === "in-parts") {
     const links = alsoGoesOut(check, { endorsements: [] });
