@@ -7,7 +7,6 @@
 #include "judge.h"
 #include "merge.h"
 #include "protocol/rules/holding.h"
-#include "protocol/rules/minor_edit.h"
 #include "publish.h"
 #include "sources.h"
 #include "wordings.h"
@@ -15,49 +14,11 @@
 #include <stdlib.h>
 #include <time.h>
 
-/* So many versions fit on a check's page, however they are spread over its
- * wordings. The first of them has the note and the objections. */
-#define MINOR_EDITS_MAX 30
 /* The rest of a check's joined claims is for other desks' links. */
 #define WORDINGS_MAX (ASSAY_JOINED_ALL_MAX - ASSAY_JOINED_MAX)
 
 #define DAY_S 86400
 #define DAY_SIZE sizeof("YYYY-MM-DD")
-
-/* What the edit comes to. The newest versions get the member's changes. */
-struct decision {
-    enum store_edit_cause cause;
-    struct assay_bytes note;
-    bool has_new_wording;
-    bool has_new_fields; /* Of the verdict. */
-    bool has_new_sources;
-    struct assay_id last; /* The record that is published. */
-};
-
-/* An edit of a waiting edit keeps what that one says. */
-static void take_cause(const struct store_editing *editing,
-                       struct decision *decision)
-{
-    const struct store_edited_verdict *newest =
-        &editing->verdicts[STORE_NEWEST];
-    const struct store_edited_verdict *published =
-        &editing->verdicts[STORE_PUBLIC];
-    const struct assay_change *change = &newest->fields.change;
-
-    decision->cause = editing->edit->cause;
-    decision->note = editing->edit->note;
-    if (decision->cause != STORE_EDIT_UNSTATED || !published->is_there ||
-        assay_id_equal(&newest->id, &published->id)) {
-        return;
-    }
-    if (store_draft_names(&newest->named, ASSAY_REL_MINOR_EDIT_OF,
-                          &published->id)) {
-        decision->cause = STORE_EDIT_MINOR;
-    } else {
-        decision->cause = store_edit_cause_of(change->cause);
-        decision->note = change->what;
-    }
-}
 
 static bool merge_claim(struct store_editing *editing)
 {
@@ -112,113 +73,10 @@ static bool merge_verdict(struct store_editing *editing)
     return has_changed;
 }
 
-static bool changes_wording(const struct store_editing *editing)
-{
-    const struct store_edited_claim *published = &editing->claims[STORE_PUBLIC];
-
-    return published->is_there &&
-           store_claims_differ(&published->fields,
-                               &editing->claims[STORE_NEWEST].fields);
-}
-
-/* Dropping a withdrawn source is no change that the member has made. Nor is it
- * one to put the reasons in other words for a claim that readers never had. */
-static bool changes_verdict(const struct store_editing *editing)
-{
-    const struct store_edited_verdict *published =
-        &editing->verdicts[STORE_PUBLIC];
-    const struct assay_verdict *newest =
-        &editing->verdicts[STORE_NEWEST].fields;
-
-    if (!published->is_there || !editing->claims[STORE_PUBLIC].is_there) {
-        return published->is_there &&
-               published->fields.rating != newest->rating;
-    }
-    return store_verdicts_differ(&published->fields, newest) ||
-           store_editing_cites_more(editing, STORE_PUBLIC);
-}
-
-static size_t count_minor_edits(struct store_act *act, struct assay_id verdict)
-{
-    struct store_target version;
-    size_t count = 0;
-
-    while (count < MINOR_EDITS_MAX &&
-           store_act_find(act, &verdict, 0, &version) &&
-           version.item.publication.is_moved) {
-        verdict = version.item.publication.moved_from;
-        count++;
-    }
-    return count;
-}
-
-static void check_minor(const struct store_editing *editing)
-{
-    const struct store_edited_claim *claims = editing->claims;
-    const struct store_edited_verdict *verdicts = editing->verdicts;
-    const char *field = NULL;
-
-    store_editing_check_named(editing, &editing->edit->claim,
-                              editing->edit->from_verdict);
-    (void)store_act_need(editing->act, editing->public_count <= 1,
-                         STORE_REFUSAL_REPLACES_SEVERAL, NULL);
-    if (claims[STORE_PUBLIC].is_there) {
-        field = assay_minor_claim_obstacle(&claims[STORE_NEWEST].fields,
-                                           &claims[STORE_PUBLIC].fields);
-    }
-    if (field == NULL && verdicts[STORE_PUBLIC].is_there) {
-        field = assay_minor_verdict_obstacle(&verdicts[STORE_NEWEST].fields,
-                                             &verdicts[STORE_PUBLIC].fields);
-        store_editing_check_minor_evidence(editing);
-    }
-    (void)store_act_need_field(editing->act, field == NULL,
-                               STORE_REFUSAL_NOT_MINOR, field);
-    (void)store_act_need(
-        editing->act,
-        !verdicts[STORE_PUBLIC].is_there ||
-            count_minor_edits(editing->act, verdicts[STORE_PUBLIC].id) <
-                MINOR_EDITS_MAX,
-        STORE_REFUSAL_TOO_MANY_MINOR_EDITS, NULL);
-}
-
-static bool is_explained(const struct decision *decision)
-{
-    return decision->cause == STORE_EDIT_UPDATE ||
-           decision->cause == STORE_EDIT_CORRECTION;
-}
-
-/* Readers are told nothing about what they never had. A desk may correct its
- * verdict by the note alone. */
-static void settle_cause(const struct store_editing *editing,
-                         struct decision *decision)
-{
-    struct store_act *act = editing->act;
-    const bool is_noticed =
-        changes_wording(editing) || changes_verdict(editing) ||
-        (decision->has_new_sources && editing->verdicts[STORE_PUBLIC].is_there);
-
-    if (!is_noticed && !editing->verdicts[STORE_PUBLIC].is_there) {
-        act->outcome.hints |=
-            decision->note.len > 0 ? STORE_HINT_NOTE_LEFT_OUT : 0;
-        decision->cause = STORE_EDIT_UNSTATED;
-    } else if (decision->cause == STORE_EDIT_MINOR) {
-        check_minor(editing);
-    } else if (is_explained(decision)) {
-        (void)store_act_need_field(act, decision->note.len > 0,
-                                   STORE_REFUSAL_NEEDS_CAUSE, "what");
-    } else {
-        (void)store_act_need_field(act, !is_noticed, STORE_REFUSAL_NEEDS_CAUSE,
-                                   "cause");
-    }
-    if (!is_explained(decision)) {
-        decision->note = ASSAY_BYTES_NONE;
-    }
-}
-
 /* A waiting wording is signed again if it says otherwise whether it is minor,
  * or has to carry the note. */
 static bool needs_wording(const struct store_editing *editing,
-                          const struct decision *decision)
+                          const struct store_edit_decision *decision)
 {
     const struct store_edited_claim *claims = editing->claims;
     const bool is_waiting =
@@ -228,14 +86,15 @@ static bool needs_wording(const struct store_editing *editing,
     return decision->has_new_wording ||
            (is_waiting && claims[STORE_NEWEST].is_minor !=
                               (decision->cause == STORE_EDIT_MINOR)) ||
-           (is_waiting && is_explained(decision) &&
+           (is_waiting && store_edit_is_explained(decision) &&
             !editing->verdicts[STORE_PUBLIC].is_there);
 }
 
 static struct assay_change change_of(const struct store_editing *editing,
-                                     const struct decision *decision)
+                                     const struct store_edit_decision *decision)
 {
-    if (!is_explained(decision) || !editing->verdicts[STORE_PUBLIC].is_there) {
+    if (!store_edit_is_explained(decision) ||
+        !editing->verdicts[STORE_PUBLIC].is_there) {
         return (struct assay_change){.cause = ASSAY_CAUSE_NONE};
     }
     return (struct assay_change){decision->cause == STORE_EDIT_UPDATE
@@ -245,7 +104,7 @@ static struct assay_change change_of(const struct store_editing *editing,
 }
 
 static bool needs_verdict(const struct store_editing *editing,
-                          const struct decision *decision,
+                          const struct store_edit_decision *decision,
                           const struct assay_id *claim)
 {
     const struct store_edited_verdict *newest =
@@ -293,7 +152,7 @@ static void keep_date(const struct store_editing *editing,
 }
 
 static struct assay_id put_verdict(struct store_editing *editing,
-                                   const struct decision *decision,
+                                   const struct store_edit_decision *decision,
                                    const struct assay_id *claim)
 {
     const struct store_edited_verdict *published =
@@ -311,7 +170,7 @@ static struct assay_id put_verdict(struct store_editing *editing,
     } else if (verdict.label.data == NULL &&
                published->fields.rating == verdict.rating &&
                published->fields.label.len == 0) {
-        verdict.label = is_explained(decision)
+        verdict.label = store_edit_is_explained(decision)
                             ? assay_buffer_bytes(&published->word)
                             : ASSAY_BYTES_NONE;
     } else if (verdict.label.data == NULL) {
@@ -322,24 +181,6 @@ static struct assay_id put_verdict(struct store_editing *editing,
     }
     store_verdict_write(verdict, &body);
     return store_act_put_body(act, &editing->draft, &body);
-}
-
-/* A new headline and new reasons may take the place of those that are kept from
- * readers. Any other edit would bring the old ones back. */
-static void check_covered(const struct store_editing *editing,
-                          const struct decision *decision)
-{
-    const struct store_edited_verdict *published =
-        &editing->verdicts[STORE_PUBLIC];
-    const struct assay_verdict *old = &published->fields;
-    const struct assay_verdict *next = &editing->verdicts[STORE_NEWEST].fields;
-    const bool is_anew = is_explained(decision) &&
-                         !assay_bytes_equal(old->rationale, next->rationale) &&
-                         (old->headline.len == 0 ||
-                          !assay_bytes_equal(old->headline, next->headline));
-
-    (void)store_act_need(editing->act, !editing->is_covered || is_anew,
-                         STORE_REFUSAL_EDITS_REMOVED, &published->id);
 }
 
 static bool is_of_check(const struct store_editing *editing,
@@ -364,14 +205,14 @@ static bool is_of_check(const struct store_editing *editing,
                           STORE_REFUSAL_OTHER_CHECK, id);
 }
 
-static void decide(struct store_editing *editing, struct decision *decision)
+static void decide(struct store_editing *editing,
+                   struct store_edit_decision *decision)
 {
     const struct store_edit *edit = editing->edit;
 
-    take_cause(editing, decision);
+    store_editing_take_cause(editing, decision);
     decision->has_new_wording = merge_claim(editing);
     decision->has_new_fields = merge_verdict(editing);
-    check_covered(editing, decision);
     for (size_t i = 0; i < edit->source_count; i++) {
         if (is_of_check(editing, &edit->sources[i].from) &&
             store_act_draft_source(editing->act, &edit->sources[i])) {
@@ -380,33 +221,12 @@ static void decide(struct store_editing *editing, struct decision *decision)
         }
     }
     store_editing_cite(editing, decision->cause == STORE_EDIT_MINOR);
-    settle_cause(editing, decision);
-}
-
-/* Readers would take the verdict for an unexplained change if they ignored its
- * mark, as after a rewording that left the verdict behind. */
-static void check_mark(struct store_act *act, const struct assay_id *id)
-{
-    struct assay_validity *validity = NULL;
-    struct store_target verdict;
-    struct assay_record earlier;
-
-    if (store_act_find(act, id, 0, &verdict) &&
-        assay_record_about(&verdict.row.record, ASSAY_REL_MINOR_EDIT_OF) !=
-            NULL &&
-        store_act_ok(act,
-                     store_view_validity(store_act_view(act), &validity))) {
-        const enum assay_err err =
-            assay_minor_edit_of(store_view_logs(store_act_view(act)), validity,
-                                &verdict.row.record, &earlier);
-
-        (void)store_act_need_field(act, store_act_found(act, err),
-                                   STORE_REFUSAL_NOT_MINOR, "verdict");
-    }
+    store_editing_settle_cause(editing, decision);
 }
 
 /* Returns whether there is anything to publish. */
-static bool sign(struct store_editing *editing, struct decision *decision)
+static bool sign(struct store_editing *editing,
+                 struct store_edit_decision *decision)
 {
     const struct store_edited_claim *newest = &editing->claims[STORE_NEWEST];
     const bool has_verdict =
@@ -430,7 +250,7 @@ static bool sign(struct store_editing *editing, struct decision *decision)
     }
     if (needs_verdict(editing, decision, &claim)) {
         decision->last = put_verdict(editing, decision, &claim);
-        check_mark(act, &decision->last);
+        store_editing_check_mark(act, &decision->last);
         return true;
     }
     return has_wording || decision->has_new_sources;
@@ -468,7 +288,7 @@ static void carry_out(struct store_editing *editing)
     struct store_act *act = editing->act;
     const bool makes_drafts = act->makes_drafts;
     const bool publishes = act->publishes;
-    struct decision decision = {.cause = STORE_EDIT_UNSTATED};
+    struct store_edit_decision decision = {.cause = STORE_EDIT_UNSTATED};
     struct store_target claim;
 
     if (store_act_find(act, &editing->claims[STORE_NEWEST].id, 0, &claim) &&
@@ -540,7 +360,8 @@ static void run(struct store_act *act, const struct store_edit *edit,
     editing->draft.kind = ASSAY_KIND_VERDICT;
     store_editing_read(editing);
     if (keeps_verdict) {
-        const struct decision decision = {.cause = STORE_EDIT_UNSTATED};
+        const struct store_edit_decision decision = {.cause =
+                                                         STORE_EDIT_UNSTATED};
 
         store_editing_cite(editing, false);
         act->outcome.id = put_verdict(editing, &decision, &edit->claim);

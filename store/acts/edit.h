@@ -14,8 +14,8 @@
  * The verdict is signed again even if only the claim or a source has changed.
  * It is what editors approve, and it is never without the words that it rates.
  *
- * edit_versions.c reads, edit_evidence.c finds what the verdict cites, and
- * edit.c decides and signs.
+ * edit_versions.c reads, edit_evidence.c finds what the verdict cites,
+ * edit_cause.c judges the cause, and edit.c merges and signs.
  */
 #ifndef ASSAY_STORE_ACTS_EDIT_H
 #define ASSAY_STORE_ACTS_EDIT_H
@@ -56,6 +56,23 @@ struct store_editing {
     struct store_draft draft; /* The next verdict, without its claim. */
 };
 
+/* What the edit comes to. The newest versions get the member's changes. */
+struct store_edit_decision {
+    enum store_edit_cause cause;
+    struct assay_bytes note;
+    bool has_new_wording;
+    bool has_new_fields; /* Of the verdict. */
+    bool has_new_sources;
+    struct assay_id last; /* The record that is published. */
+};
+
+static inline bool
+store_edit_is_explained(const struct store_edit_decision *decision)
+{
+    return decision->cause == STORE_EDIT_UPDATE ||
+           decision->cause == STORE_EDIT_CORRECTION;
+}
+
 static inline enum store_edit_cause store_edit_cause_of(enum assay_cause cause)
 {
     if (cause == ASSAY_CAUSE_NONE) {
@@ -94,5 +111,18 @@ bool store_editing_cites_differ(const struct store_editing *editing,
 
 /* Refuses evidence that a minor edit can't change. */
 void store_editing_check_minor_evidence(const struct store_editing *editing);
+
+/* An edit of a waiting edit keeps what that one says. */
+void store_editing_take_cause(const struct store_editing *editing,
+                              struct store_edit_decision *decision);
+
+/* Readers are told nothing about what they never had. A desk may correct its
+ * verdict by the note alone. */
+void store_editing_settle_cause(const struct store_editing *editing,
+                                struct store_edit_decision *decision);
+
+/* Readers would take the verdict for an unexplained change if they ignored its
+ * mark, as after a rewording that left the verdict behind. */
+void store_editing_check_mark(struct store_act *act, const struct assay_id *id);
 
 #endif

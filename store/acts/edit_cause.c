@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Whether an edit is minor, an update or a correction, and whether it may be.
+ */
+#include "edit.h"
+
+#include "../view_rules.h"
+#include "merge.h"
+#include "protocol/rules/minor_edit.h"
+
+/* So many versions fit on a check's page, however they are spread over its
+ * wordings. The first of them has the note and the objections. */
+#define MINOR_EDITS_MAX 30
+
+static bool changes_wording(const struct store_editing *editing)
+{
+    const struct store_edited_claim *published = &editing->claims[STORE_PUBLIC];
+
+    return published->is_there &&
+           store_claims_differ(&published->fields,
+                               &editing->claims[STORE_NEWEST].fields);
+}
+
+/* Dropping a withdrawn source is no change that the member has made. Nor is it
+ * one to put the reasons in other words for a claim that readers never had. */
+static bool changes_verdict(const struct store_editing *editing)
+{
+    const struct store_edited_verdict *published =
+        &editing->verdicts[STORE_PUBLIC];
+    const struct assay_verdict *newest =
+        &editing->verdicts[STORE_NEWEST].fields;
+
+    if (!published->is_there || !editing->claims[STORE_PUBLIC].is_there) {
+        return published->is_there &&
+               published->fields.rating != newest->rating;
+    }
+    return store_verdicts_differ(&published->fields, newest) ||
+           store_editing_cites_more(editing, STORE_PUBLIC);
+}
+
+static size_t count_minor_edits(struct store_act *act, struct assay_id verdict)
+{
+    struct store_target version;
+    size_t count = 0;
+
+    while (count < MINOR_EDITS_MAX &&
+           store_act_find(act, &verdict, 0, &version) &&
+           version.item.publication.is_moved) {
+        verdict = version.item.publication.moved_from;
+        count++;
+    }
+    return count;
+}
+
+static void check_minor(const struct store_editing *editing)
+{
+    const struct store_edited_claim *claims = editing->claims;
+    const struct store_edited_verdict *verdicts = editing->verdicts;
+    const char *field = NULL;
+
+    store_editing_check_named(editing, &editing->edit->claim,
+                              editing->edit->from_verdict);
+    (void)store_act_need(editing->act, editing->public_count <= 1,
+                         STORE_REFUSAL_REPLACES_SEVERAL, NULL);
+    if (claims[STORE_PUBLIC].is_there) {
+        field = assay_minor_claim_obstacle(&claims[STORE_NEWEST].fields,
+                                           &claims[STORE_PUBLIC].fields);
+    }
+    if (field == NULL && verdicts[STORE_PUBLIC].is_there) {
+        field = assay_minor_verdict_obstacle(&verdicts[STORE_NEWEST].fields,
+                                             &verdicts[STORE_PUBLIC].fields);
+        store_editing_check_minor_evidence(editing);
+    }
+    (void)store_act_need_field(editing->act, field == NULL,
+                               STORE_REFUSAL_NOT_MINOR, field);
+    (void)store_act_need(
+        editing->act,
+        !verdicts[STORE_PUBLIC].is_there ||
+            count_minor_edits(editing->act, verdicts[STORE_PUBLIC].id) <
+                MINOR_EDITS_MAX,
+        STORE_REFUSAL_TOO_MANY_MINOR_EDITS, NULL);
+}
+
+/* A new headline and new reasons may take the place of those that are kept from
+ * readers. Any other edit would bring the old ones back. */
+static void check_covered(const struct store_editing *editing,
+                          const struct store_edit_decision *decision)
+{
+    const struct store_edited_verdict *published =
+        &editing->verdicts[STORE_PUBLIC];
+    const struct assay_verdict *old = &published->fields;
+    const struct assay_verdict *next = &editing->verdicts[STORE_NEWEST].fields;
+    const bool is_anew = store_edit_is_explained(decision) &&
+                         !assay_bytes_equal(old->rationale, next->rationale) &&
+                         (old->headline.len == 0 ||
+                          !assay_bytes_equal(old->headline, next->headline));
+
+    (void)store_act_need(editing->act, !editing->is_covered || is_anew,
+                         STORE_REFUSAL_EDITS_REMOVED, &published->id);
+}
+
+void store_editing_take_cause(const struct store_editing *editing,
+                              struct store_edit_decision *decision)
+{
+    const struct store_edited_verdict *newest =
+        &editing->verdicts[STORE_NEWEST];
+    const struct store_edited_verdict *published =
+        &editing->verdicts[STORE_PUBLIC];
+    const struct assay_change *change = &newest->fields.change;
+
+    decision->cause = editing->edit->cause;
+    decision->note = editing->edit->note;
+    if (decision->cause != STORE_EDIT_UNSTATED || !published->is_there ||
+        assay_id_equal(&newest->id, &published->id)) {
+        return;
+    }
+    if (store_draft_names(&newest->named, ASSAY_REL_MINOR_EDIT_OF,
+                          &published->id)) {
+        decision->cause = STORE_EDIT_MINOR;
+    } else {
+        decision->cause = store_edit_cause_of(change->cause);
+        decision->note = change->what;
+    }
+}
+
+void store_editing_settle_cause(const struct store_editing *editing,
+                                struct store_edit_decision *decision)
+{
+    struct store_act *act = editing->act;
+    const bool is_noticed =
+        changes_wording(editing) || changes_verdict(editing) ||
+        (decision->has_new_sources && editing->verdicts[STORE_PUBLIC].is_there);
+
+    check_covered(editing, decision);
+    if (!is_noticed && !editing->verdicts[STORE_PUBLIC].is_there) {
+        act->outcome.hints |=
+            decision->note.len > 0 ? STORE_HINT_NOTE_LEFT_OUT : 0;
+        decision->cause = STORE_EDIT_UNSTATED;
+    } else if (decision->cause == STORE_EDIT_MINOR) {
+        check_minor(editing);
+    } else if (store_edit_is_explained(decision)) {
+        (void)store_act_need_field(act, decision->note.len > 0,
+                                   STORE_REFUSAL_NEEDS_CAUSE, "what");
+    } else {
+        (void)store_act_need_field(act, !is_noticed, STORE_REFUSAL_NEEDS_CAUSE,
+                                   "cause");
+    }
+    if (!store_edit_is_explained(decision)) {
+        decision->note = ASSAY_BYTES_NONE;
+    }
+}
+
+void store_editing_check_mark(struct store_act *act, const struct assay_id *id)
+{
+    struct assay_validity *validity = NULL;
+    struct store_target verdict;
+    struct assay_record earlier;
+
+    if (store_act_find(act, id, 0, &verdict) &&
+        assay_record_about(&verdict.row.record, ASSAY_REL_MINOR_EDIT_OF) !=
+            NULL &&
+        store_act_ok(act,
+                     store_view_validity(store_act_view(act), &validity))) {
+        const enum assay_err err =
+            assay_minor_edit_of(store_view_logs(store_act_view(act)), validity,
+                                &verdict.row.record, &earlier);
+
+        (void)store_act_need_field(act, store_act_found(act, err),
+                                   STORE_REFUSAL_NOT_MINOR, "verdict");
+    }
+}
