@@ -187,6 +187,8 @@ export async function correcting({ inland, ann, ben, ida, claim }) {
     // A poll may draw the source while the form is still sending it.
     await until("the emptied form", async () => (await ann.field("source.url").inputValue()) === "");
     await ann.press("judge.send");
+    // The form of a check that was sent back already has the section of what waits.
+    await ann.field("judge.reasons").waitFor({ state: "detached" });
     await ann.sees("check.waiting");
     assert.equal(current(inland, claim)[0].rating, "false");
     await approve(ben, claim);

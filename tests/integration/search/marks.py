@@ -187,7 +187,9 @@ def the_whole_text_needs_a_release(folder, _):
         if not is_released:
             desk.run("room", "release", capture)
     desk.run("blackout", ferry, "--words", "diesel")
-    page = (site_of(desk) / "thread" / capture / "index.html").read_text("utf-8")
+    copy, = (site_of(desk) / "thread").glob("*/index.html")
+    check(copy.parent.name != capture, "the thread with the words has stayed")
+    page = copy.read_text("utf-8")
     same((page.count("finding false"), page.count("diesel")), (2, 0))
 
 
