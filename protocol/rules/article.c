@@ -182,3 +182,33 @@ enum assay_err assay_article_moved_from(const struct assay_log_view *view,
                ? assay_article_continues(view, validity, verdict, earlier_out)
                : err;
 }
+
+enum assay_err assay_article_had_moved_from(const struct assay_log_view *view,
+                                            struct assay_validity *validity,
+                                            const struct assay_record *verdict,
+                                            struct assay_record *earlier_out)
+{
+    struct assay_validity_result author;
+    struct assay_record retraction;
+    enum assay_err err = find_last_version(view, verdict, earlier_out);
+
+    if (err == ASSAY_OK) {
+        err = assay_article_continues(view, validity, verdict, earlier_out);
+    }
+    if (err == ASSAY_OK) {
+        err = assay_validity_of(validity, verdict, &author);
+    }
+    if (err == ASSAY_OK) {
+        err = assay_retraction_find(view, validity, verdict, author.authority,
+                                    &retraction);
+    }
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    const bool is_stated =
+        earlier_out->payload.kind == ASSAY_KIND_VERDICT &&
+        assay_retraction_blacks_out(&retraction) &&
+        assay_record_names(&retraction, ASSAY_REL_MINOR_EDIT_OF,
+                           &earlier_out->id);
+    return is_stated ? ASSAY_OK : ASSAY_E_NOT_FOUND;
+}

@@ -46,4 +46,12 @@ enum assay_err assay_article_moved_from(const struct assay_log_view *view,
                                         const struct assay_record *verdict,
                                         struct assay_record *earlier_out);
 
+/* The same for a verdict whose words a black-out has erased, as its retraction
+ * states it. This gives a date and a credit, and nothing else. */
+ASSAY_MUST_CHECK
+enum assay_err assay_article_had_moved_from(const struct assay_log_view *view,
+                                            struct assay_validity *validity,
+                                            const struct assay_record *verdict,
+                                            struct assay_record *earlier_out);
+
 #endif

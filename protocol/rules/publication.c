@@ -253,6 +253,25 @@ static enum assay_err step_before_move(const struct rules *rules,
     return err;
 }
 
+/* Moves to the version before a move whose words are erased. */
+static enum assay_err step_before_erased_move(const struct rules *rules,
+                                              struct assay_record *version)
+{
+    struct assay_record earlier;
+    struct assay_publication then;
+    enum assay_err err = assay_article_had_moved_from(
+        rules->view, rules->validity, version, &earlier);
+
+    if (err == ASSAY_OK) {
+        err = date_alone(rules, &earlier, &then);
+    }
+    if (err != ASSAY_OK || !then.was_public) {
+        return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
+    }
+    *version = earlier;
+    return ASSAY_OK;
+}
+
 /* Goes back to the origin, over black-outs, moves and minor edits. */
 static enum assay_err date_by_versions(const struct rules *rules,
                                        const struct assay_record *record,
@@ -267,6 +286,9 @@ static enum assay_err date_by_versions(const struct rules *rules,
         err = step_to_original(rules, step == 0, &version, publication);
         if (err == ASSAY_E_NOT_FOUND) {
             err = step_before_move(rules, &version, publication);
+        }
+        if (err == ASSAY_E_NOT_FOUND) {
+            err = step_before_erased_move(rules, &version);
         }
         if (err == ASSAY_OK) {
             err = date_alone(rules, &version, &earlier);

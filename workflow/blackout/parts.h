@@ -34,6 +34,10 @@ struct blackout_part {
     bool has_users;   /* The checks that share it are gathered. */
     struct blackout_file *file; /* Owned; open once it is copied. */
 
+    /* Of a verdict that only gave its article a new address: */
+    bool has_moved;
+    struct assay_id moved_from;
+
     bool is_copied;
     bool is_erased;
     bool has_copy; /* By now. */

@@ -3,10 +3,12 @@
 #include "parts.h"
 
 #include "notes.h"
+#include "protocol/rules/article.h"
 #include "store/chain/chain.h"
 #include "store/fact_check/verdicts.h"
 #include "store/fact_check/wordings.h"
 #include "store/public/removal.h"
+#include "store/view_rules.h"
 
 #define REASON "Words were blacked out."
 #define REPLACED "A later verdict has replaced it."
@@ -195,11 +197,38 @@ static void erase(struct blackout *blackout, struct store_batch *batch,
     }
     add_about(blackout, &record, ASSAY_REL_ERASES, part->id);
     add_about(blackout, &record, ASSAY_REL_EDITED_FROM, part->id);
+    if (part->has_moved) {
+        add_about(blackout, &record, ASSAY_REL_MINOR_EDIT_OF, part->moved_from);
+    }
     if (is_last) {
         mark_removal(blackout, store_batch_view(batch),
                      &blackout->checks[part->check_index], &record);
     }
     sign_text(blackout, &record, assay_bytes_of(REASON));
+}
+
+/* Once the words are erased, nobody can tell a move from a correction. */
+static void find_moves(struct blackout *blackout, struct store_view *view)
+{
+    for (size_t i = 0; i < blackout->part_count; i++) {
+        struct blackout_part *part = &blackout->parts[i];
+        struct assay_validity *validity = NULL;
+        struct assay_record earlier;
+        struct store_row row;
+
+        if (part->kind != ASSAY_KIND_VERDICT || !part->is_erased ||
+            !blackout_is_ok(blackout, store_view_validity(view, &validity)) ||
+            !blackout_is_ok(blackout,
+                            store_view_by_id(view, &part->id, &row))) {
+            continue;
+        }
+        part->has_moved = blackout_is_ok(
+            blackout, assay_article_moved_from(store_view_logs(view), validity,
+                                               &row.record, &earlier));
+        if (part->has_moved) {
+            part->moved_from = earlier.id;
+        }
+    }
 }
 
 static void copy_all(struct blackout *blackout, struct store_batch *batch,
@@ -245,6 +274,7 @@ static void note_phrases(struct blackout *blackout, size_t check_index)
 enum assay_err blackout_write(struct blackout *blackout,
                               struct store_batch *batch)
 {
+    find_moves(blackout, store_batch_view(batch));
     copy_all(blackout, batch, false);
     erase_all(blackout, batch, false);
     erase_all(blackout, batch, true);

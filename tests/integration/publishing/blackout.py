@@ -102,6 +102,10 @@ def the_credit_stays(folder, _):
     for words in ("chain", claim), ("verify", site / "api/v1/claims" / claim / "proof"):
         text = " ".join(desk.run(*words).split())
         check(re.search(r"Written by [^,]* \(checker\), signed off by", text), text)
+    claim = desk.by("harbor", "blackout", claim, "--words", "took")
+    same(desk.json("chain", claim)["verdicts"][0]["credit"]["record"]["id"], verdict)
+    page = (site_of(desk) / "claim" / claim / "index.html").read_text("utf-8")
+    same(set(re.findall("· by [^·]*", re.sub("<.*?>", "", page))), {"· by B. Ito "})
 
 
 def a_draft_stays_a_draft(folder, _):
@@ -269,14 +273,14 @@ def each_covered_check_holds_late_edits_back(folder, _):
     desk.run("hide", claims[2], "--all")
     laptop = desk.copy("laptop")
     for claim in claims[:2]:
-        laptop.by("cyd", "challenge", claim, "--reason", "Zora Quill knows.")
+        laptop.by("cyd", "challenge", claim, "--reason", "Zora Quill whistled.")
     desk.new_team("Hill")
     theirs = desk.by("hill", "claim", "add", "--text", "Zora Quill ran.", "--capture", page)
     desk.by("harbor", "blackout", claims[0], *NAME)
     same(desk.state(theirs)["body"], "held")
     desk.run("import", laptop.export("export", "--all"))
     same(sum(each["needs_editor"] for each in desk.json("room", "list")["late"]), 2)
-    same(found_in(site_of(desk), {"knows", "Wombat", f"claim/{claims[2]}"}), {"Wombat"})
+    same(found_in(site_of(desk), {"whistled", "Wombat", f"claim/{claims[2]}"}), {"Wombat"})
 
 
 def the_cost_follows_the_checks_on_a_thread(folder, _):

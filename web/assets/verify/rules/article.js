@@ -39,22 +39,45 @@ const citesNoMore = (rules, first, second) =>
     isArticleCopy(rules, rules.proof.records.get(id)));
 
 /**
+ * The team's version that a verdict follows, unless a retracted one comes back.
+ * @type {(rules: Rules, verdict: SignedRecord) => SignedRecord | undefined}
+ */
+function lastVersion(rules, verdict) {
+  const { supersedes } = RELATION;
+  const ids = named(verdict, supersedes);
+  const last = ids.flatMap((id) => rules.proof.records.get(id) ?? [])
+    .find((each) => ids.every((id) =>
+      id === each.id || named(each, supersedes).includes(id)));
+  const continues = last && rules.isSameTeam(verdict, last) &&
+    (!rules.isRetracted(last) || rules.isRetracted(verdict));
+  return continues ? last : undefined;
+}
+
+/**
  * The version from which a verdict differs only in the article's address,
  * whether the two were public or not.
  * @type {(rules: Rules, verdict: SignedRecord) => SignedRecord | undefined}
  */
 export function atEarlierAddress(rules, verdict) {
-  const { on, restsOn, supersedes } = RELATION;
-  const ids = named(verdict, supersedes);
-  const last = ids.flatMap((id) => rules.proof.records.get(id) ?? [])
-    .find((each) => ids.every((id) =>
-      id === each.id || named(each, supersedes).includes(id)));
-  const isSame = last && rules.isSameTeam(verdict, last) &&
+  const { on, restsOn } = RELATION;
+  const last = lastVersion(rules, verdict);
+  const isSame = last &&
     [on, restsOn].every((r) => named(verdict, r)[0] === named(last, r)[0]) &&
     differsInAddressOnly(rules, verdict, last) &&
-    citesNoMore(rules, verdict, last) && citesNoMore(rules, last, verdict) &&
-    (!rules.isRetracted(last) || rules.isRetracted(verdict));
+    citesNoMore(rules, verdict, last) && citesNoMore(rules, last, verdict);
   return isSame ? last : undefined;
+}
+
+/**
+ * The same for a blacked-out verdict, as its retraction states it.
+ * @type {(rules: Rules, verdict: SignedRecord) => SignedRecord | undefined}
+ */
+export function beforeErasedMove(rules, verdict) {
+  const retraction = rules.isBlackedOut(verdict) && rules.retractionOf(verdict);
+  const last = lastVersion(rules, verdict);
+  const isStated = retraction && last?.kind === KIND.verdict &&
+    named(retraction, RELATION.minorEditOf).includes(last.id);
+  return isStated ? last : undefined;
 }
 
 /**

@@ -5,7 +5,7 @@
 import { byId } from "../collections.js";
 import { KIND, RELATION } from "../kinds.js";
 import { named } from "../payload.js";
-import { atEarlierAddress } from "./article.js";
+import { atEarlierAddress, beforeErasedMove } from "./article.js";
 import { beforeMinorEdit, mendedBy } from "./minor-edit.js";
 
 /** @import { SignedRecord } from "../record.js" */
@@ -155,12 +155,18 @@ export const hasOnlyMoved = (rules, verdict) => !!movedTo(rules, verdict) &&
 export const atNewestAddress = (rules, verdict) => follow(verdict, (at) =>
   (hasOnlyMoved(rules, at) ? movedTo(rules, at) : undefined));
 
+/** @type {(rules: Rules, at: SignedRecord) => SignedRecord | undefined} */
+function hadMovedFrom(rules, verdict) {
+  const earlier = beforeErasedMove(rules, verdict);
+  return earlier && wasPublic(rules, earlier) ? earlier : undefined;
+}
+
 /**
  * The version that gives a record its date, and a verdict its credit.
  * @type {(rules: Rules, record: SignedRecord) => SignedRecord}
  */
-export const originOf = (rules, record) =>
-  follow(record, (at) => originalOf(rules, at) ?? movedFrom(rules, at));
+export const originOf = (rules, record) => follow(record, (at) =>
+  originalOf(rules, at) ?? movedFrom(rules, at) ?? hadMovedFrom(rules, at));
 
 /** @type {(rules: Rules, record: SignedRecord) => boolean} */
 function mayHaveWaited(rules, record) {
