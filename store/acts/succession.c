@@ -70,6 +70,11 @@ static void add_claim(const struct store_act *act,
     const bool is_same_check = store_wordings_have(succession->chain, claim) ||
                                takes_over(act, succession->chain, claim);
 
+    /* Another desk's draft is no wording yet, and members can't read it. */
+    if (claim != succession->chain && claim->item.is_waiting &&
+        !store_act_is_own(act, &claim->item)) {
+        return;
+    }
     for (size_t i = 0; i < claim->verdict_count; i++) {
         const struct store_chain_verdict *verdict = &claim->verdicts[i];
 

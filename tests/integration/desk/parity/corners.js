@@ -28,6 +28,13 @@ export const CORNERS = {
     ["carry-on", "ben", { id: 2, text }],
     ["edit", "ben", { id: 4, text: "It is free.", cause: "minor" }],
   ],
+  "a verdict on another desk's draft wording is not replaced unseen": [
+    ["claim", "ann", { text: "The fery is free." }],
+    ["publish", "ann", { id: 0 }],
+    ["reword", "ann", { id: 0, text }],
+    ["verdict", "wes", { id: 2, ...rated }],
+    ["verdict", "wes", { id: 0, ...rated }],
+  ],
   "an editor edits a verdict that is unapproved, but no draft": [
     ["claim", "wes", { text }],
     ["verdict", "wes", { id: 0, ...rated }],
