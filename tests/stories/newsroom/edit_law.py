@@ -165,11 +165,20 @@ def expect_minor(before, after, field):
            "Edits: a minor edit is not one line of history", events)
 
 
+def has_partner(view):
+    return '"desk": "Valley"' in view.texts["chain"]
+
+
+def patterns_of_word(rating, word):
+    """For a verdict that has the desk's own word in place of the usual one."""
+    return [r'"word": [^,]*', r',\s*"identifier": ?"assay:[^"]*"', re.escape(word),
+            re.escape(MESSAGES[f"rating.{rating}"])]
+
+
 def expect_partner_set_apart(before, after, field):
     """A partner has rated other words, whatever the desk calls its edit. So that rating
     doesn't count for the new ones."""
-    expect('"desk": "Valley"' not in after.texts["chain"],
-           "Edits: a partner's rating is on words that it hasn't rated")
+    expect(not has_partner(after), "Edits: a partner's rating is on words that it hasn't rated")
     expect_minor(before, after,
                  (*field, *OF_THE_PARTNER, r'\{"of the verdict[^\n]*', r", <bdi>Valley</bdi>"))
 

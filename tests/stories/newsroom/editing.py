@@ -43,11 +43,16 @@ def request_for(check, old, verdict, cause, note):
 def check_law(before, after, edited, note):
     """edited has the pairs of an old text and its new version."""
     markers = [f"{old.marker}|{new.marker}" for old, new in edited]
+    old, new = edited[0]
+    if new.word != old.word:
+        markers += edit_law.patterns_of_word(new.rating, new.word)
     for views in zip(before, after):
-        if edited[0][1].mends:
-            edit_law.expect_minor(*views, markers)
-        else:
+        if not new.mends:
             edit_law.expect_explained(*views, markers, note)
+        elif len(edited) > 1 and edit_law.has_partner(views[0]):
+            edit_law.expect_partner_set_apart(*views, markers)
+        else:
+            edit_law.expect_minor(*views, markers)
 
 
 @action(5, ("root", *WRITERS), is_editable, "edit", "plan")
@@ -58,7 +63,10 @@ def edit(turn, check):
     if turn.variant % 2:
         wording = turn.text("claim", mends=is_minor and wording)
     verdict = turn.text(old.rating, wording, sort=Verdict, mends=is_minor and old)
-    verdict.word, verdict.stated_day = old.word, old.stated_day
+    verdict.stated_day = old.stated_day
+    # A new verdict gets the desk's word for its rating, unless the old one had one.
+    if is_minor or old.word:
+        verdict.word = old.word
     words, call = request_for(check, old, verdict, cause, note)
     publishes, before = turn.who == "root", views_of(world, check)
     if not turn.attempt(
