@@ -63,6 +63,14 @@ static void add(struct store_succession *succession,
     }
 }
 
+/* Another desk's draft is no wording of a check yet, and members can't read it.
+ */
+static bool is_others_draft(const struct store_act *act,
+                            const struct store_chain *claim)
+{
+    return claim->item.is_waiting && !store_act_is_own(act, &claim->item);
+}
+
 static void add_claim(const struct store_act *act,
                       struct store_succession *succession,
                       const struct store_chain *claim)
@@ -70,9 +78,9 @@ static void add_claim(const struct store_act *act,
     const bool is_same_check = store_wordings_have(succession->chain, claim) ||
                                takes_over(act, succession->chain, claim);
 
-    /* Another desk's draft is no wording yet, and members can't read it. */
-    if (claim != succession->chain && claim->item.is_waiting &&
-        !store_act_is_own(act, &claim->item)) {
+    if (claim != succession->chain &&
+        (is_others_draft(act, claim) ||
+         is_others_draft(act, succession->chain))) {
         return;
     }
     for (size_t i = 0; i < claim->verdict_count; i++) {

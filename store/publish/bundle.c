@@ -131,6 +131,16 @@ static enum assay_err add_earlier(const struct gathering *gathering,
                : err;
 }
 
+static bool is_others_draft(const struct gathering *gathering,
+                            const struct assay_id *claim)
+{
+    struct store_stage stage;
+    struct store_row row;
+
+    return store_stage_find(gathering->view, claim, &row, &stage) == ASSAY_OK &&
+           stage.waits && !assay_id_equal(&stage.author->team, gathering->team);
+}
+
 static enum assay_err add_claim(const struct gathering *gathering,
                                 const struct assay_id *claim)
 {
@@ -142,7 +152,10 @@ static enum assay_err add_claim(const struct gathering *gathering,
     if (err == ASSAY_OK) {
         err = add_naming(gathering, claim, ASSAY_KIND_LINK);
     }
-    return err == ASSAY_OK ? add_earlier(gathering, claim) : err;
+    if (err != ASSAY_OK || is_others_draft(gathering, claim)) {
+        return err;
+    }
+    return add_earlier(gathering, claim);
 }
 
 static bool is_going_out(const struct gathering *gathering,

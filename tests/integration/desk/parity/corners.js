@@ -34,6 +34,8 @@ export const CORNERS = {
     ["reword", "ann", { id: 0, text }],
     ["verdict", "wes", { id: 2, ...rated }],
     ["verdict", "wes", { id: 0, ...rated }],
+    ["source", "wes", { id: 0, ...stats }],
+    ["verdict", "val", { id: 2, ...rated, publish: true }],
   ],
   "an editor edits a verdict that is unapproved, but no draft": [
     ["claim", "wes", { text }],

@@ -67,6 +67,14 @@ const countTwins = ({ records }, record) =>
   records.filter((it) => isTwin(it, record)).length;
 
 /**
+ * Whether a record is planned, and may be the next version of another.
+ * @type {(plan: Plan, id: string, oldId: string) => boolean}
+ */
+const mayFollow = ({ records }, id, oldId) => records.some((it) =>
+  it.id === id &&
+  (it.kind !== KIND.source || named(it, editOf).includes(oldId)));
+
+/**
  * Whether a link or trace repeats one of the desk's for a new version.
  * @type {(plan: Plan, record: SignedRecord, all: SignedRecord[]) => boolean}
  */
@@ -78,7 +86,8 @@ const isCopy = (plan, record, all) =>
       const [now, then] = [record, old].map((it) => named(it, relation));
 
       return `${now}` === `${then}` ||
-        (then.length === 1 && now.length === 1 && plan.has(now[0]));
+        (then.length === 1 && now.length === 1 &&
+          mayFollow(plan, now[0], then[0]));
     })).length;
 
 /**
