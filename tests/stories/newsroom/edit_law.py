@@ -38,7 +38,8 @@ OF_A_VERDICT = (NOTICES, r'<div class="objection".*?(?=</article>|</li>|<h2)', *
 OF_THE_PARTNER = (r'<article[^\n]*Valley.*?</article>', r"<h2>(Checked by|One check).*?</h2>",
                   r'<ul class="desks.*?</ul>', r'\{"desk": "Valley"[^\n]*',
                   r"<p><strong>Valley.*?</p>.*?</p>", r'<p class="small">Cited.*?</p>',
-                  r'<details id="cite">.*?</details>', " – Valley disagrees")
+                  r'<details id="cite">.*?</details>', " – Valley disagrees",
+                  r'<small class="dissent".*?</small>')
 
 # texts has the check's part of each surface, and places its position in each list.
 View = collections.namedtuple("View", "texts places events page")
