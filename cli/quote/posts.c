@@ -32,7 +32,8 @@ struct finding {
 
 static bool is_private(const struct cli_posts *posts)
 {
-    return posts->thread.is_chat || posts->is_original;
+    return posts->thread.is_chat ||
+           (posts->is_original && !posts->thread.is_transcript);
 }
 
 static bool has_match(struct finding *finding, const struct fmt_folded *text)
@@ -270,8 +271,11 @@ static enum cli_exit describe(const struct fmt_thread *thread,
         post->said.len = DAY_LEN;
     }
     if (thread->is_chat) {
-        (void)snprintf(title, sizeof(title), "A message on %s",
-                       thread->service);
+        const bool is_unknown = strcmp(thread->service, "Chat") == 0;
+
+        (void)snprintf(title, sizeof(title), "A message %s %s",
+                       is_unknown ? "in" : "on",
+                       is_unknown ? "a chat" : thread->service);
         capture->title = assay_bytes_of(title);
     } else {
         *capture = (struct assay_capture){.url = from->url,
@@ -335,6 +339,34 @@ static enum cli_exit settle_in(struct finding *finding, struct fmt_post from,
     return cli_quote_settle(&page, finding->quoter, place, words);
 }
 
+/* Words that a transcript has once, or that no turn has, are quoted from the
+ * file. Others were joined from cues, or repeat there as captions roll. */
+static bool is_in_file(struct finding *finding, const struct cli_quotable *page)
+{
+    struct fmt_matches matches = {.count = 0};
+
+    if (finding->err == ASSAY_OK && page->problem == NULL) {
+        finding->err = fmt_matches_find(page->text, finding->place, &matches);
+    }
+    return finding->err == ASSAY_OK &&
+           (matches.count == 1 || finding->count == 0);
+}
+
+static enum cli_exit settle_in_transcript(struct finding *finding,
+                                          const struct cli_quotable *page,
+                                          struct assay_buffer *words,
+                                          struct cli_post *post)
+{
+    const enum cli_exit code =
+        cli_quote_settle(page, finding->quoter, finding->place, words);
+
+    if (code != CLI_DONE || finding->count != 1) {
+        return code;
+    }
+    return cli_post_of_capture(
+        &(struct assay_capture){.author = hit_at(finding, 0)->author}, post);
+}
+
 static enum cli_exit settle(struct finding *finding,
                             const struct cli_quotable *page,
                             struct assay_buffer *words, struct cli_post *post)
@@ -343,6 +375,9 @@ static enum cli_exit settle(struct finding *finding,
     const struct assay_place typed = *place;
 
     find_hits(finding);
+    if (finding->posts->thread.is_transcript && is_in_file(finding, page)) {
+        return settle_in_transcript(finding, page, words, post);
+    }
     const bool is_outside = finding->count == 0 && page->problem == NULL &&
                             has_match(finding, page->text);
 

@@ -175,7 +175,7 @@ static void write_byline(struct writing *writing, const struct fmt_post *post)
               post->author.len > 0 ? post->author
                                    : assay_bytes_of("(no name)"));
     put_field(term, CLI_DIM, "", post->time);
-    if (post->is_deleted || post->is_edited) {
+    if (post->is_deleted || post->origin.is_edited) {
         put_field(term, CLI_WARN, "",
                   assay_bytes_of(post->is_deleted ? "deleted" : "edited"));
     }

@@ -120,7 +120,8 @@ static enum cli_exit read_capture(struct cli_statement *statement,
     } else if (place->exact.data != NULL) {
         code = settle_quote(statement, &row, &posts, place);
     } else if (posts.thread.is_chat ||
-               (posts.is_original && posts.thread.service != NULL)) {
+               (posts.is_original && posts.thread.service != NULL &&
+                !posts.thread.is_transcript)) {
         code = cli_post_of_chat(&posts.thread, &statement->post);
     }
     if (code == CLI_DONE && statement->post.is_private &&

@@ -131,7 +131,7 @@ enum cli_exit cli_chat_put(struct cli_context *context,
 
 void cli_thread_tell(const struct fmt_thread *thread)
 {
-    if (thread->service == NULL) {
+    if (thread->service == NULL || thread->is_transcript) {
         return;
     }
     if (thread->post_count > 0 || thread->problem == NULL) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "matches.h"
 
+#include "cut.h"
 #include "protocol/reading/ascii.h"
 
 #include <stdlib.h>
@@ -60,9 +61,18 @@ static void note(const struct fmt_folded *text, const struct needle *needle,
         !fmt_folded_is_boundary(text, exact.end)) {
         return;
     }
+    const struct fmt_match match = {fmt_folded_origin(text, exact),
+                                    fmt_folded_origin(text, whole)};
+    const bool is_cut = fmt_quote_is_cut(text->original, match.exact);
+
+    if (matches->count == 0 || (matches->are_cut && !is_cut)) {
+        *matches = (struct fmt_matches){.are_cut = is_cut};
+    }
+    if (is_cut != matches->are_cut) {
+        return;
+    }
     if (matches->count < FMT_MATCHES_MAX) {
-        matches->list[matches->count] = (struct fmt_match){
-            fmt_folded_origin(text, exact), fmt_folded_origin(text, whole)};
+        matches->list[matches->count] = match;
     }
     matches->count++;
 }

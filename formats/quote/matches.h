@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * matches.h - the places of a text that read like what a person typed.
+ * matches.h - the places of a text that have the same words as a quote.
+ * Signing, the marks of a thread and the test for stale sources all ask here.
  */
 #ifndef ASSAY_FORMATS_QUOTE_MATCHES_H
 #define ASSAY_FORMATS_QUOTE_MATCHES_H
@@ -21,6 +22,9 @@ struct fmt_match {
 struct fmt_matches {
     struct fmt_match list[FMT_MATCHES_MAX];
     size_t count;
+    /* They all begin or end inside a word or number (cut.h). Such places are
+     * given only if there are no others. */
+    bool are_cut;
 };
 
 /* Looks for the exact, prefix and suffix of typed, with or without a space

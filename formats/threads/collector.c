@@ -25,6 +25,7 @@
 void fmt_collector_init(struct fmt_collector *collector)
 {
     *collector = (struct fmt_collector){.url = "",
+                                        .own.marks_paragraphs = true,
                                         .indexes = json_object(),
                                         .mentioned = json_object(),
                                         .seen = json_object()};
@@ -201,17 +202,21 @@ static bool is_quote(struct assay_bytes line)
 static void move_quoted_lines(struct fmt_collector *collector)
 {
     struct assay_buffer all = collector->own.text;
-    struct assay_bytes rest = assay_buffer_bytes(&all);
+    const struct assay_bytes text = assay_buffer_bytes(&all);
 
-    collector->own = (struct assay_lines){0};
-    while (rest.len > 0) {
-        const struct assay_bytes line = assay_ascii_line(&rest);
+    collector->own = (struct assay_lines){.marks_paragraphs = true};
+    for (size_t pos = 0, end = 0; pos < text.len; pos = end + 1) {
+        end = assay_ascii_until(text, pos, "\n\f");
+        const struct assay_bytes line = assay_ascii_slice(text, pos, end);
         struct assay_lines *lines =
             is_quote(line) ? &collector->quoted : &collector->own;
 
-        assay_lines_break(lines);
         assay_lines_add(lines,
                         assay_ascii_slice(line, is_quote(line), line.len));
+        assay_lines_break(lines);
+        if (is_quote(line) || assay_ascii_at(text, end) == '\f') {
+            assay_lines_end_paragraph(&collector->own);
+        }
     }
     assay_buffer_clear_for(&all, &collector->own.text);
 }
@@ -224,9 +229,26 @@ static struct assay_bytes take_lines(struct fmt_collector *collector,
     /* As a file, the text would lose a byte-order mark. */
     while (strncmp(text, "\xef\xbb\xbf", 3) == 0) {
         text += 3;
-        text += strspn(text, " \n");
+        text += strspn(text, " \n\f");
     }
-    *lines = (struct assay_lines){0};
+    lines->gap = 0;
+    return assay_bytes_of(text);
+}
+
+static struct assay_bytes text_of(struct fmt_collector *collector,
+                                  struct assay_bytes layout)
+{
+    if (assay_ascii_until(layout, 0, "\f") == layout.len) {
+        return layout;
+    }
+    char *text = system_arena_take(&collector->thread.arena, layout.len + 1);
+
+    if (text == NULL) {
+        fmt_collector_fail(collector, ASSAY_E_NOMEM);
+        return layout;
+    }
+    memcpy(text, layout.data, layout.len + 1);
+    fmt_chars_replace(text, "\f", '\n');
     return assay_bytes_of(text);
 }
 
@@ -281,10 +303,12 @@ void fmt_collector_add(struct fmt_collector *collector,
     post->author = clean_name(collector, facts->author, ASSAY_NAME_MAX);
     post->time = assay_bytes_of(clean_time(collector, facts->time));
     post->url = clean_url(collector, facts->url);
-    post->text = take_lines(collector, &collector->own);
+    post->moment = clean_name(collector, facts->moment, ASSAY_NAME_MAX);
+    post->layout = take_lines(collector, &collector->own);
+    post->text = text_of(collector, post->layout);
     post->quoted = take_lines(collector, &collector->quoted);
     post->is_deleted = facts->is_deleted;
-    post->is_edited = facts->is_edited;
+    post->origin.is_edited = facts->is_edited;
     if (!facts->is_cut || (post->text.len > 0 && post->author.len > 0)) {
         keep(collector, &entry);
     }

@@ -21,6 +21,7 @@ struct fmt_post_facts {
     const char *parent;
     const char *author;
     const char *time; /* ISO 8601 or Unix seconds. */
+    const char *moment;
     const char *url;
     size_t reply_count; /* Direct ones, as the service says. */
     bool is_deleted;
@@ -40,11 +41,15 @@ enum fmt_post_order {
     FMT_POSTS_AS_TREE
 };
 
+struct fmt_service;
+
 struct fmt_collector {
-    struct fmt_thread thread; /* Gets its posts at the end. */
-    const char *url;          /* Of the answer that is being read. */
-    const char *expected;     /* The service that the first address suggests. */
-    const char *next_page;    /* Asked for when the queue is empty; or NULL. */
+    struct fmt_thread thread;         /* Gets its posts at the end. */
+    const char *url;                  /* Of the answer that is being read. */
+    const struct fmt_service *reader; /* The first that found a post. */
+    const char *expected;  /* The service that the first address suggests. */
+    const char *next_page; /* Asked for when the queue is empty; or NULL. */
+    bool is_in_zip;
     enum fmt_post_order order;
     size_t stated_count;    /* Of all posts, as the service says. */
     struct assay_lines own; /* These two are the next post's. */

@@ -34,7 +34,7 @@ static bool may_be_chat(const char *path)
     return name.len > 4 && name.data[0] != '.' &&
            (assay_ascii_has(name, name.len - 4, ".txt") ||
             assay_ascii_is(name, "result.json") ||
-            assay_ascii_has(name, 0, "messages"));
+            assay_ascii_has(name, 0, "message"));
 }
 
 void fmt_thread_read_zip(struct fmt_collector *collector,
@@ -45,6 +45,7 @@ void fmt_thread_read_zip(struct fmt_collector *collector,
     struct fmt_unzip *opened = NULL;
     enum assay_err err = fmt_unzip_open(&source, &opened);
 
+    collector->is_in_zip = true;
     for (size_t i = 0; err == ASSAY_OK && fmt_unzip_name(opened, i) != NULL;
          i++) {
         const size_t begin = all.len;
@@ -76,7 +77,9 @@ void fmt_thread_read_zip(struct fmt_collector *collector,
                   "again.");
     } else if (collector->count == 0) {
         fmt_collector_problem(
-            collector, "The ZIP file has no export of WhatsApp or Telegram.");
+            collector,
+            "The file is a ZIP archive, such as a Word document, and has no "
+            "export of a chat. Save its text as a plain file or a PDF.");
         err = ASSAY_E_NOT_FOUND;
     }
     fmt_collector_fail(collector, err);

@@ -30,6 +30,8 @@ struct fmt_service {
 
 extern const struct fmt_service fmt_bluesky, fmt_discourse, fmt_hacker_news,
     fmt_mastodon, fmt_reddit, fmt_telegram, fmt_whatsapp;
+extern const struct fmt_service fmt_copied_chat, fmt_discord, fmt_messenger,
+    fmt_other_chat, fmt_transcript;
 
 /* A thread is read in three steps. The first takes the page or file itself,
  * which may be empty. The last reads that as a plain text if no service has

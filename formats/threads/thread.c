@@ -15,7 +15,7 @@
 #include "protocol/reading/declaration.h"
 #include "protocol/reading/document.h"
 #include "protocol/reading/headers.h"
-#include "protocol/reading/reading.h"
+#include "protocol/reading/mime.h"
 
 #include <stdlib.h>
 
@@ -23,9 +23,19 @@
 #define LOGIN_TEXT_MAX 600
 #define PAGE_HEAD_LEN 4096
 
-static const struct fmt_service *const services[] = {
-    &fmt_bluesky,     &fmt_discourse, &fmt_reddit,   &fmt_mastodon,
-    &fmt_hacker_news, &fmt_telegram,  &fmt_whatsapp, NULL};
+static const struct fmt_service *const services[] = {&fmt_bluesky,
+                                                     &fmt_discourse,
+                                                     &fmt_reddit,
+                                                     &fmt_mastodon,
+                                                     &fmt_hacker_news,
+                                                     &fmt_telegram,
+                                                     &fmt_messenger,
+                                                     &fmt_discord,
+                                                     &fmt_other_chat,
+                                                     &fmt_whatsapp,
+                                                     &fmt_copied_chat,
+                                                     &fmt_transcript,
+                                                     NULL};
 
 /* The trees are NULL unless the text is of that kind. */
 struct document {
@@ -84,6 +94,7 @@ static void try_service(struct fmt_collector *collector,
         service->read_json(collector, value);
     }
     if (collector->count > 0) {
+        collector->reader = service;
         collector->thread.service = service->name;
         collector->thread.is_chat |= service->is_chat;
         collector->order = service->order;
@@ -108,8 +119,7 @@ static void read_decoded(struct fmt_collector *collector,
         fmt_collector_fail(collector, fmt_tree_of_json(text, &document.json));
     }
     for (size_t i = 0; services[i] != NULL && collector->err == ASSAY_OK; i++) {
-        if (collector->thread.service == NULL ||
-            collector->thread.service == services[i]->name) {
+        if (collector->reader == NULL || collector->reader == services[i]) {
             try_service(collector, services[i], &document);
         }
     }
@@ -212,14 +222,47 @@ static bool is_login_wall(const struct fmt_thread_file *file, size_t text_len)
     return is_wall;
 }
 
+/* As assay_reading_text, but into lines that may mark their paragraphs. */
+static enum assay_err read_layout(const struct fmt_thread_file *file,
+                                  struct assay_lines *lines)
+{
+    const enum assay_format format = assay_format_of(file->media_type);
+
+    if (format == ASSAY_FORMAT_NONE) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    if (format == ASSAY_FORMAT_MIME) {
+        assay_mime_read(file->media_type, file->bytes, lines);
+    } else {
+        assay_document_read(file->media_type, file->bytes, lines);
+    }
+    return assay_buffer_err(&lines->text);
+}
+
+/* A page may have a transcript, which shows only in its text. */
+static void add_text(struct fmt_collector *collector)
+{
+    struct assay_lines text = collector->own;
+
+    collector->own = (struct assay_lines){.marks_paragraphs = true};
+    fmt_transcript.read_text(collector, assay_buffer_bytes(&text.text));
+    if (collector->count > 0) {
+        collector->thread.service = fmt_transcript.name;
+        assay_buffer_clear(&text.text);
+        return;
+    }
+    assay_buffer_clear(&collector->own.text);
+    collector->own = text;
+    fmt_collector_add(collector, &(struct fmt_post_facts){0});
+}
+
 static void read_as_text(struct fmt_collector *collector,
                          const struct fmt_thread_file *file)
 {
     struct assay_buffer *text = &collector->own.text;
 
     assay_buffer_clear(text);
-    enum assay_err err =
-        assay_reading_text(file->media_type, file->bytes, text);
+    enum assay_err err = read_layout(file, &collector->own);
 
     collector->input_len += text->len;
     collector->next_page = NULL;
@@ -238,7 +281,7 @@ static void read_as_text(struct fmt_collector *collector,
                 collector->expected));
     }
     fmt_collector_fail(collector, err);
-    fmt_collector_add(collector, &(struct fmt_post_facts){0});
+    add_text(collector);
 }
 
 enum assay_err fmt_thread_end(struct fmt_collector *collector,

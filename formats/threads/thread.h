@@ -1,14 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * thread.h - a saved thread as its posts. Each service has a small reader. Any
- * other page or text is one post without an author, whose lines are its
- * paragraphs.
+ * other page or text is one post without an author.
  */
 #ifndef ASSAY_FORMATS_THREADS_THREAD_H
 #define ASSAY_FORMATS_THREADS_THREAD_H
 
 #include "protocol/bytes.h"
 #include "protocol/err.h"
+#include "protocol/kinds/capture.h"
 #include "system/arena.h"
 
 /* All texts are UTF-8, and empty where they are unknown. */
@@ -17,18 +17,22 @@ struct fmt_post {
     struct assay_bytes parent; /* The id of the post that it answers. */
     struct assay_bytes author;
     struct assay_bytes
-        time;               /* RFC 3339; without a zone if the file has none. */
-    struct assay_bytes url; /* Its permalink. */
+        time; /* RFC 3339; without a zone if the file has none. */
+    struct assay_bytes moment; /* In a recording, such as "12:03". */
+    struct assay_bytes url;    /* Its permalink. */
     /* The author's own words, in the form of RECORDS 11.3. */
     struct assay_bytes text;
+    /* The same bytes, but with a form feed where a paragraph ends. */
+    struct assay_bytes layout;
     struct assay_bytes quoted; /* Other people's words in it, in that form. */
     bool is_deleted;
-    bool is_edited;
+    struct assay_post_origin origin;
 };
 
 struct fmt_thread {
     const char *service; /* Static, such as "Reddit"; NULL for other texts. */
     bool is_chat;        /* Private material. */
+    bool is_transcript;  /* Its posts are the turns of speakers. */
     struct assay_bytes title;
     struct assay_bytes url;
     uint8_t sha256[32];     /* Of the bytes of the file. */

@@ -111,15 +111,16 @@ const char *fmt_value_origin(struct fmt_collector *collector, const char *usual)
 
 void fmt_words_plain(struct assay_lines *lines, const char *text)
 {
+    assay_lines_end_paragraph(lines);
     for (struct assay_bytes rest = assay_bytes_of(text); rest.len > 0;) {
-        assay_lines_break(lines);
         assay_lines_add(lines, assay_ascii_line(&rest));
+        assay_lines_break(lines);
     }
 }
 
 static void add_html(struct assay_lines *lines, struct assay_bytes html)
 {
-    assay_lines_break(lines);
+    assay_lines_end_paragraph(lines);
     assay_html_read(html, false, lines);
 }
 

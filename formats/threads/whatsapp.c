@@ -1,14 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * WhatsApp: exports, and messages that were copied. The file doesn't say
- * whether day or month comes first. So a first pass tries each order on all
- * dates, and takes the one in which most exist and follow each other. A tie is
- * not guessed.
- */
+/* WhatsApp: exports, and messages that were copied. */
 #include "services.h"
 
 #include "../text/characters.h"
-#include "chat_stamp.h"
+#include "chat_dates.h"
 #include "protocol/reading/ascii.h"
 
 #define MARK "\xe2\x80\x8e" /* iOS puts it before words that are the app's. */
@@ -43,8 +38,7 @@ struct survey {
     size_t stamp_count;
     size_t named_count;
     size_t leading_count;
-    size_t faults[FMT_STAMP_ORDER_COUNT];
-    char last[FMT_STAMP_ORDER_COUNT][FMT_STAMP_TIME_SIZE];
+    struct fmt_chat_dates dates;
 };
 
 /* As in: Ann changed the subject to "Ferry: news". */
@@ -90,22 +84,6 @@ static bool begins_message(const struct survey *survey, struct assay_bytes line,
              stamp->has_year == survey->first.has_year));
 }
 
-static void try_orders(struct survey *survey, const struct fmt_stamp *stamp)
-{
-    char time[FMT_STAMP_TIME_SIZE] = "";
-
-    for (enum fmt_stamp_order order = 0; order < FMT_STAMP_ORDER_COUNT;
-         order++) {
-        if (!fmt_stamp_time(stamp, order, time)) {
-            survey->faults[order] += 4; /* Worse than a step back. */
-            continue;
-        }
-        survey->faults[order] +=
-            strncmp(time, survey->last[order], strlen("2025-10-09")) < 0;
-        memcpy(survey->last[order], time, sizeof(time));
-    }
-}
-
 static void survey_lines(struct assay_bytes rest, struct survey *survey)
 {
     struct fmt_stamp stamp;
@@ -119,39 +97,8 @@ static void survey_lines(struct assay_bytes rest, struct survey *survey)
             survey->first = stamp;
         }
         survey->named_count += take_name(&stamp.rest).len > 0;
-        try_orders(survey, &stamp);
+        fmt_chat_dates_note(&survey->dates, &stamp);
     }
-}
-
-static const char *time_of(struct fmt_collector *collector,
-                           const struct survey *survey,
-                           const struct fmt_stamp *stamp)
-{
-    const size_t *faults = survey->faults;
-    enum fmt_stamp_order best = FMT_STAMP_DAY_FIRST;
-    char time[FMT_STAMP_TIME_SIZE];
-
-    for (enum fmt_stamp_order order = 0; order < FMT_STAMP_ORDER_COUNT;
-         order++) {
-        best = faults[order] < faults[best] ? order : best;
-    }
-    if (!fmt_stamp_time(stamp, best, time)) {
-        fmt_collector_problem(
-            collector,
-            "Some dates lack a year or don't exist, so they are left out.");
-        return NULL;
-    }
-    /* No language has dots and the month first. */
-    if (best == FMT_STAMP_DAY_FIRST &&
-        faults[FMT_STAMP_MONTH_FIRST] == faults[best] &&
-        stamp->separator != '.' && stamp->date[0] != stamp->date[1]) {
-        fmt_collector_problem(
-            collector,
-            "The dates are unclear, since the day or the month may come first. "
-            "So they are left out: type the date when you quote a message.");
-        return NULL;
-    }
-    return fmt_collector_copy(collector, assay_bytes_of(time));
 }
 
 /* Whether a text is one of the phrases, but for its last signs. */
@@ -246,7 +193,8 @@ static void read_text(struct fmt_collector *collector, struct assay_bytes text)
             is_cut = name.len == 0;
             if (name.len > 0) {
                 facts.author = fmt_collector_copy(collector, name);
-                facts.time = time_of(collector, &survey, &stamp);
+                facts.time =
+                    fmt_chat_dates_time(collector, &survey.dates, &stamp);
             }
         }
         if (is_cut && text.len == 0 && !has_last_break) {

@@ -24,6 +24,17 @@ enum assay_derived {
     ASSAY_DERIVED_STILL = 2
 };
 
+/* What a service said about a post beside its words. Zeros: nothing. */
+struct assay_post_origin {
+    struct assay_bytes served_by;  /* The host that the words came from. */
+    struct assay_bytes first_seen; /* By the service. A date, as is the next. */
+    struct assay_bytes edited_at;
+    bool is_edited;
+    bool is_translated;
+    bool is_forwarded;
+    uint64_t attachment_count; /* Pictures and files that were left out. */
+};
+
 struct assay_capture {
     struct assay_bytes url;
     struct assay_bytes media_type; /* RFC 6838, parameters allowed. */

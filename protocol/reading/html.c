@@ -54,10 +54,14 @@ static bool hides(struct reader *reader, const struct assay_html_token *token,
             has_display_none(&reader->style));
 }
 
-static bool breaks_line(const struct assay_tag *tag)
+static void break_at(struct reader *reader, const struct assay_tag *tag)
 {
-    return (tag->groups & (ASSAY_EL_BLOCK | ASSAY_EL_TABLE_PART)) != 0 ||
-           assay_ascii_is(tag->name, "br") || assay_ascii_is(tag->name, "text");
+    if ((tag->groups & (ASSAY_EL_BLOCK | ASSAY_EL_TABLE_PART)) != 0) {
+        assay_lines_end_paragraph(reader->lines);
+    } else if (assay_ascii_is(tag->name, "br") ||
+               assay_ascii_is(tag->name, "text")) {
+        assay_lines_break(reader->lines);
+    }
 }
 
 /* False where the text ends. */
@@ -76,8 +80,8 @@ static bool read_start_tag(struct reader *reader,
         innermost(reader)->is_hidden || hides(reader, token, tag->groups);
     bool is_xml = reader->is_xml || innermost(reader)->is_foreign ||
                   (tag->groups & ASSAY_EL_FOREIGN) != 0;
-    if (!is_hidden && breaks_line(tag)) {
-        assay_lines_break(reader->lines);
+    if (!is_hidden) {
+        break_at(reader, tag);
     }
     if ((tag->groups & ASSAY_EL_VOID) != 0 ||
         (is_xml && token->is_self_closing)) {
@@ -113,8 +117,8 @@ static bool read_token(struct reader *reader,
     if (token->type == ASSAY_HTML_START_TAG) {
         return read_start_tag(reader, token, &tag, element);
     }
-    if (!assay_open_elements_close(&reader->open, &tag) && breaks_line(&tag)) {
-        assay_lines_break(reader->lines);
+    if (!assay_open_elements_close(&reader->open, &tag)) {
+        break_at(reader, &tag);
     }
     return true;
 }

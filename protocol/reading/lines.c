@@ -39,5 +39,14 @@ void assay_lines_add(struct assay_lines *lines, struct assay_bytes characters)
 
 void assay_lines_break(struct assay_lines *lines)
 {
-    lines->gap = '\n';
+    if (lines->gap == '\n' || lines->gap == '\f') {
+        assay_lines_end_paragraph(lines);
+    } else {
+        lines->gap = '\n';
+    }
+}
+
+void assay_lines_end_paragraph(struct assay_lines *lines)
+{
+    lines->gap = lines->marks_paragraphs ? '\f' : '\n';
 }

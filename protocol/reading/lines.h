@@ -12,11 +12,16 @@
 struct assay_lines {
     struct assay_buffer text;
     uint8_t gap; /* The space or line feed before the next word, or 0. */
+    /* Set it to get a form feed in place of the line feed between paragraphs.
+     * No quote is signed in that form. */
+    bool marks_paragraphs;
 };
 
 /* Adds valid UTF-8, in which a line end is white space like any other. */
 void assay_lines_add(struct assay_lines *lines, struct assay_bytes characters);
 
+/* Two breaks in a row end a paragraph. */
 void assay_lines_break(struct assay_lines *lines);
+void assay_lines_end_paragraph(struct assay_lines *lines);
 
 #endif

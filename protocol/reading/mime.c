@@ -162,7 +162,7 @@ static void read_subject(struct assay_bytes header, struct assay_lines *lines)
     }
     assay_mime_decode_field(assay_header_field(header, "subject"), &subject);
     assay_lines_add(lines, assay_buffer_bytes(&subject));
-    assay_lines_break(lines);
+    assay_lines_end_paragraph(lines);
     assay_buffer_clear_for(&subject, &lines->text);
 }
 

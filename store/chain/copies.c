@@ -30,6 +30,7 @@ struct listing {
 };
 
 static store_compare_fn attached_reader;
+static store_find_words_fn attached_finder;
 
 static int newest_first(const void *first, const void *second)
 {
@@ -161,7 +162,6 @@ static enum assay_err compare_text(const struct store_comparison *comparison,
                                    enum store_quote_fate *fate_out)
 {
     const struct assay_place *place = &comparison->place->place;
-    const struct assay_text_quote raw = {.exact = place->exact};
     struct store_page saved;
     enum assay_err err =
         store_page_open(comparison->ledger, comparison->copy, &saved);
@@ -169,10 +169,10 @@ static enum assay_err compare_text(const struct store_comparison *comparison,
     if (err != ASSAY_OK) {
         return err;
     }
-    err = store_copies_search(saved.page.text, place, fate_out);
-    if (place->text_quote.rule == 0 &&
-        assay_sighting_in_text(saved.page.bytes, &raw).count > 0) {
-        *fate_out = STORE_QUOTE_KEPT;
+    err = store_copies_search(comparison, saved.page.text, fate_out);
+    if (err == ASSAY_OK && *fate_out == STORE_QUOTE_GONE &&
+        place->text_quote.rule == 0) {
+        err = store_copies_search(comparison, saved.page.bytes, fate_out);
     }
     store_page_close(&saved);
     return err;
@@ -214,9 +214,11 @@ static enum assay_err find_fate(struct store_chain_walk *walk,
     return err == ASSAY_E_NOMEM ? err : ASSAY_OK;
 }
 
-void store_copies_set_reader(store_compare_fn compare)
+void store_copies_set_reader(store_compare_fn compare,
+                             store_find_words_fn find_words)
 {
     attached_reader = compare;
+    attached_finder = find_words;
 }
 
 enum assay_err store_copies_ask(const struct store_comparison *comparison,
@@ -226,7 +228,8 @@ enum assay_err store_copies_ask(const struct store_comparison *comparison,
 {
     const struct store_place *place = comparison->place;
     const struct assay_bytes pieces[] = {
-        assay_bytes_of("fate of a quote"),
+        assay_bytes_of(attached_finder != NULL ? "fate of whole words"
+                                               : "fate of a quote"),
         question,
         comparison->copy->media_type,
         comparison->copy->url,
@@ -258,25 +261,60 @@ enum assay_err store_copies_ask(const struct store_comparison *comparison,
     return err;
 }
 
-enum assay_err store_copies_search(struct assay_bytes text,
-                                   const struct assay_place *place,
-                                   enum store_quote_fate *fate_out)
+/* Looks for the same characters, whatever stands beside them. */
+static enum assay_err find_characters(struct assay_bytes text,
+                                      struct assay_bytes quoted)
 {
     struct assay_lines words = {0};
     struct assay_lines all = {0};
 
-    assay_lines_add(&words, assay_trace_quote(place));
+    assay_lines_add(&words, quoted);
     assay_lines_add(&all, text);
     const struct assay_text_quote quote = {.exact =
                                                assay_buffer_bytes(&words.text)};
     const bool is_found =
         assay_sighting_in_text(assay_buffer_bytes(&all.text), &quote).count > 0;
 
-    *fate_out = is_found ? STORE_QUOTE_KEPT : STORE_QUOTE_GONE;
     assay_buffer_clear_for(&words.text, &all.text);
     const enum assay_err err = assay_buffer_err(&all.text);
     assay_buffer_clear(&all.text);
-    return err;
+    return err == ASSAY_OK && !is_found ? ASSAY_E_NOT_FOUND : err;
+}
+
+/* A quote may have cut a word or number from the beginning. */
+static bool was_whole(const struct store_comparison *comparison,
+                      struct assay_bytes quoted)
+{
+    struct store_page own;
+
+    if (store_page_open(comparison->ledger, &comparison->place->about, &own) !=
+        ASSAY_OK) {
+        return false;
+    }
+    const bool is_whole = attached_finder(own.page.text, quoted) == ASSAY_OK;
+
+    store_page_close(&own);
+    return is_whole;
+}
+
+enum assay_err store_copies_search(const struct store_comparison *comparison,
+                                   struct assay_bytes text,
+                                   enum store_quote_fate *fate_out)
+{
+    const struct assay_bytes quoted =
+        assay_trace_quote(&comparison->place->place);
+    enum assay_err err = attached_finder != NULL ? attached_finder(text, quoted)
+                                                 : ASSAY_E_NOT_FOUND;
+
+    if (err == ASSAY_E_NOT_FOUND) {
+        err = find_characters(text, quoted);
+        if (err == ASSAY_OK && attached_finder != NULL &&
+            was_whole(comparison, quoted)) {
+            err = ASSAY_E_NOT_FOUND;
+        }
+    }
+    *fate_out = err == ASSAY_OK ? STORE_QUOTE_KEPT : STORE_QUOTE_GONE;
+    return assay_allow_not_found(err);
 }
 
 enum assay_err store_copies_doubt(struct store_chain_walk *walk,

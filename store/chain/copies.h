@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * copies.h - whether newer copies of a page still have a quote (RECORDS 9.8).
- * The store reads no threads and no PDFs, so each program gives it a reader for
- * those. Not installed.
+ * The store reads no threads and no PDFs, and has no tables of Unicode. So each
+ * program gives it a reader for those, and its comparison of words. Not
+ * installed.
  */
 #ifndef ASSAY_STORE_CHAIN_COPIES_H
 #define ASSAY_STORE_CHAIN_COPIES_H
@@ -29,8 +30,14 @@ struct store_comparison {
 typedef enum assay_err (*store_compare_fn)(
     const struct store_comparison *comparison, enum store_quote_fate *fate_out);
 
+/* ASSAY_OK if a text has the words, and none of them is only a part of a word
+ * or number there. Else ASSAY_E_NOT_FOUND or ASSAY_E_NOMEM. */
+typedef enum assay_err (*store_find_words_fn)(struct assay_bytes text,
+                                              struct assay_bytes words);
+
 /* Call it once, before any thread begins. */
-void store_copies_set_reader(store_compare_fn compare);
+void store_copies_set_reader(store_compare_fn compare,
+                             store_find_words_fn find_words);
 
 /* Gives the cached answer to a question, or else compares and keeps the answer.
  * ASSAY_E_LIMIT if the walk can't afford the cost in bytes. */
@@ -42,8 +49,8 @@ enum assay_err store_copies_ask(const struct store_comparison *comparison,
 
 /* Looks for a quote anywhere in a text, wherever its lines break. */
 ASSAY_MUST_CHECK
-enum assay_err store_copies_search(struct assay_bytes text,
-                                   const struct assay_place *place,
+enum assay_err store_copies_search(const struct store_comparison *comparison,
+                                   struct assay_bytes text,
                                    enum store_quote_fate *fate_out);
 
 struct store_chain_walk;

@@ -79,7 +79,7 @@ static json_t *post_json(struct fmt_doc *doc, const struct fmt_post *post,
     put_known(doc, object, "time", post->time);
     put_known(doc, object, "url", post->url);
     fmt_doc_put_bool(doc, object, "is_deleted", post->is_deleted);
-    fmt_doc_put_bool(doc, object, "is_edited", post->is_edited);
+    fmt_doc_put_bool(doc, object, "is_edited", post->origin.is_edited);
     put_known(doc, object, "quoted", post->quoted);
     put_known(doc, object, "text", post->text);
     fmt_doc_put(doc, object, "parts", parts);

@@ -269,7 +269,7 @@ void web_post_byline(struct web_page *page, const struct fmt_post *post)
     if (assay_text_is_date(day)) {
         WEB_HTML(html, "<span>{}</span> ", web_date(day));
     }
-    if (post->is_deleted || post->is_edited) {
+    if (post->is_deleted || post->origin.is_edited) {
         WEB_HTML(
             html, "<span>{}</span> ",
             web_word("thread.post", post->is_deleted ? "deleted" : "edited"));

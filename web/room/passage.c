@@ -213,11 +213,12 @@ static enum assay_err find_post(const struct assay_page *page,
                                    layout->quote.end)};
     struct fmt_thread thread;
     const enum assay_err err = fmt_thread_read(&file, &thread);
-    struct span post = thread.service != NULL
+    const size_t post_count = thread.is_transcript ? 0 : thread.post_count;
+    struct span post = thread.service != NULL && !thread.is_transcript
                            ? layout->quote
                            : (struct span){0, page->text.len};
 
-    for (size_t i = 0; i < thread.post_count; i++) {
+    for (size_t i = 0; i < post_count; i++) {
         const struct assay_quote_result found =
             assay_quote_find(thread.posts[i].text, &quote, false);
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "newer_copy.h"
 
+#include "formats/quote/matches.h"
 #include "pdf_text.h"
 #include "saved_thread.h"
 #include "store/captures/captures.h"
@@ -40,7 +41,7 @@ static enum assay_err compare_post(const struct store_comparison *comparison,
         if (post != NULL && post->is_deleted) {
             *fate_out = STORE_QUOTE_GONE;
         } else if (post != NULL) {
-            err = store_copies_search(post->text, &place->place, fate_out);
+            err = store_copies_search(comparison, post->text, fate_out);
         }
     }
     fmt_thread_clear(&thread);
@@ -64,6 +65,15 @@ static enum assay_err ask_thread(const struct store_comparison *comparison,
     return store_copies_ask(comparison, question, cost, compare_post, fate_out);
 }
 
+static bool is_cut_in(const struct fmt_folded *text,
+                      const struct assay_place *place)
+{
+    struct fmt_matches matches;
+
+    return fmt_matches_find(text, place, &matches) == ASSAY_OK &&
+           matches.are_cut;
+}
+
 /* ASSAY_E_NOT_FOUND while the file or poppler is missing. */
 static enum assay_err search_pdf(const struct store_comparison *comparison,
                                  const struct assay_capture *file,
@@ -82,10 +92,12 @@ static enum assay_err search_pdf(const struct store_comparison *comparison,
     }
     store_captures_release(bytes);
     capture_pdf_check_place(&pdf, comparison->ledger, &place);
-    capture_pdf_clear(&pdf);
     if (place.pdf.problem == NULL) {
-        *fate_out = place.pdf.is_found ? STORE_QUOTE_KEPT : STORE_QUOTE_GONE;
+        *fate_out = place.pdf.is_found && !is_cut_in(&pdf.folded, &place.place)
+                        ? STORE_QUOTE_KEPT
+                        : STORE_QUOTE_GONE;
     }
+    capture_pdf_clear(&pdf);
     return pdf.reader[0] != '\0' ? ASSAY_OK : ASSAY_E_NOT_FOUND;
 }
 
@@ -121,7 +133,24 @@ static enum assay_err compare(const struct store_comparison *comparison,
     return ASSAY_E_NOT_FOUND;
 }
 
+static enum assay_err find_words(struct assay_bytes text,
+                                 struct assay_bytes words)
+{
+    struct fmt_folded folded = {0};
+    struct fmt_matches matches;
+
+    fmt_fold(&folded, text);
+    const enum assay_err err = fmt_matches_find(
+        &folded, &(struct assay_place){.exact = words}, &matches);
+
+    fmt_folded_clear(&folded);
+    if (err == ASSAY_OK && (matches.count == 0 || matches.are_cut)) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    return err;
+}
+
 void capture_newer_copy_attach(void)
 {
-    store_copies_set_reader(compare);
+    store_copies_set_reader(compare, find_words);
 }

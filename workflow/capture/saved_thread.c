@@ -22,22 +22,33 @@ static bool read_capture(const struct store_row *row,
 static enum assay_err read_pdf(struct capture_pdf *pdf, struct assay_bytes url,
                                struct fmt_thread *thread_out)
 {
-    const struct fmt_thread_file file = {
-        .bytes = assay_buffer_bytes(&pdf->text),
-        .media_type = assay_bytes_of("text/plain"),
-        .url = url};
+    struct assay_buffer text = {0};
+
+    /* Each line of the PDF's text is a paragraph. */
+    for (struct assay_bytes rest = assay_buffer_bytes(&pdf->text);
+         rest.len > 0;) {
+        assay_buffer_add(&text, assay_ascii_line(&rest));
+        assay_buffer_add(&text, assay_bytes_of("\n\n"));
+    }
+    const struct fmt_thread_file file = {.bytes = assay_buffer_bytes(&text),
+                                         .media_type =
+                                             assay_bytes_of("text/plain"),
+                                         .url = url};
     enum assay_err err = ASSAY_E_MALFORMED;
 
     *thread_out = (struct fmt_thread){
         .problem =
             "No text can be read from this PDF. It may be a scan, locked or "
             "damaged, or the package poppler-utils is missing."};
-    if (file.bytes.len > 0) {
+    if (text.has_failed) {
+        err = ASSAY_E_NOMEM;
+    } else if (file.bytes.len > 0) {
         err = fmt_thread_read(&file, thread_out);
     } else if (system_sandbox_probe() == ASSAY_E_LIBRARY) {
         thread_out->problem = NULL;
         err = ASSAY_E_LIBRARY;
     }
+    assay_buffer_clear(&text);
     capture_pdf_clear(pdf);
     return err;
 }

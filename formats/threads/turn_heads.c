@@ -1,0 +1,383 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "turn_heads.h"
+
+#include "../quote/fold.h"
+#include "../text/characters.h"
+#include "protocol/reading/ascii.h"
+#include "protocol/text.h"
+
+#include <unictype.h>
+
+#define NAME_LEN_MAX 96
+#define NAME_WORDS_MAX 5
+/* "van" and "de" are in names. */
+#define SMALL_WORD_MAX 3
+/* Room for "Wednesday, 27 September 2026 at 9:20 PM" in other scripts. */
+#define STAMP_LEN_MAX 96
+/* What may follow the time of day, such as " p. m." */
+#define HALF_LEN_MAX 12
+/* A date and a time have no fewer. */
+#define DATED_DIGITS_MIN 7
+
+static struct assay_bytes part(struct assay_bytes text, size_t begin,
+                               size_t end)
+{
+    return fmt_chars_trimmed(assay_ascii_slice(text, begin, end));
+}
+
+static bool has_any(struct assay_bytes text, const char *bytes)
+{
+    return assay_ascii_until(text, 0, bytes) < text.len;
+}
+
+static uint32_t char_at(struct assay_bytes text, size_t pos)
+{
+    return pos < text.len ? assay_text_next(text, &pos) : 0;
+}
+
+static bool is_digit(uint32_t code)
+{
+    return uc_is_general_category(code, UC_DECIMAL_DIGIT_NUMBER);
+}
+
+static size_t count_chars(struct assay_bytes text, bool (*is_counted)(uint32_t))
+{
+    size_t count = 0;
+
+    for (size_t pos = 0; pos < text.len;) {
+        count += is_counted(assay_text_next(text, &pos));
+    }
+    return count;
+}
+
+static bool is_letter(uint32_t code)
+{
+    return uc_is_property_alphabetic(code);
+}
+
+static bool is_small(uint32_t code)
+{
+    return uc_is_lower(code);
+}
+
+static bool is_space(uint32_t code)
+{
+    return code == ' ';
+}
+
+/* The first time of day, such as "9:20" or "21:20:05"; empty without one. */
+static struct fmt_range find_clock(struct assay_bytes text)
+{
+    struct fmt_range run = {0, 0};
+    size_t digit_count = 0;
+    bool has_colon = false;
+
+    for (size_t pos = 0; pos < text.len;) {
+        const uint32_t code = assay_text_next(text, &pos);
+
+        if (is_digit(code)) {
+            digit_count++;
+            run.end = pos;
+        } else if (code == ':' && digit_count > 0 &&
+                   is_digit(char_at(text, pos))) {
+            has_colon = true;
+        } else if (has_colon && digit_count >= 3) {
+            return run;
+        } else {
+            run = (struct fmt_range){pos, pos};
+            digit_count = 0;
+            has_colon = false;
+        }
+    }
+    return has_colon && digit_count >= 3 ? run : (struct fmt_range){0, 0};
+}
+
+static bool is_dated(struct assay_bytes stamp)
+{
+    return count_chars(stamp, is_digit) >= DATED_DIGITS_MIN &&
+           !fmt_turn_stamp_is_bare(stamp);
+}
+
+/* Whether a text ends with its time of day. */
+static bool is_stamp(struct assay_bytes text)
+{
+    const size_t end = text.len <= STAMP_LEN_MAX ? find_clock(text).end : 0;
+
+    return end > 0 && text.len - end <= HALF_LEN_MAX;
+}
+
+static bool is_name(struct assay_bytes name)
+{
+    return name.len > 0 && name.len <= NAME_LEN_MAX &&
+           count_chars(name, is_space) < NAME_WORDS_MAX &&
+           !has_any(name, "\"?;:=<>{}\t") &&
+           (name.data[0] == '+' || !is_digit(char_at(name, 0)) ||
+            count_chars(name, is_letter) > 0);
+}
+
+/* Stricter, where nothing but a colon says that it is a name. */
+static bool is_proper_name(struct assay_bytes name)
+{
+    size_t small_len = 0;
+    bool begins_word = true;
+
+    if (!is_name(name) || has_any(name, "!/") || !is_letter(char_at(name, 0)) ||
+        is_small(char_at(name, 0))) {
+        return false;
+    }
+    for (size_t pos = 0; pos < name.len && small_len <= SMALL_WORD_MAX;) {
+        const uint32_t code = assay_text_next(name, &pos);
+        const bool is_in_small =
+            is_small(code) && (begins_word || small_len > 0);
+
+        small_len = is_in_small ? small_len + 1 : 0;
+        begins_word = code == ' ';
+    }
+    return small_len <= SMALL_WORD_MAX;
+}
+
+bool fmt_turn_stamp_is_bare(struct assay_bytes stamp)
+{
+    const size_t end = find_clock(stamp).end;
+
+    return end > 0 && find_clock(stamp).begin == 0 &&
+           count_chars(stamp, is_letter) == 0 &&
+           !has_any(assay_ascii_slice(stamp, end, stamp.len), " /");
+}
+
+bool fmt_turn_name_is_capitals(struct assay_bytes name)
+{
+    return uc_is_upper(char_at(name, 0)) && count_chars(name, is_small) <= 1 &&
+           count_chars(name, is_letter) > 2 * count_chars(name, is_small) + 1;
+}
+
+bool fmt_turn_label_read(struct assay_bytes line,
+                         struct fmt_turn_head *head_out)
+{
+    const struct assay_bytes start = assay_ascii_slice(line, 0, NAME_LEN_MAX);
+    const size_t narrow = assay_ascii_until(start, 0, ":");
+    const size_t wide = assay_ascii_find(start, 0, "：");
+    const size_t colon = wide < narrow ? wide : narrow;
+    const size_t end = wide < narrow ? wide + strlen("：") : narrow + 1;
+
+    head_out->name = part(line, 0, colon);
+    head_out->words = part(line, end, line.len);
+    return colon < start.len && is_name(head_out->name) &&
+           (wide < narrow || end == line.len ||
+            assay_ascii_is_space(assay_ascii_at(line, end)));
+}
+
+/* The stamp in the brackets at pos. Returns where they end; 0 without them. */
+static size_t read_brackets(struct assay_bytes line, size_t pos,
+                            struct fmt_turn_head *head)
+{
+    const int open = assay_ascii_at(line, pos);
+    const struct assay_bytes near =
+        assay_ascii_slice(line, 0, pos + STAMP_LEN_MAX);
+    const size_t end = assay_ascii_until(near, pos, open == '[' ? "]" : ")");
+
+    head->stamp = part(line, pos + 1, end);
+    if ((open != '[' && open != '(') || end == near.len) {
+        return 0;
+    }
+    /* Some languages write "21.20". */
+    const bool has_time =
+        find_clock(head->stamp).end > 0 ||
+        (open == '[' && is_dated(head->stamp) && has_any(head->stamp, " "));
+
+    head->is_of_chat = open == '[' && !fmt_turn_stamp_is_bare(head->stamp);
+    return has_time ? end + 1 : 0;
+}
+
+static bool read_name_brackets(struct assay_bytes line,
+                               struct fmt_turn_head *head)
+{
+    const struct assay_bytes start =
+        assay_ascii_slice(line, 0, 2 * NAME_LEN_MAX);
+
+    for (size_t pos = assay_ascii_until(start, 1, "[("); pos < start.len;
+         pos = assay_ascii_until(start, pos + 1, "[(")) {
+        const size_t end = read_brackets(line, pos, head);
+
+        head->name = part(line, 0, pos);
+        const int last = assay_ascii_at(head->name, head->name.len - 1);
+        const bool has_colon = assay_ascii_at(line, end) == ':';
+
+        if (end == 0 || (end < line.len && !has_colon && last != ']')) {
+            continue;
+        }
+        if (last == ',' || last == ']') {
+            head->name = part(head->name, last == ']', head->name.len - 1);
+        }
+        head->words = part(line, end + has_colon, line.len);
+        /* Telegram's form is sure, whatever its users call themselves. */
+        return is_name(head->name) || (last == ',' && is_dated(head->stamp));
+    }
+    return false;
+}
+
+/* Reads "<ann> words" or "Ann: words". */
+static bool read_sender(struct assay_bytes text, struct fmt_turn_head *head)
+{
+    const size_t end = assay_ascii_until(text, 0, ">");
+
+    if (assay_ascii_at(text, 0) != '<') {
+        return fmt_turn_label_read(text, head);
+    }
+    head->name = part(text, 1, end);
+    head->words = part(text, end + 1, text.len);
+    head->is_of_chat = true;
+    return end < text.len && is_name(head->name);
+}
+
+static bool read_brackets_name(struct assay_bytes line,
+                               struct fmt_turn_head *head)
+{
+    const size_t end = read_brackets(line, 0, head);
+    const struct assay_bytes text = part(line, end, line.len);
+
+    if (end > 0 && read_sender(text, head)) {
+        head->is_of_chat |= line.data[0] == '[' && head->stamp.data[0] != '0';
+        return true;
+    }
+    head->name = text;
+    head->words = ASSAY_BYTES_NONE;
+    return end > 0 && is_name(text) && text.data[text.len - 1] != '.';
+}
+
+/* LINE has tabs. Viber has commas, and a phone number behind the name. */
+static bool read_columns(struct assay_bytes text, const char *separator,
+                         struct fmt_turn_head *head)
+{
+    size_t end = assay_ascii_until(text, 1, separator);
+
+    head->name = part(text, 1, end);
+    if (separator[0] == ',') {
+        head->is_of_chat = assay_ascii_has(text, end, ",+") ||
+                           assay_ascii_has(text, end, ",\"+");
+        end = assay_ascii_until(text, end + 1, separator);
+    }
+    head->words = part(text, end + 1, text.len);
+    if (separator[0] == ',') {
+        return head->is_of_chat && is_name(head->name);
+    }
+    return is_name(head->name) && count_chars(head->words, is_letter) > 0 &&
+           !has_any(head->words, "\t") && !is_dated(head->stamp);
+}
+
+static bool read_time_name(struct assay_bytes line, struct fmt_turn_head *head)
+{
+    size_t end = find_clock(assay_ascii_slice(line, 0, STAMP_LEN_MAX)).end;
+    const size_t half = assay_ascii_skip_space(line, end);
+
+    if (end == 0 || !is_digit(char_at(line, 0))) {
+        return false;
+    }
+    if ((assay_ascii_has(line, half, "am") ||
+         assay_ascii_has(line, half, "pm")) &&
+        !assay_ascii_is_letter(assay_ascii_at(line, half + 2))) {
+        end = half + 2;
+    }
+    const struct assay_bytes text = assay_ascii_slice(line, end, line.len);
+    const int next = assay_ascii_at(text, 0);
+
+    head->stamp = part(line, 0, end);
+    if ((next == '\t' && read_columns(text, "\t", head)) ||
+        (next == ',' && read_columns(text, ",", head))) {
+        return true;
+    }
+    const bool has_dash = assay_ascii_has(text, 0, " - ");
+
+    return fmt_chars_is_one_of(next, " \t,") &&
+           read_sender(part(text, has_dash ? 3 : 1, text.len), head);
+}
+
+/* Where the name ends: at a dash or a wide gap, or else before the digits. */
+static size_t find_gap(struct assay_bytes line, size_t *end_out)
+{
+    static const char *const gaps[] = {" — ", " - ", "\t", "  "};
+    const size_t clock = find_clock(line).begin;
+    size_t pos = 0;
+
+    for (size_t i = 0; i < sizeof(gaps) / sizeof(gaps[0]); i++) {
+        pos = assay_ascii_find(line, 0, gaps[i]);
+        if (pos < clock) {
+            *end_out = pos + strlen(gaps[i]);
+            return pos;
+        }
+    }
+    pos = assay_ascii_until(line, 0, " ");
+    while (pos < clock && !is_digit(char_at(line, pos + 1))) {
+        pos = assay_ascii_until(line, pos + 1, " ");
+    }
+    *end_out = pos;
+    return pos < clock ? pos : 0;
+}
+
+static bool read_name_time(struct assay_bytes line, struct fmt_turn_head *head)
+{
+    size_t end = 0;
+
+    if (line.len > NAME_LEN_MAX + STAMP_LEN_MAX) {
+        return false;
+    }
+    const size_t gap = find_gap(line, &end);
+
+    head->name = part(line, 0, gap - (assay_ascii_at(line, gap - 1) == ','));
+    head->stamp = part(line, end, line.len);
+    head->is_of_chat = assay_ascii_has(line, gap, " — ") &&
+                       !fmt_turn_stamp_is_bare(head->stamp);
+    return is_name(head->name) && is_stamp(head->stamp);
+}
+
+static bool read_name_above(struct assay_bytes line, struct assay_bytes *rest,
+                            struct fmt_turn_head *head)
+{
+    struct assay_bytes after = *rest;
+
+    if (!is_name(line)) {
+        return false;
+    }
+    head->name = line;
+    head->stamp = fmt_chars_trimmed(assay_ascii_line(&after));
+    if (!is_stamp(head->stamp) ||
+        count_chars(head->stamp, is_letter) > 2 * HALF_LEN_MAX) {
+        return false;
+    }
+    *rest = after;
+    return true;
+}
+
+bool fmt_turn_head_read(enum fmt_turn_form form, struct assay_bytes line,
+                        struct assay_bytes *rest,
+                        struct fmt_turn_head *head_out)
+{
+    *head_out = (struct fmt_turn_head){.is_of_chat = false};
+    line = fmt_chars_trimmed(line);
+    switch (form) {
+    case FMT_TURN_NAME_BRACKETS:
+        return read_name_brackets(line, head_out);
+    case FMT_TURN_BRACKETS_NAME:
+        return read_brackets_name(line, head_out);
+    case FMT_TURN_TIME_NAME:
+        return read_time_name(line, head_out);
+    case FMT_TURN_NAME_TIME:
+        return read_name_time(line, head_out);
+    case FMT_TURN_NAME_ABOVE:
+        return read_name_above(line, rest, head_out);
+    case FMT_TURN_MARKED_NAME:
+        head_out->is_of_chat = true;
+        return assay_ascii_has(line, 0, "> ") &&
+               fmt_turn_label_read(part(line, 2, line.len), head_out) &&
+               head_out->words.len == 0;
+    case FMT_TURN_TIME:
+        head_out->stamp = line;
+        return is_stamp(line) && fmt_turn_stamp_is_bare(line);
+    case FMT_TURN_NAME:
+        return fmt_turn_label_read(line, head_out) &&
+               is_proper_name(head_out->name);
+    case FMT_TURN_FORM_COUNT:
+        break;
+    }
+    return false;
+}
