@@ -205,9 +205,7 @@ struct assay_id store_act_release(struct store_act *act,
         last = write_publish(act, &record);
         act->outcome.has_public = true;
     }
-    for (size_t i = 0; i < plan->records.count; i++) {
-        store_act_retract_edited(act, plan->records.list[i]);
-    }
+    store_act_retract_edited(act, &plan->records);
     act->outcome.released_count += plan->records.count;
     return last;
 }

@@ -220,7 +220,8 @@ bool store_act_draft_source(struct store_act *act,
     return true;
 }
 
-void store_act_retract_edited(struct store_act *act, uint64_t lsn)
+static void retract_edited(struct store_act *act, uint64_t lsn,
+                           const struct store_lsn_set *released)
 {
     struct store_target trace;
     struct store_target old;
@@ -242,9 +243,19 @@ void store_act_retract_edited(struct store_act *act, uint64_t lsn)
                          STORE_REFUSAL_NOT_THE_AUTHOR, &id);
     retract(act, &id);
     while (next_trace(act, &id, &claim, &cursor, &trace)) {
-        if (!trace.item.is_waiting && store_act_may_retract(act, &trace.item)) {
+        if (!trace.item.is_waiting &&
+            !store_lsn_set_has(released, trace.row.lsn) &&
+            store_act_may_retract(act, &trace.item)) {
             retract(act, &trace.item.id);
         }
+    }
+}
+
+void store_act_retract_edited(struct store_act *act,
+                              const struct store_lsn_set *released)
+{
+    for (size_t i = 0; i < released->count; i++) {
+        retract_edited(act, released->list[i], released);
     }
 }
 

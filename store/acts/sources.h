@@ -7,6 +7,7 @@
 #ifndef ASSAY_STORE_ACTS_SOURCES_H
 #define ASSAY_STORE_ACTS_SOURCES_H
 
+#include "../lsn_set.h"
 #include "planner.h"
 
 /* The team's newest version of a source, be it a draft or not. It is the source
@@ -19,8 +20,9 @@ struct assay_id store_act_newest_source(struct store_act *act,
 bool store_act_draft_source(struct store_act *act,
                             const struct store_source_edit *edit);
 
-/* Withdraws the published source of which a record that has just gone out is
- * the next version, if it is one. */
-void store_act_retract_edited(struct store_act *act, uint64_t lsn);
+/* Retracts the published sources whose next versions were just released, with
+ * their earlier traces. */
+void store_act_retract_edited(struct store_act *act,
+                              const struct store_lsn_set *released);
 
 #endif

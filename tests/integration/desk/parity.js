@@ -30,16 +30,18 @@ const believed = new Set();
 const add = (counts, name) => counts.set(name, (counts.get(name) ?? 0) + 1);
 
 /** The name of a difference that the writers are meant to have. */
-function knownDifference(act, { library, client, command }) {
+function knownDifference(act, { library, client, command }, history) {
+  const isSameAtCommandLine = !differenceOf({ library, client: library, command }, history);
+
   if (act.member.role !== "editor" && !library.code &&
     client.sentence === "Only an editor can take down what is published.") {
     return "the node lets only an editor retract what is published";
   }
-  if (act.flawed && library.code && client.code && command?.status !== 0) {
+  if (act.flawed && library.records.length === 0 && client.code && command?.status !== 0) {
     return "all refuse a wrong id or hour, but a writer finds that or another fault first";
   }
-  if (act.isBlind && library.code && client.code && command?.status !== 0) {
-    return "all refuse to edit another desk's draft, but the client can't even read it";
+  if (act.isBlind && client.code && isSameAtCommandLine) {
+    return "the act names another desk's draft, which the client can't even read";
   }
   return undefined;
 }
@@ -112,7 +114,7 @@ async function step(writers, act, place) {
   results.client = await writers.client(act);
   if (running) results.command = await running;
   const difference = differenceOf(results, history);
-  const known = difference && knownDifference(act, results);
+  const known = difference && knownDifference(act, results, history);
 
   if (history.unread) noting(differences)(`the client can't open a check: ${placeOf(history.unread)}`);
   else if (known) add(tally.known, known);

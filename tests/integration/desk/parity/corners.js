@@ -43,6 +43,15 @@ export const CORNERS = {
     ["edit", "val", { id: 0, from: 1, text: "It is free.", ...corrected, publish: true }],
     ["reword", "wes", { id: 0, text: "It was free." }, "REWORDED"],
   ],
+  "a draft trace of a source goes out with the source's next version": [
+    ["claim", "ann", { text }],
+    ["source", "ann", { id: 0, ...stats }],
+    ["publish", "ann", { id: 0 }],
+    ["edit-source", "ann", { id: 1, title: "Fares" }],
+    ["source", "ann", { id: 0, ...stats, url: "https://stats.example/b" }],
+    ["link", "ann", { id: 1, other: 4, relation: "rests-on" }],
+    ["publish", "ann", { id: 0 }],
+  ],
   "an approval is repeated with an hour": [
     ["claim", "ben", { text }],
     ["verdict", "ben", { id: 0, ...rated }],

@@ -292,7 +292,7 @@ export class History {
   async prepare(name, details) {
     if (["verdict", "approve", "publish", "edit-source"].includes(name)) await this.read(details.id);
     for (const id of [details.cites ?? [], details.source ?? []].flat()) await this.read(id);
-    const isBlind = name.startsWith("edit") && [details.id, details.source]
+    const isBlind = /^(edit|take-down)/.test(name) && [details.id, details.source]
       .map((id) => this.records.get(id))
       .some((it) => it && it.team !== this.member.team && this.isDraft(it));
     return { act: name, member: this.member, flawed: this.flawed, isBlind, ...details };

@@ -179,7 +179,9 @@ async function checkReplaced(plan, old) {
   const behind = old.flatMap((record) => named(record, supersedes));
   const chain = await plan.chain();
   const claims = [chain, ...chain.joined].map((it) => hex(it.claim.record.id));
-  const open = plan.own(await plan.openVerdicts()).map(({ id }) => id);
+  const wordings = await plan.wordings();
+  const open = plan.own(await plan.openVerdicts())
+    .filter((it) => wordings.has(named(it, on)[0])).map(({ id }) => id);
   const wanted = given ?? (open.length > OPEN_MAX ? [] : open);
 
   expect(wanted.every((id) => old.some((it) => it.id === id)));
