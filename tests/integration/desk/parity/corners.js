@@ -47,7 +47,7 @@ export const CORNERS = {
     ["claim", "ann", { text }],
     ["source", "ann", { id: 0, ...stats }],
     ["publish", "ann", { id: 0 }],
-    ["edit-source", "ann", { id: 1, title: "Fares" }],
+    ["edit-source", "ann", { id: 1, ...stats, title: "Fares" }],
     ["source", "ann", { id: 0, ...stats, url: "https://stats.example/b" }],
     ["link", "ann", { id: 1, other: 4, relation: "rests-on" }],
     ["publish", "ann", { id: 0 }],

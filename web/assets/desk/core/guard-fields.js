@@ -14,7 +14,7 @@ import { recordOf } from "./evidence.js";
 import { waits } from "./holding.js";
 import { hex } from "./input.js";
 import { hasOnly, isEqual } from "./planned.js";
-import { endsOf, ownParts } from "./wordings.js";
+import { endsOf, ownParts, sameBranch } from "./wordings.js";
 
 /** @import { SignedRecord } from "../../verify/record.js" */
 /** @import { Fields } from "./drafts.js" */
@@ -179,9 +179,9 @@ async function checkReplaced(plan, old) {
   const behind = old.flatMap((record) => named(record, supersedes));
   const chain = await plan.chain();
   const claims = [chain, ...chain.joined].map((it) => hex(it.claim.record.id));
-  const wordings = await plan.wordings();
+  const branch = sameBranch(chain);
   const open = plan.own(await plan.openVerdicts())
-    .filter((it) => wordings.has(named(it, on)[0])).map(({ id }) => id);
+    .filter((it) => branch.includes(named(it, on)[0])).map(({ id }) => id);
   const wanted = given ?? (open.length > OPEN_MAX ? [] : open);
 
   expect(wanted.every((id) => old.some((it) => it.id === id)));

@@ -35,6 +35,18 @@ export function wordingsOf(claim, links) {
 }
 
 /**
+ * The ids, in hex, of the wordings that end in the same one as a chain's claim.
+ * Two wordings that replace one are two checks.
+ * @type {(chain: Json) => string[]}
+ */
+export function sameBranch(chain) {
+  /** @param {Json} part */
+  const endOf = (part) => part.replaced_by ?? part.claim.record.id;
+  return [chain, ...chain.joined].filter((part) => endOf(part) === endOf(chain))
+    .map((part) => recordOf(part.claim.record).id);
+}
+
+/**
  * The parts of a chain that are about the check itself, the claim first.
  * @type {(chain: Json) => Json[]}
  */
