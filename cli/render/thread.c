@@ -10,6 +10,8 @@
 #include "store/handle.h"
 #include "store/public/cover.h"
 
+#include <inttypes.h>
+
 /* The brackets tell the degrees apart where there is no colour. */
 static const struct {
     const char *label;
@@ -19,6 +21,8 @@ static const struct {
 } looks[] = {
     [SEARCH_DEGREE_HERE] = {"Checked here", "[[", "]]", CLI_WARN},
     [SEARCH_DEGREE_SAME] = {"Same words checked elsewhere", "[", "]", CLI_BOLD},
+    [SEARCH_DEGREE_EARLIER] = {"Earlier check of another speaker", "~", "~",
+                               CLI_PLAIN},
     [SEARCH_DEGREE_RELATED] = {"Perhaps related", "~", "~", CLI_PLAIN},
     [SEARCH_DEGREE_WEAK] = {"A little alike", "", "", CLI_PLAIN},
 };
@@ -70,6 +74,17 @@ static void write_check(struct cli_term *term, const struct search_hit *hit)
     }
 }
 
+static void write_source(struct cli_term *term,
+                         const struct search_claim_mark *mark)
+{
+    struct assay_buffer words = {0};
+
+    search_mark_tell_source(mark, &words);
+    cli_put_text(term, CLI_PLAIN, assay_buffer_bytes(&words), CLI_LINE);
+    cli_end(term);
+    assay_buffer_clear(&words);
+}
+
 static void write_mark(struct writing *writing,
                        const struct search_claim_mark *mark)
 {
@@ -95,7 +110,10 @@ static void write_mark(struct writing *writing,
         write_check(term, hit);
     }
     cli_end(term);
-    write_quoted(term, CLI_DIM, mark->claim_text);
+    write_quoted(term, CLI_DIM, mark->words.text);
+    if (search_degree_is_from_elsewhere(mark->degree)) {
+        write_source(term, mark);
+    }
 }
 
 /* The punctuation behind a mark stays on its line. */
@@ -163,6 +181,27 @@ static void put_field(struct cli_term *term, enum cli_style style,
     }
 }
 
+static void put_flag(struct cli_term *term, bool is_set, const char *words)
+{
+    put_field(term, CLI_WARN, "", assay_bytes_of(is_set ? words : ""));
+}
+
+static void put_origin(struct cli_term *term, const struct fmt_post *post)
+{
+    const struct assay_post_origin *origin = &post->origin;
+
+    put_flag(term, post->is_deleted, "deleted");
+    put_flag(term, origin->is_edited && !post->is_deleted, "edited");
+    put_flag(term, origin->is_forwarded, "forwarded");
+    put_flag(term, origin->is_translated, "translated");
+    if (origin->attachment_count > 0) {
+        cli_dot(term);
+        cli_putf(term, CLI_WARN, "%" PRIu64 " attachment%s left out",
+                 origin->attachment_count,
+                 origin->attachment_count == 1 ? "" : "s");
+    }
+}
+
 static void write_byline(struct writing *writing, const struct fmt_post *post)
 {
     struct cli_term *term = writing->term;
@@ -175,10 +214,8 @@ static void write_byline(struct writing *writing, const struct fmt_post *post)
               post->author.len > 0 ? post->author
                                    : assay_bytes_of("(no name)"));
     put_field(term, CLI_DIM, "", post->time);
-    if (post->is_deleted || post->origin.is_edited) {
-        put_field(term, CLI_WARN, "",
-                  assay_bytes_of(post->is_deleted ? "deleted" : "edited"));
-    }
+    put_field(term, CLI_DIM, "at ", post->moment);
+    put_origin(term, post);
     put_field(term, CLI_DIM, "", post->url);
     put_field(term, CLI_DIM, "reply to ", post->parent);
     cli_end(term);
@@ -240,11 +277,14 @@ static void write_head(struct cli_term *term, const struct fmt_thread *thread)
     put_field(term, CLI_BOLD, "", thread->title);
     cli_end(term);
     if (thread->service != NULL) {
-        cli_putf(term, CLI_PLAIN, "%s, %zu post%s", thread->service,
-                 thread->post_count, thread->post_count == 1 ? "" : "s");
+        cli_putf(term, CLI_PLAIN, "%s, %zu %s%s", thread->service,
+                 thread->post_count, thread->is_transcript ? "turn" : "post",
+                 thread->post_count == 1 ? "" : "s");
     }
     if (thread->missing_count > 0) {
-        cli_putf(term, CLI_WARN, ", %zu more missing", thread->missing_count);
+        cli_putf(term, CLI_WARN, ", %s%zu more missing",
+                 thread->is_missing_more ? "at least " : "",
+                 thread->missing_count);
     }
     cli_end(term);
 }
@@ -258,7 +298,8 @@ static void write_tally(struct cli_term *term, const struct search_marks *marks)
              "the same words as a claim, and %zu perhaps related. The rest was "
              "not checked.",
              tally.counts[SEARCH_DEGREE_HERE], tally.counts[SEARCH_DEGREE_SAME],
-             tally.counts[SEARCH_DEGREE_RELATED]);
+             tally.counts[SEARCH_DEGREE_EARLIER] +
+                 tally.counts[SEARCH_DEGREE_RELATED]);
     cli_end(term);
 }
 

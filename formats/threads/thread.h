@@ -39,6 +39,7 @@ struct fmt_thread {
     struct fmt_post *posts; /* In reading order. */
     size_t post_count;
     size_t missing_count; /* Posts that the file mentions and lacks. */
+    bool is_missing_more; /* That count is only the least. */
     /* A sentence on why it can't be read, or on what is doubtful; or NULL. */
     const char *problem;
     struct system_arena arena; /* Owns all of the above. */

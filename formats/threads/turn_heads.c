@@ -261,6 +261,7 @@ static bool read_columns(struct assay_bytes text, const char *separator,
     if (separator[0] == ',') {
         return head->is_of_chat && is_name(head->name);
     }
+    head->is_of_chat = has_any(head->words, " ");
     return is_name(head->name) && count_chars(head->words, is_letter) > 0 &&
            !has_any(head->words, "\t") && !is_dated(head->stamp);
 }
@@ -325,8 +326,7 @@ static bool read_name_time(struct assay_bytes line, struct fmt_turn_head *head)
 
     head->name = part(line, 0, gap - (assay_ascii_at(line, gap - 1) == ','));
     head->stamp = part(line, end, line.len);
-    head->is_of_chat = assay_ascii_has(line, gap, " — ") &&
-                       !fmt_turn_stamp_is_bare(head->stamp);
+    head->is_of_chat = assay_ascii_has(line, gap, " — ");
     return is_name(head->name) && is_stamp(head->stamp);
 }
 

@@ -180,12 +180,16 @@ static bool has_turns(const struct fmt_turn_survey *survey,
         2 * names->count > count) {
         return false;
     }
-    return counts->of_chat >= 2 ||
-           (counts->of_chat == 1 && counts->leading == 0) ||
-           names->recurring_count > 0 ||
-           (count >= 2 && counts->leading <= 3 &&
-            survey->form != FMT_TURN_NAME_TIME &&
-            (counts->dated == count || survey->form == FMT_TURN_NAME_ABOVE));
+    if (counts->of_chat >= 2 || names->recurring_count > 0) {
+        return true;
+    }
+    /* A short copy begins with its first message. */
+    const bool is_timed_twice =
+        count >= 2 &&
+        (counts->dated == count || survey->form == FMT_TURN_NAME_ABOVE);
+
+    return counts->leading == 0 && counts->spoken == count &&
+           (counts->of_chat == 1 || is_timed_twice);
 }
 
 static bool is_chat(const struct fmt_turn_survey *survey,

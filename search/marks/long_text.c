@@ -104,7 +104,7 @@ enum assay_err search_long_text(struct store_view *view,
                                 const struct search_query *query,
                                 struct search_hits **hits_out)
 {
-    struct fmt_post post = {.text = query->words};
+    struct fmt_post post = {.text = query->words, .layout = query->words};
     const struct fmt_thread thread = {.posts = &post, .post_count = 1};
     struct search_marks marks = {.view = view,
                                  .asker = *asker,

@@ -3,6 +3,7 @@
 
 #include "../query/hits.h"
 #include "protocol/reading/ascii.h"
+#include "store/fact_check/date.h"
 #include "store/fact_check/state.h"
 #include "store/fact_check/wordings.h"
 #include "system/array.h"
@@ -61,7 +62,11 @@ static struct search_marked_claim judge(struct search_marking *marking,
         !has_successor(hit.chain)) {
         judged.is_listed = true;
         judged.is_rated = store_state_is_rated(hit.chain);
-        judged.text = hit.chain->claim.text;
+        judged.words = (struct search_checked_words){
+            hit.chain->claim.text, hit.chain->claim.speaker,
+            hit.chain->claim.said,
+            store_date_in_list(hit.chain,
+                               store_date_of(&hit.chain->item).time_s)};
     }
     for (size_t i = 0; hit.chain != NULL && i < hit.chain->joined_count; i++) {
         const struct store_chain *joined = &hit.chain->joined[i];
@@ -91,7 +96,10 @@ bool search_marking_add(struct search_marking *marking,
         mark.post = marking->post_index;
         mark.claim = claim->record.id;
         mark.is_rated = judged->is_rated;
-        mark.claim_text = judged->text;
+        mark.words = judged->words;
+        if (mark.degree == SEARCH_DEGREE_EARLIER && !mark.is_rated) {
+            mark.degree = SEARCH_DEGREE_RELATED;
+        }
         search_marking_is_ok(
             marking, SYSTEM_ARRAY_PUSH(marks->list, marks->count, &mark));
     }

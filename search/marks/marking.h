@@ -16,7 +16,15 @@ struct search_marked_claim {
     uint64_t lsn;
     bool is_listed;
     bool is_rated;
-    struct assay_bytes text;
+    struct search_checked_words words;
+};
+
+/* Whether a quote has the same sentence around it wherever the thread has it.
+ */
+struct search_sought_quote {
+    uint64_t lsn; /* Of the claim. */
+    const uint8_t *quote;
+    bool is_alike;
 };
 
 struct search_marking {
@@ -25,12 +33,14 @@ struct search_marking {
     struct assay_buffer own_captures; /* Ids of those that are of this file. */
 
     struct search_marked_claim judged[SEARCH_CLAIM_TABLE_SIZE];
+    struct search_sought_quote sought[SEARCH_CLAIM_TABLE_SIZE];
 
     /* The present post. */
     size_t post_index;
     const struct fmt_post *post;
     uint8_t root[ASSAY_HASH_SIZE];
     struct search_sentences sentences;
+    struct fmt_folded folded; /* The part in which a quote was last sought. */
 
     struct search_sentences phrase; /* Those of a claim or a quote. */
 };

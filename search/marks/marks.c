@@ -3,6 +3,7 @@
 
 #include "../index/update.h"
 #include "../query/hits.h"
+#include "formats/text/display.h"
 #include "overlaps.h"
 #include "proposals.h"
 #include "protocol/reading/ascii.h"
@@ -20,6 +21,8 @@
 /* Chains that are kept for the marks that follow. */
 #define HITS_MAX 32
 
+#define DAY_LEN (sizeof("2025-10-09") - 1)
+
 struct work {
     struct search_marking marking;
     struct assay_buffer known; /* The LSNs of those claims. */
@@ -32,7 +35,7 @@ static enum assay_err check_length(struct search_marking *marking)
 
     for (size_t i = 0; i < thread->post_count; i++) {
         const size_t count =
-            search_sentences_count(thread->posts[i].text, left + 1);
+            search_sentences_count(thread->posts[i].layout, left + 1);
 
         if (count > left) {
             return ASSAY_E_LIMIT;
@@ -101,9 +104,9 @@ static void mark_post(struct work *work, size_t index)
 
     marking->post_index = index;
     marking->post = &marking->marks->thread->posts[index];
-    if (!search_marking_is_ok(
-            marking,
-            search_sentences_split(&marking->sentences, marking->post->text)) ||
+    if (!search_marking_is_ok(marking,
+                              search_sentences_split(&marking->sentences,
+                                                     marking->post->layout)) ||
         marking->sentences.count == 0) {
         return;
     }
@@ -125,6 +128,7 @@ static void mark_posts(struct search_index *index, void *context)
     struct search_marks *marks = work->marking.marks;
 
     marks->count = 0;
+    memset(work->marking.sought, 0, sizeof(work->marking.sought));
     memset(work->marking.judged, 0, sizeof(work->marking.judged));
     search_filter_begin(&work->marking.filter, index);
     if (!marks->is_file_only) {
@@ -170,6 +174,7 @@ enum assay_err search_marks_find(struct search_marks *marks)
     assay_buffer_clear(&work.known);
     search_sentences_clear(&work.marking.sentences);
     search_sentences_clear(&work.marking.phrase);
+    fmt_folded_clear(&work.marking.folded);
     return err;
 }
 
@@ -248,8 +253,28 @@ enum assay_err search_marks_hit(const struct search_marks *marks,
 
 const char *search_degree_name(enum search_degree degree)
 {
-    static const char *const names[] = {"here", "same", "related", "related",
-                                        NULL};
+    static const char *const names[] = {"here",    "same",    "related",
+                                        "related", "related", NULL};
 
     return names[degree];
+}
+
+void search_mark_tell_source(const struct search_claim_mark *mark,
+                             struct assay_buffer *out)
+{
+    const struct search_checked_words *words = &mark->words;
+    char checked[FMT_TIME_MAX] = "";
+
+    assay_buffer_add(out, assay_bytes_of(words->speaker.len > 0
+                                             ? "Said by "
+                                             : "Speaker not recorded"));
+    assay_buffer_add(out, words->speaker);
+    assay_buffer_add(out, assay_bytes_of(words->said.len > 0 ? ", " : ""));
+    assay_buffer_add(out, assay_ascii_slice(words->said, 0, DAY_LEN));
+    if (fmt_time_rfc3339(words->checked_s, checked)) {
+        assay_buffer_add(
+            out, assay_bytes_of(mark->is_rated ? "; checked " : "; listed "));
+        assay_buffer_add(
+            out, assay_ascii_slice(assay_bytes_of(checked), 0, DAY_LEN));
+    }
 }

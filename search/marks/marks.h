@@ -21,9 +21,18 @@
 enum search_degree {
     SEARCH_DEGREE_HERE,    /* A desk has quoted these words from this place. */
     SEARCH_DEGREE_SAME,    /* The same words, checked elsewhere. */
+    SEARCH_DEGREE_EARLIER, /* The same words, checked as another person's. */
     SEARCH_DEGREE_RELATED, /* Perhaps related. */
     SEARCH_DEGREE_WEAK,    /* The same, but only a little alike. */
     SEARCH_DEGREE_NONE
+};
+
+/* Whose words a claim has, and when. The texts are lent by the view. */
+struct search_checked_words {
+    struct assay_bytes text;
+    struct assay_bytes speaker;
+    struct assay_bytes said;
+    uint64_t checked_s;
 };
 
 struct search_claim_mark {
@@ -33,7 +42,7 @@ struct search_claim_mark {
     bool is_rated; /* The claim, or its parts. */
     float score;   /* Of a related claim. */
     struct assay_id claim;
-    struct assay_bytes claim_text; /* Lent by the view. */
+    struct search_checked_words words;
 };
 
 struct search_marks {
@@ -89,6 +98,16 @@ static inline bool search_degree_shows_rating(enum search_degree degree)
 {
     return degree <= SEARCH_DEGREE_SAME;
 }
+
+/* Whether a mark has to say whose words were checked, and when. */
+static inline bool search_degree_is_from_elsewhere(enum search_degree degree)
+{
+    return degree == SEARCH_DEGREE_SAME || degree == SEARCH_DEGREE_EARLIER;
+}
+
+/* Adds that in English: "Said by Ann Lee, 2012-03-01; checked 2012-03-05". */
+void search_mark_tell_source(const struct search_claim_mark *mark,
+                             struct assay_buffer *out);
 
 /* "here", "same" or "related"; NULL for none. Static and stable. */
 const char *search_degree_name(enum search_degree degree);

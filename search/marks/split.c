@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "split.h"
 
-#include "../words/terms.h"
+#include "../words/words.h"
 #include "protocol/key.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
@@ -9,8 +9,10 @@
 
 #include <unictype.h>
 
-/* A line of so many bytes may have been wrapped. */
-#define WRAPPED_MIN 40
+/* Lines without any full stop, such as automatic captions, are taken in pieces
+ * if they have so many bytes together. A piece has at least the second. */
+#define UNPUNCTUATED_MAX 300
+#define PIECE_MIN 40
 
 /* "Gen." and shorter words may be abbreviations. */
 #define ABBREVIATION_MAX 4
@@ -37,29 +39,21 @@ static struct assay_bytes run_before(struct assay_bytes text, size_t end)
     return assay_ascii_slice(text, begin, end);
 }
 
-static bool begins_with_common_word(struct assay_bytes text)
+/* Whether the white space at pos ends a paragraph, or the text. */
+static bool is_paragraph_end(struct assay_bytes text, size_t pos)
 {
-    struct search_word word = {.end = 0};
+    const size_t end = assay_ascii_skip_space(text, pos);
+    const struct assay_bytes gap = assay_ascii_slice(text, pos, end);
+    const size_t line_end = assay_ascii_until(gap, 0, "\n");
 
-    return uc_is_lower(char_at(text, 0)) && search_word_next(text, &word) &&
-           search_terms_skip(&word);
+    return end == text.len || assay_ascii_until(gap, 0, "\f") < gap.len ||
+           assay_ascii_until(gap, line_end + 1, "\n") < gap.len;
 }
 
-/* Whether the sentence goes on behind the line feed at pos. */
-static bool is_wrapped(struct assay_bytes text, size_t pos)
+static bool is_small_word_at(struct assay_bytes text, size_t pos)
 {
-    const struct assay_bytes last = run_before(text, pos);
-    const struct assay_bytes next = assay_ascii_slice(text, pos + 1, text.len);
-    const int sign = assay_ascii_at(text, pos - 1);
-
-    if (sign == ',' || begins_with_common_word(next)) {
-        return true;
-    }
-    if (assay_ascii_is_letter(sign) && begins_with_common_word(last)) {
-        return true;
-    }
-    return pos >= WRAPPED_MIN && uc_is_lower(char_at(next, 0)) &&
-           !assay_ascii_has(next, 0, "http");
+    return uc_is_lower(char_at(text, pos)) &&
+           !assay_ascii_has(text, pos, "http");
 }
 
 /* An initial, or a title that always has a name behind it. */
@@ -124,8 +118,11 @@ static size_t skip_closing_signs(struct assay_bytes text, size_t pos)
             pos += footnote_len(text, pos);
             continue;
         }
-        if (!is_stop(code) && code != ')' && code != '*' &&
-            !uc_is_property_quotation_mark(code)) {
+        const bool is_closing =
+            uc_is_property_quotation_mark(code) &&
+            !uc_is_general_category(code, UC_OPEN_PUNCTUATION);
+
+        if (!is_stop(code) && code != ')' && code != '*' && !is_closing) {
             return pos;
         }
         (void)assay_text_next(text, &pos);
@@ -135,50 +132,126 @@ static size_t skip_closing_signs(struct assay_bytes text, size_t pos)
 /* Whether a sentence ends at pos, behind a full stop and its closing signs. */
 static bool ends_at(struct assay_bytes text, size_t pos)
 {
-    if (!assay_ascii_is_space(assay_ascii_at(text, pos))) {
-        return pos == text.len;
+    const size_t next = assay_ascii_skip_space(text, pos);
+
+    if (is_paragraph_end(text, pos) || fmt_is_unspaced(char_at(text, next))) {
+        return true;
+    }
+    if (next == pos) {
+        return false;
     }
     const struct assay_bytes run = run_before(text, pos);
-    const uint32_t next = char_at(text, pos + 1);
 
-    if (uc_is_lower(next) && !assay_ascii_has(text, pos + 1, "http")) {
-        /* Not behind "U.S.", "so..." or a quotation. */
+    /* Not behind "U.S.", "so..." or a quotation. */
+    if (is_small_word_at(text, next)) {
         return assay_ascii_until(run, 0, ".!?") == run.len - 1;
     }
-    return text.data[pos] == '\n' || !is_abbreviation(run);
+    return !is_abbreviation(run);
+}
+
+/* Whether a sentence ends at the white space at pos without a full stop. A dash
+ * begins an item only in a list: wrapping can put any dash first in its line.
+ */
+static bool is_edge(struct assay_bytes text, size_t pos, bool is_in_list)
+{
+    const size_t next = assay_ascii_skip_space(text, pos);
+    const int last = assay_ascii_at(text, pos - 1);
+
+    if (next == text.len) {
+        return true;
+    }
+    if (is_paragraph_end(text, pos)) {
+        return last != ',' && !is_small_word_at(text, next);
+    }
+    return (is_in_list || last == ':') &&
+           assay_ascii_until(assay_ascii_slice(text, 0, next), pos, "\n") <
+               next &&
+           bullet_len(assay_ascii_slice(text, next, text.len)) > 0;
+}
+
+struct end {
+    size_t pos;
+    enum search_ending ending;
+};
+
+static enum search_ending ending_of_stop(struct assay_bytes text, size_t stop,
+                                         size_t end)
+{
+    if (char_at(text, stop) == 0x2026 || assay_ascii_has(text, stop, "..")) {
+        return SEARCH_ENDING_ELLIPSIS;
+    }
+    if (text.data[stop] != '.' || is_paragraph_end(text, end)) {
+        return SEARCH_ENDING_SURE;
+    }
+    const struct assay_bytes run = run_before(text, end);
+
+    return run.len <= ABBREVIATION_MAX && !uc_is_lower(char_at(run, 0))
+               ? SEARCH_ENDING_LIKELY
+               : SEARCH_ENDING_SURE;
+}
+
+static struct end end_without_stop(struct assay_bytes text, struct end end)
+{
+    const size_t line_end = assay_ascii_until(
+        assay_ascii_slice(text, 0, end.pos), PIECE_MIN, "\n\f");
+
+    if (end.pos <= UNPUNCTUATED_MAX || line_end == end.pos) {
+        return end;
+    }
+    return (struct end){line_end, SEARCH_ENDING_CUT};
 }
 
 /* Finds the end of the sentence with which a text begins. */
-static size_t find_end(struct assay_bytes text, bool *may_go_on_out)
+static struct end find_end(struct assay_bytes text, bool is_in_list)
 {
-    *may_go_on_out = true;
     for (size_t pos = bullet_len(text); pos < text.len;) {
         const size_t at = pos;
         const uint32_t code = assay_text_next(text, &pos);
 
-        if ((code == '\n' && !is_wrapped(text, at)) ||
-            (at > SENTENCE_MAX && assay_ascii_is_space((int)code))) {
-            return at;
-        }
-        if (!is_stop(code)) {
-            continue;
-        }
-        pos = skip_closing_signs(text, pos);
-        if (code >= WIDE_STOPS_FROM) {
-            *may_go_on_out = false;
-            return pos;
-        }
-        if (ends_at(text, pos)) {
-            const struct assay_bytes run = run_before(text, pos);
-
-            *may_go_on_out =
-                code == 0x2026 || assay_ascii_has(text, at, "..") ||
-                (code == '.' && assay_ascii_at(text, pos) == ' ' &&
-                 run.len <= ABBREVIATION_MAX && !uc_is_lower(char_at(run, 0)));
-            return pos;
+        if (assay_ascii_is_space((int)code)) {
+            if (is_edge(text, at, is_in_list)) {
+                return end_without_stop(text,
+                                        (struct end){at, SEARCH_ENDING_LIKELY});
+            }
+            if (at > SENTENCE_MAX) {
+                return end_without_stop(text,
+                                        (struct end){at, SEARCH_ENDING_CUT});
+            }
+            pos = assay_ascii_skip_space(text, at);
+        } else if (is_stop(code)) {
+            pos = skip_closing_signs(text, pos);
+            if (code >= WIDE_STOPS_FROM || ends_at(text, pos)) {
+                return (struct end){pos, ending_of_stop(text, at, pos)};
+            }
         }
     }
-    return text.len;
+    return end_without_stop(text, (struct end){text.len, SEARCH_ENDING_LIKELY});
+}
+
+/* Goes through a text. Begin with zeros and the text. */
+struct splitter {
+    struct assay_bytes text;
+    struct fmt_range range; /* Of the present sentence. */
+    enum search_ending ending;
+    bool is_in_list;
+};
+
+static bool next_sentence(struct splitter *splitter)
+{
+    const struct assay_bytes text = splitter->text;
+    const size_t begin = assay_ascii_skip_space(text, splitter->range.end);
+    const struct assay_bytes rest = assay_ascii_slice(text, begin, text.len);
+
+    if (is_paragraph_end(text, splitter->range.end)) {
+        splitter->is_in_list = false;
+    }
+    splitter->is_in_list |=
+        bullet_len(rest) > 0 && splitter->ending != SEARCH_ENDING_CUT;
+    const struct end end = find_end(rest, splitter->is_in_list);
+
+    splitter->range = (struct fmt_range){begin, begin + end.pos};
+    splitter->ending = end.ending;
+    return rest.len > 0;
 }
 
 /* Whether a sign at either end of a sentence leaves its sense alone. */
@@ -202,7 +275,8 @@ static struct assay_bytes without_frame(struct assay_bytes text)
     size_t pos = begin;
 
     while (assay_ascii_at(text, pos) == '@') {
-        pos = assay_ascii_skip_space(text, assay_ascii_until(text, pos, " \n"));
+        pos =
+            assay_ascii_skip_space(text, assay_ascii_until(text, pos, " \n\f"));
     }
     /* In "@ann took the money", the name is a part of the sentence. */
     if (pos < text.len && !uc_is_lower(char_at(text, pos))) {
@@ -252,30 +326,44 @@ static bool is_introduced(const struct search_sentences *sentences,
            (last->is_introduced && is_item);
 }
 
+/* A line may have been wrapped before the closing mark. */
+static bool has_quote_mark(struct assay_bytes text, struct fmt_range range)
+{
+    const size_t next = assay_ascii_skip_space(text, range.end);
+    size_t last = range.end - 1;
+
+    while (last > range.begin && (text.data[last] & 0xc0U) == 0x80) {
+        last--;
+    }
+    return uc_is_property_quotation_mark(char_at(text, range.begin)) ||
+           uc_is_property_quotation_mark(char_at(text, last)) ||
+           uc_is_general_category(char_at(text, next), UC_CLOSE_PUNCTUATION);
+}
+
 enum assay_err search_sentences_split(struct search_sentences *sentences,
                                       struct assay_bytes text)
 {
+    struct splitter splitter = {.text = text};
     enum assay_err err = ASSAY_OK;
-    size_t pos = assay_ascii_skip_space(text, 0);
 
     sentences->count = 0;
-    while (err == ASSAY_OK && pos < text.len) {
-        struct search_sentence sentence = {.range.begin = pos};
-        struct assay_bytes words = assay_ascii_slice(text, pos, text.len);
+    while (err == ASSAY_OK && next_sentence(&splitter)) {
+        const struct fmt_range range = splitter.range;
+        struct search_sentence sentence = {
+            .range = range,
+            .ending = splitter.ending,
+            .is_introduced = is_introduced(sentences, text, range.begin),
+            .has_quote_mark = has_quote_mark(text, range),
+            .ends_paragraph = is_paragraph_end(text, range.end)};
 
-        words.len = find_end(words, &sentence.may_go_on);
-        sentence.is_introduced = is_introduced(sentences, text, pos);
-        sentence.is_in_quotes =
-            uc_is_property_quotation_mark(char_at(text, pos));
-        fmt_fold(&sentences->folded, without_frame(words));
-        sentence.range.end = pos + words.len;
+        fmt_fold(&sentences->folded, without_frame(assay_ascii_slice(
+                                         text, range.begin, range.end)));
         sentence.key = key_of(assay_buffer_bytes(&sentences->folded.text));
         err = assay_buffer_err(&sentences->folded.text);
         if (err == ASSAY_OK) {
             err =
                 SYSTEM_ARRAY_PUSH(sentences->list, sentences->count, &sentence);
         }
-        pos = assay_ascii_skip_space(text, sentence.range.end);
     }
     return err;
 }
@@ -289,12 +377,11 @@ void search_sentences_clear(struct search_sentences *sentences)
 
 size_t search_sentences_count(struct assay_bytes text, size_t max)
 {
+    struct splitter splitter = {.text = text};
     size_t count = 0;
-    bool may_go_on = false;
 
-    for (text = assay_ascii_trim(text); text.len > 0 && count < max; count++) {
-        text = assay_ascii_trim(
-            assay_ascii_slice(text, find_end(text, &may_go_on), text.len));
+    while (count < max && next_sentence(&splitter)) {
+        count++;
     }
     return count;
 }

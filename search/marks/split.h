@@ -2,6 +2,10 @@
 /*
  * split.h - the sentences of a text.
  *
+ * A sentence ends at its punctuation, or with its paragraph or list item. A
+ * mere line break is a space, so wrapping a text doesn't change its sentences.
+ * A form feed or an empty line ends a paragraph (fmt_post's layout).
+ *
  * Unicode's rules (UAX 29) don't fit: they end a sentence at each line end, and
  * none before a small letter. Wrapped text and chats need the opposite.
  */
@@ -10,15 +14,23 @@
 
 #include "formats/quote/fold.h"
 
+enum search_ending {
+    SEARCH_ENDING_SURE,
+    SEARCH_ENDING_LIKELY,   /* No full stop, or only that of a short word. */
+    SEARCH_ENDING_ELLIPSIS, /* The next sentence may complete it. */
+    SEARCH_ENDING_CUT       /* None: it is a piece of a long run of words. */
+};
+
 struct search_sentence {
     struct fmt_range range;
     /* A hash of its words and inner signs. Capitals, spaces, a last full stop
      * and what only frames it, such as a bullet or a link, don't count. A
      * question mark or an ellipsis does. */
     uint64_t key;
-    bool may_go_on;     /* It has no full stop, or only that of a short word. */
-    bool is_introduced; /* It follows a colon, or is in a list that does. */
-    bool is_in_quotes;
+    enum search_ending ending;
+    bool is_introduced;  /* It follows a colon, or is in a list that does. */
+    bool has_quote_mark; /* At its beginning or end. */
+    bool ends_paragraph;
 };
 
 /* Begin with zeros. */

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "verbatim.h"
 
-#include "../similar/sentence.h"
+#include "../words/words.h"
+#include "elsewhere.h"
+#include "formats/quote/cut.h"
+#include "formats/quote/matches.h"
 #include "formats/quote/signed_words.h"
 #include "formats/url/posts.h"
 #include "protocol/reading/ascii.h"
-#include "protocol/rules/quote.h"
 #include "store/handle.h"
 #include "surroundings.h"
 #include "system/array.h"
@@ -14,11 +16,9 @@
  * in another place. */
 #define WORDS_MIN 7
 
-/* Of one quote in one look; each searches the rest of the text again. */
-#define OCCURRENCES_MAX 8
-
 /* A place of a claim, with its saved copy if the asker gets that. */
 struct origin {
+    uint64_t lsn;
     const struct assay_claim *claim;
     const struct assay_place *place;
     struct assay_text_quote quote;
@@ -27,11 +27,13 @@ struct origin {
 };
 
 static struct origin origin_of(struct search_marking *marking,
-                               const struct assay_claim *claim,
+                               const struct search_candidate *candidate,
                                const struct assay_place *place)
 {
-    struct origin origin = {
-        .claim = claim, .place = place, .quote = fmt_signed_words(place)};
+    struct origin origin = {.lsn = candidate->row.lsn,
+                            .claim = &candidate->claim,
+                            .place = place,
+                            .quote = fmt_signed_words(place)};
     struct store_row row;
 
     if (place->has_capture &&
@@ -86,13 +88,6 @@ static bool is_of_this_file(const struct search_marking *marking,
                                &place->capture);
 }
 
-static bool may_be_speaker(const struct search_marking *marking,
-                           const struct assay_claim *claim)
-{
-    return marking->post->author.len == 0 ||
-           search_words_equal(marking->post->author, claim->speaker);
-}
-
 /* Whether a place is the present post. Another person may post the same text.
  */
 static bool is_here(const struct search_marking *marking,
@@ -115,8 +110,8 @@ static bool is_here(const struct search_marking *marking,
         is_same_address(url, thread_url) ||
         is_same_address(origin->capture.url, thread_url)) {
         /* A link to the whole thread does not say which post is meant. */
-        return origin->quote.rule != 0 ||
-               may_be_speaker(marking, origin->claim);
+        return origin->quote.rule != 0 || post->author.len == 0 ||
+               search_words_equal(post->author, origin->claim->speaker);
     }
     const bool is_at_other_address =
         url.len > 0 && thread_url.len + post->url.len > 0;
@@ -124,35 +119,6 @@ static bool is_here(const struct search_marking *marking,
 
     return !is_at_other_address && is_more_than_quote &&
            has_same_text(marking, origin);
-}
-
-static bool has_negation(struct search_marking *marking,
-                         struct assay_bytes lang, struct assay_bytes text)
-{
-    struct assay_buffer tokens = {0};
-    bool has = false;
-
-    search_sentence_read(&marking->filter.index->stemmers, lang, text, SIZE_MAX,
-                         &tokens);
-    const struct search_token *list = system_array_items(&tokens);
-
-    for (size_t i = 0; i < tokens.len / sizeof(*list); i++) {
-        has |= list[i].kind == SEARCH_DIFFERS_NEGATION;
-    }
-    search_marking_is_ok(marking, assay_buffer_err(&tokens));
-    assay_buffer_clear(&tokens);
-    return has;
-}
-
-/* As with "Myth:" in the line above, or "It is false that U.S." before a name.
- */
-static bool is_denied_before(struct search_marking *marking,
-                             struct assay_bytes lang, size_t sentence)
-{
-    return sentence > 0 && marking->sentences.list[sentence - 1].may_go_on &&
-           has_negation(
-               marking, lang,
-               search_marking_text(marking, sentence - 1, sentence - 1));
 }
 
 static bool has_phrase_from(const struct search_marking *marking, size_t first)
@@ -166,76 +132,117 @@ static bool has_phrase_from(const struct search_marking *marking, size_t first)
     return has;
 }
 
-/* As in: "The bridge fell." Lind falsely claimed. */
-static bool is_reported(const struct search_marking *marking, size_t first)
-{
-    const struct search_sentence *list = marking->sentences.list;
-    const size_t end = list[first + marking->phrase.count - 1].range.end;
-
-    return list[first].is_in_quotes && !marking->phrase.list[0].is_in_quotes &&
-           assay_ascii_at(marking->post->text, end) == ' ';
-}
-
 /* Finds words as whole sentences of the post, among which is a given one. */
 static bool find_sentences(struct search_marking *marking,
-                           struct assay_bytes lang, struct assay_bytes words,
-                           size_t sentence, struct fmt_range *range_out)
+                           const struct assay_claim *claim,
+                           struct assay_bytes words, size_t sentence,
+                           struct search_span *span_out)
 {
-    const struct search_sentence *list = marking->sentences.list;
+    const struct search_sentences *phrase = &marking->phrase;
 
     search_marking_is_ok(marking,
                          search_sentences_split(&marking->phrase, words));
-    for (size_t i = 0; i < marking->phrase.count && i <= sentence; i++) {
-        const size_t first = sentence - i;
+    for (size_t i = 0; i < phrase->count && i <= sentence; i++) {
+        const bool has_own_marks =
+            phrase->list[0].has_quote_mark ||
+            phrase->list[phrase->count - 1].has_quote_mark;
 
-        if (has_phrase_from(marking, first) && !is_reported(marking, first) &&
-            !is_denied_before(marking, lang, first)) {
-            range_out->begin = list[first].range.begin;
-            range_out->end = list[first + marking->phrase.count - 1].range.end;
+        *span_out = (struct search_span){sentence - i,
+                                         sentence - i + phrase->count - 1};
+        if (has_phrase_from(marking, span_out->first) &&
+            search_elsewhere_is_bounded(marking, claim, *span_out,
+                                        has_own_marks)) {
             return true;
         }
     }
     return false;
 }
 
-/* "I" and "we" mean somebody else in another person's post. */
-static bool is_of_other_speaker(const struct search_marking *marking,
-                                const struct assay_claim *claim,
-                                struct assay_bytes words)
+static struct search_claim_mark
+mark_of_span(const struct search_marking *marking,
+             const struct assay_claim *claim, struct search_span span)
 {
-    struct search_word word = {.end = 0};
+    const struct search_sentence *list = marking->sentences.list;
 
-    while (!may_be_speaker(marking, claim) && search_word_next(words, &word)) {
-        if (search_word_is_in(
-                &word, " i my we our ich mein meine wir je nous yo mi ")) {
-            return true;
+    return (struct search_claim_mark){
+        .range = {list[span.first].range.begin, list[span.last].range.end},
+        .degree = search_elsewhere_degree(marking, claim, span)};
+}
+
+/* Finds a signed quote in a part of a post. The words around it may be missing
+ * in a transcript, whose file has the speakers' names between the turns. */
+static struct fmt_matches find_quote(struct search_marking *marking,
+                                     struct assay_bytes text,
+                                     const struct assay_place *place)
+{
+    const struct assay_text_quote quote = fmt_signed_words(place);
+    struct assay_place sought = {
+        .exact = quote.exact, .prefix = quote.prefix, .suffix = quote.suffix};
+    struct fmt_folded *folded = &marking->folded;
+    struct fmt_matches matches = {.count = 0};
+
+    if (folded->original.data != text.data ||
+        folded->original.len != text.len) {
+        fmt_fold(folded, text);
+    }
+    search_marking_is_ok(marking, fmt_matches_find(folded, &sought, &matches));
+    if (matches.count == 0 && marking->marks->thread->is_transcript &&
+        is_of_this_file(marking, place)) {
+        sought = (struct assay_place){.exact = quote.exact};
+        search_marking_is_ok(marking,
+                             fmt_matches_find(folded, &sought, &matches));
+    }
+    if (matches.count > FMT_MATCHES_MAX) {
+        matches.count = FMT_MATCHES_MAX;
+    }
+    return matches;
+}
+
+static bool has_only_this_sentence(struct search_marking *marking,
+                                   const struct assay_place *place,
+                                   uint64_t key)
+{
+    const struct fmt_thread *thread = marking->marks->thread;
+    struct search_sentences sentences = {.count = 0};
+    bool is_alike = true;
+
+    for (size_t i = 0; is_alike && i < thread->post_count; i++) {
+        const struct fmt_post *post = &thread->posts[i];
+        const struct fmt_matches matches =
+            find_quote(marking, post->text, place);
+
+        if (matches.count == 0 || matches.are_cut) {
+            continue;
+        }
+        is_alike = search_marking_is_ok(
+            marking, search_sentences_split(&sentences, post->layout));
+        for (size_t n = 0; is_alike && n < matches.count; n++) {
+            is_alike = search_surroundings_key(&sentences, post->text,
+                                               matches.list[n].exact) == key;
         }
     }
-    return false;
+    search_sentences_clear(&sentences);
+    return is_alike;
 }
 
-/* The degree of whole sentences that were checked in another place. */
-static enum search_degree degree_elsewhere(const struct search_marking *marking,
-                                           const struct assay_claim *claim,
-                                           struct fmt_range range)
+/* A copy of a chat's message doesn't say which message it was. That doesn't
+ * matter if the file has these words in no other sentence. */
+static bool is_only_sentence(struct search_marking *marking,
+                             const struct origin *origin, uint64_t key)
 {
-    const struct search_sentences *sentences = &marking->sentences;
-    const struct assay_bytes words =
-        assay_ascii_slice(marking->post->text, range.begin, range.end);
+    struct search_sought_quote *sought =
+        SEARCH_CLAIM_ENTRY(marking->sought, origin->lsn);
 
-    if (sentences->list[search_sentences_at(sentences, range.begin)]
-            .is_introduced ||
-        is_of_other_speaker(marking, claim, words)) {
-        return SEARCH_DEGREE_RELATED;
+    if (origin->is_post || !is_of_this_file(marking, origin->place)) {
+        return false;
     }
-    return SEARCH_DEGREE_SAME;
-}
-
-static uint64_t saved_key(const struct search_marking *marking,
-                          const struct origin *origin)
-{
-    return search_surroundings_saved(store_view_ledger(marking->marks->view),
-                                     &origin->capture, origin->place);
+    if (sought->lsn != origin->lsn ||
+        sought->quote != origin->quote.exact.data) {
+        *sought = (struct search_sought_quote){
+            origin->lsn, origin->quote.exact.data,
+            has_only_this_sentence(marking, origin->place, key)};
+    }
+    return sought->is_alike;
 }
 
 /* The degree of a signed quote that was found in a range of the post. */
@@ -243,25 +250,34 @@ static enum search_degree degree_of_quote(struct search_marking *marking,
                                           const struct origin *origin,
                                           struct fmt_range quote)
 {
-    const struct assay_bytes text = marking->post->text;
-    const struct fmt_range whole =
-        search_sentences_around(&marking->sentences, quote);
+    const struct search_sentences *sentences = &marking->sentences;
+    const struct search_span span = {
+        search_sentences_at(sentences, quote.begin),
+        search_sentences_at(sentences, quote.end - 1)};
+    const uint64_t key =
+        search_surroundings_key(sentences, marking->post->text, quote);
     const bool is_this_place = is_here(marking, origin);
+    const bool is_this_text = has_same_text(marking, origin);
 
+    if (is_this_place &&
+        (is_this_text || is_only_sentence(marking, origin, key))) {
+        return SEARCH_DEGREE_HERE;
+    }
     if (!is_this_place &&
-        !stands_alone(assay_ascii_slice(text, whole.begin, whole.end))) {
+        !stands_alone(search_marking_text(marking, span.first, span.last))) {
         return SEARCH_DEGREE_NONE;
     }
-    if (!has_same_text(marking, origin) &&
-        (is_denied_before(
-             marking, origin->claim->lang,
-             search_sentences_at(&marking->sentences, quote.begin)) ||
-         search_surroundings_key(text, whole, quote) !=
-             saved_key(marking, origin))) {
+    const bool is_part = quote.begin > sentences->list[span.first].range.begin;
+
+    if (!search_elsewhere_is_bounded(marking, origin->claim, span, is_part) ||
+        !(is_this_text || search_surroundings_are_saved(
+                              store_view_ledger(marking->marks->view),
+                              &origin->capture, origin->place, key))) {
         return is_this_place ? SEARCH_DEGREE_RELATED : SEARCH_DEGREE_NONE;
     }
-    return is_this_place ? SEARCH_DEGREE_HERE
-                         : degree_elsewhere(marking, origin->claim, whole);
+    return is_this_place
+               ? SEARCH_DEGREE_HERE
+               : search_elsewhere_degree(marking, origin->claim, span);
 }
 
 /* Looks for a signed quote that touches a range of the post. */
@@ -269,31 +285,31 @@ static void mark_quote(struct search_marking *marking,
                        const struct search_candidate *candidate,
                        const struct assay_place *place, struct fmt_range near)
 {
+    const struct assay_bytes text = marking->post->text;
     const struct assay_text_quote quote = fmt_signed_words(place);
-    const struct assay_place sought = {
-        .exact = quote.exact, .prefix = quote.prefix, .suffix = quote.suffix};
-    const size_t reach = quote.prefix.len + quote.exact.len + quote.suffix.len;
-    size_t pos = near.begin > reach ? near.begin - reach : 0;
 
-    for (size_t i = 0; i < OCCURRENCES_MAX; i++) {
-        const struct assay_quote_result found = assay_quote_find(
-            assay_ascii_slice(marking->post->text, pos, near.end + reach),
-            &sought, false);
+    if (quote.exact.len == 0) {
+        return;
+    }
+    const struct fmt_range part = fmt_range_widen(
+        text, near, quote.prefix.len + quote.exact.len + quote.suffix.len);
+    const struct fmt_matches matches = find_quote(
+        marking, assay_ascii_slice(text, part.begin, part.end), place);
 
-        if (found.count == 0) {
-            return;
+    for (size_t i = 0; i < matches.count; i++) {
+        const struct fmt_range found = matches.list[i].exact;
+        const struct origin origin = origin_of(marking, candidate, place);
+        struct search_claim_mark mark = {
+            .range = {part.begin + found.begin, part.begin + found.end}};
+
+        if (fmt_quote_is_cut(text, mark.range) &&
+            !has_same_text(marking, &origin)) {
+            continue;
         }
-        const struct origin origin =
-            origin_of(marking, &candidate->claim, place);
-        struct search_claim_mark mark = {.range.begin =
-                                             pos + (size_t)found.offset};
-
-        mark.range.end = mark.range.begin + quote.exact.len;
         mark.degree = degree_of_quote(marking, &origin, mark.range);
         if (mark.degree != SEARCH_DEGREE_NONE) {
             search_marking_add(marking, &candidate->row, mark);
         }
-        pos = mark.range.end;
     }
 }
 
@@ -306,16 +322,16 @@ static void mark_place(struct search_marking *marking,
     const struct assay_text_quote quote = fmt_signed_words(place);
     const struct assay_bytes words =
         quote.exact.len > 0 ? quote.exact : claim->text;
-    struct search_claim_mark mark = {.post = 0};
+    struct search_span span;
 
     mark_quote(marking, candidate, place,
                marking->sentences.list[sentence].range);
-    if (!find_sentences(marking, claim->lang, words, sentence, &mark.range)) {
+    if (!find_sentences(marking, claim, words, sentence, &span)) {
         return;
     }
-    const struct origin origin = origin_of(marking, &candidate->claim, place);
+    const struct origin origin = origin_of(marking, candidate, place);
+    struct search_claim_mark mark = mark_of_span(marking, claim, span);
 
-    mark.degree = degree_elsewhere(marking, claim, mark.range);
     /* With a prefix or suffix, the desk has chosen one of several places. */
     if (quote.prefix.len + quote.suffix.len == 0 && is_here(marking, &origin)) {
         mark.degree = SEARCH_DEGREE_HERE;
@@ -330,12 +346,11 @@ void search_verbatim_near(struct search_marking *marking,
                           size_t sentence)
 {
     const struct assay_claim *claim = &candidate->claim;
-    struct search_claim_mark mark = {.post = 0};
+    struct search_span span;
 
-    if (find_sentences(marking, claim->lang, claim->text, sentence,
-                       &mark.range)) {
-        mark.degree = degree_elsewhere(marking, claim, mark.range);
-        search_marking_add(marking, &candidate->row, mark);
+    if (find_sentences(marking, claim, claim->text, sentence, &span)) {
+        search_marking_add(marking, &candidate->row,
+                           mark_of_span(marking, claim, span));
     }
     for (size_t i = 0; i < claim->place_count; i++) {
         mark_place(marking, candidate, &claim->places[i], sentence);

@@ -142,6 +142,19 @@ static void add_verdicts(struct fmt_doc *doc, const struct store_chain *whole,
     }
 }
 
+static json_t *source_body(struct fmt_doc *doc,
+                           const struct search_claim_mark *mark)
+{
+    struct assay_buffer words = {0};
+
+    search_mark_tell_source(mark, &words);
+    json_t *body = text_body(doc, "commenting", assay_buffer_bytes(&words));
+
+    doc->has_failed |= words.has_failed;
+    assay_buffer_clear(&words);
+    return body;
+}
+
 static json_t *bodies_json(const struct writing *writing,
                            const struct search_claim_mark *mark,
                            const char *claim)
@@ -157,10 +170,13 @@ static json_t *bodies_json(const struct writing *writing,
                     ? json_sprintf("%sclaim/%s/", writing->room_url, claim)
                     : json_sprintf("assay:%s", claim));
     fmt_doc_add(doc, bodies, link);
-    fmt_doc_add(doc, bodies, text_body(doc, "describing", mark->claim_text));
+    fmt_doc_add(doc, bodies, text_body(doc, "describing", mark->words.text));
     fmt_doc_add(doc, bodies,
                 text_body(doc, "tagging",
                           assay_bytes_of(search_degree_name(mark->degree))));
+    if (search_degree_is_from_elsewhere(mark->degree)) {
+        fmt_doc_add(doc, bodies, source_body(doc, mark));
+    }
     if (!search_degree_shows_rating(mark->degree)) {
         return bodies;
     }

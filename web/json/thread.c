@@ -15,6 +15,8 @@ static void put_degree(struct fmt_doc *doc, json_t *object,
 {
     fmt_doc_put_word(doc, object, "degree", search_degree_name(degree));
     fmt_doc_put_bool(doc, object, "is_weak", degree == SEARCH_DEGREE_WEAK);
+    fmt_doc_put_bool(doc, object, "is_earlier",
+                     degree == SEARCH_DEGREE_EARLIER);
 }
 
 /* The claims that show a rating, each once. */
@@ -59,13 +61,32 @@ static json_t *stretch_json(struct fmt_doc *doc,
 
         put_degree(doc, object, mark->degree);
         fmt_doc_put_id(doc, object, "claim", ASSAY_ID_CLAIM, mark->claim.hash);
-        fmt_doc_put_text(doc, object, "text", mark->claim_text);
+        fmt_doc_put_text(doc, object, "text", mark->words.text);
+        put_known(doc, object, "speaker", mark->words.speaker);
+        put_known(doc, object, "said", mark->words.said);
+        fmt_doc_put_time(doc, object, "checked", mark->words.checked_s);
         fmt_doc_add(doc, list, object);
     }
     fmt_doc_put_text(doc, part, "text", stretch->text);
     put_degree(doc, part, stretch->degree);
     fmt_doc_put(doc, part, "marks", list);
     return part;
+}
+
+static json_t *origin_json(struct fmt_doc *doc,
+                           const struct assay_post_origin *origin)
+{
+    json_t *object = fmt_doc_object(doc);
+
+    put_known(doc, object, "served_by", origin->served_by);
+    put_known(doc, object, "first_seen", origin->first_seen);
+    put_known(doc, object, "edited_at", origin->edited_at);
+    fmt_doc_put_bool(doc, object, "is_edited", origin->is_edited);
+    fmt_doc_put_bool(doc, object, "is_translated", origin->is_translated);
+    fmt_doc_put_bool(doc, object, "is_forwarded", origin->is_forwarded);
+    fmt_doc_put_number(doc, object, "attachment_count",
+                       origin->attachment_count);
+    return object;
 }
 
 static json_t *post_json(struct fmt_doc *doc, const struct fmt_post *post,
@@ -77,9 +98,11 @@ static json_t *post_json(struct fmt_doc *doc, const struct fmt_post *post,
     put_known(doc, object, "parent", post->parent);
     put_known(doc, object, "author", post->author);
     put_known(doc, object, "time", post->time);
+    put_known(doc, object, "moment", post->moment);
     put_known(doc, object, "url", post->url);
     fmt_doc_put_bool(doc, object, "is_deleted", post->is_deleted);
     fmt_doc_put_bool(doc, object, "is_edited", post->origin.is_edited);
+    fmt_doc_put(doc, object, "origin", origin_json(doc, &post->origin));
     put_known(doc, object, "quoted", post->quoted);
     put_known(doc, object, "text", post->text);
     fmt_doc_put(doc, object, "parts", parts);
@@ -103,9 +126,11 @@ json_t *web_json_thread(struct fmt_doc *doc, const struct search_marks *marks)
     }
     fmt_doc_put_word(doc, document, "service", thread->service);
     fmt_doc_put_bool(doc, document, "is_chat", thread->is_chat);
+    fmt_doc_put_bool(doc, document, "is_transcript", thread->is_transcript);
     put_known(doc, document, "title", thread->title);
     put_known(doc, document, "url", thread->url);
     fmt_doc_put_number(doc, document, "missing_count", thread->missing_count);
+    fmt_doc_put_bool(doc, document, "is_missing_more", thread->is_missing_more);
     fmt_doc_put_word(doc, document, "problem", thread->problem);
     fmt_doc_put_bool(doc, document, "is_behind", marks->is_behind);
     fmt_doc_put(doc, document, "posts", posts);

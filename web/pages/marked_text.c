@@ -38,7 +38,31 @@ static void write_why(struct web_html *html,
     }
 }
 
-void web_margin_check(struct web_page *page, enum search_degree degree,
+/* The same words may have been another person's, years ago. */
+static void write_source(struct web_html *html,
+                         const struct search_claim_mark *mark)
+{
+    const struct search_checked_words *words = &mark->words;
+
+    if (!search_degree_is_from_elsewhere(mark->degree)) {
+        return;
+    }
+    if (words->speaker.len > 0) {
+        WEB_HTML(html, "<small>{claim.said-by} {}", web_name(words->speaker));
+    } else {
+        WEB_HTML(html, "<small>{thread.no-speaker}");
+    }
+    if (words->said.len > 0) {
+        WEB_HTML(html, " · {}", web_date(words->said));
+    }
+    if (mark->is_rated) {
+        WEB_HTML(html, " · {thread.checked} {}", web_day(words->checked_s));
+    }
+    WEB_HTML(html, "</small>");
+}
+
+void web_margin_check(struct web_page *page,
+                      const struct search_claim_mark *mark,
                       const struct store_chain *chain)
 {
     struct web_html *html = &page->html;
@@ -48,7 +72,7 @@ void web_margin_check(struct web_page *page, enum search_degree degree,
     const struct store_chain_verdict *leading = web_finding_headline(chain);
     const enum store_state state = chain->state;
     const char *name =
-        state != STORE_STATE_NONE ? search_degree_name(degree) : "listed";
+        state != STORE_STATE_NONE ? search_degree_name(mark->degree) : "listed";
 
     WEB_HTML(html, "<li class='{}'><small>{}", web_string(name),
              web_word("thread.degree", name));
@@ -57,6 +81,7 @@ void web_margin_check(struct web_page *page, enum search_degree degree,
     }
     WEB_HTML(html, "</small>");
     web_part_check(page, chain, CLAIM_LEN_MAX);
+    write_source(html, mark);
     for (size_t i = 0; i < count; i++) {
         const struct store_item *item = &verdicts[i]->item;
 
@@ -136,15 +161,20 @@ static void write_mark(const struct row *row,
     const struct search_hit *hit = NULL;
 
     if (!search_degree_shows_rating(mark->degree)) {
+        const bool is_earlier = mark->degree == SEARCH_DEGREE_EARLIER;
+
         WEB_HTML(&row->page->html,
-                 "<li class='related'><small>{thread.degree.related}</small>"
-                 "<a href='{~}claim/{}/' dir='auto'>{}</a></li>\n",
+                 "<li class='related'><small>{}</small>"
+                 "<a href='{~}claim/{}/' dir='auto'>{}</a>",
+                 web_word("thread.degree", is_earlier ? "earlier" : "related"),
                  web_id(ASSAY_ID_CLAIM, &mark->claim),
-                 web_excerpt(mark->claim_text, CLAIM_LEN_MAX));
+                 web_excerpt(mark->words.text, CLAIM_LEN_MAX));
+        write_source(&row->page->html, mark);
+        WEB_HTML(&row->page->html, "</li>\n");
         return;
     }
     if (web_page_is_ok(row->page, search_marks_hit(row->marks, mark, &hit))) {
-        web_margin_check(row->page, mark->degree, hit->chain);
+        web_margin_check(row->page, mark, hit->chain);
     }
 }
 
@@ -253,6 +283,13 @@ static void write_stretch(struct row *row, const struct search_stretch *stretch)
              web_text(stretch->text));
 }
 
+static void write_flag(struct web_html *html, bool is_set, const char *name)
+{
+    if (is_set) {
+        WEB_HTML(html, "<span>{}</span> ", web_word("thread.post", name));
+    }
+}
+
 void web_post_byline(struct web_page *page, const struct fmt_post *post)
 {
     const struct assay_bytes day =
@@ -269,11 +306,14 @@ void web_post_byline(struct web_page *page, const struct fmt_post *post)
     if (assay_text_is_date(day)) {
         WEB_HTML(html, "<span>{}</span> ", web_date(day));
     }
-    if (post->is_deleted || post->origin.is_edited) {
-        WEB_HTML(
-            html, "<span>{}</span> ",
-            web_word("thread.post", post->is_deleted ? "deleted" : "edited"));
+    if (post->moment.len > 0) {
+        WEB_HTML(html, "<span dir='ltr'>{}</span> ", web_text(post->moment));
     }
+    write_flag(html, post->is_deleted, "deleted");
+    write_flag(html, post->origin.is_edited && !post->is_deleted, "edited");
+    write_flag(html, post->origin.is_forwarded, "forwarded");
+    write_flag(html, post->origin.is_translated, "translated");
+    write_flag(html, post->origin.attachment_count > 0, "attachments");
     if (post->url.len > 0) {
         WEB_HTML(html,
                  "<a href='{}' rel='nofollow noreferrer'>{thread.original}</a>",

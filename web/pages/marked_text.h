@@ -28,7 +28,8 @@ void web_summary_write(struct web_page *page,
 void web_post_byline(struct web_page *page, const struct fmt_post *post);
 
 /* An entry in the margin: a claim, its finding, and what each desk found. */
-void web_margin_check(struct web_page *page, enum search_degree degree,
+void web_margin_check(struct web_page *page,
+                      const struct search_claim_mark *mark,
                       const struct store_chain *chain);
 
 #endif

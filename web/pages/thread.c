@@ -27,7 +27,9 @@ static void write_check(struct web_page *page, const struct assay_id *claim)
 
     if (web_page_is_ok(page,
                        web_visit_chain(page->visit, claim, &options, &chain))) {
-        web_margin_check(page, SEARCH_DEGREE_HERE, chain);
+        web_margin_check(
+            page, &(struct search_claim_mark){.degree = SEARCH_DEGREE_HERE},
+            chain);
     }
     store_chain_free(chain);
 }

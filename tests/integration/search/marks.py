@@ -65,10 +65,11 @@ def only_the_same_words_get_a_rating(folder, _):
     rate(desk, FERRY)
     words = FERRY[:-1]
     for text in (FERRY, f"Hello. {FERRY} Bye.", f"well. {FERRY.lower()} ok", f"- {words}",
-                 f"“{words}!”", FERRY.replace(" of", "\r\nof"), f"A headline\n{FERRY}",
+                 f"“{words}!”", FERRY.replace(" of", "\r\nof"), f"A headline\n\n{FERRY}",
                  f"I am not happy. {FERRY}", f"Ask the AI. {FERRY}", f"@bob @cy {FERRY}",
                  f"1) {FERRY}", f"{FERRY}[1] Yes.", f"**{FERRY}**", f"({FERRY})",
-                 f"{words} https://a.example/1", f"Not in May.\n{FERRY}"):
+                 f"{words} https://a.example/1", f"Not in May.\n\n{FERRY}",
+                 f"- Pigs fly\n- {words}\n- So on", f"{words}\n\nA heading"):
         same((text, degrees(desk, text)), (text, "same"))
     for text in (f"It is not true that {FERRY}", f"Only fools think that\n{FERRY}",
                  f"Myth:\n{FERRY}", f"{words}?", f"\"{FERRY}\" is a lie.",
@@ -76,9 +77,25 @@ def only_the_same_words_get_a_rating(folder, _):
                  FERRY.replace("burn", "never burn"), FERRY.replace("40", "4.0"),
                  FERRY.replace("40", "-40"), f"{words}, said nobody.", f"{words}... NOT!",
                  f"This is a lie:\n{FERRY}", f"Tall tales:\n- Pigs fly.\n- {FERRY}",
-                 f"\"{FERRY}\" Lind falsely claimed."):
+                 f"\"{FERRY}\" Lind falsely claimed.", f"\"{FERRY}\"\nLind falsely claimed.",
+                 f"Es mentira que\n{FERRY}", f"{words}\nAround Easter only.",
+                 f"Es mentira que\n\n{FERRY.lower()}", f"Es falso que...\n{FERRY}",
+                 f"Ask Dr.\n{FERRY}", f"It is a tale\n- {words}\n- so on",
+                 f"\"Pigs fly. {FERRY}\" So they lie."):
         same((text, degrees(desk, text)), (text, "related"))
     same(degrees(desk, "The weather in Eastport is fine."), "")
+
+
+def a_pages_paragraphs_are_boundaries_and_its_line_breaks_are_not(folder, _):
+    desk = new_desk(folder)
+    rate(desk, FERRY)
+    words = FERRY[:-1]
+    for page, degree in ((f"<h1>News</h1><p>{words}<p>More", "same"),
+                         (f"<ul><li>Pigs fly<li>{words}</ul>", "same"),
+                         (f"<p>Tall<br><br>{words}</p>", "same"),
+                         (f"<p>Es mentira que<br>{FERRY}</p>", "related")):
+        found = marks_in(desk.json("thread", desk.write("page.html", f"<!doctype html>{page}")))
+        same((page, [each[0] for each in found]), (page, [degree]))
 
 
 def claims_of_several_sentences_and_other_scripts(folder, _):
@@ -88,6 +105,8 @@ def claims_of_several_sentences_and_other_scripts(folder, _):
                          ("पुल मई से बंद है।", "नमस्ते। {} ठीक।")):
         claim = rate(desk, text)
         same(marks(desk, around.format(text)), [("same", text, claim)])
+    for text in "「{}」是谣言。", "「你好。{}」是谣言。", "「你好。{}\n」是谣言。":
+        same(degrees(desk, text.format("东港的渡轮每天烧四十吨柴油。")), "related")
     same(degrees(desk, two.split(" It")[0] + " It was free.").count("same"), 0)
 
 
@@ -117,7 +136,58 @@ def another_persons_post_is_not_the_checked_one(folder, _):
         desk.add_verdict(claim, "false", "No.")
     chat = "".join(f"13/01/2024, 10:00 - {name}: {text}\n"
                    for text in (FERRY, own) for name in ("Ann Lee", "Bob"))
-    same(degrees(desk, chat, "--url", URL), "here same here related")
+    same(degrees(desk, chat, "--url", URL), "here related here related")
+
+
+def a_rating_from_elsewhere_says_whose_words_and_when(folder, start):
+    desk = new_desk(folder)
+    rate(desk, FERRY, "--speaker", "Minister Alder", "--said", "2012-03-01")
+    node = start(desk, "--http", "127.0.0.1:0")
+    for text, is_earlier in (FERRY, False), (f"13/01/2026, 10:00 - Cedar: {FERRY}", True):
+        file = desk.write("text.txt", text)
+        mark, = desk.json("thread", file)["posts"][0]["parts"][0]["marks"]
+        same([mark[key] for key in ("degree", "is_earlier", "speaker", "said")],
+             ["related" if is_earlier else "same", is_earlier, "Minister Alder", "2012-03-01"])
+        posted(node, text)
+        page = node.get("/thread/", form={"text": text})[1].decode()
+        for shown, rating in ((desk.run("thread", file), "FALSE"), (page, "finding false"),
+                              (desk.run("thread", file, "--annotations"), '"false"')):
+            check("Minister Alder" in shown and "2012" in shown, shown)
+            same(rating in shown, not is_earlier)
+        same("Earlier check" in page, is_earlier)
+    node.end()
+
+
+def a_quote_from_a_chat_is_rated_in_that_chat(folder, _):
+    desk = new_desk(folder)
+    lines = [AROUND, "Oh dear.", AROUND]
+    for more, expected in ([], "here here"), ([f"Nobody believes {PIER} here."], "related " * 3):
+        chat = "".join(f"13/01/2026, 10:00 - Ann: {line}\n" for line in lines + more)
+        capture = desk.run("capture", desk.write("chat.txt", chat))
+        claim = rate(desk, "Eastport shut its landing.", "--capture", capture, "--quote", PIER)
+        same([each[0] for each in marks(desk, chat) if each[2] == claim], expected.split())
+
+
+def a_part_of_a_number_is_not_the_same_words(folder, _):
+    desk = new_desk(folder)
+    quote = "5 million litres leaked from the Eastport plant"
+    claim = desk.add_claim("It leaked.")
+
+    def save(text):
+        return desk.run("capture", desk.write("page.txt", text), "--url", URL)
+
+    capture = save(f"Not 2{quote}. Then {quote}.")
+    source = desk.attempt("source", "add", claim, "--stance", "supports", "--capture", capture,
+                          "--quote", quote, code=0)
+    check("cuts" not in source.stderr, source.stderr)
+    rate(desk, "A leak.", "--capture", capture, "--quote", quote)
+    desk.add_verdict(claim, "true", "Yes.", "--cite-all")
+    check("here" not in degrees(desk, f"Then 2{quote}.", "--url", URL), "a part of a number")
+    for text, is_stale in ((f"So {quote.upper()}.", False), (f"Then 2{quote}.", True),
+                           (f"Then 2.{quote}.", True), (f"Then\n{quote}", False)):
+        save(text)
+        same((text, "verdict1" in desk.attempt("list", "stale", code=(0, 1)).stdout),
+             (text, is_stale))
 
 
 def a_long_text_has_similar_claims(folder, _):
@@ -226,9 +296,13 @@ def any_text_comes_back_whole(folder, _):
 
 main([
     only_the_same_words_get_a_rating,
+    a_pages_paragraphs_are_boundaries_and_its_line_breaks_are_not,
     claims_of_several_sentences_and_other_scripts,
     a_quote_is_rated_only_in_its_own_sentence,
     another_persons_post_is_not_the_checked_one,
+    a_rating_from_elsewhere_says_whose_words_and_when,
+    a_quote_from_a_chat_is_rated_in_that_chat,
+    a_part_of_a_number_is_not_the_same_words,
     a_long_text_has_similar_claims,
     marks_follow_what_the_desk_takes_back,
     a_stale_verdict_is_shown_as_stale,

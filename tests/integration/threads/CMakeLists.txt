@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Posts: reading, fetching and quoting them. The threads are the fuzzer's seeds.
-foreach(name reading fetching quoting)
+foreach(name reading fetching quoting turns)
   assay_script_test(NAME posts_${name} COMMAND "${ASSAY_PYTHON3}" ${name}.py)
 endforeach()
 assay_released_test(NAME posts_released COMMAND "${ASSAY_PYTHON3}" released.py)
-assay_label(asan posts_reading)
+assay_label(asan posts_reading posts_turns)

@@ -101,6 +101,9 @@ export function markedText(line, text) {
   return [parts, tame(text.slice(textOf(line).length))];
 }
 
+/** @param {string} time */
+const dayOf = (time) => day(time.slice(0, "YYYY-MM-DD".length));
+
 /** @param {Json} post */
 export const postHead = ({ author, time, url, ...post }) =>
   h(
@@ -108,20 +111,34 @@ export const postHead = ({ author, time, url, ...post }) =>
     "post-head",
     byline(
       author && h("b", "", said(author)),
-      time && day(time.slice(0, "YYYY-MM-DD".length)),
+      time && dayOf(time),
+      post.moment,
       post.is_deleted && t("thread.post.deleted"),
       post.is_edited && t("thread.post.edited"),
+      post.origin?.is_forwarded && t("thread.post.forwarded"),
+      post.origin?.is_translated && t("thread.post.translated"),
+      post.origin?.attachment_count > 0 && t("thread.post.attachments"),
       url && outsideLink(url, t("thread.original")),
     ),
     post.quoted && h("blockquote", "", prose(excerpt(post.quoted))),
   );
 
+/** Whose words were checked, and when. @param {Json} mark */
+const sourceOf = ({ speaker, said: date, checked }) => h(
+  "small",
+  "",
+  speaker ? [t("claim.said-by"), " ", said(speaker)] : t("thread.no-speaker"),
+  date && ` · ${dayOf(date)}`,
+  checked && ` · ${t("thread.checked")} ${dayOf(checked)}`,
+);
+
 /** Only a mark with a check may show a rating. @param {Json} mark */
-function markRow({ degree, claim, text, check }) {
+function markRow({ degree, claim, text, check, ...mark }) {
   const { verdicts = [], check_state: state } = check?.claim ?? {};
   const rated = verdicts.map((/** @type {Json} */ { rating, word, team }) =>
     ({ rating, word, speaker: { team } }));
-  const name = state === "none" ? "listed" : degree;
+  const label = mark.is_earlier ? "earlier" : degree;
+  const name = state === "none" ? "listed" : label;
   const badge = check?.claim && stateBadge(check.claim, rated);
   const words = quoted(null, excerpt(text));
   return h(
@@ -129,6 +146,8 @@ function markRow({ degree, claim, text, check }) {
     degree,
     h("small", "", t(`thread.degree.${name}`)),
     h("a", { href: `#claim=${claim}` }, badge, " ", words),
+    (degree === "same" || mark.is_earlier) &&
+      sourceOf({ ...mark, checked: state !== "none" && mark.checked }),
     verdicts.some((/** @type {Json} */ it) => it.has_stale_source) &&
       h("small", "", h("b", "", t("thread.stale"))),
   );

@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "elsewhere.h"
+
+#include "../similar/sentence.h"
+#include "protocol/reading/ascii.h"
+#include "system/array.h"
+
+static bool has_negation(struct search_marking *marking,
+                         struct assay_bytes lang, struct assay_bytes text)
+{
+    struct assay_buffer tokens = {0};
+    bool has = false;
+
+    search_sentence_read(&marking->filter.index->stemmers, lang, text, SIZE_MAX,
+                         &tokens);
+    const struct search_token *list = system_array_items(&tokens);
+
+    for (size_t i = 0; i < tokens.len / sizeof(*list); i++) {
+        has |= list[i].kind == SEARCH_DIFFERS_NEGATION;
+    }
+    search_marking_is_ok(marking, assay_buffer_err(&tokens));
+    assay_buffer_clear(&tokens);
+    return has;
+}
+
+/* Not behind "It is false that U.S.", or a heading that says "Not true". */
+static bool has_sure_beginning(struct search_marking *marking,
+                               struct assay_bytes lang, size_t first)
+{
+    if (first == 0) {
+        return true;
+    }
+    const enum search_ending before = marking->sentences.list[first - 1].ending;
+
+    return before == SEARCH_ENDING_SURE ||
+           (before == SEARCH_ENDING_LIKELY &&
+            !has_negation(marking, lang,
+                          search_marking_text(marking, first - 1, first - 1)));
+}
+
+bool search_elsewhere_is_bounded(struct search_marking *marking,
+                                 const struct assay_claim *claim,
+                                 struct search_span span, bool has_own_marks)
+{
+    const struct search_sentence *first = &marking->sentences.list[span.first];
+    const struct search_sentence *last = &marking->sentences.list[span.last];
+    /* As in: "The bridge fell." Lind falsely claimed. */
+    const bool is_reported = (first->has_quote_mark || last->has_quote_mark) &&
+                             !has_own_marks && !last->ends_paragraph;
+
+    return !is_reported && last->ending != SEARCH_ENDING_CUT &&
+           has_sure_beginning(marking, claim->lang, span.first);
+}
+
+/* A transcript has "BIRCH" for Ann Birch. */
+static bool is_same_name(struct assay_bytes a, struct assay_bytes b)
+{
+    struct assay_buffer names[2] = {0};
+
+    search_words_fold(a, &names[0]);
+    search_words_fold(b, &names[1]);
+    const size_t shorter = names[1].len < names[0].len;
+    const struct assay_bytes part = assay_buffer_bytes(&names[shorter]);
+    const struct assay_bytes whole = assay_buffer_bytes(&names[1 - shorter]);
+    const bool is_same =
+        part.len > 0 &&
+        assay_bytes_equal(
+            part, assay_ascii_slice(whole, whole.len - part.len, whole.len));
+
+    assay_buffer_clear(&names[0]);
+    assay_buffer_clear(&names[1]);
+    return is_same;
+}
+
+bool search_elsewhere_may_be_speaker(const struct search_marking *marking,
+                                     const struct assay_claim *claim)
+{
+    const struct assay_bytes author = marking->post->author;
+
+    return author.len == 0 || claim->speaker.len == 0 ||
+           search_words_equal(author, claim->speaker) ||
+           (marking->marks->thread->is_transcript &&
+            is_same_name(author, claim->speaker));
+}
+
+/* In a forum or chat, "I" and "we" hardly mean a speaker whom nobody noted. */
+static bool is_about_its_author(const struct search_marking *marking,
+                                struct search_span span)
+{
+    const struct assay_bytes words =
+        search_marking_text(marking, span.first, span.last);
+    struct search_word word = {.end = 0};
+
+    if (marking->post->author.len == 0 ||
+        marking->marks->thread->is_transcript) {
+        return false;
+    }
+    while (search_word_next(words, &word)) {
+        if (search_word_is_in(
+                &word, " i my we our ich mein meine wir je nous yo mi ")) {
+            return true;
+        }
+    }
+    return false;
+}
+
+enum search_degree search_elsewhere_degree(const struct search_marking *marking,
+                                           const struct assay_claim *claim,
+                                           struct search_span span)
+{
+    if (marking->sentences.list[span.first].is_introduced ||
+        (claim->speaker.len == 0 && is_about_its_author(marking, span))) {
+        return SEARCH_DEGREE_RELATED;
+    }
+    return search_elsewhere_may_be_speaker(marking, claim)
+               ? SEARCH_DEGREE_SAME
+               : SEARCH_DEGREE_EARLIER;
+}
