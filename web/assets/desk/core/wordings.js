@@ -40,9 +40,16 @@ export function wordingsOf(claim, links) {
  * @type {(chain: Json) => string[]}
  */
 export function sameBranch(chain) {
+  const parts = [chain, ...chain.joined];
+  const next = new Map(parts.map((it) => [it.claim.record.id, it.replaced_by]));
   /** @param {Json} part */
-  const endOf = (part) => part.replaced_by ?? part.claim.record.id;
-  return [chain, ...chain.joined].filter((part) => endOf(part) === endOf(chain))
+  function endOf(part) {
+    const way = new Set([part.claim.record.id]);
+    // The set grows while it is read.
+    for (const id of way) way.add(next.get(id) ?? id);
+    return [...way].pop();
+  }
+  return parts.filter((part) => endOf(part) === endOf(chain))
     .map((part) => recordOf(part.claim.record).id);
 }
 
