@@ -41,7 +41,7 @@ def a_release_shows_a_minor_edit_with_its_rating(folder, start):
     source = desk.by("ben", "source", "add", claim, "--stance=context", "--url=https://b.example/")
     desk.by("cyd", "endorse", write_verdict(desk, claim, "false", "It costs 2.", "--cite", source))
     verdict = desk.by("ben", "edit", claim, "--text=The ferry is free.", "--source", source,
-                      "--stance=refutes", "--minor")
+                      "--title=Fares", "--minor")
     desk.by("cyd", "endorse", verdict)
     wording = desk.json("chain", verdict)["claim"]["record"]["id"]
     reader = new_reader(desk, "reader", RELEASED)
