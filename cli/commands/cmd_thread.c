@@ -149,13 +149,14 @@ const struct cli_command cli_cmd_thread = {
     .options = options,
     .details =
         "Reads a thread of Hacker News, Reddit, Discourse, Mastodon or "
-        "Bluesky, an export of WhatsApp or Telegram, or any page or text (- "
+        "Bluesky, a chat, a transcript or captions, or any page or text (- "
         "reads standard input). Nothing is saved.\n\n"
         "[[Double brackets]] mark words that a desk has quoted from this very "
         "place. [Single brackets] mark a sentence that was checked elsewhere, "
         "word for word. Both have their verdicts below them.\n\n"
         "~Tildes~ mark a sentence that only shares words with a claim. It gets "
-        "no rating, since it may say the opposite.",
+        "no rating, since it may say the opposite. Nor does a sentence that "
+        "was checked as another speaker's.",
     .example = "assay thread thread.txt --brief",
     .run = run,
 };

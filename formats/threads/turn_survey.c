@@ -19,7 +19,8 @@ struct counts {
     size_t bare;    /* Stamps without a day. */
     size_t starts;  /* Lines, up to the last head, where a head could stand. */
     size_t dated;
-    bool is_from_zero; /* The first stamp is in a recording's first minute. */
+    bool has_table_head; /* A leading line has a tab. */
+    bool is_from_zero;   /* The first stamp is in a recording's first minute. */
 };
 
 static size_t index_of(const struct fmt_turn_names *names,
@@ -136,6 +137,8 @@ static struct counts count_heads(struct assay_bytes text,
             counts.starts = ++starts;
         } else if (words.len > 0 && survey->names.head_count == 0) {
             counts.leading++;
+            counts.has_table_head |=
+                assay_ascii_until(line, 0, "\t") < line.len;
         } else {
             starts += may_start && words.len > 0;
         }
@@ -167,6 +170,9 @@ static bool has_turns(const struct fmt_turn_survey *survey,
     const size_t count = names->head_count;
 
     if (counts->spoken == 0 || 2 * counts->spoken < count) {
+        return false;
+    }
+    if (survey->form == FMT_TURN_TIME_NAME && counts->has_table_head) {
         return false;
     }
     if (survey->form == FMT_TURN_NAME) {

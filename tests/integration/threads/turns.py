@@ -38,7 +38,7 @@ CHATS = (
 DOCUMENTS = (
     "Agenda\n09:00 Opening: the mayor\n09:30 Keynote: our harbour\n10:30 Coffee\n",
     "Opening  09:00\nThe mayor speaks.\nKeynote  09:30\nOn our harbour.\n",
-    "Time\tTalk\tRoom\n09:00\tOpening\tHall\n09:30\tKeynote\tHall\n",
+    "Time\tTalk\tRoom\n09:00\tOpening\tMain hall\n09:30\tKeynote\tMain hall\n",
     "time,station,level\n2026-03-27 10:00,Eastport,1.2\n2026-03-27 11:00,Eastport,1.4\n",
     "Ferry news\nPublished 27/03/2026 21:20\nUpdated 27/03/2026 21:40\nThe ferry is late.\n",
     "From: Ann\nTo: Bob\nSubject: Ferry\n\nIt is late.\n",
