@@ -51,6 +51,9 @@ static const struct {
         {CLI_REFUSED,
          "the server did not send the page: it answered $2 for $1. If your "
          "browser shows the page, save it there and capture the file."},
+    [CAPTURE_THREAD_REFUSED] = {CLI_REFUSED,
+                                "$1 was not saved. $2 To capture a saved page: "
+                                "assay capture FILE --url URL"},
     [CAPTURE_PAGE_TOO_LARGE] =
         {CLI_REFUSED, "$1 is too large: a page can have at most 56 MiB."},
     [CAPTURE_HEADERS_TOO_LARGE] =

@@ -92,26 +92,21 @@ static enum cli_exit open_file(const struct cli_thread_source *source,
 static enum cli_exit open_address(const struct cli_thread_source *source,
                                   struct fmt_thread *thread)
 {
-    const struct capture_terms terms = {.size_max = CAPTURE_FETCH_SIZE_MAX,
-                                        .follows_refresh = true};
-    const uint64_t began_ms = capture_fetch_now_ms();
     struct capture_job job = {.allows_private = source->allows_private,
+                              .refuses_login = true,
                               .timeout_s = source->timeout_s > 0
                                                ? source->timeout_s
                                                : CAPTURE_FETCH_TIMEOUT_S};
-    struct capture_visit visit = {.count = 0};
     struct capture_live_thread live = {0};
     enum cli_exit code = cli_capture_report(
-        &job, capture_fetch_on_terms(&job, source->name, &terms, &visit));
+        &job, capture_live_thread_visit(&job, source->name, &live));
 
     if (code == CLI_DONE) {
-        enum assay_err err =
-            capture_live_thread_read(&job, &visit, began_ms, &live);
-
+        enum assay_err err = capture_live_thread_read(&job, NULL, &live);
         const struct fmt_thread_file file = {
             .bytes = assay_buffer_bytes(&live.page), .url = live.thread.url};
 
-        if (is_pdf(file.bytes)) {
+        if (live.outcome != CAPTURE_REFUSED && is_pdf(file.bytes)) {
             err = capture_thread_of_pdf(&file, thread);
         } else {
             *thread = live.thread;
@@ -120,7 +115,6 @@ static enum cli_exit open_address(const struct cli_thread_source *source,
         code = report(source->name, err, thread);
     }
     capture_live_thread_clear(&live);
-    capture_visit_clear(&visit);
     return code;
 }
 

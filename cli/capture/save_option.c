@@ -32,7 +32,6 @@ static enum cli_exit save(struct cli_statement *statement,
 {
     const struct cli_capture_input input = {.name = name,
                                             .fd = fd,
-                                            .refuses_login = fd < 0,
                                             .id_out = &statement->saved,
                                             .check = fd < 0 ? NULL : check_file,
                                             .context = statement};
@@ -52,6 +51,7 @@ static enum cli_exit save_page(struct cli_statement *statement)
     const struct cli_args *args = statement->args;
     const struct capture_job job = {.allows_private =
                                         cli_args_has(args, "allow-private"),
+                                    .refuses_login = true,
                                     .timeout_s = CAPTURE_FETCH_TIMEOUT_S};
 
     if (!cli_args_has(args, "url") || cli_args_has(args, "capture")) {

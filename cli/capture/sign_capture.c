@@ -7,7 +7,6 @@
 #include "../terminal/lines.h"
 #include "../write/sign_post.h"
 #include "formats/text/display.h"
-#include "formats/threads/services.h"
 #include "messages.h"
 #include "store/desk/stale.h"
 #include "workflow/capture/hollow_page.h"
@@ -24,8 +23,6 @@ struct run {
     struct assay_id *id_out;
     bool is_file;
     bool is_live;
-    bool refuses_login;
-    bool was_sent_to_login;
     struct cli_watch watch;
     struct cli_builder builder;
     struct fmt_thread thread; /* Of the page that is being taken. */
@@ -168,15 +165,6 @@ static void warn_if_hollow(const struct run *run,
     }
 }
 
-static bool is_login_wall(const struct run *run,
-                          const struct capture_saved *saved)
-{
-    return run->thread.service == NULL &&
-           (run->was_sent_to_login ||
-            capture_asks_for_login(run->context->ledger,
-                                   &saved->parts[CAPTURE_DOCUMENT]));
-}
-
 static enum cli_exit check_and_sign(struct run *run,
                                     const struct capture_saved *saved)
 {
@@ -208,11 +196,6 @@ static bool take(void *context, const struct capture_saved *saved)
     }
     if (err != ASSAY_OK) {
         run->code = cli_report_err("reading the posts", err, NULL);
-    } else if (run->refuses_login && is_login_wall(run, saved)) {
-        cli_report(
-            "the site asks for a login, so nothing was signed. Save the page "
-            "in your browser, and run: assay capture FILE --url URL");
-        run->code = CLI_REFUSED;
     } else if (saved->earlier != NULL) {
         cli_note("%.*s was saved before.", (int)url.len, url.data);
         run->code = give_id(run, saved->earlier);
@@ -232,8 +215,6 @@ static void show_note(void *context, enum capture_note note,
 {
     struct run *run = context;
 
-    run->was_sent_to_login |=
-        note == CAPTURE_NOTE_THREAD && strcmp(subject, FMT_THREAD_LOGIN) == 0;
     cli_watch_end(&run->watch);
     cli_capture_note(note, subject, number);
 }
@@ -247,7 +228,6 @@ enum cli_exit cli_capture_run(struct cli_context *context,
                       .context = context,
                       .signer = signer,
                       .id_out = input.id_out,
-                      .refuses_login = input.refuses_login,
                       .is_live = input.fd < 0,
                       .is_file = input.fd >= 0 && !input.is_web_archive};
     enum capture_reason reason;
@@ -259,7 +239,6 @@ enum cli_exit cli_capture_run(struct cli_context *context,
     job.context = &run;
     job.note = show_note;
     job.take = take;
-    job.follows_posts = true;
     cli_watch_begin(&run.watch, run.is_file ? "bytes stored" : "bytes read");
     if (run.is_file) {
         reason = capture_save_file(&job, input.name, input.fd);

@@ -13,7 +13,6 @@ struct cli_capture_input {
     const char *name; /* Of a file, or a web address. */
     int fd;           /* -1 for an address. */
     bool is_web_archive;
-    bool refuses_login;      /* Signs no page that only asks for one. */
     struct assay_id *id_out; /* Gets the page's id; NULL prints it. */
     /* Can refuse a page before anything is signed; may be NULL. */
     enum cli_exit (*check)(void *context, const struct assay_capture *page,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "saved_copy.h"
 
+#include "formats/threads/services.h"
 #include "formats/url/compare.h"
 #include "formats/url/posts.h"
 #include "protocol/reading/reading.h"
@@ -59,6 +60,25 @@ static bool is_same_page(struct assay_bytes a, struct assay_bytes b)
             assay_id_equal(&keys[2], &keys[3]));
 }
 
+/* A short link has led to the page, or an API has stood in for it. */
+static bool was_asked_for(const struct search *search,
+                          const struct store_row *row)
+{
+    struct assay_capture answers;
+    struct assay_bytes warc = ASSAY_BYTES_NONE;
+
+    if (capture_thread_answers(search->view, row, &answers) == NULL ||
+        store_captures_read(search->ledger, answers.sha256, &warc) !=
+            ASSAY_OK) {
+        return false;
+    }
+    const struct assay_bytes first = fmt_thread_first_address(warc);
+    const bool is_same = first.len > 0 && is_same_page(first, search->url);
+
+    store_captures_release(warc);
+    return is_same;
+}
+
 static bool is_copy(struct search *search, const struct store_row *row)
 {
     struct assay_capture capture;
@@ -69,13 +89,14 @@ static bool is_copy(struct search *search, const struct store_row *row)
         !is_own_page(search, row, &capture)) {
         return false;
     }
-    const bool is_same =
+    bool is_same =
         capture.url.len > 0 && is_same_page(capture.url, search->url);
     bool is_found = false;
 
     if (!is_same && search->opened_count++ >= OPENED_MAX) {
         return false;
     }
+    is_same = is_same || was_asked_for(search, row);
     if (capture_posts_open(search->ledger, search->view, row, &thread) !=
             ASSAY_OK ||
         thread.is_chat) {

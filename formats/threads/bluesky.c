@@ -4,6 +4,9 @@
 
 #include "protocol/reading/ascii.h"
 
+#define DOMAIN "bsky.app"
+#define METHOD "/xrpc/app.bsky.feed.getPostThread"
+
 static bool locate(struct fmt_collector *collector)
 {
     const char *who = fmt_value_after(collector, collector->url, "/profile/");
@@ -13,13 +16,13 @@ static bool locate(struct fmt_collector *collector)
     if (strpbrk(who, ".:") == NULL || key[0] == '\0') {
         return false;
     }
-    if (strcmp(fmt_value_after(collector, origin, "//"), "bsky.app") == 0) {
-        origin = "https://public.api.bsky.app";
+    if (strcmp(fmt_value_after(collector, origin, "//"), DOMAIN) == 0) {
+        origin = "https://public.api." DOMAIN;
     }
     fmt_collector_ask(collector,
                       fmt_collector_format(
                           collector,
-                          "%s/xrpc/app.bsky.feed.getPostThread?uri=at://%s/"
+                          "%s" METHOD "?uri=at://%s/"
                           "app.bsky.feed.post/%s&depth=1000&parentHeight=1000",
                           origin, who, key));
     return true;
@@ -37,6 +40,43 @@ static const char *post_above(struct fmt_collector *collector,
     return fmt_value_json(collector, fmt_tree_parent(list), "post.uri");
 }
 
+/* Any site can answer as Bluesky does. */
+static const char *home_of_posts(struct fmt_collector *collector)
+{
+    return fmt_value_is_from(collector, DOMAIN)
+               ? "https://" DOMAIN
+               : fmt_value_origin(collector, "https://" DOMAIN);
+}
+
+/* The author's record and the service's view of it have the same layout. */
+static size_t count_media(const struct fmt_tree *embed)
+{
+    const struct fmt_tree *media = fmt_tree_get(embed, "media");
+
+    media = media != NULL ? media : embed;
+    return fmt_value_length(media, "images") +
+           fmt_value_length(media, "items") +
+           (fmt_tree_get(media, "video") != NULL ||
+            fmt_tree_get(media, "playlist") != NULL);
+}
+
+/* An answer has ten levels, whatever is asked. Its last posts have no list of
+ * replies, and neither have the ancestors, which are in no list themselves. */
+static void ask_for_deeper(struct fmt_collector *collector,
+                           const struct fmt_tree *node, const char *uri)
+{
+    const struct fmt_tree *list = fmt_tree_parent(node);
+
+    if (list != NULL && assay_ascii_is(list->name, "replies") &&
+        fmt_tree_get(node, "replies") == NULL) {
+        fmt_collector_ask(collector,
+                          fmt_collector_format(
+                              collector,
+                              "%s" METHOD "?uri=%s&depth=1000&parentHeight=0",
+                              fmt_value_origin(collector, ""), uri));
+    }
+}
+
 static void read_post(struct fmt_collector *collector,
                       const struct fmt_tree *post)
 {
@@ -45,19 +85,26 @@ static void read_post(struct fmt_collector *collector,
         .parent = fmt_value_json(collector, post, "record.reply.parent.uri"),
         .author = fmt_value_json(collector, post, "author.handle"),
         .time = fmt_value_json(collector, post, "record.createdAt"),
+        .first_seen = fmt_value_json(collector, post, "indexedAt"),
         .reply_count = fmt_value_count(post, "replyCount"),
+        .attachment_count = count_media(fmt_tree_get(post, "record.embed")),
         .is_cut = post->is_cut,
         .has_quote_marks = true};
 
     if (facts.parent[0] == '\0') {
         facts.parent = post_above(collector, fmt_tree_parent(post));
     }
+    if (facts.reply_count > 0) {
+        ask_for_deeper(collector, fmt_tree_parent(post), facts.id);
+    }
     if (strcmp(facts.author, "handle.invalid") == 0) {
         facts.author = fmt_value_json(collector, post, "author.did");
     }
     facts.url = fmt_collector_format(
-        collector, "https://bsky.app/profile/%s/post/%s", facts.author,
+        collector, "%s/profile/%s/post/%s", home_of_posts(collector),
+        facts.author,
         fmt_value_after(collector, facts.id, "/app.bsky.feed.post/"));
+    collector->attachment_count = count_media(fmt_tree_get(post, "embed"));
     fmt_words_plain(&collector->own,
                     fmt_value_json(collector, post, "record.text"));
     fmt_words_plain(&collector->quoted,
@@ -98,5 +145,7 @@ static void read_json(struct fmt_collector *collector,
 
 const struct fmt_service fmt_bluesky = {.name = "Bluesky",
                                         .order = FMT_POSTS_AS_TREE,
+                                        .domain = DOMAIN,
+                                        .advice = FMT_THREAD_ADVICE_FOR_APPS,
                                         .locate = locate,
                                         .read_json = read_json};

@@ -252,7 +252,7 @@ static struct assay_bytes text_of(struct fmt_collector *collector,
     return assay_bytes_of(text);
 }
 
-static void set_number(struct fmt_collector *collector, json_t *table,
+void fmt_collector_put(struct fmt_collector *collector, json_t *table,
                        const char *key, size_t number)
 {
     if (json_object_set_new_nocheck(table, key,
@@ -275,14 +275,49 @@ static void keep(struct fmt_collector *collector,
     }
     collector->added_count++;
     if (index != NULL) {
-        collector->posts[json_integer_value(index)] = *entry;
+        struct fmt_collected *earlier =
+            &collector->posts[json_integer_value(index)];
+        const struct assay_bytes parent = earlier->post.parent;
+
+        /* An answer that begins with this post may not name its parent. */
+        *earlier = *entry;
+        if (entry->post.parent.len == 0) {
+            earlier->post.parent = parent;
+        }
         return;
     }
     if (id[0] != '\0') {
-        set_number(collector, collector->indexes, id, collector->count);
+        fmt_collector_put(collector, collector->indexes, id, collector->count);
     }
     fmt_collector_fail(collector, SYSTEM_ARRAY_PUSH(collector->posts,
                                                     collector->count, entry));
+}
+
+static struct assay_post_origin origin_of(struct fmt_collector *collector,
+                                          const struct fmt_post_facts *facts)
+{
+    const struct assay_bytes edited_at =
+        assay_bytes_of(clean_time(collector, facts->edited_at));
+
+    return (struct assay_post_origin){
+        .served_by = collector->served_by,
+        .first_seen = assay_bytes_of(clean_time(collector, facts->first_seen)),
+        .edited_at = edited_at,
+        .is_edited = facts->is_edited || edited_at.len > 0,
+        .is_translated = facts->is_translated,
+        .is_forwarded = facts->is_forwarded,
+        .attachment_count =
+            facts->attachment_count > collector->attachment_count
+                ? facts->attachment_count
+                : collector->attachment_count};
+}
+
+void fmt_collector_give_words(struct fmt_collector *collector,
+                              struct fmt_post *post)
+{
+    post->layout = take_lines(collector, &collector->own);
+    post->text = text_of(collector, post->layout);
+    post->quoted = take_lines(collector, &collector->quoted);
 }
 
 void fmt_collector_add(struct fmt_collector *collector,
@@ -304,11 +339,11 @@ void fmt_collector_add(struct fmt_collector *collector,
     post->time = assay_bytes_of(clean_time(collector, facts->time));
     post->url = clean_url(collector, facts->url);
     post->moment = clean_name(collector, facts->moment, ASSAY_NAME_MAX);
-    post->layout = take_lines(collector, &collector->own);
-    post->text = text_of(collector, post->layout);
-    post->quoted = take_lines(collector, &collector->quoted);
     post->is_deleted = facts->is_deleted;
-    post->origin.is_edited = facts->is_edited;
+    post->origin = origin_of(collector, facts);
+    fmt_collector_give_words(collector, post);
+    entry.italics = take_lines(collector, &collector->italics);
+    collector->attachment_count = 0;
     if (!facts->is_cut || (post->text.len > 0 && post->author.len > 0)) {
         keep(collector, &entry);
     }
@@ -318,7 +353,7 @@ void fmt_collector_mention(struct fmt_collector *collector, const char *id,
                            size_t count)
 {
     if (id[0] != '\0') {
-        set_number(collector, collector->mentioned, id, count);
+        fmt_collector_put(collector, collector->mentioned, id, count);
     }
 }
 
@@ -346,7 +381,7 @@ bool fmt_collector_note(struct fmt_collector *collector, const char *key)
 {
     const bool is_new = json_object_get(collector->seen, key) == NULL;
 
-    set_number(collector, collector->seen, key, 1);
+    fmt_collector_put(collector, collector->seen, key, 1);
     return is_new;
 }
 

@@ -20,12 +20,17 @@ struct fmt_post_facts {
     const char *id;
     const char *parent;
     const char *author;
-    const char *time; /* ISO 8601 or Unix seconds. */
+    const char *time;       /* ISO 8601 or Unix seconds. */
+    const char *first_seen; /* In the same forms, as is the next. */
+    const char *edited_at;
     const char *moment;
     const char *url;
-    size_t reply_count; /* Direct ones, as the service says. */
+    size_t reply_count;      /* Direct ones, as the service says. */
+    size_t attachment_count; /* Its words may show more of them. */
     bool is_deleted;
     bool is_edited;
+    bool is_translated;
+    bool is_forwarded;
     bool is_cut; /* Then it counts only if it has words and an author. */
     bool has_quote_marks; /* Lines that begin with ">" are quoted. */
 };
@@ -33,6 +38,7 @@ struct fmt_post_facts {
 struct fmt_collected {
     struct fmt_post post;
     size_t reply_count;
+    struct assay_bytes italics; /* Its passages in italics, one a line. */
 };
 
 enum fmt_post_order {
@@ -44,16 +50,20 @@ enum fmt_post_order {
 struct fmt_service;
 
 struct fmt_collector {
-    struct fmt_thread thread;         /* Gets its posts at the end. */
-    const char *url;                  /* Of the answer that is being read. */
-    const struct fmt_service *reader; /* The first that found a post. */
-    const char *expected;  /* The service that the first address suggests. */
+    struct fmt_thread thread; /* Gets its posts at the end. */
+    const char *url;          /* Of the answer that is being read. */
+    /* Its host. Empty if only the file itself says where it is from. */
+    struct assay_bytes served_by;
+    const struct fmt_service *reader;   /* The first that found a post. */
+    const struct fmt_service *expected; /* As an address suggests. */
     const char *next_page; /* Asked for when the queue is empty; or NULL. */
     bool is_in_zip;
     enum fmt_post_order order;
     size_t stated_count;    /* Of all posts, as the service says. */
-    struct assay_lines own; /* These two are the next post's. */
+    struct assay_lines own; /* These four are the next post's. */
     struct assay_lines quoted;
+    struct assay_lines italics;
+    size_t attachment_count;
 
     struct fmt_collected *posts;
     size_t count;
@@ -88,6 +98,9 @@ fmt_collector_format(struct fmt_collector *collector, const char *format, ...);
 /* Adds a post with the words that were gathered. It replaces one of its id. */
 void fmt_collector_add(struct fmt_collector *collector,
                        const struct fmt_post_facts *facts);
+/* Gives a post the own and the quoted words that were gathered. */
+void fmt_collector_give_words(struct fmt_collector *collector,
+                              struct fmt_post *post);
 /* So many posts are missing unless the one with this id comes. */
 void fmt_collector_mention(struct fmt_collector *collector, const char *id,
                            size_t count);
@@ -96,6 +109,9 @@ void fmt_collector_title(struct fmt_collector *collector, const char *title);
 void fmt_collector_problem(struct fmt_collector *collector,
                            const char *sentence);
 
+/* Sets a key's number in a table. */
+void fmt_collector_put(struct fmt_collector *collector, json_t *table,
+                       const char *key, size_t number);
 /* Notes a key, such as an address. False if it was noted before. */
 bool fmt_collector_note(struct fmt_collector *collector, const char *key);
 /* Queues an address unless it was noted. */

@@ -88,24 +88,22 @@ void fmt_thread_read_zip(struct fmt_collector *collector,
 }
 
 /* Browsers put the page first. */
-void fmt_thread_read_mhtml(struct fmt_collector *collector,
-                           struct assay_bytes mhtml)
+void fmt_thread_unpack_mhtml(struct assay_bytes mhtml,
+                             struct assay_buffer *header,
+                             struct assay_buffer *page)
 {
     const struct assay_entity whole = assay_entity_split(mhtml);
-    const char *boundary = fmt_collector_copy(
-        collector,
-        assay_header_parameter(assay_header_field(whole.header, "content-type"),
-                               "boundary"));
-    const struct assay_bytes mark =
-        assay_bytes_of(fmt_collector_format(collector, "--%s", boundary));
+    const struct assay_bytes boundary = assay_header_parameter(
+        assay_header_field(whole.header, "content-type"), "boundary");
     struct assay_bytes rest = whole.body;
     struct assay_buffer part = {0};
-    struct assay_buffer page = {0};
 
     for (size_t marks = 0; rest.len > 0 && marks < 2;) {
         const struct assay_bytes line = assay_ascii_line(&rest);
 
-        if (assay_bytes_equal(assay_ascii_slice(line, 0, mark.len), mark)) {
+        if (assay_ascii_has(line, 0, "--") &&
+            assay_bytes_equal(assay_ascii_slice(line, 2, 2 + boundary.len),
+                              boundary)) {
             marks++;
         } else if (marks == 1) {
             assay_buffer_add(&part, line);
@@ -115,17 +113,30 @@ void fmt_thread_read_mhtml(struct fmt_collector *collector,
     const struct assay_entity first =
         assay_entity_split(assay_buffer_bytes(&part));
 
-    collector->url = fmt_value_or(
-        collector->url,
-        fmt_collector_copy(
-            collector, assay_header_field(first.header, "content-location")));
+    assay_buffer_add(header, first.header);
     assay_mime_decode_body(
         assay_header_field(first.header, "content-transfer-encoding"),
-        first.body, &page);
+        first.body, page);
+    assay_buffer_clear_for(&part, page);
+}
+
+void fmt_thread_read_mhtml(struct fmt_collector *collector,
+                           struct assay_bytes mhtml)
+{
+    struct assay_buffer header = {0};
+    struct assay_buffer page = {0};
+
+    fmt_thread_unpack_mhtml(mhtml, &header, &page);
+    const struct assay_bytes fields = assay_buffer_bytes(&header);
+
+    collector->url = fmt_value_or(
+        collector->url,
+        fmt_collector_copy(collector,
+                           assay_header_field(fields, "content-location")));
     fmt_thread_read_document(collector,
-                             assay_header_field(first.header, "content-type"),
+                             assay_header_field(fields, "content-type"),
                              assay_buffer_bytes(&page));
-    assay_buffer_clear_for(&part, &page);
+    assay_buffer_clear_for(&header, &page);
     fmt_collector_fail(collector, assay_buffer_err(&page));
     assay_buffer_clear(&page);
 }
@@ -174,30 +185,48 @@ static enum assay_err read_answer(struct fmt_collector *collector,
 }
 
 /* For the plain WARC files that are written beside a page. */
+static bool take_response(struct assay_bytes *warc,
+                          struct fmt_warc_record *record_out)
+{
+    while (warc->len > 0) {
+        const struct assay_bytes fields = {warc->data,
+                                           fmt_http_head_len(*warc)};
+        uint64_t len = 0;
+
+        if (!fmt_http_number(fmt_http_field(fields, "content-length"), &len) ||
+            len > warc->len - fields.len) {
+            return false;
+        }
+        const size_t end = fields.len + (size_t)len;
+
+        fmt_warc_split(assay_ascii_slice(*warc, 0, end), record_out);
+        *warc = assay_ascii_slice(*warc, assay_ascii_skip_space(*warc, end),
+                                  warc->len);
+        if (assay_ascii_is(record_out->type, "response")) {
+            return true;
+        }
+    }
+    return false;
+}
+
+struct assay_bytes fmt_thread_first_address(struct assay_bytes warc)
+{
+    struct fmt_warc_record record;
+
+    return take_response(&warc, &record) ? record.url : ASSAY_BYTES_NONE;
+}
+
 void fmt_thread_read_warc(struct fmt_collector *collector,
                           struct assay_bytes warc)
 {
     struct assay_buffer bodies = {0};
+    struct fmt_warc_record record;
     enum assay_err err = ASSAY_OK;
 
-    while (err == ASSAY_OK && warc.len > 0) {
-        const struct assay_bytes fields = {warc.data, fmt_http_head_len(warc)};
-        struct fmt_warc_record record;
-        uint64_t len = 0;
-
-        if (!fmt_http_number(fmt_http_field(fields, "content-length"), &len) ||
-            len > warc.len - fields.len) {
-            break;
-        }
-        const size_t end = fields.len + (size_t)len;
-
-        fmt_warc_split(assay_ascii_slice(warc, 0, end), &record);
-        if (assay_ascii_is(record.type, "response") &&
-            fmt_http_is_whole(fmt_http_status(record.head))) {
+    while (err == ASSAY_OK && take_response(&warc, &record)) {
+        if (fmt_http_is_whole(fmt_http_status(record.head))) {
             err = read_answer(collector, &record, &bodies);
         }
-        warc = assay_ascii_slice(warc, assay_ascii_skip_space(warc, end),
-                                 warc.len);
     }
     if (err == ASSAY_E_NOMEM || err == ASSAY_E_LIBRARY) {
         fmt_collector_fail(collector, err);

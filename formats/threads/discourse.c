@@ -8,6 +8,10 @@
 
 #define IDS_PER_REQUEST 20
 #define WHISPER 4 /* The type of a post that only the staff sees. */
+/* The cookie has had both names. */
+#define ORIGINAL_WORDS                                                         \
+    "Cookie: automatically_translate=false; "                                  \
+    "content-localization-show-original=true"
 
 /* The parts of BASE/t/SLUG/ID. Each may be empty. */
 struct topic {
@@ -83,6 +87,7 @@ static void read_post(struct fmt_collector *collector,
                       fmt_tree_get(post, "user_deleted") != NULL ||
                       fmt_tree_get(post, "hidden") != NULL,
         .is_edited = fmt_value_count(post, "version") > 1,
+        .is_translated = fmt_tree_get(post, "is_localized") != NULL,
         .is_cut = post->is_cut};
 
     if (facts.id[0] == '\0' && facts.author[0] == '\0') {
@@ -94,7 +99,15 @@ static void read_post(struct fmt_collector *collector,
     topic.id =
         fmt_value_or(fmt_value_json(collector, post, "topic_id"), topic.id);
     facts.url = permalink(collector, &topic, facts.id);
-    (void)fmt_collector_note(collector, fmt_value_json(collector, post, "id"));
+    if (facts.is_edited) {
+        facts.edited_at = fmt_value_json(collector, post, "updated_at");
+    }
+    /* A translation is asked for again, since the page came without a cookie.
+     */
+    if (!facts.is_translated) {
+        (void)fmt_collector_note(collector,
+                                 fmt_value_json(collector, post, "id"));
+    }
     fmt_words_html(collector, fmt_value_json(collector, post, "cooked"));
     fmt_collector_add(collector, &facts);
 }
@@ -167,7 +180,7 @@ static void read_json(struct fmt_collector *collector,
     }
 }
 
-/* A browser gets the topic's JSON as a string in JSON in an attribute. */
+/* A browser gets the topic's JSON as a string in JSON. */
 static void read_preloaded(struct fmt_collector *collector, const char *json,
                            const char *topic_id)
 {
@@ -190,6 +203,19 @@ static void read_preloaded(struct fmt_collector *collector, const char *json,
     free(inner);
 }
 
+/* A script has it since July 2026, and an attribute had it before. */
+static const char *find_preloaded(struct fmt_collector *collector,
+                                  const struct fmt_tree *root)
+{
+    const struct fmt_tree *holder = fmt_tree_find(root, "id=data-preloaded");
+
+    if (fmt_tree_is(holder, "script")) {
+        return fmt_collector_copy(collector, holder->content);
+    }
+    return fmt_value_attribute(
+        collector, fmt_tree_find(root, "data-preloaded="), "data-preloaded");
+}
+
 static void read_element(struct fmt_collector *collector,
                          const struct fmt_tree *post, const struct topic *topic)
 {
@@ -203,6 +229,8 @@ static void read_element(struct fmt_collector *collector,
             fmt_value_after(
                 collector, fmt_value_attribute(collector, post, "id"), "post_"),
             position + (position[0] == '#')),
+        .is_edited = fmt_tree_find(post, ".edits") != NULL,
+        .is_translated = fmt_value_asks_translation(collector),
         .is_cut = post->is_cut};
 
     if (creator != NULL) {
@@ -215,6 +243,10 @@ static void read_element(struct fmt_collector *collector,
                                 "content"),
             fmt_value_attribute(collector, fmt_tree_find(post, "time"),
                                 "datetime"));
+        const char *changed = fmt_value_attribute(
+            collector, fmt_tree_find(post, "itemprop=datemodified"), "content");
+
+        facts.edited_at = strcmp(changed, facts.time) != 0 ? changed : NULL;
     } else {
         facts.author = fmt_value_attribute(
             collector, fmt_tree_find(post, "data-user-card="),
@@ -259,15 +291,13 @@ static void read_html(struct fmt_collector *collector,
                 fmt_value_or(topic.slug, "-"), topic.id, page);
         }
     }
-    read_preloaded(collector,
-                   fmt_value_attribute(collector,
-                                       fmt_tree_find(root, "data-preloaded="),
-                                       "data-preloaded"),
-                   topic.id);
+    read_preloaded(collector, find_preloaded(collector, root), topic.id);
 }
 
 const struct fmt_service fmt_discourse = {.name = "Discourse",
                                           .order = FMT_POSTS_BY_NUMBER,
+                                          .cookie = ORIGINAL_WORDS,
+                                          .rates = {{50, 10}, {200, 60}},
                                           .locate = locate,
                                           .read_json = read_json,
                                           .html_mark = "topic-body",

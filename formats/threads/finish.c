@@ -2,6 +2,7 @@
 /* Puts the collected posts in reading order, and counts those that lack. */
 #include "collector.h"
 
+#include "repeats.h"
 #include "system/array.h"
 
 /* Posts are numbered from 1 here. 0 is none, and the parent of the topmost. */
@@ -33,8 +34,8 @@ static void link_families(struct fmt_collector *collector,
     }
 }
 
-static size_t count_missing(const struct fmt_collector *collector,
-                            const struct family *families)
+static void count_missing(struct fmt_collector *collector,
+                          const struct family *families)
 {
     size_t count = 0;
 
@@ -51,10 +52,14 @@ static size_t count_missing(const struct fmt_collector *collector,
                 collector->posts[i].reply_count - families[i + 1].child_count;
         }
     }
-    if (collector->stated_count > collector->count + count) {
-        return collector->stated_count - collector->count;
+    if (collector->stated_count >= collector->count + count) {
+        collector->thread.missing_count =
+            collector->stated_count - collector->count;
+        return;
     }
-    return count;
+    /* Without a total, the missing posts may have replies of their own. */
+    collector->thread.missing_count = count;
+    collector->thread.is_missing_more = count > 0;
 }
 
 static size_t next_in_tree(const struct family *families, size_t number)
@@ -70,8 +75,9 @@ static size_t next_in_tree(const struct family *families, size_t number)
 
 static int compare_numbers(const void *a, const void *b)
 {
-    const struct assay_bytes first = ((const struct fmt_post *)a)->id;
-    const struct assay_bytes second = ((const struct fmt_post *)b)->id;
+    const struct assay_bytes first = ((const struct fmt_collected *)a)->post.id;
+    const struct assay_bytes second =
+        ((const struct fmt_collected *)b)->post.id;
 
     return first.len != second.len ? system_array_order(first.len, second.len)
                                    : memcmp(first.data, second.data, first.len);
@@ -79,46 +85,67 @@ static int compare_numbers(const void *a, const void *b)
 
 /* Posts that answer each other in a circle are not in the tree, and come last.
  */
-static void place_posts(struct fmt_collector *collector,
-                        struct family *families)
+static void order_posts(const struct fmt_collector *collector,
+                        struct family *families, struct fmt_collected *ordered)
 {
-    struct fmt_thread *thread = &collector->thread;
+    size_t count = 0;
     size_t number = 0;
 
     while (collector->order == FMT_POSTS_AS_TREE &&
            (number = next_in_tree(families, number)) != 0) {
-        thread->posts[thread->post_count++] = collector->posts[number - 1].post;
+        ordered[count++] = collector->posts[number - 1];
         families[number].is_placed = true;
     }
     for (size_t i = 0; i < collector->count; i++) {
         if (!families[i + 1].is_placed) {
-            thread->posts[thread->post_count++] = collector->posts[i].post;
+            ordered[count++] = collector->posts[i];
         }
     }
     if (collector->order == FMT_POSTS_BY_NUMBER) {
-        qsort(thread->posts, thread->post_count, sizeof(*thread->posts),
-              compare_numbers);
+        qsort(ordered, count, sizeof(*ordered), compare_numbers);
     }
+}
+
+static void arrange(struct fmt_collector *collector)
+{
+    struct family *families = calloc(collector->count + 1, sizeof(*families));
+    struct fmt_collected *ordered =
+        calloc(collector->count + 1, sizeof(*ordered));
+
+    if (families == NULL || ordered == NULL) {
+        fmt_collector_fail(collector, ASSAY_E_NOMEM);
+        free(ordered);
+    } else {
+        link_families(collector, families);
+        count_missing(collector, families);
+        order_posts(collector, families, ordered);
+        free(collector->posts);
+        collector->posts = ordered;
+    }
+    free(families);
 }
 
 static void complete(struct fmt_collector *collector)
 {
     struct fmt_thread *thread = &collector->thread;
-    struct family *families = calloc(collector->count + 1, sizeof(*families));
 
+    arrange(collector);
+    if (collector->err == ASSAY_OK && !thread->is_transcript) {
+        fmt_repeats_move(collector);
+    }
     thread->posts = system_arena_alloc_array(&thread->arena, collector->count,
                                              sizeof(*thread->posts));
-    if (families == NULL || thread->posts == NULL) {
+    if (thread->posts == NULL) {
         fmt_collector_fail(collector, ASSAY_E_NOMEM);
-    } else {
-        link_families(collector, families);
-        thread->missing_count = count_missing(collector, families);
-        place_posts(collector, families);
-        if (thread->url.len == 0 && thread->post_count > 0) {
-            thread->url = thread->posts[0].url;
-        }
+        return;
     }
-    free(families);
+    for (size_t i = 0; collector->err == ASSAY_OK && i < collector->count;
+         i++) {
+        thread->posts[thread->post_count++] = collector->posts[i].post;
+    }
+    if (thread->url.len == 0 && thread->post_count > 0) {
+        thread->url = thread->posts[0].url;
+    }
 }
 
 enum assay_err fmt_collector_finish(struct fmt_collector *collector,
@@ -144,5 +171,6 @@ enum assay_err fmt_collector_finish(struct fmt_collector *collector,
     free((void *)collector->queue);
     assay_buffer_clear(&collector->own.text);
     assay_buffer_clear(&collector->quoted.text);
+    assay_buffer_clear(&collector->italics.text);
     return collector->err;
 }

@@ -63,6 +63,15 @@ static void ask_for_kids(struct fmt_collector *collector,
     }
 }
 
+/* Any site can answer as the two APIs do. */
+static const char *home_of_items(struct fmt_collector *collector)
+{
+    return fmt_value_is_from(collector, "hn.algolia.com") ||
+                   fmt_value_is_from(collector, "hacker-news.firebaseio.com")
+               ? ORIGIN
+               : fmt_value_origin(collector, ORIGIN);
+}
+
 static void read_item(struct fmt_collector *collector,
                       const struct fmt_tree *item)
 {
@@ -88,7 +97,7 @@ static void read_item(struct fmt_collector *collector,
     fmt_collector_title(collector, title);
     fmt_words_plain(&collector->own, title);
     fmt_words_html(collector, fmt_value_json(collector, item, "text"));
-    add_post(collector, facts, ORIGIN);
+    add_post(collector, facts, home_of_items(collector));
     ask_for_kids(collector, fmt_tree_get(item, "kids"));
 }
 
@@ -262,6 +271,7 @@ static void read_html(struct fmt_collector *collector,
 
 const struct fmt_service fmt_hacker_news = {.name = "Hacker News",
                                             .order = FMT_POSTS_AS_TREE,
+                                            .domain = "news.ycombinator.com",
                                             .locate = locate,
                                             .read_json = read_json,
                                             .html_mark = "item?id=",

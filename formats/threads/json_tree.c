@@ -38,6 +38,10 @@ static void close_node(struct parser *parser, bool is_cut)
 {
     struct fmt_tree *node = &parser->nodes[parser->open];
 
+    if (node->type == FMT_TREE_OBJECT) {
+        node->content.len =
+            (size_t)(parser->json.data + parser->pos - node->content.data);
+    }
     node->size = (uint32_t)(parser->count - parser->open);
     node->is_cut = is_cut;
     parser->open -= node->up;
@@ -93,7 +97,7 @@ static enum assay_err read_token(struct parser *parser)
         err = read_string(parser);
     } else if (byte == '{' || byte == '[') {
         err = add(parser, byte == '{' ? FMT_TREE_OBJECT : FMT_TREE_LIST,
-                  ASSAY_BYTES_NONE);
+                  (struct assay_bytes){parser->json.data + parser->pos - 1, 0});
         parser->open = parser->count - 1;
     } else if (byte == '}' || byte == ']') {
         close_node(parser, false);
@@ -204,7 +208,10 @@ static size_t add_escape(struct assay_bytes text, size_t pos,
 
 void fmt_tree_decode(const struct fmt_tree *node, struct assay_buffer *out)
 {
-    for (size_t pos = 0; node != NULL && pos < node->content.len;) {
+    if (node == NULL || node->type == FMT_TREE_OBJECT) {
+        return;
+    }
+    for (size_t pos = 0; pos < node->content.len;) {
         const size_t end = assay_ascii_until(node->content, pos, "\\");
 
         assay_buffer_add(out, assay_ascii_slice(node->content, pos, end));

@@ -59,6 +59,12 @@ static void add_post(struct fmt_collector *collector,
     if (is_removed(assay_bytes_of(facts.author))) {
         facts.author = NULL;
     }
+    if (fmt_url_begins(assay_bytes_of(facts.url), 0) &&
+        fmt_value_is_elsewhere(collector, facts.url)) {
+        facts.url = fmt_collector_copy(
+            collector, fmt_url_split(assay_bytes_of(facts.url)).rest);
+    }
+    facts.is_translated = fmt_value_asks_translation(collector);
     if (facts.url[0] == '/') {
         facts.url = fmt_collector_format(
             collector, "%s%s", fmt_value_origin(collector, ORIGIN), facts.url);
@@ -120,6 +126,16 @@ static void add_body(struct fmt_collector *collector,
     free(made);
 }
 
+static size_t count_media(const struct fmt_tree *data)
+{
+    const size_t count = fmt_value_length(data, "media_metadata");
+
+    return count > 0 ? count
+                     : fmt_tree_get(data, "is_reddit_media_domain") != NULL ||
+                           fmt_tree_get(data, "is_video") != NULL ||
+                           fmt_tree_says(data, "post_hint", "image");
+}
+
 static void read_thing(struct fmt_collector *collector,
                        const struct fmt_tree *data, bool is_comment)
 {
@@ -134,6 +150,8 @@ static void read_thing(struct fmt_collector *collector,
         .author = fmt_value_json(collector, data, "author"),
         .time = fmt_value_json(collector, data, "created_utc"),
         .url = fmt_value_json(collector, data, "permalink"),
+        .attachment_count = count_media(data),
+        .edited_at = fmt_value_json(collector, data, "edited"),
         .is_edited = fmt_tree_get(data, "edited") != NULL,
         .is_cut = data->is_cut};
 
@@ -262,6 +280,7 @@ static void read_old(struct fmt_collector *collector,
     const struct fmt_tree *thing = fmt_tree_parent(entry);
     const struct fmt_tree *above =
         fmt_tree_parent(fmt_tree_parent(fmt_tree_parent(thing)));
+    const struct fmt_tree *edit = fmt_tree_find(entry, ".edited-timestamp");
     struct fmt_post_facts facts = {
         .id = id_of(collector, thing),
         .parent = id_of(collector, above),
@@ -274,7 +293,8 @@ static void read_old(struct fmt_collector *collector,
             fmt_value_attribute(collector, thing, "data-permalink"),
             fmt_value_attribute(collector, fmt_tree_find(entry, ".bylink"),
                                 "href")),
-        .is_edited = fmt_tree_find(entry, ".edited-timestamp") != NULL,
+        .edited_at = fmt_value_attribute(collector, edit, "datetime"),
+        .is_edited = edit != NULL,
         .is_cut = entry->is_cut};
 
     if (collector->err != ASSAY_OK || !fmt_tree_is(thing, ".thing")) {
@@ -282,6 +302,8 @@ static void read_old(struct fmt_collector *collector,
     }
     if (fmt_tree_is(thing, ".link")) {
         add_title(collector, fmt_value_text(collector, find_title(entry)));
+        facts.attachment_count = fmt_tree_is(thing, "data-domain=.redd.it") ||
+                                 fmt_tree_is(thing, "data-is-gallery=true");
         collector->stated_count =
             1 +
             fmt_value_number(fmt_tree_attribute(thing, "data-comments-count"));
@@ -326,6 +348,9 @@ static void read_new(struct fmt_collector *collector,
     if (fmt_tree_is(post, "shreddit-post")) {
         add_title(collector,
                   fmt_value_attribute(collector, post, "post-title"));
+        facts.attachment_count = fmt_tree_is(post, "post-type=image") ||
+                                 fmt_tree_is(post, "post-type=video") ||
+                                 fmt_tree_is(post, "post-type=gallery");
         collector->stated_count =
             1 + fmt_value_number(fmt_tree_attribute(post, "comment-count"));
     }
@@ -360,9 +385,13 @@ static void read_html(struct fmt_collector *collector,
     }
 }
 
-const struct fmt_service fmt_reddit = {.name = "Reddit",
-                                       .order = FMT_POSTS_AS_TREE,
-                                       .locate = locate,
-                                       .read_json = read_json,
-                                       .html_mark = "/comments/",
-                                       .read_html = read_html};
+const struct fmt_service fmt_reddit = {
+    .name = "Reddit",
+    .order = FMT_POSTS_AS_TREE,
+    .domain = "reddit.com",
+    .advice = "Reddit is reported to show threads only to "
+              "browsers. " FMT_THREAD_ADVICE,
+    .locate = locate,
+    .read_json = read_json,
+    .html_mark = "/comments/",
+    .read_html = read_html};

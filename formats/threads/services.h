@@ -7,9 +7,23 @@
 
 #include "values.h"
 
-#define FMT_THREAD_LOGIN                                                       \
-    "The site asks for a login, or refuses programs. Open the thread in your " \
-    "browser, save the page, and use that file."
+#define FMT_THREAD_LOGIN "The site asks for a login, or refuses programs."
+#define FMT_THREAD_ADVICE                                                      \
+    "Open the thread in your browser, save the page, and use that file."
+#define FMT_THREAD_ADVICE_FOR_APPS                                             \
+    "Save the page in your browser, and use that file. It is read as a plain " \
+    "page, so you have to name the speaker and the date."
+
+/* A page with more bytes of text has something to read beside its form. */
+#define FMT_THREAD_GATE_TEXT_MAX 600
+
+/* A service answers so many requests in a time. */
+struct fmt_rate {
+    size_t count;
+    unsigned time_s;
+};
+
+#define FMT_RATES_MAX 2
 
 /* A reader adds no post for another service's file. Each function is optional.
  */
@@ -17,6 +31,10 @@ struct fmt_service {
     const char *name;
     bool is_chat;
     enum fmt_post_order order;
+    const char *domain; /* If only one site runs the service. */
+    const char *cookie; /* A header field that asks for original words. */
+    struct fmt_rate rates[FMT_RATES_MAX];
+    const char *advice; /* After a refusal, if not FMT_THREAD_ADVICE. */
     /* Queues where the posts at the collector's address can be had. False if
      * the address doesn't look like this service's. */
     bool (*locate)(struct fmt_collector *collector);
@@ -38,12 +56,17 @@ extern const struct fmt_service fmt_copied_chat, fmt_discord, fmt_messenger,
  * found posts, and is otherwise fmt_collector_finish. */
 void fmt_thread_begin(struct fmt_collector *collector,
                       const struct fmt_thread_file *file);
+/* Tries another address of the thread. False if it is no service's. */
+bool fmt_thread_locate(struct fmt_collector *collector, struct assay_bytes url);
 void fmt_thread_add(struct fmt_collector *collector,
                     const struct fmt_thread_file *answer);
 ASSAY_MUST_CHECK
 enum assay_err fmt_thread_end(struct fmt_collector *collector,
                               const struct fmt_thread_file *file,
                               struct fmt_thread *thread_out);
+
+/* Whether HTML with so much text has little more than a form for a password. */
+bool fmt_thread_is_login_wall(struct assay_bytes html, size_t text_len);
 
 /* Gives each answer or file to the readers. */
 void fmt_thread_read_document(struct fmt_collector *collector,
@@ -55,6 +78,15 @@ void fmt_thread_read_mhtml(struct fmt_collector *collector,
                            struct assay_bytes mhtml);
 void fmt_thread_read_warc(struct fmt_collector *collector,
                           struct assay_bytes warc);
+
+/* Adds the page of an MHTML file to page, and its header to header. A failure
+ * is left in page. */
+void fmt_thread_unpack_mhtml(struct assay_bytes mhtml,
+                             struct assay_buffer *header,
+                             struct assay_buffer *page);
+/* The address that was asked for first in a WARC file of fmt_thread_file; no
+ * bytes if it has none. Borrows. */
+struct assay_bytes fmt_thread_first_address(struct assay_bytes warc);
 
 struct fmt_exchange;
 /* An answer as a file, which borrows from it and from body. Errors are those of

@@ -5,13 +5,33 @@
 #include "protocol/reading/ascii.h"
 
 /* The sender has spread the words, but not written them. */
-static const char *with_origin(struct fmt_collector *collector,
-                               const char *sender, const char *origin)
+static const char *as_forwarder(struct fmt_collector *collector,
+                                const char *sender, const char *origin)
 {
-    return origin[0] == '\0'
-               ? sender
-               : fmt_collector_format(collector, "%s (forwarded from %s)",
-                                      sender, origin);
+    return fmt_collector_format(collector, "%s (forwarded%s%s)", sender,
+                                origin[0] != '\0' ? " from " : "", origin);
+}
+
+/* The key's value may be null, which a tree leaves out. Within a string, its
+ * last quotation mark would be escaped. */
+static bool is_forwarded(struct fmt_collector *collector,
+                         const struct fmt_tree *message)
+{
+    static const char key[] = "\"forwarded_from\"";
+    const struct assay_bytes source = message->content;
+
+    if (!fmt_collector_spend(collector, source.len)) {
+        return false;
+    }
+    for (size_t pos = assay_ascii_find(source, 0, key); pos < source.len;
+         pos = assay_ascii_find(source, pos + 1, key)) {
+        const size_t next = assay_ascii_skip_space(source, pos + strlen(key));
+
+        if (assay_ascii_at(source, next) == ':') {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* The text is a string, or a list of strings and of pieces with a type. */
@@ -26,6 +46,10 @@ static void add_text(struct fmt_collector *collector,
     fmt_tree_decode(text, &own);
     for (const struct fmt_tree *at = NULL;
          (at = fmt_tree_next(text, at)) != NULL;) {
+        if (fmt_tree_says(at, "type", "italic")) {
+            fmt_words_plain(&collector->italics,
+                            fmt_value_json(collector, at, "text"));
+        }
         if (fmt_tree_says(at, "type", "blockquote")) {
             fmt_words_plain(&collector->quoted,
                             fmt_value_json(collector, at, "text"));
@@ -52,20 +76,31 @@ static void read_message(struct fmt_collector *collector,
                          const struct fmt_tree *message, size_t chat)
 {
     const bool has_zone = fmt_tree_get(message, "date_unixtime") != NULL;
-    const struct fmt_post_facts facts = {
+    struct fmt_post_facts facts = {
         .id = id_in(collector, chat, fmt_value_json(collector, message, "id")),
         .parent =
             id_in(collector, chat,
                   fmt_value_json(collector, message, "reply_to_message_id")),
-        .author =
-            with_origin(collector, fmt_value_json(collector, message, "from"),
-                        fmt_value_json(collector, message, "forwarded_from")),
+        .author = fmt_value_json(collector, message, "from"),
         .time = fmt_value_json(collector, message,
                                has_zone ? "date_unixtime" : "date"),
         /* Old exports say 1970 for never. */
         .is_edited = fmt_value_count(message, "edited") > 1970,
+        .attachment_count = fmt_tree_get(message, "photo") != NULL ||
+                            fmt_tree_get(message, "file") != NULL,
+        .is_forwarded = is_forwarded(collector, message),
         .is_cut = message->is_cut};
 
+    if (facts.is_edited) {
+        facts.edited_at =
+            fmt_value_or(fmt_value_json(collector, message, "edited_unixtime"),
+                         fmt_value_json(collector, message, "edited"));
+    }
+    if (facts.is_forwarded) {
+        facts.author =
+            as_forwarder(collector, facts.author,
+                         fmt_value_json(collector, message, "forwarded_from"));
+    }
     add_text(collector, fmt_tree_get(message, "text"));
     fmt_collector_add(collector, &facts);
 }
@@ -141,18 +176,17 @@ static void read_element(struct fmt_collector *collector,
 {
     const struct fmt_tree *forwarded =
         fmt_tree_find(message, "class=forwarded body");
+    const struct fmt_tree *origin = fmt_tree_find(forwarded, ".from_name");
     const struct fmt_tree *reply =
         fmt_tree_find(fmt_tree_find(message, ".reply_to"), "a");
 
     if (!fmt_tree_is(message, ".joined")) {
         last->sender = name_of(collector, fmt_tree_find(message, ".from_name"));
     }
-    last->origin =
-        forwarded == NULL
-            ? ""
-            : fmt_value_or(
-                  name_of(collector, fmt_tree_find(forwarded, ".from_name")),
-                  last->origin);
+    if (origin != NULL || forwarded == NULL ||
+        !fmt_tree_is(message, ".joined")) {
+        last->origin = name_of(collector, origin);
+    }
     const struct fmt_post_facts facts = {
         .id = fmt_value_after(collector,
                               fmt_value_attribute(collector, message, "id"),
@@ -160,8 +194,12 @@ static void read_element(struct fmt_collector *collector,
         .parent = fmt_value_after(collector,
                                   fmt_value_attribute(collector, reply, "href"),
                                   "go_to_message"),
-        .author = with_origin(collector, last->sender, last->origin),
+        .author = forwarded != NULL
+                      ? as_forwarder(collector, last->sender, last->origin)
+                      : last->sender,
         .time = time_of(collector, message),
+        .attachment_count = fmt_tree_find(message, ".media_wrap") != NULL,
+        .is_forwarded = forwarded != NULL,
         .is_cut = message->is_cut};
 
     fmt_words_element(collector, fmt_tree_find(message, ".text"));

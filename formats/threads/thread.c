@@ -9,6 +9,7 @@
 #include "../input/sniff.h"
 #include "../text/encoding.h"
 #include "../url/posts.h"
+#include "../url/split.h"
 #include "../warc/http_exchange.h"
 #include "protocol/key.h"
 #include "protocol/reading/ascii.h"
@@ -19,8 +20,6 @@
 
 #include <stdlib.h>
 
-/* A page with more text has something to read beside its login form. */
-#define LOGIN_TEXT_MAX 600
 #define PAGE_HEAD_LEN 4096
 
 static const struct fmt_service *const services[] = {&fmt_bluesky,
@@ -174,10 +173,43 @@ void fmt_thread_read_document(struct fmt_collector *collector,
     assay_buffer_clear(&text);
 }
 
+static void set_address(struct fmt_collector *collector, struct assay_bytes url)
+{
+    const struct assay_bytes host = fmt_url_split(url).host;
+    struct assay_buffer lower = {0};
+
+    for (size_t i = 0; fmt_url_begins(url, 0) && i < host.len; i++) {
+        assay_buffer_add_byte(&lower, (uint8_t)assay_ascii_lower(host.data[i]));
+    }
+    collector->served_by =
+        assay_bytes_of(fmt_collector_take(collector, &lower));
+    collector->url = fmt_collector_copy(collector, url);
+}
+
+static bool locate(struct fmt_collector *collector)
+{
+    const char *found = collector->thread.service;
+
+    for (size_t i = 0; services[i] != NULL; i++) {
+        if ((found == NULL || found == services[i]->name) &&
+            services[i]->locate != NULL && services[i]->locate(collector)) {
+            collector->expected = services[i];
+            return true;
+        }
+    }
+    return false;
+}
+
+bool fmt_thread_locate(struct fmt_collector *collector, struct assay_bytes url)
+{
+    set_address(collector, url);
+    return locate(collector);
+}
+
 void fmt_thread_add(struct fmt_collector *collector,
                     const struct fmt_thread_file *answer)
 {
-    collector->url = fmt_collector_copy(collector, answer->url);
+    set_address(collector, answer->url);
     (void)fmt_collector_note(collector, collector->url);
     if (answer->bytes.len == 0) {
         return;
@@ -199,23 +231,14 @@ void fmt_thread_begin(struct fmt_collector *collector,
     collector->thread.url =
         assay_bytes_of(fmt_collector_copy(collector, file->url));
     fmt_thread_add(collector, file);
-    for (size_t i = 0; services[i] != NULL && collector->expected == NULL;
-         i++) {
-        const char *found = collector->thread.service;
-
-        if ((found == NULL || found == services[i]->name) &&
-            services[i]->locate != NULL && services[i]->locate(collector)) {
-            collector->expected = services[i]->name;
-        }
-    }
+    (void)locate(collector);
 }
 
-static bool is_login_wall(const struct fmt_thread_file *file, size_t text_len)
+bool fmt_thread_is_login_wall(struct assay_bytes html, size_t text_len)
 {
     struct fmt_tree *root = NULL;
-    const bool is_wall = text_len < LOGIN_TEXT_MAX && file->bytes.len > 0 &&
-                         fmt_http_is_html(file->media_type) &&
-                         fmt_tree_of_html(file->bytes, &root) == ASSAY_OK &&
+    const bool is_wall = text_len < FMT_THREAD_GATE_TEXT_MAX && html.len > 0 &&
+                         fmt_tree_of_html(html, &root) == ASSAY_OK &&
                          fmt_tree_find(root, "type=password") != NULL;
 
     free(root);
@@ -269,8 +292,9 @@ static void read_as_text(struct fmt_collector *collector,
     collector->stated_count = 0;
     if (err != ASSAY_OK) {
         fmt_collector_problem(collector, "This kind of file has no text.");
-    } else if (is_login_wall(file, text->len)) {
-        collector->thread.problem = FMT_THREAD_LOGIN;
+    } else if (fmt_http_is_html(file->media_type) &&
+               fmt_thread_is_login_wall(file->bytes, text->len)) {
+        collector->thread.problem = FMT_THREAD_LOGIN " " FMT_THREAD_ADVICE;
         err = ASSAY_E_MALFORMED;
     } else if (collector->expected != NULL) {
         fmt_collector_problem(
@@ -278,7 +302,7 @@ static void read_as_text(struct fmt_collector *collector,
             fmt_collector_format(
                 collector,
                 "No posts of %s were found, so this is read as a plain page.",
-                collector->expected));
+                collector->expected->name));
     }
     fmt_collector_fail(collector, err);
     add_text(collector);
@@ -313,6 +337,21 @@ void fmt_thread_clear(struct fmt_thread *thread)
     *thread = (struct fmt_thread){0};
 }
 
+/* Bluesky's addresses name an author by a handle, or by the DID in the id. */
+static bool names_id(struct assay_bytes url, const struct fmt_post *post)
+{
+    const struct fmt_url asked = fmt_url_split(url);
+    struct assay_bytes path = asked.path;
+    struct assay_bytes id = post->id;
+
+    return fmt_url_skip(&id, "at://") && fmt_url_skip(&path, "profile/") &&
+           assay_bytes_equal(asked.host, fmt_url_split(post->url).host) &&
+           assay_bytes_equal(fmt_url_cut(&id, "/"), fmt_url_cut(&path, "/")) &&
+           fmt_url_skip(&id, "app.bsky.feed.post/") &&
+           fmt_url_skip(&path, "post/") &&
+           assay_bytes_equal(id, fmt_url_cut(&path, "/"));
+}
+
 const struct fmt_post *fmt_thread_post_at(const struct fmt_thread *thread,
                                           struct assay_bytes url)
 {
@@ -320,7 +359,8 @@ const struct fmt_post *fmt_thread_post_at(const struct fmt_thread *thread,
         return NULL;
     }
     for (size_t i = 0; i < thread->post_count; i++) {
-        if (assay_bytes_equal(thread->posts[i].url, url)) {
+        if (assay_bytes_equal(thread->posts[i].url, url) ||
+            names_id(url, &thread->posts[i])) {
             return &thread->posts[i];
         }
     }

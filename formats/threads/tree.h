@@ -23,10 +23,10 @@ enum fmt_tree_type {
 };
 
 struct fmt_tree {
-    struct assay_bytes name; /* A key, or a start tag without its "<". */
-    struct assay_bytes content;
-    uint32_t size; /* Nodes, with this one. */
-    uint32_t up;   /* Nodes back to its parent; 0 for the root. */
+    struct assay_bytes name;    /* A key, or a start tag without its "<". */
+    struct assay_bytes content; /* Of a JSON object, its source. */
+    uint32_t size;              /* Nodes, with this one. */
+    uint32_t up;                /* Nodes back to its parent; 0 for the root. */
     enum fmt_tree_type type;
     bool is_cut; /* The source ends or breaks inside it. */
 };

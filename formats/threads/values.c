@@ -29,6 +29,18 @@ size_t fmt_value_count(const struct fmt_tree *node, const char *path)
     return node != NULL ? fmt_value_number(node->content) : 0;
 }
 
+size_t fmt_value_length(const struct fmt_tree *node, const char *path)
+{
+    size_t count = 0;
+
+    node = fmt_tree_get(node, path);
+    for (const struct fmt_tree *at = NULL;
+         (at = fmt_tree_next(node, at)) != NULL;) {
+        count++;
+    }
+    return count;
+}
+
 size_t fmt_value_number(struct assay_bytes text)
 {
     uint64_t number = 0;
@@ -109,6 +121,32 @@ const char *fmt_value_origin(struct fmt_collector *collector, const char *usual)
                                 url.host.data);
 }
 
+bool fmt_value_is_from(const struct fmt_collector *collector,
+                       const char *domain)
+{
+    const struct assay_bytes host = collector->served_by;
+    const size_t len = strlen(domain);
+
+    return host.len >= len && assay_ascii_has(host, host.len - len, domain) &&
+           (host.len == len || host.data[host.len - len - 1] == '.');
+}
+
+bool fmt_value_is_elsewhere(const struct fmt_collector *collector,
+                            const char *url)
+{
+    return collector->served_by.len > 0 &&
+           !assay_ascii_is(fmt_url_host(assay_bytes_of(url)),
+                           (const char *)collector->served_by.data);
+}
+
+bool fmt_value_asks_translation(struct fmt_collector *collector)
+{
+    const char *url = collector->url;
+
+    return fmt_collector_spend(collector, strlen(url)) &&
+           (strstr(url, "?tl=") != NULL || strstr(url, "&tl=") != NULL);
+}
+
 void fmt_words_plain(struct assay_lines *lines, const char *text)
 {
     assay_lines_end_paragraph(lines);
@@ -137,6 +175,53 @@ static bool is_furniture(const struct fmt_tree *node)
            fmt_tree_is(node, ".meta");
 }
 
+static bool is_emoji(const struct fmt_tree *node)
+{
+    return fmt_tree_is(node, "img") && (fmt_tree_is(node, "class=emoji") ||
+                                        fmt_tree_is(node, "class=emote"));
+}
+
+static bool is_attachment(const struct fmt_tree *node)
+{
+    return (fmt_tree_is(node, "img") && !is_emoji(node)) ||
+           fmt_tree_is(node, "video") || fmt_tree_is(node, "audio") ||
+           fmt_tree_is(node, "iframe") || fmt_tree_is(node, ".attachment") ||
+           fmt_tree_is(node, "data-video-src=");
+}
+
+/* A picture without a name leaves the character that stands for an object. */
+static void add_emoji(struct assay_buffer *html, const struct fmt_tree *picture)
+{
+    struct assay_bytes name = fmt_tree_attribute(picture, "alt");
+
+    if (name.len == 0) {
+        name = fmt_tree_attribute(picture, "title");
+    }
+    if (name.len == 0) {
+        name = assay_bytes_of("\ufffc");
+    }
+    for (size_t i = 0; i < name.len; i++) {
+        if (name.data[i] == '<') {
+            assay_buffer_add(html, assay_bytes_of("&lt;"));
+        } else {
+            assay_buffer_add_byte(html, name.data[i]);
+        }
+    }
+}
+
+/* Only the outermost ones, so that no text is read twice. */
+static void add_italics(struct fmt_collector *collector,
+                        const struct fmt_tree *element)
+{
+    for (const struct fmt_tree *at = element + 1; at < element + element->size;
+         at++) {
+        if (fmt_tree_is(at, "i") || fmt_tree_is(at, "em")) {
+            add_html(&collector->italics, at->content);
+            at += at->size - 1;
+        }
+    }
+}
+
 static void add_element(struct fmt_collector *collector,
                         const struct fmt_tree *element)
 {
@@ -148,20 +233,24 @@ static void add_element(struct fmt_collector *collector,
         const bool is_quote =
             fmt_tree_is(at, "blockquote") || fmt_tree_is(at, "aside");
 
-        if (!is_quote && !is_furniture(at)) {
+        if (!is_quote && !is_furniture(at) && !is_emoji(at)) {
+            collector->attachment_count += is_attachment(at);
             at++;
             continue;
         }
+        add_between(&own, done, at->content.data);
         if (is_quote) {
             add_html(&collector->quoted, at->content);
+        } else if (is_emoji(at)) {
+            add_emoji(&own, at);
         }
-        add_between(&own, done, at->content.data);
         done = at->content.data + at->content.len;
         at += at->size;
     }
     add_between(&own, done, element->content.data + element->content.len);
     add_html(&collector->own, assay_buffer_bytes(&own));
     assay_buffer_clear_for(&own, &collector->own.text);
+    add_italics(collector, element);
 }
 
 void fmt_words_element(struct fmt_collector *collector,

@@ -12,7 +12,9 @@ const char *fmt_value_json(struct fmt_collector *collector,
                            const struct fmt_tree *node, const char *path);
 /* A count in JSON; 0 if it is missing or absurd. */
 size_t fmt_value_count(const struct fmt_tree *node, const char *path);
-/* The same for the digits with which a text begins. */
+/* How many values a list or object in JSON has. */
+size_t fmt_value_length(const struct fmt_tree *node, const char *path);
+/* The count with which a text begins. */
 size_t fmt_value_number(struct assay_bytes text);
 const char *fmt_value_attribute(struct fmt_collector *collector,
                                 const struct fmt_tree *node, const char *name);
@@ -28,6 +30,14 @@ const char *fmt_value_after(struct fmt_collector *collector, const char *text,
 /* The scheme and host of the answer's address; or else the usual ones. */
 const char *fmt_value_origin(struct fmt_collector *collector,
                              const char *usual);
+/* Whether the answer came from a domain or one of its subdomains. */
+bool fmt_value_is_from(const struct fmt_collector *collector,
+                       const char *domain);
+/* Whether an address is on another host than the one that sent the answer. */
+bool fmt_value_is_elsewhere(const struct fmt_collector *collector,
+                            const char *url);
+/* Whether the answer's address asks Reddit or Discourse for a translation. */
+bool fmt_value_asks_translation(struct fmt_collector *collector);
 
 static inline const char *fmt_value_or(const char *text, const char *otherwise)
 {
@@ -35,7 +45,8 @@ static inline const char *fmt_value_or(const char *text, const char *otherwise)
 }
 
 /* Each adds words to the next post. Those of HTML's quotes and link previews
- * are other people's. An element that is cut off adds nothing. */
+ * are other people's. An emoji's picture gives its name, and other pictures and
+ * files are counted. An element that is cut off adds nothing. */
 void fmt_words_plain(struct assay_lines *lines, const char *text);
 void fmt_words_element(struct fmt_collector *collector,
                        const struct fmt_tree *element);

@@ -133,6 +133,20 @@ static void add_line(struct fmt_collector *collector, struct assay_bytes line,
     }
 }
 
+/* iOS marks the whole line. Android writes "<Media omitted>", or a name such as
+ * "IMG-20260314-WA0001.jpg" with a remark in brackets. */
+static bool has_attachment(struct assay_bytes line, struct assay_bytes words)
+{
+    const int last = assay_ascii_at(words, words.len - 1);
+    const size_t name_end = assay_ascii_until(words, 0, " ");
+
+    return (assay_ascii_has(line, 0, MARK "[") &&
+            assay_ascii_find(words, 0, MARK) < words.len) ||
+           (assay_ascii_at(words, 0) == '<' && last == '>') ||
+           (assay_ascii_find(words, 0, "-wa") < name_end && last == ')' &&
+            assay_ascii_has(words, name_end, " ("));
+}
+
 static void end_message(struct fmt_collector *collector,
                         struct fmt_post_facts *facts)
 {
@@ -141,6 +155,9 @@ static void end_message(struct fmt_collector *collector,
             fmt_collector_format(collector, "%zu", collector->count + 1);
         facts->is_deleted =
             is_phrase(assay_buffer_bytes(&collector->own.text), deleted);
+        if (facts->is_deleted) {
+            facts->attachment_count = 0;
+        }
         facts->has_quote_marks = true;
         fmt_collector_add(collector, facts);
     }
@@ -189,6 +206,7 @@ static void read_text(struct fmt_collector *collector, struct assay_bytes text)
             const struct assay_bytes name = take_name(&stamp.rest);
 
             end_message(collector, &facts);
+            facts.attachment_count = has_attachment(line, stamp.rest);
             line = stamp.rest;
             is_cut = name.len == 0;
             if (name.len > 0) {

@@ -31,6 +31,7 @@ struct listing {
 
 static store_compare_fn attached_reader;
 static store_find_words_fn attached_finder;
+static store_is_gate_fn attached_gate_test;
 
 static int newest_first(const void *first, const void *second)
 {
@@ -174,6 +175,11 @@ static enum assay_err compare_text(const struct store_comparison *comparison,
         place->text_quote.rule == 0) {
         err = store_copies_search(comparison, saved.page.bytes, fate_out);
     }
+    if (err == ASSAY_OK && *fate_out == STORE_QUOTE_GONE &&
+        attached_gate_test != NULL &&
+        attached_gate_test(comparison, &saved.page)) {
+        *fate_out = STORE_QUOTE_UNKNOWN;
+    }
     store_page_close(&saved);
     return err;
 }
@@ -215,10 +221,12 @@ static enum assay_err find_fate(struct store_chain_walk *walk,
 }
 
 void store_copies_set_reader(store_compare_fn compare,
-                             store_find_words_fn find_words)
+                             store_find_words_fn find_words,
+                             store_is_gate_fn is_gate)
 {
     attached_reader = compare;
     attached_finder = find_words;
+    attached_gate_test = is_gate;
 }
 
 enum assay_err store_copies_ask(const struct store_comparison *comparison,

@@ -35,9 +35,14 @@ typedef enum assay_err (*store_compare_fn)(
 typedef enum assay_err (*store_find_words_fn)(struct assay_bytes text,
                                               struct assay_bytes words);
 
+/* Whether a newer copy is only a login page or the like, which says nothing. */
+typedef bool (*store_is_gate_fn)(const struct store_comparison *comparison,
+                                 const struct assay_page *copy);
+
 /* Call it once, before any thread begins. */
 void store_copies_set_reader(store_compare_fn compare,
-                             store_find_words_fn find_words);
+                             store_find_words_fn find_words,
+                             store_is_gate_fn is_gate);
 
 /* Gives the cached answer to a question, or else compares and keeps the answer.
  * ASSAY_E_LIMIT if the walk can't afford the cost in bytes. */

@@ -3,6 +3,7 @@
 
 #include "formats/tables/microdata.h"
 #include "formats/tables/page_facts.h"
+#include "formats/threads/services.h"
 #include "formats/url/split.h"
 #include "formats/warc/content_coding.h"
 #include "protocol/reading/ascii.h"
@@ -26,6 +27,8 @@ struct signs {
     bool is_without_scripts;    /* That refresh is within noscript. */
     bool has_script;
     bool has_leaving_script;
+    bool has_way_on;  /* A form, a button, a frame, or a link with a host. */
+    bool has_content; /* An article, or a site's menu. */
 };
 
 /* The address in a value such as "0; url='/page'"; empty if it has none. */
@@ -75,6 +78,21 @@ static bool leaves(struct assay_bytes script)
     return false;
 }
 
+static void note_tag(const struct assay_html_token *tag,
+                     struct assay_buffer *value, struct signs *signs)
+{
+    const struct assay_bytes name = tag->data;
+
+    signs->has_content |=
+        assay_ascii_is(name, "article") || assay_ascii_is(name, "nav");
+    signs->has_way_on |= assay_ascii_is(name, "form") ||
+                         assay_ascii_is(name, "button") ||
+                         assay_ascii_is(name, "iframe") ||
+                         (assay_ascii_is(name, "a") &&
+                          assay_html_attribute(tag, "href", value) &&
+                          fmt_url_begins(assay_buffer_bytes(value), 0));
+}
+
 static void read_signs(struct assay_bytes html, struct signs *signs)
 {
     struct assay_html_tokenizer tokenizer = {.source = html};
@@ -100,9 +118,18 @@ static void read_signs(struct assay_bytes html, struct signs *signs)
             assay_buffer_add(&signs->target,
                              refresh_target(assay_buffer_bytes(&value)));
             signs->is_without_scripts = is_in_noscript;
+        } else if (starts) {
+            note_tag(&token, &value, signs);
         }
     }
     assay_buffer_clear(&value);
+}
+
+/* The name is the same in every language. */
+static bool asks_for_scripts(struct assay_bytes text)
+{
+    return text.len <= NOTICE_LEN_MAX &&
+           assay_ascii_find(text, 0, "javascript") < text.len;
 }
 
 static enum capture_hollow judge(const struct assay_page *page)
@@ -118,14 +145,36 @@ static enum capture_hollow judge(const struct assay_page *page)
     }
     const bool forwards = signs.has_leaving_script ||
                           (signs.target.len > 0 && !signs.is_without_scripts);
-    const bool waits = text.len <= LOADING_LEN_MAX ||
-                       assay_ascii_find(text, 0, "javascript") < text.len;
+    const bool waits = text.len <= LOADING_LEN_MAX || asks_for_scripts(text);
     assay_buffer_clear(&signs.target);
     if (forwards) {
         return CAPTURE_FORWARDS;
     }
     return text.len == 0 || (signs.has_script && waits) ? CAPTURE_EMPTY
                                                         : CAPTURE_NOT_HOLLOW;
+}
+
+static enum capture_gate judge_brief(const struct assay_page *page,
+                                     struct assay_bytes html)
+{
+    const enum capture_hollow hollow = judge(page);
+    struct signs signs = {.has_script = false};
+
+    if (fmt_thread_is_login_wall(html, page->text.len)) {
+        return CAPTURE_GATE_LOGIN;
+    }
+    if (hollow != CAPTURE_NOT_HOLLOW) {
+        return hollow == CAPTURE_EMPTY ? CAPTURE_GATE_SHELL
+                                       : CAPTURE_GATE_NOTICE;
+    }
+    read_signs(html, &signs);
+    assay_buffer_clear(&signs.target);
+    if (signs.has_content) {
+        return CAPTURE_GATE_NONE;
+    }
+    return signs.has_script || signs.has_way_on || asks_for_scripts(page->text)
+               ? CAPTURE_GATE_NOTICE
+               : CAPTURE_GATE_BRIEF;
 }
 
 static enum assay_err collect(void *context, struct assay_bytes bytes)
@@ -160,6 +209,29 @@ enum capture_hollow capture_hollow_of(struct store_ledger *ledger,
     }
     store_page_close(&saved);
     return hollow;
+}
+
+enum capture_gate capture_gate_of(const struct assay_page *page)
+{
+    struct assay_buffer header = {0};
+    struct assay_buffer html = {0};
+
+    if (page->text.len >= FMT_THREAD_GATE_TEXT_MAX) {
+        return CAPTURE_GATE_NONE;
+    }
+    if (fmt_http_is_html(page->media_type)) {
+        return judge_brief(page, page->bytes);
+    }
+    if (!fmt_http_is(page->media_type, "multipart/related")) {
+        return asks_for_scripts(page->text) ? CAPTURE_GATE_NOTICE
+                                            : CAPTURE_GATE_NONE;
+    }
+    fmt_thread_unpack_mhtml(page->bytes, &header, &html);
+    const enum capture_gate gate = judge_brief(page, assay_buffer_bytes(&html));
+
+    assay_buffer_clear(&header);
+    assay_buffer_clear(&html);
+    return gate;
 }
 
 bool capture_hollow_next(const struct fmt_exchange *exchange,

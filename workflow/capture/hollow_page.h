@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * hollow_page.h - pages that say nothing themselves: they only forward a
- * browser, or leave their text to scripts.
+ * browser, leave their text to scripts, or stand before the real page.
  */
 #ifndef ASSAY_WORKFLOW_CAPTURE_HOLLOW_PAGE_H
 #define ASSAY_WORKFLOW_CAPTURE_HOLLOW_PAGE_H
@@ -16,6 +16,19 @@ enum capture_hollow { CAPTURE_NOT_HOLLOW, CAPTURE_EMPTY, CAPTURE_FORWARDS };
  * hollow. */
 enum capture_hollow capture_hollow_of(struct store_ledger *ledger,
                                       const struct assay_capture *capture);
+
+/* What a page may be in place of the one that was asked for. Only its structure
+ * is judged, so that its language doesn't matter. */
+enum capture_gate {
+    CAPTURE_GATE_NONE,
+    CAPTURE_GATE_BRIEF,  /* A few words, and no other sign. */
+    CAPTURE_GATE_SHELL,  /* It leaves its text to scripts. */
+    CAPTURE_GATE_NOTICE, /* A few words with a form, script or link to go on. */
+    CAPTURE_GATE_LOGIN
+};
+
+struct assay_page;
+enum capture_gate capture_gate_of(const struct assay_page *page);
 
 /* Whether an answer only forwards to a web address, by a refresh in its header
  * or its HTML. url then has that address in place of the last, with a final

@@ -21,9 +21,10 @@ enum capture_reason {
     CAPTURE_PASSWORD_IN_URL,
     CAPTURE_PRIVATE_ADDRESS, /* The IP address. */
     CAPTURE_TOO_MANY_REDIRECTS,
-    CAPTURE_TIMED_OUT,   /* Seconds. */
-    CAPTURE_UNREACHABLE, /* libcurl's words. */
-    CAPTURE_HTTP_STATUS, /* The status. */
+    CAPTURE_TIMED_OUT,      /* Seconds. */
+    CAPTURE_UNREACHABLE,    /* libcurl's words. */
+    CAPTURE_HTTP_STATUS,    /* The status. */
+    CAPTURE_THREAD_REFUSED, /* Sentences on why, and on what to do. */
     CAPTURE_PAGE_TOO_LARGE,
     CAPTURE_HEADERS_TOO_LARGE,
     CAPTURE_UNPACKED_TOO_LARGE,
@@ -108,7 +109,7 @@ struct capture_job {
     struct assay_capture said; /* By a person. Goes before what a page says. */
     bool allows_private;       /* Addresses that are not public, too. */
     bool uses_browser;
-    bool follows_posts; /* Fetches the rest of a thread, too. */
+    bool refuses_login; /* At any address, and not only at a thread's. */
     bool takes_all;     /* Every copy and every file of a web archive. */
     unsigned timeout_s;
     const char *post; /* JSON to send with the request; or NULL. */

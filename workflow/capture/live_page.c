@@ -5,87 +5,118 @@
 #include "chromium.h"
 #include "live_thread.h"
 
-#define MHTML_TYPE "multipart/related"
-
-/* A page is saved even if the rest of its thread can't be had. */
-static enum capture_reason save_with_posts(struct capture_job *job,
-                                           const struct capture_visit *visit,
-                                           uint64_t began_ms,
-                                           struct capture_web_page page)
+static unsigned status_of(const struct fmt_exchange *answer)
 {
-    struct capture_live_thread live = {.wants_only_posts = true};
-    enum capture_reason reason = CAPTURE_OK;
+    return fmt_http_status(assay_buffer_bytes(&answer->head));
+}
 
-    if (job->follows_posts && page.answer_count > 0 &&
-        capture_live_thread_read(job, visit, began_ms, &live) ==
-            ASSAY_E_STOPPED) {
-        reason = capture_fail_err(job, (const char *)page.document->url.data,
-                                  ASSAY_E_STOPPED);
-    }
-    if (reason == CAPTURE_OK && live.refusal != NULL) {
-        job->note(job->context, CAPTURE_NOTE_THREAD, live.refusal, 0);
-    }
-    if (reason == CAPTURE_OK) {
-        page.posts = live.answers;
-        page.posts_count = live.answer_count;
-        reason = capture_save_page(job, &page);
-    }
-    capture_live_thread_clear(&live);
-    return reason;
+/* The record names the address that has sent the bytes. The refusal stays in
+ * the WARC file. */
+static enum capture_reason save_answers(struct capture_job *job,
+                                        const struct capture_live_thread *live)
+{
+    const struct capture_web_page page = {.document = &live->answers[0],
+                                          .tool = capture_fetch_agent(),
+                                          .title = live->thread.title,
+                                          .answers = live->visit.exchanges,
+                                          .answer_count = live->visit.count,
+                                          .posts = live->answers,
+                                          .posts_count = live->answer_count};
+
+    job->said.media_type = ASSAY_BYTES_NONE;
+    job->note(job->context, CAPTURE_NOTE_THREAD,
+              "The thread's page can't be had, so its posts are saved as the "
+              "service's API gives them.",
+              0);
+    return capture_save_page(job, &page);
 }
 
 /* Error pages are no evidence of what a page says. */
-static enum capture_reason save_fetched(struct capture_job *job,
-                                        const struct capture_visit *visit,
-                                        uint64_t began_ms)
+static enum capture_reason refuse(struct capture_job *job,
+                                  const struct capture_live_thread *live)
 {
-    const struct capture_web_page page = {
-        .document = capture_visit_page(visit),
-        .tool = capture_fetch_agent(),
-        .answers = visit->exchanges,
-        .answer_count = visit->count,
-    };
-    unsigned status = fmt_http_status(assay_buffer_bytes(&page.document->head));
+    const struct fmt_exchange *last = capture_visit_page(&live->visit);
 
-    if (!fmt_http_is_whole(status)) {
+    if (!live->is_thread && !fmt_http_is_whole(status_of(last))) {
         return capture_fail_number(job, CAPTURE_HTTP_STATUS,
-                                   (const char *)page.document->url.data,
-                                   status);
+                                   (const char *)last->url.data,
+                                   status_of(last));
     }
-    return save_with_posts(job, visit, began_ms, page);
+    return capture_fail(job, CAPTURE_THREAD_REFUSED,
+                        (const char *)live->visit.exchanges[0].url.data,
+                        live->refusal != NULL ? live->refusal : "");
+}
+
+/* A page is saved even if the rest of its thread can't be had, or be read. */
+static enum capture_reason save_with_posts(struct capture_job *job,
+                                           struct capture_live_thread *live,
+                                           struct capture_web_page page)
+{
+    const bool is_shown = page.document != capture_visit_page(&live->visit);
+    const enum assay_err err =
+        capture_live_thread_read(job, is_shown ? page.document : NULL, live);
+
+    if (err == ASSAY_E_STOPPED) {
+        return capture_fail_err(job, (const char *)page.document->url.data,
+                                err);
+    }
+    if (live->outcome == CAPTURE_REFUSED) {
+        return refuse(job, live);
+    }
+    if (live->refusal != NULL) {
+        job->note(job->context, CAPTURE_NOTE_THREAD, live->refusal, 0);
+    }
+    if (live->lacks_page) {
+        return save_answers(job, live);
+    }
+    page.answers = live->visit.exchanges;
+    if (live->answer_count > 0 ||
+        fmt_http_is_whole(status_of(capture_visit_page(&live->visit)))) {
+        page.answer_count = live->visit.count;
+    }
+    page.posts = live->answers;
+    page.posts_count = live->answer_count;
+    return capture_save_page(job, &page);
+}
+
+static enum capture_reason save_fetched(struct capture_job *job,
+                                        struct capture_live_thread *live)
+{
+    const struct capture_web_page page = {.document =
+                                              capture_visit_page(&live->visit),
+                                          .tool = capture_fetch_agent()};
+
+    return save_with_posts(job, live, page);
 }
 
 static enum capture_reason save_shown(struct capture_job *job,
-                                      const struct capture_visit *visit,
-                                      const char *program, uint64_t began_ms,
-                                      const char *url)
+                                      struct capture_live_thread *live,
+                                      const char *program, const char *url)
 {
-    struct assay_bytes head =
-        assay_buffer_bytes(&capture_visit_page(visit)->head);
-    struct assay_bytes type = fmt_http_field(head, "content-type");
-    /* Some servers give their pages only to browsers. */
-    bool was_sent = fmt_http_is_whole(fmt_http_status(head));
+    const struct fmt_exchange *answer = capture_visit_page(&live->visit);
+    const struct assay_bytes type =
+        fmt_http_field(assay_buffer_bytes(&answer->head), "content-type");
     struct capture_shot shot = {.title = ""};
 
-    if (was_sent && type.len > 0 && !fmt_http_is_html(type)) {
+    /* Some servers give their pages only to browsers. */
+    if (fmt_http_is_whole(status_of(answer)) && type.len > 0 &&
+        !fmt_http_is_html(type)) {
         job->note(job->context, CAPTURE_NOTE_NOT_HTML, "", 0);
-        return save_fetched(job, visit, began_ms);
+        return save_fetched(job, live);
     }
     enum capture_reason reason =
-        capture_browser_shoot(job, program, url, began_ms, &shot);
+        capture_browser_shoot(job, program, url, live->began_ms, &shot);
     if (reason == CAPTURE_OK) {
         const struct capture_web_page page = {
             .document = &shot.page,
             .tool = shot.tool,
-            .media_type = MHTML_TYPE,
+            .media_type = CAPTURE_SHOWN_TYPE,
             .title = assay_bytes_of(shot.title),
-            .answers = visit->exchanges,
-            .answer_count = was_sent ? visit->count : 0,
             .picture = assay_buffer_bytes(&shot.picture),
             .screen = assay_buffer_bytes(&shot.screen),
         };
 
-        reason = save_with_posts(job, visit, began_ms, page);
+        reason = save_with_posts(job, live, page);
     }
     capture_shot_clear(&shot);
     return reason;
@@ -93,25 +124,18 @@ static enum capture_reason save_shown(struct capture_job *job,
 
 enum capture_reason capture_live_page(struct capture_job *job, const char *url)
 {
-    const uint64_t began_ms = capture_fetch_now_ms();
-    /* Chromium follows a refresh by itself. */
-    const struct capture_terms terms = {.size_max = CAPTURE_FETCH_SIZE_MAX,
-                                        .follows_refresh =
-                                            !job->uses_browser &&
-                                            job->said.media_type.data == NULL};
-    struct capture_visit visit = {.count = 0};
+    struct capture_live_thread live = {.wants_only_posts = true};
     char program[PATH_MAX] = "";
     enum capture_reason reason =
         job->uses_browser ? capture_chromium_find(job, program) : CAPTURE_OK;
 
     if (reason == CAPTURE_OK) {
-        reason = capture_fetch_on_terms(job, url, &terms, &visit);
+        reason = capture_live_thread_visit(job, url, &live);
     }
     if (reason == CAPTURE_OK) {
-        reason = job->uses_browser
-                     ? save_shown(job, &visit, program, began_ms, url)
-                     : save_fetched(job, &visit, began_ms);
+        reason = job->uses_browser ? save_shown(job, &live, program, url)
+                                   : save_fetched(job, &live);
     }
-    capture_visit_clear(&visit);
+    capture_live_thread_clear(&live);
     return reason;
 }

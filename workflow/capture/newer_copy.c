@@ -2,9 +2,11 @@
 #include "newer_copy.h"
 
 #include "formats/quote/matches.h"
+#include "hollow_page.h"
 #include "pdf_text.h"
 #include "saved_thread.h"
 #include "store/captures/captures.h"
+#include "store/captures/page.h"
 #include "store/chain/copies.h"
 
 /* Even a small PDF can take long. At this cost a walk reads eight. */
@@ -150,7 +152,27 @@ static enum assay_err find_words(struct assay_bytes text,
     return err;
 }
 
+/* The structure says nothing if the quoted copy has the same. */
+static bool is_gate(const struct store_comparison *comparison,
+                    const struct assay_page *copy)
+{
+    const enum capture_gate gate = capture_gate_of(copy);
+    struct store_page own;
+
+    if (gate == CAPTURE_GATE_NONE || gate == CAPTURE_GATE_BRIEF) {
+        return false;
+    }
+    if (store_page_open(comparison->ledger, &comparison->place->about, &own) !=
+        ASSAY_OK) {
+        return true;
+    }
+    const bool is_new = capture_gate_of(&own.page) != gate;
+
+    store_page_close(&own);
+    return is_new;
+}
+
 void capture_newer_copy_attach(void)
 {
-    store_copies_set_reader(compare, find_words);
+    store_copies_set_reader(compare, find_words, is_gate);
 }

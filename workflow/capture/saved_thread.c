@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "saved_thread.h"
 
-#include "formats/threads/services.h"
 #include "formats/warc/http_exchange.h"
 #include "pdf_text.h"
 #include "protocol/key.h"
@@ -181,17 +180,4 @@ const struct assay_capture *capture_thread_answers(struct store_view *view,
         }
     }
     return NULL;
-}
-
-bool capture_asks_for_login(struct store_ledger *ledger,
-                            const struct assay_capture *capture)
-{
-    struct fmt_thread thread = {0};
-    const bool asks =
-        fmt_http_is_html(capture->media_type) &&
-        read_files(ledger, capture, NULL, false, &thread) != ASSAY_OK &&
-        thread.problem != NULL && strcmp(thread.problem, FMT_THREAD_LOGIN) == 0;
-
-    fmt_thread_clear(&thread);
-    return asks;
 }

@@ -47,8 +47,4 @@ const struct assay_capture *capture_thread_answers(struct store_view *view,
                                                    const struct store_row *page,
                                                    struct assay_capture *part);
 
-/* Whether a saved page has little more than a form for a password. */
-bool capture_asks_for_login(struct store_ledger *ledger,
-                            const struct assay_capture *capture);
-
 #endif

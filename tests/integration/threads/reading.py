@@ -167,7 +167,65 @@ def work_is_limited_by_the_size(folder, start):
     same((post["text"], post["quoted"]), (signs, QUOTED))
 
 
-main([each_service_gives_its_posts, files_are_read_as_people_save_them,
+def replies(*texts, parents=None):
+    """Items of Hacker News, each of which answers the one before."""
+    return json.dumps([{"id": n + 1, "parent": parents[n] if parents else n, "by": f"user{n}",
+                        "time": 1773479460, "text": text} for n, text in enumerate(texts)])
+
+
+def repeated_words_are_quoted(folder, start):
+    ledger = new_ledger(folder, "reader")
+    said = "Well. The ferry sank twice last winter. 渡轮沉没了两次。"
+    for repeat in ('"The ferry sank twice last winter."', "„the ferry sank TWICE…“", "「渡轮沉没了两次」。",
+                   "« The ferry sank twice »", "<i>The ferry sank twice</i>.", "_The ferry sank_",
+                   '"The ferry sank<br>twice last winter."'):
+        last = read(ledger, replies(said, "Hm.", f"Oh.<p>{repeat}<p>No."))["posts"][-1]
+        same((repeat, last["text"], bool(last["quoted"])), (repeat, "Oh.\nNo.", True))
+    for own in ("The ferry sank twice last winter.", '"The ferry never sank."', '"Well"',
+                'I doubt that "the ferry sank twice"', "<i>The ferry</i> sank twice"):
+        same((own, read(ledger, replies(said, own))["posts"][1]["quoted"] or None), (own, None))
+    repeat = '"The ferry sank twice"'
+    for thread in (replies("Hm.", repeat, said), replies("Hm.", said, repeat, parents=(0, 1, 1))):
+        check(repeat in [post["text"] for post in read(ledger, thread)["posts"]], thread)
+    chat = f"14/03/2026, 09:10 - ann: {said}\n14/03/2026, 09:11 - bob: {repeat}\nNo.\n"
+    same(read(ledger, chat)["posts"][1]["quoted"], repeat)
+    many = replies(said, *[repeat] * 5000, parents=[0] + [1] * 5000)
+    same({post["quoted"] for post in read(ledger, many)["posts"][1:]}, {repeat})
+
+
+def pictures_of_emoji_are_words(folder, start):
+    topic = discourse([1])
+    topic["post_stream"]["posts"][0]["cooked"] = (
+        '<p>Sure <img class="emoji" alt=":roll_eyes:"><img class="emoji emoji-custom" title="<3">'
+        '<img src=a.png alt=Pier></p>')
+    same(read(new_ledger(folder, "reader"), json.dumps(topic))["posts"][0]["text"], "Sure :roll_eyes:<3")
+
+
+def a_forward_needs_no_origin(folder, start):
+    ledger = new_ledger(folder, "reader")
+    for more, author in (({"forwarded_from": None}, "ann (forwarded)"),
+                         ({"forwarded_from": ""}, "ann (forwarded)"),
+                         ({"forwarded_from": "cy"}, "ann (forwarded from cy)"),
+                         ({"text": '"forwarded_from": null', "title": "forwarded_from"}, "ann")):
+        chat = {"messages": [{"id": 1, "date": TIME, "from": "ann", "text": "Hi", **more}]}
+        same(read(ledger, json.dumps(chat))["posts"][0]["author"], author)
+
+
+def links_stay_on_the_host_that_was_named(folder, start):
+    ledger = new_ledger(folder, "reader")
+    reddit = ledger.write("a.json", sample("reddit.json").replace('"/r/', '"https://www.reddit.com/r/'))
+    for file, host, link in (
+            (FOLDER / "algolia.json", "hn.algolia.com", HN),
+            (FOLDER / "algolia.json", "a.example", "https://a.example/item?id=2"),
+            (FOLDER / "bluesky.json", "public.api.bsky.app", "https://bsky.app/profile/bob/post/2"),
+            (FOLDER / "bluesky.json", "notbsky.app", "https://notbsky.app/profile/bob/post/2"),
+            (reddit, "a.example", REDDIT.replace("www.reddit.com", "a.example"))):
+        same(ledger.json("thread", file, "--url", f"https://{host}/x")["posts"][1]["url"], link)
+
+
+main([repeated_words_are_quoted, pictures_of_emoji_are_words, a_forward_needs_no_origin,
+      links_stay_on_the_host_that_was_named,
+      each_service_gives_its_posts, files_are_read_as_people_save_them,
       dates_are_read_in_the_phones_language, unclear_dates_are_not_guessed,
       notices_have_no_sender, rarer_pages_keep_their_facts, work_is_limited_by_the_size,
       a_cut_file_keeps_its_whole_posts, odd_posts_stay_text, long_and_deep_threads_are_whole])

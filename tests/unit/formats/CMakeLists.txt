@@ -6,6 +6,7 @@ assay_test(NAME xml SOURCES test_xml.c LIBS assay_formats)
 assay_test(NAME feed_repair SOURCES test_feed_repair.c LIBS assay_formats)
 assay_test(NAME encoding SOURCES test_encoding.c LIBS assay_formats)
 assay_test(NAME typed_value SOURCES test_typed_value.c LIBS assay_formats)
+assay_test(NAME post_origin SOURCES test_post_origin.c LIBS assay_formats)
 assay_test(NAME tables SOURCES test_tables.c LIBS assay_formats)
 
 add_executable(draw_picture draw_picture.c)
