@@ -2,13 +2,14 @@
 /*
  * Comparing each reply with all posts before it would take quadratic time. So
  * there are three passes. The first lists the passages that are set off by
- * quotation marks or italics, and files them under the first bytes of their
- * folded words. The second reads each post once, and looks every position up in
- * that table. A passage leaves the table when it is found, or when its own post
- * is reached. The third pass moves the passages that were found.
+ * quotation marks or italics, and sorts their folded words into a table of
+ * phrases. The second reads each post once, and looks every position up in that
+ * table; a filter on the first bytes rules most positions out. The third pass
+ * moves the passages that were found.
  *
- * Links in the table are numbers from 1, and 0 ends a list. Each list is in
- * reading order.
+ * Each phrase has a list of its passages in reading order. A passage leaves the
+ * list when it is found, or when its own post is reached. Links are numbers
+ * from 1, and 0 ends a list.
  */
 #include "repeats.h"
 
@@ -21,7 +22,7 @@
 
 /* Shorter words, such as "no" in italics, are anybody's. */
 #define KEY_LEN sizeof(uint64_t)
-#define SLOT_BITS 16
+#define FILTER_BITS 18
 
 struct passage {
     size_t post;
@@ -31,6 +32,11 @@ struct passage {
     bool is_repeat;
 };
 
+struct phrase {
+    struct assay_bytes words;
+    size_t first; /* Of its passages. */
+};
+
 struct search {
     struct fmt_collector *collector;
     struct passage *passages; /* A paragraph comes before its lines. */
@@ -38,7 +44,9 @@ struct search {
     struct assay_buffer words;   /* Of all passages, folded. */
     struct assay_buffer italics; /* Of one post: sorted struct assay_bytes. */
     struct fmt_folded folded;
-    size_t *slots;
+    struct phrase *phrases; /* Sorted, each once. */
+    size_t phrase_count;
+    bool *filter;
     size_t *ends; /* For each post, the first later one that is no reply. */
 };
 
@@ -82,10 +90,20 @@ static int compare_texts(const void *a, const void *b)
 {
     const struct assay_bytes *first = a;
     const struct assay_bytes *second = b;
+    const int order =
+        memcmp(first->data, second->data,
+               first->len < second->len ? first->len : second->len);
 
-    return first->len != second->len
-               ? system_array_order(first->len, second->len)
-               : memcmp(first->data, second->data, first->len);
+    return order != 0 ? order : system_array_order(first->len, second->len);
+}
+
+static int compare_phrases(const void *a, const void *b)
+{
+    const struct phrase *first = a;
+    const struct phrase *second = b;
+    const int order = compare_texts(&first->words, &second->words);
+
+    return order != 0 ? order : system_array_order(first->first, second->first);
 }
 
 static void sort_italics(struct search *search, struct assay_bytes rest)
@@ -156,24 +174,35 @@ static void list_passages(struct search *search, size_t post)
     }
 }
 
-static size_t *slot_of(const struct search *search, const uint8_t *words)
+static bool *filter_at(const struct search *search, const uint8_t *words)
 {
     uint64_t key = 0;
 
     memcpy(&key, words, KEY_LEN);
-    return &search->slots[(key * UINT64_C(0x9e3779b97f4a7c15)) >>
-                          (64 - SLOT_BITS)];
+    return &search->filter[(key * UINT64_C(0x9e3779b97f4a7c15)) >>
+                           (64 - FILTER_BITS)];
 }
 
-static void file_passages(struct search *search)
+static void sort_phrases(struct search *search)
 {
-    for (size_t number = search->count; number > 0; number--) {
-        struct passage *passage = &search->passages[number - 1];
-        size_t *slot =
-            slot_of(search, search->words.data + passage->words.begin);
+    const struct assay_bytes all = assay_buffer_bytes(&search->words);
+    struct phrase *phrases = search->phrases;
 
-        passage->next = *slot;
-        *slot = number;
+    for (size_t i = 0; i < search->count; i++) {
+        const struct fmt_range words = search->passages[i].words;
+
+        phrases[i] = (struct phrase){
+            assay_ascii_slice(all, words.begin, words.end), i + 1};
+        *filter_at(search, phrases[i].words.data) = true;
+    }
+    qsort(phrases, search->count, sizeof(*phrases), compare_phrases);
+    search->phrase_count = 1;
+    for (size_t i = 1; i < search->count; i++) {
+        if (assay_bytes_equal(phrases[i - 1].words, phrases[i].words)) {
+            search->passages[phrases[i - 1].first - 1].next = phrases[i].first;
+        } else {
+            phrases[search->phrase_count++] = phrases[i];
+        }
     }
 }
 
@@ -200,53 +229,69 @@ static void find_ends(struct search *search)
     }
 }
 
-static bool begins_with(const struct search *search, struct assay_bytes text,
-                        struct fmt_range words)
+/* A post has the phrase, so the replies to that post repeat it. */
+static void note_found(struct search *search, size_t post,
+                       struct phrase *phrase)
 {
-    size_t len = 0;
+    while (phrase->first != 0 &&
+           search->passages[phrase->first - 1].post < search->ends[post]) {
+        struct passage *passage = &search->passages[phrase->first - 1];
 
-    while (len < text.len && words.begin + len < words.end &&
-           text.data[len] == search->words.data[words.begin + len]) {
-        len++;
+        passage->is_repeat = passage->post > post;
+        phrase->first = passage->next;
     }
-    return fmt_collector_spend(search->collector, 1 + len / KEY_LEN) &&
-           words.begin + len == words.end;
 }
 
-/* Finds the passages with which a rest of a post's folded text begins. */
-static void look_up(struct search *search, size_t post, struct assay_bytes rest)
+/* The first of some phrases whose byte at pos is at least that one. */
+static size_t first_with(const struct search *search, struct fmt_range among,
+                         size_t pos, int byte)
 {
-    size_t *link = slot_of(search, rest.data);
+    while (among.begin < among.end) {
+        const size_t middle = among.begin + (among.end - among.begin) / 2;
 
-    while (*link != 0 && search->collector->err == ASSAY_OK) {
-        struct passage *passage = &search->passages[*link - 1];
-
-        if (passage->post >= search->ends[post]) {
-            return;
-        }
-        passage->is_repeat =
-            passage->post > post && begins_with(search, rest, passage->words);
-        if (passage->is_repeat || passage->post <= post) {
-            *link = passage->next;
+        if (assay_ascii_at(search->phrases[middle].words, pos) < byte) {
+            among.begin = middle + 1;
         } else {
-            link = &passage->next;
+            among.end = middle;
         }
     }
+    return among.begin;
+}
+
+/* Finds the phrases with which a rest of a post's folded text begins. */
+static void look_up(struct search *search, size_t post, struct assay_bytes rest)
+{
+    struct fmt_range among = {0, search->phrase_count};
+    size_t pos = 0;
+
+    for (; pos < rest.len && among.begin < among.end; pos++) {
+        among.begin = first_with(search, among, pos, rest.data[pos]);
+        among.end = first_with(search, among, pos, rest.data[pos] + 1);
+        if (among.begin < among.end &&
+            search->phrases[among.begin].words.len == pos + 1) {
+            note_found(search, post, &search->phrases[among.begin]);
+        }
+    }
+    (void)fmt_collector_spend(search->collector, pos / KEY_LEN);
 }
 
 static void find_repeats(struct search *search)
 {
     const size_t last = search->passages[search->count - 1].post;
 
-    file_passages(search);
+    sort_phrases(search);
     find_ends(search);
     for (size_t post = 0; post < last && search->collector->err == ASSAY_OK;
          post++) {
         const struct assay_bytes text =
             fold(search, search->collector->posts[post].post.text);
 
-        for (size_t pos = 0; pos + KEY_LEN <= text.len; pos++) {
-            look_up(search, post, assay_ascii_slice(text, pos, text.len));
+        for (size_t pos = 0;
+             pos + KEY_LEN <= text.len && search->collector->err == ASSAY_OK;
+             pos++) {
+            if (*filter_at(search, text.data + pos)) {
+                look_up(search, post, assay_ascii_slice(text, pos, text.len));
+            }
         }
     }
 }
@@ -300,10 +345,12 @@ void fmt_repeats_move(struct fmt_collector *collector)
         list_passages(&search, i);
     }
     if (search.count > 0) {
-        search.slots = calloc((size_t)1 << SLOT_BITS, sizeof(*search.slots));
+        search.phrases = calloc(search.count, sizeof(*search.phrases));
+        search.filter =
+            calloc((size_t)1 << FILTER_BITS, sizeof(*search.filter));
         search.ends = calloc(collector->count, sizeof(*search.ends));
-        if (search.slots == NULL || search.ends == NULL ||
-            search.words.has_failed) {
+        if (search.phrases == NULL || search.filter == NULL ||
+            search.ends == NULL || search.words.has_failed) {
             fmt_collector_fail(collector, ASSAY_E_NOMEM);
         } else {
             find_repeats(&search);
@@ -314,7 +361,8 @@ void fmt_repeats_move(struct fmt_collector *collector)
     }
     fmt_collector_fail(collector, assay_buffer_err(&search.italics));
     free(search.passages);
-    free(search.slots);
+    free(search.phrases);
+    free(search.filter);
     free(search.ends);
     assay_buffer_clear(&search.words);
     assay_buffer_clear(&search.italics);

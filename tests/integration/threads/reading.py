@@ -189,8 +189,10 @@ def repeated_words_are_quoted(folder, start):
         check(repeat in [post["text"] for post in read(ledger, thread)["posts"]], thread)
     chat = f"14/03/2026, 09:10 - ann: {said}\n14/03/2026, 09:11 - bob: {repeat}\nNo.\n"
     same(read(ledger, chat)["posts"][1]["quoted"], repeat)
-    many = replies(said, *[repeat] * 5000, parents=[0] + [1] * 5000)
-    same({post["quoted"] for post in read(ledger, many)["posts"][1:]}, {repeat})
+    many = replies(said, *[repeat, '"The ferry sank"'] * 50, parents=[0] + [1] * 100)
+    same({post["text"] for post in read(ledger, many)["posts"][1:]}, {None})
+    bulletins = replies(*[f"*Bulletin of the harbour office, number {n:04}*" for n in range(2000)])
+    check(not any(post["quoted"] for post in read(ledger, bulletins)["posts"]), "a new one repeats")
 
 
 def pictures_of_emoji_are_words(folder, start):
