@@ -109,6 +109,16 @@ static enum assay_err add_rewordings(const struct gathering *gathering,
     return err;
 }
 
+static bool is_others_draft(const struct gathering *gathering,
+                            const struct assay_id *claim)
+{
+    struct store_stage stage;
+    struct store_row row;
+
+    return store_stage_find(gathering->view, claim, &row, &stage) == ASSAY_OK &&
+           stage.waits && !assay_id_equal(&stage.author->team, gathering->team);
+}
+
 /* The current wording takes along the sources on the earlier ones. Readers find
  * these by the links, without the words of a draft that was replaced. */
 static enum assay_err add_earlier(const struct gathering *gathering,
@@ -123,22 +133,15 @@ static enum assay_err add_earlier(const struct gathering *gathering,
         return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
     }
     for (size_t i = 1; err == ASSAY_OK && i < wordings.all.count; i++) {
-        err = add_naming(gathering, &wordings.all.claims[i].id,
-                         ASSAY_KIND_SOURCE);
+        const struct assay_id *earlier = &wordings.all.claims[i].id;
+
+        if (!is_others_draft(gathering, earlier)) {
+            err = add_naming(gathering, earlier, ASSAY_KIND_SOURCE);
+        }
     }
     return err == ASSAY_OK && gathering->bundle->count > count
                ? add_rewordings(gathering, &wordings.all)
                : err;
-}
-
-static bool is_others_draft(const struct gathering *gathering,
-                            const struct assay_id *claim)
-{
-    struct store_stage stage;
-    struct store_row row;
-
-    return store_stage_find(gathering->view, claim, &row, &stage) == ASSAY_OK &&
-           stage.waits && !assay_id_equal(&stage.author->team, gathering->team);
 }
 
 static enum assay_err add_claim(const struct gathering *gathering,

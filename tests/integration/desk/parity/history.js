@@ -292,7 +292,10 @@ export class History {
   async prepare(name, details) {
     if (["verdict", "approve", "publish", "edit-source"].includes(name)) await this.read(details.id);
     for (const id of [details.cites ?? [], details.source ?? []].flat()) await this.read(id);
-    const isBlind = /^(edit|take-down)/.test(name) && [details.id, details.source]
+    const touched = [details.id, details.source];
+    const traced = this.all("carry").filter(({ on }) => touched.includes(on))
+      .flatMap(({ about }) => about.map(({ id }) => id));
+    const isBlind = /^(edit|take-down)/.test(name) && [...touched, ...traced]
       .map((id) => this.records.get(id))
       .some((it) => it && it.team !== this.member.team && this.isDraft(it));
     return { act: name, member: this.member, flawed: this.flawed, isBlind, ...details };

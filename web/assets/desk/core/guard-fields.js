@@ -86,9 +86,12 @@ const isOut = (verdict) => verdict.is_published && !waits(verdict.record);
 /** @param {Json} verdict Whether it is a draft, or readers get it. */
 const isLatest = (verdict) => !verdict.is_current || verdict.joint_part;
 
-/** @param {Plan} plan Whether readers have a verdict of the desk. */
-const isRated = async (plan) => (await plan.openVerdicts())
-  .some((it) => isOut(it) && isLatest(it) && it.rating);
+/** @param {Json} verdict Whether readers have it as the desk's rating. */
+const isRating = (verdict) =>
+  isOut(verdict) && isLatest(verdict) && verdict.rating;
+
+/** @param {Plan} plan */
+const isRated = async (plan) => (await plan.openVerdicts()).some(isRating);
 
 /**
  * A minor edit names the version that readers have.
@@ -321,10 +324,10 @@ async function newestVerdicts(plan, from) {
 /**
  * An edit tells readers why, unless they never had the verdict. Without a cause
  * of its own, it keeps that of the newest version, if that waits.
- * @type {(plan: Plan, planned: Fields, versions: SignedRecord[]) =>
- *   Promise<void>}
+ * @type {(plan: Plan, planned: Fields, versions: SignedRecord[],
+ *   old: SignedRecord[]) => Promise<void>}
  */
-async function checkCause(plan, planned, versions) {
+async function checkCause(plan, planned, versions, old) {
   const { wish } = plan;
   const number = CAUSES.indexOf(wish.verdict?.cause ?? "") + 1;
   const stated = new Map(/** @type {[number, unknown][]} */ (
@@ -334,8 +337,12 @@ async function checkCause(plan, planned, versions) {
   const isKept = !wish.verdict?.cause && versions.length > 0 &&
     versions.every(({ id }) =>
       waiting.some((it) => it.id === id && fieldsOf(it)[CHANGE]));
+  const replaced = [...versions, ...old]
+    .flatMap((it) => [it.id, ...named(it, supersedes)]);
+  const wasRead = plan.own(open.filter(isRating))
+    .some(({ id }) => replaced.includes(id));
 
-  if (!planned[CHANGE]) expect(!(number || isKept) || !await isRated(plan));
+  if (!planned[CHANGE]) expect(!(number || isKept) || !wasRead);
   else if (wish.verdict?.cause) expect(isSame(planned[CHANGE], stated));
   else {
     expect(versions.some((it) =>
@@ -369,7 +376,7 @@ export async function checkVerdict(plan, verdict) {
   await checkKept(plan, planned, old);
   await checkMinorMark(plan, verdict, old);
   await checkEvidence(plan, verdict, newest);
-  if (isEdit) await checkCause(plan, planned, newest);
+  if (isEdit) await checkCause(plan, planned, newest, old);
   if (await isLabelFilled(plan, planned, newest)) settled.push(LABEL);
   else if (from && isSame(fieldsOf(from)[LABEL], change.fields[LABEL])) {
     expect(newest.some((it) => fieldsOf(it)[RATING] === planned[RATING]));

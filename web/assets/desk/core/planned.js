@@ -168,9 +168,11 @@ export class Plan {
   }
 
   async traces() {
-    return this.own(ownParts(await this.chain())
+    const all = this.own(ownParts(await this.chain())
       .flatMap(({ sources }) => sources)
       .flatMap(({ traces = [] }) => traces));
+
+    return [...new Map(all.map((it) => [it.id, it])).values()];
   }
 
   /** The claim of the act, and those that the desk has linked as its parts. */
