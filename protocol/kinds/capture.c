@@ -14,7 +14,18 @@ enum {
     CAPTURE_AUTHOR = 8,
     CAPTURE_PUBLISHED = 9,
     CAPTURE_WHOLE_TITLE = 10,
-    CAPTURE_DERIVED = 11
+    CAPTURE_DERIVED = 11,
+    CAPTURE_ORIGIN = 12
+};
+
+enum {
+    ORIGIN_SERVED_BY = 1,
+    ORIGIN_FIRST_SEEN = 2,
+    ORIGIN_EDITED_AT = 3,
+    ORIGIN_EDITED = 4,
+    ORIGIN_TRANSLATED = 5,
+    ORIGIN_FORWARDED = 6,
+    ORIGIN_ATTACHMENTS = 7
 };
 
 /* A restricted-name (RFC 6838 section 4.2) is this long at most. */
@@ -218,6 +229,71 @@ static void read_derived(struct assay_cbor_reader *reader,
     }
 }
 
+static bool read_flag(struct assay_cbor_reader *value)
+{
+    const bool is_set = assay_cbor_read_bool(value);
+
+    assay_field_require(value, is_set, "a flag is true, or is left out");
+    return is_set;
+}
+
+static void read_origin_field(struct assay_cbor_reader *value, uint64_t key,
+                              struct assay_post_origin *origin)
+{
+    switch (key) {
+    case ORIGIN_SERVED_BY:
+        origin->served_by = assay_field_text(value, ASSAY_NAME_MAX);
+        break;
+    case ORIGIN_FIRST_SEEN:
+        origin->first_seen = assay_field_date(value);
+        break;
+    case ORIGIN_EDITED_AT:
+        origin->edited_at = assay_field_date(value);
+        break;
+    case ORIGIN_EDITED:
+        origin->is_edited = read_flag(value);
+        break;
+    case ORIGIN_TRANSLATED:
+        origin->is_translated = read_flag(value);
+        break;
+    case ORIGIN_FORWARDED:
+        origin->is_forwarded = read_flag(value);
+        break;
+    case ORIGIN_ATTACHMENTS:
+        origin->attachment_count = assay_field_number(
+            value, ASSAY_NUMBER_MAX, "attachments are 2^53 - 1 at most");
+        assay_field_require(value, origin->attachment_count > 0,
+                            "attachments are counted from 1");
+        break;
+    default:
+        (void)assay_cbor_skip(value);
+        break;
+    }
+}
+
+static struct assay_post_origin read_origin(struct assay_cbor_reader *value)
+{
+    struct assay_post_origin origin = {.is_edited = false};
+    struct assay_cbor_map map = assay_cbor_read_map(value, ASSAY_RECORD_MAX);
+    uint64_t key = 0;
+
+    while (assay_cbor_next_key(value, &map, &key)) {
+        read_origin_field(value, key, &origin);
+    }
+    return origin;
+}
+
+static void read_added_origin(struct assay_cbor_reader *reader,
+                              struct assay_capture *capture)
+{
+    struct assay_cbor_reader value = assay_field_added(reader);
+    const struct assay_post_origin origin = read_origin(&value);
+
+    if (assay_field_is_right(&value)) {
+        capture->origin = origin;
+    }
+}
+
 static void read_field(struct assay_cbor_reader *reader, uint64_t key,
                        struct assay_capture *capture, struct capture_seen *seen)
 {
@@ -260,6 +336,9 @@ static void read_field(struct assay_cbor_reader *reader, uint64_t key,
     case CAPTURE_DERIVED:
         read_derived(reader, capture);
         break;
+    case CAPTURE_ORIGIN:
+        read_added_origin(reader, capture);
+        break;
     default:
         (void)assay_cbor_skip(reader);
         break;
@@ -271,6 +350,32 @@ const char *assay_derived_name(enum assay_derived derived)
     static const char *const names[] = {NULL, "converted", "still"};
 
     return (unsigned)derived <= ASSAY_DERIVED_STILL ? names[derived] : NULL;
+}
+
+static size_t count_origin_fields(const struct assay_post_origin *origin)
+{
+    return assay_field_given(origin->served_by) +
+           assay_field_given(origin->first_seen) +
+           assay_field_given(origin->edited_at) + (size_t)origin->is_edited +
+           (size_t)origin->is_translated + (size_t)origin->is_forwarded +
+           (origin->attachment_count > 0 ? 1U : 0U);
+}
+
+bool assay_post_origin_is_empty(const struct assay_post_origin *origin)
+{
+    return count_origin_fields(origin) == 0;
+}
+
+bool assay_post_origin_equal(const struct assay_post_origin *a,
+                             const struct assay_post_origin *b)
+{
+    return assay_bytes_equal(a->served_by, b->served_by) &&
+           assay_bytes_equal(a->first_seen, b->first_seen) &&
+           assay_bytes_equal(a->edited_at, b->edited_at) &&
+           a->is_edited == b->is_edited &&
+           a->is_translated == b->is_translated &&
+           a->is_forwarded == b->is_forwarded &&
+           a->attachment_count == b->attachment_count;
 }
 
 enum assay_err assay_capture_read(struct assay_bytes body,
@@ -315,11 +420,44 @@ static void write_whole_title(struct assay_cbor_writer *writer,
     assay_field_insist(writer, &value);
 }
 
+static void write_flag(struct assay_cbor_writer *writer, uint64_t key,
+                       bool is_set)
+{
+    if (is_set) {
+        assay_cbor_write_uint(writer, key);
+        assay_cbor_write_bool(writer, true);
+    }
+}
+
+static void write_origin(struct assay_cbor_writer *writer,
+                         const struct assay_post_origin *origin)
+{
+    assay_cbor_write_uint(writer, CAPTURE_ORIGIN);
+    const size_t start = writer->len;
+
+    assay_cbor_write_map(writer, count_origin_fields(origin));
+    assay_field_write_text(writer, ORIGIN_SERVED_BY, origin->served_by);
+    assay_field_write_text(writer, ORIGIN_FIRST_SEEN, origin->first_seen);
+    assay_field_write_text(writer, ORIGIN_EDITED_AT, origin->edited_at);
+    write_flag(writer, ORIGIN_EDITED, origin->is_edited);
+    write_flag(writer, ORIGIN_TRANSLATED, origin->is_translated);
+    write_flag(writer, ORIGIN_FORWARDED, origin->is_forwarded);
+    if (origin->attachment_count > 0) {
+        assay_cbor_write_uint(writer, ORIGIN_ATTACHMENTS);
+        assay_cbor_write_uint(writer, origin->attachment_count);
+    }
+
+    struct assay_cbor_reader value = assay_field_written(writer, start);
+    (void)read_origin(&value);
+    assay_field_insist(writer, &value);
+}
+
 void assay_capture_write(const struct assay_capture *capture,
                          const uint8_t salt[ASSAY_SALT_SIZE],
                          struct assay_cbor_writer *writer)
 {
     const bool is_derived = assay_derived_name(capture->derived) != NULL;
+    const bool has_origin = !assay_post_origin_is_empty(&capture->origin);
 
     assay_field_write_begin(writer,
                             2 + assay_field_given(capture->url) +
@@ -330,6 +468,7 @@ void assay_capture_write(const struct assay_capture *capture,
                                 assay_field_given(capture->author) +
                                 assay_field_given(capture->published) +
                                 (is_derived ? 1U : 0U) +
+                                (has_origin ? 1U : 0U) +
                                 (capture->title.len > ASSAY_NAME_MAX ? 1U : 0U),
                             salt);
     assay_field_write_text(writer, CAPTURE_URL, capture->url);
@@ -352,6 +491,9 @@ void assay_capture_write(const struct assay_capture *capture,
     if (is_derived) {
         assay_cbor_write_uint(writer, CAPTURE_DERIVED);
         assay_cbor_write_uint(writer, capture->derived);
+    }
+    if (has_origin) {
+        write_origin(writer, &capture->origin);
     }
 }
 

@@ -4,7 +4,7 @@
  *
  *   { 0: salt, ? 1: url, 2: media-type, 3: size, 4: sha256, ? 5: captured-at,
  *     ? 6: tool, ? 7: title, ? 8: author, ? 9: published, + 10: whole-title,
- *     + 11: derived }
+ *     + 11: derived, + 12: origin }
  *
  * The bytes travel apart; sha256sum on the file says what key 4 says.
  */
@@ -24,7 +24,7 @@ enum assay_derived {
     ASSAY_DERIVED_STILL = 2
 };
 
-/* What a service said about a post beside its words. Zeros: nothing. */
+/* What is known of a post beside its words (RECORDS 12.10). Zeros: nothing. */
 struct assay_post_origin {
     struct assay_bytes served_by;  /* The host that the words came from. */
     struct assay_bytes first_seen; /* By the service. A date, as is the next. */
@@ -47,10 +47,15 @@ struct assay_capture {
     struct assay_bytes author;
     struct assay_bytes published; /* A date as text.h has it. */
     enum assay_derived derived;
+    struct assay_post_origin origin;
 };
 
 /* "converted" or "still"; NULL for any other value. */
 const char *assay_derived_name(enum assay_derived derived);
+
+bool assay_post_origin_is_empty(const struct assay_post_origin *origin);
+bool assay_post_origin_equal(const struct assay_post_origin *a,
+                             const struct assay_post_origin *b);
 
 /* A title of more than ASSAY_NAME_MAX bytes (and ASSAY_TITLE_MAX at most) is
  * written under key 10, and its beginning under key 7. */

@@ -152,6 +152,29 @@ static void set_profile(json_t *object, struct assay_bytes body)
     }
 }
 
+static void set_flag(json_t *object, const char *name, bool is_set)
+{
+    if (is_set) {
+        set(object, name, json_true());
+    }
+}
+
+static json_t *origin_of(const struct assay_post_origin *origin)
+{
+    json_t *object = json_object();
+
+    set_text(object, "served-by", origin->served_by);
+    set_text(object, "first-seen", origin->first_seen);
+    set_text(object, "edited-at", origin->edited_at);
+    set_flag(object, "edited", origin->is_edited);
+    set_flag(object, "translated", origin->is_translated);
+    set_flag(object, "forwarded", origin->is_forwarded);
+    if (origin->attachment_count > 0) {
+        set_number(object, "attachments", origin->attachment_count);
+    }
+    return object;
+}
+
 static void set_capture(json_t *object, struct assay_bytes body)
 {
     struct assay_capture capture;
@@ -170,6 +193,9 @@ static void set_capture(json_t *object, struct assay_bytes body)
     set_text(object, "published", capture.published);
     if (capture.derived != ASSAY_DERIVED_NONE) {
         set_number(object, "derived", capture.derived);
+    }
+    if (!assay_post_origin_is_empty(&capture.origin)) {
+        set(object, "origin", origin_of(&capture.origin));
     }
 }
 

@@ -107,6 +107,7 @@ void blackout_body_each(struct blackout_body *body, blackout_text_fn visit,
         visit_text(&walk, &body->capture.url, FMT_TEXT_URL);
         visit_text(&walk, &body->capture.title, FMT_TEXT_TITLE);
         visit_text(&walk, &body->capture.author, FMT_TEXT_NAME);
+        visit_text(&walk, &body->capture.origin.served_by, FMT_TEXT_NAME);
         break;
     case ASSAY_KIND_CLAIM:
         visit_fields(&walk, fmt_claim_fields, &body->claim);

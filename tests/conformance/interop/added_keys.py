@@ -140,6 +140,18 @@ def added_to_place(place):
     return details_of(place) | ({"text-quote": quote} if quote else {})
 
 
+def origin_of(value):
+    origin = parts(
+        value,
+        {1: "?served-by", 2: "?first-seen", 3: "?edited-at", 4: "?edited",
+         5: "?translated", 6: "?forwarded", 7: "?attachments"},
+        {1: lambda host: is_text(host, NAME_MAX), 2: is_date, 3: is_date,
+         **dict.fromkeys((4, 5, 6), lambda flag: flag is True),
+         7: lambda count: is_number(count, 1, (1 << 53) - 1)},
+    )
+    return {"origin": origin} if origin else {}
+
+
 def added_to_body(kind, body):
     """What the keys marked + add to a body, by name."""
     if kind == 16:
@@ -149,7 +161,7 @@ def added_to_body(kind, body):
             and whole.startswith(title) and whole != title
         )
         derived = {"derived": body[11]} if is_number(body.get(11), 1, 2) else {}
-        return derived | ({"title": whole} if is_whole else {})
+        return derived | origin_of(body.get(12)) | ({"title": whole} if is_whole else {})
     if kind == 18:
         check = desk_check(body.get(9))
         title = {"title": body[14]} if is_text(body.get(14), TITLE_MAX) else {}
@@ -173,6 +185,14 @@ DATES = (
     ("30 February", "2025-02-30"), ("words", "last week"),
     ("an empty text", ""), ("a long text", "2025" * 100),
     ("a map", {1: "2025"}), ("null", None), ("8 lists in each other", DEEP),
+)
+ORIGINS = (
+    ("all of it", {1: "mirror.example", 2: "2025-03-12T09:10:01Z", 3: "2026-09-01",
+                   4: True, 5: True, 6: True, 7: 2}),
+    ("an unknown key", {5: True, 8: "later"}), ("nothing", {}),
+    ("a false flag", {4: True, 6: False}), ("a number as a flag", {4: 1}),
+    ("no attachments", {4: True, 7: 0}), ("a wrong date", {2: "today", 4: True}),
+    ("an empty host", {1: ""}), ("a text", "edited"),
 )
 TITLES = (
     ("the whole of it", HEADLINE[:85], HEADLINE),
@@ -245,6 +265,8 @@ def bodies():
         yield f"whole-title: {what}", 16, capture | short | {10: whole}, True
     for derived in 0, 1, 2, 3, "still":
         yield f"derived: {derived}", 16, capture | {11: derived}, True
+    for what, origin in ORIGINS:
+        yield f"origin: {what}", 16, capture | {12: origin}, True
     for what, quote in QUOTES:
         yield f"text-quote of a source: {what}", 18, source | {8: quote}, True
         claim = {1: "It is so.", 6: [place, place | {8: quote}]}

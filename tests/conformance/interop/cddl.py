@@ -196,6 +196,7 @@ PRELUDE = {
     "bstr": lambda value: isinstance(value, bytes),
     "tstr": lambda value: isinstance(value, str),
     "bool": lambda value: isinstance(value, bool),
+    "true": lambda value: value is True,
     "nil": lambda value: value is None,
 }
 

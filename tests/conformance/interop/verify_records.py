@@ -392,6 +392,7 @@ class Author:
             1: self.random.choice(self.URLS), 5: self.random.randrange(1 << 53),
             6: self.text(), 7: self.text(), 8: self.text(),
             9: self.random.choice(self.DATES), 10: self.added(added_keys.TITLES),
+            12: self.added(added_keys.ORIGINS),
         }) | {
             2: self.random.choice(self.TYPES), 4: self.bytes(32),
             3: self.random.randrange(1 << 53),

@@ -36,6 +36,12 @@ const PROFILE = {
   6: ["signoffs", (value) => asNumber(value, 0, 16)],
 };
 
+/** @type {Read} */
+function flag(value) {
+  insist(value === true, "a flag is true, or is left out");
+  return value;
+}
+
 /** @type {Table} */
 const CAPTURE = {
   1: ["url", url],
@@ -49,6 +55,15 @@ const CAPTURE = {
   9: ["published", date],
   10: ["wholeTitle", added(title)],
   11: ["derived", added((value) => asWord(value, DERIVED))],
+  12: ["origin", added(mapOf({
+    1: ["servedBy", name],
+    2: ["firstSeen", date],
+    3: ["editedAt", date],
+    4: ["edited", flag],
+    5: ["translated", flag],
+    6: ["forwarded", flag],
+    7: ["attachments", (value) => asNumber(value, 1)],
+  }))],
 };
 
 /** @type {Table} */
