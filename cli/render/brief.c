@@ -6,6 +6,7 @@
 #include "brief_words.h"
 #include "chain_words.h"
 #include "formats/input/reasons.h"
+#include "post_notes.h"
 #include "protocol/rules/same_words.h"
 #include "store/fact_check/date.h"
 #include "store/fact_check/sources.h"
@@ -92,6 +93,21 @@ static void write_claim(struct cli_term *term, const struct store_chain *chain)
         cli_put_time(term, CLI_WARN, chain->as_of_s);
     }
     cli_end(term);
+}
+
+/* The full chain has the notes of further places. */
+static void write_post(struct cli_term *term, const struct store_chain *chain)
+{
+    const char *subject = chain->place_count > 1 ? "A quoted post" : "The post";
+
+    for (size_t i = 0; i < chain->place_count; i++) {
+        const struct store_place *place = &chain->places[i];
+
+        if (cli_post_notes_line(term, subject, &place->about,
+                                store_place_url(place))) {
+            return;
+        }
+    }
 }
 
 /* Begin with whole and zeros. */
@@ -358,6 +374,7 @@ enum assay_err cli_brief_write(struct cli_term *term,
     if (err == ASSAY_OK) {
         term->cuts_urls = true;
         write_claim(term, chain);
+        write_post(term, chain);
         cli_gap_line(term);
         write_findings(term, chain);
         cli_gap_line(term);

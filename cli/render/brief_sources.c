@@ -6,6 +6,7 @@
 #include "formats/input/date_words.h"
 #include "formats/text/display.h"
 #include "formats/url/split.h"
+#include "post_notes.h"
 #include "protocol/reading/ascii.h"
 
 /* Of " \u00b7 ". */
@@ -99,6 +100,7 @@ static void write_source(struct cli_term *term,
                   "copy changed");
     cli_brief_tag(term, source->place.state == STORE_PLACE_ABSENT,
                   "quote not found");
+    cli_post_notes_tag(term, &source->place);
     cli_brief_tag(term, has_cited && !entry->is_cited, "not cited");
     cli_end(term);
 }

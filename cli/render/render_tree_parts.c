@@ -4,6 +4,7 @@
 #include "chain_words.h"
 #include "formats/quote/cut.h"
 #include "origin_words.h"
+#include "post_notes.h"
 #include "protocol/kind_row.h"
 #include "web/item_id.h"
 #include "witness_words.h"
@@ -261,6 +262,8 @@ void cli_tree_place(struct cli_tree *tree, const struct store_place *place)
     cli_place_details(&tree->term, &place->place);
     write_quote(tree, place);
     write_place_state(tree, place);
+    (void)cli_post_notes_line(&tree->term, "the post", &place->about,
+                              store_place_url(place));
     if (cli_place_lacks_url(place)) {
         cli_put(&tree->term, CLI_WARN, "\u25cb ");
         cli_put(&tree->term, CLI_PLAIN,

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "../render/chain_words.h"
+#include "../render/post_notes.h"
 #include "../render/render_tree.h"
 #include "../render/witness_words.h"
 #include "passages.h"
@@ -147,6 +148,7 @@ static void write_place(struct telling *telling,
         url = url.data == NULL ? capture.url : url;
     }
     put_says(term, "Address: ", url);
+    (void)cli_post_notes_line(term, "The post", &capture, url);
     cli_place_details(term, place);
     cli_passage_write(term, place,
                       assay_passages_find(telling->passages, quoting, index));

@@ -90,6 +90,25 @@ static void put_witnesses(struct fmt_stream *out, const struct store_item *item)
     fmt_stream_word(out, "dating", assay_dating_name(item->dating));
 }
 
+static void put_post_origin(struct fmt_stream *out,
+                            const struct assay_post_origin *origin)
+{
+    if (assay_post_origin_is_empty(origin)) {
+        fmt_stream_null(out, "origin");
+        return;
+    }
+    fmt_stream_object(out, "origin");
+    fmt_stream_text(out, "served_by", origin->served_by);
+    fmt_stream_text(out, "first_seen", origin->first_seen);
+    fmt_stream_text(out, "edited_at", origin->edited_at);
+    fmt_stream_bool(out, "is_edited",
+                    origin->is_edited || origin->edited_at.len > 0);
+    fmt_stream_bool(out, "is_translated", origin->is_translated);
+    fmt_stream_bool(out, "is_forwarded", origin->is_forwarded);
+    fmt_stream_number(out, "attachment_count", origin->attachment_count);
+    fmt_stream_end(out);
+}
+
 /* The capture's record, with what its body says where that is held. */
 static void put_archived(struct fmt_stream *out, const char *key,
                          const struct store_place *place)
@@ -120,6 +139,7 @@ static void put_archived(struct fmt_stream *out, const char *key,
     }
     fmt_stream_text(out, "tool", about->tool);
     fmt_stream_word(out, "derived", assay_derived_name(about->derived));
+    put_post_origin(out, &about->origin);
     put_witnesses(out, place->capture);
     fmt_stream_end(out);
 }

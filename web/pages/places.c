@@ -6,6 +6,7 @@
 #include "../room/passage.h"
 #include "evidence.h"
 #include "formats/input/moment.h"
+#include "formats/threads/origin.h"
 #include "formats/url/split.h"
 #include "parts.h"
 #include "protocol/reading/ascii.h"
@@ -13,6 +14,7 @@
 #include "protocol/rules/trace.h"
 #include "witnesses.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 
 /* Each passage reads a saved page. Later quotes are shown without one. */
@@ -79,9 +81,42 @@ static const char *write_quote(struct web_page *page,
                     : write_alone(page, place, "unchecked");
 }
 
+static void write_note(struct web_page *page, bool holds, struct web_value note)
+{
+    if (holds) {
+        WEB_HTML(&page->html, " <b>{}</b>", note);
+    }
+}
+
+static void write_origin(struct web_page *page,
+                         const struct assay_post_origin *origin)
+{
+    char count[sizeof("18446744073709551615")];
+
+    (void)snprintf(count, sizeof(count), "%" PRIu64, origin->attachment_count);
+    write_note(page, origin->served_by.len > 0,
+               WEB_SAY("post.served-by", web_name(origin->served_by)));
+    write_note(page, origin->first_seen.len > 0,
+               WEB_SAY("post.first-seen", web_date(origin->first_seen)));
+    write_note(page, origin->edited_at.len > 0,
+               WEB_SAY("post.edited-at", web_date(origin->edited_at)));
+    write_note(page, origin->is_edited && origin->edited_at.len == 0,
+               web_word("post.edited", NULL));
+    write_note(page, origin->is_translated, web_word("post.translated", NULL));
+    write_note(page, origin->is_forwarded, web_word("post.forwarded", NULL));
+    write_note(page, origin->attachment_count > 0,
+               WEB_SAY("post.attachments", web_string(count)));
+}
+
+static struct assay_post_origin origin_of(const struct store_place *place)
+{
+    return fmt_origin_notable(&place->about, store_place_url(place));
+}
+
 static void write_saved(struct web_page *page, const struct store_place *place)
 {
     const struct store_item *capture = place->capture;
+    const struct assay_post_origin origin = origin_of(place);
     uint64_t saved_s = place->about.has_captured_at
                            ? place->about.captured_at_s
                            : capture->row->record.payload.time_s;
@@ -92,6 +127,7 @@ static void write_saved(struct web_page *page, const struct store_place *place)
         web_part_copy(page, &capture->row->record, &place->about,
                       assay_trace_quote(&place->place));
     }
+    write_origin(page, &origin);
     if (!store_item_is_live(capture)) {
         WEB_HTML(&page->html, " <b>{saved.withdrawn}</b>");
     } else if (has_bytes(place) &&
@@ -217,6 +253,7 @@ bool web_place_quote(struct web_page *page, const struct store_place *place)
     const char *state = assay_trace_quote(&place->place).len > 0
                             ? write_quote(page, place)
                             : NULL;
+    const struct assay_post_origin origin = origin_of(place);
     bool is_saved = place->about.media_type.len > 0;
     /* That a desk's quote is in its own notes would be no news. */
     if (is_interview(place) && state != NULL && strcmp(state, "found") == 0) {
@@ -237,8 +274,9 @@ bool web_place_quote(struct web_page *page, const struct store_place *place)
     if (is_saved) {
         web_witnesses_write(page, place->capture);
     }
-    return state == NULL || strcmp(state, "found") == 0 ||
-           strcmp(state, "unchecked") == 0;
+    return assay_post_origin_is_empty(&origin) &&
+           (state == NULL || strcmp(state, "found") == 0 ||
+            strcmp(state, "unchecked") == 0);
 }
 
 void web_places_write(struct web_page *page, const struct store_chain *chain)

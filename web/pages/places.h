@@ -16,7 +16,8 @@ void web_place_title(struct web_page *page, const struct store_place *place);
 void web_place_link(struct web_page *page, const struct store_place *place);
 
 /* The quote within its passage, and what was saved. Returns false if the saved
- * page is damaged or lacks the quote, or the quote cuts a word in two. */
+ * page is damaged or lacks the quote, the quote cuts a word in two, or a post
+ * has a notable origin. */
 bool web_place_quote(struct web_page *page, const struct store_place *place);
 
 /* The section "Where it was said". */

@@ -10,6 +10,9 @@ import { save } from "./story.js";
 
 const DRAFTED = "Tim Miller (9) broke the dam.";
 
+const ORIGIN = {
+  1: "mirror.example", 2: "2025-03-12T09:10:01Z", 3: "2025-04", 5: true, 6: true, 7: 1200,
+};
 const PIXEL = "R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7";
 const FILLER = "Die Prüfer kamen früh. Sie maßen länger als sonst und gingen spät";
 const REPORT = `<title>Bridge report</title><h1>Findings</h1>
@@ -68,8 +71,13 @@ function addBridge(newsroom, far) {
   const steel = source("refutes", ...place("The steel is sound"), "--note=Page 2.");
   const gone = source("supports", "--url=https://www.blog.example/cracks");
   const edited = far(KIND.capture, RELATION.editedFrom, ids.oddPage,
-    { 2: "text/plain", 3: 4, 4: hash("copy") });
+    { 2: "text/plain", 3: 4, 4: hash("copy"), 9: "2019-05-01", 12: map(ORIGIN) });
   const copy = source("context", "--capture", formatId("capture", edited));
+  const post = far(KIND.capture, RELATION.editedFrom, ids.oddPage, {
+    1: "https://WWW.bsky.app/post/1", 2: "text/plain", 3: 4, 4: hash("post"), 9: "2025-03-11",
+    12: map({ 1: "public.api.bsky.app", 2: "2025-03-12", 4: true }),
+  });
+  source("context", "--capture", formatId("capture", post));
   const first = judge(coast, ids.worded, "mixed", "--cite", gone);
   ids.bridge = harbor("claim", "correct", ids.worded,
     "--speaker=Inland Desk (sample)", "--note=We named the wrong speaker.");

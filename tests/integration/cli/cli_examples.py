@@ -327,6 +327,8 @@ def every_object_is_as_documented(folder, start):
 NOT_SEEN = {"body of unknown", "fault"}
 # tests/integration/search/marks.py has these.
 NOT_SEEN |= {"assay-thread/1", "post", "part of a post", "mark"}
+# tests/integration/threads/origins.py has this.
+NOT_SEEN |= {"post origin"}
 # tests/integration/publishing/origins.py has these.
 NOT_SEEN |= {"origin", "trace", "part of a claim"}
 # tests/integration/archives/doubts.py and tests/integration/website/signing.py have these.

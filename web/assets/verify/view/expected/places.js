@@ -12,6 +12,7 @@ import {
   excerpt, join, link, optional, required, signed, siteOf,
 } from "./page.js";
 import { passageOf } from "./passage.js";
+import { postNotes } from "./post.js";
 import { witnesses } from "./witnesses.js";
 
 /** @import { Body } from "../../body.js" */
@@ -91,6 +92,7 @@ function footLines(page, place, states) {
       named(record, RELATION.editedFrom).length > 0 &&
         howCopied(page, about, place),
     ]),
+    postNotes(page, about, place),
     !page.speaks(record) && say("saved.withdrawn"),
   ]);
   const offer = record && page.speaks(record) &&
