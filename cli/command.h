@@ -52,11 +52,13 @@ struct cli_command {
                          const struct cli_args *args);
 };
 
-/* A command with these options shows its effect (write/confirm.h). */
 /* clang-format off */
+#define CLI_YES_OPTION {"yes", NULL, "don't ask on a terminal", false, false}
+
+/* A command with these options shows its effect (write/confirm.h). */
 #define CLI_EFFECT_OPTIONS \
     {"dry-run", NULL, "only show what would change", false, false}, \
-    {"yes", NULL, "don't ask on a terminal", false, false}
+    CLI_YES_OPTION
 /* clang-format on */
 
 /* A command's place in the table. */

@@ -24,6 +24,9 @@ struct cli_publishing {
     bool is_warned;  /* The ledger's owner knows that records stay public. */
 };
 
+/* What a person has said about the command's local file. */
+enum cli_file_answer { CLI_FILE_UNASKED, CLI_FILE_WHOLE, CLI_FILE_KEPT };
+
 /* What a command's write changes for readers and partners. */
 struct cli_effect {
     bool is_wanted;
@@ -49,6 +52,7 @@ struct cli_context {
     bool has_desk;   /* Set with the next by cli_context_counted. */
     struct assay_id desk;
     struct cli_publishing publishing;
+    enum cli_file_answer file_answer; /* Outlasts a dry run. */
     struct cli_effect effect;
 };
 

@@ -3,6 +3,7 @@
 
 #include "../hints.h"
 #include "../report.h"
+#include "../write/confirm.h"
 #include "../write/place_details.h"
 #include "sign_capture.h"
 #include "workflow/capture/fetch.h"
@@ -30,11 +31,13 @@ static enum cli_exit check_file(void *context, const struct assay_capture *page,
 static enum cli_exit save(struct cli_statement *statement,
                           struct capture_job job, const char *name, int fd)
 {
-    const struct cli_capture_input input = {.name = name,
-                                            .fd = fd,
-                                            .id_out = &statement->saved,
-                                            .check = fd < 0 ? NULL : check_file,
-                                            .context = statement};
+    const struct cli_capture_input input = {
+        .name = name,
+        .fd = fd,
+        .asks = cli_confirm_asks(statement->args),
+        .id_out = &statement->saved,
+        .check = fd < 0 ? NULL : check_file,
+        .context = statement};
     enum cli_exit code =
         cli_signer_unlock(statement->context, &statement->signer);
 

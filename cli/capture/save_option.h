@@ -12,7 +12,8 @@
 #define CLI_SAVE_OPTIONS \
     {"save", NULL, "fetch the page at --url, and keep a copy", false, false}, \
     {"allow-private", NULL, \
-     "with --save: fetch from private networks, too", false, false}
+     "with --save: fetch from private networks, too", false, false}, \
+    CLI_YES_OPTION
 /* clang-format on */
 
 /* Whether --capture names a file, and not a capture. */

@@ -5,6 +5,8 @@
 #include "../render/stale.h"
 #include "../report.h"
 #include "../terminal/lines.h"
+#include "../write/file_question.h"
+#include "../write/originals.h"
 #include "../write/sign_post.h"
 #include "formats/text/display.h"
 #include "messages.h"
@@ -26,6 +28,7 @@ struct run {
     struct cli_watch watch;
     struct cli_builder builder;
     struct fmt_thread thread; /* Of the page that is being taken. */
+    struct capture_file file;
     struct assay_id ids[CAPTURE_PART_COUNT];
     enum cli_exit code;
 };
@@ -101,7 +104,6 @@ static void describe(const struct run *run, const struct capture_saved *saved)
     }
 }
 
-/* Signs all parts, or none. */
 static void tell_of_stale(const struct run *run)
 {
     struct store_view *view = NULL;
@@ -115,9 +117,28 @@ static void tell_of_stale(const struct run *run)
     store_view_end(view);
 }
 
+static void tell_of_file(const struct run *run,
+                         const struct capture_saved *saved)
+{
+    const enum cli_file_answer answer = run->context->file_answer;
+
+    if (!saved->is_one_of_many || run->thread.is_chat) {
+        cli_thread_tell(&run->thread);
+    }
+    if (answer == CLI_FILE_UNASKED) {
+        cli_file_tell(&run->file);
+    } else if (answer == CLI_FILE_KEPT && run->id_out == NULL) {
+        cli_note("The file stays in your desk. Readers and partners get only "
+                 "the words that you quote.");
+    }
+}
+
+/* Signs all parts, or none. */
 static enum cli_exit sign(struct run *run, const struct capture_saved *saved)
 {
     struct cli_context *context = run->context;
+    const bool stays =
+        capture_file_stays(&run->file) || context->file_answer == CLI_FILE_KEPT;
     struct store_batch *batch = NULL;
     enum cli_exit code = cli_context_batch(context, &batch);
 
@@ -127,7 +148,7 @@ static enum cli_exit sign(struct run *run, const struct capture_saved *saved)
             continue;
         }
         code = build(run, saved, part);
-        if (code == CLI_DONE && run->thread.is_chat) {
+        if (code == CLI_DONE && stays) {
             code = cli_chat_put(context, batch, run->signer,
                                 &run->builder.store, &run->ids[part]);
         } else if (code == CLI_DONE) {
@@ -142,7 +163,7 @@ static enum cli_exit sign(struct run *run, const struct capture_saved *saved)
     if (!run->is_file) {
         describe(run, saved);
     }
-    cli_thread_tell(&run->thread);
+    tell_of_file(run, saved);
     if (!saved->is_one_of_many) {
         tell_of_stale(run);
     }
@@ -165,16 +186,32 @@ static void warn_if_hollow(const struct run *run,
     }
 }
 
+/* A draft goes out with the claim or source that names it, so that asks. If
+ * this command is that claim, it asks now, before anything is signed. */
+static bool must_ask(const struct run *run, const struct assay_capture *capture)
+{
+    if (!run->input->asks || !run->is_file || capture_file_stays(&run->file)) {
+        return false;
+    }
+    return !run->signer->does_team_hold ||
+           (run->id_out != NULL &&
+            capture_file_may_be_chat(capture->media_type) &&
+            !cli_original_is_dropped_thread(capture, &run->thread));
+}
+
 static enum cli_exit check_and_sign(struct run *run,
                                     const struct capture_saved *saved)
 {
     const struct cli_capture_input *input = run->input;
-    const enum cli_exit code =
-        input->check == NULL
-            ? CLI_DONE
-            : input->check(input->context, &saved->parts[CAPTURE_DOCUMENT],
-                           &run->thread);
+    const struct assay_capture *document = &saved->parts[CAPTURE_DOCUMENT];
+    enum cli_exit code = CLI_DONE;
 
+    if (input->check != NULL) {
+        code = input->check(input->context, document, &run->thread);
+    }
+    if (code == CLI_DONE && must_ask(run, document)) {
+        code = cli_file_ask(run->context, document, &run->file);
+    }
     return code == CLI_DONE ? sign(run, saved) : code;
 }
 
@@ -188,11 +225,10 @@ static bool take(void *context, const struct capture_saved *saved)
         saved->has[CAPTURE_WARC] ? &saved->parts[CAPTURE_WARC] : NULL;
     enum assay_err err = ASSAY_OK;
 
-    if (saved->earlier == NULL && !saved->is_one_of_many &&
-        run->signer->secret != NULL) {
-        err = capture_posts_read(run->context->ledger,
-                                 &saved->parts[CAPTURE_DOCUMENT], warc,
-                                 &run->thread);
+    if (saved->earlier == NULL && run->signer->secret != NULL) {
+        err = capture_file_read(run->context->ledger,
+                                &saved->parts[CAPTURE_DOCUMENT], warc,
+                                &run->file, &run->thread);
     }
     if (err != ASSAY_OK) {
         run->code = cli_report_err("reading the posts", err, NULL);

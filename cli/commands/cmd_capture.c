@@ -3,6 +3,7 @@
 #include "../capture/viewer.h"
 #include "../render/paging.h"
 #include "../report.h"
+#include "../write/confirm.h"
 #include "../write/input.h"
 #include "../write/record_builder.h"
 #include "formats/url/split.h"
@@ -39,6 +40,7 @@ static const struct cli_option options[] = {
      false, false},
     {"unsigned", NULL,
      "save the files, and leave the signing to another program", false, false},
+    CLI_YES_OPTION,
     {NULL, NULL, NULL, false, false}};
 
 /* What the command works on. */
@@ -235,6 +237,7 @@ static enum cli_exit write_capture(struct cli_context *context,
     if (exit_code == CLI_DONE) {
         const struct cli_capture_input input = {.name = path,
                                                 .fd = fd,
+                                                .asks = cli_confirm_asks(args),
                                                 .is_web_archive =
                                                     fd >= 0 && job != JOB_FILE};
         const struct capture_job asked = {
@@ -300,8 +303,10 @@ const struct cli_command cli_cmd_capture = {
         "answers, headers and redirects. Without --allow-private only public "
         "addresses are fetched from. Use --browser for a page whose text is "
         "made by scripts. $ASSAY_CHROMIUM can name the browser.\n\nIf the page "
-        "is a thread, its other posts are fetched, too. The export of a chat "
-        "stays in your desk.\n\n--warc and --wacz save every page of a web "
+        "is a thread, its other posts are fetched, too. A chat stays in your "
+        "desk, and so does a file that can't be read to its end. On a "
+        "terminal, you are asked before any other file goes out "
+        "whole.\n\n--warc and --wacz save every page of a web "
         "archive, or the page that --url names, and print one id for each. "
         "Damaged parts are named and skipped.\n\n--open prints the path of a "
         "temporary copy, and shows the copy if there is a "

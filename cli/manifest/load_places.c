@@ -2,9 +2,9 @@
 #include "load.h"
 
 #include "../report.h"
+#include "../write/file_question.h"
 #include "../write/place_checks.h"
 #include "../write/sign_post.h"
-#include "workflow/capture/saved_thread.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -78,6 +78,7 @@ static void check_place(struct checking *checking,
 
     place->body.has_capture = true;
     if (checking->posts.thread.service != NULL ||
+        cli_posts_are_private(&checking->posts) ||
         place->body.show != ASSAY_SHOW_NOTHING) {
         place->post = calloc(1, sizeof(*place->post));
         if (place->post == NULL) {
@@ -87,9 +88,12 @@ static void check_place(struct checking *checking,
     }
     if (place->body.exact.data != NULL) {
         checking->exit_code = settle_quote(checking, place, where);
-    } else if (checking->posts.thread.is_chat) {
+    } else if (cli_posts_are_private(&checking->posts)) {
         checking->exit_code =
-            cli_post_of_chat(&checking->posts.thread, place->post);
+            cli_post_of_private(&checking->posts, place->post);
+    }
+    if (checking->exit_code == CLI_DONE && place->post != NULL) {
+        cli_post_tell(place->post, &place->body);
     }
     if (checking->exit_code == CLI_DONE) {
         checking->exit_code = cli_place_check(&file, &place->body, place->post);
@@ -110,9 +114,12 @@ enum cli_exit cli_load_places(struct cli_load *load, size_t index)
 
     checking.exit_code = cli_context_err(
         load->context,
-        capture_posts_read(load->context->ledger, &checking.capture, NULL,
-                           &checking.posts.thread));
+        capture_file_read(load->context->ledger, &checking.capture, NULL,
+                          &checking.posts.file, &checking.posts.thread));
+    checking.posts.is_original = capture_file_stays(&checking.posts.file);
+    checking.posts.url = checking.capture.url;
     cli_thread_tell(&checking.posts.thread);
+    cli_file_tell(&checking.posts.file);
     for (size_t i = 0; i < manifest->claim_count; i++) {
         const struct cli_manifest_claim *claim = &manifest->claims[i];
 
@@ -129,7 +136,7 @@ enum cli_exit cli_load_places(struct cli_load *load, size_t index)
                                     source->position});
     }
     load->captures[index].stays_in_desk =
-        checking.posts.thread.is_chat ||
+        checking.posts.is_original ||
         (checking.copy_count > 0 &&
          checking.copy_count == checking.place_count);
     if (checking.exit_code == CLI_DONE && checking.copy_count > 0 &&

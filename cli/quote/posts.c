@@ -1,19 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "posts.h"
 
+#include "../render/chain_words.h"
 #include "../report.h"
 #include "formats/url/split.h"
-#include "protocol/key.h"
-#include "protocol/kinds/claim.h"
+#include "post.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
-#include "protocol/text.h"
 #include "system/array.h"
 
 #include <stdio.h>
 
-#define PLAIN_TEXT "text/plain; charset=utf-8"
-#define DAY_LEN (sizeof("2025-10-09") - 1)
 #define LISTED_MAX 5
 /* Bytes at the end of a post and the start of the next, by which a quote is
  * known to run across both. */
@@ -29,12 +26,6 @@ struct finding {
     size_t count;
     enum assay_err err;
 };
-
-static bool is_private(const struct cli_posts *posts)
-{
-    return posts->thread.is_chat ||
-           (posts->is_original && !posts->thread.is_transcript);
-}
 
 static bool has_match(struct finding *finding, const struct fmt_folded *text)
 {
@@ -231,64 +222,6 @@ static enum cli_exit refuse_absent(struct finding *finding)
     return CLI_REFUSED;
 }
 
-/* Copies what the post borrows. A record leaves out what is empty. */
-static enum cli_exit own_texts(struct cli_post *post)
-{
-    struct assay_capture *capture = &post->capture;
-    struct assay_bytes *texts[] = {&post->text,      &post->said,
-                                   &capture->url,    &capture->title,
-                                   &capture->author, &capture->published};
-
-    system_arena_init(&post->arena, 512);
-    for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++) {
-        struct assay_bytes *text = texts[i];
-
-        text->data = text->len > 0 ? system_arena_copy(&post->arena, text->data,
-                                                       text->len)
-                                   : NULL;
-        if (text->len > 0 && text->data == NULL) {
-            return cli_report_err("the post", ASSAY_E_NOMEM, NULL);
-        }
-    }
-    return CLI_DONE;
-}
-
-static enum cli_exit describe(const struct fmt_thread *thread,
-                              const struct fmt_post *from,
-                              struct cli_post *post)
-{
-    struct assay_capture *capture = &post->capture;
-    char title[64];
-
-    *post = (struct cli_post){.is_found = true,
-                              .is_private = thread->is_chat,
-                              .text = from->text,
-                              .said = from->time};
-    /* A record's time has a zone. The minute of a message may tell its sender.
-     */
-    if (from->time.len > 0 &&
-        (thread->is_chat || !assay_text_is_date(from->time))) {
-        post->said.len = DAY_LEN;
-    }
-    if (thread->is_chat) {
-        const bool is_unknown = strcmp(thread->service, "Chat") == 0;
-
-        (void)snprintf(title, sizeof(title), "A message %s %s",
-                       is_unknown ? "in" : "on",
-                       is_unknown ? "a chat" : thread->service);
-        capture->title = assay_bytes_of(title);
-    } else {
-        *capture = (struct assay_capture){.url = from->url,
-                                          .title = thread->title,
-                                          .author = from->author,
-                                          .published = post->said};
-    }
-    capture->media_type = assay_bytes_of(PLAIN_TEXT);
-    capture->size = post->text.len;
-    assay_hash(post->text, capture->sha256);
-    return own_texts(post);
-}
-
 /* The copy of private material has the quoted words, and is quoted whole. */
 static void cut_to_quote(struct finding *finding, struct fmt_post *message)
 {
@@ -310,23 +243,15 @@ static void cut_to_quote(struct finding *finding, struct fmt_post *message)
     finding->place->suffix = ASSAY_BYTES_NONE;
 }
 
-static enum cli_exit settle_in(struct finding *finding, struct fmt_post from,
-                               struct assay_buffer *words,
-                               struct cli_post *post)
+/* Settles the quote in the capture that post describes. */
+static enum cli_exit settle_in_copy(struct finding *finding,
+                                    struct assay_buffer *words,
+                                    const struct cli_post *post)
 {
-    const struct fmt_thread *thread = &finding->posts->thread;
     struct cli_quotable page = {.text = &finding->scratch};
+    struct cli_quoter quoter = *finding->quoter;
     struct assay_place *place = finding->place;
 
-    if (is_private(finding->posts)) {
-        cut_to_quote(finding, &from);
-    }
-    const enum cli_exit code = describe(thread, &from, post);
-
-    if (code != CLI_DONE) {
-        return code;
-    }
-    post->is_private = is_private(finding->posts);
     if (post->capture.url.len > 0) {
         place->url = post->capture.url;
     }
@@ -336,7 +261,56 @@ static enum cli_exit settle_in(struct finding *finding, struct fmt_post from,
                             .text = post->text};
     assay_reading_root(post->text, page.saved.page.root);
     fmt_fold(&finding->scratch, post->text);
-    return cli_quote_settle(&page, finding->quoter, place, words);
+    quoter.is_in_source = false; /* A copy has no source but its text. */
+    return cli_quote_settle(&page, &quoter, place, words);
+}
+
+static enum cli_exit settle_in(struct finding *finding, struct fmt_post from,
+                               struct assay_buffer *words,
+                               struct cli_post *post)
+{
+    if (cli_posts_are_private(finding->posts)) {
+        cut_to_quote(finding, &from);
+    }
+    const enum cli_exit code = cli_post_describe(finding->posts, &from, post);
+
+    return code == CLI_DONE ? settle_in_copy(finding, words, post) : code;
+}
+
+/* For a private file without posts. The quote is first settled in the file. */
+static enum cli_exit settle_in_excerpt(struct finding *finding,
+                                       const struct cli_quotable *page,
+                                       struct assay_buffer *words,
+                                       struct cli_post *post)
+{
+    const struct cli_posts *posts = finding->posts;
+    struct assay_place *place = finding->place;
+    struct assay_place found = *place;
+    struct assay_buffer found_words = {0};
+    struct cli_quotable file = *page;
+
+    if (page->problem != NULL && posts->file.cause[0] != '\0') {
+        file.problem = posts->file.cause;
+    }
+    enum cli_exit code =
+        cli_quote_settle(&file, finding->quoter, &found, &found_words);
+
+    if (code == CLI_DONE) {
+        code = cli_post_of_excerpt(posts, cli_place_words(&found).exact,
+                                   file.problem, post);
+    }
+    assay_buffer_clear(&found_words);
+    if (code != CLI_DONE) {
+        return code;
+    }
+    place->exact = post->text;
+    place->prefix = ASSAY_BYTES_NONE;
+    place->suffix = ASSAY_BYTES_NONE;
+    place->page = found.page;
+    if (place->url.len > 0) {
+        post->capture.url = ASSAY_BYTES_NONE;
+    }
+    return settle_in_copy(finding, words, post);
 }
 
 /* Words that a transcript has once, or that no turn has, are quoted from the
@@ -376,7 +350,9 @@ static enum cli_exit settle(struct finding *finding,
 
     find_hits(finding);
     if (finding->posts->thread.is_transcript && is_in_file(finding, page)) {
-        return settle_in_transcript(finding, page, words, post);
+        return cli_posts_are_private(finding->posts)
+                   ? settle_in_excerpt(finding, page, words, post)
+                   : settle_in_transcript(finding, page, words, post);
     }
     const bool is_outside = finding->count == 0 && page->problem == NULL &&
                             has_match(finding, page->text);
@@ -397,7 +373,7 @@ static enum cli_exit settle(struct finding *finding,
         const struct fmt_post whole = {.text = page->text->original};
 
         *place = typed;
-        return is_private(finding->posts)
+        return cli_posts_are_private(finding->posts)
                    ? settle_in(finding, whole, words, post)
                    : cli_quote_settle(page, finding->quoter, place, words);
     }
@@ -410,22 +386,29 @@ static enum cli_exit settle(struct finding *finding,
                           : CLI_REFUSED;
 }
 
+bool cli_posts_are_private(const struct cli_posts *posts)
+{
+    return posts->thread.is_chat || posts->is_original;
+}
+
 enum cli_exit
 cli_posts_settle(struct cli_posts *posts, const struct cli_quotable *page,
                  const struct cli_quoter *quoter, struct assay_place *place,
                  struct assay_buffer *words, struct cli_post *post)
 {
     struct finding finding = {.posts = posts, .quoter = quoter, .place = place};
+    const bool has_posts = posts->thread.post_count > 0;
 
-    if (posts->thread.service == NULL ||
-        (quoter->is_in_source && !is_private(posts))) {
+    if (!cli_posts_are_private(posts) && (!has_posts || quoter->is_in_source)) {
         return cli_quote_settle(page, quoter, place, words);
     }
     if (posts->folded.len == 0) {
         fold_posts(&finding);
     }
     fmt_fold(&finding.typed, place->exact);
-    const enum cli_exit code = settle(&finding, page, words, post);
+    const enum cli_exit code =
+        has_posts ? settle(&finding, page, words, post)
+                  : settle_in_excerpt(&finding, page, words, post);
 
     fmt_folded_clear(&finding.typed);
     fmt_folded_clear(&finding.scratch);
@@ -437,55 +420,4 @@ void cli_posts_clear(struct cli_posts *posts)
 {
     fmt_thread_clear(&posts->thread);
     assay_buffer_clear(&posts->folded);
-}
-
-enum cli_exit cli_post_of_chat(const struct fmt_thread *thread,
-                               struct cli_post *post)
-{
-    const struct fmt_post note = {
-        .text = assay_bytes_of(thread->is_chat
-                                   ? "A chat that stays with the desk"
-                                   : "A text that stays with the desk")};
-    const struct fmt_thread untitled = {.service = thread->service,
-                                        .is_chat = true};
-
-    return describe(&untitled, &note, post);
-}
-
-enum cli_exit cli_post_of_capture(const struct assay_capture *capture,
-                                  struct cli_post *post)
-{
-    *post = (struct cli_post){.capture = {.author = capture->author},
-                              .said = capture->published};
-    return own_texts(post);
-}
-
-void cli_post_attribute(const struct cli_post *post, struct assay_claim *claim)
-{
-    const struct assay_bytes author = post->capture.author;
-
-    /* Who made a recording need not be who speaks in it. */
-    if (post->capture.derived != ASSAY_DERIVED_NONE) {
-        return;
-    }
-    if (claim->said.data == NULL) {
-        claim->said = post->said;
-    }
-    if (claim->speaker.data == NULL) {
-        claim->speaker = author;
-    } else if (author.len > 0 && !assay_bytes_equal(author, claim->speaker)) {
-        cli_note("The quoted post is by %.*s, but the claim's speaker is %.*s. "
-                 "If that is wrong, see: assay help claim correct",
-                 (int)author.len, author.data, (int)claim->speaker.len,
-                 claim->speaker.data);
-    }
-}
-
-void cli_post_clear(struct cli_post *post)
-{
-    if (post->file != NULL) {
-        (void)fclose(post->file);
-    }
-    system_arena_clear(&post->arena);
-    *post = (struct cli_post){0};
 }

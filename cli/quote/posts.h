@@ -6,15 +6,17 @@
 #ifndef ASSAY_CLI_QUOTE_POSTS_H
 #define ASSAY_CLI_QUOTE_POSTS_H
 
-#include "formats/threads/thread.h"
 #include "quote.h"
+#include "workflow/capture/file_kind.h"
 
 #include <stdio.h>
 
-/* Begin with zeros and the thread. */
+/* Begin with zeros, the thread and what its file is. */
 struct cli_posts {
     struct fmt_thread thread;
-    bool is_original; /* The file is private, although it isn't a chat. */
+    struct capture_file file;
+    bool is_original;       /* The file stays in the desk, whatever it is. */
+    struct assay_bytes url; /* Of an original, for its copies; borrowed. */
     struct assay_buffer folded; /* Each post's text, and a zero. */
 };
 
@@ -30,7 +32,10 @@ struct cli_post {
     struct system_arena arena;
 };
 
-/* As cli_quote_settle, which it is for pages without posts and for words
+/* Whether places name a copy of the quoted words, and never the file. */
+bool cli_posts_are_private(const struct cli_posts *posts);
+
+/* As cli_quote_settle, which it is for public pages without posts and for words
  * outside the posts. Otherwise it fills in post, and gives place the permalink.
  */
 enum cli_exit
@@ -38,19 +43,5 @@ cli_posts_settle(struct cli_posts *posts, const struct cli_quotable *page,
                  const struct cli_quoter *quoter, struct assay_place *place,
                  struct assay_buffer *words, struct cli_post *post);
 void cli_posts_clear(struct cli_posts *posts);
-
-/* For a place without a quote in a chat or original: a note that stands for it.
- */
-enum cli_exit cli_post_of_chat(const struct fmt_thread *thread,
-                               struct cli_post *post);
-
-/* For a place that names the capture of a post itself: its author and date. */
-enum cli_exit cli_post_of_capture(const struct assay_capture *capture,
-                                  struct cli_post *post);
-
-struct assay_claim;
-/* Fills in a speaker and date that are missing; warns of another speaker. */
-void cli_post_attribute(const struct cli_post *post, struct assay_claim *claim);
-void cli_post_clear(struct cli_post *post);
 
 #endif

@@ -7,7 +7,7 @@
 #define ASSAY_CLI_WRITE_PLACE_CHECKS_H
 
 #include "../context.h"
-#include "../quote/posts.h"
+#include "../quote/post.h"
 #include "protocol/kinds/capture.h"
 
 struct cli_place_file {

@@ -3,6 +3,7 @@
 
 #include "../report.h"
 #include "formats/fields/body_values.h"
+#include "originals.h"
 #include "place_checks.h"
 #include "store/desk/stage.h"
 
@@ -92,7 +93,11 @@ static enum cli_exit check_file(struct cli_statement *statement,
         assay_capture_read(row.record.body, &capture, NULL) == ASSAY_OK) {
         file.capture = capture;
     }
-    return cli_place_check(&file, place, &statement->post);
+    const enum cli_exit code = cli_place_check(&file, place, &statement->post);
+
+    return code == CLI_DONE && stage.waits && !statement->post.is_found
+               ? cli_original_check_whole(statement, &row)
+               : code;
 }
 
 static enum cli_exit check_needs(const struct cli_args *args)

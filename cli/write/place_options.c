@@ -3,11 +3,9 @@
 
 #include "../report.h"
 #include "formats/text/display.h"
+#include "originals.h"
 #include "saved_copy.h"
-#include "store/captures/captures.h"
 #include "store/desk/stage.h"
-#include "store/refs.h"
-#include "workflow/capture/saved_thread.h"
 
 static struct cli_quoter quoter_of(const struct cli_statement *statement)
 {
@@ -47,48 +45,14 @@ static enum cli_exit settle_quote(struct cli_statement *statement,
     return code;
 }
 
-static bool has_edited_copy(struct store_view *view, const struct assay_id *id)
+static void tell_of_original(const struct assay_id *capture)
 {
-    struct store_row row;
-    uint64_t lsn = 0;
+    char id[ASSAY_ID_TEXT_MAX];
 
-    while (store_refs_next(view, id, ASSAY_KIND_CAPTURE, &lsn, &row) ==
-           ASSAY_OK) {
-        if (assay_record_names(&row.record, ASSAY_REL_EDITED_FROM, id)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Whether a waiting capture is meant to stay in the desk. Only its file tells
- * whether it is a chat, so without that it is refused. */
-static enum cli_exit check_waiting(const struct cli_statement *statement,
-                                   const struct assay_record *record,
-                                   bool *is_original_out)
-{
-    struct assay_capture capture;
-
-    if (assay_record_about(record, ASSAY_REL_POST_OF) != NULL ||
-        assay_record_about(record, ASSAY_REL_EDITED_FROM) != NULL ||
-        record->body.data == NULL ||
-        assay_capture_read(record->body, &capture, NULL) != ASSAY_OK) {
-        return CLI_DONE;
-    }
-    const bool is_fetched = capture.tool.len > 0;
-    /* The desk app says nothing about a file that is dropped there. */
-    const bool is_dropped = capture.url.len == 0 && !capture.has_captured_at;
-
-    if (!is_fetched && capture_may_have_posts(capture.media_type) &&
-        !store_captures_has(statement->context->ledger, capture.sha256)) {
-        cli_report("--capture: that file is unpublished and not on this node. "
-                   "It may be a private chat, which the check would publish. "
-                   "Sync first, or use the node that has the file.");
-        return CLI_REFUSED;
-    }
-    *is_original_out = is_dropped || !statement->signer.does_team_hold ||
-                       has_edited_copy(statement->view, &record->id);
-    return CLI_DONE;
+    fmt_id_short(ASSAY_ID_CAPTURE, capture->hash, 0, id);
+    cli_note("That file counts as a private original, so it stays in your "
+             "desk. To publish all of it, run: assay publish %s",
+             id);
 }
 
 /* Naming a chat that waits in the desk would publish it with the check. */
@@ -98,36 +62,34 @@ static enum cli_exit read_capture(struct cli_statement *statement,
     struct cli_posts posts = {0};
     struct store_stage stage;
     struct store_row row;
-    enum cli_exit code = CLI_DONE;
     enum assay_err err =
         store_stage_find(statement->view, &place->capture, &row, &stage);
 
-    if (err == ASSAY_OK && stage.waits &&
-        check_waiting(statement, &row.record, &posts.is_original) != CLI_DONE) {
-        return CLI_REFUSED;
-    }
     if (err == ASSAY_OK && (place->exact.data != NULL || stage.waits)) {
-        err = capture_posts_open(statement->context->ledger, statement->view,
-                                 &row, &posts.thread);
-    }
-    /* A new capture of a post would conceal that its thread was withdrawn. */
-    if (err == ASSAY_OK && stage.is_dropped && !stage.waits &&
-        !posts.thread.is_chat) {
-        fmt_thread_clear(&posts.thread);
+        err = capture_file_open(statement->context->ledger, statement->view,
+                                &row, &posts.file, &posts.thread);
     }
     if (err != ASSAY_OK) {
-        code = cli_report_err("reading the capture", err, NULL);
-    } else if (place->exact.data != NULL) {
-        code = settle_quote(statement, &row, &posts, place);
-    } else if (posts.thread.is_chat ||
-               (posts.is_original && posts.thread.service != NULL &&
-                !posts.thread.is_transcript)) {
-        code = cli_post_of_chat(&posts.thread, &statement->post);
+        cli_posts_clear(&posts);
+        return cli_report_err("reading the capture", err, NULL);
     }
-    if (code == CLI_DONE && statement->post.is_private &&
-        !posts.thread.is_chat) {
-        cli_note("That thread counts as a private original, so its file stays "
-                 "in your desk. To publish it, capture it with --url.");
+    /* A new capture of a post would conceal that its thread was withdrawn. */
+    if (stage.is_dropped && !stage.waits && !posts.thread.is_chat) {
+        fmt_thread_clear(&posts.thread);
+    }
+    enum cli_exit code =
+        stage.waits ? cli_original_examine(statement, &row, &posts) : CLI_DONE;
+
+    if (code == CLI_DONE && place->exact.data != NULL) {
+        code = settle_quote(statement, &row, &posts, place);
+    } else if (code == CLI_DONE && cli_posts_are_private(&posts)) {
+        code = cli_post_of_private(&posts, &statement->post);
+    }
+    if (code == CLI_DONE && posts.is_original && !posts.thread.is_chat) {
+        tell_of_original(&place->capture);
+    }
+    if (code == CLI_DONE) {
+        cli_post_tell(&statement->post, place);
     }
     cli_posts_clear(&posts);
     return code;

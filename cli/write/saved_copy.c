@@ -8,9 +8,9 @@
 #include "store/captures/captures.h"
 #include "store/desk/stage.h"
 #include "store/lists.h"
+#include "workflow/capture/file_kind.h"
 #include "workflow/capture/hollow_page.h"
 #include "workflow/capture/pdf_text.h"
-#include "workflow/capture/saved_thread.h"
 
 /* The ledger lists captures only by their exact address. For its other forms,
  * so many recent ones are compared, and so many are searched for the post. */
@@ -82,6 +82,7 @@ static bool was_asked_for(const struct search *search,
 static bool is_copy(struct search *search, const struct store_row *row)
 {
     struct assay_capture capture;
+    struct capture_file file;
     struct fmt_thread thread;
 
     if (row->record.body.data == NULL ||
@@ -93,11 +94,12 @@ static bool is_copy(struct search *search, const struct store_row *row)
         capture.url.len > 0 && is_same_page(capture.url, search->url);
     bool is_found = false;
 
-    if (!is_same && search->opened_count++ >= OPENED_MAX) {
+    if (!is_same && (capture_pdf_is(capture.media_type) ||
+                     search->opened_count++ >= OPENED_MAX)) {
         return false;
     }
     is_same = is_same || was_asked_for(search, row);
-    if (capture_posts_open(search->ledger, search->view, row, &thread) !=
+    if (capture_file_open(search->ledger, search->view, row, &file, &thread) !=
             ASSAY_OK ||
         thread.is_chat) {
         is_found = false;

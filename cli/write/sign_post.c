@@ -2,6 +2,7 @@
 #include "sign_post.h"
 
 #include "../report.h"
+#include "formats/text/display.h"
 #include "store/captures/capture_stage.h"
 #include "store/desk/stage.h"
 #include "store/lists.h"
@@ -20,7 +21,8 @@ static bool is_same_post(const struct assay_record *record,
            assay_capture_read(record->body, &other, NULL) == ASSAY_OK &&
            assay_bytes_equal(other.url, post->url) &&
            assay_bytes_equal(other.author, post->author) &&
-           assay_bytes_equal(other.published, post->published);
+           assay_bytes_equal(other.published, post->published) &&
+           assay_post_origin_equal(&other.origin, &post->origin);
 }
 
 bool cli_post_find(struct store_view *view, const struct assay_id *team,
@@ -129,6 +131,22 @@ enum cli_exit cli_chat_put(struct cli_context *context,
     return put_unpublished(context, batch, &holder, draft, id_out);
 }
 
+static void tell_of_attachments(const struct fmt_thread *thread)
+{
+    uint64_t count = 0;
+    char number[FMT_NUMBER_MAX];
+
+    for (size_t i = 0; i < thread->post_count; i++) {
+        count += thread->posts[i].origin.attachment_count;
+    }
+    fmt_number(count, number);
+    if (count > 0) {
+        cli_note("%s attachment%s left out. To keep a picture or file, capture "
+                 "it by itself.",
+                 number, count == 1 ? " was" : "s were");
+    }
+}
+
 void cli_thread_tell(const struct fmt_thread *thread)
 {
     if (thread->service == NULL || thread->is_transcript) {
@@ -142,6 +160,7 @@ void cli_thread_tell(const struct fmt_thread *thread)
         cli_note("%zu more %s missing from this copy.", thread->missing_count,
                  thread->missing_count == 1 ? "is" : "are");
     }
+    tell_of_attachments(thread);
     if (thread->problem != NULL) {
         cli_note("%s", thread->problem);
     }

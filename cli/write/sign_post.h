@@ -1,12 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * sign_post.h - signs the capture of a quoted post, in the batch of the record
- * that quotes it, and keeps the exports of chats in the desk.
+ * that quotes it, and keeps private files in the desk.
  */
 #ifndef ASSAY_CLI_WRITE_SIGN_POST_H
 #define ASSAY_CLI_WRITE_SIGN_POST_H
 
-#include "../quote/posts.h"
+#include "../quote/post.h"
 #include "record_builder.h"
 
 /* Whether the team has that post of the thread *id already. *id is then its. */

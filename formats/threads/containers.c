@@ -33,7 +33,8 @@ static bool may_be_chat(const char *path)
 
     return name.len > 4 && name.data[0] != '.' &&
            (assay_ascii_has(name, name.len - 4, ".txt") ||
-            assay_ascii_is(name, "result.json") ||
+            assay_ascii_has(name, name.len - 5, ".json") ||
+            assay_ascii_has(name, name.len - 5, ".html") ||
             assay_ascii_has(name, 0, "message"));
 }
 

@@ -217,7 +217,7 @@ static const char *read_as(struct capture_pdf *pdf, struct store_ledger *ledger,
     pdf->folded =
         (struct fmt_folded){.is_hyphenated = true, .is_lenient = !is_raw};
     fmt_fold(&pdf->folded, assay_buffer_bytes(&pdf->text));
-    return pdf->text.len == 0 ? "the PDF has no text; it may be a scan" : NULL;
+    return pdf->text.len == 0 ? CAPTURE_PDF_NO_TEXT : NULL;
 }
 
 /* The signer's poppler may have set spaces and line ends otherwise, so the

@@ -9,6 +9,9 @@
 #include "formats/quote/fold.h"
 #include "store/chain/chain.h"
 
+/* The one phrase for a PDF that was read to its end. */
+#define CAPTURE_PDF_NO_TEXT "the PDF has no text; it may be a scan"
+
 /* Begin with zeros. */
 struct capture_pdf {
     char reader[STORE_PDF_READER_SIZE]; /* "poppler 22.12" */

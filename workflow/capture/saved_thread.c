@@ -110,44 +110,13 @@ enum assay_err capture_thread_open(struct store_ledger *ledger,
     return err;
 }
 
-enum assay_err capture_posts_open(struct store_ledger *ledger,
-                                  struct store_view *view,
-                                  const struct store_row *row,
-                                  struct fmt_thread *thread_out)
-{
-    struct assay_capture capture;
-    struct assay_capture warc;
-
-    *thread_out = (struct fmt_thread){0};
-    /* The words of a post or an edited copy may look like a thread. */
-    if (!read_capture(row, &capture) ||
-        assay_record_about(&row->record, ASSAY_REL_POST_OF) != NULL ||
-        assay_record_about(&row->record, ASSAY_REL_EDITED_FROM) != NULL) {
-        return ASSAY_OK;
-    }
-    return capture_posts_read(
-        ledger, &capture, capture_thread_answers(view, row, &warc), thread_out);
-}
-
-bool capture_may_have_posts(struct assay_bytes media_type)
-{
-    return !assay_capture_is_media(media_type) && !capture_pdf_is(media_type) &&
-           !assay_ascii_has(media_type, 0, "image/");
-}
-
 enum assay_err capture_posts_read(struct store_ledger *ledger,
                                   const struct assay_capture *capture,
                                   const struct assay_capture *warc,
                                   struct fmt_thread *thread_out)
 {
     *thread_out = (struct fmt_thread){0};
-    if (!capture_may_have_posts(capture->media_type)) {
-        return ASSAY_OK;
-    }
-    const enum assay_err err =
-        read_files(ledger, capture, warc, true, thread_out);
-
-    return err == ASSAY_E_NOMEM ? err : ASSAY_OK;
+    return read_files(ledger, capture, warc, true, thread_out);
 }
 
 enum assay_err capture_thread_of_pdf(const struct fmt_thread_file *file,

@@ -18,18 +18,9 @@ enum assay_err capture_thread_open(struct store_ledger *ledger,
                                    const struct assay_id *id,
                                    struct fmt_thread *thread_out);
 
-/* False for recordings, pictures and PDFs. */
-bool capture_may_have_posts(struct assay_bytes media_type);
-
-/* Only the posts of a service: for any other file, and one that is not here,
- * the thread has no service. ASSAY_E_NOMEM. Clear the thread in any case. */
-ASSAY_MUST_CHECK
-enum assay_err capture_posts_open(struct store_ledger *ledger,
-                                  struct store_view *view,
-                                  const struct store_row *row,
-                                  struct fmt_thread *thread_out);
-
-/* The same for files that have no record yet; warc may be NULL. */
+/* Only the posts of a service: for any other file the thread has no service.
+ * warc may be NULL. Clear the thread in any case. The errors of
+ * store_captures_read and fmt_thread_read; file_kind.h says what they mean. */
 ASSAY_MUST_CHECK
 enum assay_err capture_posts_read(struct store_ledger *ledger,
                                   const struct assay_capture *capture,

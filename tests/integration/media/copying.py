@@ -71,6 +71,16 @@ def only_a_clean_copy_of_a_video_is_published(folder, _):
     check(desk.state(original)["is_waiting"], "the original is public")
 
 
+def the_original_of_another_key_is_not_named(folder, _):
+    """The desk app signs the same records, with a key of its own."""
+    desk = holding_desk(folder)
+    original = desk.run("capture", photo_with_position(folder))
+    show(desk, original, "--show", "picture")
+    desk.add_member("ann", "editor")
+    desk.refuses("private original", "claim", "add", "--text", "So.", "--capture", original,
+                 by="ann", code=3)
+
+
 def a_photo_loses_its_position_or_its_author_is_told(folder, _):
     desk = holding_desk(folder)
     original = desk.run("capture", photo_with_position(folder))
@@ -187,7 +197,8 @@ def a_still_that_sends_the_whole_video_warns(folder, _):
     check("whole video" not in show(desk, original, *still)[3], "a public video warns")
 
 
-main([only_a_clean_copy_of_a_video_is_published,
+main([the_original_of_another_key_is_not_named,
+      only_a_clean_copy_of_a_video_is_published,
       a_photo_loses_its_position_or_its_author_is_told,
       a_public_voice_note_is_converted_with_a_warning,
       without_ffmpeg_only_a_file_without_a_position_goes_out,

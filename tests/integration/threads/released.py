@@ -2,6 +2,7 @@
 """Quoted posts beside a released version."""
 
 from driver import RELEASED, Ledger, check, main, new_desk, new_ledger, same
+from integration.threads.chats import FORMS, QUOTE
 from integration.threads.samples import BOB, FOLDER
 
 
@@ -41,4 +42,13 @@ def its_passages_end_with_their_post(folder, start):
         desk.run("verify", desk.write("proof", proof))
 
 
-main([it_accepts_quoted_posts, its_passages_end_with_their_post])
+def its_draft_takes_no_chat_along(folder, start):
+    old = new_desk(folder, programs=RELEASED)
+    if old.attempt("team", "profile", "--hold", "yes").returncode != 0:
+        return  # The first release has no drafts.
+    claim = old.run("claim", "add", "--text", "It sank.", "--quote", QUOTE,
+                    "--capture", old.run("capture", old.write("a.txt", FORMS["telegram.txt"])))
+    Ledger(folder).refuses("a private chat", "publish", claim, code=3)
+
+
+main([its_draft_takes_no_chat_along, it_accepts_quoted_posts, its_passages_end_with_their_post])

@@ -1,0 +1,109 @@
+# SPDX-License-Identifier: Apache-2.0
+"""What of a local file leaves the desk, in scripts and on a terminal."""
+
+import gzip
+import zipfile
+
+from conformance.reading.small_pdf import pdf
+from driver import check, main, new_desk, same
+from integration.threads.chats import FORMS, QUOTE, SECRET, partner_gets, zipped
+
+LETTER = f"Dear Bob, my {SECRET} came back.\n{QUOTE}\n"
+PAGE = f"<!doctype html><title>Inbox of heron</title><p>Signed in as heron</p><p>{QUOTE}</p>"
+QUESTION = "Send the whole file"
+CLAIM = "claim", "add", "--text", "It sank.", "--quote", QUOTE, "--capture"
+
+
+def waits(desk, record):
+    return desk.state(record)["is_waiting"]
+
+
+def last_id(seen, kind):
+    return [word for word in seen.split() if word.startswith(kind + "1")][-1]
+
+
+def ordinary_files_go_out_in_scripts(folder, _):
+    desk = new_desk(folder)
+    for name, data in (("letter.txt", LETTER), ("a.docx", zipped("word/document.xml", LETTER)),
+                       ("a.pdf", pdf(QUOTE)), ("scan.pdf", pdf()), ("a.json", '{"cost": 5}')):
+        capture = desk.run("capture", desk.write(name, data))
+        same((name, "stays" in desk.said, "account" in desk.said), (name, False, False))
+        check(not waits(desk, capture), name)
+    capture = desk.run("capture", desk.write("page.html", PAGE))
+    check("account" in desk.said and not waits(desk, capture), desk.said)
+    desk.load(captures=[{"key": "page", "file": "page.html"}], claims=[{"text": "It sank."}])
+    check("account" in desk.said, desk.said)
+
+
+def unread_files_stay(folder, _):
+    desk = new_desk(folder)
+    word = zipped("word/document.xml", LETTER)
+    for name, data, cause in (
+            ("a.docx", word.replace(b"Dear", b"Deer"), "damaged"),
+            ("b.docx", word[:-9], "cut off"),
+            ("a.json", f'{{"letter": "{SECRET}", "to": [', "cut off"),
+            ("a.txt.gz", gzip.compress(LETTER.encode(), 0), "does not open"),
+            ("a.pdf", pdf(SECRET)[:-200], "PDF is damaged"),
+            ("a.zip", zipped("result.json", " " * (65 << 20), zipfile.ZIP_DEFLATED), "too large")):
+        capture = desk.run("capture", desk.write(name, data))
+        check(cause in desk.said and waits(desk, capture), f"{name}: {desk.said}")
+    claim = desk.run(*CLAIM, capture)
+    check("not checked" in desk.said, desk.said)
+    check("unchecked because it is too large" in desk.run("chain", claim), "readers are not told")
+    desk.run("source", "add", claim, "--stance", "context", "--capture", desk.folder / "a.pdf")
+    desk.load(captures=[{"key": "a", "file": "a.docx"}], claims=[
+        {"text": "It sank.", "places": [{"capture": "a", "quote": "sank twice"}, {"capture": "a"}]}])
+    same(partner_gets(desk, SECRET, QUOTE), [QUOTE])
+    desk.run("publish", capture)
+    check("may be a private chat" in desk.said and not waits(desk, capture), desk.said)
+
+
+def a_chat_in_a_pdf_or_a_pipe_stays(folder, _):
+    desk = new_desk(folder)
+    for capture in (desk.run("capture", desk.write("a.pdf", FORMS["whatsapp.pdf"])),
+                    desk.run("capture", "-", stdin=FORMS["telegram.txt"].decode())):
+        claim = desk.json("chain", desk.run(*CLAIM, capture))["claim"]
+        same((claim["speaker"], claim["said"], claim["places"][0]["state"]),
+             (None, "2026-03-27", "found"))
+    same(partner_gets(desk, SECRET, "Bob", QUOTE), [QUOTE])
+
+
+def a_person_sees_what_goes_out(folder, _):
+    desk = new_desk(folder)
+    page, letter = desk.write("page.html", PAGE), desk.write("letter.txt", LETTER)
+    for command in (("capture", page), (*CLAIM, page)):
+        seen = desk.on_terminal(*command, typed=b"n\n", code=1)
+        check(0 < seen.find("Signed in as heron") < seen.find("account") < seen.find(QUESTION), seen)
+    desk.run("list", "captures", code=1)
+    seen = desk.on_terminal("capture", page, "--url", "https://a.example/7", typed=b"q\n")
+    seen = desk.on_terminal(*CLAIM, last_id(seen, "capture"))
+    place = desk.json("chain", last_id(seen, "claim"))["claim"]["places"][0]
+    same((place["state"], place["url"], QUESTION in seen), ("found", "https://a.example/7", False))
+    same(desk.on_terminal(*CLAIM, letter, typed=b"q\n").count(QUESTION), 1)
+    same(partner_gets(desk, SECRET, "heron", QUOTE), [QUOTE])
+    check(QUESTION not in desk.on_terminal("capture", page, "--yes"), "--yes is asked")
+    desk.on_terminal(*CLAIM, letter, typed=b"y\n")
+    same(partner_gets(desk, SECRET, "heron"), [SECRET, "heron"])
+
+
+def a_draft_is_asked_about_with_its_check(folder, _):
+    desk = new_desk(folder)
+    desk.run("team", "profile", "--hold", "yes")
+    page, letter = desk.write("page.html", PAGE), desk.write("letter.txt", LETTER)
+    desk.on_terminal(*CLAIM, letter, typed=b"n\n", code=1)
+    desk.run("list", "captures", code=1)
+    kept, whole = (last_id(desk.on_terminal("capture", file), "capture") for file in (letter, page))
+    for capture, typed in ((kept, b"q\n"), (kept, b""), (whole, b"y\n"), (whole, b""), (letter, b"q\n")):
+        seen = desk.on_terminal(*CLAIM, capture, typed=typed)
+        same(seen.count(QUESTION), len(typed) // 2)
+        desk.run("publish", claim := last_id(seen, "claim"))
+    # The file now has a copy, as an original of the desk app has.
+    desk.run("publish", desk.run("source", "add", claim, "--stance", "context", "--capture", kept))
+    seen = desk.on_terminal("claim", "correct", claim, "--capture", desk.run("capture", letter),
+                            "--quote", "sank twice", "--publish", typed=b"q\ny\n")
+    same(seen.count(QUESTION), 1)
+    same(partner_gets(desk, SECRET, "heron", QUOTE), [QUOTE, "heron"])
+
+
+main([ordinary_files_go_out_in_scripts, unread_files_stay, a_chat_in_a_pdf_or_a_pipe_stays,
+      a_person_sees_what_goes_out, a_draft_is_asked_about_with_its_check])
