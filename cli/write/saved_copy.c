@@ -11,6 +11,7 @@
 #include "workflow/capture/file_kind.h"
 #include "workflow/capture/hollow_page.h"
 #include "workflow/capture/pdf_text.h"
+#include "workflow/capture/saved_thread.h"
 
 /* The ledger lists captures only by their exact address. For its other forms,
  * so many recent ones are compared, and so many are searched for the post. */

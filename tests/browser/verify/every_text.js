@@ -71,7 +71,7 @@ export async function checkEveryText({ browser, page, node, ledger, ids }) {
     assert.match(await page.innerText("[data-step=finding]"), /Humbug/);
     assert.match(await page.innerText(".notice"), /corrected.*wrong speaker/s);
     assert.match(await page.textContent(".tree"), /It may be an excerpt/);
-    assert.equal(await page.locator(".tree > li:not(.struck)").count(), 2);
+    assert.equal(await page.locator(".tree > li:not(.struck)").count(), 3);
     await screenshot(page, "bridge");
     await axe(page);
     const viewport = page.viewportSize();

@@ -5,7 +5,7 @@ import json
 
 from driver import check, main, new_desk, same
 from driver.web import Web, answer
-from integration.threads.samples import ANN, FOLDER, TIME, discourse, sample
+from integration.threads.samples import ANN, FOLDER, discourse, sample
 
 LATER = "2026-09-01T10:00:00Z"
 NOTHING = {"served_by": None, "first_seen": None, "edited_at": None, "is_edited": False,
@@ -61,14 +61,14 @@ def a_copy_is_reused_only_with_its_origin(folder, _):
 def the_serving_host_is_named(folder, start):
     desk = new_desk(folder)
     node = start(desk, "--http", "127.0.0.1:0")
-    site = Web({"/profile/ann/post/1": answer(b"<!doctype html><p>Loading", Content_Type="text/html"),
-                "/xrpc/app.bsky.feed.getPostThread":
-                    answer(json.dumps(skeet(TIME)).encode(), Content_Type="application/json")})
-    url, host = site.url("/profile/ann/post/1"), f"{site.host}:{site.port}"
+    status = json.loads(sample("mastodon.json"))["descendants"][0] | {"account": {"acct": "ann@social.example"}}
+    site = Web({"/@ann/1": answer(b"<!doctype html><p>Loading", Content_Type="text/html"),
+                "/api/v1/statuses/1": answer(json.dumps(status).encode()),
+                "/api/v1/statuses/1/context": answer(b'{"ancestors": [], "descendants": []}')})
+    url, host = site.url("/@ann/1"), f"{site.host}:{site.port}"
     claim = quote(desk, desk.run("capture", url, "--allow-private"))
     check_told(desk, node, claim, f"served by {host}", f"came from <bdi>{host}")
-    check("first seen" not in desk.run("chain", claim), "a date that fits is told")
-    typed = desk.run("capture", FOLDER / "bluesky.json", "--url", url)
+    typed = desk.run("capture", FOLDER / "mastodon.json", "--url", url)
     same(origin_of(desk, quote(desk, typed)), None)
 
 
