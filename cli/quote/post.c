@@ -187,7 +187,7 @@ void cli_post_attribute(const struct cli_post *post, struct assay_claim *claim)
     }
     if (claim->speaker.data == NULL) {
         claim->speaker = author;
-    } else if (author.len > 0 && !assay_bytes_equal(author, claim->speaker)) {
+    } else if (author.len > 0 && !fmt_author_has_name(author, claim->speaker)) {
         cli_note("The quoted post is by %.*s, but the claim's speaker is %.*s. "
                  "If that is wrong, see: assay help claim correct",
                  (int)author.len, author.data, (int)claim->speaker.len,

@@ -106,7 +106,7 @@ static void prefer_speaker(struct finding *finding)
     size_t count = 0;
 
     for (size_t i = 0; speaker.len > 0 && i < finding->count; i++) {
-        if (assay_bytes_equal(hit_at(finding, i)->author, speaker)) {
+        if (fmt_author_has_name(hit_at(finding, i)->author, speaker)) {
             finding->hits[count++] = finding->hits[i];
         }
     }

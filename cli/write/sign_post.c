@@ -157,7 +157,9 @@ void cli_thread_tell(const struct fmt_thread *thread)
                  thread->post_count == 1 ? "" : "s");
     }
     if (thread->missing_count > 0) {
-        cli_note("%zu more %s missing from this copy.", thread->missing_count,
+        cli_note("%s%zu more %s missing from this copy.",
+                 thread->is_missing_more ? "At least " : "",
+                 thread->missing_count,
                  thread->missing_count == 1 ? "is" : "are");
     }
     tell_of_attachments(thread);

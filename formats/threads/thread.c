@@ -377,3 +377,11 @@ const struct fmt_post *fmt_thread_post_at(const struct fmt_thread *thread,
     }
     return NULL;
 }
+
+bool fmt_author_has_name(struct assay_bytes author, struct assay_bytes name)
+{
+    const size_t end = assay_ascii_until(author, 1, "@");
+
+    return assay_bytes_equal(author, name) ||
+           assay_bytes_equal(assay_ascii_slice(author, 0, end), name);
+}

@@ -65,4 +65,7 @@ void fmt_thread_clear(struct fmt_thread *thread);
 const struct fmt_post *fmt_thread_post_at(const struct fmt_thread *thread,
                                           struct assay_bytes url);
 
+/* Whether a name is this author's, as "ann" is of "ann@social.example". */
+bool fmt_author_has_name(struct assay_bytes author, struct assay_bytes name);
+
 #endif

@@ -79,6 +79,7 @@ bool search_elsewhere_may_be_speaker(const struct search_marking *marking,
 
     return author.len == 0 || claim->speaker.len == 0 ||
            search_words_equal(author, claim->speaker) ||
+           fmt_author_has_name(author, claim->speaker) ||
            (marking->marks->thread->is_transcript &&
             is_same_name(author, claim->speaker));
 }

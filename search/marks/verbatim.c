@@ -104,14 +104,15 @@ static bool is_here(const struct search_marking *marking,
     if (origin->is_post) {
         return (url.len == 0 || post->url.len == 0) &&
                has_same_text(marking, origin) &&
-               assay_bytes_equal(origin->capture.author, post->author);
+               fmt_author_has_name(post->author, origin->capture.author);
     }
     if (is_of_this_file(marking, origin->place) ||
         is_same_address(url, thread_url) ||
         is_same_address(origin->capture.url, thread_url)) {
         /* A link to the whole thread does not say which post is meant. */
         return origin->quote.rule != 0 || post->author.len == 0 ||
-               search_words_equal(post->author, origin->claim->speaker);
+               search_words_equal(post->author, origin->claim->speaker) ||
+               fmt_author_has_name(post->author, origin->claim->speaker);
     }
     const bool is_at_other_address =
         url.len > 0 && thread_url.len + post->url.len > 0;

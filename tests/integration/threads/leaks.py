@@ -15,15 +15,14 @@ CUTS = int(sys.argv[2]) if len(sys.argv) > 2 else 4
 CLAIM = "claim", "add", "--text", "It sank.", "--quote", QUOTE, "--capture"
 
 
-def after_first_messages(name, data):
-    """Below the heading of LINE's export, it takes three messages to know a chat."""
-    last = MESSAGES[2 if name == "line.txt" else 1][1].encode()
+def after_first_messages(data):
+    last = MESSAGES[1][1].encode()
     return data.index(last) + len(last)
 
 
 def a_cut_chat_stays(folder, _):
     desk, draw = new_desk(folder), random.Random(SEED)
-    files = [(name, data, after_first_messages(name, data)) for name, data in FORMS.items()]
+    files = [(name, data, after_first_messages(data)) for name, data in FORMS.items()]
     for name in ("whatsapp.txt", "whatsapp.zip", "telegram.json", "telegram.html"):
         data = (FOLDER / name).read_bytes()
         files.append((name, data, max(4, data.find(b"never sank"))))

@@ -126,6 +126,13 @@ def a_manifest_quotes_posts(folder, start):
     check("&lt;script&gt;bob" in page and "<script>bob" not in page and "40 years" not in page, page)
 
 
+def an_author_is_named_with_or_without_the_server(folder, _):
+    desk = new_desk(folder)
+    file, url = FOLDER / "mastodon.json", "https://social.example/@ann/1"
+    done = desk.attempt(*quote(desk.run("capture", file, "--url", url), BOB, "--speaker", "bob"))
+    check(done.returncode == 0 and "is by" not in done.stderr, done.stderr)
+
+
 def a_thread_is_published_without_other_drafts(folder, start):
     desk = new_ledger(folder, "desk")
     desk.new_team("Desk")
@@ -225,4 +232,5 @@ main([a_quote_takes_its_post, words_stay_in_their_own_mouth, an_address_finds_th
       a_thread_goes_with_its_last_check, posts_go_with_their_thread, a_thread_travels_with_its_check,
       a_hidden_post_is_not_shown_in_its_thread, a_withdrawn_thread_gets_no_new_post,
       a_dropped_file_is_an_original, a_chat_needs_its_file,
+      an_author_is_named_with_or_without_the_server,
       an_original_stays_in_the_desk, a_blackout_reaches_the_thread])
