@@ -2,6 +2,7 @@
 #include "judge.h"
 
 #include "../chain/basis.h"
+#include "../fact_check/verdicts.h"
 #include "../teams/profile.h"
 #include "protocol/date.h"
 #include "protocol/text.h"
@@ -134,8 +135,12 @@ static void succeed(struct store_act *act,
         } else {
             name_open(act, &succession, draft);
         }
-        hint_at_rest(act, &succession, draft);
-        inherit(&succession, draft, verdict);
+        struct store_draft replacing = *draft;
+
+        (void)store_act_ok(act, store_verdicts_name_ancestors(
+                                    store_act_view(act), &replacing));
+        hint_at_rest(act, &succession, &replacing);
+        inherit(&succession, &replacing, verdict);
     }
     store_succession_clear(&succession);
     const bool replaces = draft->about_count > 1;

@@ -52,6 +52,19 @@ export const CORNERS = {
     ["link", "ann", { id: 1, other: 4, relation: "rests-on" }],
     ["publish", "ann", { id: 0 }],
   ],
+  "a verdict that names only a draft replaces the published one behind it": [
+    ["claim", "ben", { text }],
+    ["verdict", "ben", { id: 0, ...rated, article: "https://desk.example/a" }],
+    ["approve", "eve", { id: 1 }],
+    ["verdict", "ben", { id: 0, ...rated, rating: "mixed" }],
+    ["verdict", "ben", { id: 0, ...rated, supersedes: [3] }],
+  ],
+  "a verdict is left on another desk's claim that this one has reworded": [
+    ["claim", "val", { text: "The fery is free." }],
+    ["verdict", "cy", { id: 0, ...rated, publish: true }],
+    ["carry-on", "cy", { id: 0, text }],
+    ["verdict", "cy", { id: 2, ...rated, publish: true }],
+  ],
   "an approval is repeated with an hour": [
     ["claim", "ben", { text }],
     ["verdict", "ben", { id: 0, ...rated }],

@@ -5,6 +5,7 @@
 // reaches deep states. The others name stale, foreign, wrong or unknown records.
 import { fieldsOf } from "../../../../web/assets/desk/core/drafts.js";
 import { hex } from "../../../../web/assets/desk/core/input.js";
+import { takenOver } from "../../../../web/assets/desk/core/wordings.js";
 import { idOf } from "../../../../web/assets/verify/id.js";
 import { RELATION, kindName } from "../../../../web/assets/verify/kinds.js";
 import { named } from "../../../../web/assets/verify/payload.js";
@@ -165,6 +166,14 @@ export class History {
     };
   }
 
+  /** The desk's verdict on another desk's claim that it has taken over. */
+  carried(chain) {
+    const isOurs = ({ record }) => this.records.get(hex(record.id))?.team === this.member.team;
+    const verdict = chain && takenOver(chain, isOurs)
+      .flatMap(({ verdicts }) => verdicts).filter(isOurs).findLast((it) => !it.is_superseded);
+    return verdict && this.records.get(hex(verdict.record.id));
+  }
+
   /** It begins from a verdict and its wording, or else from the newest wording. */
   async edit() {
     const id = this.target("claim");
@@ -172,14 +181,14 @@ export class History {
     const wordings = [id, ...chain?.wordings.map(hex) ?? []];
     const verdicts = this.all("verdict")
       .filter(({ team, on }) => team === this.member.team && wordings.includes(on));
-    const from = this.recent(verdicts);
+    const from = this.recent(verdicts) ?? this.carried(chain);
     const isOwn = chain && this.records.get(id).team === this.member.team;
     const hasSource = this.chance(0.3) && this.cites(1).length > 0;
     const cited = from ? named(from, RELATION.cites) : [];
     const added = from ? this.cites(0.12).filter((it) => !cited.includes(it)) : [];
     const drops = cited.length > 0 && this.chance(0.05);
     return {
-      id: from?.on ?? (isOwn ? hex(chain.current) : id),
+      id: wordings.includes(from?.on) ? from.on : (isOwn ? hex(chain.current) : id),
       from: from?.id,
       ...this.changes(from ? 0.35 : 0.9, "text"),
       ...this.changes(0.08, "speaker", "said", "topic"),

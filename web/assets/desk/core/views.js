@@ -6,7 +6,7 @@ import { checkChain, checkEntry, checkPart } from "./evidence.js";
 import { hex } from "./input.js";
 import { openRequest } from "./joining.js";
 import { now } from "./seal.js";
-import { ownParts, wordingsOf } from "./wordings.js";
+import { ownParts, takenOver, wordingsOf } from "./wordings.js";
 
 /** @import { Json } from "./evidence.js" */
 /** @import { Member } from "./member.js" */
@@ -89,7 +89,7 @@ export async function overview(member, { wholeImports } = {}) {
 }
 
 /** @type {(member: Member, id: string) => Promise<Json>} */
-export async function chain({ call, seen }, id) {
+export async function chain({ call, me, seen }, id) {
   const answer = await call("chain", { id, all_wordings: true });
   expect(hex(answer.claim.record.id) === hex(id));
   const own = ownParts(answer);
@@ -97,6 +97,11 @@ export async function chain({ call, seen }, id) {
     const ids = checkChain(part);
     return own.includes(part) ? ids : [];
   });
+  /** @param {Json} item */
+  const isOurs = ({ record }) => record.speaker?.team === me.team;
+  // The desk's next verdict replaces these.
+  shown.push(...takenOver(answer, isOurs).flatMap(({ verdicts }) => verdicts)
+    .filter(isOurs).map(({ record }) => hex(record.id)));
   answer.parts ??= []; // An older node has none.
   answer.parts.map(openWaiting).forEach(checkPart);
   answer.wordings = own.map(({ claim }) => claim.record.id);

@@ -5,6 +5,7 @@ import { KIND, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { expect } from "./error.js";
 import { checkEntry, recordOf } from "./evidence.js";
+import { hex } from "./input.js";
 
 /** @import { SignedRecord } from "../../verify/record.js" */
 /** @import { Json } from "./evidence.js" */
@@ -62,4 +63,44 @@ export function ownParts(chain) {
   const idIn = (part) => recordOf(part.claim.record).id;
   const wordings = wordingsOf(idIn(chain), chain.rewordings);
   return [chain, ...chain.joined].filter((part) => wordings.has(idIn(part)));
+}
+
+/** @param {Json} item Of a chain. */
+export const isLive = ({ record: { state } }) =>
+  state.stands && !state.retraction && state.body === "held";
+
+/** @type {(chain: Json, isOurs: (item: Json) => boolean) => Json[]} */
+export const ownReplacements = ({ links }, isOurs) =>
+  links.filter((/** @type {Json} */ link) =>
+    link.relation === "replaces" && isOurs(link) && isLive(link));
+
+/** @type {(all: Json[], id: string) => string} A circle ends, too. */
+const newestWording = (all, id) =>
+  all.reduce(
+    (at) => all.find(({ claim }) => claim.record.id === at)?.replaced_by ?? at,
+    id,
+  );
+
+/**
+ * The evidence on another desk's claim, in all its wordings, if the desk has
+ * put this claim in its place. A chain has only the links of one wording; for
+ * a later one, the superseded verdict shows the way.
+ * @type {(chain: Json, isOurs: (item: Json) => boolean) => Json[]}
+ */
+export function takenOver(chain, isOurs) {
+  if (!isOurs(chain.claim)) return [];
+  /** @type {Json[]} */
+  const all = chain.joined.filter((/** @type {Json} */ e) => !isOurs(e.claim));
+  const ours = ownParts(chain).flatMap((e) => e.verdicts).filter(isOurs);
+  const superseded = all.length === 0 ? [] : ours.flatMap(({ record }) =>
+    named(recordOf(record), RELATION.supersedes));
+  /** @param {Json} verdict */
+  const isSuperseded = ({ record }) => superseded.includes(hex(record.id));
+  const ends = [
+    ...ownReplacements(chain, isOurs).map(({ other }) => other),
+    ...all.filter((e) => e.verdicts.some(isSuperseded))
+      .map(({ claim }) => claim.record),
+  ].map(({ id }) => newestWording(all, id));
+  return all.filter(({ claim }) =>
+    ends.includes(newestWording(all, claim.record.id)));
 }

@@ -2,11 +2,11 @@
 //
 // The desk has rated another desk's claim, which is gone. A claim in the desk's
 // own words takes its place, and the verdict's form then opens on that claim.
+import { isLive, ownReplacements } from "../core/wordings.js";
 import { button, hotkey, link, primary } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { go } from "../page/stage.js";
 import { language, t } from "../page/words.js";
-import { isLive, ownReplacements } from "./check.js";
 import { checkSaid, claimFields } from "./form-values.js";
 
 /** @import { Json } from "../page/dom.js" */

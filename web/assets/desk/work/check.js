@@ -5,14 +5,11 @@ import { RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { recordOf } from "../core/evidence.js";
 import { hex } from "../core/input.js";
+import { isLive, takenOver } from "../core/wordings.js";
 import { dropUnsent } from "../page/local.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {Awaited<ReturnType<typeof loadCheck>>} Check */
-
-/** @param {Json} item Of a chain. */
-export const isLive = ({ record: { state } }) =>
-  state.stands && !state.retraction && state.body === "held";
 
 /** @param {Json} verdict One on a newer wording takes its place, too. */
 const isReplaced = ({ is_superseded, is_current, joint_part }) =>
@@ -32,42 +29,6 @@ const unique = (items) =>
 /** @type {(next: Json, old: Json) => boolean} Of two sources. */
 const isVersionOf = (next, old) =>
   named(recordOf(next.record), RELATION.editOf).includes(hex(old.record.id));
-
-/** @type {(chain: Json, isOurs: (item: Json) => boolean) => Json[]} */
-export const ownReplacements = ({ links }, isOurs) =>
-  links.filter((/** @type {Json} */ link) =>
-    link.relation === "replaces" && isOurs(link) && isLive(link));
-
-/** @type {(all: Json[], id: string) => string} A circle ends, too. */
-const newestWording = (all, id) =>
-  all.reduce(
-    (at) => all.find(({ claim }) => claim.record.id === at)?.replaced_by ?? at,
-    id,
-  );
-
-/**
- * The evidence on another desk's claim, in all its wordings, if the desk has
- * put this claim in its place. A chain has only the links of one wording; for
- * a later one, the superseded verdict shows the way.
- * @type {(chain: Json, ours: Json[], isOurs: (item: Json) => boolean) =>
- *   Json[]}
- */
-function takenOver(chain, ours, isOurs) {
-  if (!isOurs(chain.claim)) return [];
-  /** @type {Json[]} */
-  const all = chain.joined.filter((/** @type {Json} */ e) => !isOurs(e.claim));
-  const superseded = all.length === 0 ? [] : ours.flatMap(({ record }) =>
-    named(recordOf(record), RELATION.supersedes));
-  /** @param {Json} verdict */
-  const isSuperseded = ({ record }) => superseded.includes(hex(record.id));
-  const ends = [
-    ...ownReplacements(chain, isOurs).map(({ other }) => other),
-    ...all.filter((e) => e.verdicts.some(isSuperseded))
-      .map(({ claim }) => claim.record),
-  ].map(({ id }) => newestWording(all, id));
-  return all.filter(({ claim }) =>
-    ends.includes(newestWording(all, claim.record.id)));
-}
 
 /**
  * Opens a check in its current wording, with what is on the earlier ones.
@@ -92,7 +53,7 @@ export async function loadCheck({ desk, overview }, wording) {
   const ours = own.flatMap((evidence) => evidence.verdicts).filter(isOurs);
   /** @type {Json[]} */
   const waiting = chain.waiting;
-  const former = takenOver(chain, ours, isOurs);
+  const former = takenOver(chain, isOurs);
   const inherited = former
     .flatMap((evidence) => evidence.sources)
     .filter(({ record }) => !record.state.is_waiting);

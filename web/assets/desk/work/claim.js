@@ -2,6 +2,7 @@
 //
 // The one page of a check. It begins with the desk's verdict, as a form while
 // it is being written, and ends in a bar with the state and the next step.
+import { isLive } from "../core/wordings.js";
 import { folded, link, quietButton } from "../page/controls.js";
 import { acts, byline, columns, h, list, said } from "../page/dom.js";
 import { watch } from "../page/stage.js";
@@ -11,9 +12,7 @@ import { publicAddress } from "../show/share.js";
 import { aside } from "../show/verdict.js";
 import { leadingEntry, sentBack, undecided, waitsFor } from "./approve.js";
 import { blackoutButton } from "./blackout.js";
-import {
-  isLive, loadCheck, mayReword, publicId, publicWording,
-} from "./check.js";
+import { loadCheck, mayReword, publicId, publicWording } from "./check.js";
 import { sharedDraft, unsentDrafts } from "./draft.js";
 import { editForm } from "./edit-form.js";
 import {

@@ -2,6 +2,7 @@
 //
 // The form in which a check is written and edited: its claim and its verdict.
 import { RATINGS } from "../../verify/kinds.js";
+import { isLive } from "../core/wordings.js";
 import {
   button, choice, folded, input, languageField, link, newId, primary, select,
   submit,
@@ -16,7 +17,7 @@ import { sourceList } from "../show/verdict.js";
 import {
   askToApprove, leadingEntry, ruleButton, unpublishedEdit,
 } from "./approve.js";
-import { isLive, mayReword } from "./check.js";
+import { mayReword } from "./check.js";
 import { Draft } from "./draft.js";
 import { EditBase, newestValues, newestVerdict } from "./edit-base.js";
 import { causeFields } from "./edit-cause.js";

@@ -2,6 +2,7 @@
 //
 // The bar of a check's page: where the check stands, and what this member can
 // do next. Every state has a way on, or names who has to act.
+import { isLive } from "../core/wordings.js";
 import {
   button, hotkey, link, primary, quietButton,
 } from "../page/controls.js";
@@ -11,7 +12,7 @@ import { t } from "../page/words.js";
 import { share } from "../show/share.js";
 import { leadingEntry, waitingStep } from "./approve.js";
 import { carryOnStep } from "./carry-on.js";
-import { isLive, publicId } from "./check.js";
+import { publicId } from "./check.js";
 import { discardDraft, hasBegunDraft } from "./draft.js";
 import { partsStep } from "./parts.js";
 import { showAgainButton, wholeTakedown } from "./takedown.js";

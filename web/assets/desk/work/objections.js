@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Objecting to another desk's verdict, and answering an objection.
+import { isLive } from "../core/wordings.js";
 import { FIRST, button, textarea } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { acts } from "../page/dom.js";
 import { t } from "../page/words.js";
 import { deskOf } from "../show/finding.js";
 import { aside } from "../show/verdict.js";
-import { isLive } from "./check.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */

@@ -4,13 +4,13 @@
 import { RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { recordOf } from "../core/evidence.js";
+import { isLive } from "../core/wordings.js";
 import { choice, quietButton, textarea } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { byline, list, said } from "../page/dom.js";
 import { announce, refresh } from "../page/stage.js";
 import { section, t } from "../page/words.js";
 import { originLink, titleOf } from "../show/verdict.js";
-import { isLive } from "./check.js";
 import { askToPublish } from "./publish.js";
 import { mayWithdraw, withdraw } from "./withdraw.js";
 

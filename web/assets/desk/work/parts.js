@@ -2,6 +2,7 @@
 //
 // Splitting a claim into parts, which are checked one by one and approved
 // together.
+import { isLive } from "../core/wordings.js";
 import {
   FIRST, button, hotkey, link, primary, quietButton, textarea,
 } from "../page/controls.js";
@@ -10,7 +11,7 @@ import { h, list } from "../page/dom.js";
 import { section, t } from "../page/words.js";
 import { claimRow, finding, quoted, stateBadge } from "../show/finding.js";
 import { waitsFor } from "./approve.js";
-import { isLive, loadCheck } from "./check.js";
+import { loadCheck } from "./check.js";
 import { askToPublishNow } from "./publish.js";
 import { waitingVerdictView } from "./waiting.js";
 

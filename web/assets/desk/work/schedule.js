@@ -2,11 +2,11 @@
 //
 // What a member can do about a scheduled publication. Only those who may
 // publish can cancel it. Its author can stop it by withdrawing the verdict.
+import { isLive } from "../core/wordings.js";
 import { FIRST, button, link, primary, textarea } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { h } from "../page/dom.js";
 import { t } from "../page/words.js";
-import { isLive } from "./check.js";
 import { startDraft } from "./draft.js";
 import { formValues } from "./form-values.js";
 import { mayWithdraw } from "./withdraw.js";

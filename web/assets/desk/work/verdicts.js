@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The published verdicts on a check's page: the desk's own, and other desks'.
+import { isLive } from "../core/wordings.js";
 import { button, folded } from "../page/controls.js";
 import { acts, h, said } from "../page/dom.js";
 import { go, refresh } from "../page/stage.js";
@@ -8,7 +9,7 @@ import { day, section, t, when } from "../page/words.js";
 import { requireRecovery } from "../people/recovery.js";
 import { authorOf, deskOf } from "../show/finding.js";
 import { aside, sourceList, verdictView } from "../show/verdict.js";
-import { citedBy, draftsBehind, isLive } from "./check.js";
+import { citedBy, draftsBehind } from "./check.js";
 import { startDraft } from "./draft.js";
 import { formValues } from "./form-values.js";
 import { requestButton } from "./inside.js";

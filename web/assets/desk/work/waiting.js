@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Shows the parts of a check that are not published yet, and what they change.
+import { isLive } from "../core/wordings.js";
 import { quietButton } from "../page/controls.js";
 import { acts, h, prose } from "../page/dom.js";
 import { has, section, t, when } from "../page/words.js";
@@ -12,9 +13,7 @@ import {
   hasScheduledEdit, leadingEntry, undecided, waitingStep,
 } from "./approve.js";
 import { bothVersions } from "./both-versions.js";
-import {
-  citedBy, editedSources, isLive, replacedBy, wordingOf,
-} from "./check.js";
+import { citedBy, editedSources, replacedBy, wordingOf } from "./check.js";
 import { sharedDraft } from "./draft.js";
 import { callsItselfMinor } from "./form-values.js";
 import { credits } from "./verdicts.js";
