@@ -1,17 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../archives/import_commands.h"
 #include "../report.h"
-#include "../write/originals.h"
+#include "../write/statement.h"
 #include "store/acts/publish.h"
-
-static enum cli_exit read_record(struct cli_statement *statement)
-{
-    const enum cli_exit code = cli_statement_record(statement);
-
-    return code == CLI_DONE && !cli_args_has(statement->args, "late")
-               ? cli_original_check_bundle(statement, statement->request)
-               : code;
-}
 
 static void plan(struct cli_statement *statement, struct store_act *act,
                  struct assay_bytes text)
@@ -28,7 +19,7 @@ static enum cli_exit run_one(struct cli_context *context,
                              const struct cli_args *args)
 {
     static const struct cli_statement_form form = {
-        .name = "publish", .read = read_record, .plan = plan};
+        .name = "publish", .read = cli_statement_record, .plan = plan};
     struct assay_id id;
 
     if (cli_args_has(args, "late") && cli_args_has(args, "at")) {

@@ -12,6 +12,7 @@
 #include <stdio.h>
 
 #define LISTED_MAX 5
+#define DAY_LEN (sizeof("2026-03-27") - 1)
 /* Bytes at the end of a post and the start of the next, by which a quote is
  * known to run across both. */
 #define EDGE_LEN 6
@@ -337,8 +338,54 @@ static enum cli_exit settle_in_transcript(struct finding *finding,
     if (code != CLI_DONE || finding->count != 1) {
         return code;
     }
-    return cli_post_of_capture(
-        &(struct assay_capture){.author = hit_at(finding, 0)->author}, post);
+    const struct fmt_post *turn = hit_at(finding, 0);
+
+    /* One word before a colon may be a heading, such as "Claim" or "Fact". */
+    if (turn->moment.len == 0 &&
+        assay_ascii_until(turn->author, 0, " ") == turn->author.len) {
+        if (turn->author.len > 0 && finding->quoter->speaker.len == 0) {
+            cli_note("The words follow \"%.*s:\". If that is who said them, "
+                     "give the name as the speaker.",
+                     (int)turn->author.len, turn->author.data);
+        }
+        return CLI_DONE;
+    }
+    return cli_post_of_capture(&(struct assay_capture){.author = turn->author},
+                               post);
+}
+
+/* Of a chat's messages with the same words, nobody knows which one is meant. */
+static bool is_of_one_day(const struct finding *finding)
+{
+    const struct assay_bytes day =
+        assay_ascii_slice(hit_at(finding, 0)->time, 0, DAY_LEN);
+
+    for (size_t i = 1; i < finding->count; i++) {
+        if (!assay_bytes_equal(
+                day, assay_ascii_slice(hit_at(finding, i)->time, 0, DAY_LEN))) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static enum cli_exit settle_in_hit(struct finding *finding,
+                                   struct assay_buffer *words,
+                                   struct cli_post *post)
+{
+    const struct fmt_post *chosen = choose(finding);
+
+    if (chosen == NULL) {
+        return CLI_REFUSED;
+    }
+    struct fmt_post from = *chosen;
+
+    if (finding->posts->thread.is_chat && !is_of_one_day(finding)) {
+        cli_note("Messages of several days have these words, so the quote gets "
+                 "no date. Quote more, or give the date yourself.");
+        from.time = ASSAY_BYTES_NONE;
+    }
+    return settle_in(finding, from, words, post);
 }
 
 static enum cli_exit settle(struct finding *finding,
@@ -377,13 +424,8 @@ static enum cli_exit settle(struct finding *finding,
                    ? settle_in(finding, whole, words, post)
                    : cli_quote_settle(page, finding->quoter, place, words);
     }
-    if (finding->count == 0) {
-        return refuse_absent(finding);
-    }
-    const struct fmt_post *chosen = choose(finding);
-
-    return chosen != NULL ? settle_in(finding, *chosen, words, post)
-                          : CLI_REFUSED;
+    return finding->count == 0 ? refuse_absent(finding)
+                               : settle_in_hit(finding, words, post);
 }
 
 bool cli_posts_are_private(const struct cli_posts *posts)

@@ -5,6 +5,7 @@
 #include "formats/text/display.h"
 #include "input.h"
 #include "refusals.h"
+#include "released_files.h"
 #include "visibility.h"
 
 enum cli_exit cli_act_options(struct cli_context *context,
@@ -55,8 +56,12 @@ enum cli_exit cli_act_check(struct cli_context *context, struct store_act *act,
                                     act->err, &outcome->fault)
                    : cli_context_err(context, act->err);
     }
-    if (act->secret == NULL) {
-        return CLI_DONE;
+    const enum cli_exit code = outcome->released_count > 0
+                                   ? cli_released_files_check(context, act)
+                                   : CLI_DONE;
+
+    if (code != CLI_DONE || act->secret == NULL) {
+        return code;
     }
     if (outcome->has_public) {
         cli_visibility_warn(context);

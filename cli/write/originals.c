@@ -6,7 +6,6 @@
 #include "file_question.h"
 #include "formats/text/display.h"
 #include "store/captures/captures.h"
-#include "store/publish/bundle.h"
 #include "store/refs.h"
 
 /* What earlier records have made of a file. */
@@ -16,17 +15,6 @@ struct uses {
     bool has_edited; /* One that is not merely converted, or a still. */
     struct assay_id copy; /* The newest. */
 };
-
-/* False for posts and copies, and without a body. */
-static bool read_file(const struct assay_record *record,
-                      struct assay_capture *capture_out)
-{
-    return record->payload.kind == ASSAY_KIND_CAPTURE &&
-           assay_record_about(record, ASSAY_REL_POST_OF) == NULL &&
-           assay_record_about(record, ASSAY_REL_EDITED_FROM) == NULL &&
-           record->body.data != NULL &&
-           assay_capture_read(record->body, capture_out, NULL) == ASSAY_OK;
-}
 
 static bool is_derived(const struct assay_record *copy)
 {
@@ -117,43 +105,6 @@ static bool is_original(const struct cli_statement *statement,
             (posts->file.is_local || has_posts(&posts->thread)));
 }
 
-/* A file that is on another node was examined when the draft was signed. */
-static enum cli_exit check_member(struct cli_statement *statement,
-                                  const struct store_row *row, bool is_subject)
-{
-    struct store_ledger *ledger = statement->context->ledger;
-    struct assay_capture capture;
-    struct capture_file file;
-    struct fmt_thread thread;
-    char id[ASSAY_ID_TEXT_MAX];
-
-    if (!read_file(&row->record, &capture) || capture.tool.len > 0 ||
-        !store_captures_has(ledger, capture.sha256)) {
-        return CLI_DONE;
-    }
-    const enum assay_err err =
-        capture_file_open(ledger, statement->view, row, &file, &thread);
-
-    fmt_thread_clear(&thread);
-    if (err != ASSAY_OK || !capture_file_stays(&file)) {
-        return cli_context_err(statement->context, err);
-    }
-    const bool is_chat = file.kind == CAPTURE_CHAT;
-
-    fmt_id_short(ASSAY_ID_CAPTURE, row->record.id.hash, 0, id);
-    if (is_subject) {
-        cli_note("Warning: %s %s a private chat. Partners get all of it.", id,
-                 is_chat ? "is" : "may be");
-        return CLI_DONE;
-    }
-    cli_report("this would publish all of a file that %s a private chat%s%s. "
-               "Quote the file again, which sends only the quoted words. If "
-               "all of it may go out, first run: assay publish %s",
-               is_chat ? "is" : "may be", is_chat ? "" : ": ",
-               is_chat ? "" : file.cause, id);
-    return CLI_REFUSED;
-}
-
 bool cli_original_is_dropped_thread(const struct assay_capture *capture,
                                     const struct fmt_thread *thread)
 {
@@ -167,7 +118,7 @@ enum cli_exit cli_original_examine(struct cli_statement *statement,
     struct cli_context *context = statement->context;
     struct assay_capture capture;
 
-    if (!read_file(&row->record, &capture)) {
+    if (!capture_file_is(&row->record, &capture)) {
         return CLI_DONE;
     }
     const struct uses uses = uses_of(statement->view, &row->record.id);
@@ -198,7 +149,7 @@ enum cli_exit cli_original_check_whole(struct cli_statement *statement,
 {
     struct assay_capture capture;
 
-    if (!read_file(&row->record, &capture) ||
+    if (!capture_file_is(&row->record, &capture) ||
         capture_file_may_be_chat(capture.media_type)) {
         return CLI_DONE;
     }
@@ -214,32 +165,4 @@ enum cli_exit cli_original_check_whole(struct cli_statement *statement,
         return refuse_original(&row->record.id, &uses);
     }
     return ask(statement, &capture, &file, &uses);
-}
-
-enum cli_exit cli_original_check_bundle(struct cli_statement *statement,
-                                        const struct assay_id *id)
-{
-    struct store_view *view = statement->view;
-    struct store_lsn_set bundle = {0};
-    struct store_row row;
-    enum cli_exit code = CLI_DONE;
-    enum assay_err err = store_view_by_id(view, id, &row);
-
-    if (err == ASSAY_OK) {
-        err = store_lsn_set_init(&bundle, store_view_last_lsn(view));
-    }
-    if (err == ASSAY_OK) {
-        err = store_bundle_gather(view, &statement->signer.team, &row.record,
-                                  &bundle);
-    }
-    for (size_t i = 0; err == ASSAY_OK && code == CLI_DONE && i < bundle.count;
-         i++) {
-        err = store_view_by_lsn(view, bundle.list[i], &row);
-        if (err == ASSAY_OK) {
-            code = check_member(statement, &row,
-                                assay_id_equal(&row.record.id, id));
-        }
-    }
-    store_lsn_set_clear(&bundle);
-    return code == CLI_DONE ? cli_context_err(statement->context, err) : code;
 }

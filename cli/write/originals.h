@@ -24,10 +24,4 @@ enum cli_exit cli_original_examine(struct cli_statement *statement,
 enum cli_exit cli_original_check_whole(struct cli_statement *statement,
                                        const struct store_row *row);
 
-/* CLI_REFUSED if publishing a draft would take along a chat or an unread file,
- * as a draft of an older version may. Such a file is published only by its own
- * id. */
-enum cli_exit cli_original_check_bundle(struct cli_statement *statement,
-                                        const struct assay_id *id);
-
 #endif

@@ -126,7 +126,7 @@ static enum cli_exit plan(struct cli_statement *statement,
     const enum cli_exit code =
         cli_act_check(statement->context, act, attempt->form->name);
 
-    if (act->err != ASSAY_OK) {
+    if (act->err != ASSAY_OK || code != CLI_DONE) {
         return code;
     }
     if (act->outcome.is_repeat) {

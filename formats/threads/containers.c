@@ -27,15 +27,19 @@ static enum assay_err read_at(void *context, uint64_t offset, uint8_t *out,
 
 static bool may_be_chat(const char *path)
 {
+    static const char *const endings[] = {"txt",  "log",  "csv", "md",
+                                          "json", "html", "htm", NULL};
     const char *slash = strrchr(path, '/');
     const struct assay_bytes name =
         assay_bytes_of(slash != NULL ? slash + 1 : path);
+    const char *dot = strrchr(path, '.');
+    bool has_ending = false;
 
+    for (size_t i = 0; dot != NULL && endings[i] != NULL; i++) {
+        has_ending |= assay_ascii_is(assay_bytes_of(dot + 1), endings[i]);
+    }
     return name.len > 4 && name.data[0] != '.' &&
-           (assay_ascii_has(name, name.len - 4, ".txt") ||
-            assay_ascii_has(name, name.len - 5, ".json") ||
-            assay_ascii_has(name, name.len - 5, ".html") ||
-            assay_ascii_has(name, 0, "message"));
+           (has_ending || assay_ascii_has(name, 0, "message"));
 }
 
 void fmt_thread_read_zip(struct fmt_collector *collector,

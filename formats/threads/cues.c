@@ -93,6 +93,31 @@ static void add_line(struct cue *cue, struct assay_bytes line, bool is_webvtt)
     }
 }
 
+/* Where another speaker begins within a line; or its end. */
+static size_t next_speaker(struct assay_bytes line)
+{
+    static const char *const marks[] = {"<v ", "<v.", " >> ", " &gt;&gt; "};
+
+    for (size_t pos = 1; pos < line.len; pos++) {
+        for (size_t i = 0; i < sizeof(marks) / sizeof(marks[0]); i++) {
+            if (assay_ascii_has(line, pos, marks[i])) {
+                return pos;
+            }
+        }
+    }
+    return line.len;
+}
+
+static void add_turns(struct cue *cue, struct assay_bytes line, bool is_webvtt)
+{
+    while (line.len > 0) {
+        const size_t end = next_speaker(line);
+
+        add_line(cue, assay_ascii_slice(line, 0, end), is_webvtt);
+        line = assay_ascii_slice(line, end, line.len);
+    }
+}
+
 /* Takes the next cue that has words off the text. */
 static bool take_cue(struct assay_bytes *text, bool is_webvtt, struct cue *cue)
 {
@@ -116,7 +141,7 @@ static bool take_cue(struct assay_bytes *text, bool is_webvtt, struct cue *cue)
         } else if (is_blank) {
             is_in_cue = false;
         } else if (is_in_cue) {
-            add_line(cue, line, is_webvtt);
+            add_turns(cue, line, is_webvtt);
         }
     }
     return cue->lines.len > 0;

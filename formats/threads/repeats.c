@@ -233,11 +233,16 @@ static void find_ends(struct search *search)
 static void note_found(struct search *search, size_t post,
                        struct phrase *phrase)
 {
+    const struct fmt_collected *posts = search->collector->posts;
+
     while (phrase->first != 0 &&
            search->passages[phrase->first - 1].post < search->ends[post]) {
         struct passage *passage = &search->passages[phrase->first - 1];
+        const struct assay_bytes author = posts[passage->post].post.author;
+        const bool is_own = author.len > 0 &&
+                            assay_bytes_equal(author, posts[post].post.author);
 
-        passage->is_repeat = passage->post > post;
+        passage->is_repeat = passage->post > post && !is_own;
         phrase->first = passage->next;
     }
 }

@@ -51,6 +51,8 @@ struct fmt_thread_file {
     struct assay_bytes media_type;
     struct assay_bytes url;  /* Where it is from, if that is known. */
     struct assay_bytes warc; /* Answers that were fetched with it; optional. */
+    bool
+        is_fetched; /* It is public, so turns with times are no private chat. */
     bool wants_only_posts; /* Other texts then give no post, which is faster. */
 };
 

@@ -106,10 +106,12 @@ static bool is_stamp(struct assay_bytes text)
     return end > 0 && text.len - end <= HALF_LEN_MAX;
 }
 
+/* Transcribers add a speaker's office to a name in capitals. */
 static bool is_name(struct assay_bytes name)
 {
     return name.len > 0 && name.len <= NAME_LEN_MAX &&
-           count_chars(name, is_space) < NAME_WORDS_MAX &&
+           (count_chars(name, is_space) < NAME_WORDS_MAX ||
+            fmt_turn_name_is_capitals(name)) &&
            !has_any(name, "\"?;:=<>{}\t") &&
            (name.data[0] == '+' || !is_digit(char_at(name, 0)) ||
             count_chars(name, is_letter) > 0);
@@ -167,6 +169,20 @@ bool fmt_turn_label_read(struct assay_bytes line,
             assay_ascii_is_space(assay_ascii_at(line, end)));
 }
 
+bool fmt_turn_line_may_be_head(struct assay_bytes line)
+{
+    const struct assay_bytes start = part(line, 0, 2 * NAME_LEN_MAX);
+    const size_t colon = assay_ascii_find(start, 0, ": ");
+    const struct assay_bytes name =
+        part(start, 0, assay_ascii_until(start, 0, ",(:"));
+    const struct assay_bytes rest =
+        part(name, assay_ascii_until(name, 0, " "), name.len);
+
+    return colon < start.len && is_proper_name(name) &&
+           assay_ascii_until(start, name.len, ".?!") > colon &&
+           (fmt_turn_name_is_capitals(name) || uc_is_upper(char_at(rest, 0)));
+}
+
 /* The stamp in the brackets at pos. Returns where they end; 0 without them. */
 static size_t read_brackets(struct assay_bytes line, size_t pos,
                             struct fmt_turn_head *head)
@@ -210,6 +226,8 @@ static bool read_name_brackets(struct assay_bytes line,
             head->name = part(head->name, last == ']', head->name.len - 1);
         }
         head->words = part(line, end + has_colon, line.len);
+        head->is_of_recording = line.data[pos] == '(' && has_colon &&
+                                fmt_turn_stamp_is_bare(head->stamp);
         /* Telegram's form is sure, whatever its users call themselves. */
         return is_name(head->name) || (last == ',' && is_dated(head->stamp));
     }
@@ -261,7 +279,8 @@ static bool read_columns(struct assay_bytes text, const char *separator,
     if (separator[0] == ',') {
         return head->is_of_chat && is_name(head->name);
     }
-    head->is_of_chat = has_any(head->words, " ");
+    head->is_of_chat =
+        has_any(head->words, " ") && !assay_ascii_has(head->stamp, 0, "00:00:");
     return is_name(head->name) && count_chars(head->words, is_letter) > 0 &&
            !has_any(head->words, "\t") && !is_dated(head->stamp);
 }

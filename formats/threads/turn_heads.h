@@ -26,7 +26,8 @@ struct fmt_turn_head {
     struct assay_bytes name;
     struct assay_bytes stamp; /* The time, perhaps with a date. */
     struct assay_bytes words; /* Those that follow in the same line. */
-    bool is_of_chat;          /* Only messengers write such a line. */
+    bool is_of_chat;          /* Only messengers write such a line, */
+    bool is_of_recording;     /* or only transcribers. */
 };
 
 /* False if the line has no such head. It may take the next line off rest. */
@@ -37,6 +38,9 @@ bool fmt_turn_head_read(enum fmt_turn_form form, struct assay_bytes line,
 /* Reads "name: words" with any name that a person may give an account. */
 bool fmt_turn_label_read(struct assay_bytes line,
                          struct fmt_turn_head *head_out);
+
+/* Whether a line begins as "Bob Lind, once our mayor: words" does. */
+bool fmt_turn_line_may_be_head(struct assay_bytes line);
 
 /* Whether a stamp is only a time such as "12:03", without a day or "PM". */
 bool fmt_turn_stamp_is_bare(struct assay_bytes stamp);

@@ -16,7 +16,9 @@ struct counts {
     size_t leading; /* Lines with words before the first head. */
     size_t spoken;  /* Heads that words follow. */
     size_t of_chat; /* Heads that only messengers write. */
+    size_t of_recording;
     size_t bare;    /* Stamps without a day. */
+    size_t planned; /* Bare stamps on a quarter of an hour, as in an agenda. */
     size_t starts;  /* Lines, up to the last head, where a head could stand. */
     size_t dated;
     bool has_table_head; /* A leading line has a tab. */
@@ -94,6 +96,16 @@ bool fmt_turn_date_read(struct assay_bytes stamp, struct fmt_stamp *date_out)
     return has_date;
 }
 
+static bool is_on_quarter(struct assay_bytes stamp)
+{
+    const size_t colon = assay_ascii_until(stamp, 0, ":");
+    const struct assay_bytes minutes =
+        assay_ascii_slice(stamp, colon + 1, stamp.len);
+
+    return assay_ascii_is(minutes, "00") || assay_ascii_is(minutes, "15") ||
+           assay_ascii_is(minutes, "30") || assay_ascii_is(minutes, "45");
+}
+
 static void note_head(struct fmt_turn_survey *survey, struct counts *counts,
                       const struct fmt_turn_head *head)
 {
@@ -105,6 +117,8 @@ static void note_head(struct fmt_turn_survey *survey, struct counts *counts,
     }
     fmt_turn_names_add(&survey->names, head->name);
     counts->of_chat += head->is_of_chat;
+    counts->of_recording += head->is_of_recording;
+    counts->planned += is_on_quarter(head->stamp);
     counts->bare += fmt_turn_stamp_is_bare(head->stamp);
     if (fmt_turn_date_read(head->stamp, &date)) {
         fmt_chat_dates_note(&survey->dates, &date);
@@ -186,6 +200,10 @@ static bool has_turns(const struct fmt_turn_survey *survey,
         2 * names->count > count) {
         return false;
     }
+    if (counts->planned == count && counts->of_chat == 0 &&
+        !counts->is_from_zero && counts->of_recording == 0) {
+        return false;
+    }
     if (counts->of_chat >= 2 || names->recurring_count > 0) {
         return true;
     }
@@ -206,8 +224,11 @@ static bool is_chat(const struct fmt_turn_survey *survey,
     const bool are_capitals = survey->names.capitals_count == count &&
                               survey->form != FMT_TURN_NAME_BRACKETS;
 
-    return survey->form < FMT_TURN_TIME && !has_moments &&
-           !(are_capitals && count > 1);
+    if (survey->form >= FMT_TURN_TIME || counts->of_recording == count) {
+        return false;
+    }
+    return 2 * counts->of_chat > count ||
+           !(has_moments || (are_capitals && count > 1));
 }
 
 bool fmt_turn_survey_make(struct assay_bytes text,

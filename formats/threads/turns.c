@@ -82,6 +82,11 @@ static void read_lines(struct reader *reader, struct assay_bytes text)
             (survey->form != FMT_TURN_NAME || may_start ||
              fmt_turn_names_recur(&survey->names, head.name));
 
+        /* Words that may be somebody else's are nobody's. */
+        if (!is_head && !awaits_words && survey->form == FMT_TURN_NAME &&
+            fmt_turn_line_may_be_head(line)) {
+            begin_turn(reader, &(struct fmt_turn_head){.is_of_chat = false});
+        }
         if (is_head) {
             add_head(reader, &head);
             awaits_words = head.words.len == 0;
@@ -225,8 +230,8 @@ static void read_chat(struct fmt_collector *collector, struct assay_bytes text)
     struct fmt_turn_survey survey;
     struct reader reader = {.collector = collector, .survey = &survey};
 
-    if (!fmt_cues_are_in(text) && fmt_turn_survey_make(text, &survey) &&
-        survey.is_chat) {
+    if (!collector->is_fetched && !fmt_cues_are_in(text) &&
+        fmt_turn_survey_make(text, &survey) && survey.is_chat) {
         read_lines(&reader, text);
     }
 }

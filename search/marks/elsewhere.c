@@ -2,8 +2,12 @@
 #include "elsewhere.h"
 
 #include "../similar/sentence.h"
+#include "formats/threads/turn_survey.h"
 #include "protocol/reading/ascii.h"
+#include "protocol/text.h"
 #include "system/array.h"
+
+#include <unictype.h>
 
 static bool has_negation(struct search_marking *marking,
                          struct assay_bytes lang, struct assay_bytes text)
@@ -21,6 +25,39 @@ static bool has_negation(struct search_marking *marking,
     search_marking_is_ok(marking, assay_buffer_err(&tokens));
     assay_buffer_clear(&tokens);
     return has;
+}
+
+/* Whether a sentence of one turn may go on in a later one. */
+static bool runs_on(const struct fmt_post *turn, const struct fmt_post *later)
+{
+    size_t pos = 0;
+
+    if (fmt_turn_line_is_closed(turn->text) || later->text.len == 0) {
+        return false;
+    }
+    if ((turn->author.len == 0) != (later->author.len == 0)) {
+        return true;
+    }
+    return assay_bytes_equal(turn->author, later->author) &&
+           !uc_is_upper(assay_text_next(later->text, &pos));
+}
+
+/* A cue without a name, or somebody's "Hm", can cut a sentence in two turns. */
+static bool is_cut_by_turns(const struct search_marking *marking,
+                            struct search_span span)
+{
+    const struct fmt_thread *thread = marking->marks->thread;
+    const size_t at = marking->post_index;
+    bool is_cut = false;
+
+    for (size_t step = 1; thread->is_transcript && step <= 2; step++) {
+        is_cut |= span.first == 0 && at >= step &&
+                  runs_on(&thread->posts[at - step], marking->post);
+        is_cut |= span.last + 1 == marking->sentences.count &&
+                  at + step < thread->post_count &&
+                  runs_on(marking->post, &thread->posts[at + step]);
+    }
+    return is_cut;
 }
 
 /* Not behind "It is false that U.S.", or a heading that says "Not true". */
@@ -49,6 +86,7 @@ bool search_elsewhere_is_bounded(struct search_marking *marking,
                              !has_own_marks && !last->ends_paragraph;
 
     return !is_reported && last->ending != SEARCH_ENDING_CUT &&
+           !is_cut_by_turns(marking, span) &&
            has_sure_beginning(marking, claim->lang, span.first);
 }
 

@@ -150,8 +150,8 @@ static bool ends_at(struct assay_bytes text, size_t pos)
 }
 
 /* Whether a sentence ends at the white space at pos without a full stop. A dash
- * begins an item only in a list: wrapping can put any dash first in its line.
- */
+ * begins an item only in a list, and in the same case as this one: wrapping can
+ * put any dash first in its line. */
 static bool is_edge(struct assay_bytes text, size_t pos, bool is_in_list)
 {
     const size_t next = assay_ascii_skip_space(text, pos);
@@ -163,10 +163,13 @@ static bool is_edge(struct assay_bytes text, size_t pos, bool is_in_list)
     if (is_paragraph_end(text, pos)) {
         return last != ',' && !is_small_word_at(text, next);
     }
-    return (is_in_list || last == ':') &&
+    const size_t bullet = bullet_len(assay_ascii_slice(text, next, text.len));
+    const bool goes_on = last != ':' && is_small_word_at(text, next + bullet) &&
+                         !is_small_word_at(text, bullet_len(text));
+
+    return (is_in_list || last == ':') && bullet > 0 && !goes_on &&
            assay_ascii_until(assay_ascii_slice(text, 0, next), pos, "\n") <
-               next &&
-           bullet_len(assay_ascii_slice(text, next, text.len)) > 0;
+               next;
 }
 
 struct end {

@@ -67,8 +67,9 @@ struct store_outcome {
     struct assay_id subject;
     size_t draft_count;
     size_t released_count;
-    bool has_public;       /* Some record is public at once, */
-    bool has_public_check; /* even a part of a check. */
+    uint64_t first_release_lsn; /* Of the record with which that count began. */
+    bool has_public;            /* Some record is public at once, */
+    bool has_public_check;      /* even a part of a check. */
 
     unsigned hints;                /* Bits of enum store_hint. */
     struct assay_id newer_wording; /* Of STORE_HINT_OTHER_WORDING. */

@@ -197,6 +197,10 @@ struct assay_id store_act_release(struct store_act *act,
         return last;
     }
     store_lsn_set_sort(&plan->records);
+    if (act->outcome.released_count == 0) {
+        act->outcome.first_release_lsn =
+            store_view_last_lsn(store_act_view(act)) + 1;
+    }
     for (size_t next = 0; act->err == ASSAY_OK && next < plan->records.count;) {
         struct store_draft record = {.kind = ASSAY_KIND_PUBLISH};
 

@@ -5,6 +5,10 @@
 #include "formats/warc/http_exchange.h"
 #include "pdf_text.h"
 #include "protocol/reading/ascii.h"
+#include "protocol/reading/document.h"
+#include "protocol/reading/headers.h"
+#include "protocol/reading/mime.h"
+#include "protocol/reading/reading.h"
 #include "saved_thread.h"
 #include "store/captures/captures.h"
 #include "system/library.h"
@@ -55,31 +59,59 @@ static enum assay_err read_at(void *context, uint64_t offset, uint8_t *out,
     return ASSAY_OK;
 }
 
-static enum assay_err count_piece(void *context, struct assay_bytes piece)
-{
-    uint64_t *size = context;
+/* The members of a ZIP file, as far as they were unpacked. */
+struct members {
+    uint64_t size;
+    bool is_at_start; /* Of a member. */
+    bool has_closed;  /* One is itself a file that may hold a chat. */
+};
 
-    *size += piece.len;
-    return *size > UNPACKED_MAX ? ASSAY_E_LIMIT : ASSAY_OK;
+static enum assay_err note_piece(void *context, struct assay_bytes piece)
+{
+    struct members *members = context;
+
+    members->has_closed |=
+        members->is_at_start &&
+        (is_packed(piece) || assay_ascii_has(piece, 0, "%pdf"));
+    members->is_at_start = false;
+    members->size += piece.len;
+    return members->size > UNPACKED_MAX ? ASSAY_E_LIMIT : ASSAY_OK;
 }
 
-/* The readers of chats open only members with a likely name. */
-static enum assay_err unpack_all(struct assay_bytes zip)
+/* The readers of chats open only members with a likely name. An office document
+ * may hold another one, which is a ZIP file by another name. */
+static enum assay_err unpack_all(struct assay_bytes zip,
+                                 struct members *members)
 {
     const struct fmt_unzip_source source = {zip.len, &zip, read_at};
     struct fmt_unzip *opened = NULL;
-    uint64_t size = 0;
     enum assay_err err = fmt_unzip_open(&source, &opened);
 
     for (size_t i = 0; err == ASSAY_OK && fmt_unzip_name(opened, i) != NULL;
          i++) {
-        err = fmt_unzip_read(opened, i, count_piece, &size);
+        const struct assay_bytes name =
+            assay_bytes_of(fmt_unzip_name(opened, i));
+
+        members->has_closed |=
+            name.len > 4 && (assay_ascii_has(name, name.len - 4, ".zip") ||
+                             assay_ascii_has(name, name.len - 4, ".eml"));
+        members->is_at_start = true;
+        err = fmt_unzip_read(opened, i, note_piece, members);
     }
     fmt_unzip_close(opened);
     return err;
 }
 
-/* This and the next two return why a file is unread, or NULL. */
+static bool has_attachments(const struct assay_capture *capture,
+                            struct assay_bytes bytes)
+{
+    return assay_format_of(capture->media_type) == ASSAY_FORMAT_MIME &&
+           fmt_http_is(assay_header_field(assay_entity_split(bytes).header,
+                                          "content-type"),
+                       "multipart/mixed");
+}
+
+/* The functions from here on return why a file is unread, or NULL. */
 static const char *cause_of(enum assay_err err)
 {
     if (err == ASSAY_E_LIMIT) {
@@ -92,6 +124,15 @@ static const char *cause_of(enum assay_err err)
         return "it is not on this node";
     }
     return err == ASSAY_OK ? NULL : system_library_phrase(err);
+}
+
+static const char *find_doubt_in_zip(struct assay_bytes zip)
+{
+    struct members members = {.size = 0};
+    const enum assay_err err = unpack_all(zip, &members);
+
+    return members.has_closed ? "it holds files that Assay does not open"
+                              : cause_of(err);
 }
 
 /* posts_err is how reading its posts has ended. */
@@ -114,12 +155,32 @@ static const char *find_doubt(struct store_ledger *ledger,
         /* The first reader that finds posts is the only one for the rest. */
         cause = "only some of the files in it were read";
     } else if (is_zip && posts_err == ASSAY_E_NOT_FOUND) {
-        cause = cause_of(unpack_all(bytes)); /* It has no chat. */
+        cause = find_doubt_in_zip(bytes); /* No chat was found. */
+    } else if (has_attachments(capture, bytes)) {
+        cause = "it is a mail with attachments, which Assay does not open";
     } else {
         cause = cause_of(posts_err);
     }
     store_captures_release(bytes);
     return cause;
+}
+
+/* A chat may have been printed or pasted into a document. Any other document is
+ * quoted as a whole, so it gets no posts. */
+static const char *find_chat(struct assay_bytes text, struct fmt_thread *thread)
+{
+    const struct fmt_thread_file file = {
+        .bytes = text,
+        .media_type = assay_bytes_of("text/plain; charset=utf-8"),
+        .wants_only_posts = true};
+
+    fmt_thread_clear(thread);
+    const enum assay_err err = fmt_thread_read(&file, thread);
+
+    if (!thread->is_chat) {
+        fmt_thread_clear(thread);
+    }
+    return cause_of(err);
 }
 
 /* The raw text has the lines as they were printed, which a chat is known by. */
@@ -131,21 +192,39 @@ static const char *read_pdf(struct store_ledger *ledger,
     const char *cause = capture_pdf_read_raw(&pdf, ledger, capture->sha256);
 
     if (cause == NULL) {
-        const struct fmt_thread_file text = {
-            .bytes = assay_buffer_bytes(&pdf.text),
-            .media_type = assay_bytes_of("text/plain; charset=utf-8"),
-            .wants_only_posts = true};
-
-        cause = cause_of(fmt_thread_read(&text, thread));
+        cause = find_chat(assay_buffer_bytes(&pdf.text), thread);
     } else if (strcmp(cause, CAPTURE_PDF_NO_TEXT) == 0) {
         cause = NULL;
     }
-    /* Any other PDF is quoted by its pages. */
-    if (!thread->is_chat) {
-        fmt_thread_clear(thread);
-    }
     capture_pdf_clear(&pdf);
     return cause;
+}
+
+/* For a page or a mail in which no reader has found posts. */
+static const char *read_document(struct store_ledger *ledger,
+                                 const struct assay_capture *capture,
+                                 struct fmt_thread *thread)
+{
+    struct assay_bytes bytes = ASSAY_BYTES_NONE;
+    struct assay_buffer text = {0};
+    enum assay_err err = store_captures_read(ledger, capture->sha256, &bytes);
+
+    if (err == ASSAY_OK) {
+        err = assay_reading_text(capture->media_type, bytes, &text);
+    }
+    const char *cause = err == ASSAY_OK
+                            ? find_chat(assay_buffer_bytes(&text), thread)
+                            : cause_of(err);
+
+    assay_buffer_clear(&text);
+    store_captures_release(bytes);
+    return cause;
+}
+
+static bool is_document(struct assay_bytes media_type)
+{
+    return fmt_http_is_html(media_type) ||
+           assay_format_of(media_type) == ASSAY_FORMAT_MIME;
 }
 
 static enum capture_file_kind kind_of(const struct assay_capture *capture,
@@ -163,6 +242,16 @@ static enum capture_file_kind kind_of(const struct assay_capture *capture,
                     fmt_http_is(capture->media_type, "multipart/related"))
                ? CAPTURE_SAVED_PAGE
                : CAPTURE_ORDINARY;
+}
+
+bool capture_file_is(const struct assay_record *record,
+                     struct assay_capture *capture_out)
+{
+    return record->payload.kind == ASSAY_KIND_CAPTURE &&
+           assay_record_about(record, ASSAY_REL_POST_OF) == NULL &&
+           assay_record_about(record, ASSAY_REL_EDITED_FROM) == NULL &&
+           record->body.data != NULL &&
+           assay_capture_read(record->body, capture_out, NULL) == ASSAY_OK;
 }
 
 bool capture_file_may_be_chat(struct assay_bytes media_type)
@@ -195,6 +284,10 @@ enum assay_err capture_file_read(struct store_ledger *ledger,
         cause = find_doubt(ledger, capture,
                            thread_out->is_cut ? ASSAY_E_TRUNCATED : err);
     }
+    if (file_out->is_local && cause == NULL && thread_out->service == NULL &&
+        is_document(capture->media_type)) {
+        cause = read_document(ledger, capture, thread_out);
+    }
     if (cause != NULL) {
         (void)snprintf(file_out->cause, sizeof(file_out->cause), "%s", cause);
     }
@@ -208,17 +301,12 @@ enum assay_err capture_file_open(struct store_ledger *ledger,
                                  struct capture_file *file_out,
                                  struct fmt_thread *thread_out)
 {
-    const struct assay_record *record = &row->record;
     struct assay_capture capture;
     struct assay_capture warc;
 
     *file_out = (struct capture_file){.kind = CAPTURE_ORDINARY};
     *thread_out = (struct fmt_thread){0};
-    if (record->payload.kind != ASSAY_KIND_CAPTURE ||
-        record->body.data == NULL ||
-        assay_capture_read(record->body, &capture, NULL) != ASSAY_OK ||
-        assay_record_about(record, ASSAY_REL_POST_OF) != NULL ||
-        assay_record_about(record, ASSAY_REL_EDITED_FROM) != NULL) {
+    if (!capture_file_is(&row->record, &capture)) {
         return ASSAY_OK;
     }
     return capture_file_read(ledger, &capture,

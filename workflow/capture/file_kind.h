@@ -31,6 +31,10 @@ static inline bool capture_file_stays(const struct capture_file *file)
     return file->kind == CAPTURE_CHAT || file->kind == CAPTURE_UNREAD;
 }
 
+/* False for posts and edited copies, and without a body. */
+bool capture_file_is(const struct assay_record *record,
+                     struct assay_capture *capture_out);
+
 /* False for recordings and pictures, which are not read. */
 bool capture_file_may_be_chat(struct assay_bytes media_type);
 

@@ -301,7 +301,11 @@ static const char *judge_page(const struct paging *paging,
         !(is_gate || (paging->is_at_service && !is_shown))) {
         return NULL;
     }
-    return paging->refusal != NULL ? paging->refusal : NO_POSTS;
+    /* Elsewhere, a 404 only says that the site has no such API. */
+    const bool has_reason = paging->refusal != NULL &&
+                            (paging->is_at_service || is_doubted || !is_shown);
+
+    return has_reason ? paging->refusal : NO_POSTS;
 }
 
 /* The empty shell of a service's app is the thread's page, but a gate is not.

@@ -60,6 +60,7 @@ static enum assay_err read_files(struct store_ledger *ledger,
 {
     struct fmt_thread_file file = {.media_type = capture->media_type,
                                    .url = capture->url,
+                                   .is_fetched = capture->tool.len > 0,
                                    .wants_only_posts = wants_only_posts};
     enum assay_err err =
         store_captures_read(ledger, capture->sha256, &file.bytes);

@@ -6,10 +6,11 @@ import zipfile
 
 from conformance.reading.small_pdf import pdf
 from driver import check, main, new_desk, same
-from integration.threads.chats import FORMS, QUOTE, SECRET, partner_gets, zipped
+from integration.threads.chats import FORMS, QUOTE, SECRET, WHATSAPP, partner_gets, zipped
 
 LETTER = f"Dear Bob, my {SECRET} came back.\n{QUOTE}\n"
 PAGE = f"<!doctype html><title>Inbox of heron</title><p>Signed in as heron</p><p>{QUOTE}</p>"
+MAIL = "From: a@b.example\nTo: c@d.example\nSubject: Chat\nMIME-Version: 1.0\n"
 QUESTION = "Send the whole file"
 CLAIM = "claim", "add", "--text", "It sank.", "--quote", QUOTE, "--capture"
 
@@ -43,6 +44,10 @@ def unread_files_stay(folder, _):
             ("b.docx", word[:-9], "cut off"),
             ("a.json", f'{{"letter": "{SECRET}", "to": [', "cut off"),
             ("a.txt.gz", gzip.compress(LETTER.encode(), 0), "does not open"),
+            ("b.zip", zipped("inner.zip", FORMS["whatsapp.zip"]), "does not open"),
+            ("c.zip", zipped("print", FORMS["whatsapp.pdf"]), "does not open"),
+            ("a.eml", MAIL + f"Content-Type: multipart/mixed; boundary=B\n\n--B\n\nSee.\n--B\n\n{SECRET}\n--B--\n",
+             "attachments"),
             ("a.pdf", pdf(SECRET)[:-200], "PDF is damaged"),
             ("a.zip", zipped("result.json", " " * (65 << 20), zipfile.ZIP_DEFLATED), "too large")):
         capture = desk.run("capture", desk.write(name, data))
@@ -58,14 +63,26 @@ def unread_files_stay(folder, _):
     check("may be a private chat" in desk.said and not waits(desk, capture), desk.said)
 
 
-def a_chat_in_a_pdf_or_a_pipe_stays(folder, _):
+def a_chat_in_another_file_or_a_pipe_stays(folder, _):
     desk = new_desk(folder)
-    for capture in (desk.run("capture", desk.write("a.pdf", FORMS["whatsapp.pdf"])),
+    files = {"a.pdf": FORMS["whatsapp.pdf"], "a.zip": zipped("chat.log", WHATSAPP),
+             "a.eml": f"{MAIL}Content-Type: text/plain\n\n{WHATSAPP}",
+             "a.html": f"<!doctype html><pre>{WHATSAPP}</pre>",
+             "b.html": "<!doctype html><p>" + FORMS["telegram.txt"].decode().replace("\n", "<p>")}
+    for capture in (*(desk.run("capture", desk.write(name, data)) for name, data in files.items()),
                     desk.run("capture", "-", stdin=FORMS["telegram.txt"].decode())):
         claim = desk.json("chain", desk.run(*CLAIM, capture))["claim"]
         same((claim["speaker"], claim["said"], claim["places"][0]["state"]),
              (None, "2026-03-27", "found"))
     same(partner_gets(desk, SECRET, "Bob", QUOTE), [QUOTE])
+
+
+def words_of_several_days_get_no_date(folder, _):
+    desk = new_desk(folder)
+    chat = desk.write("a.txt", f"27/03/2026, 21:20 - Ann: False: {QUOTE}\n29/03/2026, 21:22 - Cy: {QUOTE}\n")
+    claim = desk.run(*CLAIM, chat)
+    check("several days" in desk.said, desk.said)
+    same(desk.json("chain", claim)["claim"]["said"], None)
 
 
 def a_person_sees_what_goes_out(folder, _):
@@ -105,5 +122,6 @@ def a_draft_is_asked_about_with_its_check(folder, _):
     same(partner_gets(desk, SECRET, "heron", QUOTE), [QUOTE, "heron"])
 
 
-main([ordinary_files_go_out_in_scripts, unread_files_stay, a_chat_in_a_pdf_or_a_pipe_stays,
+main([ordinary_files_go_out_in_scripts, unread_files_stay, a_chat_in_another_file_or_a_pipe_stays,
+      words_of_several_days_get_no_date,
       a_person_sees_what_goes_out, a_draft_is_asked_about_with_its_check])

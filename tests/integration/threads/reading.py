@@ -189,6 +189,7 @@ def repeated_words_are_quoted(folder, start):
         check(repeat in [post["text"] for post in read(ledger, thread)["posts"]], thread)
     chat = f"14/03/2026, 09:10 - ann: {said}\n14/03/2026, 09:11 - bob: {repeat}\nNo.\n"
     same(read(ledger, chat)["posts"][1]["quoted"], repeat)
+    same(read(ledger, chat.replace("bob", "ann"))["posts"][1]["quoted"] or None, None)
     many = replies(said, *[repeat, '"The ferry sank"'] * 50, parents=[0] + [1] * 100)
     same({post["text"] for post in read(ledger, many)["posts"][1:]}, {None})
     bulletins = replies(*[f"*Bulletin of the harbour office, number {n:04}*" for n in range(2000)])

@@ -48,7 +48,9 @@ def its_draft_takes_no_chat_along(folder, start):
         return  # The first release has no drafts.
     claim = old.run("claim", "add", "--text", "It sank.", "--quote", QUOTE,
                     "--capture", old.run("capture", old.write("a.txt", FORMS["telegram.txt"])))
-    Ledger(folder).refuses("a private chat", "publish", claim, code=3)
+    for command in (("publish", claim), ("claim", "correct", claim, "--text", "It sank twice.", "--publish"),
+                    ("verdict", "add", claim, "--rating", "false", "--rationale", "No.", "--publish")):
+        Ledger(folder).refuses("a private chat", *command, code=3)
 
 
 main([its_draft_takes_no_chat_along, it_accepts_quoted_posts, its_passages_end_with_their_post])

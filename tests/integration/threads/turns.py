@@ -27,6 +27,8 @@ CHATS = (
     "[Ann Birch] [오후 9:20] {}\n[Bob Cedar] [오후 9:22] {}\n",
     "[21:20] <Ann Birch> {}\n[21:22] <Bob Cedar> {}\n",
     "[21:20] Ann Birch: {}\n[21:22] Bob Cedar: {}\n",
+    "[00:12] <Ann Birch> {}\n[00:13] <Bob Cedar> {}\n",
+    "00:12\tAnn Birch\t{}\n08:13\tBob Cedar\t{}\n",
     "Ann Birch\n  9:20 PM\n{}\nBob Cedar\n  9:22 PM\n{}\n",
     "Ann Birch 2026/03/27 21:20\n{}\n\nBob Cedar 2026/03/27 21:22\n{}\n",
     '{{"messages": [{{"sender_name": "Ann Birch", "timestamp_ms": 1774646400000, "content": "{}"}},'
@@ -37,6 +39,8 @@ CHATS = (
 # Texts with times or colons, in which nobody takes turns.
 DOCUMENTS = (
     "Agenda\n09:00 Opening: the mayor\n09:30 Keynote: our harbour\n10:30 Coffee\n",
+    "Town meeting\n09:00 Opening: the mayor\n09:30 Panel: the ferry\n11:00 Panel: the bridge\n",
+    "Ferries\nDover 09:00\nCalais 10:30\nBack\nCalais 12:00\nby sea\nDover 13:30\nEnd\n",
     "Opening  09:00\nThe mayor speaks.\nKeynote  09:30\nOn our harbour.\n",
     "Time\tTalk\tRoom\n09:00\tOpening\tMain hall\n09:30\tKeynote\tMain hall\n",
     "time,station,level\n2026-03-27 10:00,Eastport,1.2\n2026-03-27 11:00,Eastport,1.4\n",
@@ -91,7 +95,7 @@ NAMED = {
     "voices": lambda turns: cues(f"<v {name}>{line}</v>" for name, words in turns for line in lines_of(words, 40)),
     "television": lambda turns: cues(line for name, words in turns for line in lines_of(f">> {name}: {words}", 32)),
     "Teams": lambda turns: "".join(f"{name}   0:{at:02}\n{words}\n\n" for at, (name, words) in enumerate(turns)),
-    "Rev": lambda turns: "".join(f"{name} (00:{at:02}):\n{words}\n\n" for at, (name, words) in enumerate(turns)),
+    "Rev": lambda turns: "".join(f"{name} (01:{at:02}):\n{words}\n\n" for at, (name, words) in enumerate(turns)),
     "stamped": lambda turns: "".join(f"[00:00:{at:02}] {name}: {words}\n" for at, (name, words) in enumerate(turns)),
 }
 
@@ -122,6 +126,7 @@ def a_copied_chat_is_private_and_has_its_senders(folder, _):
         for text in form.format(ONE, TWO), "\ufeff" + form.format(ONE, TWO).replace("\n", "\r\n"):
             thread = read(ledger, text)
             same((form, thread["is_chat"], turns_in(thread)), (form, True, list(zip(SPEAKERS, (ONE, TWO)))))
+    same(read(ledger, f"XERO — Today at 9:20 PM\n{ONE}\nKAT — Today at 9:21 PM\n{TWO}\n")["is_chat"], True)
     same(read(ledger, CHATS[0].format(ONE, TWO))["posts"][1]["time"], "2026-03-27T21:22:00")
     same(turns_in(read(ledger, CHATS[-2].format("Caf\\u00c3\\u00a9", "Café"))), [(name, "Café") for name in SPEAKERS])
 
@@ -169,11 +174,36 @@ def wrapping_or_cutting_into_cues_adds_no_rating(folder, _):
             check(all(found.count(each) <= rated.count(each) for each in found), (form, width, text))
 
 
+def a_sentence_that_turns_cut_in_two_gets_no_rating(folder, _):
+    desk = new_desk(folder)
+    rate_all(desk, [ONE])
+    words = "t" + ONE[1:-1]
+    for text in (cues(["<v Ann Birch>It is a lie that", words + "."]),
+                 cues([f"<v Ann Birch>{ONE[:-1]}", "is what he falsely says."]),
+                 cues(["Ann Birch: It is a lie that", "Bob Cedar: Hm.", f"Ann Birch: {words}."]),
+                 f"- Taxes rose. {ONE[:-1]}\n- that is a lie.\n"):
+        same((text, rated_in(read(desk, text))), (text, []))
+    same(len(rated_in(read(desk, cues(["Ann Birch: Hm", f"Bob Cedar: {ONE[:-1]}", "Ann Birch: No"])))), 1)
+
+
+def no_words_go_to_the_speaker_before(folder, _):
+    ledger = new_ledger(folder, "reader")
+    debate = "HOST: Hello.\nANN BIRCH: Hi.\nHOST: Go on.\nANN BIRCH: Yes{}\nHOST: Thanks.\n"
+    for text, author in ((debate.format(f".\nBOB CEDAR, ONCE MAYOR OF THE TOWN: {TWO}"),
+                          "BOB CEDAR, ONCE MAYOR OF THE TOWN"),
+                         (debate.format(f".\nBob Cedar, once mayor of the town: {TWO}"), None),
+                         (debate.format(f" and we\nBOB CEDAR: {TWO}"), None),
+                         (cues([f"<v Ann Birch>Hi.</v> <v Bob Cedar>{TWO}</v>"]), "Bob Cedar"),
+                         (cues([f"&gt;&gt; ANN: Hi. &gt;&gt; BOB: {TWO}"]), "BOB")):
+        same((text, [name for name, words in turns_in(read(ledger, text)) if TWO in words]), (text, [author]))
+
+
 def a_turn_is_quoted_with_its_speaker(folder, _):
     desk = new_desk(folder)
     turns = [(SPEAKERS[0], f"They say that {ONE}"), (SPEAKERS[1], TWO)] + [(name, "Well.") for name in SPEAKERS]
     for text, speaker, names_file in ((NAMED["debate"](turns), SPEAKERS[0], True),
                                       (NAMED["Zoom"](turns), SPEAKERS[0], False),
+                                      (f"Claim: {ONE}\nFact: {TWO}\n\nClaim: Hm.\nFact: No.\n", None, True),
                                       (rolling(turns[0][1], 20), None, False)):
         capture = desk.run("capture", desk.write("talk", text))
         claim = desk.add_claim("It sank.", "--capture", capture, "--quote", ONE)
@@ -185,4 +215,5 @@ def a_turn_is_quoted_with_its_speaker(folder, _):
 
 main([a_copied_chat_is_private_and_has_its_senders, other_documents_have_no_turns,
       checked_sentences_are_rated_in_every_form, wrapping_or_cutting_into_cues_adds_no_rating,
+      a_sentence_that_turns_cut_in_two_gets_no_rating, no_words_go_to_the_speaker_before,
       a_turn_is_quoted_with_its_speaker])
