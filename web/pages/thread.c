@@ -5,7 +5,6 @@
 #include "../room/search.h"
 #include "marked_text.h"
 #include "protocol/reading/reading.h"
-#include "store/fact_check/quoting.h"
 #include "system/array.h"
 #include "workflow/capture/saved_thread.h"
 
@@ -16,7 +15,7 @@
 static bool is_within(const struct web_quoted *inner,
                       const struct web_quoted *outer)
 {
-    return inner->capture_lsn == outer->capture_lsn && inner->range.end > 0 &&
+    return inner->text_lsn == outer->text_lsn && inner->range.end > 0 &&
            inner->range.end <= outer->range.end;
 }
 
@@ -57,6 +56,22 @@ static size_t write_passage(struct web_page *page,
     return done;
 }
 
+static bool has_copy(const struct web_quoted *list, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (list[i].is_copy) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The list is sorted. */
+static bool is_one_text(const struct web_quoted *list, size_t count)
+{
+    return list[0].text_lsn == list[count - 1].text_lsn;
+}
+
 static void write_passages(struct web_page *page, const struct web_quoted *list,
                            size_t count)
 {
@@ -68,7 +83,12 @@ static void write_passages(struct web_page *page, const struct web_quoted *list,
         }
     }
     web_summary_write(page, &summary);
-    WEB_HTML(&page->html, "<p class='said narrow'>{thread.passages}</p>\n");
+    /* Only the original says in which order its excerpts stand. */
+    if (has_copy(list, count) && !is_one_text(list, count)) {
+        WEB_HTML(&page->html, "<p class='said narrow'>{thread.excerpts}</p>\n");
+    } else {
+        WEB_HTML(&page->html, "<p class='said narrow'>{thread.passages}</p>\n");
+    }
     for (size_t at = 0; at < count;) {
         const struct web_quoted *first = &list[at];
         const struct fmt_post post = {.author = first->capture.author,
@@ -77,7 +97,7 @@ static void write_passages(struct web_page *page, const struct web_quoted *list,
 
         WEB_HTML(&page->html, "<article class='post passages'>");
         web_post_byline(page, &post);
-        while (at < count && list[at].capture_lsn == first->capture_lsn) {
+        while (at < count && list[at].text_lsn == first->text_lsn) {
             at += write_passage(page, &list[at], count - at);
         }
         WEB_HTML(&page->html, "</article>\n");
@@ -85,17 +105,6 @@ static void write_passages(struct web_page *page, const struct web_quoted *list,
     if (count >= WEB_QUOTED_MAX) {
         WEB_HTML(&page->html, "<p class='notice'>{thread.cut}</p>");
     }
-}
-
-/* The whole text would show words that were blacked out. */
-static bool has_edited(const struct web_quoted *list, size_t count)
-{
-    for (size_t i = 0; i < count; i++) {
-        if (list[i].is_edited) {
-            return true;
-        }
-    }
-    return false;
 }
 
 static bool may_show_whole(struct web_page *page, const struct assay_id *id)
@@ -110,6 +119,24 @@ static bool may_show_whole(struct web_page *page, const struct assay_id *id)
            assay_capture_read(row.record.body, &capture, NULL) == ASSAY_OK &&
            assay_reading_has_text(capture.media_type) &&
            capture.size <= WHOLE_FILE_MAX;
+}
+
+/* The capture whose whole text may be shown, or NULL. Once there is a copy, the
+ * thread's own file may have words that were blacked out. */
+static const struct assay_id *whole_of(struct web_page *page,
+                                       const struct assay_id *thread,
+                                       const struct web_quoted *list,
+                                       size_t count)
+{
+    if (!has_copy(list, count)) {
+        return may_show_whole(page, thread) ? thread : NULL;
+    }
+    for (size_t i = 0; is_one_text(list, count) && i < count; i++) {
+        if (may_show_whole(page, &list[i].capture_id)) {
+            return &list[i].capture_id;
+        }
+    }
+    return NULL;
 }
 
 /* False if nothing was written. */
@@ -149,8 +176,9 @@ static void write_page(struct web_page *page, const struct assay_id *capture,
         WEB_HTML(&page->html, "<p class='said' dir='auto'><cite>{}</cite></p>",
                  web_text(list->capture.title));
     }
-    if (has_edited(list, count) || !may_show_whole(page, capture) ||
-        !write_whole(page, capture)) {
+    const struct assay_id *whole = whole_of(page, capture, list, count);
+
+    if (whole == NULL || !write_whole(page, whole)) {
         write_passages(page, list, count);
     }
     web_page_end(page);
@@ -177,14 +205,10 @@ void web_thread_links(struct web_page *page, const struct store_chain *chain)
     size_t count = 0;
 
     for (size_t i = 0; !page->is_file && i < chain->claim.place_count; i++) {
-        const struct store_place *place = &chain->places[i];
-
-        if (place->about.media_type.len == 0) {
-            continue;
-        }
         const struct assay_id *thread =
-            store_quoting_thread(&place->capture->row->record);
-        if (!system_array_has_id(linked, count, thread) &&
+            web_quoted_thread(page->visit, &chain->places[i]);
+
+        if (thread != NULL && !system_array_has_id(linked, count, thread) &&
             web_quoted_has_other(page->visit, thread, chain)) {
             linked[count++] = *thread;
             WEB_HTML(&page->html,

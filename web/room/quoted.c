@@ -1,33 +1,85 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The copies of a private original are listed together, also those of a chat.
+ * That tells readers that two passages are from one text, which each copy's
+ * envelope already says to partners and in every proof. Nothing else is learnt:
+ * the original's body is never read here, only the places of checks that the
+ * room shows. So a partner's room, which lacks the original, makes the same
+ * list.
+ */
 #include "quoted.h"
 
 #include "formats/quote/signed_words.h"
 #include "passage.h"
 #include "protocol/date.h"
+#include "protocol/reading/reading.h"
+#include "store/desk/gate.h"
 #include "store/fact_check/quoting.h"
 #include "store/fact_check/state.h"
+#include "store/public/visibility.h"
 #include "system/array.h"
 
 /* Claims that are looked at, shown or not. */
 #define CLAIMS_MAX ((size_t)4 * WEB_QUOTED_MAX)
 
-/* The copies of a private original must not be tied together. */
 static struct store_quoting quoting_of(struct web_visit *visit,
                                        const struct assay_id *thread)
 {
-    struct store_row row;
-    const bool is_public =
-        store_view_by_id(visit->view, thread, &row) == ASSAY_OK &&
-        row.record.body.data != NULL;
-
     return (struct store_quoting){
-        .view = visit->view, .thread = *thread, .with_copies = is_public};
+        .view = visit->view, .thread = *thread, .with_copies = true};
+}
+
+static bool is_copy(const struct store_place *place)
+{
+    return assay_record_about(&place->capture->row->record,
+                              ASSAY_REL_EDITED_FROM) != NULL;
+}
+
+/* A copy does only if its words are quoted: a picture doesn't, nor a note that
+ * stands for a private text. */
+static bool belongs_to_thread(const struct store_place *place)
+{
+    if (place->about.media_type.len == 0) {
+        return false;
+    }
+    return !is_copy(place) || (fmt_signed_words(&place->place).exact.len > 0 &&
+                               assay_reading_has_text(place->about.media_type));
+}
+
+static bool is_public(struct web_visit *visit, const struct assay_id *capture)
+{
+    struct store_view *view = visit->visibility->view;
+    struct store_row row;
+    bool is_shown = false;
+
+    return store_view_by_id(view, capture, &row) == ASSAY_OK &&
+           store_gate_shows(view, STORE_ANYBODY, &row.record, &is_shown) ==
+               ASSAY_OK &&
+           is_shown;
+}
+
+const struct assay_id *web_quoted_thread(struct web_visit *visit,
+                                         const struct store_place *place)
+{
+    if (!belongs_to_thread(place)) {
+        return NULL;
+    }
+    const struct assay_record *capture = &place->capture->row->record;
+    const struct assay_id *original =
+        assay_record_about(capture, ASSAY_REL_EDITED_FROM);
+
+    /* A blacked-out copy takes the place of a public file. */
+    if (original == NULL || is_public(visit, original) ||
+        assay_record_about(capture, ASSAY_REL_POST_OF) != NULL) {
+        return store_quoting_thread(capture);
+    }
+    return original;
 }
 
 static bool is_passage(const struct store_place *place,
                        const struct assay_id *capture)
 {
-    return place->about.media_type.len > 0 &&
+    return belongs_to_thread(place) &&
            assay_id_equal(&place->place.capture, capture) &&
            fmt_signed_words(&place->place).exact.len > 0;
 }
@@ -55,6 +107,18 @@ static struct store_chain *chain_of(struct web_visit *visit,
     return NULL;
 }
 
+/* A copy has no date, so its claim's stands in. */
+static uint64_t time_of(const struct store_chain *chain,
+                        const struct store_place *place)
+{
+    struct assay_bytes date = place->about.published;
+
+    if (date.len == 0 && is_copy(place)) {
+        date = chain->claim.said;
+    }
+    return date.len > 0 ? assay_date_seconds(date) : 0;
+}
+
 static struct web_quoted passage_of(struct web_visit *visit,
                                     const struct store_chain *chain,
                                     const struct store_place *place)
@@ -63,11 +127,12 @@ static struct web_quoted passage_of(struct web_visit *visit,
                                 .is_rated = store_state_is_rated(chain),
                                 .words = fmt_signed_words(&place->place).exact,
                                 .capture = place->about,
-                                .capture_lsn = place->capture->row->lsn};
+                                .capture_id = place->place.capture,
+                                .is_copy = is_copy(place),
+                                .time_s = time_of(chain, place),
+                                .text_lsn = place->capture->row->lsn};
     struct web_passage passage;
 
-    quoted.is_edited = assay_record_about(&place->capture->row->record,
-                                          ASSAY_REL_EDITED_FROM) != NULL;
     if (web_passage_open(visit, place, &passage) == ASSAY_OK) {
         quoted.range = (struct fmt_range){passage.offset,
                                           passage.offset + passage.quote.len};
@@ -76,11 +141,28 @@ static struct web_quoted passage_of(struct web_visit *visit,
     return quoted;
 }
 
-static uint64_t time_of(const struct web_quoted *quoted)
+static bool are_copies_of_one_text(const struct web_quoted *a,
+                                   const struct web_quoted *b)
 {
-    const struct assay_bytes date = quoted->capture.published;
+    return a->is_copy && b->is_copy &&
+           memcmp(a->capture.sha256, b->capture.sha256, ASSAY_HASH_SIZE) == 0 &&
+           assay_bytes_equal(a->capture.author, b->capture.author) &&
+           assay_bytes_equal(a->capture.published, b->capture.published);
+}
 
-    return date.len > 0 ? assay_date_seconds(date) : 0;
+/* Passages of equal copies stand together, in the order of their text. */
+static void add_passage(struct assay_buffer *list, struct web_quoted quoted)
+{
+    const struct web_quoted *earlier = system_array_items(list);
+
+    for (size_t i = 0; i < list->len / sizeof(quoted); i++) {
+        if (are_copies_of_one_text(&earlier[i], &quoted)) {
+            quoted.time_s = earlier[i].time_s;
+            quoted.text_lsn = earlier[i].text_lsn;
+            break;
+        }
+    }
+    SYSTEM_ARRAY_ADD(list, quoted);
 }
 
 static int compare_passages(const void *left, const void *right)
@@ -88,11 +170,11 @@ static int compare_passages(const void *left, const void *right)
     const struct web_quoted *a = left;
     const struct web_quoted *b = right;
 
-    if (time_of(a) != time_of(b)) {
-        return system_array_order(time_of(a), time_of(b));
+    if (a->time_s != b->time_s) {
+        return system_array_order(a->time_s, b->time_s);
     }
-    if (a->capture_lsn != b->capture_lsn) {
-        return system_array_order(a->capture_lsn, b->capture_lsn);
+    if (a->text_lsn != b->text_lsn) {
+        return system_array_order(a->text_lsn, b->text_lsn);
     }
     if (a->range.begin != b->range.begin) {
         return system_array_order(a->range.begin, b->range.begin);
@@ -122,10 +204,7 @@ enum assay_err web_quoted_list(struct web_visit *visit,
 
         for (size_t i = 0; chain != NULL && i < chain->place_count; i++) {
             if (is_passage(&chain->places[i], &quoting.capture)) {
-                const struct web_quoted quoted =
-                    passage_of(visit, chain, &chain->places[i]);
-
-                SYSTEM_ARRAY_ADD(list, quoted);
+                add_passage(list, passage_of(visit, chain, &chain->places[i]));
             }
         }
         store_chain_free(chain);
