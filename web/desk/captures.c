@@ -6,6 +6,7 @@
 #include "protocol/text.h"
 #include "quota.h"
 #include "run_assay.h"
+#include "same_bytes.h"
 #include "store/captures/file.h"
 #include "store/teams/hosted.h"
 #include "system/array.h"
@@ -238,6 +239,22 @@ enum assay_err web_desk_upload(struct web_desk_call *call)
     return ASSAY_OK;
 }
 
+static enum assay_err look_for_same_bytes(struct web_desk_call *call)
+{
+    const struct assay_bytes hex = fmt_doc_text(call->in, "sha256");
+    uint8_t sha256[ASSAY_HASH_SIZE];
+
+    if (hex.len == 0) {
+        return ASSAY_OK;
+    }
+    if (hex.len != 2 * sizeof(sha256) ||
+        sodium_hex2bin(sha256, sizeof(sha256), (const char *)hex.data, hex.len,
+                       NULL, NULL, NULL) != 0) {
+        return ASSAY_E_MALFORMED;
+    }
+    return web_desk_put_same_bytes(call, sha256);
+}
+
 enum assay_err web_desk_save(struct web_desk_call *call)
 {
     const bool is_archive =
@@ -255,7 +272,10 @@ enum assay_err web_desk_save(struct web_desk_call *call)
     if (upload == NULL) {
         return refuse_gap(call);
     }
-    err = web_quota_check(call, size);
+    err = look_for_same_bytes(call);
+    if (err == ASSAY_OK) {
+        err = web_quota_check(call, size);
+    }
     if (err == ASSAY_OK) {
         (void)lseek(fileno(upload), 0, SEEK_SET);
         err = run_capture(call, words, fileno(upload));

@@ -51,6 +51,16 @@ static enum assay_err put_marks(struct web_desk_call *call,
     return err;
 }
 
+/* A file without any text, such as a Word document, is not called unread. */
+static void put_unread(struct web_desk_call *call,
+                       const struct fmt_thread *thread, enum assay_err why)
+{
+    fmt_doc_put_word(&call->doc, call->out, "problem", thread->problem);
+    fmt_doc_put_bool(&call->doc, call->out, "is_chat", thread->is_chat);
+    fmt_doc_put_bool(&call->doc, call->out, "is_unread",
+                     why != ASSAY_E_NOT_FOUND);
+}
+
 enum assay_err web_desk_thread(struct web_desk_call *call)
 {
     struct fmt_thread thread = {0};
@@ -58,6 +68,10 @@ enum assay_err web_desk_thread(struct web_desk_call *call)
 
     if (err == ASSAY_OK) {
         err = put_marks(call, &thread);
+    } else if (thread.problem != NULL &&
+               json_is_true(json_object_get(call->in, "or_problem"))) {
+        put_unread(call, &thread, err);
+        err = ASSAY_OK;
     } else if (thread.problem != NULL) {
         err = web_desk_refuse(call, WEB_INVALID, thread.problem);
     }
