@@ -24,6 +24,8 @@ ${RUMOUR}
 [08:15] Zebulon ${PHONE}: Ask MIA QUILL, or zeb@mail.example.
 ${"Tell everybody before this is deleted. ".repeat(5)}
 ${LINK}`;
+// Of a chat, no more than one message goes out.
+const NO_CHAT = CHAT.replace(/\[08:(\d+)\](.*?):/g, "At 8.$1$2,");
 const PHOTOGRAPHER = "Pia Shutterby";
 
 const browser = await launch();
@@ -185,7 +187,7 @@ await step("only the quoted words of a message go out", async () => {
 });
 
 await step("a whole text goes out without what is blacked out", async () => {
-  await takeIn(ann, CHAT);
+  await takeIn(ann, NO_CHAT);
   await pick("Forwarded many times");
   await ann.sees("edited.contacts.one");
   await ann.fill({ "quote.claim": `Zebulon ${PHONE} forwards a lot.` });

@@ -2,7 +2,7 @@
 //
 // Saved pages and files. The node stores the bytes and proposes the bodies of
 // their captures; the member signs them.
-import { fieldsOf } from "../../verify/body.js";
+import { bodyOf, fieldsOf } from "../../verify/body.js";
 import { fromHex, toBinary, toHex } from "../../verify/bytes.js";
 import { decode } from "../../verify/cbor.js";
 import { formatId } from "../../verify/id.js";
@@ -15,10 +15,12 @@ import { recordOf } from "./evidence.js";
 import { holds } from "./holding.js";
 import * as input from "./input.js";
 import { entryOf } from "./member.js";
+import { originField, signedDate, withoutSender } from "./post-origin.js";
 import { write } from "./turns.js";
 import { convertMedia, inUploadTurn, send, sendMedia } from "./upload.js";
 
 /** @import { Fields } from "./drafts.js" */
+/** @import { Json } from "./evidence.js" */
 /** @import { Member } from "./member.js" */
 /**
  * @typedef {object} FileOptions
@@ -31,8 +33,18 @@ import { convertMedia, inUploadTurn, send, sendMedia } from "./upload.js";
 
 /**
  * One post of a saved thread, as the member saw it.
- * @typedef {{text: string, isChat: boolean, author?: string, time?: string,
- *   url?: string, title?: string}} Post
+ * @typedef {object} Post
+ * @property {string} text
+ * @property {boolean} isChat
+ * @property {boolean} [isTurn] Of a transcript.
+ * @property {string} [author]
+ * @property {string} [time]
+ * @property {string} [url]
+ * @property {string} [title]
+ * @property {Json} [origin] As in json.md.
+ * @property {number} [index] In its thread.
+ * @property {{speaker?: string, said?: string, link?: string}} [offered] What
+ *   a form begins with.
  */
 
 const FILE_MAX = 64 * 1024 * 1024;
@@ -93,16 +105,18 @@ const signPage = (member, wish, parts, role = {}) =>
   });
 
 /**
- * Returns the lines of `assay capture`.
- * @type {(member: Member, file: Blob, isArchive: boolean,
- *   options: FileOptions) => Promise<string[]>}
+ * Gives the lines of `assay capture`. Without a hash, the file is an archive.
+ * @type {(member: Member, file: Blob, options: FileOptions, sha256?: string) =>
+ *   Promise<{lines: string[], sameBytes: string[]}>}
  */
-const upload = (member, file, isArchive, { onProgress, signal }) =>
+const upload = (member, file, { onProgress, signal }, sha256) =>
   inUploadTurn(member, async () => {
-    const max = isArchive ? ARCHIVE_MAX : FILE_MAX;
+    const max = sha256 ? FILE_MAX : ARCHIVE_MAX;
     await send(member, file, max, onProgress, signal);
-    const body = { size: file.size, is_archive: isArchive };
-    return (await member.call("save", body)).output.trim().split("\n");
+    const body = { size: file.size, is_archive: !sha256, sha256 };
+    const { output, same_bytes: sameBytes = [] } =
+      await member.call("save", body);
+    return { lines: output.trim().split("\n"), sameBytes };
   });
 
 /** @type {(file: Blob, name: string) => Promise<boolean>} */
@@ -151,48 +165,80 @@ async function mediaTypeOf({ call }, file, name, said) {
  * @param {Member} member
  * @param {Blob & {name?: string}} file
  * @param {FileOptions} options
- * @returns {Promise<Fields>}
+ * @returns {Promise<{fields: Fields, sameBytes: string[]}>} With the desk's
+ *   captures of these bytes that claims quote.
  */
 async function storeFile(member, file, options) {
   const name = options.name ?? file.name ?? "";
   const media = await mediaTypeOf(member, file, name, options.type);
   if (media) {
     const sent = await sendMedia(member, file, options);
-    return { 2: media, 3: file.size, 4: sent };
+    return { fields: { 2: media, 3: file.size, 4: sent }, sameBytes: [] };
   }
-  const [found] = readPage((await upload(member, file, false, options))[0]);
-  const hash = await hashOf(await file.arrayBuffer());
+  // The upload refuses a file that is too large to be hashed here.
+  const hash = await hashOf(await file.slice(0, FILE_MAX).arrayBuffer());
+  const { lines, sameBytes } = await upload(member, file, options, hash);
+  const [found] = readPage(lines[0]);
   expect(found[4] instanceof Uint8Array && toHex(found[4]) === hash);
   const type = TYPES[/\.(\w{3,5})$/.exec(name.toLowerCase())?.[1] ?? ""];
-  return { 2: options.type ?? type ?? found[2], 3: file.size, 4: found[4] };
+  const said = options.type ?? type ?? found[2];
+  return { fields: { 2: said, 3: file.size, 4: found[4] }, sameBytes };
 }
 
 /**
  * @param {Member} member
  * @param {Blob & {name?: string}} file
- * @param {FileOptions} options
+ * @param {FileOptions & {waits?: boolean}} options With waits, the captures are
+ *   drafts in any desk.
  */
 export async function captureFile(member, file, options = {}) {
   const url = input.url("url", options.url);
+  const role = options.waits ? { waits: true } : {};
   if (!(await isWebArchive(file, options.name ?? file.name ?? ""))) {
-    const body = { 1: url, ...(await storeFile(member, file, options)) };
-    return [await signPage(member, body, [body])];
+    const body = { 1: url, ...(await storeFile(member, file, options)).fields };
+    return [await signPage(member, body, [body], role)];
   }
   const ids = [];
-  for (const line of await upload(member, file, true, options)) {
-    const isKept = line.startsWith("capture1");
-    ids.push(isKept ? line : await signPage(member, line, readPage(line)));
+  for (const line of (await upload(member, file, options)).lines) {
+    const sign = () => signPage(member, line, readPage(line), role);
+    ids.push(line.startsWith("capture1") ? line : await sign());
   }
   return ids;
 }
 
-/** @type {(member: Member, id: string, body: Fields) => Promise<boolean>} */
-async function hasBytesOf({ call, me }, id, body) {
-  const entry = await entryOf(call, id).catch(ignoring("not-found"));
-  const hash = toHex(/** @type {Uint8Array} */ (body[4]));
-  return entry?.body?.sha256 === hash && entry.speaker?.team === me.team &&
-    entry.state.stands && !entry.state.retraction;
+/** @param {Fields} fields Of a capture's body; its salt has the key 0. */
+const spelled = (fields) =>
+  JSON.stringify({ ...fields, 0: undefined }, (_, value) =>
+    (value instanceof Map ? [...value] : value));
+
+/**
+ * The first of some captures that is the desk's, stands, and passes a test.
+ * @type {(member: Member, ids: string[], fits: (entry: Json) => unknown) =>
+ *   Promise<string | undefined>}
+ */
+async function findOwn({ call, me }, ids, fits) {
+  for (const id of ids) {
+    const entry = await entryOf(call, id).catch(ignoring("not-found"));
+    const isUsable = entry?.body && entry.speaker?.team === me.team &&
+      entry.state.stands && !entry.state.retraction;
+    if (isUsable && fits(entry)) return id;
+  }
+  return undefined;
 }
+
+/** @param {Json} entry A capture with its body. @returns {Fields} */
+const fieldsIn = (entry) =>
+  Object.fromEntries(asMap(decode(recordOf(entry).body ?? new Uint8Array())));
+
+/** @type {(entry: Json) => string | undefined} */
+function originalOf(entry) {
+  const [original] = named(recordOf(entry), RELATION.editedFrom);
+  return original && formatId("capture", original);
+}
+
+/** @type {(member: Member, body: Fields) => Promise<string>} */
+const signOriginal = (member, body) =>
+  signPage(member, body, [body], { isOriginal: true });
 
 /**
  * Saves a file that stays in the desk, also if the team holds no drafts.
@@ -202,12 +248,36 @@ async function hasBytesOf({ call, me }, id, body) {
  *   desk's originals in reuse has the same bytes, that one is returned.
  */
 export async function keepOriginal(member, file, options = {}) {
-  const body = await storeFile(member, file, options);
-  for (const id of options.reuse ?? []) {
-    if (await hasBytesOf(member, id, body)) return id;
-  }
-  return signPage(member, body, [body], { isOriginal: true });
+  const { fields } = await storeFile(member, file, options);
+  const hash = toHex(/** @type {Uint8Array} */ (fields[4]));
+  const known = await findOwn(member, options.reuse ?? [], (entry) =>
+    entry.body.sha256 === hash);
+  return known ?? signOriginal(member, fields);
 }
+
+/**
+ * As keepOriginal(), but a text that a claim of the desk already quotes keeps
+ * its original, so that its checks are those of one thread.
+ * @param {Member} member
+ * @param {Blob & {name?: string}} file
+ * @param {Omit<FileOptions, "url">} options
+ */
+export async function takeIn(member, file, options = {}) {
+  const { fields, sameBytes } = await storeFile(member, file, options);
+  const ids = `${fields[2]}`.startsWith("image/") ? [] : sameBytes;
+  const known = await findOwn(member, ids, (entry) =>
+    entry.state.is_waiting && !originalOf(entry) &&
+    spelled(fieldsIn(entry)) === spelled(fields));
+  const id = known ?? (await signOriginal(member, fields));
+  return { id, isInUse: Boolean(known) };
+}
+
+/**
+ * A second original with the same bytes. No other desk can tell that they are.
+ * @type {(member: Member, id: string) => Promise<string>}
+ */
+export const repeatOriginal = async (member, id) =>
+  signOriginal(member, await bytesFieldsOf(member, id));
 
 /** @type {(member: Member, id: string) => Promise<Fields>} */
 async function bytesFieldsOf({ call }, id) {
@@ -223,16 +293,18 @@ async function bytesFieldsOf({ call }, id) {
  * @property {string} [url]
  * @property {string} [title]
  * @property {string} [derived] "converted" or "still", if nothing was edited.
+ * @property {Post} [post] From which its words are.
  */
 
 /** @type {(origin: Origin) => Fields} */
-function originFields({ url, title, derived }) {
+function originFields({ url, title, derived, post }) {
   const number = derived ? DERIVED.indexOf(derived) + 1 : undefined;
   need(number !== 0, "invalid", "derived is \"converted\" or \"still\".");
   return {
     1: input.url("from", url),
     7: input.name("from", title),
     11: number,
+    12: originField(withoutSender(post?.origin)),
   };
 }
 
@@ -241,16 +313,22 @@ function originFields({ url, title, derived }) {
  * @param {Member} member
  * @param {string} original
  * @param {Blob} [file] Without one, the original's bytes go out as they are.
- * @param {Origin} origin
+ * @param {Origin & {onKnown?: () => void}} origin With onKnown, an equal copy
+ *   that a claim quotes serves again, and that function is called.
  */
 export async function signCopy(member, original, file, origin = {}) {
   const said = originFields(origin);
   const whole = await bytesFieldsOf(member, original);
-  const bytes = file
+  const { fields, sameBytes } = file
     ? await storeFile(member, file, { type: file.type || undefined })
-    : whole;
-  const body = { ...said, ...bytes };
-  return signPage(member, body, [body], { copyOf: original });
+    : { fields: whole, sameBytes: [] };
+  const body = { ...said, ...fields };
+  const known = origin.onKnown && (await findOwn(member, sameBytes, (entry) =>
+    originalOf(entry) === original &&
+    spelled(fieldsIn(entry)) === spelled(body)));
+  if (!known) return signPage(member, body, [body], { copyOf: original });
+  origin.onKnown?.();
+  return known;
 }
 
 /**
@@ -282,7 +360,7 @@ function shortTitle(text) {
 export async function signPost(member, thread, post) {
   const type = "text/plain; charset=utf-8";
   const file = new Blob([post.text], { type });
-  if (post.isChat) return signCopy(member, thread, file);
+  if (post.isChat) return signCopy(member, thread, file, { post });
   const key = JSON.stringify([member.me.team, thread, post]);
   const known = signedPosts.get(key);
   const earlier = known && (await entryOf(member.call, known));
@@ -291,13 +369,13 @@ export async function signPost(member, thread, post) {
   const whole = recordOf(entry).body;
   need(whole, "not-found", "The thread is not on this node.");
   const body = {
-    1: input.url("url", post.url),
-    ...(await storeFile(member, file, { type })),
+    1: input.url("url", post.url ?? (post.isTurn ? entry.body.url : null)),
+    ...(await storeFile(member, file, { type })).fields,
     5: asMap(decode(whole)).get(5),
     7: input.name("title", shortTitle(post.title)),
     8: input.name("speaker", post.author),
-    // A record's time needs a zone.
-    9: input.date("said", post.time?.replace(/T.*\d$/, "")),
+    9: signedDate(post.time),
+    12: originField(post.origin),
   };
   const role = { postOf: thread, waits: entry.state.is_waiting };
   const id = await signPage(member, body, [body], role);
@@ -307,8 +385,8 @@ export async function signPost(member, thread, post) {
 
 /**
  * The posts of a capture with their marks: assay-thread/1 of json.md.
- * @type {(member: Member, id: string, how?: {unmarked: boolean}) =>
- *   Promise<import("./evidence.js").Json>}
+ * @type {(member: Member, id: string, how?: {unmarked?: boolean,
+ *   or_problem?: boolean}) => Promise<Json>}
  */
 export const threadOf = ({ call }, id, how) => call("thread", { id, ...how });
 
@@ -353,7 +431,6 @@ export const mediaFacts = ({ call }, id) => call("media-facts", { id });
 export async function captureText({ call }, id) {
   const entry = await entryOf(call, id);
   const { body, picture } = entry;
-  const [original] = named(recordOf(entry), RELATION.editedFrom);
   const [thread] = named(recordOf(entry), RELATION.postOf);
   const { output, warning } = await call("text", { id });
   const marked = String(output ?? "").split("\n").slice(0, -1);
@@ -367,8 +444,9 @@ export async function captureText({ call }, id) {
     url: body.url,
     media_type: body.media_type,
     picture: /^image\/(png|jpeg|gif|webp)/.test(body.media_type) ? id : picture,
-    original: original ? formatId("capture", original) : null,
+    original: originalOf(entry) ?? null,
     ...(body.derived ? { derived: String(body.derived) } : {}),
+    ...(bodyOf(recordOf(entry))?.origin?.servedBy && { isFetched: true }),
     ...(thread && { postOf: formatId("capture", thread) }),
   };
 }

@@ -95,6 +95,8 @@ const writing = (member) => ({
   captureFile: captures.captureFile.bind(null, member),
   keepOriginal: captures.keepOriginal.bind(null, member),
   signConverted: captures.signConverted.bind(null, member),
+  takeIn: captures.takeIn.bind(null, member),
+  repeatOriginal: captures.repeatOriginal.bind(null, member),
   signCopy: captures.signCopy.bind(null, member),
   place: place.bind(null, member),
   claim: acts.claim.bind(null, member),

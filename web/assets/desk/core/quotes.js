@@ -28,7 +28,7 @@ function hasOnce(text, part) {
 }
 
 /** Browsers add and drop white space when they turn a selection into text. */
-const squeezed = (text = "") => text.replace(/\s+/g, "");
+export const squeezed = (text = "") => text.replace(/\s+/g, "");
 
 /**
  * Where a text has the character that its squeezed form has at an index.
@@ -94,6 +94,16 @@ function settle(text, [begin, end]) {
 }
 
 /**
+ * A quote of a transcript names the file itself if it can. Rolling captions
+ * repeat each line, so there it names the speaker's turn.
+ * @type {(member: Member, capture: string, words: string) => Promise<boolean>}
+ */
+async function hasWordsOnce(member, capture, words) {
+  const { lines } = await captureText(member, capture);
+  return hasOnce(squeezed(lines.join("")), squeezed(words));
+}
+
+/**
  * @param {Member} member
  * @param {string} capture
  * @param {Partial<Quote> & {post?: Post} | null} [selection] With a post, the
@@ -107,7 +117,10 @@ export async function place(member, capture, selection) {
   }
   if (selection?.post) {
     const { post, ...words } = selection;
-    return place(member, await signPost(member, capture, post), words);
+    const isInFile =
+      post.isTurn && (await hasWordsOnce(member, capture, exact));
+    const named = isInFile ? capture : await signPost(member, capture, post);
+    return place(member, named, words);
   }
   const saved = await captureText(member, capture);
   const { lines, url, media_type: type } = saved;

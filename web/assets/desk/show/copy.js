@@ -11,7 +11,7 @@ import { PictureCopy } from "./picture-copy.js";
 import { RecordingCopy } from "./recording-copy.js";
 import { isRecording, showingFields } from "./showing.js";
 import { PLAIN_TEXT, TextCopy } from "./text-copy.js";
-import { readSaved, threadNotes } from "./thread.js";
+import { mayBeChat, readSaved, threadNotes } from "./thread.js";
 
 /** @import { Span } from "../core/blackout.js" */
 /** @import { Place, Quote } from "../core/drafts.js" */
@@ -26,6 +26,8 @@ import { readSaved, threadNotes } from "./thread.js";
  * @property {string} [title]
  * @property {import("./showing.js").Showing} [showing]
  * @property {boolean} [isInUse] Another claim has a copy of the original.
+ * @property {boolean} [isApart] Readers are not to learn that.
+ * @property {import("./thread.js").Earlier} [earlier]
  * @property {string} [share] One of the editor's shares.
  * @property {Span} [span] The quote.
  * @property {string[]} hidden Words that are blacked out.
@@ -43,6 +45,7 @@ import { readSaved, threadNotes } from "./thread.js";
  * @property {() => boolean} draw Gives whether any of the original goes out.
  * @property {() => void} [checkDone] Throws if the author left a step open.
  * @property {(words: Word[]) => unknown} [offer] Shows a picture's text.
+ * @property {() => string | false} [warning]
  * @property {() => string} suggestion Words for the claim.
  * @property {() => import("../core/captures.js").Post | undefined} [post]
  * @property {() => Json} [details] Of the place, if the share decides them.
@@ -121,7 +124,12 @@ async function editorFor(desk, saved, choices, changed) {
     return { ...fileCopy(choices, type), original };
   }
   const editor = fileCopy(choices, type);
-  return { ...editor, original: [editor.original, threadNotes(saved.thread)] };
+  const notes = threadNotes(saved.thread);
+  if (!mayBeChat(saved.thread)) {
+    return { ...editor, original: [editor.original, notes] };
+  }
+  const original = [say("edited.unread"), notes];
+  return { ...editor, shares: ["nothing"], original };
 }
 
 /** @type {(desk: Desk, id: string) => Promise<string>} */
@@ -140,6 +148,10 @@ async function signCopy(desk, choices, editor) {
   const { file, quote, derived, sign } = note
     ? { file: new Blob([note], { type: PLAIN_TEXT }) }
     : await editor.make();
+  if (choices.isApart && choices.isInUse) {
+    choices.id = await desk.repeatOriginal(choices.id);
+    choices.isInUse = false;
+  }
   const { id, signed } = choices;
   const [from, title] = [choices.from, choices.title ?? ""]
     .map((typed) => blackOut(typed, choices.hidden));
@@ -152,10 +164,14 @@ async function signCopy(desk, choices, editor) {
   if (choices.hidden.length > 0) {
     await desk.note("blacked-out", id, choices.hidden);
   }
+  let isKnown = false;
+  const onKnown = choices.share === "text" ? () => (isKnown = true) : undefined;
+  const post = note ? undefined : editor.post?.();
   const copy = sign
     ? await sign(origin)
-    : await desk.signCopy(id, file, { ...origin, derived });
-  choices.signed = { of, id: copy };
+    : await desk.signCopy(id, file, { ...origin, derived, post, onKnown });
+  // Another check's copy is not this one's to erase.
+  choices.signed = isKnown ? undefined : { of, id: copy };
   // The copy of a failed attempt may have what is blacked out now.
   if (signed) await erase(desk, signed.id);
   return desk.place(copy, quote);
@@ -170,6 +186,18 @@ function textField(choices, name, changed) {
   field.oninput = () => [(choices[name] = field.value.trim()), changed()];
   return labelled(`edited.${name}`, field);
 }
+
+/** @type {(choices: Choices, changed: () => void) => HTMLElement} */
+function linkField(choices, changed) {
+  const field = h("input", { type: "checkbox", checked: !choices.isApart });
+  field.onchange = () => [(choices.isApart = !field.checked), changed()];
+  const label = h("label", "tick", field, t("edited.linked"));
+  return h("div", "", label, h("p", "small", t("edited.linked.text")));
+}
+
+/** @type {(saved: Json, choices: Choices) => boolean} */
+const mayNameAccount = ({ media_type: type }, { share }) =>
+  /html|^multipart\//.test(type) && (share === "text" || share === "file");
 
 /**
  * Readers can see a picture that was drawn anew, and a whole recording.
@@ -188,7 +216,7 @@ function copyOf(saved, { kind, details }) {
  * @param {() => void} onChange
  */
 export async function copyMaker(desk, choices, onChange) {
-  const saved = await readSaved(desk, choices.id);
+  const saved = await readSaved(desk, choices.id, { earlier: choices.earlier });
   const editor = await editorFor(desk, saved, choices, changed);
   const copy = copyOf(saved, editor);
   const { media, fields, details } =
@@ -200,12 +228,21 @@ export async function copyMaker(desk, choices, onChange) {
   const outcome = h("p", { class: "small", role: "status" });
   const texts = /** @type {const} */ (["title", "from"])
     .map((each) => textField(choices, each, onChange));
+  const linking =
+    editor.kind === "text" && choices.isInUse && linkField(choices, onChange);
+  /** @type {unknown[]} */
+  let facts = [];
 
   function draw() {
     const note = t(`edited.note.${editor.kind}`);
     const key = editor.draw() ? choices.share : "nothing";
     showing.hidden = key === "nothing";
-    fill(outcome, t(`edited.outcome.${key}`, { note }));
+    const account = mayNameAccount(saved, choices) && t("edited.account");
+    const said = t(`edited.outcome.${key}`, { note });
+    if (linking) linking.hidden = key === "nothing";
+    fill(outcome, account && [h("b", "", account), " "], said);
+    facts = editor.kind === "text"
+      ? [t(`edited.brief.${key}`), account, editor.warning?.()] : [];
   }
   function changed() {
     // Choosing a post sets its address.
@@ -232,8 +269,11 @@ export async function copyMaker(desk, choices, onChange) {
     choices,
     kind: editor.kind,
     original: [h("p", "small", t(stays)), media, editor.original],
-    outgoing:
-      h("div", "making", shares, outcome, editor.tools, showing, texts),
+    outgoing: h("div", "making",
+      shares, outcome, editor.tools, showing, linking, texts),
+    /** What goes out of a text, in short phrases. */
+    facts: () => [...facts, linking && !linking.hidden && !choices.isApart &&
+      t("edited.brief.linked")],
     offer: editor.offer?.bind(editor),
     suggestion: () => editor.suggestion(),
     post: () => editor.post?.(),

@@ -38,6 +38,9 @@ class Picker {
   starts = new Map();
   /** @type {Span} */
   shown = [0, 0];
+  /** @type {Range | undefined} The quote. */
+  range;
+  isDragging = false;
 
   /**
    * @param {string} text
@@ -59,7 +62,9 @@ class Picker {
       role: "region",
       "aria-label": t("picker"),
       click: (/** @type {any} */ { target }) =>
-        target.closest(".margin, .post-head") ?? this.takeSelection(true),
+        target.closest(".margin, .post-head, .start-here") ??
+          this.takeSelection(true),
+      pointerdown: () => this.holdUntilReleased(),
       keydown: (/** @type {KeyboardEvent} */ event) => this.step(event),
     });
     this.draw(0);
@@ -70,6 +75,33 @@ class Picker {
     this.page.addEventListener("selectstart", () =>
       document.addEventListener("selectionchange", listen),
     );
+  }
+
+  /** Nothing may move the text while a pointer selects in it. */
+  holdUntilReleased() {
+    const released = new AbortController();
+    const before = this.range;
+    const release = () => {
+      released.abort();
+      this.isDragging = false;
+      // The click that follows still has to find its target.
+      if (this.range !== before) setTimeout(() => this.announce());
+    };
+    this.isDragging = true;
+    for (const type of ["pointerup", "pointercancel"]) {
+      addEventListener(type, release, { signal: released.signal });
+    }
+  }
+
+  /** The event "picked" says after which element a screen may add its own. */
+  announce() {
+    const { range } = this;
+    if (!range || this.isDragging) return;
+    const [line] = this.lineAt(this.span[1]);
+    const next = /** @type {Element} */ (line).nextElementSibling;
+    const detail = { range, after: next?.matches(".margin") ? next : line };
+    this.page.dispatchEvent(
+      new CustomEvent("picked", { bubbles: true, detail }));
   }
 
   /** @param {number} at */
@@ -112,10 +144,15 @@ class Picker {
     return next?.[1] ?? this.shown[1];
   }
 
+  /** @param {number} position Gives its paragraph, and where that starts. */
+  lineAt(position) {
+    const lines = [...this.starts];
+    return lines.findLast((one) => one[1] <= position) ?? lines[0];
+  }
+
   /** @type {(position: number) => [Node, number]} */
   pointOf(position) {
-    const lines = [...this.starts];
-    const [line, at] = lines.findLast((one) => one[1] <= position) ?? lines[0];
+    const [line, at] = this.lineAt(position);
     let offset = Math.min(position - at, `${line.textContent}`.length);
     for (const piece of line.childNodes) {
       const { length } = `${piece.textContent}`;
@@ -133,6 +170,7 @@ class Picker {
     const start = this.positionOf(range.startContainer, range.startOffset);
     if (!range.collapsed) {
       this.pick(start, this.positionOf(range.endContainer, range.endOffset));
+      this.announce();
     } else if (isClick) {
       this.pickSentence(Math.min(start, this.text.length - 1));
     }
@@ -172,6 +210,7 @@ class Picker {
     if (top < frame.top || bottom > frame.bottom) {
       this.page.scrollTop += top - frame.top - frame.height / 3;
     }
+    this.announce();
   }
 
   /** @type {(from: number, to: number) => Range | undefined} */
@@ -190,6 +229,7 @@ class Picker {
     const range = new Range();
     range.setStart(...this.pointOf(start));
     range.setEnd(...this.pointOf(end));
+    this.range = range;
     CSS.highlights?.set("quote", new Highlight(range));
     /** @type {(a: number, b: number) => string} Without half characters. */
     const around = (a, b) => this.text.slice(a, b).replace(/\p{Cs}/gu, "");

@@ -21,9 +21,9 @@ import { readSaved, threadNotes } from "./thread.js";
  * becomes an original, which stays in the desk.
  * @param {Desk} desk
  * @param {{url?: string, file?: File, browser?: boolean, title?: string,
- *   reuse?: string[]}} what
+ *   reuse?: string[]}} what A source names the originals that may serve again.
  * @param {(text: string) => void} progress
- * @returns {Promise<{pages: string[], original?: string}>}
+ * @returns {Promise<{pages: string[], original?: string, isInUse?: boolean}>}
  */
 export async function save(desk, { url, file, reuse, ...how }, progress) {
   progress(t("saved.busy"));
@@ -32,10 +32,14 @@ export async function save(desk, { url, file, reuse, ...how }, progress) {
   const onProgress = (done, total) =>
     progress(t("saved.progress", { percent: Math.floor(100 * done / total) }));
   if (await isWebArchive(file, file.name)) {
-    return { pages: await desk.captureFile(file, { onProgress }) };
+    return { pages: await desk.captureFile(file, { onProgress, waits: true }) };
   }
-  const original = await desk.keepOriginal(file, { onProgress, reuse });
-  return { pages: [], original };
+  if (reuse) {
+    const original = await desk.keepOriginal(file, { onProgress, reuse });
+    return { pages: [], original, isInUse: reuse.includes(original) };
+  }
+  const { id, isInUse } = await desk.takeIn(file, { onProgress });
+  return { pages: [], original: id, isInUse };
 }
 
 /**

@@ -10,7 +10,7 @@ import { acts, fill, h, tame } from "../page/dom.js";
 import { whisper } from "../page/stage.js";
 import { problem, t } from "../page/words.js";
 import { quotePicker } from "./picker.js";
-import { postAt } from "./thread.js";
+import { mayBeChat, postAt } from "./thread.js";
 
 /** @import { Span } from "../core/blackout.js" */
 /** @import { Choices, Editor } from "./copy.js" */
@@ -41,6 +41,10 @@ export class TextCopy {
    */
   constructor(lines, choices, changed, pages = [], thread = undefined) {
     this.thread = thread;
+    // Only its posts would tell one message from a whole chat.
+    if (mayBeChat(thread) && !thread?.posts[0]) {
+      this.shares = ["quote", "nothing"];
+    }
     this.text = lines.join("\n");
     this.pages = pageStarts(lines, pages);
     this.choices = choices;
@@ -50,9 +54,8 @@ export class TextCopy {
       const before = this.post();
       choices.span = wholeWords(this.text, span);
       const post = this.post();
-      if (post !== before && (post?.url || before?.url)) {
-        choices.from = post?.url ?? "";
-      }
+      const [link, oldLink] = [post, before].map((it) => it?.offered?.link);
+      if (post !== before && (link || oldLink)) choices.from = link ?? "";
       changed();
     }, pages, thread);
     this.field = h("input", { dir: "auto", maxlength: WORDS_MAX });
@@ -177,6 +180,12 @@ export class TextCopy {
       .filter((span) => going && overlap(span, going))
       .filter(([start, end]) => !bars.some(([a, b]) => a <= start && end <= b));
     return [...new Set(open.map((span) => this.text.slice(...span)))];
+  }
+
+  /** In a few words, for the panel beside the selection. */
+  warning() {
+    const count = this.openContacts().length;
+    return count > 0 && t("edited.contacts", { count });
   }
 
   contactsNotice() {

@@ -2,7 +2,7 @@
 //
 // A saved thread or speech in the picker: who wrote each post, and which of its
 // sentences have been checked.
-import { hasCode } from "../core/error.js";
+import { squeezed } from "../core/quotes.js";
 import { byline, h, outsideLink, prose, said, tame } from "../page/dom.js";
 import { day, t } from "../page/words.js";
 import { excerpt, quoted, stateBadge } from "./finding.js";
@@ -22,6 +22,36 @@ import { excerpt, quoted, stateBadge } from "./finding.js";
  *   the joined lines. Texts of no known service have none.
  * @property {Json} answer The node's.
  */
+
+/**
+ * What a member gave an earlier check of one of the posts.
+ * @typedef {{index: number, speaker?: string, said?: string, link?: string}}
+ *   Earlier
+ */
+/**
+ * A file may claim any host, so only a thread that the node fetched names one.
+ * @typedef {{earlier?: Earlier, isFetched?: boolean}} Known
+ */
+
+// A longer run of captions has no punctuation, and keeps its lines.
+const SENTENCE_MAX = 1000;
+
+/**
+ * Makes spaces of the line breaks within sentences, which captions are full of.
+ * @param {string} text
+ */
+const unwrapped = (text) =>
+  text.replace(/\P{STerm}+/gu, (run) => run.length > SENTENCE_MAX
+    ? run : run.replace(/\n(?<!^\p{P}*\n)/gu, " "));
+
+/** @param {Json} turn Of a transcript. */
+function withSentences(turn) {
+  const text = unwrapped(turn.text ?? "");
+  let at = 0;
+  const parts = turn.parts.map((/** @type {Json} */ part) =>
+    ({ ...part, text: text.slice(at, (at += part.text.length)) }));
+  return { ...turn, parts };
+}
 
 /** @type {(post: Json, checks: Map<string, Json>) => Line[]} */
 function linesOf(post, checks) {
@@ -44,14 +74,30 @@ function linesOf(post, checks) {
 /** @param {Line} line */
 const textOf = ({ parts }) => parts.map((part) => part.text).join("");
 
-/** A chat's senders never leave the screen. @param {Json} answer */
-function spansOf({ posts, title, is_chat: isChat }) {
+/**
+ * A chat's senders never leave the screen. Whoever forwards words has not said
+ * them, nor said them on that day.
+ * @type {(answer: Json, index: number, known: Known) => Post}
+ */
+function postOf(answer, index, { earlier, isFetched }) {
+  const { title, is_chat: isChat, is_transcript: isTurn } = answer;
+  const { text, author, time, url, origin: found } = answer.posts[index];
+  const origin = isFetched ? found : { ...found, served_by: null };
+  const source = isChat ? {} : { author, url, title };
+  const said = time?.slice(0, "YYYY-MM-DD".length);
+  const spoken = !origin?.is_forwarded && { speaker: source.author, said };
+  const offered =
+    earlier?.index === index ? earlier : { ...spoken, link: source.url };
+  return { text, time, origin, isChat, isTurn, index, offered, ...source };
+}
+
+/** @type {(answer: Json, known: Known) => Thread["posts"]} */
+function spansOf(answer, known) {
   let at = 0;
-  return posts.map((/** @type {Json} */ { text, author, time, url }) => {
+  return Array.from(answer.posts, ({ text }, index) => {
     const [start, end] = [at, at + (text?.length ?? 0)];
-    const origin = isChat ? {} : { author, url, title };
     at = end + 1;
-    return { start, end, post: { text, time, isChat, ...origin } };
+    return { start, end, post: postOf(answer, index, known) };
   });
 }
 
@@ -61,33 +107,71 @@ function spansOf({ posts, title, is_chat: isChat }) {
  */
 async function askFor(desk, { id, lines, media_type: type }) {
   if (lines.length === 0 && !/zip|html|octet-stream/.test(type)) return {};
-  const unmarked = async () =>
-    ({ ...(await desk.thread(id, { unmarked: true })), isUnmarked: true });
-  try {
-    return await desk.thread(id).catch(unmarked);
-  } catch (/** @type {any} */ error) {
-    if (!hasCode(error, "invalid")) throw error;
-    return { problem: error.message };
-  }
+  const how = { or_problem: true };
+  return desk.thread(id, how).catch(async () => ({
+    ...(await desk.thread(id, { ...how, unmarked: true })),
+    isUnmarked: true,
+  }));
 }
 
 /**
  * As captureText(), with a thread. Its lines are then those of the posts.
- * @type {(desk: Desk, id: string) => Promise<Json>}
+ * @type {(desk: Desk, id: string, known?: Known) => Promise<Json>}
  */
-export async function readSaved(desk, id) {
+export async function readSaved(desk, id, known = {}) {
   const saved = await desk.captureText(id);
   const answer = await askFor(desk, saved);
   /** @type {Record<string, Json[]>} */
   const { posts = [], checks = [] } = answer;
   const byId = new Map(checks.map((hit) => [hit.id, hit]));
-  const lines = posts.flatMap((post) => linesOf(post, byId));
-  if (!answer.service || saved.original || saved.postOf) {
-    return { ...saved, thread: { lines, posts: [], answer } };
-  }
-  const thread = { lines, posts: spansOf(answer), answer };
+  const hasPosts = answer.service && !saved.original && !saved.postOf;
+  const shown =
+    hasPosts && answer.is_transcript ? posts.map(withSentences) : posts;
+  const lines = shown.flatMap((post) => linesOf(post, byId));
+  if (!hasPosts) return { ...saved, thread: { lines, posts: [], answer } };
+  const thread = { lines, posts: spansOf(answer, known), answer };
   return { ...saved, lines: lines.map(textOf), warning: null, thread };
 }
+
+/**
+ * The index of the only post that has some words; else -1. Nothing if the
+ * capture is a text without posts.
+ * @type {(desk: Desk, id: string, words: string) =>
+ *   Promise<number | undefined>}
+ */
+export async function findPost(desk, id, words) {
+  const answer = await desk.thread(id, { unmarked: true, or_problem: true });
+  if (!answer.service) return answer.is_unread ? -1 : undefined;
+  const wanted = squeezed(words);
+  const has = Array.from(answer.posts, ({ text }) =>
+    wanted !== "" && squeezed(text ?? "").includes(wanted));
+  const index = has.indexOf(true);
+  return index === has.lastIndexOf(true) ? index : -1;
+}
+
+/**
+ * What will be signed about a post beside its words, in short phrases.
+ * @param {Json} [origin]
+ */
+export function originFacts(origin = {}) {
+  const { served_by: host, first_seen: seen, edited_at: edited } = origin;
+  return [
+    host && t("quote.origin.host", { host }),
+    seen && t("quote.origin.seen", { date: dayOf(seen) }),
+    edited ? t("quote.origin.edited", { date: dayOf(edited) })
+      : origin.is_edited && t("thread.post.edited"),
+    origin.is_translated && t("thread.post.translated"),
+    origin.is_forwarded && t("thread.post.forwarded"),
+    origin.attachment_count > 0 && t("thread.post.attachments"),
+  ];
+}
+
+/**
+ * A chat, or a file that may be one because the node could not read it.
+ * @param {Thread} [thread]
+ */
+export const mayBeChat = (thread) =>
+  Boolean(thread?.answer.is_chat || thread?.answer.is_unread);
 
 /** @type {(thread: Thread | undefined, at: number) => Json | undefined} */
 export const postAt = (thread, at) =>

@@ -58,14 +58,18 @@ export function intake(desk) {
       box.file.value = "";
       throw error;
     }
-    const originals = saved.original ? [firstChoices(saved.original, url)] : [];
+    const { original, isInUse } = saved;
+    const originals =
+      original ? [{ ...firstChoices(original, url), isInUse }] : [];
     if (text && !url) {
-      const message = new Blob([text]);
-      const kept = await desk.keepOriginal(message, { type: PLAIN_TEXT });
-      originals.push(firstChoices(kept));
+      const kept = await desk.takeIn(new Blob([text]), { type: PLAIN_TEXT });
+      originals.push({ ...firstChoices(kept.id), isInUse: kept.isInUse });
     }
     const id = crypto.randomUUID();
-    const taken = { pages: saved.pages, url, originals, name: file?.name };
+    const { pages } = saved;
+    const archive = file && pages.length > 0 ? {} : undefined;
+    const taken =
+      { pages, url, originals, archive, isFetched: !file, name: file?.name };
     if (!keepUnsent(`taken/${id}`, taken)) throw problem("no-storage");
     go(`quote=${id}`);
   }

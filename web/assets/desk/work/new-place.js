@@ -7,13 +7,14 @@ import { named } from "../../verify/payload.js";
 import { recordOf } from "../core/evidence.js";
 import { checkbox, input } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
-import { fill, h, tame } from "../page/dom.js";
+import { byline, fill, h, tame } from "../page/dom.js";
 import { problem } from "../page/words.js";
 import { abilities } from "../session.js";
 import { copyMaker, discardOriginal, firstChoices } from "../show/copy.js";
+import { archiveField, isChat, placeIn } from "../show/page-share.js";
 import { save, savedView } from "../show/saved.js";
 import { secondsOf, showingFields } from "../show/showing.js";
-import { readSaved } from "../show/thread.js";
+import { originFacts, readSaved } from "../show/thread.js";
 
 /** @import { Json } from "../page/dom.js" */
 /** @import { Desk } from "../session.js" */
@@ -21,28 +22,37 @@ import { readSaved } from "../show/thread.js";
 
 /**
  * This and the next two give nothing if the member cancels.
- * @type {(desk: Desk, saved: Json) => Promise<any>}
+ * @type {(desk: Desk, saved: Json, isArchive: boolean) => Promise<any>}
  */
-async function askForPassage(desk, saved) {
+async function askForPassage(desk, saved, isArchive) {
   const chosen = h("blockquote", { dir: "auto", "aria-live": "polite" });
   /** @type {import("../show/picker.js").Quote | undefined} */
   let quote;
   let place;
+  const facts = h("p");
   const view = savedView(desk, saved, (picked) => {
     quote = picked;
     fill(chosen, tame(picked.exact));
+    fill(facts, byline(...originFacts(picked.post?.origin)));
   });
-  const send = async () => (place = await desk.place(saved.id, quote));
-  await ask("passage", { send }, view, chosen);
+  /** @type {{share?: string}} */
+  const archive = {};
+  const shares = isArchive && !isChat(saved) && archiveField(archive);
+  const send = async () =>
+    (place = await placeIn(desk, saved, quote, archive.share));
+  const title = shares ? "edited.source" : "passage";
+  await ask(title, { send }, view, chosen, facts, shares);
   return place;
 }
 
 /** @type {(desk: Desk, saved: Json, values: Json) => Promise<any>} */
-async function askAboutPage(desk, saved, { passage, position: moment }) {
+async function askAboutPage(desk, saved, { passage, file, position: moment }) {
   const { media, fields, details } =
     await showingFields(desk, saved, { moment });
   if (!fields) {
-    return passage ? askForPassage(desk, saved) : desk.place(saved.id);
+    return passage || file || isChat(saved)
+      ? askForPassage(desk, saved, Boolean(file))
+      : desk.place(saved.id);
   }
   let place;
   const send = async () =>
@@ -124,15 +134,16 @@ export function placeFinder(desk, live) {
     if (isNew) {
       const reuse = live ? originalsOf(live.data) : [];
       const what = { url, file, browser, title, reuse };
-      const { pages, original } = await save(desk, what, progress);
+      const { pages, original, isInUse } = await save(desk, what, progress);
       if (original) {
-        const how = { ...values, isInUse: reuse.includes(original) };
+        const how = { ...values, isInUse };
         copies.set(file, await askForCopy(desk, original, how));
         return copies.get(file);
       }
       captures.set(key, pages[0]);
     }
-    const saved = await readSaved(desk, captures.get(key) ?? "");
+    const saved =
+      await readSaved(desk, captures.get(key) ?? "", { isFetched: !file });
     if (isNew && saved.warning) {
       throw abilities.canBrowse
         ? problem(`copy-${saved.warning}`, "browser")

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The screen that turns what was taken in into a claim.
-import { BAR, blackOut } from "../core/blackout.js";
-import { ignoring } from "../core/error.js";
+import { blackOut } from "../core/blackout.js";
+import { withoutSender } from "../core/post-origin.js";
 import {
   REQUIRED, button, folded, input, labelled, languageField, quietButton,
-  submit, textarea,
+  textarea,
 } from "../page/controls.js";
 import { acts, columns, fill, h, tame } from "../page/dom.js";
 import { form, warnOfLanguage } from "../page/form.js";
@@ -15,13 +15,16 @@ import {
 import { go, replaceRoute, showTrouble, whisper } from "../page/stage.js";
 import { language, problem, say, section, t } from "../page/words.js";
 import { abilities } from "../session.js";
-import { copyMaker, discardOriginal, firstChoices } from "../show/copy.js";
+import { copyMaker, discardOriginal } from "../show/copy.js";
+import { archiveField, isChat, placeIn } from "../show/page-share.js";
 import { savedView } from "../show/saved.js";
 import { showingFields } from "../show/showing.js";
-import { readSaved } from "../show/thread.js";
+import { originFacts, readSaved } from "../show/thread.js";
 import { placeLink } from "../show/verdict.js";
+import { takeAgain } from "./another-claim.js";
 import { hoursField, takeOn } from "./inside.js";
 import { samePicture, similarTo } from "./similar.js";
+import { StartHere } from "./start-here.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Desk} Desk */
@@ -31,6 +34,8 @@ import { samePicture, similarTo } from "./similar.js";
  * @property {string} name Under which the browser keeps it.
  * @property {Json} taken What intake.js has kept, and the choices since.
  * @property {Maker[]} makers One for each original.
+ * @property {StartHere} start
+ * @property {Json} [saved] The page.
  * @property {Awaited<ReturnType<typeof showingFields>>} [showing] Of the page.
  */
 
@@ -39,11 +44,13 @@ const hiddenIn = ({ makers }) =>
   makers.flatMap(({ choices }) => choices.hidden);
 
 /** @type {(desk: Desk, work: Work) => Promise<any[]>} */
-async function placesOf(desk, { name, taken, makers, showing }) {
-  const { page, quote, url } = taken;
+async function placesOf(desk, { name, taken, makers, saved, showing }) {
+  const { quote, url, archive } = taken;
   const details = showing?.details();
   /** @type {import("../core/drafts.js").Place[]} */
-  const places = page ? [{ ...details, ...await desk.place(page, quote) }] : [];
+  const places = saved
+    ? [{ ...details, ...await placeIn(desk, saved, quote, archive?.share) }]
+    : [];
   for (const maker of makers) {
     places.push(await maker.place());
     keepUnsent(name, taken);
@@ -69,7 +76,7 @@ async function writeClaim(desk, work, values) {
 
 /** @type {(desk: Desk, work: Work) => HTMLFormElement} */
 function claimForm(desk, work) {
-  const { name, taken, makers } = work;
+  const { name, taken, makers, start } = work;
   /** @param {Json} values */
   async function send(values) {
     warnOfLanguage(values.text, values.lang);
@@ -103,21 +110,44 @@ function claimForm(desk, work) {
       languageField(),
       hoursField(),
     ),
-    acts(submit("quote.do"), quietButton("quote.discard", discard)),
+    start.formWarning,
+    acts(start.formButton, quietButton("quote.discard", discard)),
   );
 }
 
+/** @param {Work} work @returns {import("../core/captures.js").Post=} */
+const chosenPost = ({ taken, makers }) =>
+  taken.quote?.post ?? makers.map((maker) => maker.post()).find(Boolean);
+
+/** @type {(work: Work) => unknown[]} */
+function factsOf(work) {
+  const { taken, makers, saved } = work;
+  const share = isChat(saved) ? "quote" : taken.archive?.share;
+  const { origin } = chosenPost(work) ?? {};
+  const isCopy = !saved || share === "quote";
+  return [
+    ...originFacts(isCopy ? withoutSender(origin) : origin),
+    share && t(`edited.brief.${share}`),
+    share === "page" && t("edited.account"),
+    ...makers.flatMap((maker) => maker.facts()),
+  ];
+}
+
 /**
- * Choosing another post brings its speaker and date.
+ * A post brings its speaker and date, and they leave the form with it.
  * @type {(work: Work, claim: HTMLFormElement) => void}
  */
-function attribute({ taken, makers }, claim) {
-  const post = taken.quote?.post ?? makers.map((m) => m.post()).find(Boolean);
-  const key = post && JSON.stringify([post.author, post.time, post.url]);
-  if (!post || key === taken.attributed) return;
+function attribute(work, claim) {
+  const { taken } = work;
+  const post = chosenPost(work);
+  const before = taken.attributed;
+  const key = post && `${taken.page}/${post.index}`;
+  if (key === before) return;
   taken.attributed = key;
-  if (!post.isChat) claim.speaker.value = post.author ?? "";
-  claim.said.value = post.time?.slice(0, "YYYY-MM-DD".length) ?? "";
+  for (const name of /** @type {const} */ (["speaker", "said"])) {
+    const offered = post?.offered?.[name];
+    if (offered || before) claim[name].value = offered ?? "";
+  }
   claim.said.dispatchEvent(new Event("input", { bubbles: true }));
 }
 
@@ -134,6 +164,7 @@ function suggest(work, field) {
   const next = blackOut(isOwn ? field.value : words, hiddenIn(work));
   if (!isOwn) taken.suggested = next;
   if (field.form) attribute(work, field.form);
+  work.start.draw();
   keepUnsent(name, taken);
   if (next === field.value) return;
   field.value = next;
@@ -190,7 +221,7 @@ async function pageView(desk, work, text) {
   }
   /** @param {string} id */
   async function open(id) {
-    const saved = await readSaved(desk, id);
+    const saved = (work.saved = await readSaved(desk, id, taken));
     const quote = id === taken.page ? taken.quote : undefined;
     taken.page = id;
     pick(quote);
@@ -201,7 +232,11 @@ async function pageView(desk, work, text) {
     const { media, fields } = work.showing;
     const page = media ?? savedView(desk, saved, pick);
     const warning = warningView(saved, taken.url && saveWithBrowser);
-    fill(view, origin, warning, page, fields, seen);
+    const hasChoice = taken.archive && !isChat(saved) && !fields;
+    const changed = () => [keep(), work.start.draw()];
+    const shares = hasChoice && archiveField(taken.archive, changed);
+    fill(view, origin, warning, page, shares, fields, seen);
+    work.start.draw();
   }
   async function saveWithBrowser() {
     whisper(t("saved.busy"));
@@ -220,41 +255,6 @@ const originalView = (desk, { original, kind, choices, offer }) =>
     : section("saved.original", original);
 
 /**
- * Takes a claim's first place in again. The copy of a text may have only the
- * words of that claim, so the new one starts from the original. Only the
- * browser in which words were blacked out knows them.
- * @type {(desk: Desk, id: string) => Promise<Json>}
- */
-async function takeAgain(desk, id) {
-  const { speaker, said, topics, lang, places } = (await desk.chain(id)).claim;
-  const { capture, url, text_quote: quote, show } = places?.[0] ?? {};
-  const values = { speaker, said, topics: topics?.join(", "), lang };
-  const absent = ignoring("not-found");
-  const saved = capture && (await desk.captureText(capture).catch(absent));
-  const isStill = saved?.derived === "still";
-  const original = saved?.original &&
-    (isStill || saved.media_type.startsWith("text/")) &&
-    (await desk.record(saved.original).catch(absent));
-  if (!original?.body?.sha256) {
-    const showing = { show: show ?? "none" };
-    const thread = saved?.postOf &&
-      (await desk.captureText(saved.postOf).catch(absent));
-    const pages = saved ? [thread?.id ?? capture] : [];
-    return { pages, url, values, showing };
-  }
-  const choices = {
-    ...firstChoices(original.id, url ?? ""),
-    hidden: unsent(`hidden/${original.id}`) ?? [],
-    ...(quote ? { title: saved.title } : { share: "nothing" }),
-    ...(isStill && { title: saved.title, share: "still" }),
-  };
-  const originals = [{ ...choices, isInUse: true }];
-  const hadBars = choices.hidden.length === 0 &&
-    [saved.title, ...saved.lines].join().includes(BAR);
-  return { pages: [], values, originals, hadBars };
-}
-
-/**
  * @param {import("../session.js").Session} session
  * @param {string} id Of what intake.js has kept; or a claim, for another one
  *   from the same place.
@@ -265,7 +265,8 @@ export async function quoteScreen({ desk }, id) {
   const taken = unsent(name) ?? (isAnother && (await takeAgain(desk, id)));
   if (!taken) throw problem("taken");
   /** @type {Work} */
-  const work = { name, taken, makers: [] };
+  const work =
+    { name, taken, makers: [], start: new StartHere(() => factsOf(work)) };
   const changed = () => suggest(work, claim.text);
   for (const choices of taken.originals ?? []) {
     work.makers.push(await copyMaker(desk, choices, changed));
@@ -276,13 +277,18 @@ export async function quoteScreen({ desk }, id) {
     taken.pages[0] && (await pageView(desk, work, claim.text)),
     ...work.makers.map((maker) => originalView(desk, maker)),
   ].filter(Boolean);
-  const parts = [section("quote.form", claim), similarTo(desk, claim)];
+  const similar = similarTo(desk, claim, (all) => work.start.setSimilar(all));
+  const parts = [section("quote.form", claim), similar];
   const hasText = views.some((view) => view.querySelector(".saved-page"));
   const [wide, rail] = views.length > 0 ? [views, parts] : parts;
+  const halves = columns(wide, rail, "halves");
+  work.start.attach(halves, claim);
+  // A date that comes from the earlier check must not be folded away.
+  if (taken.values?.said) claim.said.closest("details").open = true;
   return [
     h("h1", "", t(hasText ? "quote.select" : "quote.word")),
     isAnother && say("quote.another"),
     taken.hadBars && h("p", "notice", t("quote.bars")),
-    columns(wide, rail, "halves"),
+    halves,
   ];
 }

@@ -92,8 +92,10 @@ export function samePicture(desk, capture, textView = readText) {
 /**
  * @param {import("../session.js").Desk} desk
  * @param {HTMLFormElement} form Has the field "text".
+ * @param {(claims?: Json[]) => void} tell Is called without claims whenever the
+ *   text has changed, and with them once they are known.
  */
-export function similarTo(desk, form) {
+export function similarTo(desk, form, tell = () => {}) {
   const status = h("p", { class: "small", role: "status" });
   const rows = h("div");
   const title = h("h2", "", t("similar"));
@@ -104,7 +106,7 @@ export function similarTo(desk, form) {
   async function look() {
     const text = typed();
     box.hidden = text.length < TEXT_MIN;
-    if (box.hidden) return;
+    if (box.hidden) return tell([]);
     try {
       const { claims, meaning } = await desk.compare(text);
       if (text !== typed()) return;
@@ -120,16 +122,20 @@ export function similarTo(desk, form) {
         weak.length > 0 &&
           folded("similar.weak", list("claims", weak.map(row))),
       );
+      tell(found);
     } catch (error) {
       fill(status, explain(error));
       fill(rows);
+      tell([]);
     }
   }
 
   form.text.addEventListener("input", () => {
+    tell();
     clearTimeout(timer);
     timer = setTimeout(look, PAUSE_MS);
   });
+  tell();
   void look();
   return box;
 }
