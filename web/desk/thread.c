@@ -4,28 +4,34 @@
 #include "../json/thread.h"
 #include "captures.h"
 #include "similar.h"
+#include "workflow/capture/file_kind.h"
 #include "workflow/capture/saved_thread.h"
 
 /* Some 3,000 posts, and a few seconds of work. */
 #define SENTENCES_MAX 10000
 
-static enum assay_err open_thread(struct web_desk_call *call,
-                                  struct fmt_thread *thread)
+/* The file's kind says whether it is a chat, or may be one. */
+static enum assay_err open_capture(struct web_desk_call *call,
+                                   struct capture_file *file,
+                                   struct fmt_thread *thread)
 {
-    const struct fmt_thread_file file = {
-        .bytes = fmt_doc_text(call->in, "text"),
-        .media_type = assay_bytes_of("text/plain; charset=utf-8")};
+    struct store_ledger *ledger = call->desk->ledger;
     struct assay_capture capture;
     struct store_row row;
+    enum assay_err err = web_desk_capture(call, &row, &capture);
 
-    if (file.bytes.len > 0) {
-        return fmt_thread_read(&file, thread);
+    if (err == ASSAY_OK && capture.tool.len == 0) {
+        err = capture_file_open(ledger, call->view, &row, file, thread);
     }
-    const enum assay_err err = web_desk_capture(call, &row, &capture);
-
-    return err == ASSAY_OK ? capture_thread_open(call->desk->ledger, call->view,
-                                                 &row.record.id, thread)
-                           : err;
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (file->kind == CAPTURE_CHAT && thread->post_count > 0) {
+        memcpy(thread->sha256, capture.sha256, sizeof(capture.sha256));
+        return ASSAY_OK;
+    }
+    fmt_thread_clear(thread);
+    return capture_thread_open(ledger, call->view, &row.record.id, thread);
 }
 
 static enum assay_err put_marks(struct web_desk_call *call,
@@ -51,29 +57,31 @@ static enum assay_err put_marks(struct web_desk_call *call,
     return err;
 }
 
-/* A file without any text, such as a Word document, is not called unread. */
-static void put_unread(struct web_desk_call *call,
-                       const struct fmt_thread *thread, enum assay_err why)
-{
-    fmt_doc_put_word(&call->doc, call->out, "problem", thread->problem);
-    fmt_doc_put_bool(&call->doc, call->out, "is_chat", thread->is_chat);
-    fmt_doc_put_bool(&call->doc, call->out, "is_unread",
-                     why != ASSAY_E_NOT_FOUND);
-}
-
 enum assay_err web_desk_thread(struct web_desk_call *call)
 {
+    const struct fmt_thread_file pasted = {
+        .bytes = fmt_doc_text(call->in, "text"),
+        .media_type = assay_bytes_of("text/plain; charset=utf-8")};
+    const bool takes_problem =
+        json_is_true(json_object_get(call->in, "or_problem"));
+    struct capture_file file = {.kind = CAPTURE_ORDINARY};
     struct fmt_thread thread = {0};
-    enum assay_err err = open_thread(call, &thread);
+    enum assay_err err = pasted.bytes.len > 0
+                             ? fmt_thread_read(&pasted, &thread)
+                             : open_capture(call, &file, &thread);
 
     if (err == ASSAY_OK) {
         err = put_marks(call, &thread);
-    } else if (thread.problem != NULL &&
-               json_is_true(json_object_get(call->in, "or_problem"))) {
-        put_unread(call, &thread, err);
+    } else if (thread.problem != NULL && takes_problem) {
+        fmt_doc_put_word(&call->doc, call->out, "problem", thread.problem);
+        fmt_doc_put_bool(&call->doc, call->out, "is_chat", thread.is_chat);
         err = ASSAY_OK;
     } else if (thread.problem != NULL) {
         err = web_desk_refuse(call, WEB_INVALID, thread.problem);
+    }
+    if (err == ASSAY_OK && takes_problem) {
+        fmt_doc_put_bool(&call->doc, call->out, "is_unread",
+                         file.kind == CAPTURE_UNREAD);
     }
     fmt_thread_clear(&thread);
     return err;

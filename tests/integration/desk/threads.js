@@ -5,6 +5,7 @@
 import assert from "node:assert/strict";
 import * as fs from "node:fs";
 import { join } from "node:path";
+import { gzipSync } from "node:zlib";
 
 import { recordOf } from "../../../web/assets/desk/core/evidence.js";
 import { bodyOf } from "../../../web/assets/verify/body.js";
@@ -90,6 +91,18 @@ await check("a private post's origin has no host and no times", async () => {
     editedAt: "2026-03-15",
   });
   assert.equal(await signed({ origin: { attachment_count: 0 } }), undefined);
+});
+
+await check("the app learns what the command line knows of a file", async () => {
+  async function read(bytes, name) {
+    const id = await ann.keepOriginal(new Blob([bytes]), { name });
+    const found = await ann.thread(id, { unmarked: true, or_problem: true });
+    return [found.is_chat, found.is_unread, found.posts?.length];
+  }
+  const chat = "27/03/2026, 21:20 - Ann: Hello.\n27/03/2026, 21:21 - Bob: Bye.\n";
+  assert.deepEqual(await read(`<!doctype html><pre>${chat}</pre>`, "a.html"), [true, false, 2]);
+  assert.deepEqual(await read(gzipSync(chat), "a.gz"), [false, true, undefined]);
+  assert.deepEqual(await read("Dear Bob.", "a.txt"), [false, false, 1]);
 });
 
 await node.stop();

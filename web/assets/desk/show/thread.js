@@ -106,7 +106,7 @@ function spansOf(answer, known) {
  * @type {(desk: Desk, saved: Json) => Promise<Json>}
  */
 async function askFor(desk, { id, lines, media_type: type }) {
-  if (lines.length === 0 && !/zip|html|octet-stream/.test(type)) return {};
+  if (lines.length === 0 && /^(image|video|audio)\//.test(type)) return {};
   const how = { or_problem: true };
   return desk.thread(id, how).catch(async () => ({
     ...(await desk.thread(id, { ...how, unmarked: true })),
