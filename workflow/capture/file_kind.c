@@ -216,6 +216,11 @@ static const char *read_document(struct store_ledger *ledger,
                             ? find_chat(assay_buffer_bytes(&text), thread)
                             : cause_of(err);
 
+    /* A page's text may have lost its line breaks. */
+    if (cause == NULL && thread->post_count == 1) {
+        fmt_thread_clear(thread);
+        cause = "it seems to hold a chat whose messages can't be told apart";
+    }
     assay_buffer_clear(&text);
     store_captures_release(bytes);
     return cause;

@@ -100,7 +100,8 @@ await check("the app learns what the command line knows of a file", async () => 
     return [found.is_chat, found.is_unread, found.posts?.length];
   }
   const chat = "27/03/2026, 21:20 - Ann: Hello.\n27/03/2026, 21:21 - Bob: Bye.\n";
-  assert.deepEqual(await read(`<!doctype html><pre>${chat}</pre>`, "a.html"), [true, false, 2]);
+  assert.deepEqual(await read(`<!doctype html>${chat.replaceAll("\n", "<p>")}`, "a.html"), [true, false, 2]);
+  assert.deepEqual(await read(`<!doctype html><pre>${chat}</pre>`, "b.html"), [false, true, 1]);
   assert.deepEqual(await read(gzipSync(chat), "a.gz"), [false, true, undefined]);
   assert.deepEqual(await read("Dear Bob.", "a.txt"), [false, false, 1]);
 });

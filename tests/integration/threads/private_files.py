@@ -45,6 +45,7 @@ def unread_files_stay(folder, _):
             ("a.json", f'{{"letter": "{SECRET}", "to": [', "cut off"),
             ("a.txt.gz", gzip.compress(LETTER.encode(), 0), "does not open"),
             ("b.zip", zipped("inner.zip", FORMS["whatsapp.zip"]), "does not open"),
+            ("a.html", f"<!doctype html><pre>{WHATSAPP}</pre>", "told apart"),
             ("c.zip", zipped("print", FORMS["whatsapp.pdf"]), "does not open"),
             ("a.eml", MAIL + f"Content-Type: multipart/mixed; boundary=B\n\n--B\n\nSee.\n--B\n\n{SECRET}\n--B--\n",
              "attachments"),
@@ -67,7 +68,6 @@ def a_chat_in_another_file_or_a_pipe_stays(folder, _):
     desk = new_desk(folder)
     files = {"a.pdf": FORMS["whatsapp.pdf"], "a.zip": zipped("chat.log", WHATSAPP),
              "a.eml": f"{MAIL}Content-Type: text/plain\n\n{WHATSAPP}",
-             "a.html": f"<!doctype html><pre>{WHATSAPP}</pre>",
              "b.html": "<!doctype html><p>" + FORMS["telegram.txt"].decode().replace("\n", "<p>")}
     for capture in (*(desk.run("capture", desk.write(name, data)) for name, data in files.items()),
                     desk.run("capture", "-", stdin=FORMS["telegram.txt"].decode())):
