@@ -13,7 +13,7 @@ struct cli_capture_input {
     const char *name; /* Of a file, or a web address. */
     int fd;           /* -1 for an address. */
     bool is_web_archive;
-    bool asks;          /* A person is there to say what of a file goes out. */
+    bool asks; /* A person is there to say what of a file goes out. */
     struct assay_id *id_out; /* Gets the page's id; NULL prints it. */
     /* Can refuse a page before anything is signed; may be NULL. */
     enum cli_exit (*check)(void *context, const struct assay_capture *page,

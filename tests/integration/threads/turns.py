@@ -48,7 +48,7 @@ DOCUMENTS = (
     "From: Ann\nTo: Bob\nSubject: Ferry\n\nIt is late.\n",
     "12:00:01 INFO: up\n12:00:02 INFO: down\n" * 2,
     "Myth: The ferry sank.\nFact: It never did.\n",
-    "".join(f"Photo: Ann.\n\nSource: Bob.\n\n" + "It is late.\n\n" * 9 for _ in range(3)))
+    "".join("Photo: Ann.\n\nSource: Bob.\n\n" + "It is late.\n\n" * 9 for _ in range(3)))
 
 
 def stamp(seconds, mark="."):
