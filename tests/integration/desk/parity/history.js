@@ -183,12 +183,13 @@ export class History {
       .filter(({ team, on }) => team === this.member.team && wordings.includes(on));
     const from = this.recent(verdicts) ?? this.carried(chain);
     const isOwn = chain && this.records.get(id).team === this.member.team;
+    const newest = isOwn ? hex(chain.current) : id;
     const hasSource = this.chance(0.3) && this.cites(1).length > 0;
     const cited = from ? named(from, RELATION.cites) : [];
     const added = from ? this.cites(0.12).filter((it) => !cited.includes(it)) : [];
     const drops = cited.length > 0 && this.chance(0.05);
     return {
-      id: wordings.includes(from?.on) ? from.on : (isOwn ? hex(chain.current) : id),
+      id: from && wordings.includes(from.on) ? from.on : newest,
       from: from?.id,
       ...this.changes(from ? 0.35 : 0.9, "text"),
       ...this.changes(0.08, "speaker", "said", "topic"),
