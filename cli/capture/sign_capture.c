@@ -204,9 +204,10 @@ static enum cli_exit check_and_sign(struct run *run,
 {
     const struct cli_capture_input *input = run->input;
     const struct assay_capture *document = &saved->parts[CAPTURE_DOCUMENT];
-    enum cli_exit code = CLI_DONE;
+    enum cli_exit code = cli_original_recognise(
+        run->context, document, run->signer->does_team_hold, &run->file);
 
-    if (input->check != NULL) {
+    if (code == CLI_DONE && input->check != NULL) {
         code = input->check(input->context, document, &run->thread);
     }
     if (code == CLI_DONE && must_ask(run, document)) {

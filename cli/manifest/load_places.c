@@ -3,6 +3,7 @@
 
 #include "../report.h"
 #include "../write/file_question.h"
+#include "../write/originals.h"
 #include "../write/place_checks.h"
 #include "../write/sign_post.h"
 
@@ -116,6 +117,10 @@ enum cli_exit cli_load_places(struct cli_load *load, size_t index)
         load->context,
         capture_file_read(load->context->ledger, &checking.capture, NULL,
                           &checking.posts.file, &checking.posts.thread));
+    if (checking.exit_code == CLI_DONE) {
+        checking.exit_code = cli_original_recognise(
+            load->context, &checking.capture, true, &checking.posts.file);
+    }
     checking.posts.is_original = capture_file_stays(&checking.posts.file);
     checking.posts.url = checking.capture.url;
     cli_thread_tell(&checking.posts.thread);

@@ -108,6 +108,10 @@ void cli_file_tell(const struct capture_file *file)
                  "a private chat, so it stays in your desk. If all of it may "
                  "go out, give its id to: assay publish",
                  file->cause);
+    } else if (file->kind == CAPTURE_KEPT) {
+        cli_note(
+            "Your desk keeps this file as a private original, so it stays. If "
+            "all of it may go out, give its id to: assay publish");
     } else if (file->kind == CAPTURE_SAVED_PAGE) {
         cli_note("Warning: " ACCOUNT ", and partners get the whole file. If "
                  "this one does, erase it. On a terminal or in the desk app, "

@@ -6,6 +6,8 @@
 #include "file_question.h"
 #include "formats/text/display.h"
 #include "store/captures/captures.h"
+#include "store/desk/gate.h"
+#include "store/lists.h"
 #include "store/refs.h"
 
 /* What earlier records have made of a file. */
@@ -51,6 +53,50 @@ static struct uses uses_of(struct store_view *view, const struct assay_id *id)
         }
     }
     return uses;
+}
+
+/* Whether the same bytes wait as an original, and have never gone out. */
+static bool is_kept(struct store_view *view, const struct assay_capture *file,
+                    bool does_team_hold)
+{
+    struct store_list_query query = {.list = STORE_LIST_SHA256};
+    struct assay_capture earlier;
+    struct store_row row;
+    uint64_t lsn = 0;
+    bool has_original = false;
+    bool is_public = false;
+
+    memcpy(query.id.hash, file->sha256, ASSAY_HASH_SIZE);
+    while (!is_public &&
+           store_list_next(view, &query, &lsn, &row) == ASSAY_OK) {
+        if (capture_file_is(&row.record, &earlier) &&
+            store_gate_shows(view, STORE_ANYBODY, &row.record, &is_public) ==
+                ASSAY_OK) {
+            has_original |=
+                !does_team_hold || uses_of(view, &row.record.id).has_copy;
+        }
+    }
+    return has_original && !is_public;
+}
+
+enum cli_exit cli_original_recognise(struct cli_context *context,
+                                     const struct assay_capture *capture,
+                                     bool does_team_hold,
+                                     struct capture_file *file)
+{
+    struct store_view *view = NULL;
+
+    if (!file->is_local || capture_file_stays(file) ||
+        !capture_file_may_be_chat(capture->media_type)) {
+        return CLI_DONE;
+    }
+    const enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+
+    if (code == CLI_DONE && is_kept(view, capture, does_team_hold)) {
+        file->kind = CAPTURE_KEPT;
+    }
+    store_view_end(view);
+    return code;
 }
 
 /* The desk app says nothing about a file that is dropped there. */
@@ -100,6 +146,7 @@ static bool is_original(const struct cli_statement *statement,
                         const struct cli_posts *posts, const struct uses *uses)
 {
     return capture_file_stays(&posts->file) || uses->has_copy ||
+           (posts->file.is_local && is_kept(statement->view, capture, true)) ||
            cli_original_is_dropped_thread(capture, &posts->thread) ||
            (!statement->signer.does_team_hold &&
             (posts->file.is_local || has_posts(&posts->thread)));

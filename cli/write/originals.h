@@ -12,6 +12,13 @@
 bool cli_original_is_dropped_thread(const struct assay_capture *capture,
                                     const struct fmt_thread *thread);
 
+/* Makes a local file CAPTURE_KEPT if its bytes are those of a private original.
+ */
+enum cli_exit cli_original_recognise(struct cli_context *context,
+                                     const struct assay_capture *capture,
+                                     bool does_team_hold,
+                                     struct capture_file *file);
+
 /* For a waiting capture that a place names, before its quote is settled: sets
  * is_original and url in posts. A person may be asked. CLI_REFUSED if the file
  * is not here, or is a picture of which parts were blacked out. */

@@ -18,6 +18,7 @@
 #define HALF_LEN_MAX 12
 /* A date and a time have no fewer. */
 #define DATED_DIGITS_MIN 7
+#define DISCORD_ID_LEN_MIN 17
 
 static struct assay_bytes part(struct assay_bytes text, size_t begin,
                                size_t end)
@@ -263,26 +264,78 @@ static bool read_brackets_name(struct assay_bytes line,
     return end > 0 && is_name(text) && text.data[text.len - 1] != '.';
 }
 
-/* LINE has tabs. Viber has commas, and a phone number behind the name. */
-static bool read_columns(struct assay_bytes text, const char *separator,
-                         struct fmt_turn_head *head)
+/* As LINE exports a message. */
+static bool read_tabs(struct assay_bytes text, struct fmt_turn_head *head)
 {
-    size_t end = assay_ascii_until(text, 1, separator);
+    const size_t end = assay_ascii_until(text, 1, "\t");
 
     head->name = part(text, 1, end);
-    if (separator[0] == ',') {
-        head->is_of_chat = assay_ascii_has(text, end, ",+") ||
-                           assay_ascii_has(text, end, ",\"+");
-        end = assay_ascii_until(text, end + 1, separator);
-    }
     head->words = part(text, end + 1, text.len);
-    if (separator[0] == ',') {
-        return head->is_of_chat && is_name(head->name);
-    }
     head->is_of_chat =
         has_any(head->words, " ") && !assay_ascii_has(head->stamp, 0, "00:00:");
     return is_name(head->name) && count_chars(head->words, is_letter) > 0 &&
            !has_any(head->words, "\t") && !is_dated(head->stamp);
+}
+
+/* Viber puts a phone number behind the name. Other tables have only words. */
+static bool read_commas(struct assay_bytes text, struct fmt_turn_head *head)
+{
+    size_t end = assay_ascii_until(text, 1, ",");
+
+    head->name = part(text, 1, end);
+    head->is_of_chat =
+        assay_ascii_has(text, end, ",+") || assay_ascii_has(text, end, ",\"+");
+    if (head->is_of_chat) {
+        end = assay_ascii_until(text, end + 1, ",");
+    }
+    head->words = part(text, end + 1, text.len);
+    const bool is_one_column =
+        !has_any(head->words, ",") || assay_ascii_at(head->words, 0) == '"';
+
+    return is_name(head->name) &&
+           (head->is_of_chat || (is_dated(head->stamp) && is_one_column &&
+                                 has_any(head->words, " ") &&
+                                 count_chars(head->words, is_small) >
+                                     2 * count_chars(head->words, is_digit)));
+}
+
+/* Takes the first of a row's fields, which are all in quotation marks. */
+static struct assay_bytes take_field(struct assay_bytes *row)
+{
+    const size_t end = assay_ascii_find(*row, 1, "\",\"");
+    const struct assay_bytes field = part(*row, 1, end);
+
+    *row = assay_ascii_slice(*row, end + 2, row->len);
+    return field;
+}
+
+/* A Discord export as CSV has a number, the name, the time and the words. */
+static bool read_quoted_row(struct assay_bytes row, struct fmt_turn_head *head)
+{
+    const struct assay_bytes number = take_field(&row);
+
+    head->name = take_field(&row);
+    head->stamp = take_field(&row);
+    head->words = take_field(&row);
+    head->is_of_chat = number.len >= DISCORD_ID_LEN_MIN;
+    return number.len > 0 && count_chars(number, is_digit) == number.len &&
+           is_name(head->name) && is_dated(head->stamp) &&
+           find_clock(head->stamp).end > 0 &&
+           count_chars(head->words, is_letter) > 0;
+}
+
+/* Zoom writes "From Ann to Everyone:" above a message. */
+static bool read_from_to(struct assay_bytes text, struct fmt_turn_head *head)
+{
+    const size_t to = assay_ascii_find(text, 0, " to ");
+    const size_t colon = assay_ascii_until(text, to, ":");
+
+    head->name = part(text, strlen("from"), to);
+    head->words = part(text, colon + 1, text.len);
+    head->is_of_chat = assay_ascii_has(text, 0, "from ") && colon < text.len &&
+                       is_name(head->name) &&
+                       head->stamp.len == strlen("21:20:01");
+    return head->is_of_chat;
 }
 
 static bool read_time_name(struct assay_bytes line, struct fmt_turn_head *head)
@@ -290,6 +343,9 @@ static bool read_time_name(struct assay_bytes line, struct fmt_turn_head *head)
     size_t end = find_clock(assay_ascii_slice(line, 0, STAMP_LEN_MAX)).end;
     const size_t half = assay_ascii_skip_space(line, end);
 
+    if (assay_ascii_at(line, 0) == '"') {
+        return read_quoted_row(line, head);
+    }
     if (end == 0 || !is_digit(char_at(line, 0))) {
         return false;
     }
@@ -302,8 +358,9 @@ static bool read_time_name(struct assay_bytes line, struct fmt_turn_head *head)
     const int next = assay_ascii_at(text, 0);
 
     head->stamp = part(line, 0, end);
-    if ((next == '\t' && read_columns(text, "\t", head)) ||
-        (next == ',' && read_columns(text, ",", head))) {
+    if ((next == '\t' && read_tabs(text, head)) ||
+        (next == ',' && read_commas(text, head)) ||
+        read_from_to(part(text, 0, text.len), head)) {
         return true;
     }
     const bool has_dash = assay_ascii_has(text, 0, " - ");

@@ -207,13 +207,15 @@ static bool has_turns(const struct fmt_turn_survey *survey,
     if (counts->of_chat >= 2 || names->recurring_count > 0) {
         return true;
     }
-    /* A short copy begins with its first message. */
+    /* A short copy begins with its first message, or with a table's heading. */
     const bool is_timed_twice =
         count >= 2 &&
         (counts->dated == count || survey->form == FMT_TURN_NAME_ABOVE);
+    const bool may_have_heading =
+        survey->form == FMT_TURN_TIME_NAME && counts->dated == count;
 
-    return counts->leading == 0 && counts->spoken == count &&
-           (counts->of_chat == 1 || is_timed_twice);
+    return counts->leading <= (size_t)may_have_heading &&
+           counts->spoken == count && (counts->of_chat == 1 || is_timed_twice);
 }
 
 static bool is_chat(const struct fmt_turn_survey *survey,

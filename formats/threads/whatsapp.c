@@ -187,7 +187,7 @@ static void read_text(struct fmt_collector *collector, struct assay_bytes text)
 
     survey_lines(text, &survey);
     if (survey.named_count == 0 ||
-        (survey.leading_count > 0 && survey.named_count < 2)) {
+        (survey.leading_count > 1 && survey.named_count < 2)) {
         return;
     }
     const bool has_last_break = text.data[text.len - 1] == '\n';

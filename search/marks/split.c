@@ -14,8 +14,11 @@
 #define UNPUNCTUATED_MAX 300
 #define PIECE_MIN 40
 
-/* "Gen." and shorter words may be abbreviations. */
+/* Words that may be abbreviations are no longer than "Gen.", "Supt." and,
+ * before a number, "approx." */
 #define ABBREVIATION_MAX 4
+#define TITLE_MAX 5
+#define BEFORE_NUMBER_MAX 7
 
 /* Text without full stops, such as a transcript, is cut after so many bytes. */
 #define SENTENCE_MAX 1000
@@ -177,20 +180,37 @@ struct end {
     enum search_ending ending;
 };
 
+/* What the word before a full stop says about it. next follows the space. */
+static enum search_ending ending_of_word(struct assay_bytes run, uint32_t next)
+{
+    const size_t digit_count = skip_digits(run, 0);
+    const bool is_ordinal =
+        digit_count > 0 && digit_count <= 2 && digit_count == run.len - 1;
+    const uint32_t first = char_at(run, 0);
+
+    /* As in "der 1. Mai" and "max. 5". */
+    if (is_ordinal || (run.len <= ABBREVIATION_MAX && uc_is_digit(next))) {
+        return SEARCH_ENDING_OPEN;
+    }
+    const bool may_be_short_form =
+        (run.len <= ABBREVIATION_MAX && !uc_is_lower(first)) ||
+        (run.len <= TITLE_MAX && uc_is_upper(first)) ||
+        (run.len <= BEFORE_NUMBER_MAX && uc_is_digit(next));
+
+    return may_be_short_form ? SEARCH_ENDING_LIKELY : SEARCH_ENDING_SURE;
+}
+
 static enum search_ending ending_of_stop(struct assay_bytes text, size_t stop,
                                          size_t end)
 {
     if (char_at(text, stop) == 0x2026 || assay_ascii_has(text, stop, "..")) {
-        return SEARCH_ENDING_ELLIPSIS;
+        return SEARCH_ENDING_OPEN;
     }
     if (text.data[stop] != '.' || is_paragraph_end(text, end)) {
         return SEARCH_ENDING_SURE;
     }
-    const struct assay_bytes run = run_before(text, end);
-
-    return run.len <= ABBREVIATION_MAX && !uc_is_lower(char_at(run, 0))
-               ? SEARCH_ENDING_LIKELY
-               : SEARCH_ENDING_SURE;
+    return ending_of_word(run_before(text, end),
+                          char_at(text, assay_ascii_skip_space(text, end)));
 }
 
 static struct end end_without_stop(struct assay_bytes text, struct end end)

@@ -16,9 +16,10 @@
 
 enum search_ending {
     SEARCH_ENDING_SURE,
-    SEARCH_ENDING_LIKELY,   /* No full stop, or only that of a short word. */
-    SEARCH_ENDING_ELLIPSIS, /* The next sentence may complete it. */
-    SEARCH_ENDING_CUT       /* None: it is a piece of a long run of words. */
+    SEARCH_ENDING_LIKELY, /* No full stop, or only that of a short word. */
+    SEARCH_ENDING_OPEN, /* As "..." or "1.": the next sentence may complete it.
+                         */
+    SEARCH_ENDING_CUT   /* None: it is a piece of a long run of words. */
 };
 
 struct search_sentence {

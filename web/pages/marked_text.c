@@ -43,8 +43,10 @@ static void write_source(struct web_html *html,
                          const struct search_claim_mark *mark)
 {
     const struct search_checked_words *words = &mark->words;
+    const bool is_named_here =
+        mark->degree == SEARCH_DEGREE_HERE && words->speaker.len > 0;
 
-    if (!search_degree_is_from_elsewhere(mark->degree)) {
+    if (!search_degree_is_from_elsewhere(mark->degree) && !is_named_here) {
         return;
     }
     if (words->speaker.len > 0) {

@@ -19,16 +19,22 @@ static bool is_within(const struct web_quoted *inner,
            inner->range.end <= outer->range.end;
 }
 
-static void write_check(struct web_page *page, const struct assay_id *claim)
+static void write_check(struct web_page *page, const struct web_quoted *quoted)
 {
     const struct store_chain_options options = {0};
     struct store_chain *chain = NULL;
 
-    if (web_page_is_ok(page,
-                       web_visit_chain(page->visit, claim, &options, &chain))) {
-        web_margin_check(
-            page, &(struct search_claim_mark){.degree = SEARCH_DEGREE_HERE},
-            chain);
+    if (web_page_is_ok(page, web_visit_chain(page->visit, &quoted->claim,
+                                             &options, &chain))) {
+        struct search_claim_mark mark = {.degree = SEARCH_DEGREE_HERE};
+
+        /* Without a post's author, all passages would look like one person's.
+         */
+        if (quoted->capture.author.len == 0) {
+            mark.words.speaker = chain->claim.speaker;
+            mark.words.said = chain->claim.said;
+        }
+        web_margin_check(page, &mark, chain);
     }
     store_chain_free(chain);
 }
@@ -50,7 +56,7 @@ static size_t write_passage(struct web_page *page,
     }
     WEB_HTML(&page->html, "</div><div class='margin'><ul>");
     do {
-        write_check(page, &list[done++].claim);
+        write_check(page, &list[done++]);
     } while (done < count && is_within(&list[done], list));
     WEB_HTML(&page->html, "</ul></div></div>\n");
     return done;

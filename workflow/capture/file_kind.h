@@ -17,7 +17,8 @@ enum capture_file_kind {
     CAPTURE_ORDINARY,
     CAPTURE_SAVED_PAGE, /* From a browser, where somebody may be logged in. */
     CAPTURE_CHAT,
-    CAPTURE_UNREAD
+    CAPTURE_UNREAD,
+    CAPTURE_KEPT /* The caller has found it among the private originals. */
 };
 
 struct capture_file {
@@ -28,7 +29,8 @@ struct capture_file {
 
 static inline bool capture_file_stays(const struct capture_file *file)
 {
-    return file->kind == CAPTURE_CHAT || file->kind == CAPTURE_UNREAD;
+    return file->kind == CAPTURE_CHAT || file->kind == CAPTURE_UNREAD ||
+           file->kind == CAPTURE_KEPT;
 }
 
 /* False for posts and edited copies, and without a body. */

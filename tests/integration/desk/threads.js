@@ -26,7 +26,7 @@ const marksAt = async ({ url }, id) =>
 
 async function draft(original, exact) {
   const place = await ann.place(await ann.signCopy(original, blob(exact)), { exact });
-  return ann.claim({ text: exact, places: [place] });
+  return ann.claim({ text: exact, speaker: `Speaker of ${exact.length}`, places: [place] });
 }
 
 async function publish(claim) {
@@ -48,6 +48,7 @@ await check("the site and a partner have the published quotes", async () => {
   for (const claim of claims.slice(0, 3)) await publish(claim);
   const wanted = QUOTES.slice(0, 3);
   assert.deepEqual(await marksAt(node, original), wanted);
+  assert.match(await (await fetch(`${node.url}thread/${original}/`)).text(), /Speaker of 10/);
   const partner = newLedger("partner");
   partner.run("sync", node.peer);
   partner.run("trust", "add", ledger.json("team", "show", "Open Desk").id);

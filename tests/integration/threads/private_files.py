@@ -98,9 +98,25 @@ def a_person_sees_what_goes_out(folder, _):
     same((place["state"], place["url"], QUESTION in seen), ("found", "https://a.example/7", False))
     same(desk.on_terminal(*CLAIM, letter, typed=b"q\n").count(QUESTION), 1)
     same(partner_gets(desk, SECRET, "heron", QUOTE), [QUOTE])
+    page, letter = desk.write("page.html", PAGE + "New."), desk.write("letter.txt", LETTER + "New.")
     check(QUESTION not in desk.on_terminal("capture", page, "--yes"), "--yes is asked")
     desk.on_terminal(*CLAIM, letter, typed=b"y\n")
     same(partner_gets(desk, SECRET, "heron"), [SECRET, "heron"])
+
+
+def a_kept_file_stays_when_it_is_saved_again(folder, _):
+    desk = new_desk(folder)
+    for hold in ("no", "yes"):
+        desk.run("team", "profile", "--hold", hold)
+        letter = desk.write("letter.txt", LETTER + hold)
+        desk.on_terminal(*CLAIM, letter, typed=b"q\n")
+        claim = desk.run("claim", "add", "--text", "Twice.", "--quote", "sank twice", "--capture", letter)
+        check("private original" in desk.said, desk.said)
+        loaded = desk.load(captures=[{"key": "a", "file": "letter.txt"}], claims=[
+            {"key": "c", "text": "It is a ferry.", "places": [{"capture": "a", "quote": "The ferry"}]}])
+        for each in (claim, loaded["c"]):
+            desk.attempt("publish", each)
+        same(partner_gets(desk, SECRET, "sank twice"), ["sank twice"])
 
 
 def a_draft_is_asked_about_with_its_check(folder, _):
@@ -110,18 +126,20 @@ def a_draft_is_asked_about_with_its_check(folder, _):
     desk.on_terminal(*CLAIM, letter, typed=b"n\n", code=1)
     desk.run("list", "captures", code=1)
     kept, whole = (last_id(desk.on_terminal("capture", file), "capture") for file in (letter, page))
-    for capture, typed in ((kept, b"q\n"), (kept, b""), (whole, b"y\n"), (whole, b""), (letter, b"q\n")):
+    for capture, typed in ((kept, b"q\n"), (kept, b""), (whole, b"y\n"), (whole, b""), (letter, b""),
+                           (desk.write("second.txt", LETTER + "2"), b"q\n")):
         seen = desk.on_terminal(*CLAIM, capture, typed=typed)
         same(seen.count(QUESTION), len(typed) // 2)
         desk.run("publish", claim := last_id(seen, "claim"))
     # The file now has a copy, as an original of the desk app has.
     desk.run("publish", desk.run("source", "add", claim, "--stance", "context", "--capture", kept))
-    seen = desk.on_terminal("claim", "correct", claim, "--capture", desk.run("capture", letter),
+    seen = desk.on_terminal("claim", "correct", claim, "--capture",
+                            desk.run("capture", desk.write("third.txt", LETTER + "3")),
                             "--quote", "sank twice", "--publish", typed=b"q\ny\n")
     same(seen.count(QUESTION), 1)
     same(partner_gets(desk, SECRET, "heron", QUOTE), [QUOTE, "heron"])
 
 
 main([ordinary_files_go_out_in_scripts, unread_files_stay, a_chat_in_another_file_or_a_pipe_stays,
-      words_of_several_days_get_no_date,
+      words_of_several_days_get_no_date, a_kept_file_stays_when_it_is_saved_again,
       a_person_sees_what_goes_out, a_draft_is_asked_about_with_its_check])

@@ -27,6 +27,7 @@ CHATS = (
     "[Ann Birch] [오후 9:20] {}\n[Bob Cedar] [오후 9:22] {}\n",
     "[21:20] <Ann Birch> {}\n[21:22] <Bob Cedar> {}\n",
     "[21:20] Ann Birch: {}\n[21:22] Bob Cedar: {}\n",
+    "21:20:01 From Ann Birch to Everyone:\n\t{}\n21:21:05 From Bob Cedar to Ann Birch(Direct Message):\n\t{}\n",
     "[00:12] <Ann Birch> {}\n[00:13] <Bob Cedar> {}\n",
     "00:12\tAnn Birch\t{}\n08:13\tBob Cedar\t{}\n",
     "Ann Birch\n  9:20 PM\n{}\nBob Cedar\n  9:22 PM\n{}\n",
@@ -35,6 +36,12 @@ CHATS = (
     '{{"sender_name": "Bob Cedar", "timestamp_ms": 1774646520000, "content": "{}"}}]}}',
     '<!doctype html><div class="_a6-g"><h2 class="_a6-h">Ann Birch</h2><div class="_a6-p">{}</div>'
     '</div><div class="_a6-g"><h2 class="_a6-h">Bob Cedar</h2><div class="_a6-p">{}</div></div>')
+
+TABLES = (
+    "date,sender,text\n2026-03-27 21:20,Ann Birch,{}\n2026-03-27 21:21,Bob Cedar,{}\n",
+    'AuthorID,Author,Date,Content,Attachments\n'
+    '"100000000000000007","Ann Birch","2026-03-27T21:20:00.000+00:00","{}",""\n'
+    '"100000000000000008","Bob Cedar","2026-03-27T21:21:00.000+00:00","{}",""\n')
 
 # Texts with times or colons, in which nobody takes turns.
 DOCUMENTS = (
@@ -126,7 +133,11 @@ def a_copied_chat_is_private_and_has_its_senders(folder, _):
         for text in form.format(ONE, TWO), "\ufeff" + form.format(ONE, TWO).replace("\n", "\r\n"):
             thread = read(ledger, text)
             same((form, thread["is_chat"], turns_in(thread)), (form, True, list(zip(SPEAKERS, (ONE, TWO)))))
+    for form in TABLES:
+        thread = read(ledger, form.format(ONE, TWO))
+        same((form, thread["is_chat"], turns_in(thread)[1:]), (form, True, list(zip(SPEAKERS, (ONE, TWO)))))
     same(read(ledger, f"XERO — Today at 9:20 PM\n{ONE}\nKAT — Today at 9:21 PM\n{TWO}\n")["is_chat"], True)
+    same(read(ledger, f"is ill\n[21:21, 27.3.2026] Ann: {ONE}\n")["is_chat"], True)
     same(read(ledger, CHATS[0].format(ONE, TWO))["posts"][1]["time"], "2026-03-27T21:22:00")
     same(turns_in(read(ledger, CHATS[-2].format("Caf\\u00c3\\u00a9", "Café"))), [(name, "Café") for name in SPEAKERS])
 
@@ -186,6 +197,15 @@ def a_sentence_that_turns_cut_in_two_gets_no_rating(folder, _):
     same(len(rated_in(read(desk, cues(["Ann Birch: Hm", f"Bob Cedar: {ONE[:-1]}", "Ann Birch: No"])))), 1)
 
 
+def an_abbreviation_is_no_sure_boundary(folder, _):
+    desk = new_desk(folder)
+    claims = "5 million people lost their jobs.", "Smith stole the money.", "Mai war der heißeste Monat."
+    rate_all(desk, claims)
+    for text in "Not even approx. {0}", "Between 2 and max. {0}", "It is false that Supt. {1}", "Der 1. {2}":
+        same((text, rated_in(read(desk, text.format(*claims)))), (text, []))
+    same(len(rated_in(read(desk, f"It was a hard year. {claims[0]}"))), 1)
+
+
 def no_words_go_to_the_speaker_before(folder, _):
     ledger = new_ledger(folder, "reader")
     debate = "HOST: Hello.\nANN BIRCH: Hi.\nHOST: Go on.\nANN BIRCH: Yes{}\nHOST: Thanks.\n"
@@ -216,4 +236,4 @@ def a_turn_is_quoted_with_its_speaker(folder, _):
 main([a_copied_chat_is_private_and_has_its_senders, other_documents_have_no_turns,
       checked_sentences_are_rated_in_every_form, wrapping_or_cutting_into_cues_adds_no_rating,
       a_sentence_that_turns_cut_in_two_gets_no_rating, no_words_go_to_the_speaker_before,
-      a_turn_is_quoted_with_its_speaker])
+      an_abbreviation_is_no_sure_boundary, a_turn_is_quoted_with_its_speaker])
