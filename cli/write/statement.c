@@ -113,7 +113,7 @@ static enum cli_exit plan(struct cli_statement *statement,
                           const char *text)
 {
     struct store_act *act = &attempt->act;
-    struct store_row row;
+    struct store_row row = {0};
 
     cli_act_begin(statement->context, batch, &statement->signer, act);
     if (act->err == ASSAY_OK) {
