@@ -65,6 +65,17 @@ export const CORNERS = {
     ["carry-on", "cy", { id: 0, text }],
     ["verdict", "cy", { id: 2, ...rated, publish: true }],
   ],
+  "a draft on another branch is not the newest version of a verdict": [
+    ["claim", "ben", { text }],
+    ["verdict", "ben", { id: 0, ...rated }],
+    ["claim", "ben", { text: "It is free." }],
+    ["link", "ben", { id: 2, other: 0, relation: "replaces" }],
+    ["verdict", "ben", { id: 2, ...rated }],
+    ["claim", "ben", { text: "It was free." }],
+    ["link", "ben", { id: 5, other: 0, relation: "replaces" }],
+    ["verdict", "ben", { id: 5, ...rated, rating: "mixed", supersedes: [4] }],
+    ["edit", "ben", { id: 2, from: 4, rationale: "No, it isn't." }],
+  ],
   "an approval is repeated with an hour": [
     ["claim", "ben", { text }],
     ["verdict", "ben", { id: 0, ...rated }],

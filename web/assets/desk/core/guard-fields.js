@@ -80,6 +80,14 @@ async function newestWording(plan) {
   return plan.find([current]);
 }
 
+/** @type {(plan: Plan) => Promise<Json[]>} The verdicts that it can replace. */
+async function openOnBranch(plan) {
+  const branch = sameBranch(await plan.chain());
+
+  return (await plan.openVerdicts())
+    .filter(({ record }) => branch.includes(named(recordOf(record), on)[0]));
+}
+
 /** @param {Json} verdict Of a chain. */
 const isOut = (verdict) => verdict.is_published && !waits(verdict.record);
 
@@ -182,9 +190,7 @@ async function checkReplaced(plan, old) {
   const behind = old.flatMap((record) => named(record, supersedes));
   const chain = await plan.chain();
   const claims = [chain, ...chain.joined].map((it) => hex(it.claim.record.id));
-  const branch = sameBranch(chain);
-  const open = plan.own(await plan.openVerdicts())
-    .filter((it) => branch.includes(named(it, on)[0])).map(({ id }) => id);
+  const open = plan.own(await openOnBranch(plan)).map(({ id }) => id);
   const wanted = given ?? (open.length > OPEN_MAX ? [] : open);
 
   expect(wanted.every((id) => old.some((it) => it.id === id)));
@@ -310,7 +316,7 @@ async function checkKept(plan, planned, old) {
  * @type {(plan: Plan, from: SignedRecord) => Promise<SignedRecord[]>}
  */
 async function newestVerdicts(plan, from) {
-  const open = await plan.openVerdicts();
+  const open = await openOnBranch(plan);
   const behind = plan.own(open).flatMap((it) => named(it, supersedes));
   const heads =
     plan.own(open.filter(isLatest)).filter(({ id }) => !behind.includes(id));
