@@ -124,7 +124,7 @@ def check_rooms(world, model):
     get = functools.cache(world.server.get)
     check_secrets(room_pages(get, model), model.secrets())
     check_secrets(room_pages(world.valley.get, model), {
-        "a draft is public": model.drafts() | model.refused,
+        "a draft is public": model.drafts() | model.refused | model.unquoted,
         "erased or taken-down text is public": model.erased() | model.taken_down()},
         " at the partner's")
     for check in model.checks:
@@ -194,7 +194,8 @@ def check_answers(world, model):
 def check_exports(world, model):
     office = world.office
     check_secrets(markers_at(office.export()),
-                  {"a secret is exported": model.drafts() | model.erased_at_harbor()})
+                  {"a secret is exported": model.drafts() | model.unquoted |
+                   model.erased_at_harbor()})
     sheet = office.run("export", "--csv", "--team", world.team, code=(0, 1))
     feed = office.run("export", "--feed", world.team, "--url", URL, code=(0, 1))
     check_secrets(sheet + feed, model.secrets(), " in an export")
@@ -246,7 +247,7 @@ def check_site(world, model):
 
 
 def check_disks(world, model, without):
-    found = found_on(markers_at(world.valley), model.drafts())
+    found = found_on(markers_at(world.valley), model.drafts() | model.unquoted)
     expect(not found, "the partner has a draft", found)
     world.wait(lambda: found_on(markers_at(world.valley), model.erased()),
                "the partner keeps erased text")

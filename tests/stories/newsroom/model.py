@@ -207,6 +207,7 @@ class Model:
         self.is_parting_signed = False
         self.is_valley_allied = False
         self.words = {}  # Harbor's own, by rating.
+        self.unquoted = set()  # The markers of chats' messages that nobody has quoted.
         self.refused = set()  # The markers of what nobody had the right to publish.
         self.reasons = set()  # The markers of reasons that stay in the desk.
         self.operators_reasons = set()  # Those of them that a mirror gets.
@@ -255,6 +256,7 @@ class Model:
         return {
             "a draft is public": self.drafts(),
             "erased text is public": self.erased_at_harbor(),
+            "a chat is public": self.unquoted,
             "refused text is public": self.refused,
             "a former partner counts": {
                 text.marker for text in self.texts() if not self.counts_valley() and

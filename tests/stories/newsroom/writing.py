@@ -35,6 +35,13 @@ def page_with(turn, quote):
     return capture(turn, "page.txt", json.dumps(status), "--url", address)
 
 
+def chat_with(turn, quote):
+    """Saves a chat. Nobody quotes its first message, so that must never get out."""
+    secret = turn.model.marker()
+    turn.model.unquoted.add(secret)
+    return capture(turn, "chat.txt", f"Ann, [27.03.2026 21:20]\n{secret}\n\nBob, [27.03.2026 21:21]\n{quote}\n")
+
+
 def name_of(turn, check):
     """The odd variants name the newest wording by a word of it."""
     wording = check.wordings[-1]
@@ -73,7 +80,9 @@ def source(turn, check):
     on, quote = text.wording.id, f"It says {check.sentence(text)}"
     if may_draft(turn) and check.is_whole():
         call, place = ["quote", on, quote], []
-        if turn.way not in ("desk", "raw"):
+        if turn.way not in ("desk", "raw") and turn.variant % 6 == 4:
+            place = "--capture", chat_with(turn, "It is so."), "--quote", "It is so.", "--note", quote
+        elif turn.way not in ("desk", "raw"):
             place = "--capture", page_with(turn, quote), "--quote", quote
     else:  # A refusal would leave the saved page behind.
         url = "https://a.example/"
@@ -87,14 +96,12 @@ def source(turn, check):
 
 
 def new_verdict(turn, check):
-    """With the same rating, it keeps the word. The command keeps a stated date only
-    with --correction."""
+    """With the same rating, it keeps the word and a stated date."""
     verdict = turn.text(turn.rating(), check.wordings[-1], sort=Verdict)
     verdict.word = turn.model.words.get(verdict.rating, verdict.word)
     for last in check.standing()[-1:]:
         if last.rating == verdict.rating and not last.is_wiped:
-            if turn.way in ("desk", "raw"):
-                verdict.stated_day = last.stated_day
+            verdict.stated_day = last.stated_day
             if last.word != RATINGS[last.rating]:
                 verdict.word = last.word
     return verdict
