@@ -306,6 +306,8 @@ await step("an open form doesn't write blacked-out words back", async () => {
   await ben.sees("share");
   await ben.press("check.correct");
   await ben.fill({ "judge.reasons": "Tilly Vane did not reply." });
+  // A draft that arrived after Ann has seen the effect would change it.
+  await ben.sees("draft.shared");
   await ann.press("blackout.open");
   await ann.fill({ "blackout.words": "Tilly Vane" });
   await ann.press("blackout.do");

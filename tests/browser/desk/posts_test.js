@@ -44,7 +44,7 @@ await step("a sentence starts a check with its post", async () => {
   const { text, speaker, said, places: [place] } = bodyOf(claim);
   assert.deepEqual(
     [text, speaker, said, place.url, place.state, place.archived.author],
-    [AGE, "ann", "2026-03-14", "https://bsky.app/profile/ann/post/1", "found", "ann"],
+    [AGE, "ann", "2026-03-14", "https://sky.example/profile/ann/post/1", "found", "ann"],
   );
   await rate(ann, "false");
   await ann.fill({ "judge.reasons": "The records say otherwise." });
