@@ -4,6 +4,7 @@
 #include "../render/paging.h"
 #include "../report.h"
 #include "../write/confirm.h"
+#include "../write/file_question.h"
 #include "../write/input.h"
 #include "../write/record_builder.h"
 #include "formats/url/split.h"
@@ -215,6 +216,7 @@ static enum cli_exit write_capture(struct cli_context *context,
     uint64_t timeout_s = CAPTURE_FETCH_TIMEOUT_S;
     uint64_t budget = 0;
     const bool signs = !cli_args_has(args, "unsigned");
+    const bool is_web_archive = fd >= 0 && job != JOB_FILE;
     enum cli_exit exit_code = signs ? cli_signer_choose(context, false, &signer)
                                     : open_unsigned(context, &signer.team);
 
@@ -231,6 +233,9 @@ static enum cli_exit write_capture(struct cli_context *context,
         !cli_args_number(args, "max-bytes", 0, UINT64_MAX, &budget)) {
         exit_code = CLI_USAGE;
     }
+    if (exit_code == CLI_DONE && signs && is_web_archive) {
+        exit_code = cli_file_ask_of_archive(cli_confirm_asks(args));
+    }
     if (exit_code == CLI_DONE && signs) {
         exit_code = cli_signer_unlock(context, &signer);
     }
@@ -239,7 +244,7 @@ static enum cli_exit write_capture(struct cli_context *context,
                                                 .fd = fd,
                                                 .asks = cli_confirm_asks(args),
                                                 .is_web_archive =
-                                                    fd >= 0 && job != JOB_FILE};
+                                                    is_web_archive};
         const struct capture_job asked = {
             .said = *capture,
             .allows_private = cli_args_has(args, "allow-private"),

@@ -4,6 +4,7 @@
 #include "../interrupt.h"
 #include "../quote/quote.h"
 #include "../report.h"
+#include "confirm.h"
 #include "formats/text/display.h"
 #include "protocol/reading/ascii.h"
 
@@ -99,6 +100,13 @@ enum cli_exit cli_file_ask(struct cli_context *context,
         return CLI_NO;
     }
     return CLI_DONE;
+}
+
+enum cli_exit cli_file_ask_of_archive(bool asks)
+{
+    cli_note("Warning: " ACCOUNT ". Partners get each page of this archive "
+             "whole, once the page is public.");
+    return asks ? cli_confirm_ask() : CLI_DONE;
 }
 
 void cli_file_tell(const struct capture_file *file)

@@ -15,6 +15,10 @@ enum cli_exit cli_file_ask(struct cli_context *context,
                            const struct assay_capture *capture,
                            const struct capture_file *file);
 
+/* Before the pages of a web archive are signed: says what they may give away,
+ * and asks if a person is there. CLI_NO, with a note, if the person stops. */
+enum cli_exit cli_file_ask_of_archive(bool asks);
+
 /* For a file that is being signed, and about which nobody was asked: says that
  * an unread file stays, and what a saved page may give away. */
 void cli_file_tell(const struct capture_file *file);

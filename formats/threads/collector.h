@@ -58,7 +58,7 @@ struct fmt_collector {
     const struct fmt_service *expected; /* As an address suggests. */
     const char *next_page; /* Asked for when the queue is empty; or NULL. */
     bool is_in_zip;
-    bool is_fetched;
+    enum fmt_file_origin file_origin;
     enum fmt_post_order order;
     size_t stated_count;    /* Of all posts, as the service says. */
     struct assay_lines own; /* These four are the next post's. */

@@ -229,7 +229,7 @@ void fmt_thread_begin(struct fmt_collector *collector,
                       const struct fmt_thread_file *file)
 {
     fmt_collector_init(collector);
-    collector->is_fetched = file->is_fetched;
+    collector->file_origin = file->origin;
     assay_hash(file->bytes, collector->thread.sha256);
     collector->thread.url =
         assay_bytes_of(fmt_collector_copy(collector, file->url));

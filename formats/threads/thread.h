@@ -46,13 +46,19 @@ struct fmt_thread {
     struct system_arena arena; /* Owns all of the above. */
 };
 
+/* It decides whether turns with times of day are a private chat. */
+enum fmt_file_origin {
+    FMT_FILE_LOCAL,      /* They are. */
+    FMT_FILE_OF_BROWSER, /* Only if they can't be a page's bylines. */
+    FMT_FILE_FETCHED     /* Never, since anybody can fetch them. */
+};
+
 struct fmt_thread_file {
     struct assay_bytes bytes;
     struct assay_bytes media_type;
     struct assay_bytes url;  /* Where it is from, if that is known. */
     struct assay_bytes warc; /* Answers that were fetched with it; optional. */
-    bool
-        is_fetched; /* It is public, so turns with times are no private chat. */
+    enum fmt_file_origin origin;
     bool wants_only_posts; /* Other texts then give no post, which is faster. */
 };
 

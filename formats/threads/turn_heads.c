@@ -246,6 +246,7 @@ static bool read_sender(struct assay_bytes text, struct fmt_turn_head *head)
     head->name = part(text, 1, end);
     head->words = part(text, end + 1, text.len);
     head->is_of_chat = true;
+    head->names_sender = true;
     return end < text.len && is_name(head->name);
 }
 
@@ -335,6 +336,7 @@ static bool read_from_to(struct assay_bytes text, struct fmt_turn_head *head)
     head->is_of_chat = assay_ascii_has(text, 0, "from ") && colon < text.len &&
                        is_name(head->name) &&
                        head->stamp.len == strlen("21:20:01");
+    head->names_sender = head->is_of_chat;
     return head->is_of_chat;
 }
 

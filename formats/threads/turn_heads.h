@@ -28,6 +28,8 @@ struct fmt_turn_head {
     struct assay_bytes words; /* Those that follow in the same line. */
     bool is_of_chat;          /* Only messengers write such a line, */
     bool is_of_recording;     /* or only transcribers. */
+    bool
+        names_sender; /* As <Ann> or "From Ann to", which no transcript does. */
 };
 
 /* False if the line has no such head. It may take the next line off rest. */

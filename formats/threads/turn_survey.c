@@ -21,6 +21,10 @@ struct counts {
     size_t planned; /* Bare stamps on a quarter of an hour, as in an agenda. */
     size_t starts;  /* Lines, up to the last head, where a head could stand. */
     size_t dated;
+    size_t past_day; /* Bare stamps that no time of day has, such as 44:30. */
+    size_t senders;
+    struct assay_bytes first_stamp;
+    struct assay_bytes last_stamp;
     bool has_table_head; /* A leading line has a tab. */
     bool is_from_zero;   /* The first stamp is in a recording's first minute. */
 };
@@ -106,20 +110,39 @@ static bool is_on_quarter(struct assay_bytes stamp)
            assay_ascii_is(minutes, "30") || assay_ascii_is(minutes, "45");
 }
 
+static bool is_past_day(struct assay_bytes stamp)
+{
+    return assay_ascii_at(stamp, 2) == ':' && memcmp(stamp.data, "24", 2) > 0;
+}
+
+static bool begins_with(struct assay_bytes stamp, const char *const *starts)
+{
+    while (*starts != NULL && !assay_ascii_has(stamp, 0, *starts)) {
+        starts++;
+    }
+    return *starts != NULL;
+}
+
 static void note_head(struct fmt_turn_survey *survey, struct counts *counts,
                       const struct fmt_turn_head *head)
 {
+    const bool is_bare = fmt_turn_stamp_is_bare(head->stamp);
     struct fmt_stamp date;
 
     if (survey->names.head_count == 0) {
-        counts->is_from_zero = assay_ascii_has(head->stamp, 0, "0:") ||
-                               assay_ascii_has(head->stamp, 0, "00:");
+        counts->first_stamp = head->stamp;
+        counts->is_from_zero =
+            begins_with(head->stamp, (const char *[]){"0:", "00:", NULL});
     }
     fmt_turn_names_add(&survey->names, head->name);
     counts->of_chat += head->is_of_chat;
     counts->of_recording += head->is_of_recording;
-    counts->planned += is_on_quarter(head->stamp);
-    counts->bare += fmt_turn_stamp_is_bare(head->stamp);
+    counts->senders += head->names_sender;
+    counts->planned += is_bare && is_on_quarter(head->stamp) &&
+                       !assay_bytes_equal(head->stamp, counts->last_stamp);
+    counts->past_day += is_bare && is_past_day(head->stamp);
+    counts->bare += is_bare;
+    counts->last_stamp = head->stamp;
     if (fmt_turn_date_read(head->stamp, &date)) {
         fmt_chat_dates_note(&survey->dates, &date);
         counts->dated++;
@@ -218,6 +241,31 @@ static bool has_turns(const struct fmt_turn_survey *survey,
            counts->spoken == count && (counts->of_chat == 1 || is_timed_twice);
 }
 
+/* Whether the stamps are surely moments of a recording. */
+static bool is_recording(const struct counts *counts, size_t count)
+{
+    static const char *const zero[] = {"0:00", "00:00", NULL};
+    static const char *const early[] = {"0:", "00:", "01:", "02:", "03:", NULL};
+
+    if (counts->bare < count || counts->senders > 0) {
+        return false;
+    }
+    return counts->past_day > 0 || begins_with(counts->first_stamp, zero) ||
+           (counts->of_recording == count &&
+            begins_with(counts->first_stamp, early));
+}
+
+static bool may_be_bylines(const struct fmt_turn_names *names,
+                           const struct counts *counts)
+{
+    const bool is_conversation = names->count > 1 && names->recurring_count > 0;
+    const bool is_of_messenger =
+        2 * counts->of_chat > names->head_count &&
+        (names->head_count > 2 || counts->leading == 0);
+
+    return !is_conversation && !is_of_messenger;
+}
+
 static bool is_chat(const struct fmt_turn_survey *survey,
                     const struct counts *counts)
 {
@@ -226,7 +274,7 @@ static bool is_chat(const struct fmt_turn_survey *survey,
     const bool are_capitals = survey->names.capitals_count == count &&
                               survey->form != FMT_TURN_NAME_BRACKETS;
 
-    if (survey->form >= FMT_TURN_TIME || counts->of_recording == count) {
+    if (survey->form >= FMT_TURN_TIME || is_recording(counts, count)) {
         return false;
     }
     return 2 * counts->of_chat > count ||
@@ -242,6 +290,8 @@ bool fmt_turn_survey_make(struct assay_bytes text,
 
         if (has_turns(survey_out, &counts)) {
             survey_out->is_chat = is_chat(survey_out, &counts);
+            survey_out->may_be_bylines =
+                may_be_bylines(&survey_out->names, &counts);
             return true;
         }
     }

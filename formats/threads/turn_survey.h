@@ -31,6 +31,7 @@ struct fmt_turn_names {
 struct fmt_turn_survey {
     enum fmt_turn_form form;
     bool is_chat;
+    bool may_be_bylines; /* Of a page's articles, teasers or live blog. */
     struct fmt_turn_names names;
     struct fmt_chat_dates dates;
 };

@@ -230,8 +230,11 @@ static void read_chat(struct fmt_collector *collector, struct assay_bytes text)
     struct fmt_turn_survey survey;
     struct reader reader = {.collector = collector, .survey = &survey};
 
-    if (!collector->is_fetched && !fmt_cues_are_in(text) &&
-        fmt_turn_survey_make(text, &survey) && survey.is_chat) {
+    if (collector->file_origin == FMT_FILE_FETCHED || fmt_cues_are_in(text) ||
+        !fmt_turn_survey_make(text, &survey) || !survey.is_chat) {
+        return;
+    }
+    if (collector->file_origin == FMT_FILE_LOCAL || !survey.may_be_bylines) {
         read_lines(&reader, text);
     }
 }

@@ -203,9 +203,10 @@ static enum capture_reason save_new(struct capture_archived *archived,
         .is_one_of_many = archived->takes_many,
     };
 
-    (void)snprintf(
-        tool, sizeof(tool), "%s from a web archive%s%s", capture_fetch_agent(),
-        catalog->software[0] == '\0' ? "" : " by ", catalog->software);
+    (void)snprintf(tool, sizeof(tool), "%s" CAPTURE_FROM_ARCHIVE "%s%s",
+                   capture_fetch_agent(),
+                   catalog->software[0] == '\0' ? "" : " by ",
+                   catalog->software);
     tell_doubts(archived->job, entry, page.document);
     enum capture_reason reason = err == ASSAY_OK || err == ASSAY_E_TRUNCATED
                                      ? capture_save_page(archived->job, &page)

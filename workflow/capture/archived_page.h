@@ -9,6 +9,9 @@
 #include "formats/warc/catalog.h"
 #include "save.h"
 
+/* Follows Assay's name in the tool of such a document's capture. */
+#define CAPTURE_FROM_ARCHIVE " from a web archive"
+
 /* An archive whose pages are being kept. */
 struct capture_archived {
     struct capture_job *job;

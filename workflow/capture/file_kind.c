@@ -78,6 +78,12 @@ static enum assay_err note_piece(void *context, struct assay_bytes piece)
     return members->size > UNPACKED_MAX ? ASSAY_E_LIMIT : ASSAY_OK;
 }
 
+static bool has_ending(struct assay_bytes name, const char *ending)
+{
+    return name.len > strlen(ending) &&
+           assay_ascii_has(name, name.len - strlen(ending), ending);
+}
+
 /* The readers of chats open only members with a likely name. An office document
  * may hold another one, which is a ZIP file by another name. */
 static enum assay_err unpack_all(struct assay_bytes zip,
@@ -93,9 +99,10 @@ static enum assay_err unpack_all(struct assay_bytes zip,
             assay_bytes_of(fmt_unzip_name(opened, i));
 
         members->has_closed |=
-            name.len > 4 && (assay_ascii_has(name, name.len - 4, ".zip") ||
-                             assay_ascii_has(name, name.len - 4, ".eml"));
-        members->is_at_start = true;
+            has_ending(name, ".zip") || has_ending(name, ".eml");
+        /* Office packs its drawings with gzip. */
+        members->is_at_start =
+            !has_ending(name, ".emz") && !has_ending(name, ".wmz");
         err = fmt_unzip_read(opened, i, note_piece, members);
     }
     fmt_unzip_close(opened);
@@ -167,11 +174,14 @@ static const char *find_doubt(struct store_ledger *ledger,
 
 /* A chat may have been printed or pasted into a document. Any other document is
  * quoted as a whole, so it gets no posts. */
-static const char *find_chat(struct assay_bytes text, struct fmt_thread *thread)
+static const char *find_chat(struct assay_bytes text,
+                             enum fmt_file_origin origin,
+                             struct fmt_thread *thread)
 {
     const struct fmt_thread_file file = {
         .bytes = text,
         .media_type = assay_bytes_of("text/plain; charset=utf-8"),
+        .origin = origin,
         .wants_only_posts = true};
 
     fmt_thread_clear(thread);
@@ -192,7 +202,8 @@ static const char *read_pdf(struct store_ledger *ledger,
     const char *cause = capture_pdf_read_raw(&pdf, ledger, capture->sha256);
 
     if (cause == NULL) {
-        cause = find_chat(assay_buffer_bytes(&pdf.text), thread);
+        cause =
+            find_chat(assay_buffer_bytes(&pdf.text), FMT_FILE_LOCAL, thread);
     } else if (strcmp(cause, CAPTURE_PDF_NO_TEXT) == 0) {
         cause = NULL;
     }
@@ -200,11 +211,19 @@ static const char *read_pdf(struct store_ledger *ledger,
     return cause;
 }
 
+static bool is_page(struct assay_bytes media_type)
+{
+    return fmt_http_is_html(media_type) ||
+           fmt_http_is(media_type, "multipart/related");
+}
+
 /* For a page or a mail in which no reader has found posts. */
 static const char *read_document(struct store_ledger *ledger,
                                  const struct assay_capture *capture,
                                  struct fmt_thread *thread)
 {
+    const enum fmt_file_origin origin =
+        is_page(capture->media_type) ? FMT_FILE_OF_BROWSER : FMT_FILE_LOCAL;
     struct assay_bytes bytes = ASSAY_BYTES_NONE;
     struct assay_buffer text = {0};
     enum assay_err err = store_captures_read(ledger, capture->sha256, &bytes);
@@ -212,9 +231,9 @@ static const char *read_document(struct store_ledger *ledger,
     if (err == ASSAY_OK) {
         err = assay_reading_text(capture->media_type, bytes, &text);
     }
-    const char *cause = err == ASSAY_OK
-                            ? find_chat(assay_buffer_bytes(&text), thread)
-                            : cause_of(err);
+    const char *cause =
+        err == ASSAY_OK ? find_chat(assay_buffer_bytes(&text), origin, thread)
+                        : cause_of(err);
 
     /* A page's text may have lost its line breaks. */
     if (cause == NULL && thread->post_count == 1) {
@@ -242,11 +261,8 @@ static enum capture_file_kind kind_of(const struct assay_capture *capture,
     if (file->cause[0] != '\0') {
         return CAPTURE_UNREAD;
     }
-    return file->is_local &&
-                   (fmt_http_is_html(capture->media_type) ||
-                    fmt_http_is(capture->media_type, "multipart/related"))
-               ? CAPTURE_SAVED_PAGE
-               : CAPTURE_ORDINARY;
+    return file->is_local && is_page(capture->media_type) ? CAPTURE_SAVED_PAGE
+                                                          : CAPTURE_ORDINARY;
 }
 
 bool capture_file_is(const struct assay_record *record,

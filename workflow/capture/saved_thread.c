@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "saved_thread.h"
 
+#include "archived_page.h"
 #include "formats/warc/http_exchange.h"
 #include "pdf_text.h"
 #include "protocol/key.h"
@@ -52,6 +53,16 @@ static enum assay_err read_pdf(struct capture_pdf *pdf, struct assay_bytes url,
     return err;
 }
 
+static enum fmt_file_origin origin_of(struct assay_bytes tool)
+{
+    if (tool.len == 0) {
+        return FMT_FILE_LOCAL;
+    }
+    return assay_ascii_find(tool, 0, CAPTURE_FROM_ARCHIVE) < tool.len
+               ? FMT_FILE_OF_BROWSER
+               : FMT_FILE_FETCHED;
+}
+
 static enum assay_err read_files(struct store_ledger *ledger,
                                  const struct assay_capture *capture,
                                  const struct assay_capture *warc,
@@ -60,7 +71,7 @@ static enum assay_err read_files(struct store_ledger *ledger,
 {
     struct fmt_thread_file file = {.media_type = capture->media_type,
                                    .url = capture->url,
-                                   .is_fetched = capture->tool.len > 0,
+                                   .origin = origin_of(capture->tool),
                                    .wants_only_posts = wants_only_posts};
     enum assay_err err =
         store_captures_read(ledger, capture->sha256, &file.bytes);

@@ -7,6 +7,7 @@ import zipfile
 from conformance.reading.small_pdf import pdf
 from driver import check, main, new_desk, same
 from integration.threads.chats import FORMS, QUOTE, SECRET, WHATSAPP, partner_gets, zipped
+from integration.threads.samples import FOLDER
 
 LETTER = f"Dear Bob, my {SECRET} came back.\n{QUOTE}\n"
 PAGE = f"<!doctype html><title>Inbox of heron</title><p>Signed in as heron</p><p>{QUOTE}</p>"
@@ -26,12 +27,17 @@ def last_id(seen, kind):
 def ordinary_files_go_out_in_scripts(folder, _):
     desk = new_desk(folder)
     for name, data in (("letter.txt", LETTER), ("a.docx", zipped("word/document.xml", LETTER)),
-                       ("a.pdf", pdf(QUOTE)), ("scan.pdf", pdf()), ("a.json", '{"cost": 5}')):
+                       ("a.pdf", pdf(QUOTE)), ("scan.pdf", pdf()),
+                       ("b.docx", zipped("word/media/a.emz", gzip.compress(b"drawing"))),
+                       ("a.json", '{"cost": 5}')):
         capture = desk.run("capture", desk.write(name, data))
         same((name, "stays" in desk.said, "account" in desk.said), (name, False, False))
         check(not waits(desk, capture), name)
-    capture = desk.run("capture", desk.write("page.html", PAGE))
-    check("account" in desk.said and not waits(desk, capture), desk.said)
+    for more in ("", "<p>Bridge shut<p>Today, 10:20<p>Storm coming<p>Today, 09:12<p>Imprint",
+                 "<p>Reuters — March 27, 2026 10:20 AM<p>Yes.<p>Updated — March 27, 2026 11:42 AM<p>No.",
+                 "<p>Ann Lee<p>10:11<p>It is safe.<p>Ann Lee<p>10:12<p>It is not."):
+        capture = desk.run("capture", desk.write("page.html", PAGE + more))
+        check("account" in desk.said and not waits(desk, capture), more + desk.said)
     desk.load(captures=[{"key": "page", "file": "page.html"}], claims=[{"text": "It sank."}])
     check("account" in desk.said, desk.said)
 
@@ -104,6 +110,22 @@ def a_person_sees_what_goes_out(folder, _):
     same(partner_gets(desk, SECRET, "heron"), [SECRET, "heron"])
 
 
+def a_web_archive_may_name_an_account(folder, _):
+    desk = new_desk(folder)
+    command = "capture", "--warc", FOLDER / "bluesky.warc"
+    check("account" in desk.on_terminal(*command, typed=b"n\n", code=1), "no warning")
+    desk.run("list", "captures", code=1)
+    check("capture1" in desk.on_terminal(*command, typed=b"y\n"), "not saved")
+    desk.run(*command)
+    check("account" in desk.said, desk.said)
+    answer = b"HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\n\r\n" + FORMS["telegram.txt"]
+    head = ("WARC/1.1\r\nWARC-Type: response\r\nWARC-Record-ID: <urn:uuid:1>\r\n"
+            "WARC-Date: 2026-03-28T10:00:00Z\r\nWARC-Target-URI: https://files.example/chat.txt\r\n"
+            f"Content-Type: application/http;msgtype=response\r\nContent-Length: {len(answer)}\r\n\r\n")
+    desk.run(*CLAIM, desk.run("capture", "--warc", desk.write("a.warc", head.encode() + answer + b"\r\n\r\n")))
+    same(partner_gets(desk, SECRET, QUOTE), [QUOTE])
+
+
 def a_kept_file_stays_when_it_is_saved_again(folder, _):
     desk = new_desk(folder)
     for hold in ("no", "yes"):
@@ -142,4 +164,5 @@ def a_draft_is_asked_about_with_its_check(folder, _):
 
 main([ordinary_files_go_out_in_scripts, unread_files_stay, a_chat_in_another_file_or_a_pipe_stays,
       words_of_several_days_get_no_date, a_kept_file_stays_when_it_is_saved_again,
-      a_person_sees_what_goes_out, a_draft_is_asked_about_with_its_check])
+      a_person_sees_what_goes_out, a_draft_is_asked_about_with_its_check,
+      a_web_archive_may_name_an_account])

@@ -32,6 +32,9 @@ CHATS = (
     "00:12\tAnn Birch\t{}\n08:13\tBob Cedar\t{}\n",
     "Ann Birch\n  9:20 PM\n{}\nBob Cedar\n  9:22 PM\n{}\n",
     "Ann Birch 2026/03/27 21:20\n{}\n\nBob Cedar 2026/03/27 21:22\n{}\n",
+    "Ann Birch 2026/03/27 21:30\n{}\n\nBob Cedar 2026/03/27 21:30\n{}\n",
+    "Ann Birch\n21:15\n{}\nBob Cedar\n21:15\n{}\n",
+    "[00:00] <Ann Birch> {}\n[00:13] <Bob Cedar> {}\n",
     '{{"messages": [{{"sender_name": "Ann Birch", "timestamp_ms": 1774646400000, "content": "{}"}},'
     '{{"sender_name": "Bob Cedar", "timestamp_ms": 1774646520000, "content": "{}"}}]}}',
     '<!doctype html><div class="_a6-g"><h2 class="_a6-h">Ann Birch</h2><div class="_a6-p">{}</div>'
@@ -104,6 +107,10 @@ NAMED = {
     "Teams": lambda turns: "".join(f"{name}   0:{at:02}\n{words}\n\n" for at, (name, words) in enumerate(turns)),
     "Rev": lambda turns: "".join(f"{name} (01:{at:02}):\n{words}\n\n" for at, (name, words) in enumerate(turns)),
     "stamped": lambda turns: "".join(f"[00:00:{at:02}] {name}: {words}\n" for at, (name, words) in enumerate(turns)),
+    "long": lambda turns: "".join(f"[{at * 9:02}:07] {name}: {words}\n" for at, (name, words) in enumerate(turns)),
+    "short": lambda turns: "".join(f"[{at}:00] {name}: {words}\n" for at, (name, words) in enumerate(turns)),
+    "tabs": lambda turns: "".join(f"00:{at:02}:00\t{name}\t{words}\n" for at, (name, words) in enumerate(turns)),
+    "dash": lambda turns: "".join(f"{name} — 00:{at:02}:00\n{words}\n\n" for at, (name, words) in enumerate(turns)),
 }
 
 
@@ -137,6 +144,7 @@ def a_copied_chat_is_private_and_has_its_senders(folder, _):
         thread = read(ledger, form.format(ONE, TWO))
         same((form, thread["is_chat"], turns_in(thread)[1:]), (form, True, list(zip(SPEAKERS, (ONE, TWO)))))
     same(read(ledger, f"XERO — Today at 9:20 PM\n{ONE}\nKAT — Today at 9:21 PM\n{TWO}\n")["is_chat"], True)
+    same(read(ledger, f"Ann (21:20:05): {ONE}\nBob (21:22:10): Hm.\nAnn (21:23:11): No.\n")["is_chat"], True)
     same(read(ledger, f"is ill\n[21:21, 27.3.2026] Ann: {ONE}\n")["is_chat"], True)
     same(read(ledger, CHATS[0].format(ONE, TWO))["posts"][1]["time"], "2026-03-27T21:22:00")
     same(turns_in(read(ledger, CHATS[-2].format("Caf\\u00c3\\u00a9", "Café"))), [(name, "Café") for name in SPEAKERS])

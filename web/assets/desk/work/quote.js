@@ -141,7 +141,7 @@ function attribute(work, claim) {
   const { taken } = work;
   const post = chosenPost(work);
   const before = taken.attributed;
-  const key = post && `${taken.page}/${post.index}`;
+  const key = post && JSON.stringify([taken.page, post.index, post.offered]);
   if (key === before) return;
   taken.attributed = key;
   for (const name of /** @type {const} */ (["speaker", "said"])) {
