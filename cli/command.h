@@ -40,6 +40,7 @@ struct cli_command {
     const char *sub;  /* "add"; NULL where the name is all */
     enum cli_team_use team;
     bool stays_root;       /* Root runs it as root (service_user.h). */
+    bool expects_damage;   /* A failed read doesn't fail it. */
     bool shows_own_plan;   /* It follows --dry-run and --yes by itself. */
     const char *summary;   /* One line, an imperative. */
     const char *arguments; /* "CLAIM RELATION CLAIM"; "" for none. */

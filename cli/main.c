@@ -21,6 +21,7 @@
 #include "service_user.h"
 #include "spool.h"
 #include "store/guard.h"
+#include "store/reads.h"
 #include "system/user.h"
 #include "team_option.h"
 #include "values.h"
@@ -95,6 +96,33 @@ static bool is_desk_alone(int count, char **words)
            !asks_for_help(count - 1, words + 1);
 }
 
+/* The command may have taken a failed read for "no". */
+static enum cli_exit run_watched(struct cli_context *context,
+                                 const struct cli_command *command,
+                                 const struct cli_args *args)
+{
+    struct store_reads reads = {.budget = 0};
+
+    store_reads_use(command->expects_damage ? NULL : &reads);
+    const enum cli_exit code = cli_confirm_run(context, command, args);
+
+    store_reads_use(NULL);
+    if (reads.err == ASSAY_OK || code == CLI_ENVIRONMENT ||
+        code == CLI_INTERRUPTED) {
+        return code;
+    }
+    const enum cli_exit failure =
+        cli_report_err("reading the ledger", reads.err, NULL);
+
+    if (code == CLI_DONE && reads.has_committed) {
+        cli_note("The change was saved, but what was said about it may be "
+                 "incomplete.");
+        return code;
+    }
+    cli_note("Don't rely on what this command has printed or written.");
+    return failure;
+}
+
 static enum cli_exit run_command(struct cli_context *context,
                                  const struct cli_command *command,
                                  struct cli_args *args)
@@ -113,7 +141,7 @@ static enum cli_exit run_command(struct cli_context *context,
         struct cli_spool spool;
 
         cli_spool_begin(&spool, command);
-        code = cli_confirm_run(context, command, args);
+        code = run_watched(context, command, args);
         if (code != CLI_INTERRUPTED && code != CLI_ENVIRONMENT) {
             cli_erasing_finish(context);
         }

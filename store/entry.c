@@ -3,7 +3,10 @@
 
 #include "inputs.h"
 #include "protocol/key.h"
+#include "reads.h"
 #include "rows.h"
+
+#include <errno.h>
 
 #define LSN_SIZE STORE_LSN_SIZE
 
@@ -184,6 +187,9 @@ static int take_cursor(struct store_view *view, enum store_table table,
 {
     int code = 0;
 
+    if (store_reads_count(view) != ASSAY_OK) {
+        return ECANCELED;
+    }
     view = store_view_root(view);
     *cursor_out = view->cursors[table];
     if (*cursor_out == NULL) {
@@ -203,21 +209,40 @@ static void drop_cursor(struct store_view *view, MDB_cursor *cursor)
     }
 }
 
+static enum assay_err note(struct store_view *view, int code)
+{
+    return store_reads_note(view, store_err_from_mdb(code));
+}
+
 enum assay_err store_table_get(struct store_view *view, enum store_table table,
                                MDB_val key, MDB_val *val_out)
 {
     MDB_cursor *cursor = NULL;
 
     if (view->is_batch || view->is_doubted) {
-        return store_err_from_mdb(
-            mdb_get(view->txn, view->ledger->tables[table], &key, val_out));
+        return note(view, mdb_get(view->txn, view->ledger->tables[table], &key,
+                                  val_out));
     }
     int code = take_cursor(view, table, &cursor);
 
     if (code == 0) {
         code = mdb_cursor_get(cursor, &key, val_out, MDB_SET);
     }
-    return store_err_from_mdb(code);
+    return note(view, code);
+}
+
+enum assay_err store_table_seek(struct store_view *view, enum store_table table,
+                                MDB_cursor_op where, MDB_val *key,
+                                MDB_val *val_out)
+{
+    MDB_cursor *cursor = NULL;
+    int code = take_cursor(view, table, &cursor);
+
+    if (code == 0) {
+        code = mdb_cursor_get(cursor, key, val_out, where);
+    }
+    drop_cursor(view, cursor);
+    return note(view, code);
 }
 
 uint32_t store_entry_input(const struct store_entry *entry)
@@ -246,7 +271,7 @@ enum assay_err store_index_seek(struct store_view *view,
         memcpy(entry->value, val.mv_data, value_len);
     }
     drop_cursor(view, cursor);
-    return err;
+    return store_reads_note(view, err);
 }
 
 /* Reads the key's first page, or else the one to which a seek would lead. */
@@ -283,7 +308,7 @@ static enum assay_err read_page(struct store_view *view,
         *page_out =
             (struct store_index_page){val.mv_data, count, true, count == total};
     }
-    return store_err_from_mdb(code);
+    return note(view, code);
 }
 
 /* How many of a page's values are below an entry's. */
@@ -359,7 +384,7 @@ static enum assay_err take_moved(struct store_view *view,
         err = take(entry, &key, &val);
     }
     drop_cursor(view, cursor);
-    return err;
+    return store_reads_note(view, err);
 }
 
 enum assay_err store_index_seek_back(struct store_view *view,
@@ -413,7 +438,7 @@ enum assay_err store_index_has(struct store_view *view,
         code = mdb_cursor_get(cursor, &key, &val, MDB_GET_BOTH);
     }
     drop_cursor(view, cursor);
-    return store_err_from_mdb(code);
+    return note(view, code);
 }
 
 /* Logs and lists grow at their ends, where appending leaves full pages. */

@@ -21,6 +21,8 @@ enum assay_err store_err_from_errno(int code)
     case ENFILE:
     case EAGAIN:
         return ASSAY_E_BUSY;
+    case ECANCELED:
+        return ASSAY_E_STOPPED;
     case ENAMETOOLONG:
         return ASSAY_E_IO;
     default:

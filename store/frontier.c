@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "frontier.h"
 
+#include "reads.h"
 #include "system/array.h"
 
 #define VALUE_MAX                                                              \
@@ -14,19 +15,18 @@ enum assay_err store_frontier_get(struct store_view *view, uint64_t log_lsn,
     MDB_val val;
     struct store_frontier row;
     struct store_frontier_head head;
-    enum assay_err err = store_err_from_mdb(
-        mdb_get(view->txn, view->ledger->tables[STORE_FRONTIER], &key, &val));
+    enum assay_err err = store_table_get(view, STORE_FRONTIER, key, &val);
 
     if (err != ASSAY_OK) {
         return err;
     }
     if (val.mv_size < sizeof(row)) {
-        return ASSAY_E_CORRUPT;
+        return store_reads_note(view, ASSAY_E_CORRUPT);
     }
     memcpy(&row, val.mv_data, sizeof(row));
     if (row.head_count > ASSAY_HEADS_MAX || row.is_root > 1 ||
         val.mv_size != sizeof(row) + row.head_count * sizeof(head)) {
-        return ASSAY_E_CORRUPT;
+        return store_reads_note(view, ASSAY_E_CORRUPT);
     }
     log_out->log_lsn = log_lsn;
     memcpy(log_out->grant.hash, row.grant, sizeof(row.grant));

@@ -143,11 +143,12 @@ struct store_known_id {
 struct store_view {
     struct store_ledger *ledger;
     MDB_txn *txn;
-    uint64_t commits; /* What it shows; also while it rests. */
-    size_t learnt;    /* Records that the rules have read. */
-    bool is_batch;    /* Its transaction is a batch's, which ends it. */
-    bool is_trial;    /* It shows a commit that may never come. */
-    bool is_doubted;  /* Its rows are being checked, and not believed. */
+    uint64_t commits;   /* What it shows; also while it rests. */
+    size_t learnt;      /* Records that the rules have read. */
+    bool is_batch;      /* Its transaction is a batch's, which ends it. */
+    bool is_trial;      /* It shows a commit that may never come. */
+    bool is_doubted;    /* Its rows are being checked, and not believed. */
+    enum assay_err err; /* The first; see reads.h. Only the root has it. */
     struct store_filter mask; /* With one, its transaction is borrowed. */
     struct store_view *base;  /* Which lends it; else NULL. */
     uint64_t as_of_s;

@@ -5,6 +5,7 @@
 #include "inputs.h"
 #include "protocol/kinds/capture.h"
 #include "protocol/kinds/claim.h"
+#include "reads.h"
 #include "rows.h"
 
 /* The list's entry with an LSN; ASSAY_E_NOT_FOUND where the team is not held,
@@ -126,7 +127,7 @@ enum assay_err store_list_next(struct store_view *view,
         err = find_next(view, query->newest_first, &entry);
         if (err == ASSAY_OK) {
             err = store_view_by_lsn(view, store_entry_lsn(&entry), row_out);
-            err = err == ASSAY_E_NOT_FOUND ? ASSAY_E_CORRUPT : err;
+            err = store_reads_note_indexed(view, err);
         }
         if (err == ASSAY_OK && is_meant(query, row_out)) {
             *cursor_lsn = store_entry_lsn(&entry);

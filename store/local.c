@@ -24,8 +24,7 @@ enum assay_err store_local_get(struct store_view *view,
     uint8_t bytes[STORE_KEY_MAX];
     MDB_val mdb_key = make_key(tag, key, bytes);
     MDB_val val;
-    enum assay_err err = store_err_from_mdb(
-        mdb_get(view->txn, view->ledger->tables[STORE_LOCAL], &mdb_key, &val));
+    enum assay_err err = store_table_get(view, STORE_LOCAL, mdb_key, &val);
 
     if (err == ASSAY_OK) {
         *value_out = (struct assay_bytes){val.mv_data, val.mv_size};

@@ -5,6 +5,7 @@
 #include "frontier.h"
 #include "inputs.h"
 #include "protocol/check.h"
+#include "reads.h"
 #include "rows.h"
 #include "system/array.h"
 
@@ -152,7 +153,7 @@ enum assay_err store_log_next_row(struct store_view *view, uint64_t log_lsn,
 
     if (err == ASSAY_OK) {
         err = store_view_by_lsn(view, next.lsn, row_out);
-        err = err == ASSAY_E_NOT_FOUND ? ASSAY_E_CORRUPT : err;
+        err = store_reads_note_indexed(view, err);
     }
     if (err == ASSAY_OK) {
         *cursor = next;

@@ -3,6 +3,7 @@
 
 #include "entry.h"
 #include "inputs.h"
+#include "reads.h"
 #include "rows.h"
 
 /* The LSN of a record that is held now, also beyond the view's last. */
@@ -86,7 +87,7 @@ enum assay_err store_refs_next(struct store_view *view,
 
     if (err == ASSAY_OK) {
         err = store_view_by_lsn(view, lsn, row_out);
-        err = err == ASSAY_E_NOT_FOUND ? ASSAY_E_CORRUPT : err;
+        err = store_reads_note_indexed(view, err);
     }
     if (err == ASSAY_OK) {
         *after_lsn = lsn;
@@ -108,11 +109,11 @@ enum assay_err store_refs_peek(struct store_view *view,
     }
     err = store_row_get(view, *after_lsn, &raw);
     if (err != ASSAY_OK) {
-        return err == ASSAY_E_NOT_FOUND ? ASSAY_E_CORRUPT : err;
+        return store_reads_note_indexed(view, err);
     }
     err = assay_record_parse_known(raw.envelope, ASSAY_BYTES_NONE, &none,
                                    record_out);
-    return err == ASSAY_OK ? ASSAY_OK : ASSAY_E_CORRUPT;
+    return err == ASSAY_OK ? ASSAY_OK : store_reads_note(view, ASSAY_E_CORRUPT);
 }
 
 enum assay_err store_refs_count(struct store_view *view,

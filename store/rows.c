@@ -6,6 +6,7 @@
 #include "entry.h"
 #include "inputs.h"
 #include "protocol/limits.h"
+#include "reads.h"
 
 #define LOG_AT STORE_ROW_ID_SIZE
 #define RECEIVED_AT (STORE_ROW_FLAGS_AT + 1)
@@ -127,24 +128,12 @@ enum assay_err store_row_get(struct store_view *view, uint64_t lsn,
         return ASSAY_E_NOT_FOUND;
     }
     enum assay_err err = store_table_get(view, STORE_RECORDS, key, &val);
-    return err == ASSAY_OK
-               ? store_row_read((struct assay_bytes){val.mv_data, val.mv_size},
-                                row_out)
-               : err;
-}
 
-enum assay_err store_table_seek(struct store_view *view, enum store_table table,
-                                MDB_cursor_op where, MDB_val *key,
-                                MDB_val *val_out)
-{
-    MDB_cursor *cursor = NULL;
-    int code = mdb_cursor_open(view->txn, view->ledger->tables[table], &cursor);
-
-    if (code == 0) {
-        code = mdb_cursor_get(cursor, key, val_out, where);
+    if (err == ASSAY_OK) {
+        err = store_row_read((struct assay_bytes){val.mv_data, val.mv_size},
+                             row_out);
     }
-    mdb_cursor_close(cursor);
-    return store_err_from_mdb(code);
+    return store_reads_note(view, err);
 }
 
 /* Whether the row is the record's: two can be made that share their first

@@ -7,6 +7,7 @@
 #include "inputs.h"
 #include "internal.h"
 #include "protocol/check.h"
+#include "reads.h"
 #include "row_cache.h"
 #include "rows.h"
 #include "view_memo.h"
@@ -88,13 +89,16 @@ static enum assay_err read_row(struct store_view *view, uint64_t lsn,
     if (lsn > view->last_lsn) {
         return ASSAY_E_NOT_FOUND;
     }
-    if (!store_row_cache_get(cache, lsn, id, row_out)) {
-        const enum assay_err err = load_row(view, lsn, id, row_out);
+    enum assay_err err = store_reads_count(view);
 
-        if (err != ASSAY_OK) {
-            return err;
+    if (err == ASSAY_OK && !store_row_cache_get(cache, lsn, id, row_out)) {
+        err = store_reads_note(view, load_row(view, lsn, id, row_out));
+        if (err == ASSAY_OK) {
+            store_row_cache_put(cache, row_out, id == NULL);
         }
-        store_row_cache_put(cache, row_out, id == NULL);
+    }
+    if (err != ASSAY_OK) {
+        return err;
     }
     note_row(view, row_out);
     note_input(row_out);
@@ -130,7 +134,7 @@ static enum assay_err find_row_from(struct store_view *view, uint64_t *lsn,
         memcpy(lsn, key.mv_data, sizeof(*lsn));
         *received_s_out = row.received_s;
     }
-    return err;
+    return store_reads_note(view, err);
 }
 
 enum assay_err store_view_next(struct store_view *view, uint64_t after_lsn,
@@ -242,7 +246,7 @@ void store_view_forget(struct store_ledger *ledger)
 static void rest(struct store_view *view)
 {
     bool is_kept = view->as_of_s == STORE_NOW && !view->is_doubted &&
-                   view->learnt <= STORE_LEARNT_MAX;
+                   view->err == ASSAY_OK && view->learnt <= STORE_LEARNT_MAX;
 
     for (size_t i = 0; is_kept && view != NULL && i < STORE_RESTED_MAX; i++) {
         view = atomic_exchange(&view->ledger->rested[i], view);
@@ -308,7 +312,7 @@ enum assay_err store_view_begin(struct store_ledger *ledger, uint64_t as_of_s,
         free_view(view);
         mdb_txn_abort(txn);
         ASSAY_CHECK(pthread_rwlock_unlock(&ledger->map_lock) == 0);
-        return err;
+        return store_reads_note(NULL, err);
     }
     *view_out = view;
     return ASSAY_OK;
@@ -364,6 +368,11 @@ void store_view_end(struct store_view *view)
     store_view_memo_clear(view, STORE_MEMO_WORDINGS);
     rest(view);
     ASSAY_CHECK(pthread_rwlock_unlock(&ledger->map_lock) == 0);
+}
+
+enum assay_err store_view_err(struct store_view *view)
+{
+    return store_view_root(view)->err;
 }
 
 uint64_t store_view_as_of(const struct store_view *view)

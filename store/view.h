@@ -68,6 +68,11 @@ enum assay_err store_view_mask(struct store_view *base, uint64_t as_of_s,
 /* Ends it; accepts NULL. */
 void store_view_end(struct store_view *view);
 
+/* The first error of any read in this view, or in one that shares its state.
+ * ASSAY_E_NOT_FOUND is none. After an error, discard what was concluded from
+ * the view: a function that returns no code may have taken it for "no". */
+ASSAY_MUST_CHECK enum assay_err store_view_err(struct store_view *view);
+
 /* The time that it was begun for; STORE_NOW for one of all. */
 uint64_t store_view_as_of(const struct store_view *view);
 

@@ -357,6 +357,7 @@ static const struct cli_option options[] = {
 const struct cli_command cli_cmd_check = {
     .name = "check",
     .team = CLI_TEAM_NEEDLESS,
+    .expects_damage = true,
     .summary = "Test the ledger's integrity, or repair it.",
     .arguments = "",
     .options = options,

@@ -360,6 +360,7 @@ static bool try_step(struct step *step)
         search_index_set_cache(step->index, true);
         write_step(step);
     }
+    (void)search_sql_ok(&step->index->sql, store_view_err(step->view));
     search_sql_end(&step->index->sql);
     search_index_set_cache(step->index, false);
     return true;

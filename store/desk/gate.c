@@ -8,10 +8,9 @@
 
 /* RECORDS 12.1: "The body of a record that waits MUST NOT leave the desk of its
  * team." */
-enum assay_err store_gate_shows(struct store_view *view,
-                                const struct store_audience *audience,
-                                const struct assay_record *record,
-                                bool *shows_out)
+static enum assay_err decide(struct store_view *view,
+                             const struct store_audience *audience,
+                             const struct assay_record *record, bool *shows_out)
 {
     const struct assay_log_view *logs = store_view_logs(view);
     const struct assay_authority *author = NULL;
@@ -41,6 +40,23 @@ enum assay_err store_gate_shows(struct store_view *view,
     }
     *shows_out = !waits;
     return ASSAY_OK;
+}
+
+enum assay_err store_gate_shows(struct store_view *view,
+                                const struct store_audience *audience,
+                                const struct assay_record *record,
+                                bool *shows_out)
+{
+    bool shows = false;
+    enum assay_err err = decide(view, audience, record, &shows);
+
+    if (err == ASSAY_OK) {
+        err = store_view_err(view);
+    }
+    if (err == ASSAY_OK) {
+        *shows_out = shows;
+    }
+    return err;
 }
 
 enum assay_err store_gate_row(struct store_view *view,

@@ -2,11 +2,24 @@
 #include "reader_view.h"
 
 #include "../fact_check/wordings.h"
+#include "../reads.h"
 #include "../refs.h"
+#include "protocol/key.h"
 
-static bool gives_body(void *room, const struct store_row *row)
+/* Other reads trust the disk with a body, but readers must not get words that
+ * nobody has signed. */
+static bool gives_body(void *context, const struct store_row *row)
 {
-    return store_visibility_gives_body(room, &row->record);
+    struct store_visibility *room = context;
+    uint8_t hash[ASSAY_HASH_SIZE];
+
+    if (!store_visibility_gives_body(room, &row->record)) {
+        return false;
+    }
+    assay_hash(row->record.body, hash);
+    return memcmp(hash, row->record.payload.body_hash, sizeof(hash)) == 0 ||
+           store_visibility_is_ok(
+               room, store_reads_note(room->view, ASSAY_E_CORRUPT));
 }
 
 static bool shows(void *room, const struct store_row *row)
@@ -89,6 +102,7 @@ enum assay_err store_reader_chain(struct store_visibility *room,
         store_visibility_shows(room, &row.record)) {
         err = store_chain_walk(view, room->ledger, claim, &ours, &chain);
     }
+    (void)store_visibility_is_ok(room, store_view_err(view));
     if (room->err != ASSAY_OK) {
         store_chain_free(chain);
         return room->err;

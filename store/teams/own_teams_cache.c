@@ -81,6 +81,9 @@ static enum assay_err find(struct store_ledger *ledger, struct store_view *view,
     if (err == ASSAY_OK) {
         err = store_counted_at_home(view, &memo->teams, &memo->at_home);
     }
+    if (err == ASSAY_OK) {
+        err = store_view_err(view);
+    }
     (void)store_inputs_into(inputs);
     memo->commits = store_view_commits(view);
     memo->found_s = err == ASSAY_OK && !view->is_trial ? now_s : 0;

@@ -6,6 +6,7 @@
 #include "../erased.h"
 #include "../index.h"
 #include "../local.h"
+#include "../reads.h"
 #include "../rows.h"
 #include "batch_internal.h"
 #include "protocol/check.h"
@@ -113,6 +114,7 @@ static enum assay_err new_batch(struct store_ledger *ledger, uint64_t now_s,
         return ASSAY_E_NOMEM;
     }
     batch->view.ledger = ledger;
+    batch->view.is_batch = true;
     ASSAY_CHECK(pthread_rwlock_rdlock(&ledger->map_lock) == 0);
     err = begin(ledger, now_s, batch, purpose);
     if (err != ASSAY_OK) {
@@ -432,6 +434,9 @@ enum assay_err store_batch_commit(struct store_batch *batch)
         err = store_batch_logs_write(batch);
     }
     if (err == ASSAY_OK) {
+        err = store_reads_err(&batch->view);
+    }
+    if (err == ASSAY_OK) {
         err = store_meta_put(ledger, batch->view.txn, &batch->meta);
     }
     if (err == ASSAY_OK) {
@@ -440,6 +445,7 @@ enum assay_err store_batch_commit(struct store_batch *batch)
     }
     mdb_txn_abort(batch->view.txn);
     if (err == ASSAY_OK) {
+        store_reads_note_commit();
         store_erase_bytes_drop(ledger, batch->drops, batch->drop_count);
     }
     free_batch(batch);

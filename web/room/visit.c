@@ -78,7 +78,9 @@ void web_visit_end(struct web_visit *visit)
 
 enum assay_err web_visit_err(const struct web_visit *visit)
 {
-    return visit->visibility->err;
+    const enum assay_err err = visit->visibility->err;
+
+    return err != ASSAY_OK ? err : store_view_err(visit->view);
 }
 
 const struct assay_id *web_visit_teams(const struct web_visit *visit,

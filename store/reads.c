@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "reads.h"
+
+#include "internal.h"
+
+static _Thread_local struct store_reads *current;
+
+void store_reads_use(struct store_reads *reads)
+{
+    current = reads;
+}
+
+bool store_reads_are_over_budget(const struct store_reads *reads)
+{
+    return reads->budget > 0 && reads->count > reads->budget;
+}
+
+enum assay_err store_reads_count(struct store_view *view)
+{
+    struct store_reads *reads = current;
+
+    if (reads == NULL) {
+        return ASSAY_OK;
+    }
+    reads->count++;
+    if (store_reads_are_over_budget(reads) ||
+        (reads->is_cancelled != NULL && *reads->is_cancelled)) {
+        return store_reads_note(view, ASSAY_E_STOPPED);
+    }
+    return ASSAY_OK;
+}
+
+enum assay_err store_reads_note(struct store_view *view, enum assay_err err)
+{
+    if (assay_allow_not_found(err) == ASSAY_OK ||
+        (view != NULL && view->is_doubted)) {
+        return err;
+    }
+    if (view != NULL && store_view_err(view) == ASSAY_OK) {
+        store_view_root(view)->err = err;
+    }
+    if (current != NULL && current->err == ASSAY_OK) {
+        current->err = err;
+    }
+    return err;
+}
+
+enum assay_err store_reads_note_indexed(struct store_view *view,
+                                        enum assay_err err)
+{
+    return store_reads_note(view,
+                            err == ASSAY_E_NOT_FOUND ? ASSAY_E_CORRUPT : err);
+}
+
+enum assay_err store_reads_err(struct store_view *view)
+{
+    const enum assay_err err = store_view_err(view);
+
+    return err == ASSAY_OK && current != NULL ? current->err : err;
+}
+
+void store_reads_note_commit(void)
+{
+    if (current != NULL) {
+        current->has_committed = true;
+    }
+}

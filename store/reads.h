@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * reads.h - watches what one request or command reads of the ledger. Not
+ * installed.
+ *
+ * Much code asks the ledger a question that has only "yes" and "no" as answers,
+ * and takes a failed read for "no". So every read reports its error twice: to
+ * its view (store_view_err), and to the thread's struct store_reads, which may
+ * span many views. Whoever is about to answer, send or commit asks there first,
+ * and throws the work away after an error. "Not found" is no error.
+ *
+ * The same path ends work that is too long or no longer wanted: every further
+ * read then fails with ASSAY_E_STOPPED.
+ */
+#ifndef ASSAY_STORE_READS_H
+#define ASSAY_STORE_READS_H
+
+#include "view.h"
+
+#include <stdatomic.h>
+
+/* Begins as zeros, with the first two members if they are wanted. */
+struct store_reads {
+    uint64_t budget;                 /* The most reads; 0: any number. */
+    const atomic_bool *is_cancelled; /* Another thread may set it. */
+    uint64_t count;
+    enum assay_err err; /* The first. */
+    bool has_committed; /* Before any error, so that write is sound. */
+};
+
+/* Holds for this thread from now on; NULL: nothing does. */
+void store_reads_use(struct store_reads *reads);
+
+bool store_reads_are_over_budget(const struct store_reads *reads);
+
+/* The rest is for the store's own files. */
+
+/* Counts a read that is about to be made. ASSAY_E_STOPPED. */
+ASSAY_MUST_CHECK enum assay_err store_reads_count(struct store_view *view);
+
+/* Notes how a read has ended, and returns that. A view whose rows are being
+ * checked expects errors, and keeps none. NULL: no view could be begun. */
+enum assay_err store_reads_note(struct store_view *view, enum assay_err err);
+
+/* The same for a record that an index names, which therefore must be there. */
+enum assay_err store_reads_note_indexed(struct store_view *view,
+                                        enum assay_err err);
+
+/* The first error of the view, or else of the thread. */
+ASSAY_MUST_CHECK enum assay_err store_reads_err(struct store_view *view);
+
+void store_reads_note_commit(void);
+
+#endif
