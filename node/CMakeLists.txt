@@ -9,6 +9,8 @@ target_link_libraries(assay_node
   PRIVATE PkgConfig::INIH PkgConfig::MICROHTTPD PkgConfig::OPENSSL
     "${ASSAY_WSLAY}"
   PUBLIC assay_web PkgConfig::UV)
+set_source_files_properties(http/connections.c
+  PROPERTIES COMPILE_DEFINITIONS _GNU_SOURCE)
 
 add_executable(assayd main.c)
 target_compile_definitions(assayd PRIVATE ASSAY_VERSION="${PROJECT_VERSION}")

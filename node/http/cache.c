@@ -117,6 +117,12 @@ static uint64_t life_ms(const struct node_reply *reply)
     return NODE_CACHE_MS;
 }
 
+bool node_cache_takes(const struct node_reply *reply)
+{
+    return reply->tag[0] != '\0' && !reply->response.file.is_open &&
+           !reply->inputs.has_failed && size_of(reply) <= NODE_CACHE_BYTES_MAX;
+}
+
 void node_cache_put(struct node_cache *cache, const struct node_cache_key *key,
                     struct node_reply *reply, uint64_t now_ms)
 {
@@ -124,8 +130,7 @@ void node_cache_put(struct node_cache *cache, const struct node_cache_key *key,
         &cache->slots[key->hash[0] % NODE_CACHE_SLOTS];
     const size_t size = size_of(reply);
 
-    if (reply->tag[0] == '\0' || reply->response.file.is_open ||
-        reply->inputs.has_failed || size > NODE_CACHE_BYTES_MAX) {
+    if (!node_cache_takes(reply)) {
         return;
     }
     evict(cache, slot);

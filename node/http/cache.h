@@ -60,6 +60,9 @@ struct node_reply *node_cache_find(struct node_cache *cache,
                                    const struct node_cache_key *key,
                                    uint64_t now_ms);
 
+/* Whether a reply may be cached. */
+bool node_cache_takes(const struct node_reply *reply);
+
 /* Holds a reply if it may be cached, and evicts others to make room. */
 void node_cache_put(struct node_cache *cache, const struct node_cache_key *key,
                     struct node_reply *reply, uint64_t now_ms);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "connections.h"
 
+#include <poll.h>
 #include <sys/socket.h>
 
 static void cut(struct node_connection *connection)
@@ -51,6 +52,11 @@ void node_connection_enter(struct node_connection *connection,
         connection->body_len = 0;
         connection->is_stream = false;
     }
+}
+
+bool node_connection_has_left(const struct node_connection *connection)
+{
+    return poll(&(struct pollfd){connection->fd, POLLRDHUP, 0}, 1, 0) > 0;
 }
 
 void node_connections_add(struct node_connections *all,

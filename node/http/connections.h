@@ -39,6 +39,9 @@ struct node_connections {
 void node_connection_enter(struct node_connection *connection,
                            enum node_connection_state state, uint64_t now_ms);
 
+/* Whether the client has closed its side, or the connection is broken. */
+bool node_connection_has_left(const struct node_connection *connection);
+
 /* Adds a connection, and cuts one if a limit is passed. Cutting shuts the
  * socket down; its owner then sees the end, and removes the connection. */
 void node_connections_add(struct node_connections *all,

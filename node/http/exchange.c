@@ -3,6 +3,7 @@
 
 #include "../process/clock.h"
 #include "hosts.h"
+#include "lanes.h"
 #include "peer_door.h"
 #include "web/problem.h"
 #include "web/site/answer.h"
@@ -17,26 +18,6 @@
 
 /* The same for the replies to one client, which must not use it all up. */
 #define CLIENT_IN_FLIGHT_MAX (IN_FLIGHT_MAX / 8)
-
-#define SILENCE_MS 10000
-
-/* A browser doesn't ask for a picture twice, so drawings wait so many times as
- * long as other requests. */
-#define DRAWING_PATIENCE 4
-
-/* Readers' texts that may wait; each holds a connection and its body. */
-#define TEXTS_QUEUED_MAX 16
-
-/* How long a lane waits for files from the bucket. After that a page does
- * without them, and a file is refused for now. */
-#define PAGE_WAIT_MS 2000
-#define FILE_WAIT_MS 20000
-static const uint64_t waits_ms[NODE_LANE_COUNT] = {
-    [NODE_LANE_SEARCH] = PAGE_WAIT_MS / 4,
-    [NODE_LANE_TEXTS] = PAGE_WAIT_MS / 4,
-    [NODE_LANE_DESK] = FILE_WAIT_MS / 4,
-    [NODE_LANE_FILES] = PAGE_WAIT_MS,
-    [NODE_LANE_DRAWING] = FILE_WAIT_MS / 4};
 
 static bool has_room(size_t in_flight, size_t len)
 {
@@ -245,15 +226,6 @@ static void make_key(struct node_exchange *exchange)
     exchange->has_key = true;
 }
 
-static bool is_cached(struct node_exchange *exchange)
-{
-    if (exchange->has_key) {
-        exchange->reply = node_cache_find(&exchange->all->cache, &exchange->key,
-                                          node_clock_ms());
-    }
-    return exchange->reply != NULL;
-}
-
 static bool let_peer_in(struct node_exchange *exchange)
 {
     const struct node_refusal refusal = node_peer_door_open(exchange);
@@ -268,25 +240,6 @@ static bool let_peer_in(struct node_exchange *exchange)
     return true;
 }
 
-static enum node_lane lane_of(const struct node_exchange *exchange)
-{
-    if (web_is_pasted_text(&exchange->request.web)) {
-        return NODE_LANE_TEXTS;
-    }
-    if (!exchange->has_key) {
-        return NODE_LANE_DESK;
-    }
-    return web_is_search(&exchange->request.web) ? NODE_LANE_SEARCH
-                                                 : NODE_LANE_READERS;
-}
-
-static void queue(struct node_exchange *exchange, enum node_lane lane)
-{
-    exchange->lane = lane;
-    exchange->patience = (struct store_patience){.wait_ms = waits_ms[lane]};
-    node_workers_queue(&exchange->all->lanes[lane], &exchange->job);
-}
-
 static bool take_end(struct node_exchange *exchange)
 {
     const struct web_request *web = &exchange->request.web;
@@ -298,9 +251,7 @@ static bool take_end(struct node_exchange *exchange)
     if (refusal.status != 0) {
         return refuse(exchange, refusal);
     }
-    if (web_is_pasted_text(web) &&
-        node_workers_count_queued(&exchange->all->lanes[NODE_LANE_TEXTS]) >=
-            TEXTS_QUEUED_MAX) {
+    if (!node_lanes_have_room(exchange)) {
         return refuse(exchange, node_refusal_busy());
     }
     if (node_peer_door_is_asked(&exchange->request)) {
@@ -313,92 +264,15 @@ static bool take_end(struct node_exchange *exchange)
     if (is_reader) {
         make_key(exchange);
     }
-    if (is_cached(exchange)) {
+    if (node_lanes_find_cached(exchange)) {
         return send_reply(exchange);
     }
     exchange->step = NODE_AT_WORK;
-    exchange->job.context = exchange;
-    exchange->job.topic = 0;
     node_connection_enter(&exchange->connection, NODE_CONNECTION_WORKING,
                           node_clock_ms());
     MHD_suspend_connection(exchange->handle);
-    queue(exchange, lane_of(exchange));
+    node_lanes_add(exchange);
     return true;
-}
-
-static void log_failure(const struct node_exchange *exchange)
-{
-    struct node_exchanges *all = exchange->all;
-    struct node_log_line line;
-
-    if (node_clock_ms() < all->silent_until_ms) {
-        return;
-    }
-    all->silent_until_ms = node_clock_ms() + SILENCE_MS;
-    node_log_begin(&line, &all->site.log, NODE_LOG_WARN, "http-failed");
-    node_log_text(&line, "path", exchange->request.web.path);
-    node_log_bytes(&line, "answer",
-                   assay_buffer_bytes(&exchange->reply->response.body));
-    node_log_end(&line);
-}
-
-/* Half of the connections stay free for pages. */
-static void queue_drawing(struct node_exchange *exchange)
-{
-    struct node_workers *lane = &exchange->all->lanes[NODE_LANE_DRAWING];
-
-    if (node_workers_count_queued(lane) >=
-        exchange->all->site.config->connections_max / 2) {
-        MHD_resume_connection(exchange->handle);
-        return;
-    }
-    exchange->job.topic = exchange->put_off;
-    queue(exchange, NODE_LANE_DRAWING);
-}
-
-/* Only with a free worker, so that a slow bucket makes no queue. */
-static bool wait_for_file(struct node_exchange *exchange)
-{
-    if (!exchange->patience.is_coming || exchange->lane != NODE_LANE_READERS ||
-        exchange->reply == NULL ||
-        !node_workers_have_room(&exchange->all->lanes[NODE_LANE_FILES])) {
-        return false;
-    }
-    const bool is_needed = exchange->reply->response.status != 200;
-
-    node_reply_release(exchange->reply);
-    exchange->reply = NULL;
-    queue(exchange, NODE_LANE_FILES);
-    if (is_needed) {
-        exchange->patience.wait_ms = FILE_WAIT_MS;
-    }
-    return true;
-}
-
-static void finish(struct node_exchange *exchange)
-{
-    if (exchange->put_off != 0) {
-        queue_drawing(exchange);
-        return;
-    }
-    if (wait_for_file(exchange)) {
-        return;
-    }
-    if (exchange->reply != NULL && exchange->reply->response.status == 500) {
-        log_failure(exchange);
-    }
-    if (exchange->reply != NULL && exchange->has_key) {
-        node_cache_put(&exchange->all->cache, &exchange->key, exchange->reply,
-                       node_clock_ms());
-    }
-    MHD_resume_connection(exchange->handle);
-}
-
-static bool is_overdue(const struct node_exchange *exchange)
-{
-    return node_clock_ms() - exchange->connection.since_ms >
-           exchange->all->site.config->request_s * 1000 *
-               (exchange->job.topic != 0 ? DRAWING_PATIENCE : 1);
 }
 
 bool node_exchange_step(struct node_exchange *exchange, const char *method,
@@ -416,72 +290,6 @@ bool node_exchange_step(struct node_exchange *exchange, const char *method,
         break;
     }
     return false;
-}
-
-void node_exchange_work(void *context)
-{
-    struct node_exchange *exchange = context;
-    const struct node_site *site = &exchange->all->site;
-    const struct node_request *request = &exchange->request;
-    struct web_room room = *site->room;
-    struct web_response response = {0};
-    struct store_inputs inputs = {0};
-    char url[NODE_ENDPOINT_TEXT_MAX + sizeof("http:///")];
-
-    if (room.url == NULL) {
-        (void)snprintf(url, sizeof(url), "http://%.*s/", (int)request->host.len,
-                       (const char *)request->host.data);
-        room.url = url;
-    }
-    exchange->put_off = 0;
-    if (exchange->has_key && exchange->job.topic == 0) {
-        room.put_off = &exchange->put_off;
-    }
-    store_ledger_yield(room.ledger);
-    (void)store_inputs_into(exchange->has_key ? &inputs : NULL);
-    (void)store_patience_use(&exchange->patience);
-    site->answer(site->context, &room, &request->web, &response);
-    (void)store_patience_use(NULL);
-    store_inputs_end(&inputs);
-    response.is_partial |= exchange->patience.has_missed;
-    if (exchange->patience.has_missed && response.status >= 400) {
-        web_response_clear(&response);
-        response = (struct web_response){0};
-        web_problem(&response, 503,
-                    "A saved file can't be read just now. Try again later.");
-    }
-    if (exchange->put_off != 0) {
-        assay_buffer_clear(&inputs.list);
-        web_response_clear(&response);
-        return;
-    }
-    if (!exchange->has_key && response.status == 200) {
-        response.exposure = WEB_PRIVATE;
-    }
-    exchange->reply =
-        node_reply_new(&response, exchange->all->compressors, exchange->coding);
-    node_reply_take_inputs(exchange->reply, &inputs.list);
-}
-
-void node_exchanges_dispatch(struct node_exchanges *all, bool is_stopped)
-{
-    for (size_t i = 0; i < NODE_LANE_COUNT; i++) {
-        struct node_job *job = NULL;
-
-        while ((job = node_workers_collect(&all->lanes[i])) != NULL) {
-            finish(job->context);
-        }
-        while ((job = node_workers_next(&all->lanes[i])) != NULL) {
-            struct node_exchange *exchange = job->context;
-
-            /* Without a reply, the client hears that the server is busy. */
-            if (is_cached(exchange) || is_stopped || is_overdue(exchange)) {
-                MHD_resume_connection(exchange->handle);
-            } else {
-                node_workers_run(&all->lanes[i], job);
-            }
-        }
-    }
 }
 
 void node_exchange_reset(struct node_exchange *exchange)

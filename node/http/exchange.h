@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * exchange.h - the steps of one request on a connection. For front.c.
+ * exchange.h - the steps of one request on a connection. Not for other folders.
  */
 #ifndef ASSAY_NODE_HTTP_EXCHANGE_H
 #define ASSAY_NODE_HTTP_EXCHANGE_H
@@ -11,16 +11,18 @@
 #include "front.h"
 #include "request.h"
 #include "store/captures/remote.h"
+#include "store/reads.h"
 #include "workers.h"
 
-/* Searches and the desk's requests can take long, so readers have workers of
- * their own. A reader's request moves on if it must wait for a file from the
- * bucket, or if a picture must be drawn. */
+/* lanes.h says what each is for. */
 enum node_lane {
-    NODE_LANE_READERS,
-    NODE_LANE_SEARCH,
-    NODE_LANE_TEXTS, /* Readers' long texts, which would hold up searches. */
+    NODE_LANE_BUILT_IN,
     NODE_LANE_DESK,
+    NODE_LANE_FORMS,
+    NODE_LANE_SEARCH,
+    NODE_LANE_TEXTS,
+    NODE_LANE_READERS,
+    NODE_LANE_COSTLY,
     NODE_LANE_FILES,
     NODE_LANE_DRAWING,
     NODE_LANE_COUNT
@@ -31,6 +33,7 @@ struct node_exchanges {
     struct node_site site;
     struct node_compressors *compressors;
     struct node_workers lanes[NODE_LANE_COUNT];
+    TAILQ_HEAD(, node_exchange) at_work; /* Those that have a job. */
     struct node_cache cache;
     struct node_clients clients;
     struct node_connections *connections;
@@ -63,6 +66,11 @@ struct node_exchange {
     struct node_cache_key key;
     struct node_job job;
     enum node_lane lane;
+    TAILQ_ENTRY(node_exchange) link;  /* In at_work. */
+    struct node_exchange *next_equal; /* Which waits for this one's reply. */
+    atomic_bool is_cancelled;
+    struct store_reads reads;
+    bool may_draw;
     struct store_patience patience; /* For files from the bucket. */
     uint64_t put_off;               /* As in struct web_room. */
     struct node_reply *reply;
@@ -72,13 +80,6 @@ struct node_exchange {
  * body, and after the work. False: close the connection. */
 bool node_exchange_step(struct node_exchange *exchange, const char *method,
                         struct assay_bytes piece);
-
-/* A node_work_fn that makes the reply of an exchange. */
-void node_exchange_work(void *context);
-
-/* Collects replies from the workers and gives them new jobs. If they have been
- * stopped, the jobs that are left are refused. */
-void node_exchanges_dispatch(struct node_exchanges *all, bool is_stopped);
 
 /* Frees what the last request held. */
 void node_exchange_reset(struct node_exchange *exchange);

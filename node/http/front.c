@@ -3,7 +3,7 @@
 
 #include "../net/net.h"
 #include "../process/clock.h"
-#include "exchange.h"
+#include "lanes.h"
 
 #include <fcntl.h>
 #include <microhttpd.h>
@@ -19,20 +19,6 @@
 /* The library takes three rounds from a reply to the next request. If it still
  * has work then, new connections and timers get their turn first. */
 #define ROUNDS_MAX 3
-
-/* They mostly wait: for other servers, and for their turn to write. */
-#define DESK_WORKERS 8
-
-/* As many as may draw at a time (formats/image/picture.h). */
-#define DRAWING_WORKERS 2
-#define FILE_WORKERS 8
-
-/* Searches can fill all cores, so they get a lower priority than pages. */
-#define SEARCH_NICENESS 8
-
-/* Readers' long texts get one core, and only when nothing else needs it. */
-#define TEXT_WORKERS 1
-#define TEXT_NICENESS 15
 
 struct node_front {
     struct MHD_Daemon *daemon;
@@ -174,25 +160,11 @@ struct node_front *node_front_new(const struct node_site *site,
     all->clients.config = site->config;
     node_random(all->clients.secret, sizeof(all->clients.secret));
     node_random(all->cache.secret, sizeof(all->cache.secret));
-    all->lanes[NODE_LANE_SEARCH].niceness = SEARCH_NICENESS;
-    all->lanes[NODE_LANE_TEXTS].niceness = TEXT_NICENESS;
+    TAILQ_INIT(&all->at_work);
     all->compressors = node_compressors_new();
     front->daemon = start_daemon(front, site->config);
     if (all->compressors == NULL || front->daemon == NULL ||
-        node_workers_start(&all->lanes[NODE_LANE_READERS],
-                           uv_available_parallelism() + 2, node_exchange_work,
-                           wake) != ASSAY_OK ||
-        node_workers_start(&all->lanes[NODE_LANE_SEARCH],
-                           uv_available_parallelism() + 1, node_exchange_work,
-                           wake) != ASSAY_OK ||
-        node_workers_start(&all->lanes[NODE_LANE_TEXTS], TEXT_WORKERS,
-                           node_exchange_work, wake) != ASSAY_OK ||
-        node_workers_start(&all->lanes[NODE_LANE_FILES], FILE_WORKERS,
-                           node_exchange_work, wake) != ASSAY_OK ||
-        node_workers_start(&all->lanes[NODE_LANE_DRAWING], DRAWING_WORKERS,
-                           node_exchange_work, wake) != ASSAY_OK ||
-        node_workers_start(&all->lanes[NODE_LANE_DESK], DESK_WORKERS,
-                           node_exchange_work, wake) != ASSAY_OK) {
+        node_lanes_start(all, wake) != ASSAY_OK) {
         node_front_free(front);
         return NULL;
     }
@@ -228,10 +200,10 @@ void node_front_run(struct node_front *front)
 {
     MHD_UNSIGNED_LONG_LONG wait_ms = 0;
 
-    node_exchanges_dispatch(&front->exchanges, false);
+    node_lanes_dispatch(&front->exchanges, false);
     for (int round = 0; round < ROUNDS_MAX; round++) {
         (void)MHD_run(front->daemon);
-        node_exchanges_dispatch(&front->exchanges, false);
+        node_lanes_dispatch(&front->exchanges, false);
         if (MHD_get_timeout(front->daemon, &wait_ms) != MHD_YES ||
             wait_ms > 0) {
             return;
@@ -244,6 +216,7 @@ void node_front_sweep(struct node_front *front)
 {
     node_connections_sweep(&front->connections, node_clock_ms());
     node_cache_sweep(&front->exchanges.cache, node_clock_ms());
+    node_lanes_sweep(&front->exchanges, node_clock_ms());
     node_front_run(front);
 }
 
@@ -252,15 +225,13 @@ void node_front_free(struct node_front *front)
     if (front == NULL) {
         return;
     }
-    for (size_t i = 0; i < NODE_LANE_COUNT; i++) {
-        node_workers_stop(&front->exchanges.lanes[i]);
-    }
+    node_lanes_stop(&front->exchanges);
     if (front->daemon != NULL) {
         /* A few rounds send the last replies. The library must not be stopped
          * while a connection waits for a worker. */
         for (int round = 0; round < 4; round++) {
             (void)MHD_run(front->daemon);
-            node_exchanges_dispatch(&front->exchanges, true);
+            node_lanes_dispatch(&front->exchanges, true);
         }
         MHD_stop_daemon(front->daemon);
     }

@@ -7,7 +7,7 @@
 #include <stdatomic.h>
 #include <stdlib.h>
 
-#define SWEEP_MS 1000
+#define SWEEP_MS 250
 
 struct node_server {
     uv_loop_t loop;

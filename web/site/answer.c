@@ -234,6 +234,11 @@ void web_answer(const struct web_room *room, const struct web_request *request,
     }
 }
 
+bool web_is_built_in(const struct web_request *request)
+{
+    return is_below(request, ASSETS) || strcmp(request->path, "/desk/") == 0;
+}
+
 bool web_is_search(const struct web_request *request)
 {
     const char *name = strrchr(request->path, '/');

@@ -16,6 +16,9 @@ void web_answer(const struct web_room *room, const struct web_request *request,
 /* The server's one thread for all connections calls the following, so they must
  * be quick. */
 
+/* Whether it asks for one of the program's own files. */
+bool web_is_built_in(const struct web_request *request);
+
 /* Whether a request searches, which takes longer than a page. */
 bool web_is_search(const struct web_request *request);
 
