@@ -12,10 +12,12 @@
 #include <stdatomic.h>
 #include <sys/types.h>
 
-/* Exit codes as a shell has them. Signal N gives SYSTEM_EXIT_SIGNAL + N. */
+/* Exit codes as a shell has them. */
 #define SYSTEM_EXIT_CANNOT_RUN 126
 #define SYSTEM_EXIT_NOT_FOUND 127
-#define SYSTEM_EXIT_SIGNAL 128
+
+/* Signal N gives this + N, above all codes that a program can exit with. */
+#define SYSTEM_EXIT_SIGNAL 256
 
 #define SYSTEM_PROCESS_FDS_MAX 5
 

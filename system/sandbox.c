@@ -500,7 +500,7 @@ enum assay_err system_sandbox_run_job(const struct system_sandbox_job *job)
     const struct system_process process = {
         .argv = job->argv,
         .path = task.program,
-        .fds = {job->input, ends[1], -1, job->output},
+        .fds = {job->input, ends[1], ends[1], job->output},
         .fd_count = JOB_OUTPUT_FD + 1,
         .orphan_signal = SIGKILL,
         .in_child = confine_program,

@@ -97,6 +97,13 @@ static void a_function_can_only_write_its_output(void **state)
     system_output_clear(&result);
 }
 
+static void a_high_exit_code_is_not_taken_for_a_signal(void **state)
+{
+    (void)state;
+    expect("import os; os._exit(234)", 100, ASSAY_E_MALFORMED, NULL);
+    expect("import os; os._exit(128 + 15)", 100, ASSAY_E_MALFORMED, NULL);
+}
+
 static void an_interrupt_is_not_taken_for_a_limit(void **state)
 {
     (void)state;
@@ -120,6 +127,7 @@ int main(void)
         cmocka_unit_test(a_program_cannot_reach_a_key),
         cmocka_unit_test(a_program_inherits_no_file_and_no_variable),
         cmocka_unit_test(a_function_can_only_write_its_output),
+        cmocka_unit_test(a_high_exit_code_is_not_taken_for_a_signal),
         cmocka_unit_test(an_interrupt_is_not_taken_for_a_limit),
         cmocka_unit_test(time_memory_and_output_are_limited),
     };
