@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "node.h"
 
+#include "confine.h"
 #include "jobs/table.h"
 #include "jobs/uploader.h"
 #include "operator/metrics.h"
@@ -17,6 +18,7 @@
 #include "store/where.h"
 #include "sync_once.h"
 #include "system/files.h"
+#include "system/launcher.h"
 #include "system/proxy.h"
 #include "workflow/bucket/fetcher.h"
 
@@ -598,9 +600,27 @@ void node_stop(struct node *node)
     }
 }
 
+static void log_confinement(const struct node *node,
+                            const struct system_confinement *confinement)
+{
+    if (node->options->task == NODE_SYNC_ONCE) {
+        return;
+    }
+    if (confinement->why_not_files != NULL) {
+        node_log_event(&node->log, NODE_LOG_WARN, "files-not-confined",
+                       "reason", confinement->why_not_files);
+    }
+    if (confinement->why_not_calls != NULL) {
+        node_log_event(&node->log, NODE_LOG_WARN, "calls-not-confined",
+                       "reason", confinement->why_not_calls);
+    }
+}
+
 /* Runs one node until it ends or pauses. */
 static enum node_exit run(const struct node_options *options,
-                          struct node_config *config, struct node_pause *pause)
+                          struct node_config *config,
+                          const struct system_confinement *confinement,
+                          struct node_pause *pause)
 {
     struct node *node = calloc(1, sizeof(*node));
 
@@ -621,6 +641,7 @@ static enum node_exit run(const struct node_options *options,
                           .is_journal = node_log_is_journal(STDERR_FILENO),
                           .now_ms = node_clock_wall_ms};
     node_files_fit(&node->config, &node->log);
+    log_confinement(node, confinement);
     enum node_exit code = start(node);
 
     if (code != NODE_EXIT_DONE) {
@@ -649,6 +670,7 @@ enum node_exit node_run(const struct node_options *options,
                         struct node_config *config)
 {
     struct node_pause pause = {.is_asked = false};
+    struct system_confinement confinement;
     enum node_exit code;
 
     /* The programs that fetch for the desk inherit it. No thread runs yet. */
@@ -657,8 +679,13 @@ enum node_exit node_run(const struct node_options *options,
         node_say(options, "proxy", assay_err_phrase(ASSAY_E_NOMEM));
         return NODE_EXIT_ENVIRONMENT;
     }
+    if (node_confine(options, config, &confinement) != ASSAY_OK) {
+        node_say(options, "the launcher", assay_err_phrase(ASSAY_E_NOMEM));
+        return NODE_EXIT_ENVIRONMENT;
+    }
     do {
-        code = run(options, config, &pause);
+        code = run(options, config, &confinement, &pause);
     } while (code == NODE_EXIT_DONE && pause.is_asked);
+    system_launcher_stop();
     return code;
 }

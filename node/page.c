@@ -11,6 +11,8 @@ static const struct {
     {"http-listening, http-failed, http-stopped",
      "The reading room is served at an address, could not answer a request, or "
      "did not open again after a reload."},
+    {"files-not-confined, calls-not-confined",
+     "The system doesn't let the node give up other files, or system calls."},
     {"desk-in-subfolder", "The room's address is in a subfolder of a site, so "
                           "other pages of that site can use members' keys."},
     {"index-failed", "The search index could not be updated."},

@@ -2,16 +2,10 @@
 #include "ready.h"
 
 #include "net/net.h"
+#include "system/launcher.h"
 
-#include <errno.h>
+#include <stdlib.h>
 #include <unistd.h>
-
-#define ASIDE ".new"
-
-static enum assay_err err_of_errno(void)
-{
-    return node_net_err(uv_translate_sys_error(errno));
-}
 
 static void put_endpoints(FILE *file, const char *word,
                           const struct node_listeners *listeners)
@@ -27,17 +21,12 @@ static void put_endpoints(FILE *file, const char *word,
 enum assay_err node_ready_write(const char *path,
                                 const struct node_ready *ready)
 {
-    char aside[NODE_PATH_MAX];
-    enum assay_err err = ASSAY_OK;
-    FILE *file = NULL;
-    int len = snprintf(aside, sizeof(aside), "%s%s", path, ASIDE);
+    char *text = NULL;
+    size_t len = 0;
+    FILE *file = open_memstream(&text, &len);
 
-    if (len < 0 || (size_t)len >= sizeof(aside)) {
-        return ASSAY_E_LIMIT;
-    }
-    file = fopen(aside, "w");
     if (file == NULL) {
-        return err_of_errno();
+        return ASSAY_E_NOMEM;
     }
     if (ready->node != NULL) {
         (void)fprintf(file, "node=%s\n", ready->node);
@@ -49,17 +38,11 @@ enum assay_err node_ready_write(const char *path,
         (void)fprintf(file, "control=%s\n", ready->control);
     }
     (void)fprintf(file, "pid=%ld\n", (long)getpid());
-    if (ferror(file) != 0) {
-        err = ASSAY_E_IO;
-    }
-    if (fclose(file) != 0 && err == ASSAY_OK) {
-        err = err_of_errno();
-    }
-    if (err == ASSAY_OK && rename(aside, path) != 0) {
-        err = err_of_errno();
-    }
-    if (err != ASSAY_OK) {
-        (void)unlink(aside);
-    }
+    const bool is_whole = ferror(file) == 0;
+    const enum assay_err err = fclose(file) == 0 && is_whole && text != NULL
+                                   ? system_launcher_write(path, text)
+                                   : ASSAY_E_NOMEM;
+
+    free(text);
     return err;
 }

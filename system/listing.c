@@ -5,16 +5,23 @@
 
 struct system_listing system_listing_open(int parent, const char *name)
 {
-    struct system_listing listing = {.folder = -1};
+    int folder = -1;
+    const enum assay_err err =
+        system_files_folder(parent, name, false, &folder);
 
-    listing.err = system_files_folder(parent, name, false, &listing.folder);
-    if (listing.err != ASSAY_OK) {
-        return listing;
-    }
-    listing.stream = fdopendir(listing.folder);
+    return err == ASSAY_OK ? system_listing_take(folder)
+                           : (struct system_listing){.folder = -1, .err = err};
+}
+
+struct system_listing system_listing_take(int folder)
+{
+    struct system_listing listing = {.folder = folder,
+                                     .stream = fdopendir(folder)};
+
     if (listing.stream == NULL) {
-        system_files_close(listing.folder);
-        return (struct system_listing){.folder = -1, .err = ASSAY_E_NOMEM};
+        listing = (struct system_listing){.folder = -1,
+                                          .err = system_files_err(errno)};
+        system_files_close(folder);
     }
     return listing;
 }

@@ -30,6 +30,9 @@ struct system_listing {
  * those of system_files_folder. A listing that failed to open owns nothing. */
 struct system_listing system_listing_open(int parent, const char *name);
 
+/* The same for an open folder, which it takes. */
+struct system_listing system_listing_take(int folder);
+
 /* Moves to the next name. False at the end, and after an error. */
 bool system_listing_next(struct system_listing *listing);
 

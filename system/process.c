@@ -6,6 +6,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
+#include <sched.h>
 #include <signal.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
@@ -18,6 +19,8 @@
 
 /* For a child to clean up. A container has ten seconds to stop. */
 #define GRACE_MS 5000
+
+static system_start_fn delegate;
 
 /* All are copied first, since one may have the number that another gets. */
 static bool set_descriptors(const int *fds, int count)
@@ -110,9 +113,22 @@ static int wait_within(pid_t pid, struct system_limits limits)
     return system_process_stop(pid, SIGKILL);
 }
 
+static pid_t fork_sibling(void)
+{
+    return (pid_t)syscall(SYS_clone, CLONE_PARENT | SIGCHLD, 0, 0, 0, 0);
+}
+
+void system_process_delegate(system_start_fn start)
+{
+    delegate = start;
+}
+
 pid_t system_process_start(const struct system_process *process)
 {
-    const pid_t pid = fork();
+    if (delegate != NULL && process->kind != SYSTEM_CHILD_OTHER) {
+        return delegate(process);
+    }
+    const pid_t pid = process->is_sibling ? fork_sibling() : fork();
 
     if (pid == 0) {
         _exit(run_child(process));

@@ -21,7 +21,21 @@
 
 #define SYSTEM_PROCESS_FDS_MAX 5
 
+/* What a child is. A launcher (launcher.h) goes by this alone, and ignores the
+ * path and in_child. */
+enum system_child {
+    SYSTEM_CHILD_OTHER, /* It is never given to a launcher. */
+    SYSTEM_CHILD_ASSAY,
+    SYSTEM_CHILD_SELF, /* This program, under the name of one of its helpers. */
+    /* The rest is for sandbox.c. */
+    SYSTEM_CHILD_SANDBOXED_SELF,
+    SYSTEM_CHILD_SANDBOXED,
+    SYSTEM_CHILD_SANDBOXED_ON_FILE,
+    SYSTEM_CHILD_SANDBOXED_JOB
+};
+
 struct system_process {
+    enum system_child kind;
     const char *const *argv; /* Ends with NULL. NULL: only in_child runs. */
     const char *path;        /* NULL: argv[0], which is looked up in $PATH. */
     /* These become the descriptors 0, 1, 2 and so on, with -1 for /dev/null,
@@ -33,7 +47,15 @@ struct system_process {
     /* Runs before the program; any result but 0 is the exit code. Optional. */
     int (*in_child)(void *context);
     void *context;
+    uint64_t output_max; /* Of a sandboxed job. */
+    bool is_sibling; /* It becomes a child of our parent. Needs one thread. */
 };
+
+typedef pid_t (*system_start_fn)(const struct system_process *process);
+
+/* From now on, start makes all children but those of SYSTEM_CHILD_OTHER. Call
+ * it before there are threads. */
+void system_process_delegate(system_start_fn start);
 
 /* Returns -1, with errno, if the system has no process to give. */
 pid_t system_process_start(const struct system_process *process);

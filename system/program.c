@@ -46,7 +46,7 @@ const char *system_program_beside(const char *name, char path[PATH_MAX])
 {
     char own[PATH_MAX] = "";
 
-    (void)!readlink("/proc/self/exe", own, sizeof(own) - 1);
+    (void)!readlink(SYSTEM_PROGRAM_SELF, own, sizeof(own) - 1);
     const char *slash = strrchr(own, '/');
     return slash != NULL && is_program(own, (size_t)(slash - own), name, path)
                ? path

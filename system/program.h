@@ -8,6 +8,9 @@
 #include <limits.h>
 #include <stdbool.h>
 
+/* This path leads to the running program even after an upgrade. */
+#define SYSTEM_PROGRAM_SELF "/proc/self/exe"
+
 /* Finds a program as a shell does. The path is absolute, but links stay: a
  * program may go by the name under which it is started. */
 bool system_program_find(const char *name, char path_out[PATH_MAX]);

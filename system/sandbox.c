@@ -39,9 +39,11 @@ struct task {
     const char *file; /* That the program may read, too; or NULL. */
     bool (*work)(void *context);
     void *context;
-    const struct system_sandbox_job *job; /* Or NULL. */
+    bool is_job;
+    uint64_t output_max; /* Of a job. */
     bool has_threads;
     bool is_server;
+    bool may_truncate;
     struct sock_filter filter[FILTER_MAX];
     size_t filter_count;
 };
@@ -215,7 +217,7 @@ static enum assay_err make_filter(struct task *task, const char *const *names,
                       : lib.seccomp_rule_add(filter, actions[allows], call,
                                              condition_count, to_others) == 0;
     }
-    if (is_made && !allows) {
+    if (is_made && !allows && !task->may_truncate) {
         is_made =
             deny_truncating(&lib, filter, "open", 1) &&
             deny_truncating(&lib, filter, "openat", 2) &&
@@ -316,9 +318,9 @@ static void set_limits(const struct task *task, rlim_t mapped)
     rlim_t memory = mapped + SYSTEM_SANDBOX_MEMORY_MAX;
     rlim_t output = SYSTEM_SANDBOX_OUTPUT_MAX;
 
-    if (task->job != NULL) {
+    if (task->is_job) {
         memory = JOB_MEMORY_MAX;
-        output = task->job->output_max;
+        output = task->output_max;
         (void)setpriority(PRIO_PROCESS, 0, JOB_NICENESS);
     }
     (void)signal(SIGXFSZ, SIG_DFL);
@@ -342,7 +344,7 @@ static int confine_program(void *context)
         {LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_WRITE_FILE,
          JOB_OUTPUT_FD}};
     const struct landlock_path_beneath_attr *exception =
-        task->job != NULL ? output : NULL;
+        task->is_job ? output : NULL;
 
     if ((task->file != NULL && !reopen_input(task->file)) || clearenv() != 0 ||
         !filter_calls(task) ||
@@ -405,25 +407,63 @@ static enum assay_err err_of(int exit_code)
     }
 }
 
-static enum assay_err run(struct task *task, const char *const *argv, int input,
-                          unsigned time_max_s, struct system_output *result)
+/* Makes a process of a sandboxed kind ready to be started. It borrows the
+ * task. */
+static enum assay_err prepare(struct system_process *process, struct task *task)
+{
+    const bool is_on_file = process->kind != SYSTEM_CHILD_SANDBOXED;
+
+    if (process->kind == SYSTEM_CHILD_SANDBOXED_SELF) {
+        process->path = SYSTEM_PROGRAM_SELF;
+        process->in_child = clear_environment;
+        return ASSAY_OK;
+    }
+    *task = (struct task){.file = is_on_file ? "/dev/stdin" : NULL,
+                          .is_job = process->kind == SYSTEM_CHILD_SANDBOXED_JOB,
+                          .output_max = process->output_max,
+                          .has_threads = is_on_file};
+    process->path = task->program;
+    process->in_child = confine_program;
+    process->context = task;
+    return system_program_find(process->argv[0], task->program)
+               ? make_filter(task, denied_to_programs, false)
+               : ASSAY_E_NOT_FOUND;
+}
+
+static enum assay_err run(struct system_process process, unsigned time_max_s,
+                          struct system_output *result)
 {
     const struct system_limits limits = {time_max_s, SYSTEM_SANDBOX_OUTPUT_MAX,
                                          &is_cancelled, -1};
-    const struct system_process process = {
-        .argv = argv,
-        .path = task->program,
-        .fds = {input},
-        .in_child = argv != NULL ? confine_program : confine_function,
-        .context = task};
-    enum assay_err err = make_filter(
-        task, argv != NULL ? denied_to_programs : allowed_to_functions,
-        argv == NULL);
+    const enum assay_err err = system_process_run(process, limits, result);
 
-    if (err == ASSAY_OK) {
-        err = system_process_run(process, limits, result);
-    }
     return err == ASSAY_OK ? err_of(result->exit_code) : err;
+}
+
+/* The parts are the program's standard input. */
+static enum assay_err run_on_parts(struct system_process process,
+                                   const struct assay_bytes *parts,
+                                   size_t part_count, unsigned time_max_s,
+                                   struct system_output *result)
+{
+    struct task task;
+    enum assay_err err = prepare(&process, &task);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    const int fd = memfd_create("input", MFD_CLOEXEC);
+    bool is_written = fd >= 0;
+
+    for (size_t i = 0; is_written && i < part_count; i++) {
+        is_written = system_files_write(fd, parts[i]) == ASSAY_OK;
+    }
+    process.fds[0] = fd;
+    err = is_written && lseek(fd, 0, SEEK_SET) == 0
+              ? run(process, time_max_s, result)
+              : ASSAY_E_NOMEM;
+    system_files_close(fd);
+    return err;
 }
 
 static enum assay_err watch_job(pid_t pid, const struct system_sandbox_job *job,
@@ -455,41 +495,35 @@ enum assay_err system_sandbox_run(const char *const *argv,
                                   struct assay_bytes input, unsigned time_max_s,
                                   struct system_output *result)
 {
-    struct task task = {.work = NULL};
-    enum assay_err err = ASSAY_E_NOMEM;
+    const struct system_process process = {.kind = SYSTEM_CHILD_SANDBOXED,
+                                           .argv = argv};
 
-    if (!system_program_find(argv[0], task.program)) {
-        return ASSAY_E_NOT_FOUND;
-    }
-    const int fd = memfd_create("input", MFD_CLOEXEC);
-    if (fd >= 0 && system_files_write(fd, input) == ASSAY_OK &&
-        lseek(fd, 0, SEEK_SET) == 0) {
-        err = run(&task, argv, fd, time_max_s, result);
-    }
-    system_files_close(fd);
-    return err;
+    return run_on_parts(process, &input, 1, time_max_s, result);
 }
 
 enum assay_err system_sandbox_run_file(const char *const *argv, int fd,
                                        unsigned time_max_s,
                                        struct system_output *result)
 {
-    struct task task = {.file = "/dev/stdin", .has_threads = true};
+    struct system_process process = {
+        .kind = SYSTEM_CHILD_SANDBOXED_ON_FILE, .argv = argv, .fds = {fd}};
+    struct task task;
+    const enum assay_err err = prepare(&process, &task);
 
-    return system_program_find(argv[0], task.program)
-               ? run(&task, argv, fd, time_max_s, result)
-               : ASSAY_E_NOT_FOUND;
+    return err == ASSAY_OK ? run(process, time_max_s, result) : err;
 }
 
 enum assay_err system_sandbox_run_job(const struct system_sandbox_job *job)
 {
-    struct task task = {.file = "/dev/stdin", .job = job, .has_threads = true};
+    struct system_process process = {.kind = SYSTEM_CHILD_SANDBOXED_JOB,
+                                     .argv = job->argv,
+                                     .fds = {job->input, -1, -1, job->output},
+                                     .fd_count = JOB_OUTPUT_FD + 1,
+                                     .orphan_signal = SIGKILL,
+                                     .output_max = job->output_max};
+    struct task task;
     int ends[2];
-
-    if (!system_program_find(job->argv[0], task.program)) {
-        return ASSAY_E_NOT_FOUND;
-    }
-    enum assay_err err = make_filter(&task, denied_to_programs, false);
+    enum assay_err err = prepare(&process, &task);
 
     if (err != ASSAY_OK) {
         return err;
@@ -497,14 +531,8 @@ enum assay_err system_sandbox_run_job(const struct system_sandbox_job *job)
     if (pipe2(ends, O_CLOEXEC | O_NONBLOCK) != 0) {
         return ASSAY_E_NOMEM;
     }
-    const struct system_process process = {
-        .argv = job->argv,
-        .path = task.program,
-        .fds = {job->input, ends[1], ends[1], job->output},
-        .fd_count = JOB_OUTPUT_FD + 1,
-        .orphan_signal = SIGKILL,
-        .in_child = confine_program,
-        .context = &task};
+    process.fds[STDOUT_FILENO] = ends[1];
+    process.fds[STDERR_FILENO] = ends[1];
     const pid_t pid = system_process_start(&process);
 
     err = pid > 0 ? watch_job(pid, job, ends[0]) : ASSAY_E_NOMEM;
@@ -518,8 +546,11 @@ enum assay_err system_sandbox_call(bool (*work)(void *context), void *context,
                                    struct system_output *result)
 {
     struct task task = {.work = work, .context = context};
+    const struct system_process process = {
+        .fds = {-1}, .in_child = confine_function, .context = &task};
+    const enum assay_err err = make_filter(&task, allowed_to_functions, true);
 
-    return run(&task, NULL, -1, time_max_s, result);
+    return err == ASSAY_OK ? run(process, time_max_s, result) : err;
 }
 
 enum assay_err system_sandbox_restart(const char *name,
@@ -528,25 +559,18 @@ enum assay_err system_sandbox_restart(const char *name,
                                       struct system_output *result)
 {
     const char *const argv[] = {name, NULL};
-    const struct system_limits limits = {time_max_s, SYSTEM_SANDBOX_OUTPUT_MAX,
-                                         &is_cancelled, -1};
-    /* This path leads to the running program even after an upgrade. */
-    const struct system_process process = {
-        .argv = argv,
-        .path = "/proc/self/exe",
-        .fds = {memfd_create("input", MFD_CLOEXEC)},
-        .in_child = clear_environment};
-    bool is_written = process.fds[0] >= 0;
+    const struct system_process process = {.kind = SYSTEM_CHILD_SANDBOXED_SELF,
+                                           .argv = argv};
 
-    for (size_t i = 0; is_written && i < part_count; i++) {
-        is_written = system_files_write(process.fds[0], parts[i]) == ASSAY_OK;
-    }
-    const enum assay_err err =
-        is_written && lseek(process.fds[0], 0, SEEK_SET) == 0
-            ? system_process_run(process, limits, result)
-            : ASSAY_E_NOMEM;
-    system_files_close(process.fds[0]);
-    return err == ASSAY_OK ? err_of(result->exit_code) : err;
+    return run_on_parts(process, parts, part_count, time_max_s, result);
+}
+
+pid_t system_sandbox_start(struct system_process process)
+{
+    struct task task;
+
+    return prepare(&process, &task) == ASSAY_OK ? system_process_start(&process)
+                                                : -1;
 }
 
 void system_sandbox_cancel(bool cancels)
@@ -593,6 +617,17 @@ enum assay_err system_sandbox_enter_server(const char *const *paths,
     return clearenv() == 0 && filter_calls(&task) && hide_files(paths, rules)
                ? ASSAY_OK
                : ASSAY_E_UNSAFE;
+}
+
+enum assay_err system_sandbox_deny(const char *const *calls)
+{
+    struct task task = {.may_truncate = true};
+    const enum assay_err err = make_filter(&task, calls, false);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    return filter_calls(&task) ? ASSAY_OK : ASSAY_E_UNSAFE;
 }
 
 enum assay_err system_sandbox_probe(void)

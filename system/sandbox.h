@@ -66,6 +66,9 @@ system_sandbox_restart(const char *name, const struct assay_bytes *parts,
                        size_t part_count, unsigned time_max_s,
                        struct system_output *result);
 
+/* For a launcher: starts a process of a sandboxed kind, or returns -1. */
+pid_t system_sandbox_start(struct system_process process);
+
 /* From true until false, the children of all threads end at once, with
  * ASSAY_E_STOPPED. */
 void system_sandbox_cancel(bool cancels);
@@ -81,5 +84,9 @@ ASSAY_MUST_CHECK enum assay_err system_sandbox_enter(void);
 ASSAY_MUST_CHECK enum assay_err
 system_sandbox_enter_server(const char *const *paths, const char *listed,
                             size_t log_max);
+
+/* Makes the named system calls, which end with NULL, fail in this process,
+ * which has one thread. ASSAY_E_UNSAFE, ASSAY_E_LIBRARY. */
+ASSAY_MUST_CHECK enum assay_err system_sandbox_deny(const char *const *calls);
 
 #endif

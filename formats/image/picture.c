@@ -9,8 +9,6 @@
 #include <pthread.h>
 #include <unistd.h>
 
-#define CHILD_NAME "assay-picture"
-
 /* Each may need a gigabyte. */
 #define CHILDREN_MAX 2
 
@@ -46,7 +44,7 @@ static _Thread_local char last_reason[FMT_ORDER_REASON_SIZE];
  * The C library calls this before main, with the same arguments. */
 __attribute__((constructor)) static void serve_if_child(int argc, char **argv)
 {
-    if (argc == 1 && strcmp(argv[0], CHILD_NAME) == 0) {
+    if (argc == 1 && strcmp(argv[0], FMT_PICTURE_CHILD) == 0) {
         _exit(fmt_order_serve());
     }
 }
@@ -141,7 +139,7 @@ static enum assay_err draw(const struct fmt_order *order, const char *type,
     }
     count_children(+1);
     enum assay_err err = system_sandbox_restart(
-        CHILD_NAME, input, 1 + FMT_ORDER_PARTS, TIME_MAX_S, &result);
+        FMT_PICTURE_CHILD, input, 1 + FMT_ORDER_PARTS, TIME_MAX_S, &result);
     count_children(-1);
     if (err == ASSAY_OK) {
         err =

@@ -12,6 +12,8 @@
 
 #include "protocol/buffer.h"
 
+#define FMT_PICTURE_CHILD "assay-picture"
+
 /* More than any phone takes. Decoding needs four bytes for each. */
 #define FMT_PICTURE_PIXELS_MAX (120 * 1000 * 1000)
 

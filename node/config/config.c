@@ -5,9 +5,11 @@
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/charset.h"
 #include "protocol/text.h"
+#include "system/array.h"
 #include "system/files.h"
+#include "system/launcher.h"
+#include "system/listing.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <ini.h>
 #include <stdarg.h>
@@ -268,9 +270,12 @@ enum assay_err node_config_add_file(struct node_config *config,
                                     struct node_config_fault *fault_out)
 {
     struct assay_buffer text = {0};
+    const int fd = system_launcher_open(path);
     enum assay_err err =
-        system_files_load_path(path, NODE_CONFIG_SIZE_MAX, &text);
+        fd < 0 ? system_files_err(errno)
+               : system_files_load(fd, NODE_CONFIG_SIZE_MAX, -1, &text);
 
+    system_files_close(fd);
     *fault_out = (struct node_config_fault){0, ""};
     if (err == ASSAY_E_LIMIT) {
         *fault_out =
@@ -283,18 +288,43 @@ enum assay_err node_config_add_file(struct node_config *config,
     return err;
 }
 
-static int is_settings(const struct dirent *entry)
-{
-    const char *ending = strrchr(entry->d_name, '.');
+struct file_name {
+    char text[NAME_MAX + 1];
+};
 
-    return entry->d_name[0] != '.' && ending != NULL &&
-           strcmp(ending, ".conf") == 0;
+static bool is_settings(const char *name)
+{
+    const char *ending = strrchr(name, '.');
+
+    return name[0] != '.' && ending != NULL && strcmp(ending, ".conf") == 0;
 }
 
-/* Not alphasort, whose order depends on the locale. */
-static int by_bytes(const struct dirent **a, const struct dirent **b)
+/* The order must not depend on the locale. */
+static int by_bytes(const void *a, const void *b)
 {
-    return strcmp((*a)->d_name, (*b)->d_name);
+    return strcmp(a, b);
+}
+
+static enum assay_err list_settings(const char *folder,
+                                    struct assay_buffer *names)
+{
+    const int fd = system_launcher_open(folder);
+
+    if (fd < 0) {
+        return assay_allow_not_found(system_files_err(errno));
+    }
+    struct system_listing list = system_listing_take(fd);
+
+    while (system_listing_next(&list)) {
+        struct file_name name = {""};
+
+        if (is_settings(list.name)) {
+            (void)snprintf(name.text, sizeof(name.text), "%s", list.name);
+            SYSTEM_ARRAY_ADD(names, name);
+            list.err = assay_buffer_err(names);
+        }
+    }
+    return system_listing_close(&list);
 }
 
 enum assay_err node_config_add_folder(struct node_config *config,
@@ -302,21 +332,18 @@ enum assay_err node_config_add_folder(struct node_config *config,
                                       char file_out[NODE_PATH_MAX],
                                       struct node_config_fault *fault_out)
 {
-    struct dirent **entries = NULL;
-    const int count = scandir(folder, &entries, is_settings, by_bytes);
-    enum assay_err err =
-        count >= 0 || errno == ENOENT ? ASSAY_OK : system_files_err(errno);
+    struct assay_buffer list = {0};
+    enum assay_err err = list_settings(folder, &list);
+    const size_t count =
+        system_array_unique(&list, sizeof(struct file_name), by_bytes);
+    const struct file_name *names = system_array_items(&list);
 
     (void)snprintf(file_out, NODE_PATH_MAX, "%s", folder);
-    for (int i = 0; i < count; i++) {
-        if (err == ASSAY_OK) {
-            (void)snprintf(file_out, NODE_PATH_MAX, "%s/%s", folder,
-                           entries[i]->d_name);
-            err = node_config_add_file(config, file_out, fault_out);
-        }
-        free(entries[i]);
+    for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
+        (void)snprintf(file_out, NODE_PATH_MAX, "%s/%s", folder, names[i].text);
+        err = node_config_add_file(config, file_out, fault_out);
     }
-    free(entries);
+    assay_buffer_clear(&list);
     return err;
 }
 

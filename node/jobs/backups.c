@@ -55,7 +55,8 @@ static int run_assay(const struct node_job_run *run)
                                                                  : NULL,
                                 NULL};
     char path[PATH_MAX];
-    const struct system_process process = {.argv = argv,
+    const struct system_process process = {.kind = SYSTEM_CHILD_ASSAY,
+                                           .argv = argv,
                                            .path = system_program_assay(path),
                                            .fds = {-1},
                                            .is_detached = true};

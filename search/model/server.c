@@ -16,8 +16,6 @@
 #include <time.h>
 #include <unistd.h>
 
-#define WATCHER_NAME "assay-model"
-
 /* The watcher has a lock on this file. Its time is that of the last use. */
 #define LOCK "server.lock"
 #define RESTING "resting"
@@ -180,7 +178,7 @@ static int watch(void *context)
  * memory. It forks once more, so that nobody has to wait for it. */
 __attribute__((constructor)) static void watch_if_child(int argc, char **argv)
 {
-    if (argc == 1 && strcmp(argv[0], WATCHER_NAME) == 0) {
+    if (argc == 1 && strcmp(argv[0], SEARCH_SERVER_WATCHER) == 0) {
         struct search_model model = {.folder = FOLDER_FD};
 
         _exit(fchdir(FOLDER_FD) != 0 || search_model_load(&model) != ASSAY_OK ||
@@ -191,11 +189,12 @@ __attribute__((constructor)) static void watch_if_child(int argc, char **argv)
 
 static void start_watcher(const struct search_model *model, int lock)
 {
-    const char *const argv[] = {WATCHER_NAME, NULL};
+    const char *const argv[] = {SEARCH_SERVER_WATCHER, NULL};
     const int log = open_own(model, SEARCH_MODEL_LOG);
     const struct system_process watcher = {
+        .kind = SYSTEM_CHILD_SELF,
         .argv = argv,
-        .path = "/proc/self/exe",
+        .path = SYSTEM_PROGRAM_SELF,
         .fds = {-1, log, log, model->folder, lock},
         .fd_count = LOCK_FD + 1,
         .is_detached = true};

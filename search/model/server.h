@@ -11,6 +11,7 @@
 #include "model.h"
 
 #define SEARCH_SERVER_PROGRAM "llama-server"
+#define SEARCH_SERVER_WATCHER "assay-model"
 #define SEARCH_SERVER_SOCKET_SIZE sizeof("ffffffffffffffff.sock")
 
 /* Each choice has a socket of its own, so that nobody asks a server that is

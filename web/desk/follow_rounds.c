@@ -152,7 +152,8 @@ static void start(struct web_rounds *rounds, size_t index, uint64_t now_s)
                                 round->follow.takes_archive ? "--archive"
                                                             : NULL,
                                 NULL};
-    const struct system_process process = {.argv = argv,
+    const struct system_process process = {.kind = SYSTEM_CHILD_ASSAY,
+                                           .argv = argv,
                                            .path = system_program_assay(path),
                                            .fds = {-1, -1, -1},
                                            .fd_count = 3,

@@ -21,6 +21,7 @@ static enum assay_err run(struct web_desk *desk, const char *const *argv,
     const struct system_limits limits = {TIME_MAX_S, OUTPUT_MAX,
                                          &desk->is_stopping, -1};
     const struct system_process process = {
+        .kind = SYSTEM_CHILD_ASSAY,
         .argv = argv,
         .path = system_program_assay(path),
         .fds = {files->input, -1, -1, files->upload, files->records},

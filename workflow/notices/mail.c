@@ -3,9 +3,9 @@
 #include "send.h"
 
 #include "system/files.h"
+#include "system/launcher.h"
 #include "system/smtp.h"
 
-#include <fcntl.h>
 #include <sodium.h>
 #include <stdio.h>
 #include <time.h>
@@ -106,7 +106,7 @@ static void add_body(struct assay_buffer *out, struct assay_bytes body)
 /* The file's first line, for sodium_free; NULL if it can't be read. */
 static char *read_password(const char *path)
 {
-    const int fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+    const int fd = system_launcher_open(path);
     char *password = fd >= 0 ? sodium_malloc(PASSWORD_SIZE) : NULL;
     size_t len = 0;
 

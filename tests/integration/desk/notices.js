@@ -249,7 +249,11 @@ await check("mail needs a server, TLS and the right password", async () => {
     await restart(server);
     assert.equal(await failure(), expected, server);
   }
-  await restart(`smtp://${FAR}:${ports.starttls}`, `user = desk\npassword-file = ${file("word")}`);
+  await restart(`smtp://${FAR}:${ports.starttls}`, "user = desk");
+  // The node has confined itself before it hears of this file.
+  fs.appendFileSync(`${host.ledger.folder}.conf`, `password-file = ${file("word")}\n`);
+  process.kill(host.node.pid, "SIGHUP");
+  host.ledger.run("status");
   assert.equal(await failure(), "bad-settings");
   for (const [password, expected] of [["barley\n", "bad-login"], ["sesame\n", null]]) {
     fs.writeFileSync(file("word"), password);

@@ -1,12 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The Nth write, fsync, rename or malloc of a program fails, or kills it.
+"""The Nth read, write, fsync, rename, malloc or look-up in the ledger of a
+program fails, or kills it.
 
-The program must do its job or say why not, lose nothing, and do the job when it
-is run again.
+The program must do its job or say why not, lose nothing, let nothing private
+out, and do the job when it is run again.
 
 Usage: sweep.py [COUNT [JOB...]]
 Tries up to COUNT values of N for each job and each kind of failure. Without
-COUNT, each job meets two kinds once.
+COUNT, each job meets two kinds and a failed look-up once.
 """
 
 import os
@@ -19,11 +20,13 @@ from pathlib import Path
 
 from driver import TIMEOUT_S, Ledger, check, main
 from integration.faults.ledgers import desk_with_claims, failing, manifest, records
+from integration.faults.writes import write_jobs
 
 COUNT = int(sys.argv[1]) if len(sys.argv) > 1 else 0
 KINDS = [("write", "once"), ("fsync", "kill"), ("malloc", "once"),
          ("fsync", "once"), ("rename", "once"), ("write", "always"),
-         ("write", "kill"), ("malloc", "always")]
+         ("write", "kill"), ("malloc", "always"), ("read", "once"), ("read", "always")]
+LOOK_UP = ("ledger", "once")
 CLAIMS = 8
 
 
@@ -119,6 +122,7 @@ def jobs_in(folder, start):
         "backup": Command(folder, base, ["backup", folder + "/output"], own),
         "repair": Command(folder, base, ["check", "--repair"], own),
         "node": BusyNode(start, load, folder, base, sync, own + others + CLAIMS),
+        **write_jobs(folder, start),
     }
 
 
@@ -137,7 +141,7 @@ def every_failure_is_told_and_loses_nothing(folder, start):
     jobs, faults = jobs_in(folder, start), 0
     for index, name in enumerate(sys.argv[2:] or jobs):
         tried = possible = 0
-        for call, how in KINDS if COUNT else KINDS[index % 4 * 2:][:2]:
+        for call, how in (*(KINDS if COUNT else KINDS[index % 5 * 2:][:2]), LOOK_UP):
             drawn, calls = numbers(folder, jobs[name], call)
             tried, possible = tried + len(drawn), possible + calls
             for number in drawn:

@@ -3,6 +3,7 @@
 assay_script_test(NAME node_captures LABELS asan extra tsan TIMEOUT 600
   COMMAND "${ASSAY_PYTHON3}" node_captures.py)
 assay_script_test(NAME node_clock COMMAND "${ASSAY_PYTHON3}" node_clock.py)
+assay_script_test(NAME node_confined COMMAND "${ASSAY_PYTHON3}" node_confined.py)
 assay_script_test(NAME node_disk COMMAND "${ASSAY_PYTHON3}" node_disk.py)
 assay_script_test(NAME node_follows
   COMMAND "${ASSAY_PYTHON3}" node_follows.py LABELS extra)
@@ -28,3 +29,8 @@ endforeach()
 assay_preloaded(assay_fail_disk fail_disk.c)
 set_property(TEST node_disk APPEND PROPERTY ENVIRONMENT
   "ASSAY_FAIL_DISK=$<TARGET_FILE:assay_fail_disk>")
+assay_preloaded(assay_no_landlock no_landlock.c)
+assay_preloaded(assay_probe probe.c)
+set_property(TEST node_confined APPEND PROPERTY ENVIRONMENT
+  "ASSAY_NO_LANDLOCK=$<TARGET_FILE:assay_no_landlock>"
+  "ASSAY_PROBE=$<TARGET_FILE:assay_probe>")

@@ -6,7 +6,7 @@
  *   s  syncing fails, so a transaction fails and can be repeated
  *   m  writing a meta page fails, and LMDB refuses everything from then on
  *
- * Anything else, or no file: the disk works.
+ * Anything else, or an empty file: the disk works.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -20,18 +20,23 @@
 #define META_END 8192
 #define META_SIZE_MAX 1024
 
-static bool is_failing(char what)
+static int switch_fd = -1;
+
+/* The file is opened at once, since a node confines itself. */
+__attribute__((constructor)) static void begin(void)
 {
     const char *path = getenv("ASSAY_TEST_DISK");
-    int fd = path == NULL ? -1 : open(path, O_RDONLY | O_CLOEXEC);
+
+    if (path != NULL) {
+        switch_fd = open(path, O_RDONLY | O_CREAT | O_CLOEXEC, 0600);
+    }
+}
+
+static bool is_failing(char what)
+{
     char found = '\0';
 
-    if (fd < 0) {
-        return false;
-    }
-    bool is_read = read(fd, &found, 1) == 1;
-    (void)close(fd);
-    return is_read && found == what;
+    return pread(switch_fd, &found, 1, 0) == 1 && found == what;
 }
 
 /* The names of parameters are the system's. */

@@ -17,9 +17,10 @@ class Disk:
                                       ASSAY_TEST_DISK=self.path)
 
     def set(self, state):
-        with open(self.path + ".new", "w", encoding="ascii") as file:
-            file.write(state)
-        os.rename(self.path + ".new", self.path)
+        """In place, since running programs have opened the file."""
+        fd = os.open(self.path, os.O_WRONLY | os.O_CREAT)
+        os.write(fd, (state or "-").encode())
+        os.close(fd)
 
 
 def begin(folder, start):

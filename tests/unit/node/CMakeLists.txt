@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # One test a source file of node/, in alphabetical order.
 assay_test(NAME http_parts SOURCES test_http_parts.c LIBS assay_node)
+assay_test(NAME node_allowed_commands SOURCES test_allowed_commands.c
+  LIBS assay_node)
 assay_test(NAME node_captures_fetch SOURCES test_captures.c
   LIBS assay_node assay_test_ledgers)
 target_link_options(test_node_captures_fetch PRIVATE
@@ -21,6 +23,8 @@ target_link_options(test_node_http PRIVATE "LINKER:--wrap=malloc")
 assay_test(NAME node_ingest SOURCES test_ingest.c
   LIBS assay_node assay_test_ledgers LABELS tsan TIMEOUT 240)
 assay_test(NAME node_kept SOURCES test_kept.c LIBS assay_node)
+assay_test(NAME node_lanes SOURCES test_lanes.c
+  LIBS assay_node assay_test_ledgers LABELS tsan)
 assay_test(NAME node_log SOURCES test_log.c LIBS assay_node)
 assay_test(NAME node_metrics SOURCES test_metrics.c LIBS assay_node)
 assay_test(NAME node_net SOURCES test_net.c LIBS assay_node)

@@ -10,6 +10,8 @@ assay_test(NAME workflow_copies SOURCES test_copies.c
   LIBS assay_test_desks)
 assay_test(NAME workflow_export SOURCES test_export.c
   LIBS assay_test_desks)
+assay_test(NAME workflow_failed_reads SOURCES test_failed_reads.c
+  LIBS assay_test_desks)
 assay_test(NAME workflow_fields SOURCES test_fields.c
   LIBS assay_test_desks)
 assay_test(NAME workflow_import_doubts SOURCES test_import_doubts.c

@@ -1,0 +1,72 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A node confines itself, and its configuration works as before."""
+
+import os
+import signal
+from pathlib import Path
+
+from driver import check, main, new_desk, preloading, same, until
+
+
+def abilities(start, desk, file):
+    node = start(desk, env=preloading(os.environ["ASSAY_PROBE"], PROBE_FILE=str(file)))
+    node.ready()
+    node.process.send_signal(signal.SIGUSR2)
+    node.wait("probed")
+    node.end()
+    return [line.split("-")[1] for line in node.seen if line.startswith("event=can-")]
+
+
+def children_of(pid):
+    return Path(f"/proc/{pid}/task/{pid}/children").read_text().split()
+
+
+def it_touches_only_its_own_files(folder, start):
+    desk = new_desk(folder)
+    same(abilities(start, desk, desk.write("letter", "Dear Bob")), [])
+    same(abilities(start, desk, desk.path / "db/lock.mdb"), ["read", "write"])
+    same(abilities(start, desk, "/etc/hosts"), ["read"])
+
+
+def each_thread_is_confined_and_the_launcher_ends_with_it(folder, start):
+    node = start(new_desk(folder), "--http=127.0.0.1:0")
+    node.ready()
+    for task in Path(f"/proc/{node.process.pid}/task").iterdir():
+        status = (task / "status").read_text()
+        check("NoNewPrivs:\t1" in status and "Seccomp:\t2" in status, status)
+    (launcher,) = (Path("/proc", child) for child in children_of(node.process.pid))
+    same(len(list((launcher / "fd").iterdir())), 3)
+    check("data.mdb" not in (launcher / "maps").read_text(), "the launcher has the ledger")
+    node.end(signal.SIGKILL, -signal.SIGKILL)
+    until(lambda: not (launcher / "exe").exists(), "the launcher ends")
+
+
+def a_reload_reads_files_that_were_replaced_or_are_new(folder, start):
+    desk, more = new_desk(folder), Path(folder, "conf.d")
+    Path(folder, "run").mkdir()
+    config = desk.configure("[node]", f"control = {folder}/run/socket", "[http]", "listen = 127.0.0.1:0")
+    node = start(desk, config, f"--config-dir={more}")
+    same(node.ready()["control"], [f"{folder}/run/socket"])
+    main_file = Path(config.split("=")[1])
+    os.replace(desk.write("new", main_file.read_text() + "title = Harbor Room\n"), main_file)
+    node.reload()
+    check(b"Harbor Room" in node.get("/")[1], "the new file was not read")
+    more.mkdir()
+    (more / "title.conf").write_text("[http]\ntitle = Inland Room\n")
+    node.reload()
+    check(b"Inland Room" in node.get("/")[1], "the new folder was not read")
+    node.end()
+    same(list(Path(folder, "run").iterdir()), [])
+
+
+def without_landlock_it_runs_and_says_so(folder, start):
+    desk = new_desk(folder)
+    env = preloading(os.environ["ASSAY_NO_LANDLOCK"], "detect_leaks=0")
+    node = start(desk, desk.configure("[backup]", f"folder = {folder}/backup"), env=env)
+    check("Landlock" in node.wait("files-not-confined")["reason"], "no reason")
+    node.wait("backed-up")
+    node.end()
+
+
+main([it_touches_only_its_own_files, each_thread_is_confined_and_the_launcher_ends_with_it,
+      a_reload_reads_files_that_were_replaced_or_are_new, without_landlock_it_runs_and_says_so])
