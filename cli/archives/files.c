@@ -29,15 +29,20 @@ static bool peek_at_pipe(int fd, uint8_t *byte_out)
     return has_byte;
 }
 
-bool cli_files_may_have_checks(int fd)
+enum cli_exit cli_files_peek(int fd, const char *name, bool *has_records_out)
 {
     const off_t offset = lseek(fd, 0, SEEK_CUR);
     uint8_t byte = 0;
-    const bool has_byte = offset >= 0 ? pread(fd, &byte, 1, offset) == 1
-                                      : peek_at_pipe(fd, &byte) ||
-                                            recv(fd, &byte, 1, MSG_PEEK) == 1;
 
-    return !has_byte || byte != RECORDS_FIRST_BYTE;
+    if (offset >= 0 && pread(fd, &byte, 1, offset) < 0) {
+        cli_report("%s cannot be read: %s.", name, strerror(errno));
+        return CLI_ENVIRONMENT;
+    }
+    if (offset < 0 && !peek_at_pipe(fd, &byte)) {
+        (void)recv(fd, &byte, 1, MSG_PEEK);
+    }
+    *has_records_out = byte == RECORDS_FIRST_BYTE;
+    return CLI_DONE;
 }
 
 enum cli_exit cli_files_read(int fd, const char *name, size_t mib_max,

@@ -8,9 +8,9 @@
 #include "../command.h"
 #include "protocol/buffer.h"
 
-/* Whether a file or pipe begins as no file of records does. Takes nothing from
- * it, but waits for its first byte. */
-bool cli_files_may_have_checks(int fd);
+/* Says whether a file begins like one of records, and takes no byte from it.
+ * Any other file may have checks. */
+enum cli_exit cli_files_peek(int fd, const char *name, bool *has_records_out);
 
 /* Reads up to the end. Whatever fails is reported, under the name. */
 enum cli_exit cli_files_read(int fd, const char *name, size_t mib_max,

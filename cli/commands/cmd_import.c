@@ -251,6 +251,7 @@ static enum cli_exit import_by_content(struct cli_context *context,
 {
     struct pollfd input = {.fd = job->fd, .events = POLLIN};
     bool is_ready = false;
+    bool has_records = false;
 
     cli_interrupt_catch();
     while (!is_ready && !cli_interrupt_has_come()) {
@@ -259,11 +260,16 @@ static enum cli_exit import_by_content(struct cli_context *context,
     if (cli_interrupt_has_come()) {
         return report_failure(job, ASSAY_E_STOPPED);
     }
-    if (cli_files_may_have_checks(job->fd)) {
+    enum cli_exit code = cli_files_peek(job->fd, job->path, &has_records);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    if (!has_records) {
         cli_interrupt_release();
         return cli_import_checks(context, args, job->fd);
     }
-    const enum cli_exit code = refuse_options(job->path, args);
+    code = refuse_options(job->path, args);
     return code == CLI_DONE ? import(context, job) : code;
 }
 
