@@ -10,6 +10,9 @@
 /* Some 3,000 posts, and a few seconds of work. */
 #define SENTENCES_MAX 10000
 
+/* Their JSON takes some 70 MB of memory. */
+#define PAGE_POSTS 25000
+
 /* The file's kind says whether it is a chat, or may be one. */
 static enum assay_err open_capture(struct web_desk_call *call,
                                    struct capture_file *file,
@@ -34,8 +37,20 @@ static enum assay_err open_capture(struct web_desk_call *call,
     return capture_thread_open(ledger, call->view, &row.record.id, thread);
 }
 
+/* Narrows a thread to the page that begins at a post. Returns where the next
+ * one begins; 0 if there is none. */
+static size_t take_page(struct fmt_thread *thread, uint64_t from)
+{
+    const size_t first = from < thread->post_count ? from : thread->post_count;
+    const size_t left = thread->post_count - first;
+
+    thread->posts += first;
+    thread->post_count = left < PAGE_POSTS ? left : PAGE_POSTS;
+    return left > PAGE_POSTS ? first + PAGE_POSTS : 0;
+}
+
 static enum assay_err put_marks(struct web_desk_call *call,
-                                const struct fmt_thread *thread)
+                                struct fmt_thread *thread)
 {
     struct search_marks marks = {.view = call->view,
                                  .asker = web_desk_asker(call),
@@ -43,11 +58,19 @@ static enum assay_err put_marks(struct web_desk_call *call,
                                  .sentences_max = SENTENCES_MAX};
     const bool is_unmarked =
         json_is_true(json_object_get(call->in, "unmarked"));
+    const json_t *from = json_object_get(call->in, "from");
+    const size_t next =
+        is_unmarked && from != NULL && thread->post_count > 0
+            ? take_page(thread, (uint64_t)json_integer_value(from))
+            : 0;
     enum assay_err err = is_unmarked ? ASSAY_OK : search_marks_find(&marks);
 
     if (err == ASSAY_OK) {
         json_decref(call->out);
         call->out = web_json_thread(&call->doc, &marks);
+        if (next > 0) {
+            fmt_doc_put_number(&call->doc, call->out, "next", next);
+        }
     } else if (err == ASSAY_E_LIMIT) {
         err = web_desk_refuse(
             call, WEB_TOO_LONG,

@@ -10,7 +10,7 @@ import { gzipSync } from "node:zlib";
 import { recordOf } from "../../../web/assets/desk/core/evidence.js";
 import { bodyOf } from "../../../web/assets/verify/body.js";
 import { check, newLedger, scratch, startNode } from "../../driver/index.js";
-import { newDesk } from "./support.js";
+import { logIn, newDesk } from "./support.js";
 
 const type = "text/plain; charset=utf-8";
 const QUOTES = ["Owls vote.", "Uma Reed flies.", "Cats bark.", "Eels sing."];
@@ -105,6 +105,20 @@ await check("the app learns what the command line knows of a file", async () => 
   assert.deepEqual(await read(`<!doctype html><pre>${chat}</pre>`, "b.html"), [false, true, 1]);
   assert.deepEqual(await read(gzipSync(chat), "a.gz"), [false, true, undefined]);
   assert.deepEqual(await read("Dear Bob.", "a.txt"), [false, false, 1]);
+});
+
+await check("a long chat is read in pages", async () => {
+  const count = 25_003;
+  const line = (_, at) => `27/03/2026, 21:20 - Ann: Day ${at}.\n`;
+  const id = await ann.keepOriginal(blob(Array.from({ length: count }, line).join("")));
+  let pageCount = 0;
+  const counting = await logIn(node, ann, (url, how) => {
+    pageCount += String(url).endsWith("/thread");
+    return fetch(url, how);
+  });
+  const { posts } = await counting.thread(id, { unmarked: true });
+  assert.deepEqual(posts.map(({ text }) => text), Array.from({ length: count }, (_, at) => `Day ${at}.`));
+  assert.equal(pageCount, 2);
 });
 
 await node.stop();

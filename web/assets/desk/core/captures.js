@@ -388,7 +388,17 @@ export async function signPost(member, thread, post) {
  * @type {(member: Member, id: string, how?: {unmarked?: boolean,
  *   or_problem?: boolean}) => Promise<Json>}
  */
-export const threadOf = ({ call }, id, how) => call("thread", { id, ...how });
+export async function threadOf({ call }, id, how) {
+  const first = await call("thread", { id, ...how, from: 0 });
+  const pages = [first.posts];
+  for (let from = first.next; from;) {
+    const { posts, next } = await call("thread", { id, ...how, from });
+    need(!next || next > from, "node-lies", "The thread's pages don't end.");
+    pages.push(posts);
+    from = next;
+  }
+  return first.next ? { ...first, posts: pages.flat(), next: undefined } : first;
+}
 
 /** @type {(member: Member, id: string) => Promise<Uint8Array<ArrayBuffer>>} */
 export async function captureBytes({ call }, id) {
