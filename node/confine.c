@@ -2,6 +2,7 @@
 #include "confine.h"
 
 #include "formats/image/picture.h"
+#include "formats/threads/sandboxed.h"
 #include "process/allowed_commands.h"
 #include "search/model/server.h"
 #include "store/contents.h"
@@ -77,8 +78,8 @@ static enum assay_err start_launcher(const struct node_options *options,
                                      const struct node_config *config,
                                      const char *ledger)
 {
-    static const char *const helpers[] = {FMT_PICTURE_CHILD,
-                                          SEARCH_SERVER_WATCHER, NULL};
+    static const char *const helpers[] = {
+        FMT_PICTURE_CHILD, FMT_SANDBOXED_CHILD, SEARCH_SERVER_WATCHER, NULL};
     struct own own = {options, {ledger, config->backup.folder}, ""};
     const struct system_launcher_rules rules = {.may_run_assay = may_run_assay,
                                                 .may_read = may_read,

@@ -235,21 +235,21 @@ static struct assay_bytes take_lines(struct fmt_collector *collector,
     return assay_bytes_of(text);
 }
 
-static struct assay_bytes text_of(struct fmt_collector *collector,
-                                  struct assay_bytes layout)
+bool fmt_post_set_text(struct fmt_post *post, struct system_arena *arena)
 {
-    if (assay_ascii_until(layout, 0, "\f") == layout.len) {
-        return layout;
-    }
-    char *text = system_arena_take(&collector->thread.arena, layout.len + 1);
+    const struct assay_bytes layout = post->layout;
 
-    if (text == NULL) {
-        fmt_collector_fail(collector, ASSAY_E_NOMEM);
-        return layout;
+    post->text = layout;
+    if (assay_ascii_until(layout, 0, "\f") == layout.len) {
+        return true;
     }
-    memcpy(text, layout.data, layout.len + 1);
-    fmt_chars_replace(text, "\f", '\n');
-    return assay_bytes_of(text);
+    char *text = system_arena_copy(arena, layout.data, layout.len + 1);
+
+    if (text != NULL) {
+        fmt_chars_replace(text, "\f", '\n');
+        post->text.data = (const uint8_t *)text;
+    }
+    return text != NULL;
 }
 
 void fmt_collector_put(struct fmt_collector *collector, json_t *table,
@@ -316,7 +316,9 @@ void fmt_collector_give_words(struct fmt_collector *collector,
                               struct fmt_post *post)
 {
     post->layout = take_lines(collector, &collector->own);
-    post->text = text_of(collector, post->layout);
+    if (!fmt_post_set_text(post, &collector->thread.arena)) {
+        fmt_collector_fail(collector, ASSAY_E_NOMEM);
+    }
     post->quoted = take_lines(collector, &collector->quoted);
 }
 

@@ -126,4 +126,7 @@ ASSAY_MUST_CHECK
 enum assay_err fmt_collector_finish(struct fmt_collector *collector,
                                     struct fmt_thread *thread_out);
 
+/* Makes the text from the layout, which a zero follows. False: no memory. */
+bool fmt_post_set_text(struct fmt_post *post, struct system_arena *arena);
+
 #endif

@@ -96,4 +96,7 @@ enum assay_err fmt_thread_unpack(const struct fmt_exchange *exchange,
                                  struct assay_buffer *body,
                                  struct fmt_thread_file *file_out);
 
+/* The static name of a service that equals name; else NULL. Accepts NULL. */
+const char *fmt_thread_service_named(const char *name);
+
 #endif

@@ -202,6 +202,16 @@ static bool locate(struct fmt_collector *collector)
     return false;
 }
 
+const char *fmt_thread_service_named(const char *name)
+{
+    for (size_t i = 0; name != NULL && services[i] != NULL; i++) {
+        if (strcmp(services[i]->name, name) == 0) {
+            return services[i]->name;
+        }
+    }
+    return NULL;
+}
+
 bool fmt_thread_locate(struct fmt_collector *collector, struct assay_bytes url)
 {
     set_address(collector, url);

@@ -5,6 +5,7 @@
  */
 #include "formats/input/media_type.h"
 #include "formats/threads/thread.h"
+#include "formats/threads/transfer.h"
 #include "protocol/check.h"
 #include "protocol/limits.h"
 #include "protocol/reading/reading.h"
@@ -28,6 +29,27 @@ static void check_post(const struct fmt_post *post)
     assay_buffer_clear(&again);
 }
 
+/* A thread comes out of the sandbox as it went in. */
+static void check_transfer(const struct fmt_thread *thread)
+{
+    struct assay_buffer sent[2] = {{0}};
+    struct fmt_thread copy;
+
+    fmt_transfer_write(thread, &sent[0]);
+    ASSAY_CHECK(fmt_transfer_read(assay_buffer_bytes(&sent[0]), &copy) ==
+                ASSAY_OK);
+    fmt_transfer_write(&copy, &sent[1]);
+    ASSAY_CHECK(assay_bytes_equal(assay_buffer_bytes(&sent[0]),
+                                  assay_buffer_bytes(&sent[1])));
+    for (size_t i = 0; i < thread->post_count; i++) {
+        ASSAY_CHECK(
+            assay_bytes_equal(thread->posts[i].text, copy.posts[i].text));
+    }
+    fmt_thread_clear(&copy);
+    assay_buffer_clear(&sent[0]);
+    assay_buffer_clear(&sent[1]);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len)
 {
     const struct assay_bytes bytes = {data, data_len};
@@ -46,6 +68,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len)
         check_post(&thread.posts[i]);
     }
     (void)fmt_thread_post_at(&thread, assay_bytes_of("https://a.example/#p1"));
+    check_transfer(&thread);
+    fmt_thread_clear(&thread);
+    ASSAY_CHECK(data_len == 0 ||
+                fmt_transfer_read(bytes, &thread) != ASSAY_E_NOMEM);
     fmt_thread_clear(&thread);
     return 0;
 }

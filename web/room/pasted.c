@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "pasted.h"
 
+#include "formats/threads/sandboxed.h"
 #include "protocol/reading/ascii.h"
 #include "search.h"
 
@@ -14,10 +15,12 @@ enum assay_err web_pasted_mark(struct web_pasted *pasted,
             "This is a ZIP file. Unpack it, and send the text in it.";
         return ASSAY_E_MALFORMED;
     }
-    const enum assay_err err = fmt_thread_read(file, &pasted->thread);
+    const enum assay_err err = fmt_sandboxed_thread_read(file, &pasted->thread);
 
     if (err != ASSAY_OK) {
-        return err == ASSAY_E_NOMEM ? err : ASSAY_E_MALFORMED;
+        return err == ASSAY_E_NOMEM || err == ASSAY_E_STOPPED
+                   ? err
+                   : ASSAY_E_MALFORMED;
     }
     pasted->marks =
         (struct search_marks){.view = visit->view,

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "file_kind.h"
 
-#include "formats/container/unzip.h"
+#include "formats/container/packed.h"
+#include "formats/threads/sandboxed.h"
 #include "formats/warc/http_exchange.h"
 #include "pdf_text.h"
 #include "protocol/reading/ascii.h"
@@ -14,100 +15,6 @@
 #include "system/library.h"
 
 #include <stdio.h>
-
-/* What a ZIP file may unpack to. A large workbook has a few hundred MiB. */
-#define UNPACKED_MAX ((uint64_t)1 << 30)
-
-#define MARK(offset, bytes)                                                    \
-    {                                                                          \
-        offset,                                                                \
-        {                                                                      \
-            (const uint8_t *)(bytes), sizeof(bytes) - 1                        \
-        }                                                                      \
-    }
-
-/* gzip, bzip2, xz, Zstandard, 7-Zip, RAR and tar: no reader looks inside. */
-static const struct {
-    size_t offset;
-    struct assay_bytes bytes;
-} packed_marks[] = {MARK(0, "\037\213\010"), MARK(4, "1AY&SY"),
-                    MARK(0, "\3757zXZ"),     MARK(0, "(\265/\375"),
-                    MARK(0, "7z\274\257"),   MARK(0, "Rar!\032\007"),
-                    MARK(257, "ustar\0"),    MARK(257, "ustar  \0")};
-
-static bool is_packed(struct assay_bytes bytes)
-{
-    for (size_t i = 0; i < sizeof(packed_marks) / sizeof(packed_marks[0]);
-         i++) {
-        const size_t at = packed_marks[i].offset;
-        const struct assay_bytes mark = packed_marks[i].bytes;
-
-        if (bytes.len >= at + mark.len &&
-            memcmp(bytes.data + at, mark.data, mark.len) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static enum assay_err read_at(void *context, uint64_t offset, uint8_t *out,
-                              size_t len)
-{
-    const struct assay_bytes *zip = context;
-
-    memcpy(out, zip->data + offset, len);
-    return ASSAY_OK;
-}
-
-/* The members of a ZIP file, as far as they were unpacked. */
-struct members {
-    uint64_t size;
-    bool is_at_start; /* Of a member. */
-    bool has_closed;  /* One is itself a file that may hold a chat. */
-};
-
-static enum assay_err note_piece(void *context, struct assay_bytes piece)
-{
-    struct members *members = context;
-
-    members->has_closed |=
-        members->is_at_start &&
-        (is_packed(piece) || assay_ascii_has(piece, 0, "%pdf"));
-    members->is_at_start = false;
-    members->size += piece.len;
-    return members->size > UNPACKED_MAX ? ASSAY_E_LIMIT : ASSAY_OK;
-}
-
-static bool has_ending(struct assay_bytes name, const char *ending)
-{
-    return name.len > strlen(ending) &&
-           assay_ascii_has(name, name.len - strlen(ending), ending);
-}
-
-/* The readers of chats open only members with a likely name. An office document
- * may hold another one, which is a ZIP file by another name. */
-static enum assay_err unpack_all(struct assay_bytes zip,
-                                 struct members *members)
-{
-    const struct fmt_unzip_source source = {zip.len, &zip, read_at};
-    struct fmt_unzip *opened = NULL;
-    enum assay_err err = fmt_unzip_open(&source, &opened);
-
-    for (size_t i = 0; err == ASSAY_OK && fmt_unzip_name(opened, i) != NULL;
-         i++) {
-        const struct assay_bytes name =
-            assay_bytes_of(fmt_unzip_name(opened, i));
-
-        members->has_closed |=
-            has_ending(name, ".zip") || has_ending(name, ".eml");
-        /* Office packs its drawings with gzip. */
-        members->is_at_start =
-            !has_ending(name, ".emz") && !has_ending(name, ".wmz");
-        err = fmt_unzip_read(opened, i, note_piece, members);
-    }
-    fmt_unzip_close(opened);
-    return err;
-}
 
 static bool has_attachments(const struct assay_capture *capture,
                             struct assay_bytes bytes)
@@ -135,11 +42,11 @@ static const char *cause_of(enum assay_err err)
 
 static const char *find_doubt_in_zip(struct assay_bytes zip)
 {
-    struct members members = {.size = 0};
-    const enum assay_err err = unpack_all(zip, &members);
+    bool has_closed = false;
+    const enum assay_err err = fmt_sandboxed_zip_look(zip, &has_closed);
 
-    return members.has_closed ? "it holds files that Assay does not open"
-                              : cause_of(err);
+    return has_closed ? "it holds files that Assay does not open"
+                      : cause_of(err);
 }
 
 /* posts_err is how reading its posts has ended. */
@@ -156,7 +63,7 @@ static const char *find_doubt(struct store_ledger *ledger,
     if (err != ASSAY_OK) {
         return cause_of(err);
     }
-    if (is_packed(bytes)) {
+    if (fmt_is_packed(bytes)) {
         cause = "it is an archive that Assay does not open";
     } else if (is_zip && posts_err == ASSAY_OK) {
         /* The first reader that finds posts is the only one for the rest. */

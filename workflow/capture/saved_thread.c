@@ -2,6 +2,7 @@
 #include "saved_thread.h"
 
 #include "archived_page.h"
+#include "formats/threads/sandboxed.h"
 #include "formats/warc/http_exchange.h"
 #include "pdf_text.h"
 #include "protocol/key.h"
@@ -81,7 +82,9 @@ static enum assay_err read_files(struct store_ledger *ledger,
             store_captures_read(ledger, warc->sha256, &file.warc));
     }
     if (err == ASSAY_OK) {
-        err = fmt_thread_read(&file, thread_out);
+        err = assay_ascii_has(file.bytes, 0, "pk\3\4")
+                  ? fmt_sandboxed_thread_read(&file, thread_out)
+                  : fmt_thread_read(&file, thread_out);
     }
     store_captures_release(file.bytes);
     store_captures_release(file.warc);

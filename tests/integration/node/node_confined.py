@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """A node confines itself, and its configuration works as before."""
 
+import contextlib
 import os
 import signal
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from driver import check, main, new_desk, preloading, same, until
@@ -41,6 +43,30 @@ def each_thread_is_confined_and_the_launcher_ends_with_it(folder, start):
     until(lambda: not (launcher / "exe").exists(), "the launcher ends")
 
 
+def a_pasted_page_is_parsed_without_the_ledger(folder, start):
+    node = start(new_desk(folder), "--http=127.0.0.1:0")
+    node.ready()
+    page, seen = b"<!doctype html>" + b"<b></b>" * 100000 + b"<p>It sank.", []
+
+    def look():
+        for child in (Path("/proc", pid) for pid in children_of(node.process.pid)):
+            with contextlib.suppress(OSError):
+                files = [os.readlink(fd) for fd in (child / "fd").iterdir()], (child / "maps").read_text()
+                if (b"assay-thread" in (child / "cmdline").read_bytes() and files[1]
+                        and "NoNewPrivs:\t1" in (child / "status").read_text()):
+                    seen.append(str(files))
+
+    def paste():
+        with ThreadPoolExecutor() as pool:
+            answer = pool.submit(node.get, "/api/v1/thread", "POST", page)
+            while not answer.done():
+                look()
+        check(b"It sank." in answer.result()[1], answer.result())
+        return seen
+
+    check(folder not in until(paste, "the parser's process is seen")[-1], seen[-1])
+
+
 def a_reload_reads_files_that_were_replaced_or_are_new(folder, start):
     desk, more = new_desk(folder), Path(folder, "conf.d")
     Path(folder, "run").mkdir()
@@ -69,4 +95,5 @@ def without_landlock_it_runs_and_says_so(folder, start):
 
 
 main([it_touches_only_its_own_files, each_thread_is_confined_and_the_launcher_ends_with_it,
+      a_pasted_page_is_parsed_without_the_ledger,
       a_reload_reads_files_that_were_replaced_or_are_new, without_landlock_it_runs_and_says_so])

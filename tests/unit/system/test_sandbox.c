@@ -8,6 +8,7 @@
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/socket.h>
 #include <unistd.h>
 
 static void expect(const char *script, unsigned time_max_s, enum assay_err err,
@@ -110,6 +111,37 @@ static void an_interrupt_is_not_taken_for_a_limit(void **state)
     expect("import os; os.kill(os.getpid(), 15)", 100, ASSAY_E_STOPPED, NULL);
 }
 
+/* As the processes that parse pasted pages and draw pictures. */
+static int enter_and_try(void *path)
+{
+    const bool could_open = close(open(path, O_RDONLY)) == 0;
+
+    return could_open && system_sandbox_enter() == ASSAY_OK &&
+                   open(path, O_RDONLY) < 0 &&
+                   socket(AF_INET, SOCK_STREAM, 0) < 0 &&
+                   socket(AF_UNIX, SOCK_STREAM, 0) < 0
+               ? EXIT_SUCCESS
+               : EXIT_FAILURE;
+}
+
+static void a_parser_opens_no_file_and_no_socket(void **state)
+{
+    char *path = NULL;
+    int fd = -1;
+
+    (void)state;
+    assert_int_equal(system_temporary_named_file("ledger", &fd, &path),
+                     ASSAY_OK);
+    const struct system_process parser = {.in_child = enter_and_try,
+                                          .context = path};
+
+    assert_int_equal(system_process_wait(system_process_start(&parser)),
+                     EXIT_SUCCESS);
+    assert_int_equal(unlink(path), 0);
+    (void)close(fd);
+    free(path);
+}
+
 static void time_memory_and_output_are_limited(void **state)
 {
     (void)state;
@@ -129,6 +161,7 @@ int main(void)
         cmocka_unit_test(a_function_can_only_write_its_output),
         cmocka_unit_test(a_high_exit_code_is_not_taken_for_a_signal),
         cmocka_unit_test(an_interrupt_is_not_taken_for_a_limit),
+        cmocka_unit_test(a_parser_opens_no_file_and_no_socket),
         cmocka_unit_test(time_memory_and_output_are_limited),
     };
 
