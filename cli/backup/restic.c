@@ -8,6 +8,7 @@
 #include "protocol/reading/ascii.h"
 #include "system/process.h"
 #include "system/proxy.h"
+#include "system/reason.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -81,14 +82,19 @@ static void explain(struct cli_restic *restic, const char *command,
                                                  errors.len - at, 0, NULL)
                                     : NULL;
     const char *message = json_string_value(json_object_get(error, "message"));
-    const struct assay_bytes cause =
-        cause_in(message != NULL ? assay_bytes_of(message) : errors);
+    const struct system_reason cause = system_reason_of(
+        cause_in(message != NULL ? assay_bytes_of(message) : errors));
 
     if (result->exit_code == SYSTEM_EXIT_NOT_FOUND) {
         (void)cli_restic_fail(restic, "restic is not installed. Install it.");
+    } else if (result->exit_code > SYSTEM_EXIT_SIGNAL) {
+        (void)cli_restic_fail(restic,
+                              "restic %s was ended by signal %d. See the "
+                              "system's log for the cause.",
+                              command, result->exit_code - SYSTEM_EXIT_SIGNAL);
     } else {
-        (void)cli_restic_fail(restic, "restic %s failed: %.*s", command,
-                              (int)cause.len, (const char *)cause.data);
+        (void)cli_restic_fail(restic, "restic %s failed: %s", command,
+                              cause.text);
     }
     json_decref(error);
 }
