@@ -36,7 +36,9 @@ RUN apt-get update -qq && \
     apt-get clean && rm -r /var/lib/apt/lists/* /tmp/assay.deb && \
     useradd --uid 8420 --gid 0 --home-dir /data assay && \
     install -d -o assay -m 770 /data /backups
-COPY --chmod=755 packaging/container/assay-container /usr/bin/
+# A clone on Windows has no modes, and Docker's old builder has no COPY --chmod.
+COPY packaging/container/assay-container /usr/bin/
+RUN chmod 755 /usr/bin/assay-container
 
 ENV HOME=/data \
     LANG=C.UTF-8 \

@@ -3,27 +3,30 @@
 
 #include "tree.h"
 
+#include <fcntl.h>
 #include <stdbool.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* A name for mkdtemp or mkstemp. */
+/* A name for mkdtemp or mkostemp. */
 static char *template_of(const char *purpose)
 {
-    const char *parent = getenv("TMPDIR");
-
-    if (parent == NULL || parent[0] == '\0') {
-        parent = "/tmp";
-    }
+    const char *parent = system_temporary_parent();
     size_t size = strlen(parent) + strlen(purpose) + sizeof("/assay-.XXXXXX");
     char *path = malloc(size);
     if (path != NULL) {
         (void)snprintf(path, size, "%s/assay-%s.XXXXXX", parent, purpose);
     }
     return path;
+}
+
+const char *system_temporary_parent(void)
+{
+    const char *parent = getenv("TMPDIR");
+
+    return parent == NULL || parent[0] == '\0' ? "/tmp" : parent;
 }
 
 enum assay_err system_temporary_folder(const char *purpose, char **path_out)
@@ -46,21 +49,58 @@ enum assay_err system_temporary_remove(const char *dir)
     return system_tree_discard(dir) ? ASSAY_OK : ASSAY_E_IO;
 }
 
-enum assay_err system_temporary_file(int *fd_out)
+enum assay_err system_temporary_named_file(const char *purpose, int *fd_out,
+                                           char **path_out)
 {
-    char *path = template_of("file");
-    enum assay_err err = ASSAY_E_IO;
+    char *path = template_of(purpose);
 
     if (path == NULL) {
         return ASSAY_E_NOMEM;
     }
-    int fd = mkstemp(path);
-    if (fd >= 0 && unlink(path) == 0) {
+    const int fd = mkostemp(path, O_CLOEXEC);
+
+    if (fd < 0) {
+        free(path);
+        return ASSAY_E_IO;
+    }
+    *fd_out = fd;
+    *path_out = path;
+    return ASSAY_OK;
+}
+
+enum assay_err system_temporary_file(int *fd_out)
+{
+    char *path = NULL;
+    int fd = -1;
+    enum assay_err err = system_temporary_named_file("file", &fd, &path);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (unlink(path) == 0) {
         *fd_out = fd;
-        err = ASSAY_OK;
-    } else if (fd >= 0) {
+    } else {
         (void)close(fd);
+        err = ASSAY_E_IO;
     }
     free(path);
     return err;
+}
+
+enum assay_err system_temporary_stream(FILE **file_out)
+{
+    int fd = -1;
+    const enum assay_err err = system_temporary_file(&fd);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    FILE *file = fdopen(fd, "w+");
+
+    if (file == NULL) {
+        (void)close(fd);
+        return ASSAY_E_NOMEM;
+    }
+    *file_out = file;
+    return ASSAY_OK;
 }

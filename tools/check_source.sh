@@ -238,6 +238,10 @@ function check_words(line,    rest, word)
                 FILENAME !~ /^system\/(lock|listing)\.c$/) {
                 offence(word "(): use lock.h, listing.h or tree.h of system/")
             }
+            if (word ~ /^(tmpfile|mko?stemps?|mkdtemp)$/ && folder != "tests" &&
+                FILENAME != "system/temporary.c") {
+                offence(word "(): use system/temporary.h, which obeys $TMPDIR")
+            }
             if (folder == "protocol" && (word in impure)) {
                 offence(word "(): protocol/ has no " impure[word])
             }
@@ -317,7 +321,7 @@ BEGIN {
          "use libsodium, or a seed that is an argument")
     fill(banned, "gmtime localtime ctime asctime", \
          "is not safe with threads; use the _r form")
-    fill(banned, "mktemp tmpnam tempnam", "can be raced; use mkstemp, mkdtemp")
+    fill(banned, "mktemp tmpnam tempnam", "can be raced; use system/temporary.h")
     fill(banned, "setjmp longjmp", "leaves owners behind")
     fill(impure, "time clock clock_gettime gettimeofday timespec_get", "clock")
     fill(impure, "randombytes_buf randombytes_random randombytes_uniform", \

@@ -14,6 +14,7 @@
 #include "protocol/limits.h"
 #include "system/files.h"
 #include "system/process.h"
+#include "system/temporary.h"
 
 /* With room for the comments. */
 #define FILE_MAX (CLI_TYPED_MAX + 4096)
@@ -166,30 +167,15 @@ static bool write_task(int fd, const struct task *task)
                mark, task->option_name, mark, mark) > 0;
 }
 
-/* Makes a file that no other text is in, and that nobody else reads. */
-static enum cli_exit make_file(int *fd_out, char **path_out)
+/* Reports a failure. */
+static bool make_file(int *fd_out, char **path_out)
 {
-    const char *tmp = getenv("TMPDIR");
-    char path[4096];
-
-    if (snprintf(path, sizeof(path), "%s/assay-text-XXXXXX",
-                 tmp == NULL ? "/tmp" : tmp) >= (int)sizeof(path)) {
-        return cli_report_err("TMPDIR", ASSAY_E_LIMIT, NULL);
-    }
-    int fd = mkstemp(path);
-    if (fd < 0) {
+    if (system_temporary_named_file("text", fd_out, path_out) != ASSAY_OK) {
         cli_report("no temporary file can be created in %s.",
-                   tmp == NULL ? "/tmp" : tmp);
-        return CLI_ENVIRONMENT;
+                   system_temporary_parent());
+        return false;
     }
-    *path_out = strdup(path);
-    if (*path_out == NULL) {
-        (void)close(fd);
-        (void)unlink(path);
-        return cli_report_err("memory", ASSAY_E_NOMEM, NULL);
-    }
-    *fd_out = fd;
-    return CLI_DONE;
+    return true;
 }
 
 /* Writes the file to edit; one that there is goes when the new one is whole. */
@@ -197,10 +183,9 @@ static enum cli_exit prepare(const struct task *task, char **path)
 {
     char *fresh = NULL;
     int fd = -1;
-    enum cli_exit code = make_file(&fd, &fresh);
 
-    if (fresh == NULL) {
-        return code;
+    if (!make_file(&fd, &fresh)) {
+        return CLI_ENVIRONMENT;
     }
     bool is_written = write_task(fd, task);
     if (close(fd) != 0 || !is_written) {
@@ -278,7 +263,7 @@ void cli_editor_keep(const char *text)
     char *path = NULL;
     int fd = -1;
 
-    if (is_blank(text) || make_file(&fd, &path) != CLI_DONE) {
+    if (is_blank(text) || !make_file(&fd, &path)) {
         return;
     }
     bool is_written = dprintf(fd, "%s\n", text) > 0;

@@ -10,6 +10,7 @@
 #include "store/captures/captures.h"
 #include "store/transfer/unsigned_write.h"
 #include "system/array.h"
+#include "system/temporary.h"
 #include "write_records.h"
 
 #include <stdlib.h>
@@ -69,12 +70,14 @@ static FILE *write_request(struct web_desk_call *call)
          assay_validity_root(validity, &call->me.team, &grant) != ASSAY_OK)) {
         return NULL;
     }
-    FILE *request = tmpfile();
+    FILE *request = NULL;
 
+    if (system_temporary_stream(&request) != ASSAY_OK) {
+        return NULL;
+    }
     fmt_doc_put_id(&call->doc, call->in, "grant", ASSAY_ID_RECORD, grant.hash);
-    if (request != NULL &&
-        (call->doc.has_failed || json_dumpf(call->in, request, 0) != 0 ||
-         fflush(request) != 0 || lseek(fileno(request), 0, SEEK_SET) != 0)) {
+    if (call->doc.has_failed || json_dumpf(call->in, request, 0) != 0 ||
+        fflush(request) != 0 || lseek(fileno(request), 0, SEEK_SET) != 0) {
         (void)fclose(request);
         return NULL;
     }

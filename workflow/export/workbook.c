@@ -8,8 +8,9 @@
 #include "protocol/text.h"
 #include "system/files.h"
 #include "system/library.h"
+#include "system/temporary.h"
 
-#include <errno.h>
+#include <limits.h>
 #include <stdlib.h>
 
 #if ASSAY_HAS_XLSXWRITER
@@ -138,17 +139,20 @@ static const char *next_part(struct assay_buffer *part, struct assay_bytes text,
 static enum assay_err open_book(struct export_workbook *workbook)
 {
     static const char *const names[] = {XLSX_MAP(SYSTEM_LIBRARY_NAME) NULL};
-    lxw_workbook_options options = {.tmpdir = NULL};
+    char folder[PATH_MAX]; /* The library copies it. */
+    lxw_workbook_options options = {.tmpdir = folder};
     char path[sizeof("/proc/self/fd/-2147483648")];
 
     if (!system_library_load(SYSTEM_LIBRARY_XLSXWRITER, names,
                              &workbook->lib)) {
         return ASSAY_E_LIBRARY;
     }
-    workbook->file = tmpfile();
-    if (workbook->file == NULL) {
-        return system_files_err(errno);
+    const enum assay_err err = system_temporary_stream(&workbook->file);
+
+    if (err != ASSAY_OK) {
+        return err;
     }
+    (void)snprintf(folder, sizeof(folder), "%s", system_temporary_parent());
     (void)snprintf(path, sizeof(path), "/proc/self/fd/%d",
                    fileno(workbook->file));
     workbook->book = workbook->lib.workbook_new_opt(path, &options);

@@ -161,7 +161,8 @@ def a_workbook_has_only_texts(folder, _):
                  f"https://a.example/{n}", "--note", "𝔸 " * 3000 + "end")
     path = desk.folder / "checks.xlsx"
     refuses_key(desk, "--output", "ann", "export", "--xlsx")
-    desk.run("export", "--xlsx", "-o", str(path))
+    desk.run("export", "--xlsx", "-o", str(path), code=4, env={"TMPDIR": str(desk.folder / "none")})
+    desk.run("export", "--xlsx", "-o", str(path), env={"TMPDIR": str(desk.folder)})
     header, *rows = openpyxl.load_workbook(path).active.rows
     cells = [cell for line in rows for cell in line if cell.value is not None]
     same({cell.data_type for cell in cells}, {"s"})
