@@ -165,7 +165,7 @@ static struct node_refusal admit(struct node_exchange *exchange)
             429,
             "Your address has sent too many requests. Try again in a minute."};
     }
-    exchange->body_max = is_write ? web_body_max(web) : 0;
+    exchange->body_max = is_write ? web_body_max(web) : request->query_body_max;
     if (len > exchange->body_max) {
         return (struct node_refusal){413,
                                      "The body is too large for this address."};

@@ -156,7 +156,8 @@ static bool add_headers(struct MHD_Response *to, const struct node_reply *reply,
         {"Access-Control-Allow-Origin", only_if(its->is_for_any_site, "*")},
         {"Access-Control-Expose-Headers", only_if(its->is_for_any_site, "*")},
         {"Access-Control-Allow-Headers",
-         only_if(is_preflight, "If-None-Match, If-Range, Range")},
+         only_if(is_preflight, "If-None-Match, If-Range, Range, "
+                               "X-Goog-Api-Key, X-HTTP-Method-Override")},
         {"Cross-Origin-Resource-Policy",
          only_if(from->exposure == WEB_PRIVATE, "same-origin")},
     };

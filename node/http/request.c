@@ -90,6 +90,56 @@ static struct node_refusal read_target(struct node_request *request)
                : (struct node_refusal){400, "The path is malformed."};
 }
 
+static bool has_form_type(const struct node_request *request)
+{
+    const char *type = web_pairs_get(request->web.headers, "Content-Type");
+
+    return assay_ascii_has(assay_bytes_of(type), 0,
+                           "application/x-www-form-urlencoded");
+}
+
+/* Google's clients move a long query into the body of a POST. */
+static void undo_method_override(struct node_request *request)
+{
+    const char *meant =
+        web_pairs_get(request->web.headers, "X-HTTP-Method-Override");
+    const size_t len = strlen(request->target) + 1;
+
+    if (meant != NULL && strcmp(meant, "GET") == 0 &&
+        strcmp(request->web.method, "POST") == 0 && has_form_type(request) &&
+        web_is_google_search(&request->web) && len < NODE_REQUEST_TARGET_MAX) {
+        request->web.method = "GET";
+        request->query_body_max = NODE_REQUEST_TARGET_MAX - len;
+    }
+}
+
+/* The target gets the body too, because it names the answer in the cache. The
+ * address's own fields come first, since the next page's token is there. */
+static struct node_refusal move_body_to_query(struct node_request *request)
+{
+    const struct assay_bytes body = assay_buffer_bytes(&request->body);
+    const size_t len = strlen(request->target);
+    char *target = realloc(request->target, len + body.len + 2);
+
+    if (target == NULL) {
+        return node_refusal_busy();
+    }
+    request->target = target;
+    target[len] = strchr(target, '?') == NULL ? '?' : '&';
+    memcpy(target + len + 1, body.data, body.len);
+    target[len + 1 + body.len] = '\0';
+    request->decoded_form = strdup(strchr(target, '?') + 1);
+    if (request->decoded_form == NULL) {
+        return node_refusal_busy();
+    }
+    if (memchr(body.data, '\0', body.len) != NULL ||
+        !node_target_fields(request->decoded_form, &request->query)) {
+        return bad_fields;
+    }
+    request->web.query.count = request->query.count;
+    return none;
+}
+
 struct node_refusal node_request_read_head(struct node_request *request,
                                            struct MHD_Connection *connection,
                                            const char *method)
@@ -122,21 +172,27 @@ struct node_refusal node_request_read_head(struct node_request *request,
         return (struct node_refusal){400,
                                      "The length of the body is ambiguous."};
     }
-    return read_target(request);
+    const struct node_refusal refusal = read_target(request);
+
+    if (refusal.status == 0) {
+        undo_method_override(request);
+    }
+    return refusal;
 }
 
 struct node_refusal node_request_read_body(struct node_request *request)
 {
-    const char *type = web_pairs_get(request->web.headers, "Content-Type");
     const struct assay_bytes body = assay_buffer_bytes(&request->body);
 
-    request->web.body = body;
     if (assay_buffer_err(&request->body) != ASSAY_OK) {
         return node_refusal_busy();
     }
-    if (body.len == 0 || type == NULL || web_is_text_for_api(&request->web) ||
-        !assay_ascii_has(assay_bytes_of(type), 0,
-                         "application/x-www-form-urlencoded")) {
+    if (body.len > 0 && request->query_body_max > 0) {
+        return move_body_to_query(request);
+    }
+    request->web.body = body;
+    if (body.len == 0 || web_is_text_for_api(&request->web) ||
+        !has_form_type(request)) {
         return none;
     }
     request->decoded_form = calloc(body.len + 1, 1);

@@ -28,6 +28,9 @@ struct node_request {
     struct assay_bytes host;
     char *target; /* As it was sent. Set by the caller; malloc'ed. */
     struct assay_buffer body; /* Filled by the caller. */
+    /* Of a POST that stands for a GET, and has its query as its body; else 0.
+     */
+    size_t query_body_max;
     char *decoded_target;
     char *decoded_form;
     struct node_fields query;

@@ -258,6 +258,12 @@ static bool has_ending(const struct web_request *request, const char *ending)
            strcmp(request->path + len - strlen(ending), ending) == 0;
 }
 
+bool web_is_google_search(const struct web_request *request)
+{
+    return !web_is_desk_call(request) &&
+           has_ending(request, "/api/v1alpha1/claims:search");
+}
+
 bool web_is_text_for_api(const struct web_request *request)
 {
     return strcmp(request->method, "POST") == 0 && !web_is_desk_call(request) &&

@@ -34,4 +34,7 @@ bool web_is_pasted_text(const struct web_request *request);
 /* The same at the API. Its body is never a form, and any site may send it. */
 bool web_is_text_for_api(const struct web_request *request);
 
+/* Whether the path is that of Google's claims:search, whatever the method. */
+bool web_is_google_search(const struct web_request *request);
+
 #endif

@@ -41,6 +41,23 @@ def a_chain_is_that_of_the_command_line(api, claim):
     same(document(run("verify", proof, "--json"))["proof_of"], claim)
 
 
+def googles_long_query_is_a_readers_search(room, claim):
+    path, words = "/api/v1alpha1/claims:search", room.json("chain", claim)["claim"]["text"]
+
+    def ask(query, address=path, **headers):
+        return room.node.get(address, form={"query": query}, origin="https://other.example",
+                             **headers)
+
+    override = {"x_http_method_override": "GET"}
+    for query in words, "नौका डूबी। " * 40:
+        wanted = room.node.get(f"{path}?{urllib.parse.urlencode({'query': query})}")
+        same((wanted[0], ask(query, **override)), (200, wanted))
+    check(b"pageToken must" in ask(words, f"{path}?pageToken=0.x", **override)[1], "no token")
+    same(ask("a" * 13000, **override)[0], 413)
+    same(ask("\0", **override)[0], 400)
+    same([ask(words)[0], ask(words, "/api/v1/claims", **override)[0]], [403, 403])
+
+
 def a_page_links_its_json(room, claim):
     for query in "", "?as_of=4000000000":
         page = f"/de/claim/{claim}/{query}"
@@ -168,6 +185,7 @@ def the_sample_thread_is_served(folder, start):
                    one["kind"] == "verdict" and one["speaker"]["team"] == team)
     a_chain_is_that_of_the_command_line(api, ids["ai-roi-95"])
     a_page_links_its_json(api.room, ids["ai-roi-95"])
+    googles_long_query_is_a_readers_search(api.room, ids["ai-roi-95"])
     a_page_leads_to_its_card(api, team, ids["ai-roi-95"])
     records_are_as_signed(api, verdict)
     reviews_come_in_pages(api, team, verdict)

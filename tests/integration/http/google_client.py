@@ -76,6 +76,7 @@ def the_client_finds_checks(folder, start):
     similar = texts(client, query=post)
     same(similar[0], "Ferry 3 is free on Sundays.")
     same(texts(client, query=post, pageSize=1), similar)
+    same(texts(client, query=post + " " * 3000, pageSize=1), similar)  # It is sent by POST.
     same(texts(client, query="The bridge is not safe."), [])
 
     for wrong, said in ({}, "query is needed"), ({"query": "a", "pageToken": "0.x"}, "pageToken must"):
