@@ -46,6 +46,18 @@ enum cli_exit cli_bucket_report(struct cli_bucket *bucket, enum assay_err err)
     return cli_exit_of(err);
 }
 
+enum cli_exit cli_bucket_report_settings(struct store_ledger *ledger,
+                                         enum assay_err err)
+{
+    struct cli_bucket bucket;
+
+    cli_bucket_begin(&bucket, ledger, NULL);
+    const enum cli_exit code = cli_bucket_report(&bucket, err);
+
+    bucket_session_clear(&bucket.session);
+    return code;
+}
+
 struct cli_bucket_file cli_bucket_describe(const struct cli_bucket *bucket,
                                            const uint8_t *sha256)
 {

@@ -25,6 +25,10 @@ void cli_bucket_begin(struct cli_bucket *bucket, struct store_ledger *ledger,
 /* Ends the progress, and reports a failure. */
 enum cli_exit cli_bucket_report(struct cli_bucket *bucket, enum assay_err err);
 
+/* Reports a failure of bucket_settings_load. */
+enum cli_exit cli_bucket_report_settings(struct store_ledger *ledger,
+                                         enum assay_err err);
+
 struct cli_bucket_file {
     char text[3 * BUCKET_NAME_LEN];
 };

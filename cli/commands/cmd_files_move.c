@@ -218,12 +218,15 @@ static enum cli_exit run(struct cli_context *context,
     if (code != CLI_DONE) {
         return code;
     }
-    const bool is_first =
-        bucket_settings_load(context->ledger, &wanted) == ASSAY_E_NOT_FOUND;
+    const enum assay_err err = bucket_settings_load(context->ledger, &wanted);
+    const bool is_first = err == ASSAY_E_NOT_FOUND;
     const bool is_back = to == NULL ? wanted.is_leaving : strcmp(to, DISK) == 0;
 
     if (!do_options_fit(args, is_back)) {
         return CLI_USAGE;
+    }
+    if (err != ASSAY_OK && !is_first) {
+        return cli_bucket_report_settings(context->ledger, err);
     }
     if (is_first && is_back) {
         cli_note("The saved files are on the disk already.");

@@ -195,27 +195,36 @@ static enum cli_exit follow(struct site *site, uint64_t commits)
     return CLI_INTERRUPTED;
 }
 
-/* Making it public would publish the files of drafts. */
-static bool is_in_private_bucket(struct store_ledger *ledger,
-                                 const struct bucket_address *address)
+/* Making the saved files' bucket public would publish the files of drafts. */
+static enum cli_exit check_bucket(struct store_ledger *ledger,
+                                  const struct bucket_address *address)
 {
     struct bucket_settings saved;
+    const enum assay_err err = bucket_settings_load(ledger, &saved);
 
-    return bucket_settings_load(ledger, &saved) == ASSAY_OK &&
-           bucket_address_shares_bucket(&saved.address, address);
+    if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
+        return cli_bucket_report_settings(ledger, err);
+    }
+    if (err == ASSAY_OK &&
+        bucket_address_shares_bucket(&saved.address, address)) {
+        cli_report("that bucket has the ledger's saved files, and must stay "
+                   "private. Give the site a bucket of its own.");
+        return CLI_REFUSED;
+    }
+    return CLI_DONE;
 }
 
 static enum cli_exit write_site(struct site *site, bool follows)
 {
     struct store_ledger *ledger = site->update.room->ledger;
     const uint64_t commits = visible_commits(ledger);
+    enum cli_exit code =
+        site->is_bucket ? check_bucket(ledger, &site->address) : CLI_DONE;
 
-    if (site->is_bucket && is_in_private_bucket(ledger, &site->address)) {
-        cli_report("that bucket has the ledger's saved files, and must stay "
-                   "private. Give the site a bucket of its own.");
-        return CLI_REFUSED;
+    if (code != CLI_DONE) {
+        return code;
     }
-    const enum cli_exit code = report(site, write_once(site));
+    code = report(site, write_once(site));
     const bool has_missed = cli_bucket_tell_missed(ledger);
 
     if (code == CLI_DONE && follows) {

@@ -13,11 +13,20 @@
 #include "system/array.h"
 #include "system/tree.h"
 
+#include <fcntl.h>
 #include <sodium.h>
+#include <stdio.h>
+#include <unistd.h>
 
 /* Erasures, and the checks of the bucket, get their turn after so many uploads.
  */
 #define BATCH_LEN ((size_t)64 * ASSAY_HASH_SIZE)
+
+#define CLAIM STORE_PATH_BUCKET "/claim-"
+
+struct flag {
+    char path[sizeof(CLAIM) + BUCKET_OWNER_SIZE];
+};
 
 static enum assay_err unlock(struct bucket_session *session, enum assay_err err)
 {
@@ -42,14 +51,53 @@ static void leave_out(struct assay_buffer *hashes, struct assay_buffer *others)
 
 /* --- The beginning */
 
+/* This flag stands for an owner from before the bucket has it until the
+ * settings have it, so that a move which is killed in between knows it again.
+ */
+static struct flag claim_flag(const char *owner)
+{
+    struct flag flag;
+
+    (void)snprintf(flag.path, sizeof(flag.path), CLAIM "%s", owner);
+    return flag;
+}
+
+static enum assay_err begin_claim(const struct bucket_session *session)
+{
+    int folder = -1;
+    const enum assay_err err = system_files_folder(
+        store_ledger_dir_fd(session->ledger), STORE_PATH_BUCKET, true, &folder);
+
+    system_files_close(folder);
+    return err == ASSAY_OK
+               ? bucket_flag_set(session->ledger,
+                                 claim_flag(session->settings.owner).path)
+               : err;
+}
+
+/* The flag's folder goes too, if it is empty. */
+static void end_claim(const struct bucket_session *session)
+{
+    const int top = store_ledger_dir_fd(session->ledger);
+
+    (void)unlinkat(top, claim_flag(session->settings.owner).path, 0);
+    (void)unlinkat(top, STORE_PATH_BUCKET, AT_REMOVEDIR);
+}
+
 /* As bucket_owner_read, for a ledger without a bucket. It may have abandoned
- * this folder, or come from a backup that is older than the move. */
+ * this folder, or come from a backup that is older than the move. A folder that
+ * it only began to claim has no files yet, and counts as free. */
 static enum assay_err recognise(struct bucket_session *session,
                                 struct bucket_owner *owner_out)
 {
     const enum assay_err found = bucket_owner_read(session, owner_out);
     enum assay_err err = assay_allow_not_found(found);
 
+    if (found == ASSAY_OK &&
+        bucket_flag_is_set(session->ledger, claim_flag(owner_out->name).path)) {
+        memcpy(session->settings.owner, owner_out->name, BUCKET_OWNER_SIZE);
+        return ASSAY_E_NOT_FOUND;
+    }
     if (err == ASSAY_OK) {
         err = bucket_abandoned_find_key(session, owner_out);
     }
@@ -86,7 +134,8 @@ static enum assay_err claim(struct bucket_session *session, bool is_first,
             "to the new bucket, or first run: assay files move disk");
     }
     *is_new_out = true;
-    return bucket_owner_write(session);
+    err = is_first ? begin_claim(session) : ASSAY_OK;
+    return err == ASSAY_OK ? bucket_owner_write(session) : err;
 }
 
 /* Also after Ctrl-C, and without a word of its own failure. */
@@ -94,9 +143,10 @@ static void give_up_claim(const struct bucket_session *session)
 {
     struct bucket_client client = {.address = &session->settings.address,
                                    .stop_fd = -1};
-    const enum assay_err ignored = bucket_delete(&client, BUCKET_OWNER_NAME);
 
-    (void)ignored;
+    if (bucket_delete(&client, BUCKET_OWNER_NAME) == ASSAY_OK) {
+        end_claim(session);
+    }
     bucket_client_close(&client);
 }
 
@@ -137,7 +187,9 @@ static enum assay_err take_folder(struct bucket_session *session, bool is_first,
     if (err == ASSAY_OK) {
         err = bucket_settings_save(ledger, &session->settings);
     }
-    if (err != ASSAY_OK && is_new) {
+    if (err == ASSAY_OK) {
+        end_claim(session);
+    } else if (is_new) {
         give_up_claim(session);
     }
     return err;

@@ -152,6 +152,21 @@ def unfit_buckets_are_refused(folder, _start):
     desk.run("files", "move", url + "2", env=KEYED)
 
 
+def a_move_that_is_killed_after_its_claim_goes_on(folder, _start):
+    desk = BucketFiles(folder)
+    STORE.hold(lambda request: request.command == "PUT")
+    with desk.spawn("files", "move", STORE.url(desk.prefix), env=KEYED) as first:
+        STORE.wait_for_request(1)
+        first.kill()
+    STORE.mend()
+    same(STORE.names(desk.prefix), {"assay-ledger"})
+    check(desk.move().startswith("1 file moved"), desk.said)
+    check(not list(desk.path.glob("bucket/claim-*")), "the claim is still noted")
+    (desk.path / "bucket/settings").write_text("{")
+    for words in ("files", "move"), ("site", STORE.url("files/site")):
+        desk.refuses("bucket/settings is damaged", *words, env=KEYED)
+
+
 def no_file_is_lost_to_a_bad_store(folder, _start):
     desk = BucketFiles(folder)
     for STORE.fault, sentence in (("full", "507"), ("lying", "does not match")):
@@ -435,6 +450,7 @@ with Store() as STORE:
         the_fixed_vector_holds,
         objects_are_encrypted_in_chunks,
         unfit_buckets_are_refused,
+        a_move_that_is_killed_after_its_claim_goes_on,
         no_file_is_lost_to_a_bad_store,
         text_pages_outlast_the_store,
         an_idle_node_notices_that_the_store_has_gone,
