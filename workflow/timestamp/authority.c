@@ -122,9 +122,9 @@ static enum assay_err check(struct timestamp_authority *authority,
     if (err != ASSAY_OK) {
         return err;
     }
-    if (authority->token.refusal[0] != '\0') {
+    if (authority->token.refusal.text[0] != '\0') {
         return fail(authority, "the authority refused, and gave:",
-                    authority->token.refusal);
+                    authority->token.refusal.text);
     }
     if (authority->token.state == TIMESTAMP_GOOD) {
         return check_time(authority);

@@ -14,8 +14,10 @@
 
 /* In the result of ASN1_get_object. */
 #define ASN1_FAILED 0x80
+#define ASN1_INDEFINITE 0x01
 
 #define FUNCTIONS(X)                                                           \
+    X(ASN1_BIT_STRING_get_bit)                                                 \
     X(ASN1_INTEGER_get)                                                        \
     X(ASN1_STRING_get0_data)                                                   \
     X(ASN1_STRING_length)                                                      \
@@ -25,7 +27,10 @@
     X(ASN1_TIME_set)                                                           \
     X(ASN1_get_object)                                                         \
     X(CMS_ContentInfo_free)                                                    \
+    X(CMS_get0_content)                                                        \
+    X(CMS_get0_eContentType)                                                   \
     X(CMS_get0_signers)                                                        \
+    X(CMS_get0_type)                                                           \
     X(CMS_verify)                                                              \
     X(CRYPTO_free)                                                             \
     X(ERR_clear_error)                                                         \
@@ -44,11 +49,11 @@
     X(TS_REQ_set_cert_req)                                                     \
     X(TS_REQ_set_msg_imprint)                                                  \
     X(TS_REQ_set_version)                                                      \
-    X(TS_RESP_free)                                                            \
-    X(TS_RESP_get_status_info)                                                 \
-    X(TS_RESP_get_tst_info)                                                    \
+    X(TS_STATUS_INFO_free)                                                     \
+    X(TS_STATUS_INFO_get0_failure_info)                                        \
     X(TS_STATUS_INFO_get0_status)                                              \
     X(TS_STATUS_INFO_get0_text)                                                \
+    X(TS_TST_INFO_free)                                                        \
     X(TS_TST_INFO_get_msg_imprint)                                             \
     X(TS_TST_INFO_get_time)                                                    \
     X(X509_ALGOR_set0)                                                         \
@@ -65,7 +70,8 @@
     X(X509_VERIFY_PARAM_set_time)                                              \
     X(X509_get_subject_name)                                                   \
     X(d2i_CMS_ContentInfo)                                                     \
-    X(d2i_TS_RESP)                                                             \
+    X(d2i_TS_STATUS_INFO)                                                      \
+    X(d2i_TS_TST_INFO)                                                         \
     X(i2d_TS_REQ)
 
 struct openssl {
@@ -73,8 +79,10 @@ struct openssl {
 };
 
 struct question {
-    TS_RESP *answer;
-    CMS_ContentInfo *signed_part; /* NULL if the answer has none. */
+    /* The parts of the answer; NULL if it lacks one. */
+    TS_STATUS_INFO *status;
+    CMS_ContentInfo *signed_part;
+    TS_TST_INFO *info;
     struct assay_bytes message;
     X509_STORE *store;
 };
@@ -89,6 +97,18 @@ static const struct {
     [TIMESTAMP_DAMAGED] = {"damaged", "is cut off, damaged or missing"},
     [TIMESTAMP_FORGED] = {"forged", "has a wrong signature"},
     [TIMESTAMP_OTHER_HASH] = {"other-hash", "is for another hash"}};
+
+/* RFC 3161, section 2.4.2. */
+static const struct {
+    int bit;
+    const char *phrase;
+} failures[] = {
+    {TS_INFO_BAD_ALG, "SHA-256 is not supported"},
+    {TS_INFO_BAD_REQUEST, "the request is not permitted"},
+    {TS_INFO_BAD_DATA_FORMAT, "the request has the wrong format"},
+    {TS_INFO_TIME_NOT_AVAILABLE, "its time source is not available"},
+    {TS_INFO_UNACCEPTED_POLICY, "the policy is not supported"},
+    {TS_INFO_SYSTEM_FAILURE, "a system failure"}};
 
 static bool load(struct openssl *lib_out)
 {
@@ -176,51 +196,98 @@ static bool read_authority(const struct openssl *lib, CMS_ContentInfo *token,
     return has_one;
 }
 
-static void read_refusal(const struct openssl *lib, TS_RESP *answer,
-                         struct timestamp_token *token)
+/* The authority's own words, or else what its code stands for. */
+static struct system_reason refusal_of(const struct openssl *lib,
+                                       const TS_STATUS_INFO *status)
 {
-    const TS_STATUS_INFO *status = lib->TS_RESP_get_status_info(answer);
-    const OPENSSL_STACK *texts =
-        (const OPENSSL_STACK *)lib->TS_STATUS_INFO_get0_text(status);
+    const ASN1_BIT_STRING *bits = lib->TS_STATUS_INFO_get0_failure_info(status);
+    const ASN1_STRING *text = lib->OPENSSL_sk_value(
+        (const OPENSSL_STACK *)lib->TS_STATUS_INFO_get0_text(status), 0);
+    struct system_reason reason = {""};
 
-    if (lib->ASN1_INTEGER_get(lib->TS_STATUS_INFO_get0_status(status)) >
-        TS_STATUS_GRANTED_WITH_MODS) {
-        (void)snprintf(token->refusal, sizeof(token->refusal), "no reason");
-        read_text(lib, lib->OPENSSL_sk_value(texts, 0), token->refusal);
+    if (text != NULL) {
+        reason = system_reason_of(
+            (struct assay_bytes){lib->ASN1_STRING_get0_data(text),
+                                 (size_t)lib->ASN1_STRING_length(text)});
     }
+    for (size_t i = 0;
+         reason.text[0] == '\0' && i < sizeof(failures) / sizeof(failures[0]);
+         i++) {
+        if (lib->ASN1_BIT_STRING_get_bit(bits, failures[i].bit) == 1) {
+            reason = system_reason_of(assay_bytes_of(failures[i].phrase));
+        }
+    }
+    return reason.text[0] != '\0' ? reason
+                                  : (struct system_reason){"no reason"};
 }
 
-/* The signed part of an answer that has been parsed; it follows the status.
- * OpenSSL's TS calls use PKCS#7, which doesn't know RSASSA-PSS. */
-static CMS_ContentInfo *signed_part_of(const struct openssl *lib,
-                                       struct assay_bytes answer)
+/* What was signed, if it is a TSTInfo; else NULL. */
+static TS_TST_INFO *info_of(const struct openssl *lib,
+                            CMS_ContentInfo *signed_part)
+{
+    if (signed_part == NULL ||
+        lib->OBJ_obj2nid(lib->CMS_get0_type(signed_part)) != NID_pkcs7_signed ||
+        lib->OBJ_obj2nid(lib->CMS_get0_eContentType(signed_part)) !=
+            NID_id_smime_ct_TSTInfo) {
+        return NULL;
+    }
+    const ASN1_OCTET_STRING *content = *lib->CMS_get0_content(signed_part);
+
+    if (content == NULL) {
+        return NULL;
+    }
+    const unsigned char *at = lib->ASN1_STRING_get0_data(content);
+
+    return lib->d2i_TS_TST_INFO(NULL, &at, lib->ASN1_STRING_length(content));
+}
+
+/* False unless the answer is one whole TimeStampResp. OpenSSL's own parser for
+ * that uses PKCS#7, which knows neither RSASSA-PSS nor a signer who is named by
+ * a key identifier. */
+static bool parse(const struct openssl *lib, struct assay_bytes answer,
+                  struct question *question)
 {
     const unsigned char *end = answer.data + answer.len;
     const unsigned char *at = answer.data;
     long len = 0;
     int tag = 0;
     int tag_class = 0;
+    const int form =
+        lib->ASN1_get_object(&at, &len, &tag, &tag_class, end - at);
 
-    for (int depth = 0; depth < 2; depth++) {
-        if ((lib->ASN1_get_object(&at, &len, &tag, &tag_class, end - at) &
-             ASN1_FAILED) != 0) {
-            return NULL;
-        }
+    if ((form & ASN1_FAILED) != 0 ||
+        answer.data[0] != (V_ASN1_CONSTRUCTED | V_ASN1_SEQUENCE)) {
+        return false;
     }
-    at += len;
-    return lib->d2i_CMS_ContentInfo(NULL, &at, end - at);
+    /* In BER, two zeros at the end may stand in for the length. */
+    if ((form & ASN1_INDEFINITE) != 0 && end - at > 2 && end[-1] == 0 &&
+        end[-2] == 0) {
+        end -= 2;
+    } else if (len != end - at) {
+        return false;
+    }
+    question->status = lib->d2i_TS_STATUS_INFO(NULL, &at, end - at);
+    if (question->status != NULL && at < end) {
+        question->signed_part = lib->d2i_CMS_ContentInfo(NULL, &at, end - at);
+        question->info = info_of(lib, question->signed_part);
+    }
+    return question->status != NULL && at == end;
 }
 
 static enum timestamp_state judge(const struct openssl *lib,
                                   const struct question *question,
                                   struct timestamp_token *token)
 {
-    TS_TST_INFO *info = lib->TS_RESP_get_tst_info(question->answer);
+    const long status = lib->ASN1_INTEGER_get(
+        lib->TS_STATUS_INFO_get0_status(question->status));
+    TS_TST_INFO *info = question->info;
     CMS_ContentInfo *signed_part = question->signed_part;
 
-    read_refusal(lib, question->answer, token);
-    if (signed_part == NULL || info == NULL ||
-        !read_time(lib, info, &token->time_s)) {
+    if (status != TS_STATUS_GRANTED && status != TS_STATUS_GRANTED_WITH_MODS) {
+        token->refusal = refusal_of(lib, question->status);
+        return TIMESTAMP_DAMAGED;
+    }
+    if (info == NULL || !read_time(lib, info, &token->time_s)) {
         return TIMESTAMP_DAMAGED;
     }
     if (lib->CMS_verify(signed_part, NULL, NULL, NULL, NULL,
@@ -298,7 +365,6 @@ enum assay_err timestamp_check(struct assay_bytes token,
                                struct timestamp_token *token_out)
 {
     struct timestamp_token read = {.state = TIMESTAMP_DAMAGED};
-    const unsigned char *end = token.data;
     struct openssl lib;
 
     if (!load(&lib)) {
@@ -308,18 +374,15 @@ enum assay_err timestamp_check(struct assay_bytes token,
                                 .store = lib.X509_STORE_new()};
     const enum assay_err err = fill_store(&lib, question.store, ca_file);
 
-    if (err == ASSAY_OK && token.len > 0) {
-        question.answer = lib.d2i_TS_RESP(NULL, &end, (long)token.len);
-    }
-    if (question.answer != NULL && end == token.data + token.len) {
-        question.signed_part = signed_part_of(&lib, token);
+    if (err == ASSAY_OK && token.len > 0 && parse(&lib, token, &question)) {
         read.state = judge(&lib, &question, &read);
     }
     if (err == ASSAY_OK) {
         *token_out = read;
     }
     lib.CMS_ContentInfo_free(question.signed_part);
-    lib.TS_RESP_free(question.answer);
+    lib.TS_STATUS_INFO_free(question.status);
+    lib.TS_TST_INFO_free(question.info);
     lib.X509_STORE_free(question.store);
     lib.ERR_clear_error();
     return err;

@@ -9,6 +9,7 @@
 
 #include "protocol/buffer.h"
 #include "protocol/limits.h"
+#include "system/reason.h"
 
 enum timestamp_state {
     TIMESTAMP_GOOD,
@@ -23,7 +24,7 @@ struct timestamp_token {
     /* Of the first two states. */
     char authority[ASSAY_NAME_MAX + 1];
     uint64_t time_s;
-    char refusal[ASSAY_NAME_MAX + 1]; /* The authority's reason; or empty. */
+    struct system_reason refusal; /* Empty unless the authority refused. */
 };
 
 /* Adds a TimeStampReq for the SHA-256 of a message. ASSAY_E_LIBRARY,

@@ -52,14 +52,14 @@ function newPublicAuthority() {
   issue("Notary", " -CA Issuer.pem -CAkey Issuer.key -addext basicConstraints=CA:FALSE " +
     "-addext extendedKeyUsage=critical,timeStamping");
   issue("Webshop", " -CA Issuer.pem -CAkey Issuer.key -addext basicConstraints=CA:FALSE");
-  return (request, { aheadS = 0, signer = "Notary" } = {}) => {
+  return (request, { aheadS = 0, signer = "Notary", more = "" } = {}) => {
     const imprint = request.subarray(5, 7 + request[6]);
     const time = new Date(Date.now() + 1000 * aheadS).toISOString().replace(/[-:T]|\.\d+/g, "");
     const info = der(0x30, der(2, [1]), der(6, [42, 3, 4]), imprint, der(2, [7]), der(24, time));
     return der(0x30, der(0x30, der(2, [0])), openssl(
       "cms -sign -cades -binary -nodetach -nosmimecap -md sha256 -outform der -econtent_type " +
       `id-smime-ct-TSTInfo -certfile Issuer.pem -signer ${signer}.pem -inkey ${signer}.key ` +
-      "-keyopt rsa_padding_mode:pss", info));
+      `-keyopt rsa_padding_mode:pss${more}`, info));
   };
 }
 
@@ -102,6 +102,7 @@ await check("the node names each wrong answer, and keeps none", async () => {
     [otherHash, "is for another hash"],
     [impostor, "Name its certificate in [receipts] authority-ca"],
     [() => refusal("Your account has run out."), "refused, and gave: Your account has run out."],
+    [() => der(0x30, der(0x30, der(2, [2]), der(3, [7, 0x80]))), "gave: SHA-256 is not supported"],
     [() => Buffer.alloc(1e6), "the answer is too long"],
   ];
   reply = wrong[0][0];
@@ -175,6 +176,11 @@ await check("a public authority's token counts with any certificate of its chain
     assert.equal(/✓ time-stamped by Notary/.test(text), name !== "Clockwork", name);
   }
   await dune.node.stop();
+
+  how = { more: " -keyid" }; // The signer is named by its key, not by its issuer.
+  const cliff = await newDesk("Cliff", { receipts: `authority = ${url}\nauthority-ca = ${inScratch("Root.pem")}` });
+  await witnessed(cliff, publish(cliff.ledger, "The chalk is sold."), "Notary stamp");
+  await cliff.node.stop();
 });
 
 await check("a stamp's unsigned time does not excuse a late date", async () => {
