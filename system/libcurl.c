@@ -2,9 +2,13 @@
 #include "libcurl.h"
 
 #include "protocol/check.h"
+#include "protocol/reading/ascii.h"
 
 #include <pthread.h>
 #include <stdlib.h>
+
+/* The digits with which each line of a reply begins. */
+#define CODE_LEN 3
 
 /* A macro, since the type of the value depends on the option. */
 #define SET(transfer, option, value)                                           \
@@ -17,9 +21,12 @@ struct transfer {
     const struct system_curl *lib;
     CURL *curl;
     const struct system_smtp_request *request;
+    const struct system_libcurl_mail *mail;
     size_t sent_len;
-    bool needs_tls;
     bool has_failed;
+    long status;                          /* Of the server's refusal; or 0. */
+    char refusal[2 * SYSTEM_REASON_SIZE]; /* Its lines, joined. */
+    bool has_more_lines;
     char error[CURL_ERROR_SIZE];
 };
 
@@ -56,15 +63,42 @@ static curl_socket_t on_socket(void *context, curlsocktype purpose,
                   address->protocol);
 }
 
+/* Notes the refusal that ends the attempt, since libcurl keeps only the answer
+ * to QUIT. A server may refuse EHLO, and then accept HELO. */
+static size_t on_reply(char *data, size_t size, size_t count, void *context)
+{
+    struct transfer *transfer = context;
+    const struct assay_bytes line = assay_ascii_trim(
+        (struct assay_bytes){(const uint8_t *)data, size * count});
+    const size_t len = strlen(transfer->refusal);
+
+    if (assay_ascii_has(line, 0, "250")) {
+        transfer->status = 0;
+        transfer->refusal[0] = '\0';
+    } else if (line.len >= CODE_LEN && (data[0] == '4' || data[0] == '5') &&
+               (len == 0 || transfer->has_more_lines)) {
+        const struct assay_bytes words =
+            assay_ascii_slice(line, CODE_LEN + 1, line.len);
+
+        (void)snprintf(transfer->refusal + len, sizeof(transfer->refusal) - len,
+                       "%.*s %.*s", len == 0 ? CODE_LEN : 0, data,
+                       (int)words.len,
+                       words.len > 0 ? (const char *)words.data : "");
+        transfer->status = strtol(transfer->refusal, NULL, 10);
+        transfer->has_more_lines = assay_ascii_at(line, CODE_LEN) == '-';
+    }
+    return size * count;
+}
+
 static void set_options(struct transfer *transfer, struct curl_slist *to)
 {
     const struct system_smtp_request *request = transfer->request;
     const char *authorities = getenv("SSL_CERT_FILE");
 
-    SET(transfer, CURLOPT_URL, request->server);
+    SET(transfer, CURLOPT_URL, transfer->mail->url);
     SET(transfer, CURLOPT_PROTOCOLS_STR, "smtp,smtps");
     SET(transfer, CURLOPT_PROXY, "");
-    if (transfer->needs_tls) {
+    if (transfer->mail->needs_tls) {
         SET(transfer, CURLOPT_USE_SSL, (long)CURLUSESSL_ALL);
     }
     if (authorities != NULL && authorities[0] != '\0') {
@@ -73,10 +107,13 @@ static void set_options(struct transfer *transfer, struct curl_slist *to)
     if (request->user != NULL) {
         SET(transfer, CURLOPT_USERNAME, request->user);
         SET(transfer, CURLOPT_PASSWORD, request->password);
+        SET(transfer, CURLOPT_LOGIN_OPTIONS, transfer->mail->logins);
     }
     SET(transfer, CURLOPT_MAIL_FROM, request->from);
     SET(transfer, CURLOPT_MAIL_RCPT, to);
     SET(transfer, CURLOPT_ERRORBUFFER, transfer->error);
+    SET(transfer, CURLOPT_HEADERFUNCTION, on_reply);
+    SET(transfer, CURLOPT_HEADERDATA, transfer);
     SET(transfer, CURLOPT_UPLOAD, 1L);
     SET(transfer, CURLOPT_READFUNCTION, on_read);
     SET(transfer, CURLOPT_READDATA, transfer);
@@ -101,7 +138,7 @@ static enum system_smtp_result refusal_of(const struct transfer *transfer)
 }
 
 static enum system_smtp_result result_of(const struct transfer *transfer,
-                                         CURLcode code, long refusal)
+                                         CURLcode code)
 {
     switch ((int)code) {
     case CURLE_OK:
@@ -116,22 +153,9 @@ static enum system_smtp_result result_of(const struct transfer *transfer,
     case CURLE_LOGIN_DENIED:
         return SYSTEM_SMTP_BAD_LOGIN;
     default:
-        return refusal != 0 ? refusal_of(transfer) : SYSTEM_SMTP_UNREACHABLE;
+        return transfer->status != 0 ? refusal_of(transfer)
+                                     : SYSTEM_SMTP_UNREACHABLE;
     }
-}
-
-/* Notes the first refusal. libcurl keeps only the answer to QUIT. */
-static size_t on_reply(char *line, size_t size, size_t count, void *context)
-{
-    long *refusal = context;
-    char code[4] = "";
-
-    if (*refusal == 0 && size * count >= 3 &&
-        (line[0] == '4' || line[0] == '5')) {
-        memcpy(code, line, 3);
-        *refusal = strtol(code, NULL, 10);
-    }
-    return size * count;
 }
 
 const struct system_curl *system_curl_load(void)
@@ -155,29 +179,33 @@ const struct system_curl *system_curl_load(void)
 
 enum system_smtp_result
 system_libcurl_send_mail(const struct system_smtp_request *request,
-                         bool needs_tls, long *status_out)
+                         const struct system_libcurl_mail *mail,
+                         struct system_smtp_refusal *refusal_out)
 {
     const struct system_curl *lib = system_curl_load();
     CURLcode code = CURLE_FAILED_INIT;
 
-    *status_out = 0;
+    *refusal_out = (struct system_smtp_refusal){.status = 0};
     if (lib == NULL) {
         return SYSTEM_SMTP_UNREACHABLE;
     }
     struct transfer transfer = {.lib = lib,
                                 .curl = lib->curl_easy_init(),
                                 .request = request,
-                                .needs_tls = needs_tls};
+                                .mail = mail};
     struct curl_slist *to = lib->curl_slist_append(NULL, request->to);
 
     if (transfer.curl != NULL && to != NULL) {
         set_options(&transfer, to);
-        SET(&transfer, CURLOPT_HEADERFUNCTION, on_reply);
-        SET(&transfer, CURLOPT_HEADERDATA, status_out);
         code =
             transfer.has_failed ? code : lib->curl_easy_perform(transfer.curl);
     }
     lib->curl_easy_cleanup(transfer.curl);
     lib->curl_slist_free_all(to);
-    return result_of(&transfer, code, *status_out);
+    if (code != CURLE_OK) {
+        refusal_out->status = transfer.status;
+        refusal_out->reason = system_reason_of(assay_bytes_of(
+            transfer.status != 0 ? transfer.refusal : transfer.error));
+    }
+    return result_of(&transfer, code);
 }

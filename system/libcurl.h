@@ -39,9 +39,16 @@ struct system_curl {
 /* Loads and starts libcurl, once. NULL stands for ASSAY_E_LIBRARY. */
 const struct system_curl *system_curl_load(void);
 
-/* system_smtp_send in libcurl's terms. */
+struct system_libcurl_mail {
+    const char *url; /* Its path is the name in the greeting. */
+    bool needs_tls;
+    const char *logins; /* As CURLOPT_LOGIN_OPTIONS; NULL allows all. */
+};
+
+/* One attempt of system_smtp_send, in libcurl's terms. */
 enum system_smtp_result
 system_libcurl_send_mail(const struct system_smtp_request *request,
-                         bool needs_tls, long *status_out);
+                         const struct system_libcurl_mail *mail,
+                         struct system_smtp_refusal *refusal_out);
 
 #endif

@@ -5,6 +5,7 @@
 
 #include <arpa/inet.h>
 #include <stdio.h>
+#include <unistd.h>
 
 #define HOST_LETTERS                                                           \
     "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-"
@@ -40,6 +41,9 @@ bool system_smtp_is_address(const char *text)
 #if ASSAY_HAS_CURL
 #include "libcurl.h"
 
+/* For two host names, a scheme and a port. */
+#define URL_SIZE 1024
+
 static bool is_loopback(const char *host)
 {
     char name[INET6_ADDRSTRLEN];
@@ -50,20 +54,54 @@ static bool is_loopback(const char *host)
            (inet_pton(AF_INET, name, address) == 1 && address[0] == 127);
 }
 
-enum system_smtp_result
-system_smtp_send(const struct system_smtp_request *request, long *status_out)
+/* Relays refuse a greeting without a domain. Most machines don't know theirs,
+ * so the sender's stands in. */
+static void name_self(const char *from, char name_out[ADDRESS_MAX + 1])
 {
-    return system_libcurl_send_mail(
-        request, !is_loopback(host_of(request->server)), status_out);
+    if (gethostname(name_out, ADDRESS_MAX + 1) != 0 ||
+        strchr(name_out, '.') == NULL ||
+        name_out[strspn(name_out, HOST_LETTERS)] != '\0' ||
+        strncmp(name_out, "localhost.", strlen("localhost.")) == 0) {
+        const char *at = strchr(from, '@');
+
+        (void)snprintf(name_out, ADDRESS_MAX + 1, "%s",
+                       at != NULL ? at + 1 : "");
+    }
+}
+
+enum system_smtp_result
+system_smtp_send(const struct system_smtp_request *request,
+                 struct system_smtp_refusal *refusal_out)
+{
+    char name[ADDRESS_MAX + 1];
+    char url[URL_SIZE];
+    /* Left to itself, libcurl tries only Kerberos where that is offered, as
+     * Exchange does. */
+    struct system_libcurl_mail mail = {
+        .url = url,
+        .needs_tls = !is_loopback(host_of(request->server)),
+        .logins = "AUTH=PLAIN;AUTH=LOGIN"};
+
+    name_self(request->from, name);
+    (void)snprintf(url, sizeof(url), "%s/%s", request->server, name);
+    const enum system_smtp_result result =
+        system_libcurl_send_mail(request, &mail, refusal_out);
+
+    if (result != SYSTEM_SMTP_BAD_LOGIN || refusal_out->status != 0) {
+        return result;
+    }
+    mail.logins = NULL; /* The server offers neither, so nothing was tried. */
+    return system_libcurl_send_mail(request, &mail, refusal_out);
 }
 
 #else
 
 enum system_smtp_result
-system_smtp_send(const struct system_smtp_request *request, long *status_out)
+system_smtp_send(const struct system_smtp_request *request,
+                 struct system_smtp_refusal *refusal_out)
 {
     (void)request;
-    *status_out = 0;
+    *refusal_out = (struct system_smtp_refusal){.status = 0};
     return SYSTEM_SMTP_UNREACHABLE;
 }
 

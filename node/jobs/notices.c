@@ -8,6 +8,8 @@
 #include "system/http.h"
 #include "system/library.h"
 
+#include <stdio.h>
+
 /* How often the inboxes are searched for new items. */
 #define LOOK_S 10
 
@@ -49,7 +51,7 @@ static void *send_notice(void *context)
 
 static void log_failure(const struct node_job_run *run,
                         const struct assay_id *team, bool is_webhook,
-                        const char *reason)
+                        const char *reason, const char *detail)
 {
     struct node_log_line line;
     char id[ASSAY_ID_TEXT_MAX];
@@ -59,6 +61,9 @@ static void log_failure(const struct node_job_run *run,
     node_log_text(&line, "team", id);
     node_log_text(&line, "channel", is_webhook ? "webhook" : "mail");
     node_log_text(&line, "reason", reason);
+    if (detail[0] != '\0') {
+        node_log_text(&line, "detail", detail);
+    }
     node_log_end(&line);
 }
 
@@ -175,8 +180,16 @@ static void report_mail(const struct node_job_run *run,
     const bool is_one_mailbox = sender->result.may_be_mailbox &&
                                 !note_refusal(run, &sender->notice.channel);
 
-    node_job_report(run, WORKFLOW_MAIL,
-                    is_one_mailbox ? NULL : reason_of(failure));
+    if (notices->does_mail_work || is_one_mailbox) {
+        node_job_report(run, WORKFLOW_MAIL, NULL);
+        return;
+    }
+    const char *words = sender->result.reason.text;
+    char detail[WORKFLOW_DETAIL_SIZE];
+
+    (void)snprintf(detail, sizeof(detail), "%s%s%s", reason_of(failure),
+                   words[0] != '\0' ? ": " : "", words);
+    node_job_report(run, WORKFLOW_MAIL, detail);
 }
 
 /* Saves the result of a sender that has ended or was told to. */
@@ -198,7 +211,8 @@ static void collect(const struct node_job_run *run, struct node_sender *sender)
         reason = err != ASSAY_OK ? assay_err_phrase(err) : reason;
         if (reason != NULL) {
             log_failure(run, &notice->team,
-                        notice_channel_is_webhook(&notice->channel), reason);
+                        notice_channel_is_webhook(&notice->channel), reason,
+                        sender->result.reason.text);
         }
     }
     web_notice_clear(notice);
@@ -251,8 +265,8 @@ static void start_next(const struct node_job_run *run,
         sender->is_busy =
             pthread_create(&sender->thread, NULL, send_notice, sender) == 0;
     } else if (err != ASSAY_E_NOT_FOUND && query->looks_for_news) {
-        log_failure(run, &query->team, query->is_webhook,
-                    assay_err_phrase(err));
+        log_failure(run, &query->team, query->is_webhook, assay_err_phrase(err),
+                    "");
     }
     if (!sender->is_busy) {
         web_notice_clear(&sender->notice);

@@ -136,18 +136,19 @@ static struct notice_result submit(struct system_smtp_request request,
         [SYSTEM_SMTP_MAIL_REFUSED] = NOTICE_REFUSED};
     enum system_smtp_result sent = SYSTEM_SMTP_UNREACHABLE;
     struct assay_buffer message = {0};
-    long status = 0;
+    struct system_smtp_refusal refusal = {.status = 0};
 
     add_head(&message, &request);
     add_subject(&message, text);
     add_body(&message, assay_buffer_bytes(&text->body));
     request.message = assay_buffer_bytes(&message);
     if (!message.has_failed) {
-        sent = system_smtp_send(&request, &status);
+        sent = system_smtp_send(&request, &refusal);
     }
     assay_buffer_clear(&message);
-    return (struct notice_result){failures[sent], (uint64_t)status,
-                                  sent == SYSTEM_SMTP_MAIL_REFUSED};
+    return (struct notice_result){failures[sent], (uint64_t)refusal.status,
+                                  sent == SYSTEM_SMTP_MAIL_REFUSED,
+                                  refusal.reason};
 }
 
 struct notice_result notice_send_mail(const struct notice_mail_server *server,

@@ -9,6 +9,7 @@
 #include "protocol/buffer.h"
 #include "protocol/limits.h"
 #include "store/watch.h"
+#include "system/reason.h"
 
 #define NOTICE_TIMEOUT_S 20
 
@@ -29,6 +30,8 @@ struct notice_result {
     enum notice_failure failure;
     uint64_t status;     /* Of SMTP or HTTP; or 0. */
     bool may_be_mailbox; /* The refusal came after the sender was accepted. */
+    /* The server's words, or libcurl's. Only for the operator; not saved. */
+    struct system_reason reason;
 };
 
 /* Only the desk's name is a stranger's text. It has no control characters. */

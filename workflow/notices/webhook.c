@@ -75,6 +75,10 @@ static struct notice_result result_of(enum capture_reason reason,
         result.failure =
             result.status / 100 == 2 ? NOTICE_DELIVERED : NOTICE_REFUSED;
     }
+    if (result.failure == NOTICE_REFUSED) {
+        result.reason = system_reason_of(
+            assay_buffer_bytes(&capture_visit_page(visit)->body));
+    }
     return result;
 }
 

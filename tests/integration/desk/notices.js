@@ -49,10 +49,11 @@ const chat = await serve(async (request, response) => {
 const clock = new Clock();
 const host = { ledger: newLedger("notices") };
 
-async function restart(server, more = PRIVATE) {
+async function restart(server, more = PRIVATE, log = 2) {
   await host.node?.stop();
   host.node = await startHost(host.ledger, {
     port: host.node?.port,
+    log,
     env: { ...clock.env, SSL_CERT_FILE: file("cert.pem") },
     config: `[mail]\nserver = ${server}\nfrom = desk@example.org\n${more}`,
   });
@@ -262,6 +263,21 @@ await check("mail needs a server, TLS and the right password", async () => {
   }
 });
 
+await check("mail goes through office servers, and the operator reads why not", async () => {
+  for (const port of [ports.cram, ports.office]) {
+    await restart(`smtp://${FAR}:${port}`, `user = desk\npassword-file = ${file("word")}`,
+      fs.openSync(file("log"), "a"));
+    assert.equal(await tried(ann, "mail", "ann@example.org"), null);
+  }
+  fs.writeFileSync(file("word"), "barley\n");
+  assert.equal(await tried(ann, "mail", "ann@example.org"), "bad-login");
+  const words = "535 5.7.139 Passwords are turned off. Ask your ?admin.";
+  await until("the log", () => fs.readFileSync(file("log"), "utf8").includes(`detail="${words}"`));
+  await until("the status", () => JSON.stringify(host.ledger.json("status")).includes(words));
+  assert.ok(!JSON.stringify(await ann.notices()).includes("turned off"));
+  fs.writeFileSync(file("word"), "sesame\n");
+});
+
 const cleo = await hire(harbor, "Cleo", "checker");
 const listed = () => host.ledger.json("status").conditions.find(({ name }) => name === "mail");
 
@@ -270,7 +286,7 @@ await check("a relay that refuses notices is a condition", async () => {
   fs.writeFileSync(file("refuse"), "");
   await restart(PLAIN);
   await draft(cleo, "The relay is shut.");
-  assert.equal((await inTime("the refusal", listed)).detail, "refused");
+  assert.equal((await inTime("the refusal", listed)).detail, "refused: 450 Not now");
   fs.rmSync(file("refuse"));
   await inTime("the retry", () => !listed());
 });
