@@ -76,7 +76,8 @@ static bool show_progress(void *context, uint64_t done_s, uint64_t total_s)
 }
 
 static enum assay_err convert(const struct cli_place_file *file,
-                              struct cli_post *copy)
+                              struct cli_post *copy,
+                              struct fmt_media_errors *errors)
 {
     struct cli_progress progress;
     struct fmt_conversion conversion = {.input = -1,
@@ -99,7 +100,7 @@ static enum assay_err convert(const struct cli_place_file *file,
                               &conversion.input, &size);
     if (err == ASSAY_OK) {
         cli_progress_begin(&progress);
-        err = fmt_media_convert(&conversion, &copy->capture);
+        err = fmt_media_convert(&conversion, &copy->capture, errors);
         cli_progress_end(&progress);
     }
     system_files_close(conversion.input);
@@ -117,10 +118,11 @@ static bool keep_bytes(struct cli_post *copy, struct assay_bytes *bytes)
 }
 
 static enum assay_err draw(const struct cli_place_file *file, uint32_t moment_s,
-                           struct cli_post *copy)
+                           struct cli_post *copy,
+                           struct fmt_media_errors *errors)
 {
-    const struct web_drawing drawing = {.file = &file->capture,
-                                        .moment_s = moment_s};
+    const struct web_drawing drawing = {
+        .file = &file->capture, .moment_s = moment_s, .errors = errors};
     struct assay_buffer jpeg = {.len = 0};
     enum assay_err err = web_drawing_make(file->ledger, &drawing, &jpeg);
 
@@ -141,7 +143,8 @@ static enum assay_err draw(const struct cli_place_file *file, uint32_t moment_s,
 /* The copy has the title and origin that the original was saved with. */
 static enum assay_err make_copy(const struct cli_place_file *file,
                                 const struct assay_place *place,
-                                struct cli_post *copy)
+                                struct cli_post *copy,
+                                struct fmt_media_errors *errors)
 {
     struct assay_capture *about = &copy->capture;
 
@@ -158,9 +161,9 @@ static enum assay_err make_copy(const struct cli_place_file *file,
         return ASSAY_E_NOMEM;
     }
     if (place->show == ASSAY_SHOW_PICTURE) {
-        return draw(file, place->moment_s, copy);
+        return draw(file, place->moment_s, copy, errors);
     }
-    return file->is_dry_run ? ASSAY_OK : convert(file, copy);
+    return file->is_dry_run ? ASSAY_OK : convert(file, copy, errors);
 }
 
 static void warn_of_position(const struct cli_place_file *file)
@@ -214,23 +217,23 @@ static const char *advice_for(enum assay_err err)
 static enum cli_exit report_failure(const struct cli_place_file *file,
                                     const struct assay_place *place,
                                     const struct fmt_media_facts *facts,
-                                    enum assay_err err)
+                                    enum assay_err err, const char *reason)
 {
     note_library(err);
     if (!facts->has_position && (file->is_public || !facts->has_metadata)) {
         cli_note(
             "Warning: no copy could be made, so readers get the file as it "
-            "is, and it may not play in every browser. %s",
-            advice_for(err));
+            "is, and it may not play in every browser. %s%s",
+            advice_for(err), reason);
         warn_of_whole_video(file, place);
         return CLI_DONE;
     }
     cli_report("%sshow: the file has %s, and no copy without it could be made. "
-               "%s",
+               "%s%s",
                file->prefix,
                facts->has_position ? "the GPS position where it was made"
                                    : "metadata",
-               advice_for(err));
+               advice_for(err), reason);
     return CLI_REFUSED;
 }
 
@@ -254,13 +257,16 @@ enum cli_exit cli_media_copy(const struct cli_place_file *file,
         return CLI_DONE;
     }
     ASSAY_CHECK(copy != NULL);
-    const enum assay_err err = make_copy(file, place, copy);
+    struct fmt_media_errors errors = {.first = {""}};
+    const enum assay_err err = make_copy(file, place, copy, &errors);
 
     if (err != ASSAY_OK) {
+        const struct fmt_media_reason reason = fmt_media_reason(&errors);
+
         cli_post_clear(copy);
         return err == ASSAY_E_STOPPED
                    ? CLI_INTERRUPTED
-                   : report_failure(file, place, &facts, err);
+                   : report_failure(file, place, &facts, err, reason.text);
     }
     cli_note("Readers get %s without metadata, as a capture of its own.",
              copy->capture.derived == ASSAY_DERIVED_STILL ? "a still"

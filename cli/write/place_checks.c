@@ -14,8 +14,9 @@
 static enum cli_exit try_drawing(const struct cli_place_file *file,
                                  uint32_t moment_s)
 {
-    const struct web_drawing drawing = {.file = &file->capture,
-                                        .moment_s = moment_s};
+    struct fmt_media_errors errors = {.first = {""}};
+    const struct web_drawing drawing = {
+        .file = &file->capture, .moment_s = moment_s, .errors = &errors};
     struct assay_buffer jpeg = {.len = 0};
     const enum assay_err err = web_drawing_make(file->ledger, &drawing, &jpeg);
 
@@ -28,11 +29,13 @@ static enum cli_exit try_drawing(const struct cli_place_file *file,
         err != ASSAY_E_LIMIT) {
         return CLI_DONE;
     }
+    const struct fmt_media_reason reason = fmt_media_reason(&errors);
+
     cli_report("%sshow: no picture can be made of that file. It may be cut "
                "short, damaged or above %d megapixels. Capture a whole or "
-               "smaller copy, or leave out %sshow.%s",
+               "smaller copy, or leave out %sshow.%s%s",
                file->prefix, FMT_PICTURE_PIXELS_MAX / 1000000, file->prefix,
-               fmt_picture_reason());
+               fmt_picture_reason(), reason.text);
     return CLI_REFUSED;
 }
 

@@ -7,6 +7,7 @@
 #include "system/sandbox.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 
 /* Enough for 2 GiB of video on one slow core. */
 #define TIME_MAX_S (6 * 3600)
@@ -17,6 +18,7 @@ struct progress {
     const struct fmt_conversion *conversion;
     uint64_t done_s;
     uint64_t total_s;
+    struct fmt_media_errors *errors;
 };
 
 static bool read_progress(void *context, const char *printed)
@@ -25,6 +27,7 @@ static bool read_progress(void *context, const char *printed)
     struct progress *progress = context;
     const char *line = strstr(printed, key);
 
+    fmt_media_errors_add(progress->errors, assay_bytes_of(printed));
     if (line != NULL) {
         const uint64_t at_s = strtoumax(line + strlen(key), NULL, 10) / 1000000;
 
@@ -36,26 +39,31 @@ static bool read_progress(void *context, const char *printed)
                                          progress->done_s, progress->total_s);
 }
 
+/* With B-frames, a video whose last frames are far apart would state too short
+ * a length. */
 static enum assay_err encode(const struct fmt_conversion *conversion,
-                             const struct fmt_media_facts *facts)
+                             const struct fmt_media_facts *facts,
+                             struct fmt_media_errors *errors)
 {
     char filters[FMT_MEDIA_FILTERS_SIZE];
+    char sound[32];
     /* clang-format off */
     const char *const argv[] = {
-        "ffmpeg", "-nostdin", "-v", "quiet", "-progress", "pipe:1",
-        "-filter_threads", "2", "-threads", "2", FMT_MEDIA_INPUT,
-        "-map", "0:V:0?", "-map", "0:a:0?",
+        "ffmpeg", "-nostdin", "-v", "error", "-progress", "pipe:1",
+        "-filter_threads", "2", "-threads", "2",
+        FMT_MEDIA_TAG_FILTER(facts), FMT_MEDIA_INPUT,
+        "-map", "0:V:0?", "-map", sound,
         "-map_metadata", "-1", "-map_chapters", "-1",
-        "-vf", filters, "-vsync", "vfr", "-enc_time_base:v", "1:90000",
+        "-vf", filters, "-fps_mode", "vfr", "-enc_time_base:v", "1:90000",
         "-c:v", "libx264", "-preset", "veryfast", "-crf", "23", "-a53cc", "0",
-        "-color_primaries", "bt709", "-color_trc", "bt709",
+        "-bf", "0", "-color_primaries", "bt709", "-color_trc", "bt709",
         "-colorspace", "bt709",
         "-af", "aformat=sample_rates=44100|48000:channel_layouts=mono|stereo",
         "-c:a", "aac", "-threads", "2", "-bitexact", "-movflags", "+faststart",
         "-f", facts->has_video ? "mp4" : "ipod",
         "-truncate", "0", "-y", SYSTEM_SANDBOX_OUTPUT, NULL};
     /* clang-format on */
-    struct progress progress = {conversion, 0, facts->duration_s};
+    struct progress progress = {conversion, 0, facts->duration_s, errors};
     const struct system_sandbox_job job = {.argv = argv,
                                            .input = conversion->input,
                                            .output = conversion->output,
@@ -64,7 +72,8 @@ static enum assay_err encode(const struct fmt_conversion *conversion,
                                            .goes_on = read_progress,
                                            .context = &progress};
 
-    fmt_media_filters(facts->colours, false, filters);
+    (void)snprintf(sound, sizeof(sound), "0:a:%zu?", facts->sound_index);
+    fmt_media_filters(facts, false, filters);
     return system_sandbox_run_job(&job);
 }
 
@@ -101,17 +110,19 @@ static enum assay_err hash_file(int fd, struct assay_capture *copy)
 }
 
 enum assay_err fmt_media_convert(const struct fmt_conversion *conversion,
-                                 struct assay_capture *copy)
+                                 struct assay_capture *copy,
+                                 struct fmt_media_errors *errors)
 {
     struct fmt_media_facts original;
     struct fmt_media_facts made;
-    enum assay_err err = fmt_media_probe(conversion->input, &original);
+    enum assay_err err =
+        fmt_media_probe_with_errors(conversion->input, &original, errors);
 
     if (err == ASSAY_OK) {
-        err = encode(conversion, &original);
+        err = encode(conversion, &original, errors);
     }
     if (err == ASSAY_OK) {
-        err = fmt_media_probe(conversion->output, &made);
+        err = fmt_media_probe_with_errors(conversion->output, &made, errors);
     }
     if (err != ASSAY_OK) {
         return err;

@@ -44,6 +44,7 @@ struct job {
     atomic_bool has_ended; /* Until then, the rest belongs to the thread. */
     enum assay_err err;
     const char *phrase; /* Of err; static. */
+    struct fmt_media_errors errors;
     struct assay_capture copy;
 };
 
@@ -136,7 +137,7 @@ static void *run_job(void *context)
         err = web_transfer_file(ledger, &conversion.output);
     }
     if (err == ASSAY_OK) {
-        err = fmt_media_convert(&conversion, &job->copy);
+        err = fmt_media_convert(&conversion, &job->copy, &job->errors);
         err = err == ASSAY_E_NOT_FOUND
                   ? system_library_fail(SYSTEM_LIBRARY_FFMPEG)
                   : err;
@@ -241,11 +242,12 @@ static enum assay_err start_job(struct web_desk_call *call,
 }
 
 static enum assay_err explain(struct web_desk_call *call, enum assay_err err,
-                              const char *phrase)
+                              const char *phrase,
+                              const struct fmt_media_reason *reason)
 {
-    if (err == ASSAY_E_LIBRARY) {
-        char words[160];
+    char words[160 + sizeof(reason->text)];
 
+    if (err == ASSAY_E_LIBRARY) {
         (void)snprintf(words, sizeof(words),
                        "The server can't convert video and sound: %s.", phrase);
         return web_desk_refuse(call, WEB_NO_PACKAGE, words);
@@ -256,9 +258,11 @@ static enum assay_err explain(struct web_desk_call *call, enum assay_err err,
             "Converting needs Linux with Landlock, and ffmpeg in /usr/bin.");
     }
     if (err == ASSAY_E_MALFORMED) {
-        return web_desk_refuse(call, WEB_DAMAGED_MEDIA,
-                               "The file can't be converted. It is damaged, or "
-                               "the node's disk is full.");
+        (void)snprintf(words, sizeof(words), "The file can't be converted.%s",
+                       reason->text[0] != '\0'
+                           ? reason->text
+                           : " It is damaged, or the node's disk is full.");
+        return web_desk_refuse(call, WEB_DAMAGED_MEDIA, words);
     }
     if (err == ASSAY_E_LIMIT) {
         return web_desk_refuse(
@@ -294,6 +298,7 @@ static enum assay_err report_job(struct web_desk_call *call, struct job **slot)
     }
     const enum assay_err err = job->err;
     const char *phrase = job->phrase;
+    const struct fmt_media_reason reason = fmt_media_reason(&job->errors);
 
     if (err == ASSAY_OK) {
         fmt_doc_put_text(&call->doc, call->out, "type", job->copy.media_type);
@@ -301,7 +306,7 @@ static enum assay_err report_job(struct web_desk_call *call, struct job **slot)
         fmt_doc_put_hash(&call->doc, call->out, "sha256", job->copy.sha256);
     }
     clear_slot(slot);
-    return explain(call, err, phrase);
+    return explain(call, err, phrase, &reason);
 }
 
 struct web_conversions *web_conversions_new(void)

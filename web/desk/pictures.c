@@ -13,7 +13,7 @@
 static enum assay_err refuse(struct web_desk_call *call, enum assay_err err,
                              const char *reason)
 {
-    char words[320];
+    char words[320 + sizeof(struct fmt_media_reason)];
 
     if (err == ASSAY_E_LIBRARY) {
         (void)snprintf(words, sizeof(words),
@@ -58,15 +58,22 @@ enum assay_err web_desk_draw(struct web_desk_call *call)
     if (err != ASSAY_OK) {
         return err;
     }
-    const struct web_drawing drawing = {&capture, (uint32_t)moment_s,
+    struct fmt_media_errors errors = {.first = {""}};
+    const struct web_drawing drawing = {&capture,
+                                        (uint32_t)moment_s,
                                         finding_of(call->in),
-                                        call->request->now_s, true};
+                                        call->request->now_s,
+                                        true,
+                                        &errors};
 
     err = web_drawing_make(call->desk->ledger, &drawing, &call->response->body);
     if (err == ASSAY_OK) {
         call->response->media_type = "application/octet-stream";
     }
-    return refuse(
-        call, err,
-        assay_capture_is_media(capture.media_type) ? "" : fmt_picture_reason());
+    const struct fmt_media_reason reason = fmt_media_reason(&errors);
+
+    return refuse(call, err,
+                  assay_capture_is_media(capture.media_type)
+                      ? reason.text
+                      : fmt_picture_reason());
 }

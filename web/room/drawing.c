@@ -59,11 +59,12 @@ static enum assay_err take_still(struct store_ledger *ledger,
                                  struct assay_buffer *still_out)
 {
     const struct assay_bytes question[] = {
-        assay_bytes_of("still/2"),
+        assay_bytes_of("still/3"),
         {(const uint8_t *)&drawing->moment_s, sizeof(drawing->moment_s)},
     };
     const struct store_cache_slot slot =
         store_cache_slot(ledger, drawing->file->sha256, question, 2);
+    struct fmt_media_errors unused;
     uint64_t size = 0;
     int fd = -1;
     enum assay_err err = recall(&slot, drawing->now_s, still_out);
@@ -75,7 +76,8 @@ static enum assay_err take_still(struct store_ledger *ledger,
     if (err != ASSAY_OK) {
         return err;
     }
-    err = fmt_media_still(fd, drawing->moment_s, still_out);
+    err = fmt_media_still(fd, drawing->moment_s, still_out,
+                          drawing->errors != NULL ? drawing->errors : &unused);
     (void)close(fd);
     if (!drawing->is_trial) {
         remember(&slot, drawing->now_s, err, still_out);
@@ -111,7 +113,7 @@ enum assay_err web_drawing_get(const struct web_room *room,
                                struct assay_buffer *jpeg_out)
 {
     const struct assay_bytes question[] = {
-        assay_bytes_of("drawing/2"),
+        assay_bytes_of("drawing/3"),
         drawing->file->media_type,
         {(const uint8_t *)&drawing->moment_s, sizeof(drawing->moment_s)},
         drawing->finding.words,

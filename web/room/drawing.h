@@ -6,6 +6,7 @@
 #define ASSAY_WEB_ROOM_DRAWING_H
 
 #include "formats/image/picture.h"
+#include "formats/media/errors.h"
 #include "protocol/kinds/capture.h"
 #include "room.h"
 
@@ -15,6 +16,8 @@ struct web_drawing {
     struct fmt_picture_finding finding; /* Zeros for none. */
     uint64_t now_s;
     bool is_trial; /* No record names the moment, so the still is not kept. */
+    /* Optional. Gets what ffmpeg has said, if it has run. */
+    struct fmt_media_errors *errors;
 };
 
 /* Gives a JPEG, which the caller clears. ASSAY_E_NOT_FOUND if the file is not

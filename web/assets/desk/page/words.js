@@ -85,7 +85,7 @@ export const eitherOf = (names) =>
 // With these codes, the error's own English message has the particulars.
 const DETAILED = [
   "capture-failed", "import-failed", "invalid", "failed", "no-browser",
-  "no-package",
+  "no-package", "damaged-media", "bad-picture",
 ];
 
 /** @param {any} error */
