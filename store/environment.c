@@ -179,3 +179,11 @@ enum assay_err store_environment_open(const char *path, enum store_mode mode,
                                  open_prepared(path, flags, map_size, env_out))
                            : err;
 }
+
+enum assay_err store_environment_open_copy(const char *path, MDB_env **env_out)
+{
+    const unsigned flags = MDB_NOTLS | MDB_RDONLY | MDB_NOSUBDIR | MDB_NOLOCK;
+
+    /* LMDB raises the map's size to that of the file. */
+    return store_err_from_mdb(open_prepared(path, flags, 1, env_out));
+}

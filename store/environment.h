@@ -22,4 +22,8 @@ ASSAY_MUST_CHECK
 enum assay_err store_environment_open(const char *path, enum store_mode mode,
                                       uint64_t map_size, MDB_env **env_out);
 
+/* Opens a single file for reading, without a lock file. */
+ASSAY_MUST_CHECK
+enum assay_err store_environment_open_copy(const char *path, MDB_env **env_out);
+
 #endif

@@ -1,7 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "guard.h"
 
+#include "memo.h"
+
 #include <errno.h>
+#include <fcntl.h>
 #include <signal.h>
 #include <string.h>
 #include <unistd.h>
@@ -10,6 +13,7 @@
 
 /* A signal handler has no context. */
 static const char *name = "assay";
+static int memos = -1;
 
 static void end_with(const char *message)
 {
@@ -26,6 +30,10 @@ static void end_with(const char *message)
 static void on_damage(int number)
 {
     (void)number;
+    if (memos >= 0) {
+        (void)openat(memos, STORE_MEMO_DAMAGE,
+                     O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    }
     end_with("the ledger's database is damaged, or its disk is failing or "
              "full.\nCheck the disk, then run: assay check --repair\n");
 }
@@ -60,4 +68,9 @@ void store_guard_widen(void)
     catch_signal(SIGSEGV, on_damage);
     catch_signal(SIGFPE, on_damage);
     catch_signal(SIGABRT, on_damage);
+}
+
+void store_guard_note_in(struct store_ledger *ledger)
+{
+    memos = store_memo_folder(ledger);
 }

@@ -10,6 +10,8 @@
 #ifndef ASSAY_STORE_GUARD_H
 #define ASSAY_STORE_GUARD_H
 
+#include "ledger.h"
+
 /* Catches SIGBUS, and an abort for lack of memory. The program's name is
  * borrowed for good. */
 void store_guard_begin(const char *program);
@@ -17,5 +19,9 @@ void store_guard_begin(const char *program);
 /* Also catches what wrong lengths and flags in a page make LMDB do. That would
  * hide bugs, so it is only for a program that looks for damage. */
 void store_guard_widen(void);
+
+/* From now on, such an end leaves an empty note of damage (check/damage.h) in
+ * this ledger. Call it once. */
+void store_guard_note_in(struct store_ledger *ledger);
 
 #endif

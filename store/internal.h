@@ -201,6 +201,12 @@ enum assay_err store_ledger_open_sized(const char *dir, enum store_mode mode,
                                        struct store_ledger **ledger_out,
                                        struct assay_fault *fault_out);
 
+/* Opens a database file that nobody changes, for views only. It has no folder
+ * and takes no locks. The codes of store_ledger_open. */
+ASSAY_MUST_CHECK
+enum assay_err store_ledger_open_copy(const char *path,
+                                      struct store_ledger **ledger_out);
+
 /*
  * Begins a transaction, taking in the map's growth by another process; one
  * that writes finds the ledger's headroom in the map, which grows for it. The

@@ -213,14 +213,14 @@ void store_ledger_close(struct store_ledger *ledger)
     free(ledger);
 }
 
-static enum assay_err new_ledger(const char *dir, enum store_mode mode,
-                                 uint64_t headroom,
-                                 struct store_ledger **ledger_out,
-                                 struct assay_fault *fault_out)
+/* The caller closes the ledger in any case. */
+static enum assay_err allocate(const char *dir, enum store_mode mode,
+                               uint64_t headroom,
+                               struct store_ledger **ledger_out)
 {
     struct store_ledger *ledger = calloc(1, sizeof(*ledger));
-    enum assay_err err;
 
+    *ledger_out = ledger;
     if (ledger == NULL) {
         return ASSAY_E_NOMEM;
     }
@@ -230,8 +230,18 @@ static enum assay_err new_ledger(const char *dir, enum store_mode mode,
     ledger->headroom = headroom;
     ledger->dir_fd = -1;
     ledger->dir = strdup(dir);
-    err = ledger->dir == NULL ? ASSAY_E_NOMEM
-                              : store_ended_logs_new(&ledger->ended_logs);
+    return ledger->dir == NULL ? ASSAY_E_NOMEM
+                               : store_ended_logs_new(&ledger->ended_logs);
+}
+
+static enum assay_err new_ledger(const char *dir, enum store_mode mode,
+                                 uint64_t headroom,
+                                 struct store_ledger **ledger_out,
+                                 struct assay_fault *fault_out)
+{
+    struct store_ledger *ledger = NULL;
+    enum assay_err err = allocate(dir, mode, headroom, &ledger);
+
     if (err == ASSAY_OK) {
         err = store_folder_open(dir, &ledger->dir_fd, fault_out);
     }
@@ -324,6 +334,26 @@ enum assay_err store_ledger_open(const char *dir, enum store_mode mode,
 {
     return store_ledger_open_sized(dir, mode, 0, HEADROOM, ledger_out,
                                    fault_out);
+}
+
+enum assay_err store_ledger_open_copy(const char *path,
+                                      struct store_ledger **ledger_out)
+{
+    struct store_ledger *ledger = NULL;
+    enum assay_err err = allocate(path, STORE_READ, 0, &ledger);
+
+    if (err == ASSAY_OK) {
+        err = store_environment_open_copy(path, &ledger->env);
+    }
+    if (err == ASSAY_OK) {
+        err = open_tables(ledger, false);
+    }
+    if (err != ASSAY_OK) {
+        store_ledger_close(ledger);
+        return err;
+    }
+    *ledger_out = ledger;
+    return ASSAY_OK;
 }
 
 const char *store_ledger_dir(const struct store_ledger *ledger)

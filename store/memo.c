@@ -134,3 +134,16 @@ void store_memo_remove(struct store_ledger *ledger, const char *name)
     }
     system_files_close(folder);
 }
+
+void store_memo_forget_database(int dir_fd)
+{
+    (void)unlinkat(dir_fd, STORE_PATH_CACHE "/" FOLDER "/" STORE_MEMO_DAMAGE,
+                   0);
+    (void)unlinkat(dir_fd,
+                   STORE_PATH_CACHE "/" FOLDER "/" STORE_MEMO_LAST_CHECK, 0);
+}
+
+int store_memo_folder(struct store_ledger *ledger)
+{
+    return open_folder(ledger, true);
+}

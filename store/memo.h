@@ -10,6 +10,10 @@
 #include "ledger.h"
 #include "protocol/buffer.h"
 
+/* These two are about the database, and go when it is replaced. */
+#define STORE_MEMO_DAMAGE "damage"
+#define STORE_MEMO_LAST_CHECK "last-check"
+
 /* Reads into an empty buffer, which the caller clears in any case. */
 bool store_memo_load(struct store_ledger *ledger, const char *name,
                      struct assay_buffer *content);
@@ -20,6 +24,12 @@ void store_memo_save(struct store_ledger *ledger, const char *name,
                      struct assay_bytes content);
 
 void store_memo_remove(struct store_ledger *ledger, const char *name);
+
+/* Removes those two from the ledger in a folder. */
+void store_memo_forget_database(int dir_fd);
+
+/* The memos' folder, to be closed; or -1. */
+int store_memo_folder(struct store_ledger *ledger);
 
 /* For large memos: the content until it is unmapped, and a new file to write
  * and close, or -1. Whoever reads such a memo must notice if it is cut short.

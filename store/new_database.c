@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "contents.h"
+#include "memo.h"
 #include "system/files.h"
 #include "system/listing.h"
 #include "system/lock.h"
@@ -128,6 +129,7 @@ enum assay_err store_new_database_place(struct store_new_database *database)
                        STORE_NEW_DATABASE "/" STORE_PATH_DB);
         return err;
     }
+    store_memo_forget_database(folder);
     database->is_new = false;
     return ASSAY_OK;
 }

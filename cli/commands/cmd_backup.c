@@ -13,12 +13,19 @@
 #include "../interrupt.h"
 #include "../report.h"
 #include "../service_user.h"
-#include "store/check/check.h"
+#include "store/check/damage.h"
 #include "store/desk/files.h"
 #include "store/transfer/last_backup.h"
 #include "store/transfer/whole.h"
 #include "system/user.h"
 #include "workflow/bucket/backup.h"
+
+static void warn_of_damage(const char *path)
+{
+    cli_note("Warning: the ledger is damaged, and so is its copy in %s. Keep "
+             "your older backups, and run: assay check --repair",
+             path);
+}
 
 static enum cli_exit report_failure(const char *dir, enum assay_err err,
                                     const struct store_whole_report *report)
@@ -29,7 +36,12 @@ static enum cli_exit report_failure(const char *dir, enum assay_err err,
                    dir);
         return CLI_INTERRUPTED;
     }
-    if (err == ASSAY_E_EXISTS) {
+    if (err == ASSAY_E_CORRUPT && report->is_damaged) {
+        cli_report("the ledger is damaged, so %s was not changed. To save what "
+                   "is left, back up to a new folder, without --restic. Then "
+                   "run: assay check --repair",
+                   dir);
+    } else if (err == ASSAY_E_EXISTS) {
         cli_report("%s is not a backup, and was not changed. Name a new or "
                    "empty folder.",
                    dir);
@@ -81,6 +93,11 @@ static void tell_of_all(struct store_ledger *ledger, const char *dir,
                  ". See: assay check",
                  report->damaged_pages);
     }
+    if (report->is_damaged) {
+        warn_of_damage(dir);
+    } else if (report->damaged_pages > 0) {
+        store_damage_note(ledger, "A backup has left out damaged saved pages.");
+    }
     if (store_files_count_missing(ledger, &missing) == ASSAY_OK &&
         missing.own > 0) {
         cli_note("Saved pages of this ledger's desks that are missing: %" PRIu64
@@ -117,11 +134,14 @@ static void note_result(const struct cli_context *context,
 }
 
 static void note_copy(const struct cli_context *context,
-                      const struct cli_args *args, enum assay_err err)
+                      const struct cli_args *args, enum assay_err err,
+                      const struct store_whole_report *report)
 {
     char reason[STORE_BACKUP_REASON_SIZE];
 
-    if (err != ASSAY_OK) {
+    if (report->is_damaged) {
+        note_result(context, args, STORE_BACKUP_DAMAGED);
+    } else if (err != ASSAY_OK) {
         (void)snprintf(reason, sizeof(reason), "%s: %s",
                        cli_args_positional(args, 0), assay_err_phrase(err));
         note_result(context, args, reason);
@@ -136,8 +156,10 @@ static enum cli_exit back_up_all(struct cli_context *context,
     struct store_ledger *ledger = context->ledger;
     char *settings[CLI_ARGS_MAX] = {NULL};
     const struct store_whole_backup backup = {
-        cli_args_positional(args, 0), (const char *const *)settings,
-        cli_args_count(args, "config"), false};
+        .dir = cli_args_positional(args, 0),
+        .settings = (const char *const *)settings,
+        .setting_count = cli_args_count(args, "config"),
+        .refuses_damage = cli_args_has(args, "restic")};
     struct store_whole_report report = {.pages = 0};
     struct cli_watch watch;
     enum assay_err err = ASSAY_OK;
@@ -156,7 +178,7 @@ static enum cli_exit back_up_all(struct cli_context *context,
     for (size_t i = 0; i < backup.setting_count; i++) {
         free(settings[i]);
     }
-    note_copy(context, args, err);
+    note_copy(context, args, err, &report);
     if (err != ASSAY_OK) {
         return report_failure(backup.dir, err, &report);
     }
@@ -230,16 +252,37 @@ static enum cli_exit back_up_with_restic(struct cli_context *context,
     return code == CLI_DONE ? send_to_restic(context, args) : code;
 }
 
+/* The file replaces nothing, so it stays even if it is damaged. */
+static enum assay_err copy_records(struct store_ledger *ledger,
+                                   const char *path, bool *is_damaged_out)
+{
+    enum assay_err err = store_backup(ledger, path);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    err = store_damage_check_copy(ledger, path);
+    *is_damaged_out = err == ASSAY_E_CORRUPT;
+    if (err == ASSAY_OK || *is_damaged_out) {
+        return ASSAY_OK;
+    }
+    system_user_begin_writing(-1);
+    (void)unlink(path);
+    system_user_end_writing();
+    return err;
+}
+
 static enum cli_exit back_up_records(struct cli_context *context,
                                      const struct cli_args *args)
 {
     const char *path = cli_args_positional(args, 0);
     struct cli_watch watch;
+    bool is_damaged = false;
     enum assay_err err;
 
     cli_watch_begin(&watch, "bytes copied");
     store_ledger_watch(context->ledger, &watch.store);
-    err = store_backup(context->ledger, path);
+    err = copy_records(context->ledger, path, &is_damaged);
     store_ledger_watch(context->ledger, NULL);
     cli_watch_end(&watch);
     if (err == ASSAY_E_STOPPED) {
@@ -265,6 +308,9 @@ static enum cli_exit back_up_records(struct cli_context *context,
     cli_note("%s contains only the records. To back up the saved pages, keys "
              "and readers' reports as well: assay backup --all FOLDER",
              path);
+    if (is_damaged) {
+        warn_of_damage(path);
+    }
     return CLI_DONE;
 }
 
@@ -330,7 +376,8 @@ const struct cli_command cli_cmd_backup = {
         "With --all, PATH is a folder that gets the records, saved pages, "
         "keys, readers' reports and settings. Run it again to bring the folder "
         "up to date; the last backup stays until the new one is "
-        "whole.\n\nWithout --all, PATH is a new file that gets only the "
+        "whole and has passed its check. So back up a damaged ledger to a new "
+        "folder.\n\nWithout --all, PATH is a new file that gets only the "
         "records and the list of erasures. Erased texts are in neither.\n\n"
         "--restic keeps the last 3 backups, one for each of 7 days and one for "
         "each of 4 weeks, and checks the repository. Without "

@@ -8,12 +8,13 @@
 #include "../erasing.h"
 #include "../interrupt.h"
 #include "../render/json.h"
+#include "../repair/background.h"
 #include "../repair/repair.h"
 #include "../report.h"
 #include "../terminal/lines.h"
 #include "../terminal/progress.h"
 #include "store/captures/upload.h"
-#include "store/check/check.h"
+#include "store/check/damage.h"
 #include "store/check/unlisted.h"
 #include "store/desk/files.h"
 #include "store/guard.h"
@@ -249,8 +250,9 @@ static enum cli_exit check(struct cli_context *context,
     if (code != CLI_DONE) {
         return code;
     }
+    store_guard_note_in(context->ledger);
     cli_interrupt_catch();
-    err = store_check(context->ledger, hooks, &report);
+    err = store_damage_check(context->ledger, false, hooks, &report);
     cli_progress_end(&told->progress);
     if (err == ASSAY_E_STOPPED) {
         cli_report("interrupted. Nothing was changed. Run the command again.");
@@ -312,6 +314,17 @@ static enum cli_exit repair(struct cli_context *context,
     return code;
 }
 
+static enum cli_exit run_in_background(struct cli_context *context,
+                                       const struct cli_args *args)
+{
+    if (context->json || cli_args_has(args, "repair") ||
+        cli_args_has(args, "complete") || cli_args_has(args, "download")) {
+        cli_report("--background takes no other option. See: assay help check");
+        return CLI_USAGE;
+    }
+    return cli_background_check(context);
+}
+
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
@@ -326,6 +339,9 @@ static enum cli_exit run(struct cli_context *context,
         cli_report("--%s works only with --repair. See: assay help check",
                    cli_args_has(args, "from") ? "from" : "reset-times");
         return CLI_USAGE;
+    }
+    if (cli_args_has(args, "background")) {
+        return run_in_background(context, args);
     }
     cli_progress_begin(&told.progress);
     told.problems = context->json ? fmt_doc_list(&told.doc) : NULL;
@@ -350,6 +366,8 @@ static const struct cli_option options[] = {
      "with --repair: fetch lost records from this node", false, false},
     {"reset-times", NULL,
      "with --repair: reset arrival times that are in the future", false, false},
+    {"background", NULL, "check slowly, as the node does every day", false,
+     false},
     CLI_CLIENT_OPTION,
     {0},
 };

@@ -11,11 +11,17 @@
 #include "../local.h"
 #include "../rows.h"
 #include "../write/batch_internal.h"
+#include "check_database.h"
 #include "check_indexes.h"
 #include "check_records.h"
 
 #define SENTENCE_MAX 256
 #define PROGRESS_EVERY 1000
+
+/* Some 30 ms of work. */
+#define SLICE_ROWS 250
+
+enum variant { WHOLE, DATABASE_ONLY, IN_SLICES };
 
 void store_check_say(struct store_checking *checking, uint64_t lsn,
                      const char *format, ...)
@@ -30,6 +36,51 @@ void store_check_say(struct store_checking *checking, uint64_t lsn,
     if (checking->hooks->problem != NULL) {
         checking->hooks->problem(checking->hooks->context, lsn, sentence);
     }
+}
+
+static enum assay_err begin_view(struct store_checking *checking,
+                                 struct store_ledger *ledger)
+{
+    store_view_forget(ledger); /* Nothing is believed from before. */
+    const enum assay_err err =
+        store_view_begin(ledger, STORE_NOW, &checking->view);
+
+    if (err == ASSAY_OK) {
+        checking->view->is_doubted = true;
+    }
+    return err;
+}
+
+static enum assay_err tell_progress(const struct store_checking *checking,
+                                    uint64_t done)
+{
+    const struct store_check_hooks *hooks = checking->hooks;
+
+    return hooks->progress == NULL ||
+                   hooks->progress(hooks->context, done, checking->last)
+               ? ASSAY_OK
+               : ASSAY_E_STOPPED;
+}
+
+enum assay_err store_check_pause(struct store_checking *checking, uint64_t done)
+{
+    if (!checking->is_sliced) {
+        return tell_progress(checking, done);
+    }
+    struct store_ledger *ledger = checking->view->ledger;
+    const uint64_t commits = store_view_commits(checking->view);
+
+    store_view_end(checking->view);
+    checking->view = NULL;
+    enum assay_err err = tell_progress(checking, done);
+
+    if (err == ASSAY_OK) {
+        err = begin_view(checking, ledger);
+    }
+    if (err == ASSAY_OK && store_view_commits(checking->view) != commits) {
+        checking->has_changed = true;
+    }
+    return err;
 }
 
 enum assay_err store_check_has_note(struct store_view *view, uint64_t lsn,
@@ -195,7 +246,11 @@ static enum assay_err check_row(struct store_checking *checking,
     checking->received_s = row.received_s;
     count(checking, &row);
     checking->report.records++;
-    store_check_pool_add(pool, &row);
+    if (checking->is_sliced) {
+        store_check_record(checking, &row);
+    } else {
+        store_check_pool_add(pool, &row);
+    }
     return check_places(checking, &row);
 }
 
@@ -226,15 +281,16 @@ static enum assay_err find_last(struct store_checking *checking)
 static enum assay_err each_row(struct store_checking *checking,
                                struct store_check_pool *pool)
 {
-    const struct store_check_hooks *hooks = checking->hooks;
-    enum assay_err err = ASSAY_OK;
+    const uint64_t every = checking->is_sliced ? SLICE_ROWS : PROGRESS_EVERY;
+    enum assay_err err = find_last(checking);
 
     for (uint64_t lsn = 1; lsn <= checking->last && err == ASSAY_OK; lsn++) {
         err = check_row(checking, pool, lsn);
-        if (err == ASSAY_OK && lsn % PROGRESS_EVERY == 0 &&
-            hooks->progress != NULL &&
-            !hooks->progress(hooks->context, lsn, checking->last)) {
-            err = ASSAY_E_STOPPED;
+        if (err == ASSAY_OK && lsn % every == 0) {
+            err = store_check_pause(checking, lsn);
+        }
+        if (err == ASSAY_OK && lsn == checking->last && checking->has_changed) {
+            err = find_last(checking);
         }
     }
     return err;
@@ -243,11 +299,8 @@ static enum assay_err each_row(struct store_checking *checking,
 static enum assay_err check_rows(struct store_checking *checking)
 {
     struct store_check_pool *pool = NULL;
-    enum assay_err err = find_last(checking);
+    enum assay_err err = store_check_pool_new(checking, &pool);
 
-    if (err == ASSAY_OK) {
-        err = store_check_pool_new(checking, &pool);
-    }
     if (err == ASSAY_OK) {
         err = each_row(checking, pool);
     }
@@ -258,7 +311,8 @@ static enum assay_err check_rows(struct store_checking *checking)
     return err;
 }
 
-/* Rows that no number up to the last one leads to. */
+/* Rows that no number up to the last one leads to. Between slices, rows that
+ * were seen may have been dropped. */
 static enum assay_err check_size(struct store_checking *checking)
 {
     const uint64_t seen = checking->report.records + checking->unread;
@@ -266,7 +320,8 @@ static enum assay_err check_size(struct store_checking *checking)
     MDB_stat stat;
     int code = mdb_stat(view->txn, view->ledger->tables[STORE_RECORDS], &stat);
 
-    if (code == 0 && stat.ms_entries != seen) {
+    if (code == 0 && (stat.ms_entries > seen ||
+                      (stat.ms_entries < seen && !checking->has_changed))) {
         store_check_say(
             checking, 0,
             "the table records has %zu rows, but %llu have a valid number",
@@ -365,7 +420,6 @@ static enum assay_err check_counters(struct store_checking *checking)
 static bool check_capture(void *context, const char *path, enum assay_err state)
 {
     struct store_checking *checking = context;
-    const struct store_check_hooks *hooks = checking->hooks;
 
     checking->report.captures++;
     if (state == ASSAY_E_IO || state == ASSAY_E_ACCESS ||
@@ -379,62 +433,91 @@ static bool check_capture(void *context, const char *path, enum assay_err state)
             "a saved copy does not match the hash in its file name: %.150s",
             path);
     }
-    checking->has_stopped =
-        hooks->progress != NULL &&
-        !hooks->progress(hooks->context, checking->last, checking->last);
+    checking->has_stopped = tell_progress(checking, checking->last) != ASSAY_OK;
     return !checking->has_stopped;
 }
 
-static enum assay_err check_database(struct store_checking *checking)
+static enum assay_err check_tables(struct store_checking *checking)
 {
-    enum assay_err err = check_rows(checking);
+    enum assay_err err =
+        checking->is_sliced ? each_row(checking, NULL) : check_rows(checking);
 
     if (err == ASSAY_OK) {
         err = check_size(checking);
     }
-    if (err == ASSAY_OK) {
+    if (err == ASSAY_OK && !checking->has_changed) {
         err = check_requests(checking);
     }
     if (err == ASSAY_OK) {
         err = check_erasures(checking);
     }
-    if (err == ASSAY_OK) {
+    if (err == ASSAY_OK && !checking->is_sliced) {
         err = store_check_indexes_end(checking);
     }
     if (err == ASSAY_OK) {
         err = store_check_frontier(checking);
     }
-    return err == ASSAY_OK ? check_counters(checking) : err;
+    return err == ASSAY_OK && !checking->has_changed ? check_counters(checking)
+                                                     : err;
 }
 
-enum assay_err store_check(struct store_ledger *ledger,
-                           const struct store_check_hooks *hooks,
-                           struct store_check_report *report_out)
+static enum assay_err check_captures(struct store_checking *checking,
+                                     struct store_ledger *ledger)
+{
+    const enum assay_err err =
+        store_captures_verify(ledger, check_capture, checking);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    return checking->has_stopped ? ASSAY_E_STOPPED : checking->unread_err;
+}
+
+static enum assay_err check(struct store_ledger *ledger, enum variant variant,
+                            const struct store_check_hooks *hooks,
+                            struct store_check_report *report_out)
 {
     struct store_checking *checking = calloc(1, sizeof(*checking));
-    enum assay_err err;
 
     if (checking == NULL) {
         return ASSAY_E_NOMEM;
     }
     checking->hooks = hooks;
+    checking->is_sliced = variant == IN_SLICES;
     store_check_indexes_begin(checking);
-    store_view_forget(ledger); /* Nothing is believed from before. */
-    err = store_view_begin(ledger, STORE_NOW, &checking->view);
+    enum assay_err err = begin_view(checking, ledger);
+
     if (err == ASSAY_OK) {
-        checking->view->is_doubted = true;
-        err = check_database(checking);
+        err = check_tables(checking);
     }
     store_view_end(checking->view);
-    if (err == ASSAY_OK) {
-        err = store_captures_verify(ledger, check_capture, checking);
-    }
-    if (err == ASSAY_OK) {
-        err = checking->has_stopped ? ASSAY_E_STOPPED : checking->unread_err;
+    if (err == ASSAY_OK && variant != DATABASE_ONLY) {
+        err = check_captures(checking, ledger);
     }
     if (err == ASSAY_OK) {
         *report_out = checking->report;
     }
     free(checking);
     return err;
+}
+
+enum assay_err store_check(struct store_ledger *ledger,
+                           const struct store_check_hooks *hooks,
+                           struct store_check_report *report_out)
+{
+    return check(ledger, WHOLE, hooks, report_out);
+}
+
+enum assay_err store_check_database(struct store_ledger *ledger,
+                                    const struct store_check_hooks *hooks,
+                                    struct store_check_report *report_out)
+{
+    return check(ledger, DATABASE_ONLY, hooks, report_out);
+}
+
+enum assay_err store_check_in_slices(struct store_ledger *ledger,
+                                     const struct store_check_hooks *hooks,
+                                     struct store_check_report *report_out)
+{
+    return check(ledger, IN_SLICES, hooks, report_out);
 }

@@ -5,6 +5,9 @@
 #include "../write/batch_internal.h"
 #include "check_internal.h"
 
+/* A log is walked in one view. A sliced check keeps none for longer. */
+#define SLICED_LOG_MAX 10000
+
 static bool has_head(const struct store_log *log, const struct store_head *head)
 {
     for (size_t i = 0; i < log->head_count; i++) {
@@ -117,6 +120,10 @@ static enum assay_err check_frontier_row(struct store_checking *checking,
                                          const struct store_log *held)
 {
     struct store_log walked = *held;
+
+    if (checking->is_sliced && held->record_count > SLICED_LOG_MAX) {
+        return ASSAY_OK;
+    }
     enum assay_err err = store_log_rewind(checking->view, &walked);
 
     if (err != ASSAY_OK) {
@@ -151,6 +158,9 @@ enum assay_err store_check_frontier(struct store_checking *checking)
         }
         if (err == ASSAY_OK) {
             err = check_frontier_row(checking, &log);
+        }
+        if (err == ASSAY_OK && checking->is_sliced) {
+            err = store_check_pause(checking, checking->last);
         }
     }
     return err == ASSAY_E_NOT_FOUND || err == ASSAY_E_CORRUPT ? ASSAY_OK : err;

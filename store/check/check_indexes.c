@@ -50,13 +50,26 @@ static void add(const struct store_checking *checking,
     sum->halves[1] += store_get_u64(hash + sizeof(uint64_t));
 }
 
+static enum assay_err look_up(struct store_checking *checking,
+                              const struct store_entry *entry)
+{
+    const enum assay_err err = store_index_has(checking->view, entry);
+
+    if (err == ASSAY_E_NOT_FOUND) {
+        store_check_say(checking, store_entry_lsn(entry),
+                        "an entry of the index %s is missing",
+                        store_check_table_name(entry->table));
+    }
+    return assay_allow_not_found(err);
+}
+
 static enum assay_err call_for(void *context, const struct store_entry *entry)
 {
     struct store_checking *checking = context;
 
     checking->report.index_entries++;
     add(checking, entry, &checking->called[entry->table]);
-    return ASSAY_OK;
+    return checking->is_sliced ? look_up(checking, entry) : ASSAY_OK;
 }
 
 enum assay_err store_check_indexes_row(struct store_checking *checking,
@@ -190,19 +203,9 @@ static enum assay_err justify(struct store_checking *checking,
 static enum assay_err find(void *context, const struct store_entry *entry)
 {
     struct store_checking *checking = context;
-    enum assay_err err;
 
-    if (entry->table != checking->named) {
-        return ASSAY_OK;
-    }
-    err = store_index_has(checking->view, entry);
-    if (err == ASSAY_E_NOT_FOUND) {
-        store_check_say(checking, store_entry_lsn(entry),
-                        "an entry of the index %s is missing",
-                        store_check_table_name(entry->table));
-        err = ASSAY_OK;
-    }
-    return err;
+    return entry->table == checking->named ? look_up(checking, entry)
+                                           : ASSAY_OK;
 }
 
 /* Tells of entries that records call for and an index lacks. */

@@ -19,7 +19,8 @@
 /* Begins with empty sums and a fresh key. */
 void store_check_indexes_begin(struct store_checking *checking);
 
-/* Takes in what a record calls for; team_lsn as store_index_each wants it. */
+/* Takes in what a record calls for, which a sliced check also looks up.
+ * team_lsn is as store_index_each wants it. */
 ASSAY_MUST_CHECK
 enum assay_err store_check_indexes_row(struct store_checking *checking,
                                        const struct store_row *row,

@@ -25,6 +25,8 @@ struct store_checking {
     const struct store_check_hooks *hooks;
     struct store_check_report report;
     struct store_view *view;
+    bool is_sliced;      /* See check_database.h. */
+    bool has_changed;    /* Between two slices, so totals prove nothing. */
     uint64_t last;       /* The last LSN that is looked at. */
     uint64_t received_s; /* Of the record before. */
     struct store_stats counted;
@@ -44,6 +46,12 @@ struct store_checking {
 __attribute__((format(printf, 3, 4))) void
 store_check_say(struct store_checking *checking, uint64_t lsn,
                 const char *format, ...);
+
+/* Tells the progress. A sliced check has a new view afterwards.
+ * ASSAY_E_STOPPED, and the codes of store_view_begin. */
+ASSAY_MUST_CHECK
+enum assay_err store_check_pause(struct store_checking *checking,
+                                 uint64_t done);
 
 const char *store_check_table_name(enum store_table table);
 

@@ -130,6 +130,15 @@ enum assay_err store_check_pool_new(struct store_checking *checking,
     return ASSAY_OK;
 }
 
+static void tell(struct store_checking *checking, const struct store_row *row,
+                 enum assay_err err)
+{
+    if (err != ASSAY_OK) {
+        store_check_say(checking, row->lsn, "it is not valid: %s",
+                        assay_err_phrase(err));
+    }
+}
+
 /* Waits until the oldest unit is checked, and tells of it. */
 static void tell_oldest(struct store_check_pool *pool)
 {
@@ -141,11 +150,7 @@ static void tell_oldest(struct store_check_pool *pool)
     }
     unlock(pool);
     for (size_t i = 0; i < unit->count; i++) {
-        if (unit->errs[i] != ASSAY_OK) {
-            store_check_say(pool->checking, unit->rows[i].lsn,
-                            "it is not valid: %s",
-                            assay_err_phrase(unit->errs[i]));
-        }
+        tell(pool->checking, &unit->rows[i], unit->errs[i]);
     }
     unit->count = 0;
     unit->is_checked = false;
@@ -198,4 +203,10 @@ void store_check_pool_free(struct store_check_pool *pool)
     (void)pthread_cond_destroy(&pool->is_changed);
     (void)pthread_mutex_destroy(&pool->lock);
     free(pool);
+}
+
+void store_check_record(struct store_checking *checking,
+                        const struct store_row *row)
+{
+    tell(checking, row, assay_record_check(&row->record));
 }

@@ -30,4 +30,8 @@ void store_check_pool_finish(struct store_check_pool *pool);
 /* Ends the workers, whatever there is left to do; accepts NULL. */
 void store_check_pool_free(struct store_check_pool *pool);
 
+/* Checks one row in the same way, at once and without a pool. */
+void store_check_record(struct store_checking *checking,
+                        const struct store_row *row);
+
 #endif

@@ -8,6 +8,7 @@
 
 #include "../contents.h"
 #include "../internal.h"
+#include "../memo.h"
 #include "system/files.h"
 
 #define DATABASE "data.mdb"
@@ -139,8 +140,10 @@ enum assay_err store_swap_place(struct store_swap *swap,
     }
     if (err != ASSAY_OK) {
         (void)renameat(swap->dir_fd, old_name_out, swap->db_fd, DATABASE);
+        return err;
     }
-    return err;
+    store_memo_forget_database(swap->dir_fd);
+    return ASSAY_OK;
 }
 
 void store_swap_end(struct store_swap *swap)

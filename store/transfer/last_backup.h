@@ -10,6 +10,9 @@
 
 #define STORE_BACKUP_REASON_SIZE 240
 
+/* The reason if the copy has failed its check. */
+#define STORE_BACKUP_DAMAGED "The ledger is damaged. See: assay check"
+
 enum store_backup_way { STORE_BACKUP_FOLDER, STORE_BACKUP_RESTIC };
 
 /* A time of 0 stands for none. */

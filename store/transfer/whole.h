@@ -22,6 +22,7 @@ struct store_whole_report {
     uint64_t settings;        /* Files. */
     bool has_node_key;
     bool has_bucket;
+    bool is_damaged; /* The database has failed its check. */
     /* After a failure: the file at fault, or empty. It may be relative to the
      * backup's folder or the ledger's. */
     char path[PATH_MAX];
@@ -31,14 +32,17 @@ struct store_whole_backup {
     const char *dir;
     const char *const *settings; /* Files and folders; each keeps its name. */
     size_t setting_count;
-    bool fetches; /* The files in a bucket, too. */
+    bool fetches;        /* The files in a bucket, too. */
+    bool refuses_damage; /* Even in a folder that has no backup yet. */
 };
 
 /*
  * Makes dir a whole backup, while others write. The backup that was there stays
- * until the new one is complete, whatever happens. Follows the ledger's watch,
- * and always fills in the report.
+ * until the new one is complete and its database has passed the check, whatever
+ * happens. Follows the ledger's watch, and always fills in the report. Damage
+ * is noted in the ledger (../check/damage.h).
  *
+ * ASSAY_E_CORRUPT with is_damaged: nothing was replaced.
  * ASSAY_E_EXISTS: dir has something else. ASSAY_E_PEER: it has the backup of
  * another ledger. ASSAY_E_BUSY: another process is using it. ASSAY_E_AMBIGUOUS:
  * two settings have the same name. And the codes of files and views.

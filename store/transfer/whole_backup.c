@@ -5,7 +5,7 @@
 
 #include "../captures/capture_stage.h"
 #include "../captures/remote_marks.h"
-#include "../check/check.h"
+#include "../check/damage.h"
 #include "../check/unlisted.h"
 #include "../lists.h"
 #include "../local.h"
@@ -34,7 +34,8 @@ struct backing {
     struct store_progress progress;
     int folder;
     struct store_manifest manifest;
-    time_t last_s;             /* When the last backup was written. */
+    bool has_last; /* The folder has a backup, even one that is not whole. */
+    time_t last_s; /* When the last backup was written. */
     struct assay_buffer pages; /* Their hashes, sorted. */
     const char *prefix;        /* Of the places of the files being walked. */
 };
@@ -132,6 +133,7 @@ static enum assay_err choose_side(struct backing *backing)
     struct stat status;
     enum assay_err err = store_manifest_read(&old, backing->folder);
 
+    backing->has_last = err != ASSAY_E_NOT_FOUND;
     if (err == ASSAY_E_NOT_FOUND || err == ASSAY_E_CORRUPT) {
         old.first = (struct assay_id){{0}};
         old.lines.len = 0;
@@ -198,6 +200,18 @@ static enum assay_err path_of(const struct backing *backing, const char *place,
                : ASSAY_E_LIMIT;
 }
 
+/* What is left of a damaged ledger may be saved where it replaces nothing. */
+static enum assay_err check_database(struct backing *backing, const char *path)
+{
+    const enum assay_err err = store_damage_check_copy(backing->ledger, path);
+
+    backing->report->is_damaged = err == ASSAY_E_CORRUPT;
+    return backing->report->is_damaged && !backing->backup->refuses_damage &&
+                   !backing->has_last
+               ? ASSAY_OK
+               : err;
+}
+
 static enum assay_err add_database(struct backing *backing)
 {
     uint8_t hash[ASSAY_HASH_SIZE];
@@ -217,6 +231,9 @@ static enum assay_err add_database(struct backing *backing)
                        path) < (int)sizeof(whole)
                   ? store_backup(backing->ledger, whole)
                   : ASSAY_E_LIMIT;
+    }
+    if (err == ASSAY_OK) {
+        err = check_database(backing, whole);
     }
     if (err == ASSAY_OK) {
         err = system_files_open(folder, name, &fd, &status);
@@ -344,11 +361,13 @@ static enum assay_err note_file(void *context,
 
 /* A page that the ledger has lost stays in the backup while a record names it.
  * One that was erased goes, even if its file could not be deleted yet. An
- * upload that nobody has signed stays out, since nobody could erase it. */
+ * upload that nobody has signed stays out, since nobody could erase it. In a
+ * damaged ledger, the record that names a page may be the unreadable one. */
 static enum assay_err find_pages(struct backing *backing)
 {
     const struct store_list_query captures = {.list = STORE_LIST_KIND,
                                               .kind = ASSAY_KIND_CAPTURE};
+    const bool is_damaged = backing->report->is_damaged;
     struct store_view *view = NULL;
     uint8_t hash[ASSAY_HASH_SIZE];
     struct store_row row;
@@ -370,7 +389,7 @@ static enum assay_err find_pages(struct backing *backing)
         struct assay_bytes unused;
 
         if (store_local_get(view, STORE_LOCAL_DROP, key, &unused) != ASSAY_OK &&
-            !store_unlisted_is_unsigned(view, key.data)) {
+            (is_damaged || !store_unlisted_is_unsigned(view, key.data))) {
             memmove(backing->pages.data + len, key.data, key.len);
             len += key.len;
         }
@@ -385,7 +404,9 @@ static enum assay_err find_pages(struct backing *backing)
     store_view_end(view);
     (void)system_array_unique(&backing->pages, sizeof(hash),
                               store_captures_compare);
-    return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(&backing->pages) : err;
+    return err == ASSAY_E_NOT_FOUND || (err == ASSAY_E_CORRUPT && is_damaged)
+               ? assay_buffer_err(&backing->pages)
+               : err;
 }
 
 /* Whether the backup has a page. It was hashed when it came, and is hashed

@@ -3,6 +3,7 @@
 
 #include "raw_table.h"
 #include "store/captures/captures.h"
+#include "store/check/check_database.h"
 #include "store/rows.h"
 #include "store/teams/trust.h"
 #include "store/transfer/transfer.h"
@@ -46,6 +47,15 @@ static struct store_check_report check(void)
 
     assert_int_equal(store_check(test.ledger, &hooks, &report), ASSAY_OK);
     return report;
+}
+
+static uint64_t problems_in_slices(const struct store_check_hooks *own_hooks)
+{
+    struct store_check_report report;
+
+    assert_int_equal(store_check_in_slices(test.ledger, own_hooks, &report),
+                     ASSAY_OK);
+    return report.problems;
 }
 
 static void repair(void)
@@ -202,6 +212,7 @@ static void a_deleted_entry_is_found_and_mended(void **state)
 
             raw_delete(test.ledger, indexes[index], &entry);
             assert_true(check().problems > 0);
+            assert_true(problems_in_slices(&hooks) > 0);
             repair();
             assert_int_equal(check().problems, 0);
             assert_digests(&before);
@@ -703,6 +714,32 @@ static void a_check_can_be_stopped(void **state)
     assert_int_equal(report.records, 77);
 }
 
+/* Adds teams, records and erasures in the first pauses. */
+static bool write_meanwhile(void *context, uint64_t done, uint64_t total)
+{
+    uint64_t *pauses = context;
+
+    (void)done;
+    (void)total;
+    if (++*pauses <= 4) {
+        fill(60 + *pauses, 40);
+    }
+    return true;
+}
+
+static void writes_between_slices_are_no_damage(void **state)
+{
+    uint64_t pauses = 0;
+    const struct store_check_hooks writing = {&pauses, on_problem,
+                                              write_meanwhile};
+    (void)state;
+
+    fill(42, 400);
+    assert_int_equal(problems_in_slices(&hooks), 0);
+    assert_int_equal(problems_in_slices(&writing), 0);
+    assert_true(pauses > 4);
+}
+
 static void an_empty_ledger_is_sound(void **state)
 {
     (void)state;
@@ -741,6 +778,7 @@ int main(void)
         PROMISE(what_is_this_ledgers_own_is_kept),
         PROMISE(a_damaged_capture_is_found),
         PROMISE(a_check_can_be_stopped),
+        PROMISE(writes_between_slices_are_no_damage),
         PROMISE(an_empty_ledger_is_sound),
     };
 

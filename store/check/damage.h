@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * damage.h - checks that leave a note of the damage that they find. Not
+ * installed.
+ *
+ * The note is a memo (../memo.h), since a damaged database can't be trusted to
+ * keep it. Whoever finds damage writes it: assay check, the node's background
+ * check or a backup. A running node shows it as a condition. It goes with the
+ * database, in a repair or a restore, and when the whole check finds nothing.
+ * The other checks look at less, so they never remove it.
+ *
+ * LMDB follows wrong pointers, so a check can crash. Nothing here is for the
+ * node's own process, but store_damage_read.
+ */
+#ifndef ASSAY_STORE_CHECK_DAMAGE_H
+#define ASSAY_STORE_CHECK_DAMAGE_H
+
+#include "check.h"
+
+#define STORE_DAMAGE_SIZE 320
+
+/* The first problem that was found, in English. It has no text of a record. */
+struct store_damage {
+    char text[STORE_DAMAGE_SIZE];
+};
+
+/* False if no damage is noted. */
+bool store_damage_read(struct store_ledger *ledger,
+                       struct store_damage *damage_out);
+
+void store_damage_note(struct store_ledger *ledger, const char *text);
+
+/* store_check or store_check_in_slices, with the note. */
+ASSAY_MUST_CHECK
+enum assay_err store_damage_check(struct store_ledger *ledger, bool is_sliced,
+                                  const struct store_check_hooks *hooks,
+                                  struct store_check_report *report_out);
+
+/* Checks a copy of the ledger's database in a child process, and follows the
+ * ledger's watch. Where that can't be done, as on a file system that maps no
+ * files, it checks the original. ASSAY_E_CORRUPT, with the note, if it is
+ * damaged. ASSAY_E_STOPPED, or why it can't be checked. */
+ASSAY_MUST_CHECK
+enum assay_err store_damage_check_copy(struct store_ledger *ledger,
+                                       const char *path);
+
+#endif
