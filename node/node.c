@@ -26,9 +26,6 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* Smaller steps are normal clock correction (NTP), not a jump. */
-#define CLOCK_JUMP_S 60
-
 static enum node_exit fail(const struct node *node, const char *what,
                            enum assay_err err)
 {
@@ -261,30 +258,11 @@ static enum node_exit open_key(struct node *node)
     return NODE_EXIT_DONE;
 }
 
-/* Logs that somebody has set the clock, since new records are marked with its
- * time. */
-static void watch_clock(struct node *node)
-{
-    int64_t lead_s = node_clock_lead_s();
-    int64_t ahead_s = lead_s - node->clock_lead_s;
-    struct node_log_line line;
-
-    if (ahead_s > -CLOCK_JUMP_S && ahead_s < CLOCK_JUMP_S) {
-        return;
-    }
-    node->clock_lead_s = lead_s;
-    node_log_begin(&line, &node->log, NODE_LOG_WARN, "clock-jumped");
-    node_log_text(&line, "to", ahead_s > 0 ? "ahead" : "back");
-    node_log_number(&line, "seconds",
-                    (uint64_t)(ahead_s > 0 ? ahead_s : -ahead_s));
-    node_log_end(&line);
-}
-
 static void on_news(void *context)
 {
     struct node *node = context;
 
-    watch_clock(node);
+    (void)node_clock_watch_look(&node->clock);
     if (node->control != NULL) {
         node_control_news(node->control);
     }
@@ -361,6 +339,7 @@ static enum node_exit open_peers(struct node *node)
     struct node_peers_config config = {
         .given = {.loop = &node->loop,
                   .log = &node->log,
+                  .clock = &node->clock,
                   .config = &node->config,
                   .ledger = node->ledger,
                   .key = node->key,
@@ -527,6 +506,7 @@ static enum node_exit begin_once(struct node *node)
 static enum node_exit open_jobs(struct node *node)
 {
     node->job_shared = (struct node_job_shared){
+        .clock = &node->clock,
         .ledger = node->ledger,
         .key = node->key,
         .config = &node->config,
@@ -634,7 +614,7 @@ static enum node_exit run(const struct node_options *options,
     node->config = *config;
     node->lock_fd = -1;
     node->started_ms = node_clock_ms();
-    node->clock_lead_s = node_clock_lead_s();
+    node->clock = node_clock_watch_begin(&node->log);
     node->log =
         (struct node_log){.fd = STDERR_FILENO,
                           .level = (enum node_log_level)node->config.log_level,

@@ -38,7 +38,7 @@ struct node {
     struct store_node_key *key;
     char id[ASSAY_ID_TEXT_MAX]; /* The key as text. */
     uint64_t started_ms;
-    int64_t clock_lead_s; /* When it was last checked. */
+    struct node_clock_watch clock;
     uv_signal_t signals[NODE_SIGNAL_COUNT];
     struct node_job_shared job_shared;
     struct node_runner *jobs;

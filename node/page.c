@@ -69,6 +69,9 @@ static const struct {
     {"clock-jumped", "The machine's clock was set forward or back by this many "
                      "seconds. Records are marked with the new time, but never "
                      "with an earlier time than the record before."},
+    {"checked, ledger-damaged, check-failed",
+     "The daily check of the ledger has found nothing, has found damage, or "
+     "could not run."},
     {"desk-not-in-step", "A decision from another desk node (such as hiding a "
                          "record), or a step of a desk's move to another "
                          "server, could not be stored. The node tries again."},

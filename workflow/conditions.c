@@ -29,6 +29,12 @@ static const struct {
     struct workflow_condition_words words;
     uint64_t patience_s;
 } kinds[WORKFLOW_CONDITION_COUNT] = {
+    [WORKFLOW_LEDGER_DAMAGED] =
+        {{"ledger-damaged",
+          "The ledger is damaged, so readers may get wrong text.",
+          "Keep your backups, and check the disk. To see the damage and how to "
+          "repair it: assay check"},
+         0},
     [WORKFLOW_LEDGER_BLOCKED] =
         {{"ledger-blocked",
           "The ledger can't be written, so records from peers wait.",
@@ -45,6 +51,21 @@ static const struct {
         {{"backup-old", "There is no backup from the last day.",
           "Check the nightly backup, and run it now. See: assay help backup"},
          38 * HOUR_S},
+    [WORKFLOW_LEDGER_UNCHECKED] =
+        {{"ledger-unchecked", "The node can't check its ledger for damage.",
+          "Check that the program assay is installed beside assayd, and run: "
+          "assay check"},
+         HOUR_S},
+    [WORKFLOW_CLOCK_JUMPED] =
+        {{"clock-jumped",
+          "The machine's clock has jumped. Scheduled checks go by the earlier "
+          "of the two times.",
+          "Set the clock right. If it is right now, restart the node."},
+         5 * MINUTE_S},
+    [WORKFLOW_FUTURE_TIMES] =
+        {{"future-times", "Records have times of arrival in the future.",
+          "Set the clock right, then run: assay check --repair --reset-times"},
+         HOUR_S},
     [WORKFLOW_NODE_CLONED] =
         {{"node-cloned", "Another node seems to use this node's key.",
           "Stop the other node, which may be running from a restored backup. "
@@ -111,14 +132,41 @@ static const struct {
                              "The heartbeat address can't be reached.",
                              "Check heartbeat in [alarms]."},
                             HOUR_S},
+    [WORKFLOW_MIRROR_BEHIND] =
+        {{"mirror-behind",
+          "This mirror is out of date, and fails its health check.",
+          "Look at the node that it copies, and at the connection: assay "
+          "peers"},
+         15 * MINUTE_S},
+    [WORKFLOW_MIRROR_AWAY] =
+        {{"mirror-away", "A mirror is not connected.",
+          "Start it, or take it out of mirrors in [network]."},
+         HOUR_S},
     [WORKFLOW_PEER_AWAY] = {{"peer-away", "A configured peer is not connected.",
                              "Check its address and firewalls, or ask its "
                              "operator. See: assay peers"},
                             HOUR_S},
+    [WORKFLOW_PARTNER_INVALID] =
+        {{"partner-invalid",
+          "The sync with a partner fails on an invalid record, so one of the "
+          "two ledgers may be damaged.",
+          "Keep the partnership. Both operators should run: assay check"},
+         HOUR_S},
     [WORKFLOW_PARTNER_AWAY] =
         {{"partner-away", "A partner's server is not connected.",
           "Tell that desk, or end the partnership. See: assay partner list"},
          6 * HOUR_S},
+    [WORKFLOW_ALLIANCE_AWAY] =
+        {{"alliance-away", "No other server of a desk's alliance is connected.",
+          "Check this machine's network, or tell the alliance's keeper. See: "
+          "assay partner list"},
+         6 * HOUR_S},
+    [WORKFLOW_ALLIANCE_ENDED] =
+        {{"alliance-ended",
+          "A desk's alliance has ended or has expelled it, so the members' "
+          "checks no longer count.",
+          "Ask the alliance's keeper, or leave it: assay alliance leave NAME"},
+         0},
     [WORKFLOW_WEBSITE] = {{"website", "A desk's website can't be followed.",
                            "An editor of that desk finds the cause under "
                            "Import in the desk app."},

@@ -2,19 +2,15 @@
 #include "backups.h"
 
 #include "../process/clock.h"
+#include "store/check/damage.h"
 #include "store/teams/restored.h"
 #include "store/transfer/last_backup.h"
-#include "system/process.h"
 #include "workflow/bucket/backup.h"
 
-#include <poll.h>
+#include <stdio.h>
 
 #define HOUR_S UINT64_C(3600)
 #define DAY_S (24 * HOUR_S)
-
-/* A first backup to a distant place can take days. */
-#define RUN_MAX_S (7 * DAY_S)
-#define OUTPUT_MAX ((size_t)1024 * 1024)
 
 static enum store_backup_way way_of(const struct node_backups *backups)
 {
@@ -28,6 +24,18 @@ static uint64_t day_of(const struct node_backups *backups, uint64_t time_s)
     return (time_s + DAY_S - backups->config.hour * HOUR_S) / DAY_S;
 }
 
+/* Damage doesn't go by itself, so one try a day is enough. */
+static bool waits_for_repair(const struct node_job_run *run,
+                             const struct store_last_backup *last,
+                             uint64_t now_s)
+{
+    struct store_damage damage;
+
+    return strcmp(last->reason, STORE_BACKUP_DAMAGED) == 0 &&
+           day_of(run->state, last->failed_s) == day_of(run->state, now_s) &&
+           store_damage_read(run->ledger, &damage);
+}
+
 static bool is_due(const struct node_job_run *run, uint64_t now_s)
 {
     const struct node_backups *backups = run->state;
@@ -38,6 +46,7 @@ static bool is_due(const struct node_job_run *run, uint64_t now_s)
     return now_s - backups->tried_s >= HOUR_S &&
            (last.failed_s != 0 || bucket_backup_is_incomplete(run->ledger) ||
             day_of(backups, last.made_s) != day_of(backups, now_s)) &&
+           !waits_for_repair(run, &last, now_s) &&
            !store_restored_is_behind(run->ledger);
 }
 
@@ -54,21 +63,11 @@ static int run_assay(const struct node_job_run *run)
                                 backups->config.uses_restic != 0 ? "--restic"
                                                                  : NULL,
                                 NULL};
-    char path[PATH_MAX];
-    const struct system_process process = {.kind = SYSTEM_CHILD_ASSAY,
-                                           .argv = argv,
-                                           .path = system_program_assay(path),
-                                           .fds = {-1},
-                                           .is_detached = true};
-    const struct system_limits limits = {.time_s = RUN_MAX_S,
-                                         .output_len = OUTPUT_MAX,
-                                         .stop_fd =
-                                             store_watch_stop_fd(run->watch)};
     struct system_output result = {0};
-    const enum assay_err err = system_process_run(process, limits, &result);
+    const int code = node_job_run_assay(run, argv, &result);
 
     system_output_clear(&result);
-    return err == ASSAY_OK ? result.exit_code : SYSTEM_EXIT_CANNOT_RUN;
+    return code;
 }
 
 /* The command notes its own reason, unless it did not get that far. The job
@@ -101,7 +100,6 @@ void node_backups_prepare(void *state, const struct node_job_shared *shared)
 void node_backups_run(struct node_job_run *run)
 {
     struct node_backups *backups = run->state;
-    struct pollfd stop = {store_watch_stop_fd(run->watch), POLLIN, 0};
     const uint64_t now_s = node_clock_wall_s();
 
     if (!is_due(run, now_s)) {
@@ -109,13 +107,17 @@ void node_backups_run(struct node_job_run *run)
     }
     backups->tried_s = now_s;
     const int code = run_assay(run);
+    /* The first backup of a damaged ledger is written, but counts as failed. */
+    const bool is_good =
+        code == 0 &&
+        store_last_backup_of(run->ledger, way_of(backups)).failed_s == 0;
 
-    if (code == 0 && bucket_backup_is_incomplete(run->ledger)) {
+    if (is_good && bucket_backup_is_incomplete(run->ledger)) {
         node_log_event(&run->log, NODE_LOG_ERROR, "backup-incomplete", "reason",
                        "It may lack files of the bucket.");
-    } else if (code == 0) {
+    } else if (is_good) {
         node_log_event(&run->log, NODE_LOG_INFO, "backed-up", NULL, NULL);
-    } else if (poll(&stop, 1, 0) <= 0) {
+    } else if (!node_job_is_stopping(run)) {
         log_failure(run, code);
     }
 }

@@ -5,7 +5,6 @@
 #include "system/http.h"
 #include "system/library.h"
 
-#include <poll.h>
 #include <stdlib.h>
 
 #define EVERY_S 300
@@ -54,13 +53,9 @@ static bool is_well(const struct node_job_run *run, uint64_t now_s)
 
 static enum assay_err on_progress(void *context, uint64_t done, uint64_t total)
 {
-    const struct node_job_run *run = context;
-    struct pollfd stop = {.fd = store_watch_stop_fd(run->watch),
-                          .events = POLLIN};
-
     (void)done;
     (void)total;
-    return poll(&stop, 1, 0) > 0 ? ASSAY_E_STOPPED : ASSAY_OK;
+    return node_job_is_stopping(context) ? ASSAY_E_STOPPED : ASSAY_OK;
 }
 
 /* Gives why it failed, without the address, which is a secret; or NULL. */

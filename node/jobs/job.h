@@ -6,9 +6,10 @@
 #define ASSAY_NODE_JOBS_JOB_H
 
 #include "../config/config.h"
-#include "../process/log.h"
+#include "../process/clock_watch.h"
 #include "store/desk/files.h"
 #include "store/watch.h"
+#include "system/process.h"
 #include "workflow/conditions.h"
 
 struct store_node_key;
@@ -24,6 +25,7 @@ struct node_job_shared {
     const struct store_node_key *key;
     const struct node_config *config; /* A reload changes it, and the log. */
     const struct node_log *log;
+    struct node_clock_watch *clock;
     bool is_sync_once; /* The node lives for one sync. */
     bool has_room;
     struct store_files_missing missing_files; /* For the metrics. */
@@ -76,5 +78,12 @@ struct node_job {
 /* Sets a condition of the node, or with NULL clears it. */
 void node_job_report(const struct node_job_run *run,
                      enum workflow_condition_kind kind, const char *detail);
+
+bool node_job_is_stopping(const struct node_job_run *run);
+
+/* Runs the program assay until it ends or the node stops. Returns its exit
+ * code. The result begins as zeros, and the caller clears it. */
+int node_job_run_assay(const struct node_job_run *run, const char *const *argv,
+                       struct system_output *result);
 
 #endif

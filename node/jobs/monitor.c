@@ -3,21 +3,16 @@
 
 #include "../process/clock.h"
 #include "formats/text/display.h"
-#include "formats/url/split.h"
-#include "store/chain/chain.h"
+#include "monitor_network.h"
+#include "store/check/damage.h"
 #include "store/contents.h"
 #include "store/keys/node_key.h"
-#include "store/teams/hosted.h"
-#include "store/teams/known_nodes.h"
-#include "store/teams/peer_state.h"
 #include "store/transfer/last_backup.h"
-#include "system/array.h"
+#include "store/view.h"
 #include "system/library.h"
 #include "system/sandbox.h"
-#include "web/desk/follow.h"
 #include "workflow/bucket/backup.h"
 #include "workflow/bucket/owner.h"
-#include "workflow/website/website.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -32,23 +27,50 @@
 struct survey {
     struct node_monitor *monitor;
     struct store_ledger *ledger;
-    struct store_view *view;
-    struct store_peer_states states;
     uint64_t now_s;
-    struct assay_id desk;
-    struct workflow_conditions partners;
-    struct web_follow *follows;
-    size_t follow_count;
 };
 
-/* Without memory, a condition waits for the next run. */
-static void add(struct workflow_conditions *conditions,
-                const struct workflow_condition *condition)
+static void look_at_damage(const struct node_job_run *run)
 {
-    const enum assay_err err =
-        SYSTEM_ARRAY_PUSH(conditions->list, conditions->count, condition);
+    struct store_damage damage;
+    const bool is_damaged = store_damage_read(run->ledger, &damage);
 
-    (void)err;
+    node_job_report(run, WORKFLOW_LEDGER_DAMAGED,
+                    is_damaged ? damage.text : NULL);
+}
+
+static void look_at_clock(const struct survey *survey)
+{
+    const int64_t ahead_s = survey->monitor->clock_ahead_s;
+    char detail[64];
+
+    (void)snprintf(detail, sizeof(detail), "It was set %s by %lld minutes.",
+                   ahead_s > 0 ? "ahead" : "back", (llabs(ahead_s) + 30) / 60);
+    workflow_condition_set(survey->ledger, WORKFLOW_CLOCK_JUMPED,
+                           ahead_s != 0 ? detail : NULL, survey->now_s);
+}
+
+/* Times of arrival never go back, so the last one is the latest. */
+static void look_at_arrivals(const struct node_job_run *run)
+{
+    struct store_view *view = NULL;
+    struct store_row row = {.received_s = 0};
+    char time[FMT_TIME_MAX];
+    char detail[FMT_TIME_MAX + 32];
+    enum assay_err err = store_view_begin(run->ledger, STORE_NOW, &view);
+
+    if (err == ASSAY_OK) {
+        err = store_view_by_lsn(view, store_view_last_lsn(view), &row);
+    }
+    store_view_end(view);
+    if (err == ASSAY_OK) {
+        const bool is_ahead =
+            row.received_s >= node_clock_wall_s() + NODE_CLOCK_JUMP_S;
+
+        fmt_time_words(row.received_s, time);
+        (void)snprintf(detail, sizeof(detail), "The latest is %s.", time);
+        node_job_report(run, WORKFLOW_FUTURE_TIMES, is_ahead ? detail : NULL);
+    }
 }
 
 static void look_at_disk(const struct survey *survey)
@@ -114,180 +136,6 @@ static void look_at_sandbox(const struct node_job_run *run)
     node_job_report(run, WORKFLOW_SANDBOX, err == ASSAY_OK ? NULL : why);
 }
 
-/* The time counts from the last contact, so that a restart doesn't reset it. */
-static struct workflow_condition away(const struct survey *survey,
-                                      const struct store_peer_state *state)
-{
-    struct workflow_condition condition = {
-        .since_s = state->heard_s != 0 ? state->heard_s : survey->now_s};
-
-    (void)snprintf(condition.detail, sizeof(condition.detail), "%s",
-                   state->text);
-    return condition;
-}
-
-/* Before its first dial has ended, nothing is known of a node. */
-static bool has_failed(const struct store_peer_state *state)
-{
-    return state->reason != STORE_PEER_CONNECTED &&
-           state->reason != STORE_PEER_NEVER_TRIED &&
-           state->reason != STORE_PEER_NOT_RUNNING;
-}
-
-static void look_at_peers(const struct survey *survey)
-{
-    const struct node_monitor *monitor = survey->monitor;
-    struct workflow_conditions conditions = {NULL, 0};
-
-    for (size_t i = 0; i < monitor->peer_count; i++) {
-        const struct store_peer_state state =
-            store_peer_states_get(&survey->states, &monitor->peers[i]);
-        struct workflow_condition condition = away(survey, &state);
-
-        if (has_failed(&state)) {
-            assay_id_format(ASSAY_ID_NODE, monitor->peers[i].bytes,
-                            condition.subject);
-            add(&conditions, &condition);
-        }
-    }
-    workflow_conditions_replace(survey->ledger, WORKFLOW_PEER_AWAY,
-                                &conditions);
-    free(conditions.list);
-}
-
-/* False if any of the nodes is connected or is this one. A desk without a
- * server's address is on a laptop, which may well be off. */
-static bool find_absence(const struct survey *survey,
-                         const struct store_known_nodes *nodes,
-                         struct store_peer_state *state_out)
-{
-    bool is_away = false;
-
-    for (size_t i = 0; i < nodes->count; i++) {
-        const struct store_known_node *node = &nodes->list[i];
-        const struct store_peer_state state =
-            store_peer_states_get(&survey->states, &node->key);
-
-        if (state.reason == STORE_PEER_CONNECTED ||
-            assay_key_equal(&node->key, &survey->monitor->own)) {
-            return false;
-        }
-        if (node->address[0] != '\0' && has_failed(&state) &&
-            (!is_away || state.heard_s > state_out->heard_s)) {
-            *state_out = state;
-            is_away = true;
-        }
-    }
-    return is_away;
-}
-
-static enum assay_err look_at_tie(void *context, const struct store_tie *tie)
-{
-    struct survey *survey = context;
-    struct store_known_nodes nodes = {NULL, 0};
-    struct store_peer_state state = {.heard_s = 0};
-
-    if (tie->sort != STORE_TIE_PARTNER) {
-        return ASSAY_OK;
-    }
-    const enum assay_err err = store_known_nodes_add(survey->view, tie, &nodes);
-
-    if (err == ASSAY_OK && find_absence(survey, &nodes, &state)) {
-        const struct assay_bytes name =
-            store_team_name(survey->view, &tie->team);
-        struct workflow_condition condition = away(survey, &state);
-
-        condition.desk = survey->desk;
-        assay_id_format(ASSAY_ID_TEAM, tie->team.hash, condition.subject);
-        if (name.len > 0) {
-            (void)snprintf(condition.detail, sizeof(condition.detail),
-                           "%.*s: %.100s", (int)name.len,
-                           (const char *)name.data, state.text);
-        }
-        add(&survey->partners, &condition);
-    }
-    free(nodes.list);
-    return err;
-}
-
-/* Finds the desks' absent partners, and lists the websites that they follow. */
-static enum assay_err look_at_desks(struct survey *survey)
-{
-    struct store_teams desks = {NULL, 0};
-    struct web_follow follows[WEB_FOLLOWS_MAX];
-    enum assay_err err = store_own_teams(survey->ledger, survey->view, &desks);
-
-    for (size_t i = 0; err == ASSAY_OK && i < desks.count; i++) {
-        const size_t count =
-            store_hosted_has(survey->view, &desks.ids[i])
-                ? web_follows_find(survey->view, &desks.ids[i], follows)
-                : 0;
-
-        survey->desk = desks.ids[i];
-        err = store_ties_walk(survey->view, &survey->desk, look_at_tie, survey);
-        for (size_t at = 0; err == ASSAY_OK && at < count; at++) {
-            err = SYSTEM_ARRAY_PUSH(survey->follows, survey->follow_count,
-                                    &follows[at]);
-        }
-    }
-    store_teams_clear(&desks);
-    return err;
-}
-
-static void look_at_website(const struct survey *survey,
-                            const struct web_follow *follow,
-                            struct workflow_conditions *conditions)
-{
-    const struct assay_bytes host = fmt_url_host(assay_bytes_of(follow->url));
-    struct workflow_condition condition = {.desk = follow->team,
-                                           .since_s = survey->now_s};
-    struct website *site = NULL;
-    struct website_status status;
-
-    if (website_open(survey->ledger, &follow->team, follow->url, &site) ==
-            ASSAY_OK &&
-        website_status(site, &status) == ASSAY_OK &&
-        status.problem != WEBSITE_FINE && status.problem != WEBSITE_WAIT &&
-        status.problem != WEBSITE_MANY_CHANGED) {
-        (void)snprintf(condition.subject, sizeof(condition.subject), "%.*s",
-                       (int)host.len, (const char *)host.data);
-        (void)snprintf(condition.detail, sizeof(condition.detail), "%.*s",
-                       WORKFLOW_DETAIL_SIZE - 1, status.sentence);
-        add(conditions, &condition);
-    }
-    website_close(site);
-}
-
-/* After a failure, the conditions stay as they were. */
-static void look_at_network(struct survey *survey)
-{
-    struct workflow_conditions websites = {NULL, 0};
-    enum assay_err err =
-        store_peer_states_read(survey->ledger, &survey->states);
-
-    if (err == ASSAY_OK) {
-        look_at_peers(survey);
-        err = store_view_begin(survey->ledger, STORE_NOW, &survey->view);
-    }
-    if (err == ASSAY_OK) {
-        err = look_at_desks(survey);
-    }
-    store_view_end(survey->view);
-    for (size_t i = 0; err == ASSAY_OK && i < survey->follow_count; i++) {
-        look_at_website(survey, &survey->follows[i], &websites);
-    }
-    if (err == ASSAY_OK) {
-        workflow_conditions_replace(survey->ledger, WORKFLOW_PARTNER_AWAY,
-                                    &survey->partners);
-        workflow_conditions_replace(survey->ledger, WORKFLOW_WEBSITE,
-                                    &websites);
-    }
-    store_peer_states_clear(&survey->states);
-    free(survey->partners.list);
-    free(survey->follows);
-    free(websites.list);
-}
-
 void node_monitor_prepare(void *state, const struct node_job_shared *shared)
 {
     const struct node_config *config = shared->config;
@@ -305,6 +153,13 @@ void node_monitor_prepare(void *state, const struct node_job_shared *shared)
     for (size_t i = 0; i < monitor->peer_count; i++) {
         monitor->peers[i] = peers->addresses[i].node;
     }
+    monitor->mirror_count = config->mirrors.count < NODE_MONITOR_MIRRORS_MAX
+                                ? config->mirrors.count
+                                : NODE_MONITOR_MIRRORS_MAX;
+    for (size_t i = 0; i < monitor->mirror_count; i++) {
+        monitor->mirrors[i] = config->mirrors.keys[i];
+    }
+    monitor->clock_ahead_s = node_clock_watch_look(shared->clock);
     workflow_conditions_ignore(shared->ledger, config->ignored_conditions);
 }
 
@@ -314,11 +169,14 @@ void node_monitor_run(struct node_job_run *run)
                             .ledger = run->ledger,
                             .now_s = node_clock_wall_s()};
 
+    look_at_damage(run);
+    look_at_clock(&survey);
+    look_at_arrivals(run);
     look_at_disk(&survey);
     look_at_backup(&survey);
     look_at_bucket(run);
     look_at_sandbox(run);
-    look_at_network(&survey);
+    node_monitor_network(run->ledger, run->state, survey.now_s);
     node_monitor_save(run);
 }
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * monitor.h - the job that looks for the conditions that no other part of the
- * node meets in its work: the disk, backups, the sandbox, peers, partners and
- * websites.
+ * node meets in its work: noted damage, the clock, the disk, backups, the
+ * sandbox, and other machines (monitor_network.h).
  */
 #ifndef ASSAY_NODE_JOBS_MONITOR_H
 #define ASSAY_NODE_JOBS_MONITOR_H
@@ -10,11 +10,17 @@
 #include "job.h"
 #include "protocol/gossip_limits.h"
 
+/* Further ones are not watched. */
+#define NODE_MONITOR_MIRRORS_MAX 64
+
 struct node_monitor {
     struct assay_key own;
     bool expects_backups;
     struct assay_key peers[ASSAY_ACTIVE_MAX]; /* Of the configuration. */
     size_t peer_count;
+    struct assay_key mirrors[NODE_MONITOR_MIRRORS_MAX];
+    size_t mirror_count;
+    int64_t clock_ahead_s; /* See clock_watch.h. */
     struct node_job_figures figures;
 };
 

@@ -7,6 +7,7 @@
 #include "heartbeat.h"
 #include "housekeeping.h"
 #include "indexing.h"
+#include "integrity.h"
 #include "monitor.h"
 #include "notices.h"
 #include "stamper.h"
@@ -180,6 +181,14 @@ const struct node_job node_jobs[] = {
      .is_enabled = has_heartbeat,
      .prepare = node_heartbeat_prepare,
      .run = node_heartbeat_run},
+
+    /* It also goes by the wall clock. A node's first minute is busy enough. */
+    {.name = "integrity",
+     .interval_ms = 60000,
+     .thread = NODE_JOB_OWN_THREAD,
+     .start = NODE_JOB_AFTER_INTERVAL,
+     .is_enabled = is_server,
+     .run = node_integrity_run},
 
     {.name = "dead-readers",
      .interval_ms = 60000,

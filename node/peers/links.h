@@ -17,7 +17,7 @@
 
 #include "../net/costs.h"
 #include "../net/peer.h"
-#include "../process/log.h"
+#include "../process/clock_watch.h"
 #include "store/keys/node_key.h"
 #include "store/ledger.h"
 #include "store/peers/blob_view.h"
@@ -32,6 +32,7 @@
 struct node_given {
     uv_loop_t *loop;
     const struct node_log *log;
+    struct node_clock_watch *clock;
     const struct node_config *config; /* It may change in place. */
     struct store_ledger *ledger;
     const struct store_node_key *key;

@@ -5,6 +5,7 @@
 #include "pump.h"
 #include "store/mirror/round.h"
 #include "store/mirror/source.h"
+#include "workflow/conditions.h"
 
 #include <sodium.h>
 #include <stdatomic.h>
@@ -207,11 +208,15 @@ static void judge_health(struct node_mirrors *mirrors, uint64_t now_ms)
         mirrors->in_step_ms = mirrors->warn_ms = until_ms;
         if (is_news) {
             node_log_event(log, NODE_LOG_INFO, "mirror-in-step", NULL, NULL);
+            workflow_condition_set(mirrors->given->ledger,
+                                   WORKFLOW_MIRROR_BEHIND, NULL, 0);
         }
     } else if (now_ms >= mirrors->warn_ms) {
         mirrors->warn_ms = UINT64_MAX;
         node_log_event(log, NODE_LOG_WARN, "mirror-behind", "reason",
                        why_behind(mirrors));
+        workflow_condition_set(mirrors->given->ledger, WORKFLOW_MIRROR_BEHIND,
+                               why_behind(mirrors), node_clock_wall_s());
     }
 }
 

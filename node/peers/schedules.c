@@ -2,6 +2,7 @@
 #include "schedules.h"
 
 #include "../process/clock.h"
+#include "../process/clock_watch.h"
 #include "protocol/kinds/roster.h"
 #include "protocol/rules/holding.h"
 #include "store/desk/schedule.h"
@@ -248,7 +249,8 @@ void node_schedules_synced(struct node_schedules *schedules,
         }
         is_server = true;
         if (is_settled) {
-            (void)publish(schedules->given, &schedule, node_clock_wall_s());
+            (void)publish(schedules->given, &schedule,
+                          node_clock_watch_sure_s(schedules->given->clock));
         }
     }
     if (is_server) {
@@ -259,7 +261,7 @@ void node_schedules_synced(struct node_schedules *schedules,
 
 uint64_t node_schedules_work(struct node_schedules *schedules)
 {
-    uint64_t now_s = node_clock_wall_s();
+    uint64_t now_s = node_clock_watch_sure_s(schedules->given->clock);
 
     /* While the node catches up, a cancellation may be on its way. */
     if (schedules->due_s <= now_s &&

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "ties.h"
 
+#include "../view_rules.h"
 #include "partners.h"
 #include "separations.h"
 
@@ -95,6 +96,33 @@ static enum assay_err visit_entries(const struct walk *walk,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+/* ASSAY_E_NOT_FOUND unless the keeper has signed a roster with the desk. */
+static enum assay_err find_listing(struct store_view *view,
+                                   const struct assay_id *keeper,
+                                   const struct assay_id *desk)
+{
+    const struct assay_log_view *logs = store_view_logs(view);
+    const struct assay_authority *by = NULL;
+    struct assay_record record;
+    struct assay_roster roster;
+    uint64_t cursor = 0;
+    enum assay_err err;
+
+    while ((err = logs->next_naming(logs->context, keeper, ASSAY_KIND_ROSTER,
+                                    &cursor, &record)) == ASSAY_OK) {
+        if (!assay_roster_read(&record, &roster) ||
+            assay_roster_entry_of(&roster, desk) == NULL) {
+            continue;
+        }
+        err = store_view_authority(view, assay_record_log(&record), &by);
+        if (err != ASSAY_OK ||
+            (by != NULL && by->is_root && assay_id_equal(&by->team, keeper))) {
+            break;
+        }
+    }
+    return err;
+}
+
 enum assay_err store_ties_walk(struct store_view *view,
                                const struct assay_id *desk, store_tie_fn visit,
                                void *context)
@@ -135,4 +163,25 @@ enum assay_err store_alliance_find(struct store_view *view,
     return err == ASSAY_OK ? assay_alliance_find(store_view_logs(view),
                                                  validity, keeper, alliance_out)
                            : err;
+}
+
+enum assay_err store_alliance_has_lost(struct store_view *view,
+                                       const struct store_tie *keeper,
+                                       const struct assay_id *desk,
+                                       bool *has_lost_out)
+{
+    struct assay_alliance alliance;
+    struct store_row row;
+    enum assay_err err = store_alliance_find(view, &keeper->team, &alliance);
+
+    *has_lost_out = false;
+    if (err == ASSAY_OK) {
+        err = store_view_by_id(view, &alliance.record.id, &row);
+    }
+    if (err == ASSAY_OK && row.received_s >= keeper->since_s &&
+        assay_roster_entry_of(&alliance.roster, desk) == NULL) {
+        err = find_listing(view, &keeper->team, desk);
+        *has_lost_out = err == ASSAY_OK;
+    }
+    return assay_allow_not_found(err);
 }

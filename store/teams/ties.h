@@ -51,4 +51,12 @@ enum assay_err store_alliance_find(struct store_view *view,
                                    const struct assay_id *keeper,
                                    struct assay_alliance *alliance_out);
 
+/* Whether a keeper's roster has listed the desk, and one that arrived after the
+ * desk had joined no longer does. */
+ASSAY_MUST_CHECK
+enum assay_err store_alliance_has_lost(struct store_view *view,
+                                       const struct store_tie *keeper,
+                                       const struct assay_id *desk,
+                                       bool *has_lost_out);
+
 #endif

@@ -33,6 +33,12 @@ export class Clock {
     this.set(this.ahead + seconds);
   }
 
+  /** Lets time pass for timers. */
+  skip(seconds) {
+    this.skipped = (this.skipped ?? 0) + seconds;
+    fs.writeFileSync(this.file, BigInt64Array.of(BigInt(this.ahead), BigInt(this.skipped)), { flag: "r+" });
+  }
+
   /** In seconds since 1970. */
   now() {
     return Math.floor(Date.now() / 1000) + this.ahead;

@@ -20,7 +20,7 @@ class Clock:
 
     def __init__(self, folder, name="clock", slowdown=1):
         self.path = pathlib.Path(folder, name)
-        self.path.write_bytes(struct.pack("=4q", 0, 0, slowdown, time.monotonic_ns()))
+        self.path.write_bytes(struct.pack("=5q", 0, 0, slowdown, time.monotonic_ns(), 0))
         self.skipped_s = 0
         self.env = preloading(LIBRARY, "quarantine_size_mb=8",
                               ASSAY_TEST_CLOCK=str(self.path))
@@ -32,8 +32,12 @@ class Clock:
             file.write(struct.pack("=q", value))
 
     def set(self, ahead_s):
-        """Sets the wall clock ahead of the real time."""
+        """Sets the wall clock ahead of the real time, as if that time had passed."""
         self._write(0, ahead_s)
+
+    def jump(self, ahead_s):
+        """Sets the wall clock wrong, as an operator or a time server might."""
+        self._write(4, ahead_s)
 
     def skip(self, seconds):
         """Lets time pass for timers. A program notices when it next wakes up."""

@@ -19,11 +19,15 @@
 
 #define SECOND_NS 1000000000
 
+/* Keeps the time since the start positive when a test goes back. */
+#define UPTIME_S INT64_C(10000000000)
+
 struct settings {
-    int64_t ahead_s;   /* Added to the wall clock. */
+    int64_t ahead_s;   /* So long the machine seems to have slept. */
     int64_t skipped_s; /* Added to the monotonic clocks, which timers use. */
     int64_t slowdown;  /* If above 1, these run so many times slower, */
     int64_t origin_ns; /* counted from this monotonic time. */
+    int64_t jumped_s;  /* Added to the wall clock alone, as if it was set. */
 };
 
 static const volatile struct settings *settings;
@@ -65,7 +69,9 @@ int clock_gettime(clockid_t clock_id, struct timespec *tp)
         return result;
     }
     if (clock_id == CLOCK_REALTIME) {
-        tp->tv_sec += settings->ahead_s;
+        tp->tv_sec += settings->ahead_s + settings->jumped_s;
+    } else if (clock_id == CLOCK_BOOTTIME) {
+        tp->tv_sec += UPTIME_S + settings->ahead_s;
     } else if (clock_id == CLOCK_MONOTONIC || clock_id == CLOCK_MONOTONIC_RAW ||
                clock_id == CLOCK_MONOTONIC_COARSE) {
         change_monotonic(tp);

@@ -164,6 +164,59 @@ await check("a configured peer and a partner go away, and return", async () => {
   for (const node of [reading, near.node, far.node]) await node.stop();
 });
 
+await check("an alliance can't be reached, and then ends", async () => {
+  const [far, near] = [await newServer("keeper"), await newServer("member")];
+  const [inland, harbor] = [await foundAt(far, "Inland", 0), await foundAt(near, "Harbor", 0)];
+  await inland.ann.nameAlliance(inland.root, "Coast");
+  await harbor.ann.joinAlliance(far.node.url, inland.team);
+  await inland.ann.admitDesks(inland.root, (await inland.ann.network()).requests);
+  await until("the list", async () => (await harbor.ann.network()).alliances[0]?.is_member);
+  await far.node.stop();
+  const away = await condition(near.ledger, "alliance-away");
+  assert.deepEqual([away.desk, away.subject, away.is_lasting], [harbor.team, inland.team, false]);
+  await far.start();
+  await condition(near.ledger, "alliance-away", false);
+  await inland.ann.endAlliance(inland.root);
+  await condition(near.ledger, "alliance-ended");
+  assert.equal(await causes(harbor.ann), "alliance-ended");
+  await harbor.ann.leaveAlliance(inland.team);
+  await condition(near.ledger, "alliance-ended", false);
+  for (const { node } of [near, far]) await node.stop();
+});
+
+await check("a partner with a damaged ledger is not just away", async () => {
+  const [far, near] = [await newServer("damaged"), await newServer("sound")];
+  const [inland, harbor] = [await foundAt(far, "Inland", 0), await foundAt(near, "Harbor", 0)];
+  const claim = await inland.ann.claim({ text: "The bridge cost 50 million.", places: [{ url: "https://a.example/" }] });
+  await inland.ann.verdict({ claim, rating: "false", rationale: "We looked it up.", publish: true });
+  await far.node.stop();
+  const database = join(far.ledger.folder, "db/data.mdb");
+  fs.writeFileSync(database, fs.readFileSync(database, "latin1").replaceAll("cost 50", "cost 70"), "latin1");
+  await far.start();
+  await harbor.ann.askPartner(far.node.url, inland.team);
+  await inland.ann.acceptPartner(harbor.team);
+  assert.match((await condition(near.ledger, "partner-invalid")).advice, /assay check/);
+  for (const { node } of [near, far]) await node.stop();
+});
+
+await check("a mirror and its first node miss each other", async () => {
+  const [first, copy] = [newLedger("origin"), newLedger("mirror")];
+  const clock = new Clock();
+  const listen = ["--listen", `127.0.0.1:${await freePort()}`];
+  let origin = await startNode(first, { args: listen });
+  const config = `[network]\nmirror-of = ${origin.id}@${listen[1]}`;
+  const mirror = await startNode(copy, { config, env: clock.env });
+  await origin.stop();
+  clock.skip(60);
+  await condition(copy, "mirror-behind");
+  origin = await startNode(first, { args: listen, config: `[network]\nmirrors = ${mirror.id}` });
+  await condition(copy, "mirror-behind", false);
+  await condition(first, "mirror-away", false);
+  await mirror.stop();
+  assert.equal((await condition(first, "mirror-away")).subject, mirror.id);
+  await origin.stop();
+});
+
 await check("a copy of a node is noticed", async () => {
   const peer = await startNode(newLedger("witness"), { args: OPEN });
   const clock = new Clock();

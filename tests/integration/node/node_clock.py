@@ -54,8 +54,8 @@ def a_clock_that_jumps_harms_nobody(folder, start):
         node.wait_for_records(count)
     before = [memory(node, "VmRSS") for node in nodes]
     for number, ahead_s in enumerate(JUMPS):
-        clocks[0].set(ahead_s)
-        clocks[1].set(JUMPS[-number])  # The others backwards.
+        clocks[0].jump(ahead_s)
+        clocks[1].jump(JUMPS[-number])  # The others backwards.
         for ledger, clock in zip(ledgers, clocks):
             ledger.add_claim(f"{ledger.path.name} {number}", env=clock.env)
             count += 1

@@ -65,6 +65,7 @@ static void open_house(struct houses *houses, struct house *house)
 {
     struct node_peers_config config = {.given.loop = &houses->loop,
                                        .given.log = &house->log,
+                                       .given.clock = &house->clock,
                                        .given.config = &house->config,
                                        .given.sync_wait_ms =
                                            houses->sync_wait_ms,
@@ -76,6 +77,7 @@ static void open_house(struct houses *houses, struct house *house)
     *house = (struct house){.log.fd = open("/dev/null", O_WRONLY | O_CLOEXEC),
                             .log.now_ms = node_clock_wall_ms};
     assert_true(house->log.fd >= 0);
+    house->clock = node_clock_watch_begin(&house->log);
     test_ledger_make(&house->test);
     assert_int_equal(node_config_init(&house->config), ASSAY_OK);
     house->config.allow_all = true;

@@ -18,6 +18,7 @@ struct house {
     struct node_config config;
     struct node_peers *peers;
     struct node_log log;
+    struct node_clock_watch clock;
     uv_tcp_t server;
     bool is_deaf; /* Connections are left where they wait. */
     struct node_address address;

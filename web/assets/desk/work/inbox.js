@@ -125,7 +125,12 @@ function undeliveredRow({ overview }, item) {
 }
 
 /** @type {Record<string, string | undefined>} Those that an editor can see. */
-const CONDITION_SCREENS = { "partner-away": "#partners", website: "#import" };
+const CONDITION_SCREENS = {
+  "alliance-away": "#partners",
+  "alliance-ended": "#partners",
+  "partner-away": "#partners",
+  website: "#import",
+};
 
 /** @type {Row} */
 function conditionRow(_, item) {

@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * clock_watch.h - notices that somebody has set the machine's clock.
+ *
+ * The node can't know whether the old time was right or the new one. So it is
+ * in doubt until the clock is set back to the old time, the node is restarted,
+ * or a day has passed. A publication can't be undone, so schedules meanwhile
+ * follow whichever of the two times is earlier. A machine that has slept has
+ * not jumped. Only the loop's thread may use a watch.
+ */
+#ifndef ASSAY_NODE_PROCESS_CLOCK_WATCH_H
+#define ASSAY_NODE_PROCESS_CLOCK_WATCH_H
+
+#include "log.h"
+
+/* Smaller steps are normal clock correction (NTP), not a jump. */
+#define NODE_CLOCK_JUMP_S 60
+
+/* The leads are those of node_clock_lead_s. */
+struct node_clock_watch {
+    const struct node_log *log;
+    int64_t trusted_lead_s;
+    int64_t lead_s;     /* After the last jump. */
+    uint64_t jumped_ms; /* When that was, by node_clock_ms. */
+};
+
+/* The log outlives the watch. */
+struct node_clock_watch node_clock_watch_begin(const struct node_log *log);
+
+/* Logs a new jump. Returns how far the clock is ahead of the trusted time; 0
+ * without doubt. */
+int64_t node_clock_watch_look(struct node_clock_watch *watch);
+
+/* Looks, and returns the Unix time that has come by both clocks. */
+uint64_t node_clock_watch_sure_s(struct node_clock_watch *watch);
+
+#endif

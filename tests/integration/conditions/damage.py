@@ -1,0 +1,183 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Damage becomes a condition, and never reaches the last good backup.
+
+Usage: damage.py [CHANGED BYTES=3]
+"""
+
+import os
+import random
+import shutil
+import sys
+
+from driver import Clock, Ledger, check, main, same, until
+from integration.backup.ledgers import pages_of, quoted_claim
+from integration.faults.ledgers import database, desk_with_claims, records
+
+COUNT = int(sys.argv[1]) if len(sys.argv) > 1 else 3
+DAMAGED = "ledger-damaged"
+PAGE = 4096
+
+
+def new_desk(folder, claims=3):
+    """Its database is compact, so the file has each record once."""
+    desk = desk_with_claims(folder, "desk", claims)
+    desk.claim = quoted_claim(desk, "The bridge cost 50 million.")
+    desk.add_verdict(desk.claim, "false", "We looked it up.")
+    desk.run("backup", desk.folder / "compact")
+    os.replace(desk.folder / "compact", database(desk))
+    (desk.path / "db/lock.mdb").unlink()
+    return desk
+
+
+def write_at(path, at, data):
+    """In place, since a node may have mapped the file."""
+    with open(path, "r+b") as file:
+        file.seek(at)
+        file.write(data)
+
+
+def change_a_text(desk):
+    """By one bit, which a repair can mend."""
+    write_at(database(desk), database(desk).read_bytes().index(b"Bridge 1 is"), b"F")
+
+
+def conditions(ledger):
+    return {each["name"]: each for each in ledger.json("status")["conditions"]}
+
+
+def start_with_clock(start, ledger, *args, **variables):
+    ledger.clock = Clock(ledger.folder)
+    node = start(ledger, *args, env={**ledger.clock.env, **variables})
+    node.ready()
+    return node
+
+
+def hurry(ledger, name):
+    """Lets the node's timers run until it has a condition."""
+    def look():
+        ledger.clock.skip(61)
+        return conditions(ledger).get(name)
+
+    return until(look, f"the condition {name}")
+
+
+def each_changed_byte_becomes_a_condition(folder, start):
+    sound = new_desk(folder, 20)
+    backup, data, before = sound.folder / "backup", database(sound).read_bytes(), records(sound)
+    sound.run("backup", "--all", backup)
+    rows = [b"".join(part or b"" for part in record) for record in before]
+    for seed in range(COUNT):
+        draw = random.Random(seed)
+        # Every other byte is in one of the few records that are no plain claims.
+        row = draw.choice(rows if seed % 2 else rows[:2] + rows[-3:])
+        at = data.index(row) + draw.randrange(len(row))
+        print(f"seed {seed}: record {rows.index(row) + 1}, byte {at - data.index(row)}", flush=True)
+        desk = sound.copy("work")
+        node = start_with_clock(start, desk)
+        write_at(database(desk), at, bytes([data[at] ^ draw.randrange(1, 256)]))
+        check(hurry(desk, DAMAGED)["is_lasting"], "it is no alarm")
+        node.end()
+        desk.refuses("is damaged", "backup", "--all", backup)
+        rest = Ledger(folder, "rest")
+        desk.run("backup", "--all", rest)
+        same(pages_of(rest), pages_of(sound))
+        shutil.rmtree(rest)
+        restored = Ledger(folder, "restored")
+        restored.run("restore", backup)
+        same(records(restored), before)
+        shutil.rmtree(restored)
+    print(f"{COUNT} changed bytes: {COUNT} conditions, {COUNT} restores of the last good backup")
+
+
+def the_node_checks_every_day_and_a_repair_clears_the_condition(folder, start):
+    desk = new_desk(folder)
+    node = start_with_clock(start, desk, "--http", "127.0.0.1:0")
+    desk.clock.skip(61)
+    node.wait("checked")
+    check(DAMAGED not in conditions(desk), "a false alarm")
+    change_a_text(desk)
+    desk.clock.set(25 * 3600)
+    check("Record " in hurry(desk, DAMAGED)["detail"], "it names no record")
+    node.wait(DAMAGED)
+    same([node.get(path)[0] for path in ("/health", f"/claim/{desk.claim}/")], [200, 200])
+    desk.run("check", "--repair")
+    node.wait_for_condition(DAMAGED, False)
+    node.end()
+
+
+def a_failed_check_is_a_condition_until_one_passes(folder, start):
+    desk = new_desk(folder)
+    node = start(desk)
+    page = desk.path / pages_of(desk)[0]
+    whole = page.read_bytes()
+    page.chmod(0o600)
+    page.write_bytes(whole.replace(b"50", b"70"))
+    desk.run("check", code=1)
+    check("saved copy" in node.wait_for_condition(DAMAGED)["detail"], "it names no file")
+    page.write_bytes(whole)
+    desk.run("check")
+    node.wait_for_condition(DAMAGED, False)
+    node.end()
+
+
+def a_page_that_crashes_the_check_is_damage(folder, start):
+    desk = new_desk(folder, 60)
+    desk.run("backup", "--all", desk.folder / "backup")
+    page = database(desk).read_bytes().index(b"Bridge 30 is") // PAGE * PAGE
+    write_at(database(desk), page + 10, b"\x01\x00")  # A leaf becomes a branch.
+    desk.run("check", "--background", code=4)
+    check((desk.path / "cache/memos/damage").exists(), "there is no note")
+    check(desk.attempt("backup", "--all", desk.folder / "backup").returncode != 0, "it is good")
+    desk.run("restore", "--rehearse", desk.folder / "backup")
+
+
+def what_is_left_can_be_saved_elsewhere(folder, start):
+    desk = new_desk(folder)
+    good, rest = desk.folder / "good", desk.folder / "rest"
+    desk.run("backup", "--all", good)
+    change_a_text(desk)
+    node = start(desk, desk.configure("[backup]", f"folder = {good}"))
+    desk.refuses("new folder", "backup", "--all", good)
+    node.wait_for_condition(DAMAGED)
+    node.wait_for_condition("backup-failed")
+    node.end()
+    for words in ("--all", rest), (desk.folder / "file",):
+        desk.refuses("so is its copy", "backup", *words, code=0)
+    desk.run("restore", "--rehearse", rest, code=1)
+    repository = desk.folder / "repository"
+    desk.refuses("without --restic", "backup", "--all", "--restic", desk.folder / "copy",
+                 env={**os.environ, "RESTIC_REPOSITORY": str(repository)})
+    check(not repository.exists(), "restic has run")
+    shutil.rmtree(desk.path / "db")
+    desk.run("restore", good)
+    check(not (desk.path / "cache/memos/damage").exists(), "the note outlives its database")
+
+
+def the_daily_backup_of_a_damaged_ledger_fails(folder, start):
+    desk = new_desk(folder)
+    change_a_text(desk)
+    node = start(desk, desk.configure("[backup]", f"folder = {desk.folder}/first"))
+    check("damaged" in node.wait("backup-failed")["reason"], "it gives no reason")
+    node.wait_for_condition(DAMAGED)
+    node.end()
+
+
+def a_check_that_cannot_run_is_no_pass(folder, start):
+    desk = new_desk(folder)
+    program = desk.folder / "assay-later"
+    node = start_with_clock(start, desk, ASSAY_PROGRAM=str(program))
+    hurry(desk, "ledger-unchecked")
+    program.symlink_to(desk.programs.assay)
+    desk.clock.skip(3600)
+    node.wait("checked")
+    node.wait_for_condition("ledger-unchecked", False)
+    node.end()
+
+
+main([each_changed_byte_becomes_a_condition,
+      the_node_checks_every_day_and_a_repair_clears_the_condition,
+      a_failed_check_is_a_condition_until_one_passes,
+      a_page_that_crashes_the_check_is_damage,
+      what_is_left_can_be_saved_elsewhere,
+      the_daily_backup_of_a_damaged_ledger_fails,
+      a_check_that_cannot_run_is_no_pass])
