@@ -30,8 +30,7 @@ static const struct {
     uint64_t patience_s;
 } kinds[WORKFLOW_CONDITION_COUNT] = {
     [WORKFLOW_LEDGER_DAMAGED] =
-        {{"ledger-damaged",
-          "The ledger is damaged, so readers may get wrong text.",
+        {{"ledger-damaged", "The ledger is damaged, so some pages may fail.",
           "Keep your backups, and check the disk. To see the damage and how to "
           "repair it: assay check"},
          0},

@@ -366,6 +366,7 @@ static const struct cli_option options[] = {
 
 const struct cli_command cli_cmd_backup = {
     .name = "backup",
+    .expects_damage = true,
     .team = CLI_TEAM_IGNORED,
     .summary = "Back up everything to a folder, or the records to a file.",
     .arguments = "PATH",

@@ -4,6 +4,7 @@
 #include "../process/clock.h"
 #include "store/check/damage.h"
 #include "store/memo.h"
+#include "system/reason.h"
 
 #include <stdio.h>
 
@@ -30,8 +31,8 @@ static void report_failure(struct node_job_run *run, int code,
     char why[WORKFLOW_DETAIL_SIZE];
 
     if (errors->len > 0) {
-        (void)snprintf(why, sizeof(why), "%.*s", (int)errors->len - 1,
-                       (const char *)errors->data);
+        (void)snprintf(why, sizeof(why), "%s",
+                       system_reason_of(assay_buffer_bytes(errors)).text);
     } else {
         (void)snprintf(why, sizeof(why), "assay check ended with the code %d.",
                        code);

@@ -15,6 +15,7 @@ static const struct {
     const char *rest;  /* Any of these may follow. */
 } commands[] = {
     {"backup --ledger LEDGER --all BACKUP", "--restic"},
+    {"check --ledger LEDGER --background", ""},
     {FOR_DESK "capture --unsigned",
      "--max-bytes= --timeout= --browser --warc=- - URL"},
     {FOR_DESK "capture --text ID --pages", ""},

@@ -105,6 +105,21 @@ def the_node_checks_every_day_and_a_repair_clears_the_condition(folder, start):
     node.end()
 
 
+def other_checks_are_served_and_taken_down_beside_damage(folder, start):
+    sound = new_desk(folder)
+    broken = sound.add_claim("The pier is 70 metres long.")
+    envelope, body = records(sound)[-1]
+    for name, at, byte in ("body", len(envelope) + body.index(b"70"), b"9"), ("envelope", 0, b"\xff"):
+        desk = sound.copy(name)
+        write_at(database(desk), database(desk).read_bytes().index(envelope + body) + at, byte)
+        node = start(desk, "--http", "127.0.0.1:0")
+        same([node.get(f"/claim/{claim}/")[0] for claim in (broken, sound.claim)], [500, 200])
+        check(b"90 metres" not in node.get("/")[1], "the changed text is shown")
+        desk.run("takedown", sound.claim)
+        check(b"50 million" not in node.get(f"/claim/{sound.claim}/")[1], "it is still shown")
+        node.end()
+
+
 def a_failed_check_is_a_condition_until_one_passes(folder, start):
     desk = new_desk(folder)
     node = start(desk)
@@ -176,6 +191,7 @@ def a_check_that_cannot_run_is_no_pass(folder, start):
 
 main([each_changed_byte_becomes_a_condition,
       the_node_checks_every_day_and_a_repair_clears_the_condition,
+      other_checks_are_served_and_taken_down_beside_damage,
       a_failed_check_is_a_condition_until_one_passes,
       a_page_that_crashes_the_check_is_damage,
       what_is_left_can_be_saved_elsewhere,
