@@ -101,7 +101,7 @@ static void gather_other_language(struct search_scoring *scoring, size_t from)
             search_scoring_add(scoring, meaning->list[i].claim, true) ==
                 SEARCH_ADDED &&
             language_at(scoring, count) == language_at(scoring, 0)) {
-            search_hit_clear(&scoring->list[--scoring->count].hit);
+            search_scored_clear(&scoring->list[--scoring->count]);
         }
     }
 }
@@ -163,10 +163,10 @@ static struct search_comparison compare(struct search_scoring *scoring,
     return comparison;
 }
 
-static bool is_twin(struct search_scoring *scoring, size_t at)
+static bool is_twin(const struct search_scoring *scoring, size_t at)
 {
-    return search_scoring_compare(scoring, &scoring->list[0],
-                                  &scoring->list[at]) >= TWIN_LIKENESS;
+    return search_scored_compare(&scoring->list[0], &scoring->list[at]) >=
+           TWIN_LIKENESS;
 }
 
 /* A lead means little among a handful of claims, so the share must be larger.

@@ -33,19 +33,32 @@ static void read_wording(struct search_scoring *scoring,
     }
 }
 
-/* How many different pieces of some terms are among others. */
-static double pieces_in(const struct search_terms *terms,
-                        const struct search_terms *others)
+static double count_pieces(const struct search_terms *terms)
 {
     size_t count = 0;
 
     for (size_t i = 0; i < terms->count; i++) {
-        const uint64_t hash = terms->list[i].hash;
-
-        count += SEARCH_TERM_FAMILY(hash) == SEARCH_PIECES &&
-                 (terms == others || search_terms_count(others, hash) > 0);
+        count += SEARCH_TERM_FAMILY(terms->list[i].hash) == SEARCH_PIECES;
     }
     return (double)count;
+}
+
+static double count_shared_pieces(const struct search_terms *a,
+                                  const struct search_terms *b)
+{
+    struct search_shared shared = {0};
+    size_t count = 0;
+
+    while (search_terms_next_shared(a, b, &shared)) {
+        count += SEARCH_TERM_FAMILY(a->list[shared.in_a].hash) == SEARCH_PIECES;
+    }
+    return (double)count;
+}
+
+static double likeness_of(const struct search_terms *a,
+                          const struct search_terms *b, double shared)
+{
+    return shared > 0 ? 2 * shared / (count_pieces(a) + count_pieces(b)) : 0;
 }
 
 /* Returns whether the claim is alike at all. */
@@ -54,21 +67,19 @@ static bool score(struct search_scoring *scoring, struct search_scored *scored)
     struct search_stemmers *stemmers = &scoring->filter.index->stemmers;
     const struct store_chain *chain = scored->hit.chain;
     struct search_terms *terms = &scoring->terms;
+    struct search_terms *own = &scored->terms;
 
     read_wording(scoring, chain);
     search_terms_of(terms, stemmers, scoring->wording.languages,
                     assay_buffer_bytes(&scoring->wording.text));
     search_ranking_score(&scoring->ranking, terms, scored->scores);
-    search_terms_of(terms, stemmers, 0, chain->claim.text);
-    const double shared = pieces_in(terms, &scoring->question);
-    if (shared > 0) {
-        const double own = pieces_in(terms, terms);
+    search_terms_of(own, stemmers, 0, chain->claim.text);
+    (void)search_sql_ok(&scoring->filter.index->sql,
+                        assay_buffer_err(&own->buffer));
+    const double shared = count_shared_pieces(own, &scoring->question);
 
-        scored->share = shared / own;
-        scored->hit.likeness =
-            2 * shared /
-            (own + pieces_in(&scoring->question, &scoring->question));
-    }
+    scored->share = shared > 0 ? shared / count_pieces(own) : 0;
+    scored->hit.likeness = likeness_of(own, &scoring->question, shared);
     scored->is_same_text =
         search_words_equal(scoring->filter.query->words, chain->claim.text);
     return scored->scores[SEARCH_STEMS] > 0 ||
@@ -130,7 +141,7 @@ void search_scoring_end(struct search_scoring *scoring)
     struct assay_buffer *buffer = &scoring->question.buffer;
 
     while (scoring->count > 0) {
-        search_hit_clear(&scoring->list[--scoring->count].hit);
+        search_scored_clear(&scoring->list[--scoring->count]);
     }
     search_ranking_clear(&scoring->ranking);
     assay_buffer_clear_for(&scoring->wording.text, buffer);
@@ -160,7 +171,7 @@ enum search_outcome search_scoring_add(struct search_scoring *scoring,
         scoring->list[scoring->count++] = scored;
         return SEARCH_ADDED;
     }
-    search_hit_clear(&scored.hit);
+    search_scored_clear(&scored);
     return passes ? SEARCH_UNLIKE : SEARCH_LEFT_OUT;
 }
 
@@ -187,22 +198,15 @@ void search_scoring_sort(struct search_scoring *scoring, size_t from,
           compare_scored);
 }
 
-double search_scoring_compare(struct search_scoring *scoring,
-                              const struct search_scored *a,
-                              const struct search_scored *b)
+double search_scored_compare(const struct search_scored *a,
+                             const struct search_scored *b)
 {
-    struct search_stemmers *stemmers = &scoring->filter.index->stemmers;
-    struct search_terms *terms = &scoring->terms;
-    struct search_terms others = {.count = 0};
+    return likeness_of(&a->terms, &b->terms,
+                       count_shared_pieces(&a->terms, &b->terms));
+}
 
-    search_terms_of(terms, stemmers, 0, a->hit.chain->claim.text);
-    search_terms_of(&others, stemmers, 0, b->hit.chain->claim.text);
-    const double shared = pieces_in(terms, &others);
-    const double likeness =
-        shared > 0 ? 2 * shared /
-                         (pieces_in(terms, terms) + pieces_in(&others, &others))
-                   : 0;
-
-    assay_buffer_clear_for(&others.buffer, &terms->buffer);
-    return likeness;
+void search_scored_clear(struct search_scored *scored)
+{
+    search_hit_clear(&scored->hit);
+    assay_buffer_clear(&scored->terms.buffer);
 }

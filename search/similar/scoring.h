@@ -11,6 +11,7 @@
 
 struct search_scored {
     struct search_hit hit;
+    struct search_terms terms; /* Of the claim's text alone. */
     float scores[SEARCH_FAMILIES];
     float score;
     double share; /* Of its pieces, those that the question has. */
@@ -47,8 +48,9 @@ void search_scoring_sort(struct search_scoring *scoring, size_t from,
                          bool by_meaning);
 
 /* How alike the texts of two claims are, from 0 to 1. */
-double search_scoring_compare(struct search_scoring *scoring,
-                              const struct search_scored *a,
-                              const struct search_scored *b);
+double search_scored_compare(const struct search_scored *a,
+                             const struct search_scored *b);
+
+void search_scored_clear(struct search_scored *scored);
 
 #endif

@@ -157,7 +157,7 @@ static bool ends_clause(struct assay_bytes between)
 }
 
 static struct search_token token_of(struct search_stemmers *stemmers,
-                                    struct assay_bytes lang,
+                                    struct assay_bytes lang, unsigned language,
                                     struct assay_bytes text,
                                     struct search_word *word)
 {
@@ -177,8 +177,7 @@ static struct search_token token_of(struct search_stemmers *stemmers,
                              word->folded, word->len);
         take_currency(text, &token);
     } else if (token.kind != SEARCH_DIFFERS_NEGATION) {
-        const struct assay_bytes stem =
-            search_stem(stemmers, search_stems_language(lang), word);
+        const struct assay_bytes stem = search_stem(stemmers, language, word);
 
         token.stem = search_words_mix(0, stem.data, stem.len);
         token.form = search_words_mix(0, word->folded, word->len);
@@ -212,12 +211,14 @@ void search_sentence_read(struct search_stemmers *stemmers,
                           struct assay_bytes lang, struct assay_bytes text,
                           size_t count_max, struct assay_buffer *tokens)
 {
+    const unsigned language = search_stems_language(lang);
     struct search_word word = {.end = 0};
     bool is_tag = false;
 
     for (size_t count = 0, end = 0;
          count < count_max && next_word(text, &word, &is_tag); count++) {
-        struct search_token token = token_of(stemmers, lang, text, &word);
+        struct search_token token =
+            token_of(stemmers, lang, language, text, &word);
 
         token.begins_clause =
             count == 0 || ends_clause(assay_ascii_slice(text, end, word.begin));

@@ -19,6 +19,10 @@
 /* From here on, a letter of a script without spaces is a whole syllable. */
 #define SYLLABLES_FROM 0x2e80
 
+/* Terms of a few sentences, and the upper bits that nearly sort them. */
+#define FEW_TERMS 1024
+#define BUCKET_BITS 9
+
 /* Common words of other languages lose their weight by being common. */
 static const char common[] =
     " a about after all also am an and are as at be been being but by can "
@@ -184,13 +188,48 @@ static void add_run(struct reading *reading, struct assay_bytes run)
     assay_buffer_clear_for(&title, &reading->terms->buffer);
 }
 
+static size_t bucket_of(uint64_t hash)
+{
+    return (size_t)(hash >> (SEARCH_TERM_BITS - BUCKET_BITS));
+}
+
+/* Hashes spread evenly, so few are out of order once they are in buckets. qsort
+ * would take half the time of reading a claim. */
+static void sort_few(struct search_term *list, size_t count)
+{
+    uint16_t starts[(1 << BUCKET_BITS) + 1] = {0};
+    uint64_t hashes[FEW_TERMS];
+
+    for (size_t i = 0; i < count; i++) {
+        hashes[i] = list[i].hash;
+        starts[bucket_of(hashes[i]) + 1]++;
+    }
+    for (size_t i = 1; i < 1 << BUCKET_BITS; i++) {
+        starts[i] += starts[i - 1];
+    }
+    for (size_t i = 0; i < count; i++) {
+        list[starts[bucket_of(hashes[i])]++].hash = hashes[i];
+    }
+    for (size_t i = 1; i < count; i++) {
+        const uint64_t hash = list[i].hash;
+        size_t at = i;
+
+        for (; at > 0 && list[at - 1].hash > hash; at--) {
+            list[at].hash = list[at - 1].hash;
+        }
+        list[at].hash = hash;
+    }
+}
+
 static void count_terms(struct search_terms *terms)
 {
     struct search_term *list = system_array_items(&terms->buffer);
     const size_t total = terms->buffer.len / sizeof(*list);
 
-    if (total > 0) {
+    if (total > FEW_TERMS) {
         qsort(list, total, sizeof(*list), system_array_compare_u64);
+    } else {
+        sort_few(list, total);
     }
     for (size_t i = 0; i < total; i++) {
         if (i > 0 && list[terms->count - 1].hash == list[i].hash) {
@@ -235,6 +274,27 @@ uint64_t search_terms_count(const struct search_terms *terms, uint64_t hash)
                                     sizeof(*term), system_array_compare_u64);
 
     return term == NULL ? 0 : term->count;
+}
+
+bool search_terms_next_shared(const struct search_terms *a,
+                              const struct search_terms *b,
+                              struct search_shared *shared)
+{
+    size_t i = shared->next_a;
+    size_t n = shared->next_b;
+
+    while (i < a->count && n < b->count) {
+        const uint64_t of_a = a->list[i].hash;
+        const uint64_t of_b = b->list[n].hash;
+
+        if (of_a == of_b) {
+            *shared = (struct search_shared){i, n, i + 1, n + 1};
+            return true;
+        }
+        i += of_a < of_b;
+        n += of_b < of_a;
+    }
+    return false;
 }
 
 bool search_terms_skip(const struct search_word *word)

@@ -38,6 +38,19 @@ void search_terms_of(struct search_terms *terms,
 /* How often a term occurs. */
 uint64_t search_terms_count(const struct search_terms *terms, uint64_t hash);
 
+/* The places of a term in two lists. Begins as zeros. */
+struct search_shared {
+    size_t in_a;
+    size_t in_b;
+    size_t next_a;
+    size_t next_b;
+};
+
+/* Moves to the next term that both have; false at the end. */
+bool search_terms_next_shared(const struct search_terms *a,
+                              const struct search_terms *b,
+                              struct search_shared *shared);
+
 /* Whether a word is one of the commonest English ones, which give no terms. */
 bool search_terms_skip(const struct search_word *word);
 

@@ -213,17 +213,12 @@ bool search_word_next(struct assay_bytes text, struct search_word *word)
 
 bool search_word_is_in(const struct search_word *word, const char *list)
 {
-    if (word->len == 0) {
-        return false;
-    }
-    for (const char *at = strchr(list, word->folded[0]); at != NULL;
-         at = strchr(at + 1, word->folded[0])) {
-        if (at > list && at[-1] == ' ' &&
-            strncmp(at, word->folded, word->len) == 0 && at[word->len] == ' ') {
-            return true;
-        }
-    }
-    return false;
+    char entry[SEARCH_WORD_MAX + sizeof("  ")];
+
+    entry[0] = ' ';
+    memcpy(entry + 1, word->folded, word->len);
+    memcpy(entry + 1 + word->len, " ", sizeof(" "));
+    return word->len > 0 && strstr(list, entry) != NULL;
 }
 
 void search_words_fold(struct assay_bytes text, struct assay_buffer *out)

@@ -308,6 +308,43 @@ static void any_match_has_marks_within_its_snippet(void **state)
     }
 }
 
+/* Each of the words comes twice. */
+static void check_terms_of_words(size_t word_count)
+{
+    struct search_stemmers stemmers = {0};
+    struct search_terms terms = {.count = 0};
+    struct assay_buffer text = {0};
+    size_t total = 0;
+
+    for (size_t i = 0; i < 2 * word_count; i++) {
+        char word[32];
+
+        (void)snprintf(word, sizeof(word), "harbor%zu ", i % word_count);
+        assay_buffer_add(&text, assay_bytes_of(word));
+    }
+    search_terms_of(&terms, &stemmers, 1, assay_buffer_bytes(&text));
+    assert_int_equal(terms.lengths[SEARCH_STEMS], 2 * word_count);
+    for (size_t i = 0; i < terms.count; i++) {
+        assert_true(i == 0 || terms.list[i - 1].hash < terms.list[i].hash);
+        assert_int_equal(terms.list[i].count % 2, 0);
+        total += terms.list[i].count;
+    }
+    assert_int_equal(total, terms.lengths[SEARCH_STEMS] +
+                                terms.lengths[SEARCH_PIECES]);
+    assay_buffer_clear(&terms.buffer);
+    assay_buffer_clear(&text);
+    search_stemmers_clear(&stemmers);
+}
+
+static void terms_are_sorted_and_counted_at_any_length(void **state)
+{
+    (void)state;
+    assert_true(search_stems_load());
+    for (size_t word_count = 0; word_count <= 100; word_count++) {
+        check_terms_of_words(word_count);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -316,6 +353,7 @@ int main(void)
         cmocka_unit_test(a_post_has_one_key_of_its_own),
         cmocka_unit_test(the_last_word_may_be_unfinished),
         cmocka_unit_test(cached_stems_are_those_of_word_and_language),
+        cmocka_unit_test(terms_are_sorted_and_counted_at_any_length),
         cmocka_unit_test(small_differences_are_named),
         cmocka_unit_test(any_match_has_marks_within_its_snippet),
     };
