@@ -40,12 +40,19 @@ struct search_index_state {
     uint64_t languages;
 };
 
+/* The lengths of some lists of the first block; see postings.h. */
+struct search_list_sizes {
+    uint64_t pruned_count;  /* Of wordings, when the lists were read. */
+    uint64_t entries[8192]; /* A term, and below it a number of postings. */
+};
+
 /* A connection. */
 struct search_index {
     struct search_sql sql;
     struct store_ledger *ledger;
     struct search_index_state state;
     struct search_stemmers stemmers;
+    struct search_list_sizes list_sizes;
     bool is_temporary;
     uint64_t use_count;
     struct stat file;

@@ -14,6 +14,9 @@
 #define POSTING_BITS (8 * SEARCH_POSTING_SIZE)
 #define PENDING_BYTES_MAX ((size_t)16 * 1024 * 1024)
 
+/* For the number of postings in a list. */
+#define COUNT_BITS (SEARCH_BLOCK_BITS + 1)
+
 static uint64_t at_most(uint64_t value, uint64_t max)
 {
     return value < max ? value : max;
@@ -239,7 +242,38 @@ bool search_lists_next(struct search_lists *lists)
     }
     lists->block = block_of(search_sql_number(lists->rows, 0));
     lists->list = search_sql_bytes(lists->rows, 1);
-    return true;
+    if (lists->block > last) {
+        search_sql_damaged(&lists->index->sql);
+    }
+    return lists->block <= last;
+}
+
+static uint64_t *size_entry(struct search_index *index, uint64_t term)
+{
+    struct search_list_sizes *sizes = &index->list_sizes;
+    const size_t slot_count = sizeof(sizes->entries) / sizeof(*sizes->entries);
+    const uint64_t pruned_count =
+        index->state.last_wording - index->state.wording_count;
+
+    if (sizes->pruned_count != pruned_count) {
+        memset(sizes->entries, 0, sizeof(sizes->entries));
+        sizes->pruned_count = pruned_count;
+    }
+    return &sizes->entries[term / SEARCH_FAMILIES % slot_count];
+}
+
+void search_postings_remember(struct search_index *index, uint64_t term,
+                              size_t count)
+{
+    *size_entry(index, term) =
+        term << COUNT_BITS | at_most(count, SEARCH_BLOCK_SIZE);
+}
+
+size_t search_postings_recall(struct search_index *index, uint64_t term)
+{
+    const uint64_t entry = *size_entry(index, term);
+
+    return entry >> COUNT_BITS == term ? entry % (1U << COUNT_BITS) : 0;
 }
 
 uint64_t search_postings_claim(struct search_index *index, uint64_t wording)

@@ -56,6 +56,13 @@ struct search_lists {
 /* Moves to the next block that has the term; false at the end. */
 bool search_lists_next(struct search_lists *lists);
 
+/* Once the first block is full, only pruning changes its lists. So a connection
+ * can remember how many postings a term has there. It recalls 0 for a term that
+ * it doesn't know. */
+void search_postings_remember(struct search_index *index, uint64_t term,
+                              size_t count);
+size_t search_postings_recall(struct search_index *index, uint64_t term);
+
 /* The LSN of a wording's claim; 0 if the wording was replaced or removed. */
 uint64_t search_postings_claim(struct search_index *index, uint64_t wording);
 

@@ -99,40 +99,57 @@ static size_t family_at(const struct search_ranking *ranking, size_t term)
     return SEARCH_TERM_FAMILY(ranking->question->list[term].hash);
 }
 
+/* How many wordings have a piece, if its postings up to a block show that it is
+ * common; else 0. */
+static float estimate_common(const struct search_index_state *state,
+                             size_t count, uint64_t block)
+{
+    const uint64_t seen = (block + 1) * SEARCH_BLOCK_SIZE;
+    const float estimate =
+        (float)count * (float)state->wording_count / (float)seen;
+
+    return seen < state->last_wording && count > SAMPLE_MIN &&
+                   estimate > COMMON_MIN
+               ? estimate
+               : 0;
+}
+
 /* Returns how many wordings have the term. For a common piece that is an
  * estimate, and no postings are kept. */
 static float read_postings(struct search_ranking *ranking, size_t term)
 {
-    struct search_lists lists = {.index = ranking->index,
+    struct search_index *index = ranking->index;
+    struct search_lists lists = {.index = index,
                                  .term = ranking->question->list[term].hash};
-    const struct search_index_state *state = &lists.index->state;
     struct search_sums *sums = ranking->sums;
     const size_t postings_len = sums->postings.len;
     const size_t runs_len = sums->runs.len;
     size_t count = 0;
+    float estimate = estimate_common(
+        &index->state, search_postings_recall(index, lists.term), 0);
 
-    while (search_lists_next(&lists)) {
+    while (estimate == 0 && search_lists_next(&lists)) {
         const struct run run = {lists.block, term, sums->postings.len,
                                 sums->postings.len + lists.list.len};
-        const uint64_t seen = (lists.block + 1) * SEARCH_BLOCK_SIZE;
 
         count += lists.list.len / SEARCH_POSTING_SIZE;
-        const float estimate =
-            (float)count * (float)state->wording_count / (float)seen;
-
-        if (family_at(ranking, term) == SEARCH_PIECES &&
-            seen < state->last_wording && count > SAMPLE_MIN &&
-            estimate > COMMON_MIN) {
-            sums->postings.len = postings_len;
-            sums->runs.len = runs_len;
-            return estimate;
+        if (family_at(ranking, term) == SEARCH_PIECES) {
+            estimate = estimate_common(&index->state, count, lists.block);
+        }
+        if (estimate > 0 && lists.block == 0) {
+            search_postings_remember(index, lists.term, count);
         }
         assay_buffer_add(&sums->postings, lists.list);
         if (!sums->postings.has_failed) {
             SYSTEM_ARRAY_ADD(&sums->runs, run);
         }
     }
-    return (float)count;
+    if (estimate == 0) {
+        return (float)count;
+    }
+    sums->postings.len = postings_len;
+    sums->runs.len = runs_len;
+    return estimate;
 }
 
 float search_ranking_weight(const struct search_ranking *ranking, float count)
@@ -156,13 +173,35 @@ static void read_term(struct search_ranking *ranking, size_t term)
     }
 }
 
-static int compare_runs(const void *left, const void *right)
+/* Orders the runs by block, and keeps the order of the terms in each. */
+static void sort_runs(struct search_ranking *ranking)
 {
-    const struct run *a = left;
-    const struct run *b = right;
+    struct assay_buffer *runs = &ranking->sums->runs;
+    const struct run *list = system_array_items(runs);
+    const size_t count = runs->len / sizeof(*list);
+    const size_t block_count =
+        ranking->index->state.last_wording / SEARCH_BLOCK_SIZE + 1;
+    size_t *starts = calloc(block_count + 1, sizeof(*starts));
+    struct run *sorted = malloc(runs->len + 1);
 
-    return a->block != b->block ? system_array_order(a->block, b->block)
-                                : system_array_order(a->term, b->term);
+    if (starts == NULL || sorted == NULL) {
+        runs->has_failed = true;
+    } else {
+        for (size_t i = 0; i < count; i++) {
+            starts[list[i].block + 1]++;
+        }
+        for (size_t i = 1; i < block_count; i++) {
+            starts[i] += starts[i - 1];
+        }
+        for (size_t i = 0; i < count; i++) {
+            sorted[starts[list[i].block]++] = list[i];
+        }
+        runs->len = 0;
+        assay_buffer_add(runs, (struct assay_bytes){(const uint8_t *)sorted,
+                                                    count * sizeof(*sorted)});
+    }
+    free(starts);
+    free(sorted);
 }
 
 static float gain_of(const struct search_sums *sums, size_t family,
@@ -325,12 +364,9 @@ void search_ranking_init(struct search_ranking *ranking,
     for (size_t i = 0; i < question->count; i++) {
         read_term(ranking, i);
     }
+    sort_runs(ranking);
     (void)search_sql_ok(&index->sql, assay_buffer_err(&sums->postings));
     (void)search_sql_ok(&index->sql, assay_buffer_err(&sums->runs));
-    if (sums->runs.len > 0) {
-        qsort(sums->runs.data, sums->runs.len / sizeof(struct run),
-              sizeof(struct run), compare_runs);
-    }
     ranking->floor = FLOOR_MAX;
     fill_heap(ranking);
 }
@@ -414,15 +450,15 @@ void search_ranking_score(const struct search_ranking *ranking,
                           float scores_out[SEARCH_FAMILIES])
 {
     const struct search_terms *question = ranking->question;
+    struct search_shared shared = {0};
 
     scores_out[SEARCH_STEMS] = scores_out[SEARCH_PIECES] = 0;
-    for (size_t i = 0; i < question->count; i++) {
-        const uint64_t count =
-            search_terms_count(terms, question->list[i].hash);
-        const size_t family = SEARCH_TERM_FAMILY(question->list[i].hash);
+    while (search_terms_next_shared(question, terms, &shared)) {
+        const uint64_t count = terms->list[shared.in_b].count;
+        const size_t family = family_at(ranking, shared.in_a);
 
         scores_out[family] +=
-            ranking->weights[i] *
+            ranking->weights[shared.in_a] *
             gain(&ranking->index->state, family, count, terms->lengths[family]);
     }
 }

@@ -104,6 +104,36 @@ static void ask(struct search_index *index, const char *text,
     assay_buffer_clear(&question.buffer);
 }
 
+/* The sum of the weights of a word's pieces. */
+static float weigh(struct search_index *index, const char *word)
+{
+    struct search_terms question = {.count = 0};
+    struct search_ranking ranking;
+
+    search_terms_of(&question, &index->stemmers, ENGLISH, assay_bytes_of(word));
+    search_ranking_init(&ranking, index, &question);
+    const float total = ranking.total;
+
+    search_ranking_clear(&ranking);
+    assay_buffer_clear(&question.buffer);
+    return total;
+}
+
+static void check_remembered_weights(struct search_index *index)
+{
+    const float remembered = weigh(index, "harbor");
+
+    memset(&index->list_sizes, 0, sizeof(index->list_sizes));
+    assert_true(weigh(index, "harbor") == remembered);
+}
+
+static void prune_some(struct search_index *index)
+{
+    SEARCH_SQL_RUN(&index->sql, "DELETE FROM wordings WHERE claim < ?",
+                   SEARCH_BLOCK_SIZE / 2);
+    search_postings_prune(index);
+}
+
 static void fill_and_ask(struct search_index *index, void *context)
 {
     (void)context;
@@ -111,6 +141,9 @@ static void fill_and_ask(struct search_index *index, void *context)
     ask(index, "ferry bridge tunnel lighthouse", check_order);
     ask(index, "harbor", check_common_word);
     ask(index, "ligthhouse", check_mistyped_word);
+    check_remembered_weights(index);
+    prune_some(index);
+    check_remembered_weights(index);
 }
 
 static void each_match_comes_once_and_in_order(void **state)
