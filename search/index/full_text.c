@@ -148,16 +148,17 @@ void search_texts_select(struct search_index *index,
 }
 
 bool search_texts_have(struct search_index *index,
-                       struct assay_bytes expression, enum search_rank low)
+                       struct assay_bytes expression, enum search_rank low,
+                       uint64_t *part)
 {
     const uint64_t first = SEARCH_TEXT_ID(low, 0);
 
-    for (uint64_t part = 0; part < search_texts_count_parts(index); part++) {
-        if (!has_claims(part) && first >= FIRST_CLAIM) {
+    for (; *part < search_texts_count_parts(index); ++*part) {
+        if (!has_claims(*part) && first >= FIRST_CLAIM) {
             continue;
         }
         struct search_statement *row =
-            search_sql_begin_in(&index->sql, part,
+            search_sql_begin_in(&index->sql, *part,
                                 "SELECT rowid FROM texts# WHERE texts# MATCH "
                                 "?2 AND rowid >= ?1 LIMIT 1",
                                 &first, 1);

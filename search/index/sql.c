@@ -17,6 +17,9 @@
 /* Readers wait only while another connection recovers or closes the log. */
 #define WAIT_MS 10000
 
+/* Blocks of memory up to this size grow by doubling. */
+#define DOUBLED_MAX 16384
+
 /* clang-format off */
 #define FUNCTIONS(X) \
     X(sqlite3_bind_blob64) X(sqlite3_bind_int64) X(sqlite3_busy_timeout) \
@@ -33,13 +36,36 @@ static struct {
 } library;
 static bool is_loaded;
 
+/* FTS5 grows an array in steps of 32 bytes for each page that it reads
+ * backwards. SQLite skips a step that the last size has room for. */
+static int round_size(int size)
+{
+    int rounded = 8;
+
+    while (rounded < size && rounded < DOUBLED_MAX) {
+        rounded *= 2;
+    }
+    return rounded >= size ? rounded : (size + 7) / 8 * 8;
+}
+
+static void configure(void)
+{
+    sqlite3_mem_methods memory;
+
+    /* Counting memory would take one lock for all threads. */
+    (void)library.sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
+    if (library.sqlite3_config(SQLITE_CONFIG_GETMALLOC, &memory) == SQLITE_OK) {
+        memory.xRoundup = round_size;
+        (void)library.sqlite3_config(SQLITE_CONFIG_MALLOC, &memory);
+    }
+}
+
 static void load(void)
 {
     static const char *const names[] = {FUNCTIONS(SYSTEM_LIBRARY_NAME) NULL};
 
     if (system_library_load(SYSTEM_LIBRARY_SQLITE, names, &library)) {
-        /* Counting memory would take one lock for all threads. */
-        (void)library.sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0);
+        configure();
         is_loaded = library.sqlite3_initialize() == SQLITE_OK;
     }
 }

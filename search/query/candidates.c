@@ -16,8 +16,12 @@
 
 /* Most posts match nothing, and samples of so many of their longest words show
  * that at little cost. */
-#define SAMPLE_MIN 2
+#define SAMPLE_MIN 1
 #define SAMPLE_MAX 8
+
+/* While a first page has read so few rows, it is cheaper to pass over them
+ * again than to have the index exclude them. */
+#define REPEATED_WORK_MAX 1000
 
 #define LSN_END SEARCH_TEXT_ID(1, 0)
 
@@ -60,15 +64,16 @@ static bool walk_rows(const struct search_candidates *walk, uint64_t base,
 }
 
 /* Whether a sample, which is cleared, shows that no row from a rank on matches.
- */
+ * Smaller samples have ruled out the parts of the index before *part. */
 static bool rules_out(const struct search_candidates *walk,
-                      struct assay_buffer *sample, enum search_rank low)
+                      struct assay_buffer *sample, enum search_rank low,
+                      uint64_t *part)
 {
     const bool is_ruled_out =
         search_sql_ok(sql_of(walk), assay_buffer_err(sample)) &&
         sample->len > 0 &&
         !search_texts_have(walk->matcher->filter.index,
-                           assay_buffer_bytes(sample), low);
+                           assay_buffer_bytes(sample), low, part);
 
     assay_buffer_clear(sample);
     return is_ruled_out;
@@ -78,13 +83,16 @@ static bool walk_ranks(const struct search_candidates *walk,
                        enum search_match_level match, enum search_rank low,
                        enum search_rank high)
 {
+    const bool may_repeat = walk->after.key == INT64_MAX &&
+                            walk->matcher->filter.work <= REPEATED_WORK_MAX;
     struct assay_buffer expression = {0};
 
     if (walk->after.key < SEARCH_MATCH_KEY(match, low)) {
         return true;
     }
     search_pattern_express(&walk->matcher->pattern, match,
-                           low >= SEARCH_RANK_CLAIM, &expression);
+                           low >= SEARCH_RANK_CLAIM && !may_repeat,
+                           &expression);
     return walk_rows(walk, SEARCH_MATCH_KEY(match, 0), &expression, low, high);
 }
 
@@ -101,6 +109,7 @@ static bool walk_loose(const struct search_candidates *walk,
                        enum search_looseness looseness)
 {
     struct assay_buffer expression = {0};
+    uint64_t part = 0;
 
     if (walk->after.key < (uint64_t)looseness + SEARCH_RANK_CLAIM) {
         return true;
@@ -109,7 +118,7 @@ static bool walk_loose(const struct search_candidates *walk,
         search_loose_express_sample(&walk->matcher->loose,
                                     walk->matcher->filter.index, looseness,
                                     size, &expression);
-        if (rules_out(walk, &expression, SEARCH_RANK_CLAIM)) {
+        if (rules_out(walk, &expression, SEARCH_RANK_CLAIM, &part)) {
             return true;
         }
     }
@@ -127,13 +136,14 @@ static bool walk_exact(const struct search_candidates *walk)
 {
     const struct search_matcher *matcher = walk->matcher;
     struct assay_buffer sample = {0};
+    uint64_t part = 0;
     enum search_match_level match = matcher->pattern.whole.word_count > 0
                                         ? SEARCH_MATCH_WHOLE
                                         : SEARCH_MATCH_CLAIM;
 
     for (size_t size = SAMPLE_MIN; size <= SAMPLE_MAX; size *= 2) {
         search_pattern_express_sample(&matcher->pattern, size, &sample);
-        if (rules_out(walk, &sample, SEARCH_RANK_PAGE)) {
+        if (rules_out(walk, &sample, SEARCH_RANK_PAGE, &part)) {
             return true;
         }
     }

@@ -333,7 +333,7 @@ void search_loose_express_sample(struct search_loose *loose,
 {
     size_t lens[SEARCH_LOOSE_MAX] = {0};
 
-    if (!has_words(loose) || loose->count <= size) {
+    if (!has_words(loose) || loose->count <= size + 1) {
         return;
     }
     for (size_t i = 0; i < loose->count; i++) {

@@ -228,7 +228,7 @@ void search_pattern_express_sample(const struct search_pattern *pattern,
     size_t lens[SEARCH_WORDS_MAX] = {0};
     const size_t count = list_wanted(pattern, words, lens);
 
-    for (size_t i = 0; i < count && count > size; i++) {
+    for (size_t i = 0; i < count && count > size + 1; i++) {
         if (search_pattern_is_in_sample(size, lens, count, i)) {
             put(out, " \"");
             assay_buffer_add(

@@ -55,7 +55,7 @@ void search_pattern_express(const struct search_pattern *pattern,
 bool search_pattern_is_in_sample(size_t size, const size_t *lens, size_t count,
                                  size_t at);
 
-/* Adds an expression for a sample, or nothing if there are no other words. */
+/* Adds an expression for a sample, or nothing unless two words are left. */
 void search_pattern_express_sample(const struct search_pattern *pattern,
                                    size_t size, struct assay_buffer *out);
 

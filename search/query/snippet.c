@@ -142,26 +142,55 @@ static void cut(struct search_snippet *snippet, const struct find *finds,
     }
 }
 
+/* Takes what find_all has found in the field, and clears it. */
+static void make(struct search_pattern *pattern,
+                 const struct search_field_text *field,
+                 struct assay_buffer *finds, const struct assay_buffer *marks,
+                 struct search_snippet *snippet_out)
+{
+    const struct search_mark *more = system_array_items(marks);
+
+    if (finds->len > 0) {
+        locate(pattern, field->text, system_array_items(finds),
+               finds->len / sizeof(struct find));
+    }
+    for (size_t i = 0; i < marks->len / sizeof(*more) && i < FINDS_MAX; i++) {
+        const struct find find = {.mark = more[i]};
+
+        SYSTEM_ARRAY_ADD(finds, find);
+    }
+    const size_t count = finds->len / sizeof(struct find);
+    if (count > 0) {
+        qsort(finds->data, count, sizeof(struct find), compare_marks);
+    }
+    *snippet_out =
+        (struct search_snippet){.field = field->field, .text = field->text};
+    cut(snippet_out, system_array_items(finds), count);
+    assay_buffer_clear_for(finds, &pattern->scratch);
+}
+
 void search_snippet_make(struct search_pattern *pattern,
                          const struct search_fields *fields,
                          struct search_snippet *snippet_out)
 {
-    const struct search_field_text *best = &fields->list[0];
     struct assay_buffer finds = {0};
-    size_t best_count = 0;
+    size_t best_count = find_all(pattern, &fields->list[0], &finds);
+    size_t best = 0;
+    size_t last = 0;
 
-    for (size_t i = 0; fields->count > 1 && i < fields->count &&
-                       best_count < pattern->wanted_count;
-         i++) {
-        const size_t count = find_all(pattern, &fields->list[i], &finds);
+    while (last + 1 < fields->count && best_count < pattern->wanted_count) {
+        const size_t count = find_all(pattern, &fields->list[++last], &finds);
 
         if (count > best_count) {
-            best = &fields->list[i];
+            best = last;
             best_count = count;
         }
     }
-    assay_buffer_clear_for(&finds, &pattern->scratch);
-    search_snippet_with(pattern, best, &(struct assay_buffer){0}, snippet_out);
+    if (best != last) {
+        (void)find_all(pattern, &fields->list[best], &finds);
+    }
+    make(pattern, &fields->list[best], &finds, &(struct assay_buffer){0},
+         snippet_out);
 }
 
 void search_snippet_with(struct search_pattern *pattern,
@@ -169,27 +198,10 @@ void search_snippet_with(struct search_pattern *pattern,
                          const struct assay_buffer *marks,
                          struct search_snippet *snippet_out)
 {
-    const struct search_mark *more = system_array_items(marks);
     struct assay_buffer finds = {0};
 
     (void)find_all(pattern, field, &finds);
-    if (finds.len > 0) {
-        locate(pattern, field->text, system_array_items(&finds),
-               finds.len / sizeof(struct find));
-    }
-    for (size_t i = 0; i < marks->len / sizeof(*more) && i < FINDS_MAX; i++) {
-        const struct find find = {.mark = more[i]};
-
-        SYSTEM_ARRAY_ADD(&finds, find);
-    }
-    const size_t count = finds.len / sizeof(struct find);
-    if (count > 0) {
-        qsort(finds.data, count, sizeof(struct find), compare_marks);
-    }
-    *snippet_out =
-        (struct search_snippet){.field = field->field, .text = field->text};
-    cut(snippet_out, system_array_items(&finds), count);
-    assay_buffer_clear_for(&finds, &pattern->scratch);
+    make(pattern, field, &finds, marks, snippet_out);
 }
 
 void search_snippet_mark(struct search_snippet *snippet,
