@@ -66,6 +66,8 @@ speed()
     measure bench_night.py "$build" "$build" "$claims" "$posts" \
         --checks 250000 --new-checks 1000000 --keep "$data/ledgers" \
         --steps index lists desk commands room erase comeback
+    measure bench_queries.py "$build" "$build" "$claims" "$posts" \
+        --checks 250000
 }
 
 accuracy()

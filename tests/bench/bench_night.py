@@ -92,11 +92,16 @@ class Night:
             raise SystemExit(f"{words}: {done.stderr}")
         return done.stdout.strip()
 
-    def measure(self, step):
-        """Each build begins with its files in the system's cache."""
+    @contextlib.contextmanager
+    def in_memory(self):
         with contextlib.ExitStack() as maps:
             for path in *self.ledger.glob("db/data*"), *self.ledger.glob("search/*.db"):
                 maps.enter_context(map_into_memory(path))
+            yield
+
+    def measure(self, step):
+        """Each build begins with its files in the system's cache."""
+        with self.in_memory():
             yield from getattr(self, step)()
 
     def sentence(self):
@@ -150,12 +155,17 @@ class Night:
             is_over.set()
             writer.join()
 
+    def complete_index(self):
+        """Returns the seconds of a search, which may leave the rest to the background."""
+        searching = seconds_of(self.run, "search", "video")
+        with (self.ledger / "search/background.lock").open("a") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)
+        return searching
+
     def index(self):
         shutil.rmtree(self.ledger / "search", ignore_errors=True)
         began = time.perf_counter()
-        yield "first search, s", seconds_of(self.run, "search", "video")
-        with (self.ledger / "search/background.lock").open("a") as lock:
-            fcntl.flock(lock, fcntl.LOCK_EX)
+        yield "first search, s", self.complete_index()
         yield "until the index is whole, s", time.perf_counter() - began
 
     def lists(self):
@@ -377,31 +387,43 @@ def medians_of(step, nights):
         yield {name: statistics.median(each) for name, each in figures.items()}
 
 
-def main():
-    steps = ["index", "lists", "desk", "commands", "erase", "site", "room", "pages",
-             "sync", "comeback", "archive"]
-    parser = argparse.ArgumentParser(description=__doc__)
+def parser_of(description):
+    parser = argparse.ArgumentParser(description=description)
     parser.add_argument("old", type=pathlib.Path, help="the folder of an optimised build")
     parser.add_argument("new", type=pathlib.Path, help="the same")
     parser.add_argument("claims", help="TSV: id, text")
     parser.add_argument("posts", help="TSV: id, text")
     parser.add_argument("--checks", type=int, default=25000)
-    parser.add_argument("--new-checks", type=int, help="to compare two sizes of ledger")
     parser.add_argument("--desks", type=int, default=10)
-    parser.add_argument("--steps", nargs="+", choices=steps, default=steps)
     parser.add_argument("--keep", type=pathlib.Path, metavar="FOLDER",
                         help="where the ledgers stay for the next run")
-    options = parser.parse_args()
+    return parser
+
+
+@contextlib.contextmanager
+def both_nights(options, new_checks=None):
+    """The new build gets a copy of the old one's ledger, or else so many checks."""
     with tempfile.TemporaryDirectory() as scratch:
         folder = options.keep or pathlib.Path(scratch)
         old, new = (Night(options, getattr(options, name).resolve(), folder / name)
                     for name in ("old", "new"))
         if not old.ledger.exists():
             old.fill(options.checks)
-        if not new.ledger.exists() and options.new_checks:
-            new.fill(options.new_checks)
+        if not new.ledger.exists() and new_checks:
+            new.fill(new_checks)
         if not new.ledger.exists():
             shutil.copytree(old.ledger, new.ledger)
+        yield old, new
+
+
+def main():
+    steps = ["index", "lists", "desk", "commands", "erase", "site", "room", "pages",
+             "sync", "comeback", "archive"]
+    parser = parser_of(__doc__)
+    parser.add_argument("--new-checks", type=int, help="to compare two sizes of ledger")
+    parser.add_argument("--steps", nargs="+", choices=steps, default=steps)
+    options = parser.parse_args()
+    with both_nights(options, options.new_checks) as (old, new):
         print(f"{f'{options.checks:,} checks':40} {'old':>10} {'new':>10} {'new/old':>8}")
         for step in options.steps:
             before, after = medians_of(step, (old, new))
@@ -412,4 +434,5 @@ def main():
                 shutil.rmtree(night.folder / "site", ignore_errors=True)
 
 
-main()
+if __name__ == "__main__":
+    main()
