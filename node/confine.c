@@ -11,6 +11,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 /* A build that measures coverage writes its counts there. */
 #ifndef ASSAY_COVERAGE_FOLDER
@@ -93,12 +94,24 @@ static enum assay_err start_launcher(const struct node_options *options,
     return system_launcher_start(&rules);
 }
 
+/* The database's folder may be a link to another disk. A link to any other
+ * folder could be an intruder's. */
+static bool has_database(const char *ledger)
+{
+    char path[NODE_PATH_MAX + sizeof("/" STORE_PATH_DATA)];
+
+    (void)snprintf(path, sizeof(path), "%s/" STORE_PATH_DATA, ledger);
+    return access(path, F_OK) == 0;
+}
+
 static void enter(const struct node_config *config, const char *ledger,
                   struct system_confinement *confinement)
 {
     char languages[NODE_PATH_MAX + sizeof("/" STORE_PATH_LANGUAGES)];
+    char database[NODE_PATH_MAX + sizeof("/" STORE_PATH_DB)];
     const struct system_confinement_path paths[] = {
         {ledger, SYSTEM_ACCESS_ALL},
+        {has_database(ledger) ? database : NULL, SYSTEM_ACCESS_ALL},
         {languages, SYSTEM_ACCESS_READ}, /* It may be a link. */
         {config->control, SYSTEM_ACCESS_SOCKETS},
         {config->authority_ca, SYSTEM_ACCESS_READ},
@@ -107,6 +120,7 @@ static void enter(const struct node_config *config, const char *ledger,
 
     (void)snprintf(languages, sizeof(languages), "%s/" STORE_PATH_LANGUAGES,
                    ledger);
+    (void)snprintf(database, sizeof(database), "%s/" STORE_PATH_DB, ledger);
     system_confinement_enter(paths, sizeof(paths) / sizeof(paths[0]),
                              confinement);
 }

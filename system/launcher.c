@@ -6,6 +6,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <poll.h>
 #include <pthread.h>
 #include <signal.h>
 #include <stddef.h>
@@ -364,6 +365,11 @@ void system_launcher_stop(void)
     launcher.pid = -1;
     launcher.socket = -1;
     system_process_delegate(NULL);
+}
+
+bool system_launcher_is_lost(void)
+{
+    return poll(&(struct pollfd){.fd = launcher.socket}, 1, 0) > 0;
 }
 
 int system_launcher_open(const char *path)

@@ -37,6 +37,9 @@ void system_launcher_stop(void);
 
 /* The rest works on any thread, and without a launcher, too. */
 
+/* Whether somebody has killed the launcher. */
+bool system_launcher_is_lost(void);
+
 /* Opens a file or folder for reading. Returns -1, with errno, on failure. */
 int system_launcher_open(const char *path);
 

@@ -26,6 +26,9 @@
 #define OWN_PID 0x7ffffffdU
 #define FILTER_MAX 256
 
+/* The posts of the largest chat take about twice as much as its file. */
+#define OWN_OUTPUT_MAX (3 * SYSTEM_SANDBOX_OUTPUT_MAX)
+
 #define JOB_OUTPUT_FD 3
 #define JOB_STEP_MS 100
 #define JOB_NICENESS 10
@@ -40,7 +43,7 @@ struct task {
     bool (*work)(void *context);
     void *context;
     bool is_job;
-    uint64_t output_max; /* Of a job. */
+    uint64_t output_max; /* 0: the usual one. */
     bool has_threads;
     bool is_server;
     bool may_truncate;
@@ -316,11 +319,11 @@ static rlim_t mapped_size(void)
 static void set_limits(const struct task *task, rlim_t mapped)
 {
     rlim_t memory = mapped + SYSTEM_SANDBOX_MEMORY_MAX;
-    rlim_t output = SYSTEM_SANDBOX_OUTPUT_MAX;
+    const rlim_t output =
+        task->output_max > 0 ? task->output_max : SYSTEM_SANDBOX_OUTPUT_MAX;
 
     if (task->is_job) {
         memory = JOB_MEMORY_MAX;
-        output = task->output_max;
         (void)setpriority(PRIO_PROCESS, 0, JOB_NICENESS);
     }
     (void)signal(SIGXFSZ, SIG_DFL);
@@ -433,7 +436,7 @@ static enum assay_err prepare(struct system_process *process, struct task *task)
 static enum assay_err run(struct system_process process, unsigned time_max_s,
                           struct system_output *result)
 {
-    const struct system_limits limits = {time_max_s, SYSTEM_SANDBOX_OUTPUT_MAX,
+    const struct system_limits limits = {time_max_s, OWN_OUTPUT_MAX,
                                          &is_cancelled, -1};
     const enum assay_err err = system_process_run(process, limits, result);
 
@@ -580,7 +583,7 @@ void system_sandbox_cancel(bool cancels)
 
 enum assay_err system_sandbox_enter(void)
 {
-    struct task task = {.has_threads = true};
+    struct task task = {.has_threads = true, .output_max = OWN_OUTPUT_MAX};
     const enum assay_err err = make_filter(&task, denied_to_programs, false);
 
     if (err != ASSAY_OK) {

@@ -187,8 +187,8 @@ function check_system(path,    to)
         offence("our own headers are included with \"\"")
     }
     if (path == "lmdb.h" && folder != "store" &&
-        FILENAME != "tests/driver/count_rows.c") {
-        offence("only store/ and the counter of its rows include <lmdb.h>")
+        FILENAME !~ /^tests\/.*\/(count_rows|fail_call)\.c$/) {
+        offence("only store/ and the tests that watch LMDB include <lmdb.h>")
     }
     if (path == "microhttpd.h" && FILENAME != "node/operator/http.c" &&
         FILENAME !~ /^(node\/http|tests\/bench)\//) {

@@ -39,6 +39,11 @@ static const struct {
           "The ledger can't be written, so records from peers wait.",
           "Free some space on its disk, or repair the disk."},
          5 * MINUTE_S},
+    [WORKFLOW_LAUNCHER] = {{"launcher",
+                            "The node's launcher has ended, so backups, "
+                            "captures and reloads fail.",
+                            "Restart the node."},
+                           0},
     [WORKFLOW_DISK_LOW] =
         {{"disk-low", "The ledger's disk is nearly full.",
           "Free some space, or move saved files to a bucket: assay files move"},

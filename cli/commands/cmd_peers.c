@@ -303,6 +303,7 @@ static const struct cli_option options[] = {CLI_CLIENT_OPTION, {0}};
 
 const struct cli_command cli_cmd_peers = {
     .name = "peers",
+    .expects_damage = true,
     .team = CLI_TEAM_NEEDLESS,
     .summary = "List connected and configured peers.",
     .arguments = "",

@@ -361,6 +361,7 @@ static const struct cli_option options[] = {CLI_CLIENT_OPTION, {0}};
 
 const struct cli_command cli_cmd_status = {
     .name = "status",
+    .expects_damage = true,
     .team = CLI_TEAM_NEEDLESS,
     .summary = "Show the node's status.",
     .arguments = "",

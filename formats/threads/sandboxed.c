@@ -3,6 +3,7 @@
 
 #include "../container/packed.h"
 #include "protocol/key.h"
+#include "protocol/reading/ascii.h"
 #include "system/files.h"
 #include "system/library.h"
 #include "system/sandbox.h"
@@ -11,8 +12,9 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* The largest chat takes a few seconds, or a minute under a sanitizer. */
-#define TIME_MAX_S 300
+/* The largest pasted page takes half a second, the largest chat a few. */
+#define PAGE_MAX_S 30
+#define ZIP_MAX_S 300
 
 enum { BYTES, MEDIA_TYPE, URL, WARC, PART_COUNT };
 
@@ -120,6 +122,8 @@ static enum assay_err ask(const struct fmt_thread_file *file, bool wants_look,
         [1 + MEDIA_TYPE] = file->media_type,
         [1 + URL] = file->url,
         [1 + WARC] = file->warc};
+    const unsigned time_max_s =
+        assay_ascii_has(file->bytes, 0, "pk\3\4") ? ZIP_MAX_S : PAGE_MAX_S;
     struct system_output result = {0};
 
     memset(&order, 0, sizeof(order)); /* The padding, too. */
@@ -130,7 +134,7 @@ static enum assay_err ask(const struct fmt_thread_file *file, bool wants_look,
         order.lens[i] = input[1 + i].len;
     }
     enum assay_err err = system_sandbox_restart(
-        FMT_SANDBOXED_CHILD, input, 1 + PART_COUNT, TIME_MAX_S, &result);
+        FMT_SANDBOXED_CHILD, input, 1 + PART_COUNT, time_max_s, &result);
 
     if (err == ASSAY_OK && result.output.len < sizeof(*answer_out)) {
         err = ASSAY_E_MALFORMED;

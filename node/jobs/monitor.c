@@ -9,6 +9,7 @@
 #include "store/keys/node_key.h"
 #include "store/transfer/last_backup.h"
 #include "store/view.h"
+#include "system/launcher.h"
 #include "system/library.h"
 #include "system/sandbox.h"
 #include "workflow/bucket/backup.h"
@@ -134,6 +135,8 @@ static void look_at_sandbox(const struct node_job_run *run)
     const char *why = err == ASSAY_E_LIBRARY ? system_library_phrase(err) : "";
 
     node_job_report(run, WORKFLOW_SANDBOX, err == ASSAY_OK ? NULL : why);
+    node_job_report(run, WORKFLOW_LAUNCHER,
+                    system_launcher_is_lost() ? "" : NULL);
 }
 
 void node_monitor_prepare(void *state, const struct node_job_shared *shared)

@@ -17,9 +17,15 @@ static bool gives_body(void *context, const struct store_row *row)
         return false;
     }
     assay_hash(row->record.body, hash);
-    return memcmp(hash, row->record.payload.body_hash, sizeof(hash)) == 0 ||
-           store_visibility_is_ok(
-               room, store_reads_note(room->view, ASSAY_E_CORRUPT));
+    if (memcmp(hash, row->record.payload.body_hash, sizeof(hash)) == 0) {
+        return true;
+    }
+    if (room->skips_damage) {
+        room->has_skipped_damage = true;
+        return false;
+    }
+    return store_visibility_is_ok(
+        room, store_reads_note(room->view, ASSAY_E_CORRUPT));
 }
 
 static bool shows(void *room, const struct store_row *row)

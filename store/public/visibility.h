@@ -27,6 +27,10 @@ struct store_visibility {
     const struct assay_id *team; /* A desk's room; NULL: the ledger's. */
     bool ignores_covers; /* Set it to ask as if nothing were hidden or down. */
     bool ignores_hidden_teams; /* Set it if only records are to be covered. */
+    /* Set it where work must go on beside a body that has the wrong hash. That
+     * body then counts as missing, and is no failure. */
+    bool skips_damage;
+    bool has_skipped_damage;
     enum assay_err err; /* The first failure. Nothing is shown after it. */
     bool has_teams;     /* They are read late: a cached answer needs none. */
     bool has_own;

@@ -131,6 +131,9 @@ enum assay_err web_inbox_cache_read(struct web_desk_call *call,
     }
     err = search(call, &result);
     if (err == ASSAY_OK) {
+        err = store_view_err(call->unmasked);
+    }
+    if (err == ASSAY_OK) {
         err = append(inbox, &result.inbox);
         keep(call->desk->inboxes, &result);
     } else {

@@ -316,6 +316,7 @@ enum assay_err web_desk_matches(struct web_desk_call *call)
     if (err == ASSAY_OK) {
         err = add_pairs(call, &round, STORE_LIST_TEAM_CLAIMS, &cursor, list);
     }
+    round.kept.has_failed |= store_view_err(call->unmasked) != ASSAY_OK;
     web_match_round_end(&round);
     return err;
 }

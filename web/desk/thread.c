@@ -3,6 +3,7 @@
 
 #include "../json/thread.h"
 #include "captures.h"
+#include "formats/threads/sandboxed.h"
 #include "similar.h"
 #include "workflow/capture/file_kind.h"
 #include "workflow/capture/saved_thread.h"
@@ -90,7 +91,7 @@ enum assay_err web_desk_thread(struct web_desk_call *call)
     struct capture_file file = {.kind = CAPTURE_ORDINARY};
     struct fmt_thread thread = {0};
     enum assay_err err = pasted.bytes.len > 0
-                             ? fmt_thread_read(&pasted, &thread)
+                             ? fmt_sandboxed_thread_read(&pasted, &thread)
                              : open_capture(call, &file, &thread);
 
     if (err == ASSAY_OK) {

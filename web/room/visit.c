@@ -33,6 +33,8 @@ static enum assay_err begin(struct web_visit *visit,
         visibility->ledger = room->ledger;
         visibility->team = room->team;
         visibility->view = lent;
+        /* A takedown must get through, in its preview and in static files. */
+        visibility->skips_damage = lent != NULL || room->is_static;
         err = lent != NULL ? ASSAY_OK
                            : store_view_begin(room->ledger, STORE_NOW,
                                               &visibility->view);

@@ -8,6 +8,7 @@
 #include "links.h"
 #include "store/captures/remote.h"
 #include "store/inputs.h"
+#include "store/public/visibility.h"
 #include "store/workers.h"
 #include "system/array.h"
 
@@ -165,10 +166,14 @@ static void answer(const struct web_crawl *job, struct group *group,
 
 /* The visit ends first: writing may take long, and an erasure waits for
  * readers. */
-static void write_group(const struct web_crawl *job, struct group *group)
+static void write_group(struct web_crawl *job, struct group *group)
 {
     enum assay_err err = ASSAY_OK;
 
+    if (group->visit.room != NULL &&
+        group->visit.visibility->has_skipped_damage) {
+        job->has_met_damage = true;
+    }
     web_visit_end(&group->visit);
     assay_buffer_clear(&group->inputs.list);
     for (size_t i = 0; i < group->count; i++) {

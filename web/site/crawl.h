@@ -11,6 +11,8 @@
 #include "../room/room.h"
 #include "paths.h"
 
+#include <stdatomic.h>
+
 /* Takes one file, on any thread. */
 typedef enum assay_err (*web_crawl_fn)(void *context, struct web_path *path,
                                        const struct web_response *response);
@@ -24,6 +26,7 @@ struct web_crawl {
     web_crawl_fn take;
     void *context;
     bool is_cut; /* In and out: unchecked paths are left for later. */
+    atomic_bool has_met_damage; /* Some text was left out for its wrong hash. */
 };
 
 /* Marks the paths that links reach, and adds new ones. Answers those that are

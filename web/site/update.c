@@ -359,6 +359,9 @@ enum assay_err web_update_run(struct web_update *update)
         if (err == ASSAY_OK && run.is_disk_full) {
             err = ASSAY_E_FULL;
         }
+        if (err == ASSAY_OK && run.crawl.has_met_damage) {
+            err = ASSAY_E_CORRUPT;
+        }
         if (err == ASSAY_E_REMOTE) {
             keep_unfinished(&run);
         }

@@ -9,7 +9,7 @@ import random
 import shutil
 import sys
 
-from driver import Clock, Ledger, check, main, same, until
+from driver import Clock, Ledger, check, found_in, main, same, until
 from integration.backup.ledgers import pages_of, quoted_claim
 from integration.faults.ledgers import database, desk_with_claims, records
 
@@ -120,6 +120,19 @@ def other_checks_are_served_and_taken_down_beside_damage(folder, start):
         node.end()
 
 
+def a_changed_text_holds_up_no_takedown(folder, start):
+    desk = new_desk(folder)
+    broken, site = desk.add_claim("The pier is 70 metres long."), desk.folder / "site"
+    write_site = "site", site, "--url", "https://a.example/"
+    desk.run(*write_site)
+    write_at(database(desk), database(desk).read_bytes().index(b"70 metres"), b"9")
+    desk.run("takedown", desk.claim)
+    desk.refuses("damaged", *write_site)
+    same(found_in(site, ["90 metres", "50 million", "Bridge 1"]), {"Bridge 1"})
+    desk.run("takedown", broken)
+    same(start(desk, "--http", "127.0.0.1:0").get("/")[0], 200)
+
+
 def a_failed_check_is_a_condition_until_one_passes(folder, start):
     desk = new_desk(folder)
     node = start(desk)
@@ -192,6 +205,7 @@ def a_check_that_cannot_run_is_no_pass(folder, start):
 main([each_changed_byte_becomes_a_condition,
       the_node_checks_every_day_and_a_repair_clears_the_condition,
       other_checks_are_served_and_taken_down_beside_damage,
+      a_changed_text_holds_up_no_takedown,
       a_failed_check_is_a_condition_until_one_passes,
       a_page_that_crashes_the_check_is_damage,
       what_is_left_can_be_saved_elsewhere,

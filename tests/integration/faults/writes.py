@@ -76,7 +76,7 @@ def fill(desk, start):
     values = {"claim": claim, "verdict": desk.add_verdict(claim, "false", "It costs money."),
               "page": desk.run("capture", desk.write("page.txt", "A fare is due.")),
               "second": desk.add_claim("The pier is long."), "other": other.team,
-              "foreign": foreign, "foreign_verdict": foreign_verdict, 
+              "foreign": foreign, "foreign_verdict": foreign_verdict,
               "team": desk.team, "cy": third.new_key("cy"), "stranger": third.new_team("Stranger")}
     other.run("import", desk.export())
     values["objection"] = other.run("challenge", values["verdict"], "--reason=It is free.")

@@ -85,6 +85,21 @@ def a_reload_reads_files_that_were_replaced_or_are_new(folder, start):
     same(list(Path(folder, "run").iterdir()), [])
 
 
+def the_database_may_be_on_another_disk(folder, start):
+    desk = new_desk(folder)
+    (desk.path / "db").rename(Path(folder, "elsewhere"))
+    (desk.path / "db").symlink_to(Path(folder, "elsewhere"))
+    same(abilities(start, desk, Path(folder, "elsewhere/lock.mdb")), ["read", "write"])
+
+
+def a_killed_launcher_is_a_condition(folder, start):
+    node = start(new_desk(folder))
+    node.ready()
+    os.kill(int(children_of(node.process.pid)[0]), signal.SIGKILL)
+    node.wait_for_condition("launcher")
+    node.end()
+
+
 def without_landlock_it_runs_and_says_so(folder, start):
     desk = new_desk(folder)
     env = preloading(os.environ["ASSAY_NO_LANDLOCK"], "detect_leaks=0")
@@ -96,4 +111,5 @@ def without_landlock_it_runs_and_says_so(folder, start):
 
 main([it_touches_only_its_own_files, each_thread_is_confined_and_the_launcher_ends_with_it,
       a_pasted_page_is_parsed_without_the_ledger,
+      the_database_may_be_on_another_disk, a_killed_launcher_is_a_condition,
       a_reload_reads_files_that_were_replaced_or_are_new, without_landlock_it_runs_and_says_so])
