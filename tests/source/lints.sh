@@ -90,7 +90,7 @@ in_source "our own header as the system's" store '#include <protocol/a.h>' \
 in_source "nettle, whose functions differ between versions" store \
     '#include <nettle/sha2.h>' 'only protocol/hash.c and formats/warc/digest.c include nettle'
 in_source "LMDB outside the store" cli '#include <lmdb.h>' \
-    'only store/ and the counter of its rows include <lmdb.h>'
+    'only store/ and the tests that watch LMDB include <lmdb.h>'
 in_source "an impure header" protocol '#include <pthread.h>' \
     'protocol/ is pure and does not include <pthread.h>'
 in_source "a child of one's own" cli 'x = fork();' \
