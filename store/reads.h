@@ -39,7 +39,8 @@ bool store_reads_are_over_budget(const struct store_reads *reads);
 ASSAY_MUST_CHECK enum assay_err store_reads_count(struct store_view *view);
 
 /* Notes how a read has ended, and returns that. A view whose rows are being
- * checked expects errors, and keeps none. NULL: no view could be begun. */
+ * checked expects errors, and keeps none. With NULL only the thread hears of
+ * it. */
 enum assay_err store_reads_note(struct store_view *view, enum assay_err err);
 
 /* The same for a record that an index names, which therefore must be there. */

@@ -5,6 +5,7 @@
 
 #include "entry.h"
 #include "inputs.h"
+#include "protocol/key.h"
 #include "protocol/limits.h"
 #include "reads.h"
 
@@ -229,4 +230,15 @@ enum assay_err store_lsn_of(struct store_view *view, const struct assay_id *id,
         *lsn_out = lsn;
     }
     return err;
+}
+
+bool store_row_has_changed_body(const struct store_row *row)
+{
+    uint8_t hash[ASSAY_HASH_SIZE];
+
+    if (row->record.body.data == NULL) {
+        return false;
+    }
+    assay_hash(row->record.body, hash);
+    return memcmp(hash, row->record.payload.body_hash, sizeof(hash)) != 0;
 }

@@ -73,6 +73,13 @@ static enum cli_exit report_failure(const struct site *site, enum assay_err err)
         cli_report("%s is not up to date: %s.", name, site->why);
         return CLI_ENVIRONMENT;
     }
+    if (err == ASSAY_E_CORRUPT) {
+        cli_report("the ledger is damaged, so %s may lack checks or be out of "
+                   "date. Repair the ledger, and run the command again. See: "
+                   "assay check",
+                   name);
+        return CLI_ENVIRONMENT;
+    }
     return cli_report_err(name, err, NULL);
 }
 

@@ -4,20 +4,18 @@
 #include "../fact_check/wordings.h"
 #include "../reads.h"
 #include "../refs.h"
-#include "protocol/key.h"
+#include "../rows.h"
 
 /* Other reads trust the disk with a body, but readers must not get words that
  * nobody has signed. */
 static bool gives_body(void *context, const struct store_row *row)
 {
     struct store_visibility *room = context;
-    uint8_t hash[ASSAY_HASH_SIZE];
 
     if (!store_visibility_gives_body(room, &row->record)) {
         return false;
     }
-    assay_hash(row->record.body, hash);
-    if (memcmp(hash, row->record.payload.body_hash, sizeof(hash)) == 0) {
+    if (!store_row_has_changed_body(row)) {
         return true;
     }
     if (room->skips_damage) {

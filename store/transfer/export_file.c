@@ -4,6 +4,8 @@
 #include "../captures/file.h"
 #include "../captures/remote.h"
 #include "../internal.h"
+#include "../reads.h"
+#include "../rows.h"
 #include "desk_records.h"
 #include "protocol/kinds/capture.h"
 #include "sequence.h"
@@ -15,8 +17,14 @@
 
 _Static_assert(BUFFER_SIZE >= ASSAY_ITEM_MAX, "any record must fit");
 
+/* An import stops at a changed body, so the file does without it. The command
+ * still fails at its end. */
 static enum assay_err gate(struct store_export *export, struct store_row *row)
 {
+    if (store_row_has_changed_body(row)) {
+        row->record.body = ASSAY_BYTES_NONE;
+        (void)store_reads_note(NULL, ASSAY_E_CORRUPT);
+    }
     return export->desk != NULL
                ? store_desk_records_gate(export->view, export->desk, row)
                : store_gate_row(export->view, &export->audience, row);

@@ -11,6 +11,7 @@
 #include "../internal.h"
 #include "../log.h"
 #include "../refs.h"
+#include "../rows.h"
 #include "../teams/rooms.h"
 #include "evidence.h"
 #include "protocol/proof/proof_form.h"
@@ -438,6 +439,9 @@ static enum assay_err write_records(struct maker *maker)
         err = store_view_by_lsn(maker->view, maker->records.list[at], &row);
         if (err == ASSAY_OK) {
             err = store_gate_row(maker->view, STORE_ANYBODY, &row);
+        }
+        if (err == ASSAY_OK && store_row_has_changed_body(&row)) {
+            err = ASSAY_E_CORRUPT;
         }
         if (err == ASSAY_OK) {
             assay_proof_write_record(&maker->writer, &row.record);

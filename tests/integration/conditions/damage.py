@@ -126,6 +126,11 @@ def a_changed_text_holds_up_no_takedown(folder, start):
     write_site = "site", site, "--url", "https://a.example/"
     desk.run(*write_site)
     write_at(database(desk), database(desk).read_bytes().index(b"70 metres"), b"9")
+    desk.refuses("damaged", "prove", broken, "-o", desk.folder / "proof")
+    desk.refuses("damaged", "export", "--all", "-o", desk.folder / "export")
+    reader = Ledger(folder, "reader")
+    reader.run("import", desk.folder / "export")
+    same((reader.has_record(broken), found_in(reader, ["90 metres"])), (True, set()))
     desk.run("takedown", desk.claim)
     desk.refuses("damaged", *write_site)
     same(found_in(site, ["90 metres", "50 million", "Bridge 1"]), {"Bridge 1"})
