@@ -2,6 +2,7 @@
 #include "memo.h"
 
 #include "internal.h"
+#include "system/aside.h"
 #include "system/files.h"
 #include "system/listing.h"
 
@@ -123,6 +124,18 @@ void store_memo_save(struct store_ledger *ledger, const char *name,
         store_memo_remove(ledger, name);
     }
     system_files_close(fd);
+}
+
+void store_memo_replace(struct store_ledger *ledger, const char *name,
+                        struct assay_bytes content)
+{
+    const int folder = open_folder(ledger, true);
+
+    if (folder >= 0 &&
+        system_aside_replace(folder, name, content) != ASSAY_OK) {
+        store_memo_save(ledger, name, content); /* It needs no room for both. */
+    }
+    system_files_close(folder);
 }
 
 void store_memo_remove(struct store_ledger *ledger, const char *name)

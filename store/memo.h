@@ -23,6 +23,11 @@ bool store_memo_load(struct store_ledger *ledger, const char *name,
 void store_memo_save(struct store_ledger *ledger, const char *name,
                      struct assay_bytes content);
 
+/* The same for a small memo that no reader may find empty or missing meanwhile.
+ * It syncs the disk. */
+void store_memo_replace(struct store_ledger *ledger, const char *name,
+                        struct assay_bytes content);
+
 void store_memo_remove(struct store_ledger *ledger, const char *name);
 
 /* Removes those two from the ledger in a folder. */

@@ -123,8 +123,8 @@ static enum assay_err check_copy(struct store_ledger *ledger, const char *path)
         err = err_of_exit(result.exit_code);
     }
     if (err == ASSAY_E_CORRUPT) {
-        store_memo_save(ledger, STORE_MEMO_DAMAGE,
-                        assay_buffer_bytes(&result.output));
+        store_memo_replace(ledger, STORE_MEMO_DAMAGE,
+                           assay_buffer_bytes(&result.output));
     }
     system_output_clear(&result);
     return err;
@@ -166,7 +166,7 @@ bool store_damage_read(struct store_ledger *ledger,
 
 void store_damage_note(struct store_ledger *ledger, const char *text)
 {
-    store_memo_save(ledger, STORE_MEMO_DAMAGE, assay_bytes_of(text));
+    store_memo_replace(ledger, STORE_MEMO_DAMAGE, assay_bytes_of(text));
 }
 
 enum assay_err store_damage_check(struct store_ledger *ledger, bool is_sliced,
