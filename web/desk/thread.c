@@ -11,8 +11,10 @@
 /* Some 3,000 posts, and a few seconds of work. */
 #define SENTENCES_MAX 10000
 
-/* Their JSON takes some 70 MB of memory. */
-#define PAGE_POSTS 25000
+/* The JSON of so many posts takes some 70 MB of memory. Each page parses the
+ * whole file again, so a longer thread gets longer pages, not more of them. */
+#define PAGE_POSTS_MIN 25000
+#define PAGE_COUNT_MAX 4
 
 /* The file's kind says whether it is a chat, or may be one. */
 static enum assay_err open_capture(struct web_desk_call *call,
@@ -44,10 +46,12 @@ static size_t take_page(struct fmt_thread *thread, uint64_t from)
 {
     const size_t first = from < thread->post_count ? from : thread->post_count;
     const size_t left = thread->post_count - first;
+    const size_t share = thread->post_count / PAGE_COUNT_MAX + 1;
+    const size_t size = share > PAGE_POSTS_MIN ? share : PAGE_POSTS_MIN;
 
     thread->posts += first;
-    thread->post_count = left < PAGE_POSTS ? left : PAGE_POSTS;
-    return left > PAGE_POSTS ? first + PAGE_POSTS : 0;
+    thread->post_count = left < size ? left : size;
+    return left > size ? first + size : 0;
 }
 
 static enum assay_err put_marks(struct web_desk_call *call,
