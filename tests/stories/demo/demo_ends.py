@@ -5,6 +5,7 @@ with --keep the nodes stay, and can be stopped as it says.
 Nothing here sleeps: a signal is sent once the demonstration says where it is.
 """
 
+import contextlib
 import fcntl
 import os
 import re
@@ -80,6 +81,14 @@ class Demo:
                 found[int(pid)] = words
         return found
 
+    def nodes(self):
+        """A node's launcher has the same words, but another name."""
+        def name_of(pid):
+            with contextlib.suppress(OSError), open(f"/proc/{pid}/comm", encoding="utf-8") as file:
+                return file.read()
+
+        return [pid for pid in self.left() if name_of(pid) == "assayd\n"]
+
     def check_gone(self):
         left = self.left()
         check(not left, f"processes are left: {left}")
@@ -132,7 +141,7 @@ def nobody_reads_any_more(folder, start):
 def a_node_that_ends_by_itself_is_told(folder, start):
     demo = start(folder, "--long", ASSAY, ASSAYD)
     demo.read_until("4.")
-    nodes = [pid for pid, words in demo.left().items() if words[0] == ASSAYD]
+    nodes = demo.nodes()
     check(len(nodes) == 3, f"{len(nodes)} nodes run")
     os.kill(nodes[0], signal.SIGKILL)
     _, err = demo.end(1)
@@ -191,7 +200,7 @@ def the_hints_work_as_typed(folder, start):
     demo = start(folder, "--keep", ASSAY, ASSAYD)
     out, _ = demo.end(0)
     nodes = demo.left()
-    check(len(nodes) == 3, f"{len(nodes)} nodes run")
+    check(len(demo.nodes()) == 3, f"these run: {nodes}")
     check_addresses(out.splitlines())
     _, desk, _, *hints = out.split("Try it")[1].split("\n\n")[0].splitlines()
     printed = subprocess.check_output(["sh", "-ec", "\n".join(hints)], text=True,
