@@ -46,7 +46,7 @@ await step("an editor confirms the move in Settings", async () => {
 await step("the old address leads a member to the new one", async () => {
   await old.node.stop();
   await old.start("");
-  await ann.sees("gone");
+  await ann.sees("gone.files");
   await ann.look("gone");
   const keyFile = await saveKeyFile(ann);
   await ann.press("gone.do");

@@ -42,7 +42,7 @@ await step("a peer still connects at the old name", async () => {
 });
 
 await step("a member takes her key along", async () => {
-  await ann.sees("gone");
+  await ann.sees("gone.files");
   const keyFile = await saveKeyFile(ann);
   await ann.press("gone.do");
   await ann.sees("moved.text");
