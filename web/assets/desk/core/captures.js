@@ -397,7 +397,8 @@ export async function threadOf({ call }, id, how) {
     pages.push(posts);
     from = next;
   }
-  return first.next ? { ...first, posts: pages.flat(), next: undefined } : first;
+  if (!first.next) return first;
+  return { ...first, posts: pages.flat(), next: undefined };
 }
 
 /** @type {(member: Member, id: string) => Promise<Uint8Array<ArrayBuffer>>} */
