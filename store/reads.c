@@ -30,11 +30,10 @@ enum assay_err store_reads_count(struct store_view *view)
     return ASSAY_OK;
 }
 
-enum assay_err store_reads_note(struct store_view *view, enum assay_err err)
+void store_reads_keep_err(struct store_view *view, enum assay_err err)
 {
-    if (assay_allow_not_found(err) == ASSAY_OK ||
-        (view != NULL && view->is_doubted)) {
-        return err;
+    if (view != NULL && view->is_doubted) {
+        return;
     }
     if (view != NULL && store_view_err(view) == ASSAY_OK) {
         store_view_root(view)->err = err;
@@ -42,14 +41,6 @@ enum assay_err store_reads_note(struct store_view *view, enum assay_err err)
     if (current != NULL && current->err == ASSAY_OK) {
         current->err = err;
     }
-    return err;
-}
-
-enum assay_err store_reads_note_indexed(struct store_view *view,
-                                        enum assay_err err)
-{
-    return store_reads_note(view,
-                            err == ASSAY_E_NOT_FOUND ? ASSAY_E_CORRUPT : err);
 }
 
 enum assay_err store_reads_err(struct store_view *view)

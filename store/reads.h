@@ -38,14 +38,28 @@ bool store_reads_are_over_budget(const struct store_reads *reads);
 /* Counts a read that is about to be made. ASSAY_E_STOPPED. */
 ASSAY_MUST_CHECK enum assay_err store_reads_count(struct store_view *view);
 
-/* Notes how a read has ended, and returns that. A view whose rows are being
- * checked expects errors, and keeps none. With NULL only the thread hears of
- * it. */
-enum assay_err store_reads_note(struct store_view *view, enum assay_err err);
+/* A view whose rows are being checked expects errors, and keeps none. With NULL
+ * only the thread hears of it. */
+void store_reads_keep_err(struct store_view *view, enum assay_err err);
+
+/* Notes how a read has ended, and returns that. It is inline so that the static
+ * analyser sees that an error stays one. */
+static inline enum assay_err store_reads_note(struct store_view *view,
+                                              enum assay_err err)
+{
+    if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
+        store_reads_keep_err(view, err);
+    }
+    return err;
+}
 
 /* The same for a record that an index names, which therefore must be there. */
-enum assay_err store_reads_note_indexed(struct store_view *view,
-                                        enum assay_err err);
+static inline enum assay_err store_reads_note_indexed(struct store_view *view,
+                                                      enum assay_err err)
+{
+    return store_reads_note(view,
+                            err == ASSAY_E_NOT_FOUND ? ASSAY_E_CORRUPT : err);
+}
 
 /* The first error of the view, or else of the thread. */
 ASSAY_MUST_CHECK enum assay_err store_reads_err(struct store_view *view);
