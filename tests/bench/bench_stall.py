@@ -55,7 +55,8 @@ def main(folder):
     small = add_ordinary_checks(desk, 12, 10)["c0"]
     claim = add_viral_claim(desk, add_partners(desk, 1), 1)
     desk.run("search", "bridge")
-    node = Node(desk, "--allow=open", desk.configure("[http]", "listen = 127.0.0.1:0"))
+    node = Node(desk, "--allow=open", desk.configure("[http]", "listen = 127.0.0.1:0",
+                                                     "requests-per-second = 10000"))
     partner = new_ledger(folder, "partner").trust(desk.team)
     peer = Node(partner, "--peer", node.address())
     reach_partner(desk, partner)
