@@ -7,7 +7,8 @@
  * and takes a failed read for "no". So every read reports its error twice: to
  * its view (store_view_err), and to the thread's struct store_reads, which may
  * span many views. Whoever is about to answer, send or commit asks there first,
- * and throws the work away after an error. "Not found" is no error.
+ * and throws the work away after an error. ASSAY_E_NOT_FOUND is an ordinary
+ * answer, and is not kept as an error.
  *
  * The same path ends work that is too long or no longer wanted: every further
  * read then fails with ASSAY_E_STOPPED.

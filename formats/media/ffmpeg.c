@@ -177,7 +177,8 @@ static json_int_t avfilter_major(const json_t *said)
     return 0;
 }
 
-/* 6 is BT.601, which ffmpeg assumes where there is no tag. */
+/* In the filter, the number 6 stands for the colour standard BT.601. ffmpeg
+ * assumes that standard for a video that names none. */
 static const char *tag_filter_of(const json_t *said, const json_t *video)
 {
     const char *codec = text_of(video, "codec_name");

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * One list of the members serves both directions. A number has seven bits in
- * each byte. A text is its length plus one, its bytes and a zero; 0 is no text.
+ * Writing and reading use the same list of members. A number is written with
+ * seven bits in each byte. A text is written as its length plus one, then its
+ * bytes, then a zero byte. A missing text is written as the number 0.
  */
 #include "transfer.h"
 

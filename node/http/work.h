@@ -5,8 +5,8 @@
 #ifndef ASSAY_NODE_HTTP_WORK_H
 #define ASSAY_NODE_HTTP_WORK_H
 
-/* A node_work_fn for a struct node_exchange. It sets the exchange's reply, or
- * its put_off, or neither if there is no memory. */
+/* A node_work_fn for a struct node_exchange. It sets the exchange's `reply`, or
+ * sets `put_off` if the answer must wait. Without memory it sets neither. */
 void node_work(void *context);
 
 #endif

@@ -47,9 +47,9 @@ void search_texts_select(struct search_index *index,
                          struct assay_buffer *expression, uint64_t first,
                          uint64_t end, struct search_text_rows *rows);
 
-/* Whether any row from a rank on fits an expression. Looks from *part on, and
- * leaves it at the first part with such a row, so that a stricter expression
- * can go on from there. */
+/* Whether any row from a rank on fits an expression. The search begins at
+ * *part, and sets *part to the first part that has such a row. A search for a
+ * stricter expression can begin there. */
 bool search_texts_have(struct search_index *index,
                        struct assay_bytes expression, enum search_rank low,
                        uint64_t *part);

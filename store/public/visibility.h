@@ -28,7 +28,7 @@ struct store_visibility {
     bool ignores_covers; /* Set it to ask as if nothing were hidden or down. */
     bool ignores_hidden_teams; /* Set it if only records are to be covered. */
     /* Set it where work must go on beside a body that has the wrong hash. That
-     * body then counts as missing, and is no failure. */
+     * body is then treated as missing, and `err` is not set. */
     bool skips_damage;
     bool has_skipped_damage;
     enum assay_err err; /* The first failure. Nothing is shown after it. */
