@@ -30,9 +30,9 @@ int64_t node_clock_watch_look(struct node_clock_watch *watch)
     const int64_t lead_s = node_clock_lead_s();
 
     if (llabs(lead_s - watch->lead_s) >= NODE_CLOCK_JUMP_S) {
+        watch->jumped_ms = node_clock_ms();
         log_jump(watch->log, lead_s - watch->lead_s);
         watch->lead_s = lead_s;
-        watch->jumped_ms = node_clock_ms();
     }
     if (llabs(watch->lead_s - watch->trusted_lead_s) < NODE_CLOCK_JUMP_S ||
         node_clock_ms() - watch->jumped_ms >= DOUBT_MS) {
