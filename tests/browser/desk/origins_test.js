@@ -101,6 +101,12 @@ await step("an edited study is no cause for doubt, a withdrawn one is", async ()
   await ann.press("publish.open");
   await ann.confirm("publish");
   await ann.press("check.sources");
+  // The fold stays open when something new redraws the screen.
+  await ann.press("remark");
+  await ann.fill({ "remark.field": "Is this the current one?" });
+  await ann.confirm("remark");
+  await ann.reads("Is this the current one?");
+  assert.ok(await ann.control("source.remove").first().isVisible());
   const text = await read(part, "edited");
   assert.match(text, /Rests on: Winter timetable/);
   assert.doesNotMatch(text, /This verdict rests/);

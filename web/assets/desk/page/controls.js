@@ -109,7 +109,7 @@ export function choice(name, key, options, className = "") {
 
 /** @type {(key: string, ...content: unknown[]) => HTMLElement} */
 export const folded = (key, ...content) =>
-  h("details", "", h("summary", "", t(key)), content);
+  h("details", { "data-fold": key }, h("summary", "", t(key)), content);
 
 /** Offers every language with a two-letter code that the browser can name. */
 export function languageField() {

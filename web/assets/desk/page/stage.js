@@ -123,6 +123,15 @@ export function go(route, news = "") {
   else location.hash = route;
 }
 
+/** @type {(part: Element, content: unknown) => void} */
+function fillKeepingFolds(part, content) {
+  const folds = () =>
+    [...part.querySelectorAll("details")].filter((it) => it.dataset.fold);
+  const open = folds().filter((it) => it.open).map((it) => it.dataset.fold);
+  fill(part, content);
+  for (const fold of folds()) fold.open ||= open.includes(fold.dataset.fold);
+}
+
 /**
  * Redraws a part, and gives the focus back to the control that had it.
  * @type {(part: Element, content: unknown) => void}
@@ -130,11 +139,10 @@ export function go(route, news = "") {
 function redraw(part, content) {
   const focused = document.activeElement;
   const hadFocus = part.contains(focused);
-  fill(part, content);
+  fillKeepingFolds(part, content);
   if (!hadFocus) return;
-  const same = [...part.querySelectorAll("a, button")].filter((control) =>
-    control.isEqualNode(focused),
-  );
+  const same = [...part.querySelectorAll("a, button, summary")]
+    .filter((control) => control.isEqualNode(focused));
   if (same.length === 1) /** @type {HTMLElement} */ (same[0]).focus();
   else focusStart(byId("main"));
 }

@@ -25,7 +25,7 @@ const UNFOLDED_CHECKS_MAX = 5;
 // The same for items of one kind in a row, such as readers' reports.
 const UNFOLDED_ITEMS_MAX = 2;
 
-/** The names of the folds that are open. They stay so when drawn again. */
+/** The names of the folds that are open. They stay so between visits. */
 const unfolded = new Set();
 
 /** @type {(name: string, count: number, content: unknown) => HTMLElement} */
