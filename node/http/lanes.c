@@ -98,11 +98,19 @@ static void queue(struct node_exchange *exchange, enum node_lane lane)
     node_workers_queue(&exchange->all->lanes[lane], &exchange->job);
 }
 
+static uint64_t hash_of_path(const struct node_exchange *exchange)
+{
+    const struct assay_bytes path = assay_bytes_of(exchange->request.web.path);
+
+    return node_cache_key(&exchange->all->cache, path).hash[0];
+}
+
 /* Its view is yet to be begun, so the reply is good for all who have come. */
 static void begin_job(struct node_exchange *exchange)
 {
     exchange->key.round = exchange->all->cache.round;
     exchange->job.context = exchange;
+    exchange->job.path = exchange->has_key ? hash_of_path(exchange) : 0;
     exchange->next_equal = NULL;
     exchange->is_cancelled = false;
     TAILQ_INSERT_TAIL(&exchange->all->at_work, exchange, link);

@@ -35,12 +35,19 @@ static struct node_worker *free_worker(struct node_workers *all)
     return NULL;
 }
 
-static size_t count_running(const struct node_workers *all, uint64_t client)
+/* A worker counts twice if it has both the job's client and its path. */
+static size_t count_occupied(const struct node_workers *all,
+                             const struct node_job *job)
 {
     size_t count = 0;
 
     for (size_t i = 0; i < all->count; i++) {
-        count += all->list[i].job != NULL && all->list[i].job->client == client;
+        const struct node_job *running = all->list[i].job;
+
+        if (running != NULL) {
+            count += running->client == job->client;
+            count += running->path == job->path && job->path != 0;
+        }
     }
     return count;
 }
@@ -113,7 +120,7 @@ struct node_job *node_workers_next(struct node_workers *all)
     }
     for (struct node_job *job = TAILQ_FIRST(&all->queue);
          job != NULL && fewest > 0; job = TAILQ_NEXT(job, link)) {
-        const size_t count = count_running(all, job->client);
+        const size_t count = count_occupied(all, job);
 
         if (count < fewest && !must_wait(all, job)) {
             fewest = count;

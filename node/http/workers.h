@@ -19,6 +19,7 @@
 struct node_job {
     TAILQ_ENTRY(node_job) link;
     uint64_t client;
+    uint64_t path;  /* A hash of it, without the query. 0: none. */
     uint64_t topic; /* Jobs of one topic run one after the other. 0: none. */
     void *context;
 };
@@ -53,8 +54,9 @@ size_t node_workers_count_queued(const struct node_workers *all);
 /* Whether one more job would find a free worker. */
 bool node_workers_have_room(const struct node_workers *all);
 
-/* If a worker is free, takes the oldest job of the clients that occupy the
- * fewest workers off the queue. Run the job or drop it. Else NULL. */
+/* If a worker is free, takes the oldest of the jobs whose client and path
+ * occupy the fewest workers off the queue. So neither one client nor a crowd
+ * that asks for one page holds up others. Run the job or drop it. Else NULL. */
 struct node_job *node_workers_next(struct node_workers *all);
 void node_workers_run(struct node_workers *all, struct node_job *job);
 

@@ -167,6 +167,21 @@ static void a_client_without_a_worker_goes_first(void **state)
     assert_ptr_equal(node_workers_next(&workers), &jobs[1]);
 }
 
+static void a_page_without_a_worker_goes_before_a_crowd(void **state)
+{
+    struct node_job jobs[] = {{.client = 1, .path = 7},
+                              {.client = 2, .path = 7},
+                              {.client = 3, .path = 8}};
+    struct node_workers workers = {.list = {{.job = &jobs[0]}}, .count = 2};
+
+    (void)state;
+    TAILQ_INIT(&workers.queue);
+    node_workers_queue(&workers, &jobs[1]);
+    node_workers_queue(&workers, &jobs[2]);
+    assert_ptr_equal(node_workers_next(&workers), &jobs[2]);
+    assert_ptr_equal(node_workers_next(&workers), &jobs[1]);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -176,6 +191,7 @@ int main(void)
         cmocka_unit_test(the_cache_forgets_by_time_and_size),
         cmocka_unit_test(the_cache_forgets_only_what_has_changed),
         cmocka_unit_test(a_client_without_a_worker_goes_first),
+        cmocka_unit_test(a_page_without_a_worker_goes_before_a_crowd),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
