@@ -12,18 +12,18 @@
 #include <unistd.h>
 
 #define FOLDER "memos"
+#define LOSS "loss"
 #define KEPT_S ((time_t)30 * 24 * 3600)
 
 /* -1 if there is none. A node could not replace what root has left there. */
-static int open_folder(struct store_ledger *ledger, bool make)
+static int open_folder(int dir_fd, bool make)
 {
     struct stat owner;
     int cache = -1;
     int folder = -1;
 
-    if (fstat(ledger->dir_fd, &owner) == 0 &&
-        (!make || owner.st_uid == geteuid()) &&
-        system_files_folder(ledger->dir_fd, STORE_PATH_CACHE, make, &cache) ==
+    if (fstat(dir_fd, &owner) == 0 && (!make || owner.st_uid == geteuid()) &&
+        system_files_folder(dir_fd, STORE_PATH_CACHE, make, &cache) ==
             ASSAY_OK &&
         system_files_folder(cache, FOLDER, make, &folder) != ASSAY_OK) {
         folder = -1;
@@ -39,7 +39,8 @@ static void remove_old(int folder)
 
     while (system_listing_next(&list)) {
         if (fstatat(folder, list.name, &info, AT_SYMLINK_NOFOLLOW) == 0 &&
-            info.st_mtime + KEPT_S < time(NULL)) {
+            info.st_mtime + KEPT_S < time(NULL) &&
+            strcmp(list.name, LOSS) != 0) {
             (void)unlinkat(folder, list.name, 0);
         }
     }
@@ -50,7 +51,7 @@ static void remove_old(int folder)
 static int open_memo(struct store_ledger *ledger, const char *name,
                      struct stat *info_out)
 {
-    const int folder = open_folder(ledger, false);
+    const int folder = open_folder(ledger->dir_fd, false);
     int fd = -1;
 
     if (folder >= 0 &&
@@ -101,7 +102,7 @@ void store_memo_unmap(struct assay_bytes content)
 
 int store_memo_create(struct store_ledger *ledger, const char *name)
 {
-    const int folder = open_folder(ledger, true);
+    const int folder = open_folder(ledger->dir_fd, true);
 
     if (folder < 0) {
         return -1;
@@ -129,7 +130,7 @@ void store_memo_save(struct store_ledger *ledger, const char *name,
 void store_memo_replace(struct store_ledger *ledger, const char *name,
                         struct assay_bytes content)
 {
-    const int folder = open_folder(ledger, true);
+    const int folder = open_folder(ledger->dir_fd, true);
 
     if (folder >= 0 &&
         system_aside_replace(folder, name, content) != ASSAY_OK) {
@@ -140,7 +141,7 @@ void store_memo_replace(struct store_ledger *ledger, const char *name,
 
 void store_memo_remove(struct store_ledger *ledger, const char *name)
 {
-    const int folder = open_folder(ledger, false);
+    const int folder = open_folder(ledger->dir_fd, false);
 
     if (folder >= 0) {
         (void)unlinkat(folder, name, 0);
@@ -156,7 +157,27 @@ void store_memo_forget_database(int dir_fd)
                    STORE_PATH_CACHE "/" FOLDER "/" STORE_MEMO_LAST_CHECK, 0);
 }
 
+enum assay_err store_memo_note_loss(int dir_fd)
+{
+    const int folder = open_folder(dir_fd, true);
+    const enum assay_err err =
+        folder < 0 ? ASSAY_OK
+                   : system_aside_replace(folder, LOSS, assay_bytes_of(""));
+
+    system_files_close(folder);
+    return err;
+}
+
+bool store_memo_has_loss_since(struct store_ledger *ledger, time_t since_s)
+{
+    struct stat info = {.st_mtime = 0};
+    const int fd = open_memo(ledger, LOSS, &info);
+
+    system_files_close(fd);
+    return fd >= 0 && info.st_mtime >= since_s;
+}
+
 int store_memo_folder(struct store_ledger *ledger)
 {
-    return open_folder(ledger, true);
+    return open_folder(ledger->dir_fd, true);
 }

@@ -10,6 +10,8 @@
 #include "ledger.h"
 #include "protocol/buffer.h"
 
+#include <time.h>
+
 /* These two are about the database, and go when it is replaced. */
 #define STORE_MEMO_DAMAGE "damage"
 #define STORE_MEMO_LAST_CHECK "last-check"
@@ -32,6 +34,11 @@ void store_memo_remove(struct store_ledger *ledger, const char *name);
 
 /* Removes those two from the ledger in a folder. */
 void store_memo_forget_database(int dir_fd);
+
+/* Notes that a repair is losing something of the ledger in a folder. This memo
+ * doesn't expire, since a backup of any age may have what was lost. */
+ASSAY_MUST_CHECK enum assay_err store_memo_note_loss(int dir_fd);
+bool store_memo_has_loss_since(struct store_ledger *ledger, time_t since_s);
 
 /* The memos' folder, to be closed; or -1. */
 int store_memo_folder(struct store_ledger *ledger);

@@ -41,6 +41,12 @@ static enum cli_exit report_failure(const char *dir, enum assay_err err,
                    "is left, back up to a new folder, without --restic. Then "
                    "run: assay check --repair",
                    dir);
+    } else if (report->has_loss) {
+        cli_report("%s may have records that the ledger lost in a repair, so "
+                   "it was not changed. Get them back from there or from "
+                   "another node. Or rename that folder and keep it. Then run "
+                   "the command again.",
+                   dir);
     } else if (err == ASSAY_E_EXISTS) {
         cli_report("%s is not a backup, and was not changed. Name a new or "
                    "empty folder.",
@@ -141,6 +147,10 @@ static void note_copy(const struct cli_context *context,
 
     if (report->is_damaged) {
         note_result(context, args, STORE_BACKUP_DAMAGED);
+    } else if (report->has_loss) {
+        note_result(context, args,
+                    "The last backup may have records that the ledger lost in "
+                    "a repair. Get them back, or rename its folder.");
     } else if (err != ASSAY_OK) {
         (void)snprintf(reason, sizeof(reason), "%s: %s",
                        cli_args_positional(args, 0), assay_err_phrase(err));

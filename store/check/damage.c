@@ -4,6 +4,7 @@
 #include "../internal.h"
 #include "../memo.h"
 #include "check_database.h"
+#include "losses.h"
 #include "system/process.h"
 
 #include <inttypes.h>
@@ -88,6 +89,34 @@ static int check_in_child(void *path)
     return is_damage(err, &finding) ? ASSAY_E_CORRUPT : (int)err;
 }
 
+/* Exits with ASSAY_E_EXISTS if the earlier copy has what the later one lacks.
+ */
+static int compare_in_child(void *context)
+{
+    const struct store_damage_copies *copies = context;
+    struct store_ledger *earlier = NULL;
+    struct store_ledger *later = NULL;
+    struct store_view *view = NULL;
+    uint64_t count = 0;
+
+    (void)prctl(PR_SET_DUMPABLE, 0UL);
+    enum assay_err err = store_ledger_open_copy(copies->earlier, &earlier);
+
+    if (err == ASSAY_OK) {
+        err = store_ledger_open_copy(copies->later, &later);
+    }
+    if (err == ASSAY_OK) {
+        err = store_view_begin(later, STORE_NOW, &view);
+    }
+    if (err == ASSAY_OK) {
+        err = store_losses_count(view, earlier, &count);
+    }
+    store_view_end(view);
+    store_ledger_close(later);
+    store_ledger_close(earlier);
+    return count > 0 ? ASSAY_E_EXISTS : (int)err;
+}
+
 static enum assay_err err_of_exit(int code)
 {
     switch (code - SYSTEM_EXIT_SIGNAL) {
@@ -102,26 +131,34 @@ static enum assay_err err_of_exit(int code)
     }
 }
 
-static enum assay_err check_copy(struct store_ledger *ledger, const char *path)
+/* Returns the child's error code. The caller clears the result. */
+static enum assay_err run_child(struct store_ledger *ledger,
+                                int (*in_child)(void *), void *context,
+                                struct system_output *result)
 {
-    char own_path[PATH_MAX];
     const struct system_process process = {
-        .fds = {-1}, .in_child = check_in_child, .context = own_path};
+        .fds = {-1}, .in_child = in_child, .context = context};
     const struct system_limits limits = {
         .time_s = CHECK_MAX_S,
         .output_len = SIZE_MAX,
         .stop_fd = store_watch_stop_fd(ledger->watch)};
-    struct system_output result = {0};
-
-    (void)snprintf(own_path, sizeof(own_path), "%s", path);
-    enum assay_err err = system_process_run(process, limits, &result);
+    enum assay_err err = system_process_run(process, limits, result);
 
     if (err == ASSAY_OK) {
         err = store_watch_tell(ledger->watch, 0, 0);
     }
-    if (err == ASSAY_OK) {
-        err = err_of_exit(result.exit_code);
-    }
+    return err == ASSAY_OK ? err_of_exit(result->exit_code) : err;
+}
+
+static enum assay_err check_copy(struct store_ledger *ledger, const char *path)
+{
+    char own_path[PATH_MAX];
+    struct system_output result = {0};
+
+    (void)snprintf(own_path, sizeof(own_path), "%s", path);
+    const enum assay_err err =
+        run_child(ledger, check_in_child, own_path, &result);
+
     if (err == ASSAY_E_CORRUPT) {
         store_memo_replace(ledger, STORE_MEMO_DAMAGE,
                            assay_buffer_bytes(&result.output));
@@ -194,4 +231,17 @@ enum assay_err store_damage_check_copy(struct store_ledger *ledger,
     return err == ASSAY_OK || err == ASSAY_E_CORRUPT || err == ASSAY_E_STOPPED
                ? err
                : check_original(ledger);
+}
+
+enum assay_err store_damage_may_replace(struct store_ledger *ledger,
+                                        struct store_damage_copies copies,
+                                        bool *may_out)
+{
+    struct system_output result = {0};
+    const enum assay_err err =
+        run_child(ledger, compare_in_child, &copies, &result);
+
+    system_output_clear(&result);
+    *may_out = err == ASSAY_OK || err == ASSAY_E_NOT_FOUND;
+    return err == ASSAY_E_STOPPED ? err : ASSAY_OK;
 }

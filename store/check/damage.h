@@ -44,4 +44,18 @@ ASSAY_MUST_CHECK
 enum assay_err store_damage_check_copy(struct store_ledger *ledger,
                                        const char *path);
 
+/* The paths of two copies of the ledger's database. */
+struct store_damage_copies {
+    const char *earlier;
+    const char *later;
+};
+
+/* Whether the later copy is known to have every record and text of the earlier
+ * one, apart from what was erased. Compares them in a child process, and
+ * follows the ledger's watch. ASSAY_E_STOPPED. */
+ASSAY_MUST_CHECK
+enum assay_err store_damage_may_replace(struct store_ledger *ledger,
+                                        struct store_damage_copies copies,
+                                        bool *may_out);
+
 #endif

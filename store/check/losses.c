@@ -21,6 +21,11 @@ static enum assay_err note_log(void *context,
     return store_lost_note(context, &log);
 }
 
+static bool lacks_text(const struct store_row *row)
+{
+    return !row->is_erased && row->record.body.data == NULL;
+}
+
 enum assay_err store_losses_add(struct store_repaired *repaired,
                                 const struct store_loss *loss)
 {
@@ -69,5 +74,29 @@ bool store_loss_is_back(struct store_view *view, const struct store_loss *loss)
     store_put_u64(prefix.bytes, loss->id);
     return store_view_by_prefix(view, &prefix, &id, 1, &count) == ASSAY_OK &&
            count > 0 && store_view_by_id(view, &id, &row) == ASSAY_OK &&
-           (!loss->is_text || row.is_erased || row.record.body.data != NULL);
+           (!loss->is_text || !lacks_text(&row));
+}
+
+enum assay_err store_losses_count(struct store_view *view,
+                                  struct store_ledger *earlier,
+                                  uint64_t *count_out)
+{
+    struct store_view *before = NULL;
+    struct store_row old = {.lsn = 0};
+    struct store_row row;
+    uint64_t count = 0;
+    enum assay_err err = store_view_begin(earlier, STORE_NOW, &before);
+
+    while (err == ASSAY_OK &&
+           (err = store_view_next(before, old.lsn, &old)) == ASSAY_OK) {
+        err = store_view_by_id(view, &old.record.id, &row);
+        count += err != ASSAY_OK ||
+                 (lacks_text(&row) && old.record.body.data != NULL);
+        err = assay_allow_not_found(err);
+    }
+    store_view_end(before);
+    if (err == ASSAY_E_NOT_FOUND) {
+        *count_out = count;
+    }
+    return assay_allow_not_found(err);
 }

@@ -28,4 +28,11 @@ enum assay_err store_losses_note_logs(struct store_view *view,
 /* Whether the ledger has the record, or its text, again. */
 bool store_loss_is_back(struct store_view *view, const struct store_loss *loss);
 
+/* Counts the records of an earlier copy of the ledger that the view lacks, or
+ * whose text it lacks without having erased it. */
+ASSAY_MUST_CHECK
+enum assay_err store_losses_count(struct store_view *view,
+                                  struct store_ledger *earlier,
+                                  uint64_t *count_out);
+
 #endif

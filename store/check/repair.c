@@ -7,6 +7,7 @@
 #include "../entry.h"
 #include "../erased.h"
 #include "../local.h"
+#include "../memo.h"
 #include "../receipts/receipts.h"
 #include "../rows.h"
 #include "../teams/lost.h"
@@ -474,6 +475,9 @@ enum assay_err store_repair_times(const char *dir, uint64_t latest_s,
     }
     store_ledger_close(repair.ledger);
     store_reader_close(repair.reader);
+    if (err == ASSAY_OK && repair.result.report.problems > 0) {
+        err = store_memo_note_loss(swap.dir_fd);
+    }
     if (err == ASSAY_OK) {
         err = store_swap_place(&swap, repair.result.old_name);
     }

@@ -23,6 +23,7 @@ struct store_whole_report {
     bool has_node_key;
     bool has_bucket;
     bool is_damaged; /* The database has failed its check. */
+    bool has_loss;   /* The last backup may have what a repair has lost. */
     /* After a failure: the file at fault, or empty. It may be relative to the
      * backup's folder or the ledger's. */
     char path[PATH_MAX];
@@ -42,7 +43,7 @@ struct store_whole_backup {
  * happens. Follows the ledger's watch, and always fills in the report. Damage
  * is noted in the ledger (../check/damage.h).
  *
- * ASSAY_E_CORRUPT with is_damaged: nothing was replaced.
+ * ASSAY_E_CORRUPT with is_damaged or has_loss: nothing was replaced.
  * ASSAY_E_EXISTS: dir has something else. ASSAY_E_PEER: it has the backup of
  * another ledger. ASSAY_E_BUSY: another process is using it. ASSAY_E_AMBIGUOUS:
  * two settings have the same name. And the codes of files and views.

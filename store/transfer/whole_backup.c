@@ -9,6 +9,7 @@
 #include "../check/unlisted.h"
 #include "../lists.h"
 #include "../local.h"
+#include "../memo.h"
 #include "../write/batch_internal.h"
 #include "manifest.h"
 #include "protocol/key.h"
@@ -212,6 +213,28 @@ static enum assay_err check_database(struct backing *backing, const char *path)
                : err;
 }
 
+/* A repaired ledger passes its check, though it may have lost records. Without
+ * such a repair, what is missing was removed on purpose. */
+static enum assay_err check_for_loss(struct backing *backing, const char *path)
+{
+    char last[PATH_MAX];
+    bool may_replace = false;
+
+    if (!backing->has_last ||
+        !store_memo_has_loss_since(backing->ledger, backing->last_s)) {
+        return ASSAY_OK;
+    }
+    (void)snprintf(last, sizeof(last), "%s/%s/" STORE_PATH_DATA,
+                   backing->backup->dir,
+                   store_manifest_side(1 - backing->manifest.side));
+    const enum assay_err err = store_damage_may_replace(
+        backing->ledger, (struct store_damage_copies){last, path},
+        &may_replace);
+
+    backing->report->has_loss = err == ASSAY_OK && !may_replace;
+    return backing->report->has_loss ? ASSAY_E_CORRUPT : err;
+}
+
 static enum assay_err add_database(struct backing *backing)
 {
     uint8_t hash[ASSAY_HASH_SIZE];
@@ -234,6 +257,9 @@ static enum assay_err add_database(struct backing *backing)
     }
     if (err == ASSAY_OK) {
         err = check_database(backing, whole);
+    }
+    if (err == ASSAY_OK) {
+        err = check_for_loss(backing, whole);
     }
     if (err == ASSAY_OK) {
         err = system_files_open(folder, name, &fd, &status);

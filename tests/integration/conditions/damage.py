@@ -186,6 +186,27 @@ def what_is_left_can_be_saved_elsewhere(folder, start):
     check(not (desk.path / "cache/memos/damage").exists(), "the note outlives its database")
 
 
+def a_backup_stays_while_it_has_what_a_repair_has_lost(folder, start):
+    sound = new_desk(folder)
+    sound.add_claim("The pier is 70 metres long.")
+    envelope, body = records(sound)[-1]
+    for name, at in ("text", len(envelope) + body.index(b"70")), ("record", len(envelope) - 20):
+        desk, rescue = sound.copy(name), Ledger(folder, f"rescue-{name}")
+        good, other, export = (desk.folder / f"{name}.{end}" for end in ("good", "other", "assay"))
+        desk.run("backup", "--all", good)
+        write_at(database(desk), database(desk).read_bytes().index(envelope + body) + at, b"xxxxxx")
+        desk.run("check", "--repair", code=1)
+        for _ in range(2):
+            desk.run("backup", "--all", other)
+            desk.refuses("lost in a repair", "backup", "--all", good, code=4)
+        rescue.run("restore", good)
+        rescue.run("export", "--all", "--unpublished", "-o", export)
+        desk.run("import", export)
+        desk.run("erase", sound.claim, "--reason", "What is erased is not lost.")
+        desk.run("backup", "--all", good)
+        same(found_in(good, ["70 metres"]), {"70 metres"})
+
+
 def the_daily_backup_of_a_damaged_ledger_fails(folder, start):
     desk = new_desk(folder)
     change_a_text(desk)
@@ -214,5 +235,6 @@ main([each_changed_byte_becomes_a_condition,
       a_failed_check_is_a_condition_until_one_passes,
       a_page_that_crashes_the_check_is_damage,
       what_is_left_can_be_saved_elsewhere,
+      a_backup_stays_while_it_has_what_a_repair_has_lost,
       the_daily_backup_of_a_damaged_ledger_fails,
       a_check_that_cannot_run_is_no_pass])

@@ -336,7 +336,7 @@ def repair_damage():
     def is_whole():
         return PUBLIC in sh(f"assay show {ids[PUBLIC]}")
 
-    sh(f"assay export --all -o {FILES}/ledger.assay")
+    sh(f"assay backup --all {FILES}/good")
     damage()
     *failing, fetch = block("operations", "assay check  ",
                             **PARTNER).splitlines()
@@ -345,10 +345,10 @@ def repair_damage():
     assert not is_whole()
     sh(fetch)
     assert is_whole()
-    for line in block("operations", "assay sync", **PARTNER).splitlines():
+    for start in "assay sync", "assay --ledger rescue":
         damage()
         sh("! assay check --repair")
-        sh(line)
+        follow("operations", start, BACKUP=f"{FILES}/good", **PARTNER)
         assert is_whole()
     sh("systemctl start assayd")
 
