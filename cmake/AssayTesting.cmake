@@ -32,8 +32,6 @@
 add_custom_target(tsan_tests)
 add_dependencies(tsan_tests assay assayd)
 
-add_custom_target(fuzzers)
-
 find_program(ASSAY_PYTHON3 python3 PATHS /usr/bin NO_DEFAULT_PATH)
 if(NOT ASSAY_PYTHON3)
   find_program(ASSAY_PYTHON3 python3)
@@ -177,7 +175,6 @@ function(assay_fuzzer)
     set(arg_TIMEOUT 60)
   endif()
   add_executable(fuzz_${arg_NAME} ${arg_SOURCES})
-  add_dependencies(fuzzers fuzz_${arg_NAME})
   target_include_directories(fuzz_${arg_NAME} PRIVATE "${PROJECT_SOURCE_DIR}")
   target_link_libraries(fuzz_${arg_NAME} PRIVATE assay_options ${arg_LIBS})
   if(ASSAY_FUZZ)

@@ -26,32 +26,17 @@ cd "$root"
 out=$root/build/fuzz
 mkdir -p "$out"
 
-if ! { cmake --preset fuzz && cmake --build build/fuzz --target fuzzers; } \
-    >"$out/build.log" 2>&1 </dev/null; then
-    cat "$out/build.log" >&2
-    exit 4
-fi
-
-if [ $# -eq 0 ]; then
-    for program in "$out"/tests/fuzz/fuzz_*; do
-        if [ -x "$program" ] && [ -f "$program" ]; then
-            set -- "$@" "${program##*/fuzz_}"
-        fi
-    done
-fi
-if [ $# -eq 0 ]; then
-    echo "There are no fuzzers."
-    exit 0
-fi
-
-# The inputs of a seeded run: a few seconds' worth.
+# The inputs of a seeded run: a few seconds' worth. The sample room has new ids in
+# each run, so no seed would repeat a run of its fuzzers; the tests replay their
+# corpus.
 runs_of()
 {
     case $1 in
     cbor | id) echo 200000 ;;
     manifest | record) echo 80000 ;;
     import | proof | quote | session) echo 20000 ;;
-    desk_file | mirror) echo 500 ;;
+    desk_file | mirror | timestamp) echo 500 ;;
+    desk_calls | marks | routes) echo 0 ;;
     *) echo 5000 ;;
     esac
 }
@@ -103,6 +88,19 @@ work()
     done
     return "$result"
 }
+
+if [ $# -eq 0 ]; then
+    for seeds in tests/fuzz/corpus/*; do
+        if [ "$length" != --seeded ] || [ "$(runs_of "${seeds##*/}")" -gt 0 ]; then
+            set -- "$@" "${seeds##*/}"
+        fi
+    done
+fi
+if ! { cmake --preset fuzz && printf 'fuzz_%s\n' "$@" |
+    xargs cmake --build build/fuzz --target; } >"$out/build.log" 2>&1 </dev/null; then
+    cat "$out/build.log" >&2
+    exit 4
+fi
 
 taken=$(mktemp -d)
 trap 'rm -rf "$taken"' EXIT

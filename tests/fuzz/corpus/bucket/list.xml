@@ -1,0 +1,1 @@
+<?xml version="1.0"?><ListBucketResult><IsTruncated>true</IsTruncated><Contents><Key>a/b</Key><Size>5</Size><ETag>&quot;00ff&quot;</ETag></Contents><NextContinuationToken>x</NextContinuationToken></ListBucketResult>
