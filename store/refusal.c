@@ -107,6 +107,12 @@ static const struct {
          "This check can't have a further minor edit before its next update."},
     [STORE_REFUSAL_TOO_MANY_WORDINGS] =
         {"too-many-wordings", "This claim has too many wordings already."},
+    [STORE_REFUSAL_DISCARDED_DRAFT] =
+        {"changed", "A part of a discarded edit would go out with this one."},
+    [STORE_REFUSAL_DROPS_NOTE] =
+        {"changed", "A correction or update waits, and would lose its note."},
+    [STORE_REFUSAL_RATED_LATER] =
+        {"dropped", "Readers get the verdict on a newer wording. Edit that."},
 };
 
 const char *store_refusal_code(enum store_refusal refusal)

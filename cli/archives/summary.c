@@ -183,7 +183,7 @@ static void put_preview(struct printer *printer, bool has_checks)
         cli_putf(term, CLI_PLAIN, " (%zu)", preview->speakers[i].count);
     }
     cli_end(term);
-    if (preview->date.len > 0) {
+    if (preview->date.len > 0 && preview->date_cell.len > 0) {
         cli_put(term, CLI_BOLD, "Dates: ");
         put_short(printer, preview->date_cell);
         cli_putf(term, CLI_PLAIN, " is %s",

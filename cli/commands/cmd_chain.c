@@ -17,6 +17,7 @@
 #include "../write/input.h"
 #include "formats/text/display.h"
 #include "store/chain/chain.h"
+#include "store/fact_check/wordings.h"
 #include "store/public/check_chain.h"
 #include "web/json/chain.h"
 #include "workflow/capture/pdf_text.h"
@@ -210,6 +211,34 @@ static void tell_takedowns(const struct cli_context *context,
     }
 }
 
+static bool is_mended(const struct store_chain *chain)
+{
+    return chain->is_replaced && !chain->current->item.is_waiting &&
+           store_wordings_unmended(chain, chain->current) ==
+               store_wordings_unmended(chain, chain);
+}
+
+/* After a minor edit, the short chain shows the check as it is now. */
+static enum assay_err find_chain(const struct request *request,
+                                 struct store_view *view,
+                                 struct store_chain_options *options,
+                                 struct store_chain **chain_out)
+{
+    struct store_ledger *ledger = request->context->ledger;
+    const enum assay_err err =
+        store_check_chain(view, ledger, &request->found.id, options, chain_out);
+
+    if (err != ASSAY_OK || request->form != FORM_BRIEF ||
+        !is_mended(*chain_out)) {
+        return err;
+    }
+    const struct assay_id current = (*chain_out)->current->item.id;
+
+    store_chain_free(*chain_out);
+    *chain_out = NULL;
+    return store_check_chain(view, ledger, &current, options, chain_out);
+}
+
 static enum cli_exit walk(const struct request *request,
                           struct store_view *view,
                           struct store_chain_options *options)
@@ -226,8 +255,7 @@ static enum cli_exit walk(const struct request *request,
     }
     options->own_teams = own;
     options->desk = cli_context_desk(context);
-    err = store_check_chain(view, context->ledger, &request->found.id, options,
-                            &chain);
+    err = find_chain(request, view, options, &chain);
     if (err == ASSAY_OK && chain->after_unknown != 0) {
         code = say_unknown(chain->after_unknown);
     } else if (err == ASSAY_OK) {

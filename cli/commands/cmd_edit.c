@@ -98,14 +98,20 @@ static void list_texts(struct fields *fields,
     memcpy(list_out, list, sizeof(list));
 }
 
-static enum cli_exit clear_text(const struct cli_field_option *list,
+static enum cli_exit clear_text(const struct cli_args *args,
+                                const struct cli_field_option *list,
                                 const char *name)
 {
     for (list += REQUIRED_COUNT; list->option != NULL; list++) {
-        if (strcmp(list->option, name) == 0) {
-            *list->text = ASSAY_BYTES_NONE;
-            return CLI_DONE;
+        if (strcmp(list->option, name) != 0) {
+            continue;
         }
+        if (cli_args_has(args, name)) {
+            cli_report("use only one of --%s and --clear %s.", name, name);
+            return CLI_USAGE;
+        }
+        *list->text = ASSAY_BYTES_NONE;
+        return CLI_DONE;
     }
     cli_report("--clear takes speaker, said, label, headline, lang, published, "
                "review-url, title or note, not %s.",
@@ -124,7 +130,7 @@ static enum cli_exit read_fields(const struct cli_args *args,
 
     for (size_t i = 0; code == CLI_DONE && i < cli_args_count(args, "clear");
          i++) {
-        code = clear_text(list, cli_args_value_at(args, "clear", i));
+        code = clear_text(args, list, cli_args_value_at(args, "clear", i));
     }
     if (code == CLI_DONE && cli_args_has(args, "topic")) {
         code = cli_builder_list(args, "topic", FMT_TEXT_NAME,
@@ -300,6 +306,23 @@ static void show_topics(const struct request *request)
     assay_buffer_clear(&after);
 }
 
+/* If the edit begins from a draft, that draft's changes are new to readers,
+ * too. */
+static void compare_with_public(struct request *request)
+{
+    const struct store_edited_claim *claims = request->versions.claims;
+    const struct store_edited_verdict *verdicts = request->versions.verdicts;
+
+    if (claims[STORE_PUBLIC].is_there &&
+        assay_id_equal(&claims[STORE_FROM].id, &claims[STORE_NEWEST].id)) {
+        request->before.claim = claims[STORE_PUBLIC].fields;
+    }
+    if (verdicts[STORE_PUBLIC].is_there &&
+        assay_id_equal(&verdicts[STORE_FROM].id, &verdicts[STORE_NEWEST].id)) {
+        request->before.verdict = verdicts[STORE_PUBLIC].fields;
+    }
+}
+
 /* Whoever calls an edit minor has seen both versions. With --publish, the
  * command asks by itself. */
 static enum cli_exit show_changes(const struct cli_statement *statement,
@@ -313,6 +336,7 @@ static enum cli_exit show_changes(const struct cli_statement *statement,
         (!effect->is_dry_run && !cli_is_terminal(stderr))) {
         return CLI_DONE;
     }
+    compare_with_public(request);
     list_texts(&request->before, before);
     list_texts(&request->after, after);
     for (size_t i = 0; i < TEXT_COUNT; i++) {
@@ -331,6 +355,24 @@ static enum cli_exit show_changes(const struct cli_statement *statement,
                    cli_confirm_asks(statement->args)
                ? cli_confirm_ask()
                : CLI_DONE;
+}
+
+/* New reasons may have been written for the rating that the member began from.
+ */
+static void tell_of_newer_rating(const struct cli_statement *statement,
+                                 const struct request *request)
+{
+    const struct store_edited_verdict *verdicts = request->versions.verdicts;
+    const enum assay_rating from = verdicts[STORE_FROM].fields.rating;
+    const enum assay_rating newest = verdicts[STORE_NEWEST].fields.rating;
+
+    if (request->after.verdict.rating == from && newest != from &&
+        statement->context->effect.agreed == NULL) {
+        cli_note(
+            "Warning: the rating has changed to %s since that version, and "
+            "stays so. To change it, leave out --from.",
+            assay_rating_name(newest));
+    }
 }
 
 static enum cli_exit read_request(struct cli_statement *statement)
@@ -355,6 +397,9 @@ static enum cli_exit read_request(struct cli_statement *statement)
     request->after = request->before;
     if (code == CLI_DONE) {
         code = read_fields(statement->args, &request->after);
+    }
+    if (code == CLI_DONE) {
+        tell_of_newer_rating(statement, request);
     }
     return code == CLI_DONE ? show_changes(statement, request) : code;
 }

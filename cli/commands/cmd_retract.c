@@ -94,6 +94,28 @@ static enum assay_err tell_of_earlier(struct store_view *view,
     return err;
 }
 
+/* A verdict's id stands only for one version, and only for the verdict. */
+static void tell_of_versions(struct store_act *act, const struct assay_id *id)
+{
+    struct store_target verdict;
+    uint64_t cursor = 0;
+
+    if (store_act_find(act, id, 0, &verdict) && verdict.item.is_waiting &&
+        assay_record_about(&verdict.row.record, ASSAY_REL_SUPERSEDES) != NULL) {
+        cli_note("If this draft came with a new wording or source, that still "
+                 "waits. See: assay list waiting");
+    }
+    while (store_act_next_own(act, id, ASSAY_KIND_VERDICT, &cursor, &verdict)) {
+        if (!verdict.item.is_waiting &&
+            assay_record_names(&verdict.row.record, ASSAY_REL_MINOR_EDIT_OF,
+                               id)) {
+            cli_note("Warning: that verdict was edited, and readers keep its "
+                     "newer version. To find it: assay chain CLAIM");
+            return;
+        }
+    }
+}
+
 static void warn(struct cli_statement *statement, struct store_act *act)
 {
     const struct request *request = statement->request;
@@ -105,9 +127,13 @@ static void warn(struct cli_statement *statement, struct store_act *act)
         cli_stale_name(context, trial.after, &act->by.team, request->last_lsn);
     }
     store_trial_end(&trial);
-    if (request->kind == ASSAY_KIND_CLAIM &&
-        request->withdrawal.reach != STORE_WITH_PARTS &&
-        context->effect.agreed == NULL) {
+    if (request->withdrawal.reach == STORE_WITH_PARTS ||
+        context->effect.agreed != NULL) {
+        return;
+    }
+    if (request->kind == ASSAY_KIND_VERDICT) {
+        tell_of_versions(act, &request->withdrawal.id);
+    } else if (request->kind == ASSAY_KIND_CLAIM) {
         (void)cli_context_err(
             context,
             tell_of_earlier(store_act_view(act), &request->withdrawal.id));

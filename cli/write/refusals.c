@@ -208,9 +208,22 @@ static const struct row {
      "or --correction TEXT."},
     {STORE_REFUSAL_OTHER_CHECK, CLI_REFUSED, NULL,
      "--source: {id} belongs to another check. Name that check's claim."},
+    {STORE_REFUSAL_COLLEAGUES_DRAFT, CLI_REFUSED, "verdict",
+     "a colleague's draft would go out as a part of your edit. Read it with "
+     "assay show {id}. To build on it, use: --from {id}"},
     {STORE_REFUSAL_COLLEAGUES_DRAFT, CLI_REFUSED, NULL,
-     "a colleague's draft, {id}, would go out as a part of your minor edit. "
-     "Publish or discard it first. See: assay list waiting"},
+     "a colleague's draft, {id}, would go out as a part of your edit. Publish "
+     "or discard it first. See: assay list waiting"},
+    {STORE_REFUSAL_DISCARDED_DRAFT, CLI_REFUSED, NULL,
+     "{id} is left from a discarded edit, and would go out with this one. To "
+     "keep it, name it in this command. To discard it, too: assay retract "
+     "{id}"},
+    {STORE_REFUSAL_DROPS_NOTE, CLI_REFUSED, NULL,
+     "a correction or update waits, and would lose its note. To keep the note, "
+     "leave out --minor. If all of it is minor, add: --from {id}"},
+    {STORE_REFUSAL_RATED_LATER, CLI_REFUSED, NULL,
+     "readers get your verdict on a newer wording of that claim, so this one "
+     "would not count. Use assay edit, or name that wording: {id}"},
     {STORE_REFUSAL_EDITS_REMOVED, CLI_REFUSED, NULL,
      "this edit would bring back the words of {id}, which was withdrawn, "
      "hidden "
@@ -238,6 +251,7 @@ static bool fits(const struct row *row, const struct store_outcome *outcome,
         return false;
     }
     if (row->refusal == STORE_REFUSAL_STAYS_INSIDE ||
+        row->refusal == STORE_REFUSAL_COLLEAGUES_DRAFT ||
         row->refusal == STORE_REFUSAL_NOT_FOR_LATER) {
         command = assay_kind_name(outcome->culprit_kind);
     }

@@ -24,6 +24,11 @@ static bool is_digit(uint32_t c)
             return true;
         }
     }
+    /* Signs of currencies and percentages belong to an amount. */
+    if ((c >= 0x20a0 && c <= 0x20cf) ||
+        assay_text_is_in(c, U"$%\u00a2\u00a3\u00a5\u066a\u2030\uff05")) {
+        return true;
+    }
     /* Raised digits, fractions, and East Asian numerals. */
     return (c >= 0x2074 && c <= 0x2079) || (c >= 0x2150 && c <= 0x215e) ||
            assay_text_is_in(
@@ -38,8 +43,14 @@ static bool has_digit_at(struct assay_bytes text, size_t pos)
     return pos < text.len && is_digit(assay_text_next(text, &pos));
 }
 
+static bool is_ascii_letter(uint32_t c)
+{
+    return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
+}
+
 /* RECORDS 12.12: "A number is a run of digits, with each separator or minus
- * sign that stands directly before a digit." Empty at the end. */
+ * sign that stands directly before a digit, and the ASCII letters that follow a
+ * digit directly." Empty at the end. */
 static struct assay_bytes next_number(struct assay_bytes text, size_t *pos)
 {
     struct assay_bytes number = ASSAY_BYTES_NONE;
@@ -48,8 +59,8 @@ static struct assay_bytes next_number(struct assay_bytes text, size_t *pos)
         const size_t start = *pos;
         const uint32_t c = assay_text_next(text, pos);
 
-        if (is_digit(c) ||
-            (assay_text_is_in(c, U".,-\u2212\u066b\u066c\uff0e") &&
+        if (is_digit(c) || (number.len > 0 && is_ascii_letter(c)) ||
+            (assay_text_is_in(c, U".,-\u2013\u2212\uff0d\u066b\u066c\uff0e") &&
              has_digit_at(text, *pos))) {
             number.data = number.len == 0 ? text.data + start : number.data;
             number.len += *pos - start;

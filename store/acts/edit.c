@@ -213,6 +213,8 @@ static void decide(struct store_editing *editing,
     store_editing_take_cause(editing, decision);
     decision->has_new_wording = merge_claim(editing);
     decision->has_new_fields = merge_verdict(editing);
+    store_editing_check_named(editing, &edit->claim, edit->from_verdict);
+    store_editing_check_named_sources(editing);
     for (size_t i = 0; i < edit->source_count; i++) {
         if (is_of_check(editing, &edit->sources[i].from) &&
             store_act_draft_source(editing->act, &edit->sources[i])) {

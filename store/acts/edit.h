@@ -14,8 +14,9 @@
  * The verdict is signed again even if only the claim or a source has changed.
  * It is what editors approve, and it is never without the words that it rates.
  *
- * edit_versions.c reads, edit_evidence.c finds what the verdict cites,
- * edit_cause.c judges the cause, and edit.c merges and signs.
+ * edit_versions.c reads, edit_drafts.c says which drafts may go along,
+ * edit_evidence.c finds what the verdict cites, edit_cause.c judges the cause,
+ * and edit.c merges and signs.
  */
 #ifndef ASSAY_STORE_ACTS_EDIT_H
 #define ASSAY_STORE_ACTS_EDIT_H
@@ -90,11 +91,14 @@ void store_editing_read(struct store_editing *editing);
 void store_edit_begin(struct store_act *act, struct store_edit *edit,
                       struct store_editing *editing);
 
-/* Refuses a minor edit that would take along a colleague's draft which the
- * member has not named. verdict is NULL if they named none. */
+/* Refuses an edit of a published check that would take along a draft which the
+ * member may not know of. verdict is NULL if they named none. */
 void store_editing_check_named(const struct store_editing *editing,
                                const struct assay_id *claim,
                                const struct assay_id *verdict);
+
+/* The same for sources. It comes before their next versions are written. */
+void store_editing_check_named_sources(const struct store_editing *editing);
 
 void store_editing_clear(struct store_editing *editing);
 

@@ -57,8 +57,6 @@ static void check_minor(const struct store_editing *editing)
     const struct store_edited_verdict *verdicts = editing->verdicts;
     const char *field = NULL;
 
-    store_editing_check_named(editing, &editing->edit->claim,
-                              editing->edit->from_verdict);
     (void)store_act_need(editing->act, editing->public_count <= 1,
                          STORE_REFUSAL_REPLACES_SEVERAL, NULL);
     if (claims[STORE_PUBLIC].is_there) {

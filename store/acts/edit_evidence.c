@@ -110,39 +110,6 @@ static bool read_source(struct store_act *act, const struct assay_id *id,
            assay_source_read(row.record.body, source_out, NULL) == ASSAY_OK;
 }
 
-/* Whether the member has named this very version of a source. */
-static bool is_named(const struct store_editing *editing,
-                     const struct assay_id *id)
-{
-    const struct store_evidence *evidence = editing->edit->evidence;
-    bool is_there = store_draft_names(&editing->verdicts[STORE_FROM].named,
-                                      ASSAY_REL_CITES, id);
-
-    for (size_t i = 0; evidence != NULL && i < evidence->cites.count; i++) {
-        is_there |= assay_id_equal(&evidence->cites.items[i], id);
-    }
-    return is_there;
-}
-
-static void check_named_sources(const struct store_editing *editing)
-{
-    struct store_act *act = editing->act;
-    struct store_target source;
-
-    for (size_t i = 0; i < editing->draft.about_count; i++) {
-        const struct assay_about *about = &editing->draft.about[i];
-
-        if (about->relation == ASSAY_REL_CITES &&
-            !is_named(editing, &about->id) &&
-            store_act_find(act, &about->id, 0, &source)) {
-            (void)store_act_need(act,
-                                 !source.item.is_waiting ||
-                                     store_act_is_own_work(act, &source.item),
-                                 STORE_REFUSAL_COLLEAGUES_DRAFT, &about->id);
-        }
-    }
-}
-
 void store_editing_cite(struct store_editing *editing, bool is_minor)
 {
     struct store_act *act = editing->act;
@@ -202,7 +169,6 @@ void store_editing_check_minor_evidence(const struct store_editing *editing)
     (void)store_act_need_field(
         act, is_same(basis_of(&editing->draft), basis_of(published)),
         STORE_REFUSAL_NOT_MINOR, "basis");
-    check_named_sources(editing);
     for (size_t i = 0; i < published->about_count; i++) {
         if (published->about[i].relation != ASSAY_REL_CITES) {
             continue;

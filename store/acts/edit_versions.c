@@ -195,28 +195,6 @@ void store_editing_read(struct store_editing *editing)
     store_succession_clear(&succession);
 }
 
-void store_editing_check_named(const struct store_editing *editing,
-                               const struct assay_id *claim,
-                               const struct assay_id *verdict)
-{
-    const struct store_edited_claim *wording = &editing->claims[STORE_NEWEST];
-    const struct store_edited_verdict *newest =
-        &editing->verdicts[STORE_NEWEST];
-
-    if (!editing->claims[STORE_PUBLIC].is_there) {
-        return;
-    }
-    (void)store_act_need(
-        editing->act,
-        !newest->is_colleagues_draft ||
-            (verdict != NULL && assay_id_equal(verdict, &newest->id)),
-        STORE_REFUSAL_COLLEAGUES_DRAFT, &newest->id);
-    (void)store_act_need(editing->act,
-                         !wording->is_colleagues_draft ||
-                             assay_id_equal(claim, &wording->id),
-                         STORE_REFUSAL_COLLEAGUES_DRAFT, &wording->id);
-}
-
 void store_edit_begin(struct store_act *act, struct store_edit *edit,
                       struct store_editing *editing)
 {
@@ -242,7 +220,7 @@ void store_edit_begin(struct store_act *act, struct store_edit *edit,
     editing->act = act;
     editing->edit = edit;
     store_editing_read(editing);
-    if (edit->cause == STORE_EDIT_MINOR && edit->from_verdict == NULL) {
+    if (edit->from_verdict == NULL) {
         store_editing_check_named(editing, &named, NULL);
     }
 }

@@ -128,8 +128,9 @@ struct import_change import_change_of(struct import_job *job,
         (entry->has_no_speaker && held->texts[FMT_CHECK_SPEAKER].len > 0) ||
         !begins_alike(check->texts[FMT_CHECK_SAID],
                       held->texts[FMT_CHECK_SAID]);
+    change.of_rating = import_reasons_rating(job, entry) != held->rating;
     const bool is_finding_replaced =
-        import_reasons_rating(job, entry) != held->rating ||
+        change.of_rating ||
         (held->texts[FMT_CHECK_URL].len > 0 && url.len > 0 &&
          !fmt_url_is_same(url, held->texts[FMT_CHECK_URL])) ||
         !begins_alike(check->texts[FMT_CHECK_PUBLISHED],

@@ -13,6 +13,7 @@ struct import_change {
     bool of_claim;    /* Its wording, speaker or date is another. */
     bool adds_detail; /* The row has more of the claim, and nothing else. */
     bool of_speaker;
+    bool of_rating;
     bool of_finding;
     bool of_layout; /* Of the reasons. Alone, it counts only with force. */
     bool replaces;  /* A text or the rating is another, and not only added. */

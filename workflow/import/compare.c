@@ -6,8 +6,11 @@
 #include "reasons.h"
 #include "rewrites.h"
 
+/* Whether the row is a replaced version, or still has the rating or speaker
+ * that its file had before a correction. now compares it with today's check. */
 static bool is_earlier_version(struct import_job *job, struct store_view *view,
-                               const struct import_entry *entry)
+                               const struct import_entry *entry,
+                               const struct import_change *now)
 {
     const struct import_known *known =
         import_known_first(job, &entry->keys[IMPORT_KEY_CHECK]);
@@ -17,8 +20,11 @@ static bool is_earlier_version(struct import_job *job, struct store_view *view,
             import_known_read(job, view, known)) {
             const struct import_change change =
                 import_change_of(job, view, entry, false);
+            const bool undoes = (now->of_rating && !change.of_rating) ||
+                                (now->of_speaker && !change.of_speaker);
 
-            if (!change.of_claim && !change.of_finding) {
+            if ((!change.of_claim && !change.of_finding) ||
+                (undoes && import_known_is_from_file(job, view, entry))) {
                 return true;
             }
         }
@@ -104,7 +110,7 @@ void import_compare(struct import_job *job, struct store_view *view,
             entry, IMPORT_ROW_STATUS_KEPT_OUT,
             "The check differs from your desk's verdict here. To change "
             "the verdict, add --own.");
-    } else if (!is_strict && is_earlier_version(job, view, entry)) {
+    } else if (!is_strict && is_earlier_version(job, view, entry, &change)) {
         import_compare_keep_out(entry);
         return;
     } else if (is_stale && !job->is_forced) {

@@ -184,6 +184,7 @@ def edit_says_what_to_do(folder, _):
             (2, "only one of --minor", claim, "--headline=No", "--minor", "--update=More."),
             (2, "Name it with --source", claim, "--note=So."),
             (2, "--clear takes speaker", claim, "--clear=text"),
+            (2, "only one of --speaker", claim, "--speaker=Ann", "--clear=speaker"),
             (2, "--rating", claim, "--rating=wrong"),
             (2, "use --at", claim, "--published=2999-01-01", "--update=Later."),
             (2, "To give one: assay verdict add", bare, "--headline=No", "--minor"),
@@ -245,6 +246,77 @@ def no_edit_takes_along_what_its_author_has_not_named(folder, _):
     for id in own, theirs:
         desk.by("cyd", "retract", id, "--reason=No.")
     desk.by("harbor", *mend, code=3)
+
+
+def says(desk, words):
+    check(words in " ".join(desk.said.split()), desk.said)
+
+
+def a_colleagues_edit_goes_out_only_if_it_is_named_and_shown(folder, _):
+    desk = staffed_desk(folder)
+    claim, _, _, verdict = entered(desk, "It is slow.")
+    theirs = desk.by("ben", "edit", claim, "--rationale=Numbat lied.", "--correction=We erred.")
+    update = "edit", claim, "--topic=boats", "--update=More.", "--publish"
+    for words in (), ("--from", verdict):
+        desk.by("harbor", *update, *words, code=3)
+        says(desk, f"--from {theirs[:14]}")
+    desk.by("harbor", *update, "--from", theirs, "--dry-run")
+    says(desk, "before: Quokka did it. rationale, after: Numbat lied.")
+
+
+def a_discarded_edit_does_not_go_out_with_the_next(folder, _):
+    desk = staffed_desk(folder)
+    claim, cited, *_ = entered(desk, "It is slow.")
+    draft = desk.by("ben", "edit", claim, "--text=Numbat.", "--source", cited, "--note=Numbat", "--update=So.")
+    desk.by("ben", "retract", draft, "--reason=No.")
+    says(desk, "still waits")
+    mend = "edit", claim, "--headline=No", "--minor"
+    for kind in "claim", "source":
+        desk.by("ben", *mend, code=3)
+        says(desk, "left from a discarded edit")
+        desk.by("ben", "retract", re.search(rf"{kind}1\w+", desk.said)[0], "--reason=No.")
+    desk.by("cyd", "endorse", desk.by("ben", *mend))
+    shown = page(desk, f"claim/{claim}/index.html")
+    check("Wombat" in shown and "Numbat" not in shown, shown)
+
+
+def a_mended_correction_keeps_its_note(folder, _):
+    desk = staffed_desk(folder)
+    claim, *_ = entered(desk, "It is slow.")
+    desk.by("ben", "edit", claim, "--rationale=We misread it.", "--correction=We erred.")
+    desk.by("ben", "edit", claim, "--headline=No", "--minor", code=3)
+    says(desk, "would lose its note")
+    desk.by("cyd", "endorse", desk.by("ben", "edit", claim, "--headline=No"))
+    check("We erred." in page(desk, f"claim/{claim}/index.html"), "the note is lost")
+
+
+def ids_from_before_an_edit_mislead_nobody(folder, _):
+    desk = new_desk(folder)
+    claim = desk.add_claim("it is red.")
+    verdict = desk.add_verdict(claim, "false", "No.")
+    desk.run("edit", claim, "--text=It is red.", "--minor")
+    check(re.search("It is red.*FALSE|FALSE.*It is red", desk.run("chain", claim, "--brief"), re.S), "no rating")
+    desk.refuses("newer wording", "verdict", "add", claim, "--rating=true", "--rationale=Yes.",
+                 "--correction=We erred.", code=3)
+    desk.run("retract", verdict, "--reason=No.", "--dry-run")
+    says(desk, "readers keep its newer version")
+    desk.run("edit", claim, "--rating=true", "--update=It was painted.")
+    desk.run("edit", claim, "--from", verdict, "--rationale=Never.", "--update=So.", "--dry-run")
+    says(desk, "the rating has changed to true")
+
+
+def a_mended_cell_undoes_no_correction(folder, _):
+    for name, change in ("rating", "--rating=true"), ("speaker", "--speaker=Ben Ito"):
+        desk = new_desk(folder, name)
+        sheet = desk.folder / f"{name}.csv"
+        sheet.write_text(f"claim,rating,url,speaker,rationale\nIt is free.,False,{URL}1,Ann Lee,It costs mony.\n")
+        desk.run("import", sheet, "--own")
+        claim = re.search(r"claim1\w+", desk.run("search", "free"))[0]
+        desk.run("edit", claim, change, "--correction=We erred.")
+        corrected = rows(desk)
+        sheet.write_text(sheet.read_text().replace("mony", "money"))
+        desk.run("import", sheet, "--own")
+        check(rows(desk) == corrected, rows(desk))
 
 
 def an_uncited_source_goes_out_with_its_edit(folder, _):
@@ -326,6 +398,11 @@ if __name__ == "__main__":
         edit_says_what_to_do,
         no_edit_brings_back_what_was_removed,
         no_edit_takes_along_what_its_author_has_not_named,
+        a_colleagues_edit_goes_out_only_if_it_is_named_and_shown,
+        a_discarded_edit_does_not_go_out_with_the_next,
+        a_mended_correction_keeps_its_note,
+        ids_from_before_an_edit_mislead_nobody,
+        a_mended_cell_undoes_no_correction,
         an_uncited_source_goes_out_with_its_edit,
         an_edit_waits_for_a_scheduled_one_and_shows_what_it_changes,
         a_part_with_rival_drafts_is_not_approved_with_its_whole,

@@ -76,6 +76,20 @@ export const CORNERS = {
     ["verdict", "ben", { id: 5, ...rated, rating: "mixed", supersedes: [4] }],
     ["edit", "ben", { id: 2, from: 4, rationale: "No, it isn't." }],
   ],
+  "a draft on an earlier wording has replaced the one on a draft wording": [
+    ["claim", "ann", { text: "The fery is free." }],
+    ["publish", "ann", { id: 0 }],
+    ["reword", "ann", { id: 0, text }],
+    ["verdict", "ben", { id: 2, ...rated }],
+    ["verdict", "ben", { id: 0, ...rated }],
+    ["publish", "ann", { id: 2 }],
+  ],
+  "a verdict on an old wording can't replace the one that readers get": [
+    ["claim", "ann", { text: "The fery is free." }],
+    ["verdict", "ann", { id: 0, ...rated, publish: true }],
+    ["edit", "ann", { id: 0, from: 1, text, cause: "minor", publish: true }],
+    ["verdict", "ann", { id: 0, ...rated, rating: "true", ...corrected, publish: true }, "RATED_LATER"],
+  ],
   "an approval is repeated with an hour": [
     ["claim", "ben", { text }],
     ["verdict", "ben", { id: 0, ...rated }],

@@ -100,7 +100,9 @@ async function checkWhole(plan, parts) {
   if (!verdict && !sources && !(isClaim && approves)) needed.push(subject.id);
   if (!verdict && isClaim && goesOut(subject.id)) {
     const open = (await plan.openVerdicts()).filter((it) => waits(it.record));
-    const ratings = plan.own(open)
+    const drafts = plan.own(open);
+    const replaced = drafts.flatMap((it) => named(it, RELATION.supersedes));
+    const ratings = drafts.filter(({ id }) => !replaced.includes(id))
       .filter((it) => named(it, on).includes(subject.id));
 
     expect(ratings.length === 0 || ratings.some(({ id }) => goesOut(id)));

@@ -113,8 +113,10 @@ export class EditBase {
       (theirs.includes(name) || this.conflicts().includes(name)));
     const newer = is?.id === was?.id ? check.chain.claim.record : is;
     const key = isBarred ? "conflict.blacked-out" : "conflict.merged";
+    // After a draft is removed, the newest version is an older one.
+    const isBack = is?.lsn < was?.lsn;
 
-    this.news = newer.key === myKey && !isBarred
+    this.news = (newer.key === myKey || isBack) && !isBarred
       ? ""
       : t(key, { name: authorOf(newer) });
     this.check = check;

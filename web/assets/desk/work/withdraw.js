@@ -69,7 +69,8 @@ export async function withdraw(desk, { id }, wording = {}, sequel) {
     chosen = erase ? 1 : 0;
     await desk.agreeing(trials[chosen]).withdraw(id, reason, how(ways[chosen]));
   }
-  const name = wording.along ? "thing.wording" : `thing.${kind}`;
+  const isWording = wording.along && kind !== "verdict";
+  const name = isWording ? "thing.wording" : `thing.${kind}`;
   const words = { thing: t(has(name) ? name : "thing.other") };
   const stage = state.is_waiting ? "discard" : "withdraw";
   const isSent = await ask(

@@ -20,10 +20,10 @@ const ZEROS = [
 ];
 const DIGITS = ZEROS
   .map((zero) => String.fromCodePoint(zero, 0x2d, zero + 9))
-  .join("") + "²³¹⁰⁴-⁹¼½¾⅐-⅞" +
+  .join("") + "²³¹⁰⁴-⁹¼½¾⅐-⅞$%¢£¥\u066a‰％\u20a0-\u20cf" +
   "〇零一二两兩三四五六七八九十百千万萬亿億兆";
-const NUMBER =
-  new RegExp(`(?:[.,\u2212\u066b\u066c\uff0e-]?[${DIGITS}])+`, "gu");
+const SIGNS = ".,\u2013\u2212\u066b\u066c\uff0d\uff0e-";
+const NUMBER = new RegExp(`(?:[${SIGNS}]?[${DIGITS}][A-Za-z]*)+`, "gu");
 
 /** @type {(a?: string, b?: string) => boolean} */
 const haveSameNumbers = (a = "", b = "") =>

@@ -1,0 +1,114 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* An edit is laid over the newest versions, so drafts go out with it. The
+ * member has to name a draft that is a colleague's, or is left from a discarded
+ * edit. */
+#include "edit.h"
+
+#include "../refs.h"
+#include "sources.h"
+
+/* Whether verdicts name a draft, and the last of them was withdrawn. */
+static bool is_discarded(struct store_act *act, const struct assay_id *draft)
+{
+    struct store_view *view = store_act_view(act);
+    struct store_target verdict;
+    bool is_withdrawn = false;
+    uint64_t cursor = 0;
+
+    while (store_act_found(act, store_refs_next(view, draft, ASSAY_KIND_VERDICT,
+                                                &cursor, &verdict.row)) &&
+           store_act_ok(act, store_item_fill(view, &verdict.row, false,
+                                             &verdict.item))) {
+        is_withdrawn = verdict.item.is_retracted;
+    }
+    return is_withdrawn;
+}
+
+/* For a wording or a source that the member has not named. */
+static void check_unnamed(const struct store_editing *editing,
+                          const struct assay_id *id)
+{
+    const struct store_draft *newest = &editing->verdicts[STORE_NEWEST].named;
+    struct store_act *act = editing->act;
+    struct store_target part;
+
+    /* It is a part of the newest verdict, whose naming is checked. */
+    if (store_draft_names(newest, ASSAY_REL_ON, id) ||
+        store_draft_names(newest, ASSAY_REL_CITES, id)) {
+        return;
+    }
+    if (store_act_find(act, id, 0, &part) && part.item.is_waiting) {
+        (void)store_act_need(act, !is_discarded(act, id),
+                             STORE_REFUSAL_DISCARDED_DRAFT, id);
+        (void)store_act_need(act, store_act_is_own_work(act, &part.item),
+                             STORE_REFUSAL_COLLEAGUES_DRAFT, id);
+    }
+}
+
+static void check_source(const struct store_editing *editing,
+                         const struct assay_id *source)
+{
+    const struct store_edit *edit = editing->edit;
+    const struct assay_id id = store_act_newest_source(editing->act, source);
+    bool is_named = assay_id_equal(&id, source);
+
+    for (size_t i = 0;
+         edit->evidence != NULL && i < edit->evidence->cites.count; i++) {
+        is_named |= assay_id_equal(&edit->evidence->cites.items[i], &id);
+    }
+    for (size_t i = 0; i < edit->source_count; i++) {
+        is_named |= assay_id_equal(&edit->sources[i].from, &id);
+    }
+    if (!is_named) {
+        check_unnamed(editing, &id);
+    }
+}
+
+void store_editing_check_named(const struct store_editing *editing,
+                               const struct assay_id *claim,
+                               const struct assay_id *verdict)
+{
+    const struct store_edited_verdict *published =
+        &editing->verdicts[STORE_PUBLIC];
+    const struct store_edited_verdict *newest =
+        &editing->verdicts[STORE_NEWEST];
+    const bool drops_note = editing->edit->cause == STORE_EDIT_MINOR &&
+                            published->is_there &&
+                            !assay_id_equal(&newest->id, &published->id) &&
+                            newest->fields.change.cause != ASSAY_CAUSE_NONE;
+
+    if (!editing->claims[STORE_PUBLIC].is_there) {
+        return;
+    }
+    if (verdict == NULL || !assay_id_equal(verdict, &newest->id)) {
+        (void)store_act_need(editing->act, !newest->is_colleagues_draft,
+                             STORE_REFUSAL_COLLEAGUES_DRAFT, &newest->id);
+        (void)store_act_need(editing->act, !drops_note,
+                             STORE_REFUSAL_DROPS_NOTE, &newest->id);
+    }
+    if (!assay_id_equal(claim, &editing->claims[STORE_NEWEST].id)) {
+        check_unnamed(editing, &editing->claims[STORE_NEWEST].id);
+    }
+}
+
+void store_editing_check_named_sources(const struct store_editing *editing)
+{
+    const struct store_draft *newest = &editing->verdicts[STORE_NEWEST].named;
+    const struct store_edit *edit = editing->edit;
+
+    if (!editing->claims[STORE_PUBLIC].is_there) {
+        return;
+    }
+    for (size_t i = 0; i < newest->about_count; i++) {
+        if (newest->about[i].relation == ASSAY_REL_CITES) {
+            check_source(editing, &newest->about[i].id);
+        }
+    }
+    for (size_t i = 0;
+         edit->evidence != NULL && i < edit->evidence->cites.count; i++) {
+        check_source(editing, &edit->evidence->cites.items[i]);
+    }
+    for (size_t i = 0; i < edit->source_count; i++) {
+        check_source(editing, &edit->sources[i].from);
+    }
+}
