@@ -196,7 +196,7 @@ enum cli_exit cli_advice_not_in_source(const struct cli_quoter *quoter,
 void cli_advice_if_cut(const struct cli_quoter *quoter, struct assay_bytes text,
                        struct fmt_range exact)
 {
-    if (fmt_quote_is_cut(text, exact)) {
+    if (!quoter->is_trial && fmt_quote_is_cut(text, exact)) {
         cli_note("%s: the quote cuts a word or number in two. Check that you "
                  "meant this.",
                  quoter->where);

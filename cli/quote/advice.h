@@ -14,6 +14,7 @@ struct cli_quoter {
     const char *where; /* Begins each message: "--quote", "claims[2]". */
     bool is_manifest;  /* Has fields in place of options, and can't be asked. */
     bool is_in_source; /* Means the page's bytes, not its text. */
+    bool is_trial; /* The quote is settled again, and gets its notes then. */
     struct assay_bytes speaker; /* Optional; chooses among posts. */
 };
 

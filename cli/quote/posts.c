@@ -134,6 +134,10 @@ static const struct fmt_post *choose(struct finding *finding)
         cli_report("%s: these words are not in the post at that address, but "
                    "in another one:",
                    finding->quoter->where);
+    } else if (finding->count > 1 && thread->is_transcript) {
+        cli_report("%s: %zu turns have these words. Quote more, or give a "
+                   "claim's %sspeaker:",
+                   finding->quoter->where, finding->count, dashes);
     } else if (finding->count > 1 && !thread->is_chat) {
         cli_report("%s: %zu posts have these words. Quote more, or give the "
                    "post's address as %surl:",
@@ -339,16 +343,24 @@ static enum cli_exit settle_in_transcript(struct finding *finding,
         return code;
     }
     const struct fmt_post *turn = hit_at(finding, 0);
+    const bool needs_note = turn->author.len > 0 &&
+                            finding->quoter->speaker.len == 0 &&
+                            !finding->quoter->is_trial;
 
     /* One word before a colon may be a heading, such as "Claim" or "Fact". */
     if (turn->moment.len == 0 &&
         assay_ascii_until(turn->author, 0, " ") == turn->author.len) {
-        if (turn->author.len > 0 && finding->quoter->speaker.len == 0) {
+        if (needs_note) {
             cli_note("The words follow \"%.*s:\". If that is who said them, "
                      "give the name as the speaker.",
                      (int)turn->author.len, turn->author.data);
         }
         return CLI_DONE;
+    }
+    if (needs_note) {
+        cli_note("The words are taken to be those of \"%.*s\". Check that this "
+                 "is who said them.",
+                 (int)turn->author.len, turn->author.data);
     }
     return cli_post_of_capture(&(struct assay_capture){.author = turn->author},
                                post);

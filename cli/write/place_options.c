@@ -176,7 +176,7 @@ enum cli_exit cli_statement_try_quote(const struct cli_statement *statement,
                                       const struct assay_capture *capture,
                                       const struct fmt_thread *thread)
 {
-    const struct cli_quoter quoter = quoter_of(statement);
+    struct cli_quoter quoter = quoter_of(statement);
     struct cli_posts posts = {.thread = *thread};
     struct assay_place place = {.has_capture = true};
     struct assay_buffer words = {0};
@@ -194,6 +194,7 @@ enum cli_exit cli_statement_try_quote(const struct cli_statement *statement,
     if (code != CLI_DONE || place.exact.data == NULL) {
         return code;
     }
+    quoter.is_trial = true;
     code = cli_quotable_open(&page, statement->context->ledger, capture);
     if (code == CLI_DONE) {
         code = cli_posts_settle(&posts, &page, &quoter, &place, &words, &post);

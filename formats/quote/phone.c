@@ -19,7 +19,7 @@
 /* Two forms of a date, two years, and two forms of an amount. */
 static const char other_numbers[] =
     "^([0-9]{1,2}[./-] ?[0-9]{1,2}[./-] ?" YEAR HOUR "|" YEAR
-    "[./-][0-9]{2}[./-][0-9]{2}" HOUR "|" YEAR "[^0-9]+" YEAR
+    "[./-][0-9]{1,2}[./-][0-9]{1,2}" HOUR "|" YEAR "[^0-9]+" YEAR
     "|[1-9]([ .][0-9]{3}){2}"
     "|[1-9][0-9 .]*000[ .]?000)$";
 

@@ -16,12 +16,12 @@
 static const char *const senders[] = {
     "sender_name", "author.name", "creator.name", "user_profile.real_name",
     "user",        "sender",      "from",         "author.username",
-    NULL};
+    "senderName",  NULL};
 static const char *const texts[] = {"content.body", "content",  "text",
                                     "body",         "Contents", NULL};
 static const char *const times[] = {
-    "timestamp_ms", "timestamp",           "ts", "origin_server_ts",
-    "Timestamp",    "originalarrivaltime", NULL};
+    "timestamp_ms", "timestamp",           "ts",   "origin_server_ts",
+    "Timestamp",    "originalarrivaltime", "date", NULL};
 
 static const struct fmt_tree *find_any(const struct fmt_tree *node,
                                        const char *const *paths)
@@ -87,7 +87,9 @@ static bool is_message(const struct fmt_tree *node)
         assay_ascii_is(list, "messagelist")) {
         return find_any(node, senders) != NULL;
     }
-    return (fmt_tree_says(node, "type", "message") &&
+    return (fmt_tree_get(node, "sender") != NULL &&
+            find_any(node, times) != NULL) ||
+           (fmt_tree_says(node, "type", "message") &&
             fmt_tree_get(node, "ts") != NULL) ||
            (fmt_tree_get(node, "Contents") != NULL &&
             fmt_tree_get(node, "Timestamp") != NULL);

@@ -170,6 +170,22 @@ bool fmt_turn_label_read(struct assay_bytes line,
             assay_ascii_is_space(assay_ascii_at(line, end)));
 }
 
+/* "(A shout from the left: words)", or "(BEGIN VIDEO CLIP)". */
+static bool is_insertion(struct assay_bytes line)
+{
+    return fmt_chars_is_one_of(assay_ascii_at(line, 0), "([") &&
+           (assay_ascii_has(line, 1, "begin ") ||
+            assay_ascii_find(line, 0, ": ") < assay_ascii_until(line, 0, ")"));
+}
+
+/* "M. Dupont. – words" */
+static bool has_name_and_dash(struct assay_bytes line)
+{
+    const size_t end = assay_ascii_find(line, 0, ". – ");
+
+    return end < line.len && is_proper_name(part(line, 0, end));
+}
+
 bool fmt_turn_line_may_be_head(struct assay_bytes line)
 {
     const struct assay_bytes start = part(line, 0, 2 * NAME_LEN_MAX);
@@ -179,6 +195,9 @@ bool fmt_turn_line_may_be_head(struct assay_bytes line)
     const struct assay_bytes rest =
         part(name, assay_ascii_until(name, 0, " "), name.len);
 
+    if (is_insertion(start) || has_name_and_dash(start)) {
+        return true;
+    }
     return colon < start.len && is_proper_name(name) &&
            assay_ascii_until(start, name.len, ".?!") > colon &&
            (fmt_turn_name_is_capitals(name) || uc_is_upper(char_at(rest, 0)));
@@ -250,6 +269,15 @@ static bool read_sender(struct assay_bytes text, struct fmt_turn_head *head)
     return end < text.len && is_name(head->name);
 }
 
+/* The wide colon of GBK or Big5, in a file that doesn't name its encoding. */
+static bool has_garbled_colon(struct assay_bytes text)
+{
+    const struct assay_bytes start = assay_ascii_slice(text, 0, NAME_LEN_MAX);
+
+    return assay_ascii_find(start, 0, "£º") < start.len ||
+           assay_ascii_find(start, 0, "¡g") < start.len;
+}
+
 static bool read_brackets_name(struct assay_bytes line,
                                struct fmt_turn_head *head)
 {
@@ -258,6 +286,11 @@ static bool read_brackets_name(struct assay_bytes line,
 
     if (end > 0 && read_sender(text, head)) {
         head->is_of_chat |= line.data[0] == '[' && head->stamp.data[0] != '0';
+        return true;
+    }
+    if (end > 0 && has_garbled_colon(text)) {
+        head->name = ASSAY_BYTES_NONE;
+        head->words = text;
         return true;
     }
     head->name = text;
@@ -279,19 +312,20 @@ static bool read_tabs(struct assay_bytes text, struct fmt_turn_head *head)
 }
 
 /* Viber puts a phone number behind the name. Other tables have only words. */
-static bool read_commas(struct assay_bytes text, struct fmt_turn_head *head)
+static bool read_columns(struct assay_bytes text, struct fmt_turn_head *head)
 {
-    size_t end = assay_ascii_until(text, 1, ",");
+    const char separator[] = {(char)assay_ascii_at(text, 0), '\0'};
+    size_t end = assay_ascii_until(text, 1, separator);
 
     head->name = part(text, 1, end);
-    head->is_of_chat =
-        assay_ascii_has(text, end, ",+") || assay_ascii_has(text, end, ",\"+");
+    head->is_of_chat = assay_ascii_has(text, end + 1, "+") ||
+                       assay_ascii_has(text, end + 1, "\"+");
     if (head->is_of_chat) {
-        end = assay_ascii_until(text, end + 1, ",");
+        end = assay_ascii_until(text, end + 1, separator);
     }
     head->words = part(text, end + 1, text.len);
-    const bool is_one_column =
-        !has_any(head->words, ",") || assay_ascii_at(head->words, 0) == '"';
+    const bool is_one_column = !has_any(head->words, separator) ||
+                               assay_ascii_at(head->words, 0) == '"';
 
     return is_name(head->name) &&
            (head->is_of_chat || (is_dated(head->stamp) && is_one_column &&
@@ -340,6 +374,18 @@ static bool read_from_to(struct assay_bytes text, struct fmt_turn_head *head)
     return head->is_of_chat;
 }
 
+/* QQ writes "Ann(1234567)" above a message. */
+static bool read_account(struct assay_bytes text, struct fmt_turn_head *head)
+{
+    const size_t open = assay_ascii_until(text, 0, "(");
+    const struct assay_bytes number = part(text, open + 1, text.len - 1);
+
+    head->name = part(text, 0, open);
+    head->words = ASSAY_BYTES_NONE;
+    return is_dated(head->stamp) && is_name(head->name) && number.len > 0 &&
+           count_chars(number, is_digit) == number.len;
+}
+
 static bool read_time_name(struct assay_bytes line, struct fmt_turn_head *head)
 {
     size_t end = find_clock(assay_ascii_slice(line, 0, STAMP_LEN_MAX)).end;
@@ -361,7 +407,8 @@ static bool read_time_name(struct assay_bytes line, struct fmt_turn_head *head)
 
     head->stamp = part(line, 0, end);
     if ((next == '\t' && read_tabs(text, head)) ||
-        (next == ',' && read_commas(text, head)) ||
+        (fmt_chars_is_one_of(next, ",;") && read_columns(text, head)) ||
+        read_account(text, head) ||
         read_from_to(part(text, 0, text.len), head)) {
         return true;
     }
@@ -426,6 +473,21 @@ static bool read_name_above(struct assay_bytes line, struct assay_bytes *rest,
     return true;
 }
 
+/* A chat that a mail quotes. */
+static bool read_quoted(struct assay_bytes line, struct fmt_turn_head *head)
+{
+    size_t pos = 0;
+
+    while (fmt_chars_is_one_of(assay_ascii_at(line, pos), "> ")) {
+        pos++;
+    }
+    line = part(line, pos, line.len);
+    return pos > 0 &&
+           (read_name_brackets(line, head) || read_brackets_name(line, head) ||
+            read_time_name(line, head)) &&
+           is_dated(head->stamp);
+}
+
 bool fmt_turn_head_read(enum fmt_turn_form form, struct assay_bytes line,
                         struct assay_bytes *rest,
                         struct fmt_turn_head *head_out)
@@ -448,6 +510,8 @@ bool fmt_turn_head_read(enum fmt_turn_form form, struct assay_bytes line,
         return assay_ascii_has(line, 0, "> ") &&
                fmt_turn_label_read(part(line, 2, line.len), head_out) &&
                head_out->words.len == 0;
+    case FMT_TURN_QUOTED:
+        return read_quoted(line, head_out);
     case FMT_TURN_TIME:
         head_out->stamp = line;
         return is_stamp(line) && fmt_turn_stamp_is_bare(line);

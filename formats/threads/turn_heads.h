@@ -16,6 +16,7 @@ enum fmt_turn_form {
     FMT_TURN_NAME_TIME,     /* Ann - Today at 9:20 PM */
     FMT_TURN_NAME_ABOVE,    /* Ann, and a line with only a time */
     FMT_TURN_MARKED_NAME,   /* > Ann: */
+    FMT_TURN_QUOTED,        /* > 27/03/2026, 21:20 - Ann: words */
     FMT_TURN_TIME,          /* 0:03 */
     FMT_TURN_NAME,          /* ANN BIRCH: words */
     FMT_TURN_FORM_COUNT
@@ -41,7 +42,8 @@ bool fmt_turn_head_read(enum fmt_turn_form form, struct assay_bytes line,
 bool fmt_turn_label_read(struct assay_bytes line,
                          struct fmt_turn_head *head_out);
 
-/* Whether a line begins as "Bob Lind, once our mayor: words" does. */
+/* Whether a line begins as "Bob Lind, once our mayor: words" does, or
+ * is a remark in brackets with somebody's words. */
 bool fmt_turn_line_may_be_head(struct assay_bytes line);
 
 /* Whether a stamp is only a time such as "12:03", without a day or "PM". */

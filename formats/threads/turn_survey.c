@@ -61,6 +61,32 @@ bool fmt_turn_names_recur(const struct fmt_turn_names *names,
     return at < names->count && names->uses[at] > 1;
 }
 
+static bool ends_with(struct assay_bytes text, struct assay_bytes end)
+{
+    return end.len <= text.len &&
+           assay_bytes_equal(
+               end, assay_ascii_slice(text, text.len - end.len, text.len));
+}
+
+size_t fmt_turn_names_find(const struct fmt_turn_names *names,
+                           struct assay_bytes words)
+{
+    for (size_t colon = assay_ascii_until(words, 0, ":"); colon < words.len;
+         colon = assay_ascii_until(words, colon + 1, ":")) {
+        for (size_t i = 0; i < names->count; i++) {
+            const struct assay_bytes name = names->list[i];
+
+            if (name.len > 0 &&
+                ends_with(assay_ascii_slice(words, 0, colon), name) &&
+                fmt_turn_line_is_closed(
+                    assay_ascii_slice(words, 0, colon - name.len))) {
+                return colon - name.len;
+            }
+        }
+    }
+    return words.len;
+}
+
 struct assay_bytes fmt_turn_line(struct assay_bytes *rest,
                                  bool *ends_paragraph_out)
 {

@@ -40,6 +40,10 @@ void fmt_turn_names_add(struct fmt_turn_names *names, struct assay_bytes name);
 bool fmt_turn_names_recur(const struct fmt_turn_names *names,
                           struct assay_bytes name);
 
+/* Where a sentence begins with one of the names and a colon; or the end. */
+size_t fmt_turn_names_find(const struct fmt_turn_names *names,
+                           struct assay_bytes words);
+
 /* False if the text has no turns. */
 bool fmt_turn_survey_make(struct assay_bytes text,
                           struct fmt_turn_survey *survey_out);

@@ -46,10 +46,26 @@ static void begin_turn(struct reader *reader, const struct fmt_turn_head *head)
     }
 }
 
+/* Words that may be somebody else's are nobody's. */
+static void begin_unnamed_turn(struct reader *reader)
+{
+    begin_turn(reader, &(struct fmt_turn_head){.is_of_chat = false});
+}
+
 static void add_words(struct reader *reader, struct assay_bytes words)
 {
-    assay_lines_add(&reader->collector->own, words);
-    assay_lines_break(&reader->collector->own);
+    const struct fmt_turn_survey *survey = reader->survey;
+    struct assay_lines *own = &reader->collector->own;
+    const size_t end = survey->is_chat
+                           ? words.len
+                           : fmt_turn_names_find(&survey->names, words);
+
+    assay_lines_add(own, assay_ascii_slice(words, 0, end));
+    if (end < words.len) {
+        begin_unnamed_turn(reader);
+        assay_lines_add(own, assay_ascii_slice(words, end, words.len));
+    }
+    assay_lines_break(own);
 }
 
 static void add_head(struct reader *reader, const struct fmt_turn_head *head)
@@ -82,10 +98,9 @@ static void read_lines(struct reader *reader, struct assay_bytes text)
             (survey->form != FMT_TURN_NAME || may_start ||
              fmt_turn_names_recur(&survey->names, head.name));
 
-        /* Words that may be somebody else's are nobody's. */
         if (!is_head && !awaits_words && survey->form == FMT_TURN_NAME &&
             fmt_turn_line_may_be_head(line)) {
-            begin_turn(reader, &(struct fmt_turn_head){.is_of_chat = false});
+            begin_unnamed_turn(reader);
         }
         if (is_head) {
             add_head(reader, &head);
@@ -162,6 +177,19 @@ static enum labels find_labels(struct assay_bytes lines)
                                                     : LABELS_NONE;
 }
 
+/* Subtitles also mark another speaker by "- words" or "[Bob] words". */
+static bool may_be_other_speaker(const struct reader *reader,
+                                 struct assay_bytes words)
+{
+    const bool has_label = assay_ascii_at(words, 0) == '[' &&
+                           assay_ascii_until(words, 0, "]") + 1 < words.len;
+
+    return (has_label || assay_ascii_at(words, 0) == '-' ||
+            assay_ascii_has(words, 0, "–")) &&
+           fmt_turn_line_is_closed(
+               assay_buffer_bytes(&reader->collector->own.text));
+}
+
 static void read_spoken(struct reader *reader, struct assay_bytes lines)
 {
     const enum labels labels = find_labels(lines);
@@ -182,6 +210,7 @@ static void read_spoken(struct reader *reader, struct assay_bytes lines)
         /* Where each cue has its name, one without is nobody's. */
         const bool is_unnamed =
             spoken.is_new_speaker ||
+            may_be_other_speaker(reader, head->words) ||
             (begins_cue && (has_voices || labels == LABELS_OF_CUES));
 
         if (head->name.len == 0 && !is_unnamed) {

@@ -137,10 +137,10 @@ static uint32_t step_back(struct assay_bytes text, size_t *pos)
 
 struct assay_edge assay_sighting_edge(struct assay_bytes text, size_t pos)
 {
-    struct assay_edge edge = {{0, 0}, {0, 0}};
+    struct assay_edge edge = {{0}, {0}};
     size_t back = pos;
 
-    for (size_t i = 0; i < 2; i++) {
+    for (size_t i = 0; i < ASSAY_EDGE_CHARS; i++) {
         edge.before[i] = back > 0 ? step_back(text, &back) : 0;
         edge.after[i] = pos < text.len ? assay_text_next(text, &pos) : 0;
     }

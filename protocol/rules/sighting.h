@@ -60,11 +60,14 @@ enum assay_err assay_sighting_locate(const struct assay_page *page,
                                      const struct assay_place *place,
                                      struct assay_text_span *span_out);
 
-/* Two characters on each side of a position, the nearer one first. 0 beyond
+/* Enough for a separator, three digits and what ends them. */
+#define ASSAY_EDGE_CHARS 5
+
+/* The characters on each side of a position, the nearest one first. 0 beyond
  * the text. */
 struct assay_edge {
-    uint32_t before[2];
-    uint32_t after[2];
+    uint32_t before[ASSAY_EDGE_CHARS];
+    uint32_t after[ASSAY_EDGE_CHARS];
 };
 
 struct assay_edge assay_sighting_edge(struct assay_bytes text, size_t pos);

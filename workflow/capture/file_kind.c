@@ -25,6 +25,21 @@ static bool has_attachments(const struct assay_capture *capture,
                        "multipart/mixed");
 }
 
+/* A page of WhatsApp Web, X's direct messages, a backup of SMS, and Signal's
+ * messages as sigtop exports them. No reader gives their posts. */
+static bool is_unreadable_chat(struct assay_bytes bytes)
+{
+    static const char *const marks[] = {
+        " data-pre-plain-text=", "window.ytd.direct_message", "<smses",
+        "\ntype: incoming"};
+    bool has_mark = false;
+
+    for (size_t i = 0; i < sizeof(marks) / sizeof(marks[0]); i++) {
+        has_mark |= assay_ascii_find(bytes, 0, marks[i]) < bytes.len;
+    }
+    return has_mark;
+}
+
 /* The functions from here on return why a file is unread, or NULL. */
 static const char *cause_of(enum assay_err err)
 {
@@ -72,6 +87,8 @@ static const char *find_doubt(struct store_ledger *ledger,
         cause = find_doubt_in_zip(bytes); /* No chat was found. */
     } else if (has_attachments(capture, bytes)) {
         cause = "it is a mail with attachments, which Assay does not open";
+    } else if (is_unreadable_chat(bytes)) {
+        cause = "its messages are in a form that Assay does not read";
     } else {
         cause = cause_of(posts_err);
     }

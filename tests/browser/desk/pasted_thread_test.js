@@ -196,6 +196,16 @@ await step("a turn offers its speaker, and a fetched one names its page", async 
   assert.equal(await ann.field("quote.speaker").inputValue(), "ALDER");
 });
 
+await step("a copied forum hands no speaker on, though its posts aren't known", async () => {
+  await takeIn(ann, "ann_b 3 hours ago\n\nOwls sleep.\n\nbob_r 2 hours ago\n\nBats sing.");
+  await pick("Owls");
+  await ann.fill({ "quote.speaker": "ann_b" });
+  await startCheck(ann);
+  await ann.press("place.another");
+  await pick("Bats");
+  assert.equal(bodyOf(await startCheck(ann)).speaker, null);
+});
+
 await step("the member sees that a post was edited, and signs it", async () => {
   await drop("status.json", JSON.stringify({
     id: "1", uri: "https://social.example/1", url: "https://social.example/1",

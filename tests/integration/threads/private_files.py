@@ -83,6 +83,19 @@ def a_chat_in_another_file_or_a_pipe_stays(folder, _):
     same(partner_gets(desk, SECRET, "Bob", QUOTE), [QUOTE])
 
 
+def a_chat_whose_senders_cannot_be_read_stays(folder, _):
+    desk = new_desk(folder)
+    chinese = f"[2026/3/27 晚上9:20:00] 安：{QUOTE}\n[2026/3/27 晚上9:21:00] 波：It is my own {SECRET}.\n"
+    files = {"gbk.txt": chinese.encode("gbk"), "big5.txt": chinese.encode("big5"),
+             "a.html": f'<!doctype html><div data-pre-plain-text="[21:20] Ann: ">{SECRET}</div>',
+             "a.js": f'window.YTD.direct_messages.part0 = [{{"text": "{SECRET}"}}]',
+             "a.xml": f'<?xml version="1.0"?><smses><sms body="{SECRET}"/></smses>',
+             "a.txt": f"From: Ann\nType: incoming\nSent: Fri, 27 Mar 2026 21:20:00\n\n{SECRET}\n" * 2}
+    for name, data in files.items():
+        check(waits(desk, desk.run("capture", desk.write(name, data))), name)
+    same(partner_gets(desk, SECRET), [])
+
+
 def words_of_several_days_get_no_date(folder, _):
     desk = new_desk(folder)
     chat = desk.write("a.txt", f"27/03/2026, 21:20 - Ann: False: {QUOTE}\n29/03/2026, 21:22 - Cy: {QUOTE}\n")
@@ -162,7 +175,8 @@ def a_draft_is_asked_about_with_its_check(folder, _):
     same(partner_gets(desk, SECRET, "heron", QUOTE), [QUOTE, "heron"])
 
 
-main([ordinary_files_go_out_in_scripts, unread_files_stay, a_chat_in_another_file_or_a_pipe_stays,
+main([a_chat_whose_senders_cannot_be_read_stays,
+      ordinary_files_go_out_in_scripts, unread_files_stay, a_chat_in_another_file_or_a_pipe_stays,
       words_of_several_days_get_no_date, a_kept_file_stays_when_it_is_saved_again,
       a_person_sees_what_goes_out, a_draft_is_asked_about_with_its_check,
       a_web_archive_may_name_an_account])

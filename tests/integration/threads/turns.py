@@ -23,6 +23,12 @@ CHATS = (
     "[27-Mar-26 09:20 PM] Ann Birch\n{}\n\n[27-Mar-26 09:22 PM] Bob Cedar\n{}\n",
     "[ Friday, 27 March 2026 21:20 ] Ann Birch: {}\n[ Friday, 27 March 2026 21:22 ] Bob Cedar: {}\n",
     "27/03/2026,21:20:00,Ann Birch,+447700900001,{}\n27/03/2026,21:22:00,Bob Cedar,+447700900002,{}\n",
+    "27/03/2026;21:20:00;Ann Birch;+447700900001;{}\n27/03/2026;21:22:00;Bob Cedar;+447700900002;{}\n",
+    "> 27/03/2026, 21:20 - Ann Birch: {}\n> 27/03/2026, 21:22 - Bob Cedar: {}\n",
+    "2026-03-27 21:20:00 Ann Birch(1234567)\n{}\n\n2026-03-27 21:22:00 Bob Cedar(7654321)\n{}\n",
+    '{{"date": "2026-03-27", "sender": "Ann Birch", "body": "{}"}}\n'
+    '{{"date": "2026-03-27", "sender": "Bob Cedar", "body": "{}"}}\n',
+    '{{"messages": [{{"senderName": "Ann Birch", "text": "{}"}}, {{"senderName": "Bob Cedar", "text": "{}"}}]}}',
     "21:20\tAnn Birch\t{}\n21:22\tBob Cedar\t{}\n",
     "[Ann Birch] [오후 9:20] {}\n[Bob Cedar] [오후 9:22] {}\n",
     "[21:20] <Ann Birch> {}\n[21:22] <Bob Cedar> {}\n",
@@ -42,6 +48,7 @@ CHATS = (
 
 TABLES = (
     "date,sender,text\n2026-03-27 21:20,Ann Birch,{}\n2026-03-27 21:21,Bob Cedar,{}\n",
+    "Date;Author;Content\n27.03.2026 21:20;Ann Birch;{}\n27.03.2026 21:21;Bob Cedar;{}\n",
     'AuthorID,Author,Date,Content,Attachments\n'
     '"100000000000000007","Ann Birch","2026-03-27T21:20:00.000+00:00","{}",""\n'
     '"100000000000000008","Bob Cedar","2026-03-27T21:21:00.000+00:00","{}",""\n')
@@ -54,6 +61,7 @@ DOCUMENTS = (
     "Opening  09:00\nThe mayor speaks.\nKeynote  09:30\nOn our harbour.\n",
     "Time\tTalk\tRoom\n09:00\tOpening\tMain hall\n09:30\tKeynote\tMain hall\n",
     "time,station,level\n2026-03-27 10:00,Eastport,1.2\n2026-03-27 11:00,Eastport,1.4\n",
+    "time;station;level\n27.03.2026 10:00;Eastport;1,2\n27.03.2026 11:00;Eastport;1,4\n",
     "Ferry news\nPublished 27/03/2026 21:20\nUpdated 27/03/2026 21:40\nThe ferry is late.\n",
     "From: Ann\nTo: Bob\nSubject: Ferry\n\nIt is late.\n",
     "12:00:01 INFO: up\n12:00:02 INFO: down\n" * 2,
@@ -221,6 +229,15 @@ def no_words_go_to_the_speaker_before(folder, _):
                           "BOB CEDAR, ONCE MAYOR OF THE TOWN"),
                          (debate.format(f".\nBob Cedar, once mayor of the town: {TWO}"), None),
                          (debate.format(f" and we\nBOB CEDAR: {TWO}"), None),
+                         (debate.format(f". HOST: {TWO}"), None),
+                         (debate.format(f".\nHOST:{TWO}"), None),
+                         (debate.format(f".\n(Zuruf von links: {TWO})"), None),
+                         (debate.format(f".\n(BEGIN VIDEO CLIP)\n{TWO}\n(END VIDEO CLIP)"), None),
+                         (debate.format(f".\n(APPLAUSE)\n{TWO}"), "ANN BIRCH"),
+                         (debate.format(f".\nM. Dupont. – {TWO}"), None),
+                         (cues([f">> ANN: Well?\n- {TWO}"]), None),
+                         (cues([">> ANN: Hi.", f"[Bob] {TWO}"]), None),
+                         (cues([">> ANN: Hi.", "[Applause]", TWO]), "ANN"),
                          (cues([f"<v Ann Birch>Hi.</v> <v Bob Cedar>{TWO}</v>"]), "Bob Cedar"),
                          (cues([f"&gt;&gt; ANN: Hi. &gt;&gt; BOB: {TWO}"]), "BOB")):
         same((text, [name for name, words in turns_in(read(ledger, text)) if TWO in words]), (text, [author]))
@@ -241,7 +258,16 @@ def a_turn_is_quoted_with_its_speaker(folder, _):
         check(claim in rated_in(read(desk, text)), text)
 
 
-main([a_copied_chat_is_private_and_has_its_senders, other_documents_have_no_turns,
+def a_note_on_a_quote_comes_once(folder, _):
+    desk = new_desk(folder)
+    talk = desk.write("talk.txt", "Ann Birch: We can't pay.\nBob Cedar: So?\nAnn Birch: No.\nBob Cedar: No.\n")
+    desk.add_claim("They can.", "--capture", talk, "--quote", "We can")
+    same([desk.said.count(words) for words in ("cuts a word", 'those of "Ann Birch"')], [1, 1])
+    desk.refuses("--speaker", "claim", "add", "--text=No.", "--capture", talk, "--quote=No.", code=3)
+
+
+main([a_note_on_a_quote_comes_once,
+      a_copied_chat_is_private_and_has_its_senders, other_documents_have_no_turns,
       checked_sentences_are_rated_in_every_form, wrapping_or_cutting_into_cues_adds_no_rating,
       a_sentence_that_turns_cut_in_two_gets_no_rating, no_words_go_to_the_speaker_before,
       an_abbreviation_is_no_sure_boundary, a_turn_is_quoted_with_its_speaker])

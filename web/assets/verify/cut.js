@@ -5,19 +5,29 @@
 
 // From the combining accents to Sinhala, all scripts set words apart.
 const LETTER = /\p{Cased}|(?=[\u0300-\u0dff])[\p{L}\p{M}]/u.source;
-const ENDS_IN_LETTER = new RegExp(`(${LETTER})$`, "u");
-const BEGINS_WITH_LETTER = new RegExp(`^(${LETTER})`, "u");
+const NUMERAL = "[\\p{Nd}〇零一二两兩三四五六七八九十百千万萬亿億兆]";
+const GROUP_GAP = "[ '\u00a0\u2009\u2019\u202f]";
+
+/** A sign that makes one word or number of what is left and right of it. */
+const JOINS = [
+  [NUMERAL, "", NUMERAL],
+  [`(^|(?!${LETTER})\\P{Nd})[-\u2013\u2212]`, "", "\\p{Nd}"],
+  ["\\p{Nd}", "[.,]", "\\p{Nd}"],
+  ["(^|\\P{Nd})\\p{Nd}{1,3}", GROUP_GAP, "\\p{Nd}{3}(?!\\p{Nd})"],
+  [`(${LETTER})`, "-", `(${LETTER})`],
+  ["[nN]", "['\u2019]", "[tT]"],
+];
 
 /** @type {(text: string, at: number) => boolean} */
 function isCutAt(text, at) {
-  const before = text.slice(Math.max(at - 4, 0), at);
-  const after = text.slice(at, at + 4);
-  /** @type {(end: RegExp, start: RegExp) => boolean} */
-  const has = (end, start) => end.test(before) && start.test(after);
-  if (has(ENDS_IN_LETTER, BEGINS_WITH_LETTER)) {
-    return !has(/\p{Lowercase}$/u, /^\p{Uppercase}/u);
-  }
-  return has(/\p{Nd}$/u, /^[.,]?\p{Nd}/u) || has(/\p{Nd}[.,]$/u, /^\p{Nd}/u);
+  const before = text.slice(Math.max(at - 10, 0), at);
+  const after = text.slice(at, at + 10);
+  /** @type {(end: string, start: string) => boolean} */
+  const has = (end, start) => new RegExp(`(${end})$`, "u").test(before) &&
+    new RegExp(`^(${start})`, "u").test(after);
+  if (has(LETTER, LETTER)) return !has("\\p{Lowercase}", "\\p{Uppercase}");
+  return JOINS.some(([left, sign, right]) =>
+    has(left + sign, right) || has(left, sign + right));
 }
 
 /**

@@ -13,6 +13,18 @@ import { findPost } from "../show/thread.js";
 /** @import { Earlier } from "../show/thread.js" */
 
 /**
+ * If a line that is no sentence names the speaker, it may be the head of a
+ * post, and other people's posts may follow.
+ * @type {(desk: Desk, text: string, speaker?: string) => Promise<boolean>}
+ */
+async function mayHaveBylines(desk, text, speaker) {
+  if (!speaker) return false;
+  const saved = await desk.captureText(text).catch(() => undefined);
+  return !saved || saved.lines.some((/** @type {string} */ line) =>
+    line.includes(speaker) && !/\p{Sentence_Terminal}$/u.test(line));
+}
+
+/**
  * A claim's speaker, date and link belong to its post. Only a text without
  * posts hands them on to any other claim.
  * @type {(desk: Desk, text: string | undefined, words: string, claim: Json) =>
@@ -23,6 +35,10 @@ async function handedOn(desk, text, words, claim) {
   const values = { topics: topics?.join(", "), lang };
   const link = places?.[0]?.url;
   const index = text ? await findPost(desk, text, words) : undefined;
+  const hasNoPosts = text && index === undefined;
+  if (hasNoPosts && await mayHaveBylines(desk, text, speaker)) {
+    return { values, link };
+  }
   return index === undefined
     ? { values: { ...values, speaker, said }, link }
     : { values, earlier: { index, speaker, said, link } };
