@@ -357,17 +357,20 @@ static enum cli_exit show_changes(const struct cli_statement *statement,
                : CLI_DONE;
 }
 
-/* New reasons may have been written for the rating that the member began from.
- */
-static void tell_of_newer_rating(const struct cli_statement *statement,
-                                 const struct request *request)
+/* What --from leads to, and the member may not expect. */
+static void warn_of_versions(const struct request *request)
 {
     const struct store_edited_verdict *verdicts = request->versions.verdicts;
     const enum assay_rating from = verdicts[STORE_FROM].fields.rating;
     const enum assay_rating newest = verdicts[STORE_NEWEST].fields.rating;
+    const struct assay_bytes note = verdicts[STORE_NEWEST].fields.change.what;
 
-    if (request->after.verdict.rating == from && newest != from &&
-        statement->context->effect.agreed == NULL) {
+    if (store_editing_drops_note(&request->versions) && note.len > 0) {
+        cli_note(
+            "Warning: readers won't get the note of the waiting edit: %.*s",
+            (int)note.len, (const char *)note.data);
+    }
+    if (request->after.verdict.rating == from && newest != from) {
         cli_note(
             "Warning: the rating has changed to %s since that version, and "
             "stays so. To change it, leave out --from.",
@@ -398,8 +401,8 @@ static enum cli_exit read_request(struct cli_statement *statement)
     if (code == CLI_DONE) {
         code = read_fields(statement->args, &request->after);
     }
-    if (code == CLI_DONE) {
-        tell_of_newer_rating(statement, request);
+    if (code == CLI_DONE && statement->context->effect.agreed == NULL) {
+        warn_of_versions(request);
     }
     return code == CLI_DONE ? show_changes(statement, request) : code;
 }

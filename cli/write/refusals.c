@@ -216,11 +216,11 @@ static const struct row {
      "or discard it first. See: assay list waiting"},
     {STORE_REFUSAL_DISCARDED_DRAFT, CLI_REFUSED, NULL,
      "{id} is left from a discarded edit, and would go out with this one. To "
-     "keep it, name it in this command. To discard it, too: assay retract "
-     "{id}"},
+     "keep it, name it in this command, without --from. To discard it, too: "
+     "assay retract {id}"},
     {STORE_REFUSAL_DROPS_NOTE, CLI_REFUSED, NULL,
      "a correction or update waits, and would lose its note. To keep the note, "
-     "leave out --minor. If all of it is minor, add: --from {id}"},
+     "leave out --minor and --update. To replace it, add: --from {id}"},
     {STORE_REFUSAL_RATED_LATER, CLI_REFUSED, NULL,
      "readers get your verdict on a newer wording of that claim, so this one "
      "would not count. Use assay edit, or name that wording: {id}"},

@@ -63,7 +63,8 @@ static bool joins(const ucs4_t *left, ucs4_t sign, const ucs4_t *right)
 static bool is_minus(const ucs4_t *before)
 {
     return assay_text_is_in(before[0], U"-\u2013\u2212") &&
-           !is_digit(before[1]) && !is_in_word(before[1]);
+           !is_digit(before[1]) && !assay_text_is_in(before[1], U"%$£€") &&
+           !is_in_word(before[1]);
 }
 
 static bool is_cut_at(const struct assay_edge *edge)

@@ -88,6 +88,7 @@ static bool is_message(const struct fmt_tree *node)
         return find_any(node, senders) != NULL;
     }
     return (fmt_tree_get(node, "sender") != NULL &&
+            fmt_tree_get(node, "title") == NULL &&
             find_any(node, times) != NULL) ||
            (fmt_tree_says(node, "type", "message") &&
             fmt_tree_get(node, "ts") != NULL) ||

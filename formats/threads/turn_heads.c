@@ -18,6 +18,8 @@
 #define HALF_LEN_MAX 12
 /* A date and a time have no fewer. */
 #define DATED_DIGITS_MIN 7
+/* Of a phone or an account. */
+#define NUMBER_DIGITS_MIN 5
 #define DISCORD_ID_LEN_MIN 17
 
 static struct assay_bytes part(struct assay_bytes text, size_t begin,
@@ -174,8 +176,9 @@ bool fmt_turn_label_read(struct assay_bytes line,
 static bool is_insertion(struct assay_bytes line)
 {
     return fmt_chars_is_one_of(assay_ascii_at(line, 0), "([") &&
+           !is_small(char_at(line, 1)) &&
            (assay_ascii_has(line, 1, "begin ") ||
-            assay_ascii_find(line, 0, ": ") < assay_ascii_until(line, 0, ")"));
+            assay_ascii_find(line, 0, ": ") < assay_ascii_until(line, 0, ")]"));
 }
 
 /* "M. Dupont. – words" */
@@ -273,9 +276,11 @@ static bool read_sender(struct assay_bytes text, struct fmt_turn_head *head)
 static bool has_garbled_colon(struct assay_bytes text)
 {
     const struct assay_bytes start = assay_ascii_slice(text, 0, NAME_LEN_MAX);
+    const size_t big5 = assay_ascii_find(start, 1, "¡g");
 
+    /* In Spanish, "¡G" begins a word. */
     return assay_ascii_find(start, 0, "£º") < start.len ||
-           assay_ascii_find(start, 0, "¡g") < start.len;
+           (big5 < start.len && start.data[big5 - 1] > '(');
 }
 
 static bool read_brackets_name(struct assay_bytes line,
@@ -311,17 +316,25 @@ static bool read_tabs(struct assay_bytes text, struct fmt_turn_head *head)
            !has_any(head->words, "\t") && !is_dated(head->stamp);
 }
 
+static bool is_phone(struct assay_bytes field)
+{
+    return (assay_ascii_has(field, 0, "+") ||
+            assay_ascii_has(field, 0, "\"+")) &&
+           count_chars(field, is_digit) >= NUMBER_DIGITS_MIN &&
+           !has_any(field, ".,");
+}
+
 /* Viber puts a phone number behind the name. Other tables have only words. */
 static bool read_columns(struct assay_bytes text, struct fmt_turn_head *head)
 {
     const char separator[] = {(char)assay_ascii_at(text, 0), '\0'};
     size_t end = assay_ascii_until(text, 1, separator);
+    const size_t next_end = assay_ascii_until(text, end + 1, separator);
 
     head->name = part(text, 1, end);
-    head->is_of_chat = assay_ascii_has(text, end + 1, "+") ||
-                       assay_ascii_has(text, end + 1, "\"+");
+    head->is_of_chat = is_phone(part(text, end + 1, next_end));
     if (head->is_of_chat) {
-        end = assay_ascii_until(text, end + 1, separator);
+        end = next_end;
     }
     head->words = part(text, end + 1, text.len);
     const bool is_one_column = !has_any(head->words, separator) ||
@@ -382,7 +395,9 @@ static bool read_account(struct assay_bytes text, struct fmt_turn_head *head)
 
     head->name = part(text, 0, open);
     head->words = ASSAY_BYTES_NONE;
-    return is_dated(head->stamp) && is_name(head->name) && number.len > 0 &&
+    return is_dated(head->stamp) && is_name(head->name) &&
+           number.len >= NUMBER_DIGITS_MIN &&
+           assay_ascii_at(text, open - 1) != ' ' &&
            count_chars(number, is_digit) == number.len;
 }
 

@@ -91,6 +91,10 @@ void store_editing_read(struct store_editing *editing);
 void store_edit_begin(struct store_act *act, struct store_edit *edit,
                       struct store_editing *editing);
 
+/* Whether the edit has a lesser cause than the correction or update that waits.
+ */
+bool store_editing_drops_note(const struct store_editing *editing);
+
 /* Refuses an edit of a published check that would take along a draft which the
  * member may not know of. verdict is NULL if they named none. */
 void store_editing_check_named(const struct store_editing *editing,

@@ -64,18 +64,27 @@ static void check_source(const struct store_editing *editing,
     }
 }
 
-void store_editing_check_named(const struct store_editing *editing,
-                               const struct assay_id *claim,
-                               const struct assay_id *verdict)
+bool store_editing_drops_note(const struct store_editing *editing)
 {
     const struct store_edited_verdict *published =
         &editing->verdicts[STORE_PUBLIC];
     const struct store_edited_verdict *newest =
         &editing->verdicts[STORE_NEWEST];
-    const bool drops_note = editing->edit->cause == STORE_EDIT_MINOR &&
-                            published->is_there &&
-                            !assay_id_equal(&newest->id, &published->id) &&
-                            newest->fields.change.cause != ASSAY_CAUSE_NONE;
+    const enum store_edit_cause cause = editing->edit->cause;
+
+    /* The causes are in the order of their weight. */
+    return published->is_there &&
+           !assay_id_equal(&newest->id, &published->id) &&
+           cause != STORE_EDIT_UNSTATED &&
+           cause < store_edit_cause_of(newest->fields.change.cause);
+}
+
+void store_editing_check_named(const struct store_editing *editing,
+                               const struct assay_id *claim,
+                               const struct assay_id *verdict)
+{
+    const struct store_edited_verdict *newest =
+        &editing->verdicts[STORE_NEWEST];
 
     if (!editing->claims[STORE_PUBLIC].is_there) {
         return;
@@ -83,7 +92,7 @@ void store_editing_check_named(const struct store_editing *editing,
     if (verdict == NULL || !assay_id_equal(verdict, &newest->id)) {
         (void)store_act_need(editing->act, !newest->is_colleagues_draft,
                              STORE_REFUSAL_COLLEAGUES_DRAFT, &newest->id);
-        (void)store_act_need(editing->act, !drops_note,
+        (void)store_act_need(editing->act, !store_editing_drops_note(editing),
                              STORE_REFUSAL_DROPS_NOTE, &newest->id);
     }
     if (!assay_id_equal(claim, &editing->claims[STORE_NEWEST].id)) {

@@ -213,6 +213,15 @@ static enum assay_err check_database(struct backing *backing, const char *path)
                : err;
 }
 
+/* Anybody may delete the memo, and a backup that is copied gets a new time. So
+ * the old database that a repair leaves counts, too. */
+static bool may_have_loss(const struct backing *backing)
+{
+    return store_memo_has_loss_since(backing->ledger, backing->last_s) ||
+           faccessat(backing->ledger->dir_fd, STORE_PATH_DAMAGED "1.mdb", F_OK,
+                     0) == 0;
+}
+
 /* A repaired ledger passes its check, though it may have lost records. Without
  * such a repair, what is missing was removed on purpose. */
 static enum assay_err check_for_loss(struct backing *backing, const char *path)
@@ -220,8 +229,7 @@ static enum assay_err check_for_loss(struct backing *backing, const char *path)
     char last[PATH_MAX];
     bool may_replace = false;
 
-    if (!backing->has_last ||
-        !store_memo_has_loss_since(backing->ledger, backing->last_s)) {
+    if (!backing->has_last || !may_have_loss(backing)) {
         return ASSAY_OK;
     }
     (void)snprintf(last, sizeof(last), "%s/%s/" STORE_PATH_DATA,

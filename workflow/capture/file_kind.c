@@ -31,7 +31,7 @@ static bool is_unreadable_chat(struct assay_bytes bytes)
 {
     static const char *const marks[] = {
         " data-pre-plain-text=", "window.ytd.direct_message", "<smses",
-        "\ntype: incoming"};
+        "\ntype: incoming\nsent: ", "\ntype: incoming\r\nsent: "};
     bool has_mark = false;
 
     for (size_t i = 0; i < sizeof(marks) / sizeof(marks[0]); i++) {

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 
-import { blackOut, contactsIn } from "../../../web/assets/desk/core/blackout.js";
+import { blackOut, contactsIn, wholeQuote } from "../../../web/assets/desk/core/blackout.js";
 import { url } from "../../../web/assets/desk/core/input.js";
 import { decode } from "../../../web/assets/verify/cbor.js";
 import { KIND, RATINGS, RATING_SIDES } from "../../../web/assets/verify/kinds.js";
@@ -62,6 +62,13 @@ test("private details are found and become bars", () => {
   }
   for (const [words, text, barred] of bars) {
     assert.equal(blackOut(text, [words]), barred);
+  }
+});
+
+test("a copy has more than a quote that cuts a word or number", () => {
+  for (const [prefix, exact, suffix] of load("tests/vectors/cuts.json").filter((it) => it[3])) {
+    const [start, end] = wholeQuote(prefix + exact + suffix, [prefix.length, prefix.length + exact.length]);
+    assert.ok(end - start > exact.length, exact);
   }
 });
 

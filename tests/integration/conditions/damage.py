@@ -196,6 +196,10 @@ def a_backup_stays_while_it_has_what_a_repair_has_lost(folder, start):
         desk.run("backup", "--all", good)
         write_at(database(desk), database(desk).read_bytes().index(envelope + body) + at, b"xxxxxx")
         desk.run("check", "--repair", code=1)
+        if name == "text":  # Either trace of the repair is enough.
+            shutil.rmtree(desk.path / "cache")
+        else:
+            (desk.path / "db/damaged-1.mdb").unlink()
         for _ in range(2):
             desk.run("backup", "--all", other)
             desk.refuses("lost in a repair", "backup", "--all", good, code=4)

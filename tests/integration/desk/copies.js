@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 
 import {
-  BAR, blackOut, contactsIn, quoteOf, wholeWords,
+  BAR, blackOut, contactsIn, quoteOf, wholeQuote,
 } from "../../../web/assets/desk/core/blackout.js";
 import { profile } from "../../../web/assets/desk/core/drafts.js";
 import { say } from "../../../web/assets/desk/core/turns.js";
@@ -48,7 +48,7 @@ await check("a selection grows to whole words and numbers", () => {
     ["a 𞤀𞤣𞤤𞤢𞤥 b", "𞤤", "𞤀𞤣𞤤𞤢𞤥"],
     ["桥是安全的", "安全", "安全"],
   ]) {
-    const span = wholeWords(text, spanOf(text, selected));
+    const span = wholeQuote(text, spanOf(text, selected));
     assert.equal(text.slice(...span), wanted);
   }
 });

@@ -262,6 +262,7 @@ def a_colleagues_edit_goes_out_only_if_it_is_named_and_shown(folder, _):
         says(desk, f"--from {theirs[:14]}")
     desk.by("harbor", *update, "--from", theirs, "--dry-run")
     says(desk, "before: Quokka did it. rationale, after: Numbat lied.")
+    says(desk, "won't get the note of the waiting edit: We erred.")
 
 
 def a_discarded_edit_does_not_go_out_with_the_next(folder, _):
@@ -284,8 +285,9 @@ def a_mended_correction_keeps_its_note(folder, _):
     desk = staffed_desk(folder)
     claim, *_ = entered(desk, "It is slow.")
     desk.by("ben", "edit", claim, "--rationale=We misread it.", "--correction=We erred.")
-    desk.by("ben", "edit", claim, "--headline=No", "--minor", code=3)
-    says(desk, "would lose its note")
+    for cause in "--minor", "--update=More.":
+        desk.by("ben", "edit", claim, "--headline=No", cause, code=3)
+        says(desk, "would lose its note")
     desk.by("cyd", "endorse", desk.by("ben", "edit", claim, "--headline=No"))
     check("We erred." in page(desk, f"claim/{claim}/index.html"), "the note is lost")
 

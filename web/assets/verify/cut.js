@@ -11,7 +11,7 @@ const GROUP_GAP = "[ '\u00a0\u2009\u2019\u202f]";
 /** A sign that makes one word or number of what is left and right of it. */
 const JOINS = [
   [NUMERAL, "", NUMERAL],
-  [`(^|(?!${LETTER})\\P{Nd})[-\u2013\u2212]`, "", "\\p{Nd}"],
+  [`(^|(?!${LETTER})[^\\p{Nd}%$£€])[-\u2013\u2212]`, "", "\\p{Nd}"],
   ["\\p{Nd}", "[.,]", "\\p{Nd}"],
   ["(^|\\P{Nd})\\p{Nd}{1,3}", GROUP_GAP, "\\p{Nd}{3}(?!\\p{Nd})"],
   [`(${LETTER})`, "-", `(${LETTER})`],
@@ -19,7 +19,7 @@ const JOINS = [
 ];
 
 /** @type {(text: string, at: number) => boolean} */
-function isCutAt(text, at) {
+export function isCutAt(text, at) {
   const before = text.slice(Math.max(at - 10, 0), at);
   const after = text.slice(at, at + 10);
   /** @type {(end: string, start: string) => boolean} */

@@ -2,6 +2,7 @@
 //
 // The text of an edited copy (records.md, 12.6): what is left of an original
 // once words are blacked out.
+import { isCutAt } from "../../verify/cut.js";
 
 /** @import { Quote } from "./drafts.js" */
 /** @typedef {[start: number, end: number]} Span */
@@ -29,22 +30,31 @@ const NO_PHONE = [
   /^\(?[1-9](?:[\s.]\d{3}){2}$|^\(?[1-9][\d\s.]*000[\s.]?000$/, // An amount.
 ];
 
-/**
- * A copy has nothing around its quote, so nobody could tell later that
- * "5 million" was cut out of "25 million".
- * @type {(text: string, span: Span) => Span}
- */
-export function wholeWords(text, [start, end]) {
-  /** @param {number} at */
-  function cuts(at) {
-    IN_WORD.lastIndex = at;
-    const isInPair = (text.codePointAt(at - 1) ?? 0) > 0xffff;
-    return isInPair || IN_WORD.test(text);
-  }
+/** @type {(text: string, at: number) => boolean} */
+function isInWord(text, at) {
+  IN_WORD.lastIndex = at;
+  const isInPair = (text.codePointAt(at - 1) ?? 0) > 0xffff;
+  return isInPair || IN_WORD.test(text);
+}
+
+/** @type {(span: Span, cuts: (at: number) => boolean) => Span} */
+function widened([start, end], cuts) {
   while (cuts(start)) start--;
   while (cuts(end)) end++;
   return [start, end];
 }
+
+/** @type {(text: string, span: Span) => Span} */
+export const wholeWords = (text, span) =>
+  widened(span, (at) => isInWord(text, at));
+
+/**
+ * A copy has nothing around its quote, so nobody could tell later that
+ * "5 million" was cut out of "25 million", or "We can" out of "We can't".
+ * @type {(text: string, span: Span) => Span}
+ */
+export const wholeQuote = (text, span) =>
+  widened(span, (at) => isInWord(text, at) || isCutAt(text, at));
 
 /** @type {(text: string, pattern: RegExp) => Span[]} */
 const matches = (text, pattern) =>

@@ -2,7 +2,7 @@
 //
 // What goes out of a saved page that is no original: one that the node fetched,
 // or one of a member's web archive.
-import { wholeWords } from "../core/blackout.js";
+import { wholeQuote } from "../core/blackout.js";
 import { choice, worded } from "../page/controls.js";
 import { h } from "../page/dom.js";
 import { problem, t } from "../page/words.js";
@@ -34,7 +34,7 @@ export function archiveField(chosen, changed) {
 /** @type {(desk: Desk, saved: Json, quote: Quote) => Promise<Place>} */
 async function excerptOf(desk, saved, { prefix, exact, suffix, page, post }) {
   const text = prefix + exact + suffix;
-  const span = wholeWords(text, [prefix.length, prefix.length + exact.length]);
+  const span = wholeQuote(text, [prefix.length, prefix.length + exact.length]);
   const words = text.slice(...span);
   const file = new Blob([words], { type: PLAIN_TEXT });
   const url = post?.isChat ? undefined : post?.url ?? saved.url;

@@ -2,7 +2,7 @@
 //
 // Makes the copy of a text: its quote or all of it, with words blacked out.
 import {
-  BAR, blackOut, contactsIn, overlap, quoteOf, spansOf, wholeWords,
+  BAR, blackOut, contactsIn, overlap, quoteOf, spansOf, wholeQuote, wholeWords,
 } from "../core/blackout.js";
 import { pageAt, pageStarts } from "../core/quotes.js";
 import { button, labelled } from "../page/controls.js";
@@ -52,7 +52,7 @@ export class TextCopy {
     this.contacts = contactsIn(this.text);
     this.original = quotePicker(lines, (_, span) => {
       const before = this.post();
-      choices.span = wholeWords(this.text, span);
+      choices.span = wholeQuote(this.text, span);
       const post = this.post();
       const [link, oldLink] = [post, before].map((it) => it?.offered?.link);
       if (post !== before && (link || oldLink)) choices.from = link ?? "";
