@@ -17,7 +17,7 @@ from stories.newsroom.model import RATINGS
 from stories.newsroom.pictures import check_pictures
 from stories.newsroom.world import DAY_S, URL, expect
 
-MARKER = r"qz\d{8}[a-j]*x"
+MARKER = r"qz[a-j]*\d{8}x"
 
 
 def found_on(text, markers):

@@ -217,7 +217,7 @@ class Model:
         has the number of the earlier one."""
         self.count += 1
         if mends:
-            return f"{mends.marker[:10]}{''.join('abcdefghij'[int(it)] for it in str(self.count))}x"
+            return f"qz{''.join('abcdefghij'[int(it)] for it in str(self.count))}{mends.marker[-9:]}"
         return f"qz{self.count:08}x"
 
     def counts_valley(self):
