@@ -8,7 +8,8 @@
 # stage needs another one, and a failure stops no other stage.
 #
 # The stages in $foreground run in turn. Their tests often wait, so the stages in
-# $background run meanwhile, in turn and at the lowest priority.
+# $background run meanwhile, in turn and at the lowest priority. When the
+# foreground has ended, the lists $left and $right run side by side, each in turn.
 #
 # The script also defines prepare, which runs first, and may set
 # $report_options for the report of a whole run.
@@ -20,6 +21,8 @@ cd "$root" || exit
 exec </dev/null
 
 foreground=
+left=
+right=
 background=
 report_options=
 
@@ -27,8 +30,19 @@ report_options=
 export CI=true ASSAY_WERROR=ON
 # The clone may belong to another user than the one who runs this.
 export GIT_CONFIG_COUNT=1 GIT_CONFIG_KEY_0=safe.directory GIT_CONFIG_VALUE_0="$root"
-# Nothing is compiled twice, and a miss of the cache takes a third longer than none.
+# The optimised build is shared with a bare system, which has no ccache. So only
+# some stages turn it on.
 export CCACHE_DISABLE=1
+# All clones on a machine share the cache, also where a test has another home. In
+# the depend mode a miss costs little, since the preprocessor doesn't run twice.
+export CCACHE_DIR="${CCACHE_DIR:-${HOME:-/root}/.cache/ccache}"
+export CCACHE_BASEDIR="$root" CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1
+export CCACHE_SLOPPINESS=locale
+
+with_ccache()
+{
+    env -u CCACHE_DISABLE "$@"
+}
 
 # print_result NAME OUTCOME START
 print_result()
@@ -65,10 +79,19 @@ may_skip()
     "$@" || { [ $? -eq 77 ] && touch "$ASSAY_REPORT.skipped"; }
 }
 
-# timeout makes a process group, so that one signal ends all of it.
-run_both_lists()
+run_foreground()
 {
-    timeout 6h "$script" --in-turn $foreground &
+    run_in_turn $1
+    # The shell would let it ignore the SIGINT that tests send.
+    env --default-signal=INT,QUIT "$script" --in-turn $2 &
+    run_in_turn $3
+    wait
+}
+
+# timeout makes a process group, so that one signal ends all of it.
+run_all_lists()
+{
+    timeout 6h "$script" --foreground "$foreground" "$left" "$right" &
     groups=$!
     timeout 6h nice -n 19 "$script" --in-turn $background &
     groups="$groups $!"
@@ -107,7 +130,7 @@ sum_up()
 print_usage()
 {
     echo "usage, as root: $script [STAGE]..."
-    echo "Without a stage, all of these run:" $foreground $background | fold -s
+    echo "Without a stage, all of these run:" $foreground $left $right $background | fold -s
 }
 
 choose_stages()
@@ -120,6 +143,8 @@ choose_stages()
         fi
     done
     foreground=$*
+    left=
+    right=
     background=
     report_options=
 }
@@ -129,16 +154,16 @@ run_stages()
     [ $# -eq 0 ] || choose_stages "$@"
     start=$(date +%s)
     mkdir -p "$logs"
-    for stage in $foreground $background; do
+    for stage in $foreground $left $right $background; do
         rm -f "$logs/$stage".*
         printf '%-14s did not end\n' "$stage" >"$logs/$stage.result"
     done
     prepare
     echo "Each stage writes its log to $logs/."
     print_result preparation passed "$start"
-    run_both_lists
+    run_all_lists
     outcome=passed
-    sum_up $foreground $background || outcome=FAILED
+    sum_up $foreground $left $right $background || outcome=FAILED
     print_result "$script" $outcome "$start"
     [ $outcome = passed ]
 }
@@ -148,6 +173,7 @@ main()
     case ${1:-} in
     --help) print_usage ;;
     --stage) "stage_$2" ;;
+    --foreground) shift && run_foreground "$@" ;;
     --in-turn) shift && run_in_turn "$@" ;;
     *) run_stages "$@" ;;
     esac

@@ -33,11 +33,13 @@ stage_early() { echo 'The cause.'; false; true; }
 stage_unable() { may_skip sh -c 'exit 77'; }
 stage_broken() { may_skip false; }
 stage_endless() { sh -c 'echo $$ >new && mv new pid && exec tail -f /dev/null'; }
+stage_sender() { echo word >pipe; sh -c 'kill -INT $$'; }
+stage_receiver() { grep -q word pipe; }
 main "$@"
 """
 
 
-def new_gate(folder, foreground, background=""):
+def new_gate(folder, foreground, background="", left="", right=""):
     root = pathlib.Path(folder, "source")
     for name in (".ci/stages.sh", "tools/build_tests.sh", "tools/run_tests.sh",
                  "tools/test_report.py", "tools/progress.sh", "tests/driver/real_data.py"):
@@ -48,7 +50,8 @@ def new_gate(folder, foreground, background=""):
         {"name": "small", "generator": "Ninja", "binaryDir": "build/small"}]}))
     script = root / ".ci/run"
     script.write_text('#!/bin/sh\nset -eu\n. "$(dirname "$0")/stages.sh"\n'
-                      f"foreground='{foreground}' background='{background}'{STAGES}")
+                      f"foreground='{foreground}' background='{background}' "
+                      f"left='{left}' right='{right}'{STAGES}")
     script.chmod(0o700)
     return script
 
@@ -63,6 +66,12 @@ def a_run_ends_with_all_its_failures(folder, _start):
     says([new_gate(folder, "bad broken good", "early")], 1,
          "bad (bad)", "unbuilt (bad)", "broken FAILED", "early FAILED", "The cause.",
          "good passed", "Slowest tests:", "1 passed, 2 skipped, 3 failed")
+
+
+def two_lists_run_side_by_side_and_hear_signals(folder, _start):
+    gate = new_gate(folder, "unable", left="sender", right="receiver broken")
+    os.mkfifo(gate.parent.parent / "pipe")
+    says([gate], 1, "sender FAILED", "receiver passed", "broken FAILED")
 
 
 def a_stage_runs_alone(folder, _start):
@@ -89,4 +98,5 @@ def a_signal_ends_the_stages(folder, _start):
 
 
 main([a_run_ends_with_all_its_failures, a_stage_runs_alone,
+      two_lists_run_side_by_side_and_hear_signals,
       a_test_that_no_stage_runs_fails_the_gate, a_signal_ends_the_stages])
