@@ -41,6 +41,8 @@ export async function surviving({ harbor, inland, ann, ben }) {
   });
 
   await step("a colleague finishes the shared draft", async () => {
+    // An open form would keep her reasons as an edit of Ben's verdict.
+    await ann.open("today");
     await ben.open(`judge=${claim}`);
     await ben.press("asked.edit");
     await ben.fill({ "asked.who": "Bridges Ltd" });
