@@ -17,6 +17,7 @@
 #include "protocol/reading/document.h"
 #include "protocol/reading/headers.h"
 #include "protocol/reading/mime.h"
+#include "protocol/text.h"
 
 #include <stdlib.h>
 
@@ -175,13 +176,18 @@ void fmt_thread_read_document(struct fmt_collector *collector,
     assay_buffer_clear(&text);
 }
 
+/* A damaged archive may have any bytes for a host, which a record can't hold.
+ */
 static void set_address(struct fmt_collector *collector, struct assay_bytes url)
 {
     const struct assay_bytes host = fmt_url_split(url).host;
+    const bool is_text = assay_text_check(host, NULL) == ASSAY_OK;
     struct assay_buffer lower = {0};
 
     for (size_t i = 0; fmt_url_begins(url, 0) && i < host.len; i++) {
-        assay_buffer_add_byte(&lower, (uint8_t)assay_ascii_lower(host.data[i]));
+        const int byte = is_text ? assay_ascii_lower(host.data[i]) : '?';
+
+        assay_buffer_add_byte(&lower, (uint8_t)byte);
     }
     collector->served_by =
         assay_bytes_of(fmt_collector_take(collector, &lower));
