@@ -16,6 +16,9 @@
 
 #include <stdio.h>
 
+/* An export shows what it is within so many bytes. */
+#define HEAD_LEN 65536
+
 static bool has_attachments(const struct assay_capture *capture,
                             struct assay_bytes bytes)
 {
@@ -25,17 +28,34 @@ static bool has_attachments(const struct assay_capture *capture,
                        "multipart/mixed");
 }
 
+/* Its messages may come after megabytes of scripts. */
+static bool is_whatsapp_page(struct assay_bytes bytes)
+{
+    const uint8_t *dash = NULL;
+
+    while (bytes.len > 0 &&
+           (dash = memchr(bytes.data, '-', bytes.len)) != NULL) {
+        bytes = assay_ascii_slice(bytes, (size_t)(dash - bytes.data) + 1,
+                                  bytes.len);
+        if (assay_ascii_has(bytes, 0, "pre-plain-text=")) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A page of WhatsApp Web, X's direct messages, a backup of SMS, and Signal's
  * messages as sigtop exports them. No reader gives their posts. */
 static bool is_unreadable_chat(struct assay_bytes bytes)
 {
     static const char *const marks[] = {
-        " data-pre-plain-text=", "window.ytd.direct_message", "<smses",
+        "window.ytd.direct_message", "<smses",
         "\ntype: incoming\nsent: ", "\ntype: incoming\r\nsent: "};
-    bool has_mark = false;
+    const struct assay_bytes head = assay_ascii_slice(bytes, 0, HEAD_LEN);
+    bool has_mark = is_whatsapp_page(bytes);
 
     for (size_t i = 0; i < sizeof(marks) / sizeof(marks[0]); i++) {
-        has_mark |= assay_ascii_find(bytes, 0, marks[i]) < bytes.len;
+        has_mark |= assay_ascii_find(head, 0, marks[i]) < head.len;
     }
     return has_mark;
 }
