@@ -784,9 +784,10 @@ CAPTURE_SIZE = 20 * 1000 * 1000
 
 
 def lose_capture(folder, ledger):
-    path = os.path.join(folder, "page.html")
+    """A picture, since a page of this size is searched for a chat, which takes long."""
+    path = os.path.join(folder, "picture.gif")
     with open(path, "wb") as file:
-        file.write(os.urandom(CAPTURE_SIZE))
+        file.write(b"GIF89a" + os.urandom(CAPTURE_SIZE - 6))
     return lose(ledger, path)
 
 
@@ -981,11 +982,11 @@ def coming_and_going_fills_no_log(folder, start):
     most = LINES_AT_ONCE + LINES_A_SECOND * (time.monotonic() - began) + 1
     check(LINES_AT_ONCE / 2 < told <= most, f"{told} lines")
     # What was left out is counted by the next one.
-    left_out = 0
-    while left_out < 100:
+    left_out = []
+    while sum(left_out) < 100:
         come_and_go(50)
-        for line in scene.node.drained():
-            left_out = max(left_out, int(parse_line(line).get("left-out", 0)))
+        left_out = [int(parse_line(line).get("left-out", 0)) for line in scene.node.drained()]
+    check(max(left_out) > 1, left_out)
     scene.end()
 
 
