@@ -62,7 +62,9 @@ def slow_requests_are_cut(folder, start):
 def a_client_that_does_not_read_holds_little_memory(folder, start):
     room = serve(new_ledger(folder, "room"), start, PATIENT)
     room.new_team("Harbor")
-    capture = room.run("capture", room.write("bin", bytes(16 << 20)))
+    # A picture is not searched for a chat, which is slow under the sanitizers.
+    picture = b"GIF89a".ljust(16 << 20, b"\0")
+    capture = room.run("capture", room.write("large.gif", picture))
     room.run("room", "release", capture)
     path = f"/api/v1/captures/{capture}/bytes"
     request = f"GET {path} HTTP/1.1\r\nHost: localhost\r\n\r\n".encode()
