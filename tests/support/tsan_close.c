@@ -4,7 +4,7 @@
  * syscall(), which the sanitizer doesn't watch, so it would report a race when
  * another thread gets the same number. Here those calls go through close().
  */
-/* NOLINTNEXTLINE(clang-diagnostic-reserved-*,readability-identifier-naming) */
+/* NOLINTNEXTLINE(bugprone-reserved-identifier,readability-identifier-naming) */
 #define _GNU_SOURCE
 
 #include <dlfcn.h>

@@ -315,7 +315,7 @@ static void too_many_clients_are_turned_away(void **state)
 static bool is_memory_gone;
 
 /* The linker's --wrap dictates the names. */
-/* NOLINTBEGIN(clang-diagnostic-reserved-*) */
+/* NOLINTBEGIN(bugprone-reserved-identifier) */
 /* NOLINTBEGIN(cert-dcl51-cpp,readability-identifier-naming) */
 void *__real_calloc(size_t count, size_t size);
 void *__wrap_calloc(size_t count, size_t size);
@@ -325,7 +325,7 @@ void *__wrap_calloc(size_t count, size_t size)
     return is_memory_gone ? NULL : __real_calloc(count, size);
 }
 /* NOLINTEND(cert-dcl51-cpp,readability-identifier-naming) */
-/* NOLINTEND(clang-diagnostic-reserved-*) */
+/* NOLINTEND(bugprone-reserved-identifier) */
 
 static void a_lack_of_memory_passes(void **state)
 {

@@ -390,7 +390,7 @@ static void the_oldest_half_sent_request_gives_way(void **state)
 static bool is_memory_gone;
 
 /* The linker's --wrap dictates the names. */
-/* NOLINTBEGIN(clang-diagnostic-reserved-*) */
+/* NOLINTBEGIN(bugprone-reserved-identifier) */
 /* NOLINTBEGIN(cert-dcl51-cpp,readability-identifier-naming) */
 void *__real_malloc(size_t size);
 void *__wrap_malloc(size_t size);
@@ -400,7 +400,7 @@ void *__wrap_malloc(size_t size)
     return is_memory_gone ? NULL : __real_malloc(size);
 }
 /* NOLINTEND(cert-dcl51-cpp,readability-identifier-naming) */
-/* NOLINTEND(clang-diagnostic-reserved-*) */
+/* NOLINTEND(bugprone-reserved-identifier) */
 
 static void a_lack_of_memory_passes(void **state)
 {

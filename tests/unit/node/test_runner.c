@@ -34,7 +34,7 @@ static struct {
     _Atomic uint64_t now_ms;
 } world;
 
-/* NOLINTBEGIN(clang-diagnostic-reserved-*,readability-identifier-*): the
+/* NOLINTBEGIN(bugprone-reserved-*,cert-dcl*,readability-identifier-*): the
  * linker's names. */
 uint64_t __wrap_node_clock_ms(void);
 __typeof__(store_workers_start) __wrap_store_workers_start;
@@ -54,7 +54,7 @@ enum assay_err __wrap_store_workers_start(pthread_t *threads, size_t count,
     }
     return __real_store_workers_start(threads, count, run, context, count_out);
 }
-/* NOLINTEND(clang-diagnostic-reserved-*,readability-identifier-*) */
+/* NOLINTEND(bugprone-reserved-*,cert-dcl*,readability-identifier-*) */
 
 static void prepare(void *state, const struct node_job_shared *shared)
 {

@@ -25,7 +25,7 @@ static bool may_allocate(size_t len)
 }
 
 /* The linker's --wrap dictates the names. */
-/* NOLINTBEGIN(clang-diagnostic-reserved-*) */
+/* NOLINTBEGIN(bugprone-reserved-identifier) */
 /* NOLINTBEGIN(cert-dcl51-cpp,readability-identifier-naming) */
 void *__real_malloc(size_t size);
 void *__real_calloc(size_t count_of, size_t size);
@@ -42,7 +42,7 @@ void *__wrap_calloc(size_t count_of, size_t size)
     return may_allocate(count_of * size) ? __real_calloc(count_of, size) : NULL;
 }
 /* NOLINTEND(cert-dcl51-cpp,readability-identifier-naming) */
-/* NOLINTEND(clang-diagnostic-reserved-*) */
+/* NOLINTEND(bugprone-reserved-identifier) */
 
 static struct channel_pair pair;
 static struct channel_wire wire;

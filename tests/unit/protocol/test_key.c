@@ -200,7 +200,7 @@ static int multiply(unsigned char *q, const unsigned char *n,
 static bool is_library_lax;
 
 /* The linker's --wrap dictates the names. */
-/* NOLINTBEGIN(clang-diagnostic-reserved-*) */
+/* NOLINTBEGIN(bugprone-reserved-identifier) */
 /* NOLINTBEGIN(cert-dcl51-cpp,readability-identifier-naming) */
 int __real_crypto_scalarmult_ed25519_noclamp(unsigned char *q,
                                              const unsigned char *n,
@@ -217,7 +217,7 @@ int __wrap_crypto_scalarmult_ed25519_noclamp(unsigned char *q,
                           : __real_crypto_scalarmult_ed25519_noclamp(q, n, p);
 }
 /* NOLINTEND(cert-dcl51-cpp,readability-identifier-naming) */
-/* NOLINTEND(clang-diagnostic-reserved-*) */
+/* NOLINTEND(bugprone-reserved-identifier) */
 
 /* libsodium 1.0.18 to 1.0.20 multiplies the first of these keys, as if it were
  * of prime order (CVE-2025-69277). */

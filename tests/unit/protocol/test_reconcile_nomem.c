@@ -26,7 +26,7 @@ static bool may_allocate(void)
 }
 
 /* The linker's --wrap dictates the names. */
-/* NOLINTBEGIN(clang-diagnostic-reserved-*) */
+/* NOLINTBEGIN(bugprone-reserved-identifier) */
 /* NOLINTBEGIN(cert-dcl51-cpp,readability-identifier-naming) */
 void *__real_malloc(size_t size);
 void *__real_calloc(size_t count, size_t size);
@@ -50,7 +50,7 @@ void *__wrap_realloc(void *old, size_t size)
     return may_allocate() ? __real_realloc(old, size) : NULL;
 }
 /* NOLINTEND(cert-dcl51-cpp,readability-identifier-naming) */
-/* NOLINTEND(clang-diagnostic-reserved-*) */
+/* NOLINTEND(bugprone-reserved-identifier) */
 
 /* Two ledgers with other teams, and a log that forks with a branch beside. */
 static void deal(struct desk *desk)

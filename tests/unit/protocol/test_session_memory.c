@@ -32,7 +32,7 @@ static void note_taken(size_t size)
 }
 
 /* The linker's --wrap dictates the names. */
-/* NOLINTBEGIN(clang-diagnostic-reserved-*) */
+/* NOLINTBEGIN(bugprone-reserved-identifier) */
 /* NOLINTBEGIN(cert-dcl51-cpp,readability-identifier-naming) */
 void *__real_malloc(size_t size);
 void *__real_calloc(size_t count, size_t size);
@@ -96,7 +96,7 @@ void *__wrap_realloc(void *old, size_t size)
     return with_head(__real_realloc(old, size + HEAD), size);
 }
 /* NOLINTEND(cert-dcl51-cpp,readability-identifier-naming) */
-/* NOLINTEND(clang-diagnostic-reserved-*) */
+/* NOLINTEND(bugprone-reserved-identifier) */
 
 struct scene {
     struct history *history;

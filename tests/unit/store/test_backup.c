@@ -151,7 +151,7 @@ static bool has_links = true; /* Whether the file system has hard links. */
 static bool was_folder_synced;
 
 /* The linker's --wrap dictates the names. */
-/* NOLINTBEGIN(clang-diagnostic-reserved-*) */
+/* NOLINTBEGIN(bugprone-reserved-identifier) */
 /* NOLINTBEGIN(cert-dcl51-cpp,readability-identifier-naming) */
 int __real_linkat(int from, const char *old, int to, const char *name,
                   int flags);
@@ -178,7 +178,7 @@ int __wrap_fsync(int fd)
     return __real_fsync(fd);
 }
 /* NOLINTEND(cert-dcl51-cpp,readability-identifier-naming) */
-/* NOLINTEND(clang-diagnostic-reserved-*) */
+/* NOLINTEND(bugprone-reserved-identifier) */
 
 /* USB sticks have none. What is reported as stored survives a power cut. */
 static void a_backup_needs_no_hard_links(void **state)

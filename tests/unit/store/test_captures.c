@@ -190,7 +190,7 @@ static void a_changed_byte_is_noticed(void **state)
 static bool is_disk_bad;
 
 /* The linker's --wrap dictates the names. */
-/* NOLINTBEGIN(clang-diagnostic-reserved-*) */
+/* NOLINTBEGIN(bugprone-reserved-identifier) */
 /* NOLINTBEGIN(cert-dcl51-cpp,readability-identifier-naming) */
 ssize_t __real_read(int fd, void *out, size_t len);
 ssize_t __wrap_read(int fd, void *out, size_t len);
@@ -204,7 +204,7 @@ ssize_t __wrap_read(int fd, void *out, size_t len)
     return __real_read(fd, out, len);
 }
 /* NOLINTEND(cert-dcl51-cpp,readability-identifier-naming) */
-/* NOLINTEND(clang-diagnostic-reserved-*) */
+/* NOLINTEND(bugprone-reserved-identifier) */
 
 static void a_bad_sector_is_damage(void **state)
 {

@@ -73,7 +73,7 @@ static void note(const void *secret)
 }
 
 /* The linker's --wrap dictates the names. */
-/* NOLINTBEGIN(clang-diagnostic-reserved-*) */
+/* NOLINTBEGIN(bugprone-reserved-identifier) */
 /* NOLINTBEGIN(cert-dcl51-cpp,readability-identifier-naming) */
 int __real_crypto_sign_seed_keypair(unsigned char *pk, unsigned char *sk,
                                     const unsigned char *seed);
@@ -99,7 +99,7 @@ int __wrap_crypto_scalarmult_curve25519_base(unsigned char *q,
     return __real_crypto_scalarmult_curve25519_base(q, n);
 }
 /* NOLINTEND(cert-dcl51-cpp,readability-identifier-naming) */
-/* NOLINTEND(clang-diagnostic-reserved-*) */
+/* NOLINTEND(bugprone-reserved-identifier) */
 
 /* Makes a key and takes it through a file's whole life. */
 static void live(enum store_key_usage usage, struct assay_bytes passphrase)
