@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "minor_edit.h"
 
+#include "../reading/ascii.h"
 #include "../text.h"
 #include "article.h"
 #include "holding.h"
@@ -43,11 +44,6 @@ static bool has_digit_at(struct assay_bytes text, size_t pos)
     return pos < text.len && is_digit(assay_text_next(text, &pos));
 }
 
-static bool is_ascii_letter(uint32_t c)
-{
-    return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
-}
-
 /* RECORDS 12.12: "A number is a run of digits, with each separator or minus
  * sign that stands directly before a digit, and the ASCII letters that follow a
  * digit directly." Empty at the end. */
@@ -59,7 +55,7 @@ static struct assay_bytes next_number(struct assay_bytes text, size_t *pos)
         const size_t start = *pos;
         const uint32_t c = assay_text_next(text, pos);
 
-        if (is_digit(c) || (number.len > 0 && is_ascii_letter(c)) ||
+        if (is_digit(c) || (number.len > 0 && assay_ascii_is_letter((int)c)) ||
             (assay_text_is_in(c, U".,-\u2013\u2212\uff0d\u066b\u066c\uff0e") &&
              has_digit_at(text, *pos))) {
             number.data = number.len == 0 ? text.data + start : number.data;
