@@ -4,6 +4,7 @@
 #include "../report.h"
 #include "../terminal/term.h"
 #include "../write/confirm.h"
+#include "../write/hints.h"
 #include "../write/statement.h"
 #include "../write/verdict_options.h"
 #include "formats/text/display.h"
@@ -429,13 +430,7 @@ static void warn(struct cli_statement *statement, struct store_act *act)
         cli_note("Your edit is laid over a colleague's draft, and has its "
                  "changes, too.");
     }
-    if ((act->outcome.hints & STORE_HINT_NOTE_LEFT_OUT) != 0) {
-        cli_note(
-            "Readers never saw the earlier version, so the note is left out.");
-    }
-    if ((act->outcome.hints & STORE_HINT_SOURCE_DROPPED) != 0) {
-        cli_note("A source is withdrawn or missing, and is not cited again.");
-    }
+    cli_hints_report(&act->outcome);
 }
 
 static enum cli_exit run(struct cli_context *context,

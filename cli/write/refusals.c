@@ -88,6 +88,9 @@ static const struct row {
      "assay list waiting"},
     {STORE_REFUSAL_REWORDED, CLI_REFUSED, "correct",
      "that claim was already replaced by {id}. Correct that one instead."},
+    {STORE_REFUSAL_REWORDED, CLI_REFUSED, "edit",
+     "that wording was replaced by {id}, and your team has set two of the "
+     "wordings apart. Edit the new one without --from, or retract that link."},
     {STORE_REFUSAL_REWORDED, CLI_REFUSED, NULL,
      "{id} was reworded, and its old words stay in the desk. A verdict has to "
      "be on the new wording. See: assay list waiting"},

@@ -3,6 +3,7 @@
 
 #include "../fact_check/date.h"
 #include "../fact_check/wordings.h"
+#include "judge.h"
 
 #include <string.h>
 
@@ -183,16 +184,43 @@ static void read_verdicts(struct store_editing *editing,
     }
 }
 
-void store_editing_read(struct store_editing *editing)
+/* Where the team has set two of its wordings apart, readers have two checks,
+ * and the newest wording may not be of the one that the member has named. */
+static void check_undivided(struct store_act *act, const struct assay_id *named,
+                            const struct store_chain *newest)
+{
+    struct store_wordings wordings;
+
+    if (assay_id_equal(named, &newest->item.id) ||
+        !store_act_ok(act, store_wordings_find(store_act_view(act), named,
+                                               STORE_FOR_DESK, &wordings))) {
+        return;
+    }
+    for (size_t i = 0; i < wordings.all.count; i++) {
+        (void)store_act_need(
+            act, store_chain_has(newest, &wordings.all.claims[i].id),
+            STORE_REFUSAL_REWORDED, &newest->item.id);
+    }
+}
+
+static void read_versions(struct store_editing *editing,
+                          const struct assay_id *named)
 {
     struct store_succession succession;
 
     read_claims(editing);
     if (store_succession_find(editing->act, &editing->claims[STORE_NEWEST].id,
                               &succession)) {
+        check_undivided(editing->act, named, succession.chain);
         read_verdicts(editing, &succession);
+        store_act_hint_at_rest(editing->act, &succession, &editing->draft);
     }
     store_succession_clear(&succession);
+}
+
+void store_editing_read(struct store_editing *editing)
+{
+    read_versions(editing, &editing->edit->claim);
 }
 
 void store_edit_begin(struct store_act *act, struct store_edit *edit,
@@ -219,7 +247,7 @@ void store_edit_begin(struct store_act *act, struct store_edit *edit,
     }
     editing->act = act;
     editing->edit = edit;
-    store_editing_read(editing);
+    read_versions(editing, edit->from_verdict != NULL ? &edit->claim : &named);
     if (edit->from_verdict == NULL) {
         store_editing_check_named(editing, &named, NULL);
     }

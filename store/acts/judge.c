@@ -65,9 +65,9 @@ static void name_open(struct store_act *act,
     }
 }
 
-static void hint_at_rest(struct store_act *act,
-                         const struct store_succession *succession,
-                         const struct store_draft *draft)
+void store_act_hint_at_rest(struct store_act *act,
+                            const struct store_succession *succession,
+                            const struct store_draft *draft)
 {
     struct store_outcome *outcome = &act->outcome;
     const struct store_chain_verdict *joined = succession->joined;
@@ -174,7 +174,7 @@ static void succeed(struct store_act *act,
         (void)store_act_ok(act, store_verdicts_name_ancestors(
                                     store_act_view(act), &replacing));
         check_wording(act, &succession, &replacing);
-        hint_at_rest(act, &succession, &replacing);
+        store_act_hint_at_rest(act, &succession, &replacing);
         inherit(&succession, &replacing, verdict);
     }
     store_succession_clear(&succession);

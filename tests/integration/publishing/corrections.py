@@ -375,6 +375,16 @@ def edit_lays_its_fields_over_the_newest_version(folder, _):
     check(last["body"]["rationale"] == "It costs 3.", last)
 
 
+def an_edit_names_the_rating_that_stays_on_an_undone_rewording(folder, _):
+    desk = staffed_desk(folder, ())
+    claim = write_claim(desk, "The ferry is free.")
+    write_verdict(desk, claim, "false", "No.")
+    left = desk.by("cyd", "edit", claim, "--text=The bus is free.", "--correction=The bus.")
+    desk.by("cyd", "retract", desk.json("chain", claim)["replaced_by"], "--reason=The ferry.")
+    desk.by("cyd", "edit", claim, "--rating=mixed", "--update=On Sundays.")
+    check(f"assay retract {left[:14]}" in " ".join(desk.said.split()), desk.said)
+
+
 def minor_edits_end_before_the_page_is_full(folder, _):
     desk = staffed_desk(folder, ())
     claim = write_claim(desk, "The ferry is free.")
@@ -409,5 +419,6 @@ if __name__ == "__main__":
         an_edit_waits_for_a_scheduled_one_and_shows_what_it_changes,
         a_part_with_rival_drafts_is_not_approved_with_its_whole,
         edit_lays_its_fields_over_the_newest_version,
+        an_edit_names_the_rating_that_stays_on_an_undone_rewording,
         minor_edits_end_before_the_page_is_full,
     ])

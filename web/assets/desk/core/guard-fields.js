@@ -99,7 +99,7 @@ const isRating = (verdict) =>
   isOut(verdict) && isLatest(verdict) && verdict.rating;
 
 /** @param {Plan} plan */
-const isRated = async (plan) => (await plan.openVerdicts()).some(isRating);
+const isRated = async (plan) => (await openOnBranch(plan)).some(isRating);
 
 /**
  * A minor edit names the version that readers have.

@@ -15,7 +15,7 @@ import { waits } from "./holding.js";
 import { hex } from "./input.js";
 import { entriesOf } from "./member.js";
 import { chain } from "./views.js";
-import { ownParts } from "./wordings.js";
+import { ownParts, wordingsOf } from "./wordings.js";
 
 /** @import { SignedRecord } from "../../verify/record.js" */
 /** @import { Fields } from "./drafts.js" */
@@ -117,10 +117,9 @@ export class Plan {
   }
 
   async wordings(id = this.id) {
-    /** @type {string[]} */
-    const ids = (await this.chain(id)).wordings;
+    const { claim, rewordings } = await this.chain(id);
 
-    return new Set(ids.map(hex));
+    return wordingsOf(hex(claim.record.id), rewordings);
   }
 
   /** The act's record, and the versions of which it is a minor edit. */

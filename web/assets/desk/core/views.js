@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // What members read. Every record passes evidence.js on its way to a screen.
+import { formatId } from "../../verify/id.js";
 import { expect, need } from "./error.js";
 import { checkChain, checkEntry, checkPart } from "./evidence.js";
 import { hex } from "./input.js";
@@ -88,6 +89,24 @@ export async function overview(member, { wholeImports } = {}) {
   };
 }
 
+/**
+ * The draft sources on wordings that a chain lacks. They are published with the
+ * newest wording, so members have to see them there.
+ * @type {(call: Member["call"], wordings: string[]) => Promise<Json[]>}
+ */
+async function draftSourcesOn(call, wordings) {
+  const sources = [];
+
+  for (const id of wordings) {
+    const part = await call("chain", { id: formatId("claim", id) });
+
+    checkChain(part);
+    expect(hex(part.claim.record.id) === id);
+    sources.push(...part.sources);
+  }
+  return sources.filter(({ record }) => record.state.is_waiting);
+}
+
 /** @type {(member: Member, id: string) => Promise<Json>} */
 export async function chain({ call, me, seen }, id) {
   const answer = await call("chain", { id, all_wordings: true });
@@ -107,6 +126,12 @@ export async function chain({ call, me, seen }, id) {
   answer.wordings = own.map(({ claim }) => claim.record.id);
   // The wordings of a desk that this one doesn't count are not joined.
   const linked = wordingsOf(hex(id), answer.rewordings);
+  const joined = answer.wordings.map(hex);
+  const unjoined = [...linked].filter((it) => !joined.includes(it));
+  for (const source of (await draftSourcesOn(call, unjoined)).filter(isOurs)) {
+    answer.sources.push(source);
+    shown.push(hex(source.record.id));
+  }
   for (const entry of answer.waiting) {
     expect(checkEntry(entry).claim && linked.has(hex(entry.claim.id)));
     // An answer is read in this list; the chain has only the newest.

@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * hints.h - what a member should know about a verdict or edit that is written.
+ */
+#ifndef ASSAY_CLI_WRITE_HINTS_H
+#define ASSAY_CLI_WRITE_HINTS_H
+
+#include "store/acts/acts.h"
+
+void cli_hints_report(const struct store_outcome *outcome);
+
+#endif
