@@ -1,13 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "sandboxed.h"
 
-#include "../container/packed.h"
 #include "protocol/key.h"
 #include "protocol/reading/ascii.h"
 #include "system/files.h"
 #include "system/library.h"
 #include "system/sandbox.h"
 #include "transfer.h"
+#include "unread.h"
 
 #include <stdlib.h>
 #include <unistd.h>

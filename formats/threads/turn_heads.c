@@ -172,13 +172,22 @@ bool fmt_turn_label_read(struct assay_bytes line,
             assay_ascii_is_space(assay_ascii_at(line, end)));
 }
 
-/* "(A shout from the left: words)", or "(BEGIN VIDEO CLIP)". */
+/* "(Bob [Green]: words)", "(BEGIN VIDEO CLIP)", or the end of that clip. */
 static bool is_insertion(struct assay_bytes line)
 {
-    return fmt_chars_is_one_of(assay_ascii_at(line, 0), "([") &&
-           !is_small(char_at(line, 1)) &&
-           (assay_ascii_has(line, 1, "begin ") ||
-            assay_ascii_find(line, 0, ": ") < assay_ascii_until(line, 0, ")]"));
+    const int open = assay_ascii_at(line, 0);
+    const size_t colon = assay_ascii_find(line, 0, ": ");
+    int depth = 1;
+
+    if (!fmt_chars_is_one_of(open, "([") || is_small(char_at(line, 1))) {
+        return false;
+    }
+    for (size_t pos = 1; pos < colon && depth > 0; pos++) {
+        depth += fmt_chars_is_one_of(line.data[pos], "([") -
+                 fmt_chars_is_one_of(line.data[pos], ")]");
+    }
+    return assay_ascii_has(line, 1, "begin ") ||
+           assay_ascii_has(line, 1, "end ") || (colon < line.len && depth > 0);
 }
 
 /* "M. Dupont. – words" */
@@ -273,11 +282,13 @@ static bool read_sender(struct assay_bytes text, struct fmt_turn_head *head)
 }
 
 /* The wide colon of GBK or Big5, in a file that doesn't name its encoding. */
-static bool has_garbled_colon(struct assay_bytes text)
+static bool read_garbled(struct assay_bytes text, struct fmt_turn_head *head)
 {
     const struct assay_bytes start = assay_ascii_slice(text, 0, NAME_LEN_MAX);
     const size_t big5 = assay_ascii_find(start, 1, "¡g");
 
+    head->name = ASSAY_BYTES_NONE;
+    head->words = text;
     /* In Spanish, "¡G" begins a word. */
     return assay_ascii_find(start, 0, "£º") < start.len ||
            (big5 < start.len && start.data[big5 - 1] > '(');
@@ -293,9 +304,7 @@ static bool read_brackets_name(struct assay_bytes line,
         head->is_of_chat |= line.data[0] == '[' && head->stamp.data[0] != '0';
         return true;
     }
-    if (end > 0 && has_garbled_colon(text)) {
-        head->name = ASSAY_BYTES_NONE;
-        head->words = text;
+    if (end > 0 && read_garbled(text, head)) {
         return true;
     }
     head->name = text;
@@ -428,9 +437,10 @@ static bool read_time_name(struct assay_bytes line, struct fmt_turn_head *head)
         return true;
     }
     const bool has_dash = assay_ascii_has(text, 0, " - ");
+    const struct assay_bytes message = part(text, has_dash ? 3 : 1, text.len);
 
     return fmt_chars_is_one_of(next, " \t,") &&
-           read_sender(part(text, has_dash ? 3 : 1, text.len), head);
+           (read_sender(message, head) || read_garbled(message, head));
 }
 
 /* Where the name ends: at a dash or a wide gap, or else before the digits. */

@@ -253,7 +253,8 @@ static bool has_turns(const struct fmt_turn_survey *survey,
         !counts->is_from_zero && counts->of_recording == 0) {
         return false;
     }
-    if (counts->of_chat >= 2 || names->recurring_count > 0) {
+    if (counts->of_chat >= 2 || names->recurring_count > 0 ||
+        (survey->form == FMT_TURN_QUOTED && count >= 2)) {
         return true;
     }
     /* A short copy begins with its first message, or with a table's heading. */

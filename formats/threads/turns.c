@@ -8,11 +8,15 @@
 
 #include "cues.h"
 #include "protocol/reading/ascii.h"
+#include "protocol/text.h"
 #include "turn_survey.h"
+
+#include <unictype.h>
 
 struct reader {
     struct fmt_collector *collector;
-    const struct fmt_turn_survey *survey;
+    struct fmt_turn_survey *survey;
+    bool is_captions;
     struct fmt_post_facts facts; /* Of the present turn. */
     struct assay_bytes name;
 };
@@ -52,13 +56,32 @@ static void begin_unnamed_turn(struct reader *reader)
     begin_turn(reader, &(struct fmt_turn_head){.is_of_chat = false});
 }
 
+static bool has_dash(struct assay_bytes words, size_t pos)
+{
+    return pos < words.len && uc_is_property_dash(assay_text_next(words, &pos));
+}
+
+/* Where somebody else may begin within a line: by name, or in captions with a
+ * dash after a sentence. */
+static size_t find_other_speaker(const struct reader *reader,
+                                 struct assay_bytes words)
+{
+    const size_t end = fmt_turn_names_find(&reader->survey->names, words);
+
+    for (size_t pos = 1; reader->is_captions && pos < end; pos++) {
+        if (words.data[pos - 1] == ' ' && has_dash(words, pos) &&
+            fmt_turn_line_is_closed(assay_ascii_slice(words, 0, pos))) {
+            return pos;
+        }
+    }
+    return end;
+}
+
 static void add_words(struct reader *reader, struct assay_bytes words)
 {
-    const struct fmt_turn_survey *survey = reader->survey;
     struct assay_lines *own = &reader->collector->own;
-    const size_t end = survey->is_chat
-                           ? words.len
-                           : fmt_turn_names_find(&survey->names, words);
+    const size_t end =
+        reader->survey->is_chat ? words.len : find_other_speaker(reader, words);
 
     assay_lines_add(own, assay_ascii_slice(words, 0, end));
     if (end < words.len) {
@@ -98,7 +121,7 @@ static void read_lines(struct reader *reader, struct assay_bytes text)
             (survey->form != FMT_TURN_NAME || may_start ||
              fmt_turn_names_recur(&survey->names, head.name));
 
-        if (!is_head && !awaits_words && survey->form == FMT_TURN_NAME &&
+        if (!is_head && !awaits_words && !survey->is_chat &&
             fmt_turn_line_may_be_head(line)) {
             begin_unnamed_turn(reader);
         }
@@ -152,7 +175,8 @@ static bool read_label(enum labels labels, const struct spoken *spoken,
            fmt_turn_head_read(FMT_TURN_NAME, words, NULL, label);
 }
 
-static enum labels find_labels(struct assay_bytes lines)
+static enum labels find_labels(struct assay_bytes lines,
+                               struct fmt_turn_names *names_out)
 {
     struct fmt_turn_names names = {.count = 0};
     struct fmt_turn_head label;
@@ -170,11 +194,14 @@ static enum labels find_labels(struct assay_bytes lines)
             has_marked |= spoken.is_new_speaker;
         }
     }
-    if (labelled_count >= 2 && 10 * labelled_count >= 9 * cue_count) {
-        return LABELS_OF_CUES;
+    const bool are_all =
+        labelled_count >= 2 && 10 * labelled_count >= 9 * cue_count;
+
+    if (!are_all && !has_marked && names.recurring_count < 2) {
+        return LABELS_NONE;
     }
-    return has_marked || names.recurring_count >= 2 ? LABELS_OF_TURNS
-                                                    : LABELS_NONE;
+    *names_out = names;
+    return are_all ? LABELS_OF_CUES : LABELS_OF_TURNS;
 }
 
 /* Subtitles also mark another speaker by "- words" or "[Bob] words". */
@@ -184,15 +211,14 @@ static bool may_be_other_speaker(const struct reader *reader,
     const bool has_label = assay_ascii_at(words, 0) == '[' &&
                            assay_ascii_until(words, 0, "]") + 1 < words.len;
 
-    return (has_label || assay_ascii_at(words, 0) == '-' ||
-            assay_ascii_has(words, 0, "–")) &&
+    return (has_label || has_dash(words, 0)) &&
            fmt_turn_line_is_closed(
                assay_buffer_bytes(&reader->collector->own.text));
 }
 
 static void read_spoken(struct reader *reader, struct assay_bytes lines)
 {
-    const enum labels labels = find_labels(lines);
+    const enum labels labels = find_labels(lines, &reader->survey->names);
     struct assay_bytes moment = ASSAY_BYTES_NONE;
     struct fmt_turn_head label;
     bool has_voices = false;
@@ -230,6 +256,7 @@ static void read_captions(struct reader *reader, struct assay_bytes text)
 {
     struct assay_buffer lines = {0};
 
+    reader->is_captions = true;
     fmt_cues_read(text, &lines);
     fmt_collector_fail(reader->collector, assay_buffer_err(&lines));
     read_spoken(reader, assay_buffer_bytes(&lines));

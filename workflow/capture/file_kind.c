@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "file_kind.h"
 
-#include "formats/container/packed.h"
 #include "formats/threads/sandboxed.h"
+#include "formats/threads/unread.h"
 #include "formats/warc/http_exchange.h"
 #include "pdf_text.h"
 #include "protocol/reading/ascii.h"
@@ -16,9 +16,6 @@
 
 #include <stdio.h>
 
-/* An export shows what it is within so many bytes. */
-#define HEAD_LEN 65536
-
 static bool has_attachments(const struct assay_capture *capture,
                             struct assay_bytes bytes)
 {
@@ -26,38 +23,6 @@ static bool has_attachments(const struct assay_capture *capture,
            fmt_http_is(assay_header_field(assay_entity_split(bytes).header,
                                           "content-type"),
                        "multipart/mixed");
-}
-
-/* Its messages may come after megabytes of scripts. */
-static bool is_whatsapp_page(struct assay_bytes bytes)
-{
-    const uint8_t *dash = NULL;
-
-    while (bytes.len > 0 &&
-           (dash = memchr(bytes.data, '-', bytes.len)) != NULL) {
-        bytes = assay_ascii_slice(bytes, (size_t)(dash - bytes.data) + 1,
-                                  bytes.len);
-        if (assay_ascii_has(bytes, 0, "pre-plain-text=")) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* A page of WhatsApp Web, X's direct messages, a backup of SMS, and Signal's
- * messages as sigtop exports them. No reader gives their posts. */
-static bool is_unreadable_chat(struct assay_bytes bytes)
-{
-    static const char *const marks[] = {
-        "window.ytd.direct_message", "<smses",
-        "\ntype: incoming\nsent: ", "\ntype: incoming\r\nsent: "};
-    const struct assay_bytes head = assay_ascii_slice(bytes, 0, HEAD_LEN);
-    bool has_mark = is_whatsapp_page(bytes);
-
-    for (size_t i = 0; i < sizeof(marks) / sizeof(marks[0]); i++) {
-        has_mark |= assay_ascii_find(head, 0, marks[i]) < head.len;
-    }
-    return has_mark;
 }
 
 /* The functions from here on return why a file is unread, or NULL. */
@@ -107,7 +72,7 @@ static const char *find_doubt(struct store_ledger *ledger,
         cause = find_doubt_in_zip(bytes); /* No chat was found. */
     } else if (has_attachments(capture, bytes)) {
         cause = "it is a mail with attachments, which Assay does not open";
-    } else if (is_unreadable_chat(bytes)) {
+    } else if (fmt_is_unread_chat(bytes)) {
         cause = "its messages are in a form that Assay does not read";
     } else {
         cause = cause_of(posts_err);

@@ -90,9 +90,17 @@ def a_chat_whose_senders_cannot_be_read_stays(folder, _):
              "a.html": f'<!doctype html><div data-pre-plain-text="[21:20] Ann: ">{SECRET}</div>',
              "a.js": f'window.YTD.direct_messages.part0 = [{{"text": "{SECRET}"}}]',
              "a.xml": f'<?xml version="1.0"?><smses><sms body="{SECRET}"/></smses>',
-             "a.txt": f"From: Ann\nType: incoming\nSent: Fri, 27 Mar 2026 21:20:00\n\n{SECRET}\n" * 2}
+             "a.txt": f"From: Ann\nType: incoming\nSent: Fri, 27 Mar 2026 21:20:00\n\n{SECRET}\n" * 2,
+             "android.txt": chinese.replace("[", "").replace(":00]", " -").encode("gbk"),
+             "sent.txt": f"From: You\r\nType: outgoing\r\nSent: Fri\r\n\r\n{SECRET}".encode("utf-16"),
+             "late.html": "<!doctype html>".ljust(65520) + f'<div data-pre-plain-text="Ann">{SECRET}</div>',
+             "mail.txt": f"See this.\n\n> 27/03/2026, 21:20 - Ann: Hi.\n> 27/03/2026, 21:22 - Bob: {SECRET}\n"}
     for name, data in files.items():
-        check(waits(desk, desk.run("capture", desk.write(name, data))), name)
+        packed = desk.folder / f"{name}.zip"
+        with zipfile.ZipFile(packed, "w", zipfile.ZIP_DEFLATED) as archive:
+            archive.writestr(name, data)
+        for file in desk.write(name, data), packed:
+            check(waits(desk, desk.run("capture", file)), file)
     same(partner_gets(desk, SECRET), [])
 
 

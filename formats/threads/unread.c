@@ -1,11 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "packed.h"
+#include "unread.h"
 
+#include "../container/unzip.h"
 #include "protocol/reading/ascii.h"
-#include "unzip.h"
 
 /* What a ZIP file may unpack to. A large workbook has a few hundred MiB. */
 #define UNPACKED_MAX ((uint64_t)1 << 30)
+
+/* An export shows what it is within so many bytes. */
+#define HEAD_LEN 65536
+
+#define PAGE_MARK "-pre-plain-text="
 
 #define MARK(offset, bytes)                                                    \
     {                                                                          \
@@ -39,6 +44,50 @@ bool fmt_is_packed(struct assay_bytes bytes)
     return false;
 }
 
+/* Its messages may come after megabytes of scripts. */
+static bool is_whatsapp_page(struct assay_bytes bytes)
+{
+    const uint8_t *dash = NULL;
+
+    while (bytes.len > 0 &&
+           (dash = memchr(bytes.data, PAGE_MARK[0], bytes.len)) != NULL) {
+        const size_t pos = (size_t)(dash - bytes.data);
+
+        if (assay_ascii_has(bytes, pos, PAGE_MARK)) {
+            return true;
+        }
+        bytes = assay_ascii_slice(bytes, pos + 1, bytes.len);
+    }
+    return false;
+}
+
+/* Without zeros and carriage returns, UTF-16 and files from Windows read alike.
+ */
+static bool begins_as_export(struct assay_bytes bytes)
+{
+    static const char *const marks[] = {
+        "window.ytd.direct_message", "<smses",
+        "\ntype: incoming\nsent: ", "\ntype: outgoing\nsent: "};
+    uint8_t kept[HEAD_LEN];
+    struct assay_bytes head = {kept, 0};
+    bool has_mark = false;
+
+    for (size_t i = 0; i < bytes.len && i < HEAD_LEN; i++) {
+        if (bytes.data[i] != 0 && bytes.data[i] != '\r') {
+            kept[head.len++] = bytes.data[i];
+        }
+    }
+    for (size_t i = 0; i < sizeof(marks) / sizeof(marks[0]); i++) {
+        has_mark |= assay_ascii_find(head, 0, marks[i]) < head.len;
+    }
+    return has_mark;
+}
+
+bool fmt_is_unread_chat(struct assay_bytes bytes)
+{
+    return begins_as_export(bytes) || is_whatsapp_page(bytes);
+}
+
 static enum assay_err read_at(void *context, uint64_t offset, uint8_t *out,
                               size_t len)
 {
@@ -53,7 +102,24 @@ struct members {
     uint64_t size;
     bool is_at_start; /* Of a member. */
     bool has_closed;  /* One is itself a file that may hold a chat. */
+    /* The end of the last piece, and then the start of this one. */
+    uint8_t seam[2 * sizeof(PAGE_MARK)];
 };
+
+static bool has_page_mark(struct members *members, struct assay_bytes piece)
+{
+    const size_t half = sizeof(PAGE_MARK);
+    const struct assay_bytes start = assay_ascii_slice(piece, 0, half);
+
+    memcpy(members->seam + half, start.data, start.len);
+    const bool is_across =
+        is_whatsapp_page((struct assay_bytes){members->seam, half + start.len});
+
+    if (piece.len >= half) {
+        memcpy(members->seam, piece.data + piece.len - half, half);
+    }
+    return is_across || is_whatsapp_page(piece);
+}
 
 static enum assay_err note_piece(void *context, struct assay_bytes piece)
 {
@@ -61,7 +127,9 @@ static enum assay_err note_piece(void *context, struct assay_bytes piece)
 
     members->has_closed |=
         members->is_at_start &&
-        (fmt_is_packed(piece) || assay_ascii_has(piece, 0, "%pdf"));
+        (fmt_is_packed(piece) || assay_ascii_has(piece, 0, "%pdf") ||
+         begins_as_export(piece));
+    members->has_closed |= has_page_mark(members, piece);
     members->is_at_start = false;
     members->size += piece.len;
     return members->size > UNPACKED_MAX ? ASSAY_E_LIMIT : ASSAY_OK;
