@@ -82,13 +82,31 @@ enum assay_err store_swap_make(struct store_swap *swap,
                            : err;
 }
 
+static void name_old(int number, char name_out[STORE_REPAIR_NAME_MAX])
+{
+    (void)snprintf(name_out, STORE_REPAIR_NAME_MAX, STORE_PATH_DAMAGED "%d.mdb",
+                   number);
+}
+
+bool store_swap_has_old(int dir_fd)
+{
+    char name[STORE_REPAIR_NAME_MAX];
+
+    for (int i = 1; i <= OLD_MAX; i++) {
+        name_old(i, name);
+        if (faccessat(dir_fd, name, F_OK, 0) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Gives the old database a second name, the first that is free. */
 static enum assay_err keep_old(const struct store_swap *swap,
                                char name_out[STORE_REPAIR_NAME_MAX])
 {
     for (int i = 1; i <= OLD_MAX; i++) {
-        (void)snprintf(name_out, STORE_REPAIR_NAME_MAX,
-                       STORE_PATH_DAMAGED "%d.mdb", i);
+        name_old(i, name_out);
         if (linkat(swap->db_fd, DATABASE, swap->dir_fd, name_out, 0) == 0) {
             return ASSAY_OK;
         }

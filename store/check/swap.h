@@ -44,6 +44,9 @@ ASSAY_MUST_CHECK
 enum assay_err store_swap_place(struct store_swap *swap,
                                 char old_name_out[STORE_REPAIR_NAME_MAX]);
 
+/* Whether the ledger's folder still has an old database that was put aside. */
+bool store_swap_has_old(int dir_fd);
+
 /* Unlocks the ledger, and removes what was not put in place. */
 void store_swap_end(struct store_swap *swap);
 

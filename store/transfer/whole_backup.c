@@ -6,6 +6,7 @@
 #include "../captures/capture_stage.h"
 #include "../captures/remote_marks.h"
 #include "../check/damage.h"
+#include "../check/swap.h"
 #include "../check/unlisted.h"
 #include "../lists.h"
 #include "../local.h"
@@ -218,8 +219,7 @@ static enum assay_err check_database(struct backing *backing, const char *path)
 static bool may_have_loss(const struct backing *backing)
 {
     return store_memo_has_loss_since(backing->ledger, backing->last_s) ||
-           faccessat(backing->ledger->dir_fd, STORE_PATH_DAMAGED "1.mdb", F_OK,
-                     0) == 0;
+           store_swap_has_old(backing->ledger->dir_fd);
 }
 
 /* A repaired ledger passes its check, though it may have lost records. Without

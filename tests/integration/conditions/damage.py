@@ -198,6 +198,7 @@ def a_backup_stays_while_it_has_what_a_repair_has_lost(folder, start):
         desk.run("check", "--repair", code=1)
         if name == "text":  # Either trace of the repair is enough.
             shutil.rmtree(desk.path / "cache")
+            (desk.path / "db/damaged-1.mdb").rename(desk.path / "db/damaged-2.mdb")
         else:
             (desk.path / "db/damaged-1.mdb").unlink()
         for _ in range(2):
