@@ -161,6 +161,28 @@ static void take_date(struct workflow_check *held)
     }
 }
 
+/* Readers keep a verdict that only those on earlier wordings supersede. */
+static bool is_kept_by_wording(struct store_view *view,
+                               const struct store_item *verdict)
+{
+    struct store_stage stage;
+    struct store_row newer;
+    uint64_t cursor = 0;
+    bool is_kept = false;
+
+    while (store_verdicts_newer(view, verdict, &cursor, &newer) == ASSAY_OK) {
+        if (store_wordings_rates_later(
+                view, &verdict->row->record,
+                assay_record_about(&newer.record, ASSAY_REL_ON))) {
+            is_kept = true;
+        } else if (store_stage_of(view, &newer, &stage) != ASSAY_OK ||
+                   !stage.waits) {
+            return false;
+        }
+    }
+    return is_kept;
+}
+
 /* The newer verdict may be on a better wording of the claim. */
 static enum assay_err weigh_verdict(struct store_view *view,
                                     struct workflow_check *held)
@@ -187,6 +209,9 @@ static enum assay_err weigh_verdict(struct store_view *view,
         err = assay_review_is_superseded(store_view_logs(view), validity,
                                          &held->row.record, author, NULL,
                                          &held->is_replaced);
+    }
+    if (err == ASSAY_OK && held->is_replaced) {
+        held->is_replaced = !is_kept_by_wording(view, &held->item);
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }

@@ -5,6 +5,7 @@
 #include "confirm.h"
 #include "store/fact_check/wordings.h"
 #include "store/public/cover.h"
+#include "store/publish/edited.h"
 #include "store/refs.h"
 
 /* One more than a record can name, so that too many are refused. */
@@ -28,7 +29,8 @@ static bool is_citable(const struct cli_statement *statement,
            item->body == STORE_BODY_HELD &&
            assay_id_equal(&item->validity.authority->team,
                           &statement->signer.team) &&
-           !is_covered;
+           !is_covered &&
+           !store_edited_is_left_over(statement->view, &item->row->record);
 }
 
 static enum assay_err add_sources(const struct cli_statement *statement,

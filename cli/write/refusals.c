@@ -223,7 +223,8 @@ static const struct row {
      "assay retract {id}"},
     {STORE_REFUSAL_DROPS_NOTE, CLI_REFUSED, NULL,
      "a correction or update waits, and would lose its note. To keep the note, "
-     "leave out --minor and --update. To replace it, add: --from {id}"},
+     "leave out --minor, --update and --correction. To replace it, add: --from "
+     "{id}"},
     {STORE_REFUSAL_RATED_LATER, CLI_REFUSED, NULL,
      "readers get your verdict on a newer wording of that claim, so this one "
      "would not count. Use assay edit, or name that wording: {id}"},

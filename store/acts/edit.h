@@ -91,7 +91,8 @@ void store_editing_read(struct store_editing *editing);
 void store_edit_begin(struct store_act *act, struct store_edit *edit,
                       struct store_editing *editing);
 
-/* Whether the edit has a lesser cause than the correction or update that waits.
+/* Whether the edit has a lesser cause or another note than the correction or
+ * update that waits.
  */
 bool store_editing_drops_note(const struct store_editing *editing);
 

@@ -4,25 +4,8 @@
  * edit. */
 #include "edit.h"
 
-#include "../refs.h"
+#include "../publish/edited.h"
 #include "sources.h"
-
-/* Whether verdicts name a draft, and the last of them was withdrawn. */
-static bool is_discarded(struct store_act *act, const struct assay_id *draft)
-{
-    struct store_view *view = store_act_view(act);
-    struct store_target verdict;
-    bool is_withdrawn = false;
-    uint64_t cursor = 0;
-
-    while (store_act_found(act, store_refs_next(view, draft, ASSAY_KIND_VERDICT,
-                                                &cursor, &verdict.row)) &&
-           store_act_ok(act, store_item_fill(view, &verdict.row, false,
-                                             &verdict.item))) {
-        is_withdrawn = verdict.item.is_retracted;
-    }
-    return is_withdrawn;
-}
 
 /* For a wording or a source that the member has not named. */
 static void check_unnamed(const struct store_editing *editing,
@@ -38,8 +21,9 @@ static void check_unnamed(const struct store_editing *editing,
         return;
     }
     if (store_act_find(act, id, 0, &part) && part.item.is_waiting) {
-        (void)store_act_need(act, !is_discarded(act, id),
-                             STORE_REFUSAL_DISCARDED_DRAFT, id);
+        (void)store_act_need(
+            act, !store_edited_is_discarded(store_act_view(act), id),
+            STORE_REFUSAL_DISCARDED_DRAFT, id);
         (void)store_act_need(act, store_act_is_own_work(act, &part.item),
                              STORE_REFUSAL_COLLEAGUES_DRAFT, id);
     }
@@ -70,13 +54,17 @@ bool store_editing_drops_note(const struct store_editing *editing)
         &editing->verdicts[STORE_PUBLIC];
     const struct store_edited_verdict *newest =
         &editing->verdicts[STORE_NEWEST];
-    const enum store_edit_cause cause = editing->edit->cause;
+    const struct store_edit *edit = editing->edit;
+    const struct assay_change *waiting = &newest->fields.change;
 
+    if (!published->is_there || assay_id_equal(&newest->id, &published->id) ||
+        edit->cause == STORE_EDIT_UNSTATED ||
+        waiting->cause == ASSAY_CAUSE_NONE) {
+        return false;
+    }
     /* The causes are in the order of their weight. */
-    return published->is_there &&
-           !assay_id_equal(&newest->id, &published->id) &&
-           cause != STORE_EDIT_UNSTATED &&
-           cause < store_edit_cause_of(newest->fields.change.cause);
+    return edit->cause < store_edit_cause_of(waiting->cause) ||
+           !assay_bytes_equal(edit->note, waiting->what);
 }
 
 void store_editing_check_named(const struct store_editing *editing,

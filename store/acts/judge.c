@@ -94,32 +94,21 @@ void store_act_hint_at_rest(struct store_act *act,
     }
 }
 
-static bool is_on_later_wording(struct store_act *act,
-                                const struct assay_record *verdict,
-                                const struct assay_id *claim)
-{
-    struct assay_id published;
-
-    return store_act_found(act, store_wordings_public(store_act_view(act),
-                                                      claim, &published)) &&
-           !assay_id_equal(&published, claim) &&
-           assay_record_is_on(verdict, &published);
-}
-
 /* A verdict replaces none on a later wording. Readers would keep that rating,
  * and be told that it has changed. */
 static void check_wording(struct store_act *act,
                           const struct store_succession *succession,
                           const struct store_draft *draft)
 {
+    const bool replaces = draft->about_count > 1;
     const struct store_chain *chain = succession->chain;
 
     for (size_t i = 0; !chain->item.is_waiting && i < succession->count; i++) {
         const struct store_chain_verdict *open = succession->open[i];
         const bool is_later =
-            store_succession_is_public(open) &&
-            store_draft_names(draft, ASSAY_REL_SUPERSEDES, &open->item.id) &&
-            is_on_later_wording(act, &open->item.row->record, &chain->item.id);
+            replaces && store_succession_is_public(open) &&
+            store_wordings_rates_later(
+                store_act_view(act), &open->item.row->record, &chain->item.id);
 
         (void)store_act_need(
             act, !is_later, STORE_REFUSAL_RATED_LATER,

@@ -117,6 +117,29 @@ enum assay_err store_wordings_public(struct store_view *view,
     return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
 }
 
+bool store_wordings_rates_later(struct store_view *view,
+                                const struct assay_record *verdict,
+                                const struct assay_id *claim)
+{
+    struct store_wordings wordings;
+    const struct assay_joined *all = &wordings.all;
+
+    if (claim == NULL || assay_record_is_on(verdict, claim) ||
+        store_wordings_find(view, claim, STORE_FOR_PUBLIC, &wordings) !=
+            ASSAY_OK ||
+        assay_id_equal(&wordings.current, claim)) {
+        return false;
+    }
+    /* There is no circle on the way to another current wording. */
+    for (size_t at = 0; all->claims[at].is_replaced;
+         at = assay_joining_index(all, &all->claims[at].replaced_by)) {
+        if (assay_record_is_on(verdict, &all->claims[at].replaced_by)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A blacked-out copy stands for its original. */
 static const struct store_chain *original_of(const struct store_chain *whole,
                                              const struct store_chain *claim)

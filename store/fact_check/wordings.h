@@ -29,6 +29,12 @@ enum assay_err store_wordings_public(struct store_view *view,
                                      const struct assay_id *claim,
                                      struct assay_id *public_out);
 
+/* Whether, for readers, a verdict is on a wording that has replaced a claim,
+ * directly or through others. */
+bool store_wordings_rates_later(struct store_view *view,
+                                const struct assay_record *verdict,
+                                const struct assay_id *claim);
+
 /* The wording that came before a claim's minor edits; it may be the claim. */
 const struct store_chain *
 store_wordings_unmended(const struct store_chain *whole,

@@ -4,6 +4,7 @@
 #include "../desk/stage.h"
 #include "../fact_check/wordings.h"
 #include "../refs.h"
+#include "edited.h"
 #include "protocol/rules/trace.h"
 
 struct gathering {
@@ -59,6 +60,9 @@ static bool goes_with(struct store_view *view,
         return leads_outside(view, &record->payload, id);
     case ASSAY_KIND_CAPTURE:
         return assay_record_names(record, ASSAY_REL_BELONGS_TO, id);
+    case ASSAY_KIND_SOURCE:
+        return assay_record_is_on(record, id) &&
+               !store_edited_is_left_over(view, record);
     default:
         return assay_record_is_on(record, id);
     }

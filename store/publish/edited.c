@@ -4,6 +4,7 @@
 #include "../chain/chain.h"
 #include "../handle.h"
 #include "../public/cover.h"
+#include "../refs.h"
 #include "protocol/rules/minor_edit.h"
 
 struct checking {
@@ -77,6 +78,46 @@ bool store_edited_is_covered_alone(struct store_visibility *room,
 
     return claim != NULL && store_cover_find_id(room, &record->id, NULL) &&
            !store_cover_find_id(room, claim, NULL);
+}
+
+bool store_edited_is_discarded(struct store_view *view,
+                               const struct assay_id *draft)
+{
+    struct store_item verdict;
+    struct store_row row;
+    bool is_withdrawn = false;
+    uint64_t cursor = 0;
+
+    while (store_refs_next(view, draft, ASSAY_KIND_VERDICT, &cursor, &row) ==
+               ASSAY_OK &&
+           store_item_fill(view, &row, false, &verdict) == ASSAY_OK) {
+        is_withdrawn = verdict.is_retracted;
+    }
+    return is_withdrawn;
+}
+
+static bool is_published(struct store_view *view, const struct assay_id *id)
+{
+    struct store_item item;
+    struct store_row row;
+
+    return store_item_find(view, id, &row, &item) == ASSAY_OK &&
+           !item.is_waiting;
+}
+
+bool store_edited_is_left_over(struct store_view *view,
+                               const struct assay_record *source)
+{
+    for (size_t i = 0; i < source->payload.about_count; i++) {
+        const struct assay_about *about = &source->payload.about[i];
+
+        if (about->relation == ASSAY_REL_EDIT_OF &&
+            is_published(view, &about->id)) {
+            return !is_published(view, &source->id) &&
+                   store_edited_is_discarded(view, &source->id);
+        }
+    }
+    return false;
 }
 
 enum assay_err store_edited_check(struct store_view *view,

@@ -15,6 +15,15 @@
 bool store_edited_is_covered_alone(struct store_visibility *room,
                                    const struct assay_record *record);
 
+/* Whether verdicts name a draft, and the last of them was withdrawn. */
+bool store_edited_is_discarded(struct store_view *view,
+                               const struct assay_id *draft);
+
+/* Whether a source is such a draft, and would replace a published one. It goes
+ * out only if a member names it. */
+bool store_edited_is_left_over(struct store_view *view,
+                               const struct assay_record *source);
+
 /* Notes an obstacle in a team's plan. is_minor says whether the publication
  * calls itself a minor edit. */
 ASSAY_MUST_CHECK

@@ -110,6 +110,28 @@ static bool has_lost_detail(const struct import_job *job,
             import_change_has_more(&held->topics, &check->topics, false));
 }
 
+static unsigned other_contents(struct import_job *job,
+                               const struct import_entry *entry)
+{
+    const struct fmt_check *check = &entry->check;
+    const struct fmt_check *held = &job->held.check;
+    unsigned contents = 0;
+
+    if (import_reasons_rating(job, entry) != held->rating) {
+        contents |= IMPORT_CONTENT_RATING;
+    }
+    if (differs(job, check, FMT_CHECK_SPEAKER) ||
+        adds(job, check, FMT_CHECK_SPEAKER)) {
+        contents |= IMPORT_CONTENT_SPEAKER;
+    }
+    if (!begins_alike(check->texts[FMT_CHECK_SAID],
+                      held->texts[FMT_CHECK_SAID]) ||
+        adds(job, check, FMT_CHECK_SAID)) {
+        contents |= IMPORT_CONTENT_SAID;
+    }
+    return contents;
+}
+
 struct import_change import_change_of(struct import_job *job,
                                       struct store_view *view,
                                       const struct import_entry *entry,
@@ -128,9 +150,10 @@ struct import_change import_change_of(struct import_job *job,
         (entry->has_no_speaker && held->texts[FMT_CHECK_SPEAKER].len > 0) ||
         !begins_alike(check->texts[FMT_CHECK_SAID],
                       held->texts[FMT_CHECK_SAID]);
-    change.of_rating = import_reasons_rating(job, entry) != held->rating;
+    change.contents = other_contents(job, entry) |
+                      (has_new_reasons ? IMPORT_CONTENT_REASONS : 0);
     const bool is_finding_replaced =
-        change.of_rating ||
+        (change.contents & IMPORT_CONTENT_RATING) != 0 ||
         (held->texts[FMT_CHECK_URL].len > 0 && url.len > 0 &&
          !fmt_url_is_same(url, held->texts[FMT_CHECK_URL])) ||
         !begins_alike(check->texts[FMT_CHECK_PUBLISHED],

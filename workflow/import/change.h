@@ -9,11 +9,19 @@
 
 #include "job.h"
 
+/* What a correction may have changed. */
+enum import_content {
+    IMPORT_CONTENT_RATING = 1,
+    IMPORT_CONTENT_SPEAKER = 2,
+    IMPORT_CONTENT_SAID = 4,
+    IMPORT_CONTENT_REASONS = 8
+};
+
 struct import_change {
     bool of_claim;    /* Its wording, speaker or date is another. */
     bool adds_detail; /* The row has more of the claim, and nothing else. */
     bool of_speaker;
-    bool of_rating;
+    unsigned contents; /* Those that differ, or that only the row has. */
     bool of_finding;
     bool of_layout; /* Of the reasons. Alone, it counts only with force. */
     bool replaces;  /* A text or the rating is another, and not only added. */

@@ -6,8 +6,8 @@
 #include "reasons.h"
 #include "rewrites.h"
 
-/* Whether the row is a replaced version, or still has the rating or speaker
- * that its file had before a correction. now compares it with today's check. */
+/* Whether the row is a replaced version, or still has something that was
+ * imported and then corrected. now compares it with today's check. */
 static bool is_earlier_version(struct import_job *job, struct store_view *view,
                                const struct import_entry *entry,
                                const struct import_change *now)
@@ -20,11 +20,10 @@ static bool is_earlier_version(struct import_job *job, struct store_view *view,
             import_known_read(job, view, known)) {
             const struct import_change change =
                 import_change_of(job, view, entry, false);
-            const bool undoes = (now->of_rating && !change.of_rating) ||
-                                (now->of_speaker && !change.of_speaker);
+            const bool undoes = (now->contents & ~change.contents) != 0;
 
             if ((!change.of_claim && !change.of_finding) ||
-                (undoes && import_known_is_from_file(job, view, entry))) {
+                (undoes && import_known_is_last_import(job, view))) {
                 return true;
             }
         }

@@ -235,13 +235,27 @@ bool import_known_read(struct import_job *job, struct store_view *view,
     return job->table.err == ASSAY_OK;
 }
 
+static bool is_marked(struct import_job *job, struct store_view *view,
+                      struct store_mark_value *mark_out)
+{
+    return find_mark(job, view, &job->held.check, mark_out) &&
+           assay_id_equal(&mark_out->record, &job->held.row.record.id);
+}
+
+bool import_known_is_last_import(struct import_job *job,
+                                 struct store_view *view)
+{
+    struct store_mark_value mark;
+
+    return is_marked(job, view, &mark);
+}
+
 bool import_known_is_from_file(struct import_job *job, struct store_view *view,
                                const struct import_entry *entry)
 {
     struct store_mark_value mark;
 
-    return find_mark(job, view, &job->held.check, &mark) &&
-           assay_id_equal(&mark.record, &job->held.row.record.id) &&
+    return is_marked(job, view, &mark) &&
            memcmp(mark.origin, job->inputs[entry->row->file].origin,
                   sizeof(mark.origin)) == 0;
 }

@@ -20,6 +20,10 @@ struct import_known *import_known_first(const struct import_job *job,
 bool import_known_read(struct import_job *job, struct store_view *view,
                        const struct import_known *known);
 
+/* Whether job->held is the last version of its check that an import wrote. */
+bool import_known_is_last_import(struct import_job *job,
+                                 struct store_view *view);
+
 /* Whether the check in job->held came from the file that has the row. */
 bool import_known_is_from_file(struct import_job *job, struct store_view *view,
                                const struct import_entry *entry);

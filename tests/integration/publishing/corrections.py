@@ -223,7 +223,7 @@ def no_edit_brings_back_what_was_removed(folder, _):
     newest = desk.json("show", mended)["about"][0]["id"]
     desk.by("cyd", "takedown", mended)
     check("Quokka" not in page(desk, f"claim/{newest}/index.html"), "the earlier version stays")
-    for cause in "--minor", "--update=More.":
+    for cause in "--minor", "--update=More.", "--correction=A headline.":
         words = "--rationale=Quokka did It." if cause == "--minor" else "--headline=No"
         desk.by("harbor", "edit", claim, words, cause, "--publish", code=3)
     check(len(desk.by("cyd", "takedown", mended, "--undo").split()) == 2, desk.said)
@@ -308,17 +308,52 @@ def ids_from_before_an_edit_mislead_nobody(folder, _):
 
 
 def a_mended_cell_undoes_no_correction(folder, _):
-    for name, change in ("rating", "--rating=true"), ("speaker", "--speaker=Ben Ito"):
-        desk = new_desk(folder, name)
-        sheet = desk.folder / f"{name}.csv"
-        sheet.write_text(f"claim,rating,url,speaker,rationale\nIt is free.,False,{URL}1,Ann Lee,It costs mony.\n")
-        desk.run("import", sheet, "--own")
+    row = ("claim,rating,url,speaker,said,rationale,sources\n"
+           f"It is free.,False,{URL}1,Ann Lee,2026-01-02,Bob lied.,")
+    for number, change in enumerate(("--rating=true", "--speaker=Ben Ito", "--clear=speaker",
+                                     "--said=2026-02-03", "--rationale=Bob erred.")):
+        desk = new_desk(folder, f"desk{number}")
+        desk.run("import", desk.write("a.csv", f"{row}\n"), "--own")
         claim = re.search(r"claim1\w+", desk.run("search", "free"))[0]
         desk.run("edit", claim, change, "--correction=We erred.")
         corrected = rows(desk)
-        sheet.write_text(sheet.read_text().replace("mony", "money"))
-        desk.run("import", sheet, "--own")
-        check(rows(desk) == corrected, rows(desk))
+        for name in "a.csv", "b.csv":
+            desk.run("import", desk.write(name, f"{row}{URL}2\n"), "--own")
+            check(rows(desk) == corrected, (change, name, rows(desk)))
+
+
+def no_new_verdict_takes_along_the_source_of_a_discarded_edit(folder, _):
+    desk = staffed_desk(folder)
+    claim, cited, *_ = entered(desk, "It is slow.")
+    draft = desk.by("ben", "edit", claim, "--source", cited, "--note=Numbat", "--update=So.")
+    desk.by("ben", "retract", draft, "--reason=No.")
+    for number, cites in enumerate(("--cite-all", f"--cite={cited}")):
+        desk.by("cyd", "endorse", write_verdict(desk, claim, "false", f"No. {number}", cites))
+        shown = page(desk, f"claim/{claim}/index.html")
+        check(f"No. {number}" in shown and "Wombat" in shown and "Numbat" not in shown, shown)
+
+
+def an_old_wording_gets_no_correction_that_would_not_count(folder, _):
+    desk = new_desk(folder)
+    first = desk.add_claim("It is fre.")
+    verdict = desk.add_verdict(first, "false", "No.")
+    second = desk.run("claim", "correct", first, "--text=It is free.")
+    desk.run("verdict", "add", second)
+    desk.run("claim", "correct", second, "--topic=boats")
+    for replaced in (), ("--supersedes", verdict):
+        desk.refuses("newer wording", "verdict", "add", first, "--rating=true", "--rationale=Yes.",
+                     "--correction=We erred.", *replaced, code=3)
+
+
+def the_export_keeps_the_rating_of_the_newer_wording(folder, _):
+    desk = new_desk(folder)
+    old, new = desk.add_claim("It is fre."), desk.add_claim("It is free.")
+    desk.run("link", new, "same-as", old)
+    verdict = desk.add_verdict(new, "false", "It costs money.")
+    desk.run("verdict", "add", old, "--rating=true", "--rationale=Yes.", "--supersedes", verdict)
+    desk.run("link", new, "replaces", old)
+    check("FALSE" in desk.run("chain", new, "--brief"), "the page has another rating")
+    check(len(rows(desk)) == 1 and "It costs money." in str(rows(desk)), rows(desk))
 
 
 def an_uncited_source_goes_out_with_its_edit(folder, _):
@@ -415,6 +450,9 @@ if __name__ == "__main__":
         a_mended_correction_keeps_its_note,
         ids_from_before_an_edit_mislead_nobody,
         a_mended_cell_undoes_no_correction,
+        no_new_verdict_takes_along_the_source_of_a_discarded_edit,
+        an_old_wording_gets_no_correction_that_would_not_count,
+        the_export_keeps_the_rating_of_the_newer_wording,
         an_uncited_source_goes_out_with_its_edit,
         an_edit_waits_for_a_scheduled_one_and_shows_what_it_changes,
         a_part_with_rival_drafts_is_not_approved_with_its_whole,
