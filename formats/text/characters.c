@@ -136,3 +136,14 @@ bool fmt_chars_number(struct assay_bytes text, size_t digits_max,
     *number_out = number;
     return true;
 }
+
+uint32_t fmt_chars_take_last(struct assay_bytes *text)
+{
+    const struct assay_bytes whole = *text;
+
+    while (text->len > 0 && (text->data[--text->len] & 0xc0U) == 0x80) {
+    }
+    size_t pos = text->len;
+
+    return whole.len > 0 ? assay_text_next(whole, &pos) : 0;
+}

@@ -13,6 +13,9 @@
 struct assay_bytes fmt_chars_trimmed(struct assay_bytes text);
 void fmt_chars_trim(char *text);
 
+/* Takes the last character off a text; 0 if it is empty. */
+uint32_t fmt_chars_take_last(struct assay_bytes *text);
+
 /* Turns the line ends of every system into LF. */
 void fmt_chars_unify_lines(char *text);
 

@@ -25,8 +25,10 @@ struct counts {
     size_t senders;
     struct assay_bytes first_stamp;
     struct assay_bytes last_stamp;
-    bool has_table_head; /* A leading line has a tab. */
-    bool is_from_zero;   /* The first stamp is in a recording's first minute. */
+    bool has_quoted_pair; /* Two heads are in one quotation. */
+    bool is_in_quotation; /* Since the last head. */
+    bool has_table_head;  /* A leading line has a tab. */
+    bool is_from_zero; /* The first stamp is in a recording's first minute. */
 };
 
 static size_t index_of(const struct fmt_turn_names *names,
@@ -102,11 +104,7 @@ struct assay_bytes fmt_turn_line(struct assay_bytes *rest,
 bool fmt_turn_line_is_closed(struct assay_bytes line)
 {
     line = fmt_chars_trimmed(line);
-    size_t pos = line.len;
-
-    while (pos > 0 && (line.data[--pos] & 0xc0U) == 0x80) {
-    }
-    const uint32_t last = line.len > 0 ? assay_text_next(line, &pos) : '.';
+    const uint32_t last = line.len > 0 ? fmt_chars_take_last(&line) : '.';
 
     return uc_is_property_sentence_terminal(last) || last == 0x2026 ||
            last == ')' || last == ']' || uc_is_property_dash(last) ||
@@ -161,6 +159,8 @@ static void note_head(struct fmt_turn_survey *survey, struct counts *counts,
             begins_with(head->stamp, (const char *[]){"0:", "00:", NULL});
     }
     fmt_turn_names_add(&survey->names, head->name);
+    counts->has_quoted_pair |= counts->is_in_quotation;
+    counts->is_in_quotation = true;
     counts->of_chat += head->is_of_chat;
     counts->of_recording += head->is_of_recording;
     counts->senders += head->names_sender;
@@ -195,6 +195,7 @@ static struct counts count_heads(struct assay_bytes text,
         const struct assay_bytes words =
             is_head ? head.words : assay_ascii_trim(line);
 
+        counts.is_in_quotation &= assay_ascii_at(line, 0) == '>';
         if (is_head) {
             note_head(survey, &counts, &head);
             counts.starts = ++starts;
@@ -254,7 +255,7 @@ static bool has_turns(const struct fmt_turn_survey *survey,
         return false;
     }
     if (counts->of_chat >= 2 || names->recurring_count > 0 ||
-        (survey->form == FMT_TURN_QUOTED && count >= 2)) {
+        (survey->form == FMT_TURN_QUOTED && counts->has_quoted_pair)) {
         return true;
     }
     /* A short copy begins with its first message, or with a table's heading. */

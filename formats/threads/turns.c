@@ -6,6 +6,7 @@
  */
 #include "services.h"
 
+#include "../text/characters.h"
 #include "cues.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
@@ -56,25 +57,36 @@ static void begin_unnamed_turn(struct reader *reader)
     begin_turn(reader, &(struct fmt_turn_head){.is_of_chat = false});
 }
 
-static bool has_dash(struct assay_bytes words, size_t pos)
+/* Where a dash stands between two sentences; or the end. */
+static size_t find_dash(struct assay_bytes words)
 {
-    return pos < words.len && uc_is_property_dash(assay_text_next(words, &pos));
+    size_t dash = words.len;
+    bool has_ended = false;
+
+    for (size_t pos = 0; pos < words.len;) {
+        const size_t at = pos;
+        const uint32_t code = assay_text_next(words, &pos);
+
+        if (has_ended && uc_is_property_dash(code) &&
+            words.data[at - 1] == ' ') {
+            dash = at;
+        } else if (code != ' ' && !uc_is_property_quotation_mark(code)) {
+            if (dash < words.len && !uc_is_lower(code)) {
+                return dash;
+            }
+            dash = words.len;
+            has_ended = uc_is_property_sentence_terminal(code);
+        }
+    }
+    return words.len;
 }
 
-/* Where somebody else may begin within a line: by name, or in captions with a
- * dash after a sentence. */
+/* Where somebody else may begin within a line. */
 static size_t find_other_speaker(const struct reader *reader,
                                  struct assay_bytes words)
 {
-    const size_t end = fmt_turn_names_find(&reader->survey->names, words);
-
-    for (size_t pos = 1; reader->is_captions && pos < end; pos++) {
-        if (words.data[pos - 1] == ' ' && has_dash(words, pos) &&
-            fmt_turn_line_is_closed(assay_ascii_slice(words, 0, pos))) {
-            return pos;
-        }
-    }
-    return end;
+    words.len = fmt_turn_names_find(&reader->survey->names, words);
+    return reader->is_captions ? find_dash(words) : words.len;
 }
 
 static void add_words(struct reader *reader, struct assay_bytes words)
@@ -106,6 +118,18 @@ static void add_head(struct reader *reader, const struct fmt_turn_head *head)
     }
 }
 
+/* Where heads have times, "New York: taxes" may go on from the line above. */
+static bool may_be_unread_head(const struct fmt_turn_survey *survey,
+                               struct assay_bytes line, bool may_start)
+{
+    const struct assay_bytes name =
+        assay_ascii_slice(line, 0, assay_ascii_until(line, 0, ":"));
+
+    return !survey->is_chat && fmt_turn_line_may_be_head(line) &&
+           (survey->form == FMT_TURN_NAME || may_start ||
+            fmt_turn_name_is_capitals(name));
+}
+
 static void read_lines(struct reader *reader, struct assay_bytes text)
 {
     const struct fmt_turn_survey *survey = reader->survey;
@@ -121,8 +145,8 @@ static void read_lines(struct reader *reader, struct assay_bytes text)
             (survey->form != FMT_TURN_NAME || may_start ||
              fmt_turn_names_recur(&survey->names, head.name));
 
-        if (!is_head && !awaits_words && !survey->is_chat &&
-            fmt_turn_line_may_be_head(line)) {
+        if (!is_head && !awaits_words &&
+            may_be_unread_head(survey, line, may_start)) {
             begin_unnamed_turn(reader);
         }
         if (is_head) {
@@ -204,16 +228,29 @@ static enum labels find_labels(struct assay_bytes lines,
     return are_all ? LABELS_OF_CUES : LABELS_OF_TURNS;
 }
 
+/* Words in quotation marks may be the first half of a sentence. */
+static struct assay_bytes without_last_quote(struct assay_bytes text)
+{
+    struct assay_bytes rest = text;
+
+    return uc_is_property_quotation_mark(fmt_chars_take_last(&rest)) ? rest
+                                                                     : text;
+}
+
 /* Subtitles also mark another speaker by "- words" or "[Bob] words". */
 static bool may_be_other_speaker(const struct reader *reader,
                                  struct assay_bytes words)
 {
     const bool has_label = assay_ascii_at(words, 0) == '[' &&
                            assay_ascii_until(words, 0, "]") + 1 < words.len;
+    size_t pos = 0;
+    const bool has_dash =
+        words.len > 0 && uc_is_property_dash(assay_text_next(words, &pos));
+    const struct assay_bytes before =
+        assay_buffer_bytes(&reader->collector->own.text);
 
-    return (has_label || has_dash(words, 0)) &&
-           fmt_turn_line_is_closed(
-               assay_buffer_bytes(&reader->collector->own.text));
+    return (has_label && fmt_turn_line_is_closed(before)) ||
+           (has_dash && fmt_turn_line_is_closed(without_last_quote(before)));
 }
 
 static void read_spoken(struct reader *reader, struct assay_bytes lines)

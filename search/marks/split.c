@@ -132,6 +132,14 @@ static size_t skip_closing_signs(struct assay_bytes text, size_t pos)
     }
 }
 
+static size_t skip_dash(struct assay_bytes text, size_t pos)
+{
+    while (uc_is_property_dash(char_at(text, pos))) {
+        (void)assay_text_next(text, &pos);
+    }
+    return assay_ascii_skip_space(text, pos);
+}
+
 /* Whether a sentence ends at pos, behind a full stop and its closing signs. */
 static bool ends_at(struct assay_bytes text, size_t pos)
 {
@@ -146,7 +154,7 @@ static bool ends_at(struct assay_bytes text, size_t pos)
     const struct assay_bytes run = run_before(text, pos);
 
     /* Not behind "U.S.", "so..." or a quotation. */
-    if (is_small_word_at(text, next)) {
+    if (is_small_word_at(text, skip_dash(text, next))) {
         return assay_ascii_until(run, 0, ".!?") == run.len - 1;
     }
     return !is_abbreviation(run);

@@ -67,6 +67,7 @@ DOCUMENTS = (
     "2026-03-27 20:15 Casablanca (1942)\nA drama.\n2026-03-27 22:10 Metropolis (1927)\nSilent.\n",
     '[{"date": "2026-03-27", "sender": "The ministry", "title": "News", "text": "It is late."}]',
     "Ferry news\nPublished 27/03/2026 21:20\nUpdated 27/03/2026 21:40\nThe ferry is late.\n",
+    "They wrote:\n\n> 2026-03-27 09:10 Police: Shut.\n\nThen:\n\n> 2026-03-27 09:50 Port: Open.\n",
     "From: Ann\nTo: Bob\nSubject: Ferry\n\nIt is late.\n",
     "12:00:01 INFO: up\n12:00:02 INFO: down\n" * 2,
     "Myth: The ferry sank.\nFact: It never did.\n",
@@ -245,6 +246,11 @@ def no_words_go_to_the_speaker_before(folder, _):
                          (cues([">> HOST: Hi.", f">> ANN: Well. HOST: {TWO}"]), None),
                          (cues([">> ANN: Well?", f"— {TWO}"]), None),
                          (cues([f">> ANN: Well? - {TWO}"]), None),
+                         (cues([f'>> ANN: "It is free" - A LIE. {TWO}']), "ANN"),
+                         (cues(['>> ANN: "It is free"', f"— A LIE. {TWO}"]), "ANN"),
+                         (cues([f">> ANN: In the U.S. - they say. {TWO}"]), "ANN"),
+                         (f"[00:00:01] HOST: Hi.\n[00:00:05] ANN: I said in\nNew York: {TWO}\n"
+                          "[00:00:25] HOST: So.\n", "ANN"),
                          (cues([f">> ANN: Well - so. {TWO}"]), "ANN"),
                          (debate.format(f".\n(APPLAUSE)\n{TWO}"), "ANN BIRCH"),
                          (debate.format(f".\n[Applause] I say: yes. {TWO}"), "ANN BIRCH"),
@@ -273,6 +279,17 @@ def a_turn_is_quoted_with_its_speaker(folder, _):
         check(claim in rated_in(read(desk, text)), text)
 
 
+def a_denial_behind_a_dash_gets_no_rating(folder, _):
+    desk = new_desk(folder)
+    words = "The ferry is free for all children in the U.S."
+    claim = desk.add_claim(words)
+    desk.add_verdict(claim, "false", "No.")
+    check(claim in rated_in(read(desk, cues([f">> ANN: {words}"]))), "no rating")
+    for text in f"{words} - said nobody ever.", f'"{words}" — is a lie.', f'"{words[:-1]}" - is a lie.':
+        for form in text, cues([f">> ANN: {text}"]):
+            check(claim not in rated_in(read(desk, form)), form)
+
+
 def a_note_on_a_quote_comes_once(folder, _):
     desk = new_desk(folder)
     talk = desk.write("talk.txt", "Ann Birch: We can't pay.\nBob Cedar: So?\nAnn Birch: No.\nBob Cedar: No.\n")
@@ -281,7 +298,7 @@ def a_note_on_a_quote_comes_once(folder, _):
     desk.refuses("--speaker", "claim", "add", "--text=No.", "--capture", talk, "--quote=No.", code=3)
 
 
-main([a_note_on_a_quote_comes_once,
+main([a_note_on_a_quote_comes_once, a_denial_behind_a_dash_gets_no_rating,
       a_copied_chat_is_private_and_has_its_senders, other_documents_have_no_turns,
       checked_sentences_are_rated_in_every_form, wrapping_or_cutting_into_cues_adds_no_rating,
       a_sentence_that_turns_cut_in_two_gets_no_rating, no_words_go_to_the_speaker_before,
