@@ -30,7 +30,8 @@ static bool is_citable(const struct cli_statement *statement,
            assay_id_equal(&item->validity.authority->team,
                           &statement->signer.team) &&
            !is_covered &&
-           !store_edited_is_left_over(statement->view, &item->row->record);
+           !store_edited_is_left_over(statement->view, &item->row->record,
+                                      NULL);
 }
 
 static enum assay_err add_sources(const struct cli_statement *statement,

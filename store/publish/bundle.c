@@ -10,6 +10,7 @@
 struct gathering {
     struct store_view *view;
     const struct assay_id *team;
+    const struct assay_record *subject;
     struct store_lsn_set *bundle;
 };
 
@@ -51,18 +52,19 @@ static bool leads_outside(struct store_view *view,
     return true;
 }
 
-static bool goes_with(struct store_view *view,
+static bool goes_with(const struct gathering *gathering,
                       const struct assay_record *record,
                       const struct assay_id *id)
 {
     switch (record->payload.kind) {
     case ASSAY_KIND_LINK:
-        return leads_outside(view, &record->payload, id);
+        return leads_outside(gathering->view, &record->payload, id);
     case ASSAY_KIND_CAPTURE:
         return assay_record_names(record, ASSAY_REL_BELONGS_TO, id);
     case ASSAY_KIND_SOURCE:
         return assay_record_is_on(record, id) &&
-               !store_edited_is_left_over(view, record);
+               !store_edited_is_left_over(gathering->view, record,
+                                          gathering->subject);
     default:
         return assay_record_is_on(record, id);
     }
@@ -78,7 +80,7 @@ static enum assay_err add_naming(const struct gathering *gathering,
 
     while (err == ASSAY_OK) {
         err = store_refs_next(gathering->view, id, kind, &cursor, &row);
-        if (err == ASSAY_OK && goes_with(gathering->view, &row.record, id)) {
+        if (err == ASSAY_OK && goes_with(gathering, &row.record, id)) {
             err = add(gathering, &row.record.id, kind);
         }
     }
@@ -243,7 +245,7 @@ enum assay_err store_bundle_gather(struct store_view *view,
                                    const struct assay_record *subject,
                                    struct store_lsn_set *bundle)
 {
-    const struct gathering gathering = {view, team, bundle};
+    const struct gathering gathering = {view, team, subject, bundle};
     const struct assay_id *on = assay_record_about(subject, ASSAY_REL_ON);
     const uint64_t kind = subject->payload.kind;
     struct store_row row;

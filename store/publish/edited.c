@@ -3,6 +3,7 @@
 
 #include "../chain/chain.h"
 #include "../handle.h"
+#include "../log.h"
 #include "../public/cover.h"
 #include "../refs.h"
 #include "protocol/rules/minor_edit.h"
@@ -80,20 +81,45 @@ bool store_edited_is_covered_alone(struct store_visibility *room,
            !store_cover_find_id(room, claim, NULL);
 }
 
+/* The verdict that was signed in one step with a draft, cited or not. */
+static bool find_own_verdict(struct store_view *view,
+                             const struct assay_id *draft,
+                             struct store_row *row_out)
+{
+    if (store_view_by_id(view, draft, row_out) != ASSAY_OK) {
+        return false;
+    }
+    const struct assay_payload *payload = &row_out->record.payload;
+    struct store_log_cursor cursor = {payload->seq, row_out->lsn};
+    const uint64_t time_s = payload->time_s;
+
+    while (store_log_next_row(view, row_out->log_lsn, &cursor, row_out) ==
+               ASSAY_OK &&
+           payload->time_s == time_s) {
+        if (payload->kind == ASSAY_KIND_VERDICT) {
+            return true;
+        }
+    }
+    return false;
+}
+
 bool store_edited_is_discarded(struct store_view *view,
                                const struct assay_id *draft)
 {
     struct store_item verdict;
+    struct store_row last;
     struct store_row row;
-    bool is_withdrawn = false;
     uint64_t cursor = 0;
+    bool has_verdict = find_own_verdict(view, draft, &last);
 
     while (store_refs_next(view, draft, ASSAY_KIND_VERDICT, &cursor, &row) ==
-               ASSAY_OK &&
-           store_item_fill(view, &row, false, &verdict) == ASSAY_OK) {
-        is_withdrawn = verdict.is_retracted;
+           ASSAY_OK) {
+        last = row;
+        has_verdict = true;
     }
-    return is_withdrawn;
+    return has_verdict &&
+           store_item_fill(view, &last, false, &verdict) == ASSAY_OK &&
+           verdict.is_retracted;
 }
 
 static bool is_published(struct store_view *view, const struct assay_id *id)
@@ -106,15 +132,21 @@ static bool is_published(struct store_view *view, const struct assay_id *id)
 }
 
 bool store_edited_is_left_over(struct store_view *view,
-                               const struct assay_record *source)
+                               const struct assay_record *source,
+                               const struct assay_record *verdict)
 {
     for (size_t i = 0; i < source->payload.about_count; i++) {
         const struct assay_about *about = &source->payload.about[i];
 
         if (about->relation == ASSAY_REL_EDIT_OF &&
             is_published(view, &about->id)) {
+            const bool is_passed_over =
+                verdict != NULL &&
+                assay_record_names(verdict, ASSAY_REL_CITES, &about->id);
+
             return !is_published(view, &source->id) &&
-                   store_edited_is_discarded(view, &source->id);
+                   (is_passed_over ||
+                    store_edited_is_discarded(view, &source->id));
         }
     }
     return false;

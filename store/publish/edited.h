@@ -15,14 +15,17 @@
 bool store_edited_is_covered_alone(struct store_visibility *room,
                                    const struct assay_record *record);
 
-/* Whether verdicts name a draft, and the last of them was withdrawn. */
+/* Whether the last verdict that came with a draft, or names it, was withdrawn.
+ */
 bool store_edited_is_discarded(struct store_view *view,
                                const struct assay_id *draft);
 
-/* Whether a source is such a draft, and would replace a published one. It goes
- * out only if a member names it. */
+/* Whether a draft version of a published source goes out only if a member names
+ * it: its edit was discarded, or the verdict that goes out, which may be NULL,
+ * cites the published version. */
 bool store_edited_is_left_over(struct store_view *view,
-                               const struct assay_record *source);
+                               const struct assay_record *source,
+                               const struct assay_record *verdict);
 
 /* Notes an obstacle in a team's plan. is_minor says whether the publication
  * calls itself a minor edit. */

@@ -5,30 +5,75 @@
 #include "protocol/rules/same_words.h"
 #include "reasons.h"
 #include "rewrites.h"
+#include "store/fact_check/verdicts.h"
 
-/* Whether the row is a replaced version, or still has something that was
- * imported and then corrected. now compares it with today's check. */
-static bool is_earlier_version(struct import_job *job, struct store_view *view,
-                               const struct import_entry *entry,
-                               const struct import_change *now)
+enum age {
+    AGE_NEW,
+    AGE_REPLACED, /* The row is a version that was replaced. */
+    AGE_MIXED     /* It has something new, and something that was corrected. */
+};
+
+/* Whether job->held, a replaced version, was replaced by hand. After a further
+ * import, only the note or mark of an edit still shows that. */
+static bool was_corrected(struct import_job *job, struct store_view *view)
+{
+    struct assay_verdict verdict;
+    struct store_row next;
+    uint64_t cursor = 0;
+
+    if (import_known_is_last_import(job, view)) {
+        return true;
+    }
+    return store_verdicts_newer(view, &job->held.item, &cursor, &next) ==
+               ASSAY_OK &&
+           next.record.body.data != NULL &&
+           assay_verdict_read(next.record.body, &verdict, NULL) == ASSAY_OK &&
+           (verdict.change.cause != ASSAY_CAUSE_NONE ||
+            assay_record_about(&next.record, ASSAY_REL_MINOR_EDIT_OF) != NULL);
+}
+
+/* now compares the row with today's check. */
+static enum age age_of(struct import_job *job, struct store_view *view,
+                       const struct import_entry *entry,
+                       const struct import_change *now)
 {
     const struct import_known *known =
         import_known_first(job, &entry->keys[IMPORT_KEY_CHECK]);
+    enum age age = AGE_NEW;
 
     for (; known != NULL; known = known->next[IMPORT_KEY_CHECK]) {
-        if (known->is_ours && !known->is_live &&
-            import_known_read(job, view, known)) {
-            const struct import_change change =
-                import_change_of(job, view, entry, false);
-            const bool undoes = (now->contents & ~change.contents) != 0;
+        if (!known->is_ours || known->is_live ||
+            !import_known_read(job, view, known)) {
+            continue;
+        }
+        const struct import_change change =
+            import_change_of(job, view, entry, false);
 
-            if ((!change.of_claim && !change.of_finding) ||
-                (undoes && import_known_is_last_import(job, view))) {
-                return true;
-            }
+        if (!change.of_claim && !change.of_finding) {
+            return AGE_REPLACED;
+        }
+        if ((now->contents & ~change.contents) != 0 &&
+            was_corrected(job, view)) {
+            age = AGE_MIXED;
         }
     }
-    return false;
+    return age;
+}
+
+/* Returns whether the row was stopped. Somebody has to settle a sheet's mixed
+ * row, or its news would be lost. An article's news is proposed anyway. */
+static bool stop_old_row(struct import_entry *entry, enum age age)
+{
+    if (age == AGE_MIXED && entry->difference == NULL) {
+        import_entry_refuse(
+            entry,
+            "The row has changed, but still has a rating, speaker, date or "
+            "rationale that was corrected here. Update or empty that cell. To "
+            "undo the correction, use --force.");
+    } else if (age != AGE_NEW) {
+        import_compare_keep_out(entry);
+    }
+    return age != AGE_NEW;
 }
 
 static const char *what_force_adds(const struct import_change *change)
@@ -109,8 +154,8 @@ void import_compare(struct import_job *job, struct store_view *view,
             entry, IMPORT_ROW_STATUS_KEPT_OUT,
             "The check differs from your desk's verdict here. To change "
             "the verdict, add --own.");
-    } else if (!is_strict && is_earlier_version(job, view, entry, &change)) {
-        import_compare_keep_out(entry);
+    } else if (!is_strict &&
+               stop_old_row(entry, age_of(job, view, entry, &change))) {
         return;
     } else if (is_stale && !job->is_forced) {
         import_entry_refuse(

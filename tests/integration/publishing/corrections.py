@@ -6,6 +6,7 @@ import io
 import json
 import pathlib
 import re
+import tempfile
 import shutil
 
 from driver import check, main, new_desk, new_ledger, next_second
@@ -316,21 +317,32 @@ def a_mended_cell_undoes_no_correction(folder, _):
         desk.run("import", desk.write("a.csv", f"{row}\n"), "--own")
         claim = re.search(r"claim1\w+", desk.run("search", "free"))[0]
         desk.run("edit", claim, change, "--correction=We erred.")
-        corrected = rows(desk)
         for name in "a.csv", "b.csv":
-            desk.run("import", desk.write(name, f"{row}{URL}2\n"), "--own")
+            corrected = rows(desk)
+            desk.run("import", desk.write(name, f"{row}{URL}2\n"), "--own", "--quiet", code=(3, 5))
+            says(desk, "was corrected here")
             check(rows(desk) == corrected, (change, name, rows(desk)))
+            rating = "True" if number == 0 else "False"
+            desk.run("import", "--own", desk.write(
+                "c.csv", f"claim,rating,url,sources\nIt is free.,{rating},{URL}1,{URL}3\n"))
 
 
-def no_new_verdict_takes_along_the_source_of_a_discarded_edit(folder, _):
-    desk = staffed_desk(folder)
-    claim, cited, *_ = entered(desk, "It is slow.")
-    draft = desk.by("ben", "edit", claim, "--source", cited, "--note=Numbat", "--update=So.")
-    desk.by("ben", "retract", draft, "--reason=No.")
-    for number, cites in enumerate(("--cite-all", f"--cite={cited}")):
-        desk.by("cyd", "endorse", write_verdict(desk, claim, "false", f"No. {number}", cites))
-        shown = page(desk, f"claim/{claim}/index.html")
-        check(f"No. {number}" in shown and "Wombat" in shown and "Numbat" not in shown, shown)
+def no_new_verdict_takes_along_the_source_of_an_abandoned_edit(folder, _):
+    for name in "discarded", "uncited", "replaced":
+        desk = staffed_desk(tempfile.mkdtemp(dir=folder))
+        claim, cited, *_ = entered(desk, "It is slow.")
+        other = desk.by("cyd", "source", "add", claim, "--stance=context", f"--url={URL}9")
+        desk.by("cyd", "publish", other)
+        draft = desk.by("ben", "edit", claim, "--source", other if name == "uncited" else cited,
+                        "--note=Numbat", "--update=So.")
+        ways = [f"--cite={cited}"]
+        if name != "replaced":
+            desk.by("ben", "retract", draft, "--reason=No.")
+            ways.append("--cite-all")
+        for number, cites in enumerate(ways):
+            desk.by("cyd", "endorse", write_verdict(desk, claim, "false", f"No. {number}", cites))
+            shown = page(desk, f"claim/{claim}/index.html")
+            check(f"No. {number}" in shown and "Wombat" in shown and "Numbat" not in shown, name)
 
 
 def an_old_wording_gets_no_correction_that_would_not_count(folder, _):
@@ -450,7 +462,7 @@ if __name__ == "__main__":
         a_mended_correction_keeps_its_note,
         ids_from_before_an_edit_mislead_nobody,
         a_mended_cell_undoes_no_correction,
-        no_new_verdict_takes_along_the_source_of_a_discarded_edit,
+        no_new_verdict_takes_along_the_source_of_an_abandoned_edit,
         an_old_wording_gets_no_correction_that_would_not_count,
         the_export_keeps_the_rating_of_the_newer_wording,
         an_uncited_source_goes_out_with_its_edit,
