@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "repair.h"
 
+#include <poll.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,6 +11,11 @@
 #include "local_node.h"
 #include "store/check/losses.h"
 #include "store/teams/lost.h"
+
+/* A running node gets three seconds to store the texts that a sync has asked
+ * for. */
+#define STEP_MS 50
+#define STEPS_MAX 60
 
 /* A problem is held back until it is clear that no other node solves it. */
 struct problem {
@@ -154,6 +160,22 @@ static enum cli_exit strike_off(struct repair *repair)
     return CLI_DONE;
 }
 
+/* A running node says that it is in step before the texts have come. */
+static enum cli_exit await_texts(struct repair *repair, bool may_come)
+{
+    const uint64_t before = repair->recovered;
+    enum cli_exit code = strike_off(repair);
+
+    for (int i = 0;
+         may_come && code == CLI_DONE && i < STEPS_MAX &&
+         repair->repaired.loss_count > 0 && repair->recovered == before;
+         i++) {
+        (void)poll(NULL, 0, STEP_MS);
+        code = strike_off(repair);
+    }
+    return code;
+}
+
 /* Syncs until nothing more comes back. A node asks for a limited number of
  * texts after each sync, so they may arrive only during the next one. */
 static enum cli_exit fetch(struct repair *repair, const char *address)
@@ -171,7 +193,8 @@ static enum cli_exit fetch(struct repair *repair, const char *address)
         const uint64_t before = repair->recovered;
 
         code = cli_local_node_sync(&repair->node, address);
-        if (strike_off(repair) != CLI_DONE) {
+        if (await_texts(repair, repair->node.is_running && code == CLI_DONE) !=
+            CLI_DONE) {
             return CLI_ENVIRONMENT;
         }
         in_vain = repair->recovered == before ? in_vain + 1 : 0;

@@ -44,6 +44,14 @@ def more_texts_come_back_than_one_sync_asks_for(folder, start):
     check(records(ledger) == before, "the records differ")
 
 
+def the_texts_that_a_running_node_fetches_are_counted(folder, start):
+    ledger, before, peer = begin(folder, start, 140)
+    destroy(ledger, b"is closed")
+    start(ledger).ready()
+    check(repair(ledger, "--from", peer.address())["recovered"] == 140, "texts")
+    check(records(ledger) == before, "the records differ")
+
+
 def what_the_peer_lacks_is_named(folder, start):
     ledger, before, peer = begin(folder, start)
     ledger.add_claim("Only here.")
@@ -107,6 +115,7 @@ def a_node_goes_on_when_the_repair_dies(folder, start):
 
 main([a_team_comes_back_although_its_founding_record_is_lost,
       more_texts_come_back_than_one_sync_asks_for,
+      the_texts_that_a_running_node_fetches_are_counted,
       what_the_peer_lacks_is_named,
       an_untrusted_team_is_followed_until_its_records_are_back,
       a_wrong_address_hides_no_loss,
