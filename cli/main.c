@@ -101,7 +101,8 @@ static enum cli_exit run_watched(struct cli_context *context,
                                  const struct cli_command *command,
                                  const struct cli_args *args)
 {
-    struct store_reads reads = {.budget = 0};
+    struct store_reads reads = {.checks_bodies =
+                                    !command->handles_changed_text};
 
     store_reads_use(command->expects_damage ? NULL : &reads);
     const enum cli_exit code = cli_confirm_run(context, command, args);

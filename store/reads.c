@@ -15,6 +15,16 @@ bool store_reads_are_over_budget(const struct store_reads *reads)
     return reads->budget > 0 && reads->count > reads->budget;
 }
 
+const atomic_bool *store_reads_cancellation(void)
+{
+    return current != NULL ? current->is_cancelled : NULL;
+}
+
+bool store_reads_check_bodies(void)
+{
+    return current != NULL && current->checks_bodies;
+}
+
 enum assay_err store_reads_count(struct store_view *view)
 {
     struct store_reads *reads = current;

@@ -20,10 +20,11 @@
 
 #include <stdatomic.h>
 
-/* Begins as zeros, with the first two members if they are wanted. */
+/* Begins as zeros, with the first three members if they are wanted. */
 struct store_reads {
     uint64_t budget;                 /* The most reads; 0: any number. */
     const atomic_bool *is_cancelled; /* Another thread may set it. */
+    bool checks_bodies; /* A record whose body has changed can't be read. */
     uint64_t count;
     enum assay_err err; /* The first. */
     bool has_committed; /* Before any error, so that write is sound. */
@@ -34,7 +35,12 @@ void store_reads_use(struct store_reads *reads);
 
 bool store_reads_are_over_budget(const struct store_reads *reads);
 
+/* The thread's is_cancelled, for work that reads nothing; or NULL. */
+const atomic_bool *store_reads_cancellation(void);
+
 /* The rest is for the store's own files. */
+
+bool store_reads_check_bodies(void);
 
 /* Counts a read that is about to be made. ASSAY_E_STOPPED. */
 ASSAY_MUST_CHECK enum assay_err store_reads_count(struct store_view *view);

@@ -72,8 +72,8 @@ void store_lsn_note(struct store_view *view, const struct assay_id *id,
                     uint64_t lsn);
 void store_lsn_forget(struct store_view *view);
 
-/* Whether a row has a body, and not the one that was signed. A read doesn't
- * test that, so ask before a body goes to people who may not. */
+/* Whether a row has a body, and not the one that was signed. Only some reads
+ * test that (reads.h), so ask before a body goes to people who may not. */
 bool store_row_has_changed_body(const struct store_row *row);
 
 #endif

@@ -341,6 +341,7 @@ static const struct cli_option options[] = {
 
 const struct cli_command cli_cmd_hide = {
     .name = "hide",
+    .handles_changed_text = true,
     .team = CLI_TEAM_IGNORED,
     .summary = "Take a record or a team out of the reading room.",
     .arguments = "ID",

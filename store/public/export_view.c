@@ -2,12 +2,25 @@
 #include "export_view.h"
 
 #include "../handle.h"
+#include "../reads.h"
+#include "../rows.h"
+
+bool store_export_is_damaged(const struct store_row *row)
+{
+    const bool has_changed = store_row_has_changed_body(row);
+
+    (void)store_reads_note(NULL, has_changed ? ASSAY_E_CORRUPT : ASSAY_OK);
+    return has_changed;
+}
 
 static bool gives_body(void *context, const struct store_row *row)
 {
-    struct store_visibility *room = context;
+    struct store_export_view *masked = context;
+    const bool is_covered = masked->may_be_covered &&
+                            store_cover_find(&masked->room, &row->record, NULL);
 
-    return !store_cover_find(room, &row->record, NULL) && room->err == ASSAY_OK;
+    return !is_covered && masked->room.err == ASSAY_OK &&
+           !store_export_is_damaged(row);
 }
 
 enum assay_err store_export_view_begin(struct store_export_view *masked,
@@ -20,11 +33,12 @@ enum assay_err store_export_view_begin(struct store_export_view *masked,
                                             .view = base,
                                             .team = team,
                                             .ignores_hidden_teams = true}};
-    if (!store_cover_is_possible(&masked->room)) {
+    masked->may_be_covered = store_cover_is_possible(&masked->room);
+    if (masked->room.err != ASSAY_OK) {
         return masked->room.err;
     }
     return store_view_mask(base, STORE_NOW,
-                           (struct store_filter){gives_body, &masked->room},
+                           (struct store_filter){gives_body, masked},
                            &masked->view);
 }
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * export_view.h - a view for files that go to other people. It gives no body of
- * a record that is taken down or hidden. A team that is hidden as a whole can
- * still take its work elsewhere. Not installed.
+ * a record that is taken down, hidden or damaged. A team that is hidden as a
+ * whole can still take its work elsewhere. Not installed.
  */
 #ifndef ASSAY_STORE_PUBLIC_EXPORT_VIEW_H
 #define ASSAY_STORE_PUBLIC_EXPORT_VIEW_H
@@ -13,7 +13,12 @@
 struct store_export_view {
     struct store_view *view;
     struct store_visibility room;
+    bool may_be_covered;
 };
+
+/* Whether a row's body is not the one that was signed. An export does without
+ * it, and the command fails at its end. */
+bool store_export_is_damaged(const struct store_row *row);
 
 /* team is the desk whose decisions count; with NULL, those at home. It and base
  * are borrowed until the end. End it also after a failure. */

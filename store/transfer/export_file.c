@@ -4,8 +4,7 @@
 #include "../captures/file.h"
 #include "../captures/remote.h"
 #include "../internal.h"
-#include "../reads.h"
-#include "../rows.h"
+#include "../public/export_view.h"
 #include "desk_records.h"
 #include "protocol/kinds/capture.h"
 #include "sequence.h"
@@ -17,13 +16,11 @@
 
 _Static_assert(BUFFER_SIZE >= ASSAY_ITEM_MAX, "any record must fit");
 
-/* An import stops at a changed body, so the file does without it. The command
- * still fails at its end. */
+/* An import would stop at a changed body. */
 static enum assay_err gate(struct store_export *export, struct store_row *row)
 {
-    if (store_row_has_changed_body(row)) {
+    if (store_export_is_damaged(row)) {
         row->record.body = ASSAY_BYTES_NONE;
-        (void)store_reads_note(NULL, ASSAY_E_CORRUPT);
     }
     return export->desk != NULL
                ? store_desk_records_gate(export->view, export->desk, row)

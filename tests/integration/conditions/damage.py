@@ -138,6 +138,23 @@ def a_changed_text_holds_up_no_takedown(folder, start):
     same(start(desk, "--http", "127.0.0.1:0").get("/")[0], 200)
 
 
+def a_changed_text_is_neither_printed_nor_signed_anew(folder, _):
+    desk = new_desk(folder)
+    desk.run("search", "bridge")
+    count = desk.json("stats")["records"]
+    database(desk).write_bytes(database(desk).read_bytes().replace(b"50 million", b"70 million"))
+    for words in (("list", "claims"), ("search", "million"), ("export", "--csv"),
+                  ("export", "--feed", "Desk", "--url=https://a.example/"),
+                  ("edit", desk.claim, "--topic=roads", "--minor"),
+                  ("claim", "correct", desk.claim, "--topic=roads")):
+        printed = desk.run(*words, code=4)
+        check("70 million" not in printed + desk.said and "damaged" in desk.said, (words, desk.said))
+    same(desk.json("stats")["records"], count)
+    check("SIGNATURE BAD" in desk.run("show", desk.claim), "it is shown as signed")
+    desk.add_verdict(desk.add_claim("Owls sleep."), "true", "We saw it.")
+    desk.run("retract", desk.claim, "--all", "--reason=It is damaged.")
+
+
 def a_failed_check_is_a_condition_until_one_passes(folder, start):
     desk = new_desk(folder)
     node = start(desk)
@@ -233,7 +250,8 @@ def a_check_that_cannot_run_is_no_pass(folder, start):
     node.end()
 
 
-main([each_changed_byte_becomes_a_condition,
+main([a_changed_text_is_neither_printed_nor_signed_anew,
+      each_changed_byte_becomes_a_condition,
       the_node_checks_every_day_and_a_repair_clears_the_condition,
       other_checks_are_served_and_taken_down_beside_damage,
       a_changed_text_holds_up_no_takedown,
