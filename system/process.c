@@ -91,13 +91,19 @@ static int reap(pid_t pid, int options)
                              : SYSTEM_EXIT_SIGNAL + WTERMSIG(status);
 }
 
-static int wait_within(pid_t pid, struct system_limits limits)
+static bool is_set(const atomic_bool *flag)
+{
+    return flag != NULL && *flag;
+}
+
+static int wait_within(pid_t pid, struct system_limits limits,
+                       const atomic_bool *is_abandoned)
 {
     struct pollfd stop = {limits.stop_fd, POLLIN, 0};
     unsigned end_ms = limits.time_s * 1000;
 
     for (unsigned ms = 0;
-         ms < end_ms && (limits.is_cancelled == NULL || !*limits.is_cancelled);
+         ms < end_ms && !is_set(limits.is_cancelled) && !is_set(is_abandoned);
          ms += STEP_MS) {
         const int code = system_process_poll(pid, STEP_MS);
 
@@ -174,7 +180,7 @@ enum assay_err system_process_run(struct system_process process,
     const pid_t pid =
         fds[1] < 0 || fds[2] < 0 ? -1 : system_process_start(&process);
     if (pid > 0) {
-        result->exit_code = wait_within(pid, limits);
+        result->exit_code = wait_within(pid, limits, process.is_abandoned);
         err = ASSAY_OK;
     }
     for (int i = 1; i <= 2; i++) {

@@ -48,6 +48,9 @@ struct system_process {
     int (*in_child)(void *context);
     void *context;
     uint64_t output_max; /* Of a sandboxed job. */
+    /* Optional. system_process_run kills the child once another thread sets it.
+     */
+    const atomic_bool *is_abandoned;
     bool is_sibling; /* It becomes a child of our parent. Needs one thread. */
 };
 

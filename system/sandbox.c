@@ -440,6 +440,9 @@ static enum assay_err run(struct system_process process, unsigned time_max_s,
                                          &is_cancelled, -1};
     const enum assay_err err = system_process_run(process, limits, result);
 
+    if (process.is_abandoned != NULL && *process.is_abandoned) {
+        return ASSAY_E_STOPPED;
+    }
     return err == ASSAY_OK ? err_of(result->exit_code) : err;
 }
 
@@ -557,12 +560,14 @@ enum assay_err system_sandbox_call(bool (*work)(void *context), void *context,
 }
 
 enum assay_err system_sandbox_restart(const char *name,
+                                      const atomic_bool *is_abandoned,
                                       const struct assay_bytes *parts,
                                       size_t part_count, unsigned time_max_s,
                                       struct system_output *result)
 {
     const char *const argv[] = {name, NULL};
     const struct system_process process = {.kind = SYSTEM_CHILD_SANDBOXED_SELF,
+                                           .is_abandoned = is_abandoned,
                                            .argv = argv};
 
     return run_on_parts(process, parts, part_count, time_max_s, result);

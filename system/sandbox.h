@@ -60,11 +60,12 @@ system_sandbox_call(bool (*work)(void *context), void *context,
                     unsigned time_max_s, struct system_output *result);
 
 /* The same for this program itself, started anew with name as its only argument
- * and with the parts as its input. It must call system_sandbox_enter. */
+ * and with the parts as its input. It must call system_sandbox_enter.
+ * ASSAY_E_STOPPED once is_abandoned, which may be NULL, is set. */
 ASSAY_MUST_CHECK enum assay_err
-system_sandbox_restart(const char *name, const struct assay_bytes *parts,
-                       size_t part_count, unsigned time_max_s,
-                       struct system_output *result);
+system_sandbox_restart(const char *name, const atomic_bool *is_abandoned,
+                       const struct assay_bytes *parts, size_t part_count,
+                       unsigned time_max_s, struct system_output *result);
 
 /* For a launcher: starts a process of a sandboxed kind, or returns -1. */
 pid_t system_sandbox_start(struct system_process process);

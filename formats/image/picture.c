@@ -138,8 +138,9 @@ static enum assay_err draw(const struct fmt_order *order, const char *type,
         sent.parts[i].data = NULL;
     }
     count_children(+1);
-    enum assay_err err = system_sandbox_restart(
-        FMT_PICTURE_CHILD, input, 1 + FMT_ORDER_PARTS, TIME_MAX_S, &result);
+    enum assay_err err =
+        system_sandbox_restart(FMT_PICTURE_CHILD, NULL, input,
+                               1 + FMT_ORDER_PARTS, TIME_MAX_S, &result);
     count_children(-1);
     if (err == ASSAY_OK) {
         err =

@@ -133,8 +133,9 @@ static enum assay_err ask(const struct fmt_thread_file *file, bool wants_look,
     for (size_t i = 0; i < PART_COUNT; i++) {
         order.lens[i] = input[1 + i].len;
     }
-    enum assay_err err = system_sandbox_restart(
-        FMT_SANDBOXED_CHILD, input, 1 + PART_COUNT, time_max_s, &result);
+    enum assay_err err =
+        system_sandbox_restart(FMT_SANDBOXED_CHILD, file->is_abandoned, input,
+                               1 + PART_COUNT, time_max_s, &result);
 
     if (err == ASSAY_OK && result.output.len < sizeof(*answer_out)) {
         err = ASSAY_E_MALFORMED;

@@ -11,6 +11,8 @@
 #include "protocol/kinds/capture.h"
 #include "system/arena.h"
 
+#include <stdatomic.h>
+
 /* All texts are UTF-8, and empty where they are unknown. */
 struct fmt_post {
     struct assay_bytes id;
@@ -60,6 +62,7 @@ struct fmt_thread_file {
     struct assay_bytes warc; /* Answers that were fetched with it; optional. */
     enum fmt_file_origin origin;
     bool wants_only_posts; /* Other texts then give no post, which is faster. */
+    const atomic_bool *is_abandoned; /* Optional; it ends a sandboxed read. */
 };
 
 /* Clear the thread in any case. After any error but ASSAY_E_NOMEM, its problem

@@ -4,6 +4,7 @@
 #include "formats/threads/sandboxed.h"
 #include "protocol/reading/ascii.h"
 #include "search.h"
+#include "store/reads.h"
 
 enum assay_err web_pasted_mark(struct web_pasted *pasted,
                                struct web_visit *visit,
@@ -15,7 +16,11 @@ enum assay_err web_pasted_mark(struct web_pasted *pasted,
             "This is a ZIP file. Unpack it, and send the text in it.";
         return ASSAY_E_MALFORMED;
     }
-    const enum assay_err err = fmt_sandboxed_thread_read(file, &pasted->thread);
+    struct fmt_thread_file watched = *file;
+
+    watched.is_abandoned = store_reads_cancellation();
+    const enum assay_err err =
+        fmt_sandboxed_thread_read(&watched, &pasted->thread);
 
     if (err != ASSAY_OK) {
         return err == ASSAY_E_NOMEM || err == ASSAY_E_STOPPED

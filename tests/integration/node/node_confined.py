@@ -2,8 +2,11 @@
 """A node confines itself, and its configuration works as before."""
 
 import contextlib
+import http.client
 import os
+import select
 import signal
+import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -67,6 +70,29 @@ def a_pasted_page_is_parsed_without_the_ledger(folder, start):
     check(folder not in until(paste, "the parser's process is seen")[-1], seen[-1])
 
 
+def the_parser_ends_when_its_reader_leaves(folder, start):
+    node = start(new_desk(folder), "--http=127.0.0.1:0")
+    page = b"<!doctype html>" + b"<b></b>" * 100000
+
+    def stop_a_parser():
+        """A stopped one can't end by itself."""
+        reader = http.client.HTTPConnection(node.ready()["http"][0])
+        reader.request("POST", "/api/v1/thread", page)
+        while not select.select([reader.sock], [], [], 0)[0]:
+            for pid in children_of(node.process.pid):
+                with contextlib.suppress(OSError):
+                    if b"assay-thread" in Path("/proc", pid, "cmdline").read_bytes():
+                        os.kill(int(pid), signal.SIGSTOP)
+                        return reader, pid
+        return reader.close()
+
+    reader, parser = until(stop_a_parser, "a parser is stopped")
+    reader.close()
+    left = time.monotonic()
+    until(lambda: parser not in children_of(node.process.pid), "the parser ends")
+    check(time.monotonic() - left < 25, "only its limit of 30 seconds has ended it")
+
+
 def a_reload_reads_files_that_were_replaced_or_are_new(folder, start):
     desk, more = new_desk(folder), Path(folder, "conf.d")
     Path(folder, "run").mkdir()
@@ -110,6 +136,6 @@ def without_landlock_it_runs_and_says_so(folder, start):
 
 
 main([it_touches_only_its_own_files, each_thread_is_confined_and_the_launcher_ends_with_it,
-      a_pasted_page_is_parsed_without_the_ledger,
+      a_pasted_page_is_parsed_without_the_ledger, the_parser_ends_when_its_reader_leaves,
       the_database_may_be_on_another_disk, a_killed_launcher_is_a_condition,
       a_reload_reads_files_that_were_replaced_or_are_new, without_landlock_it_runs_and_says_so])
