@@ -54,9 +54,9 @@ static enum assay_err find_next(struct store_view *view,
     return err;
 }
 
-/* Moves an LSN to that of the next record of a kind that names an id. */
-static enum assay_err step(struct store_view *view, const struct assay_id *id,
-                           uint64_t kind, uint64_t *lsn)
+enum assay_err store_refs_step(struct store_view *view,
+                               const struct assay_id *id, uint64_t kind,
+                               uint64_t *lsn)
 {
     const struct store_known_id *known = store_known(view, id);
     struct store_entry entry;
@@ -83,7 +83,7 @@ enum assay_err store_refs_next(struct store_view *view,
                                uint64_t *after_lsn, struct store_row *row_out)
 {
     uint64_t lsn = *after_lsn;
-    enum assay_err err = step(view, id, kind, &lsn);
+    enum assay_err err = store_refs_step(view, id, kind, &lsn);
 
     if (err == ASSAY_OK) {
         err = store_view_by_lsn(view, lsn, row_out);
@@ -102,7 +102,7 @@ enum assay_err store_refs_peek(struct store_view *view,
 {
     static const struct assay_id none;
     struct store_raw_row raw;
-    enum assay_err err = step(view, id, kind, after_lsn);
+    enum assay_err err = store_refs_step(view, id, kind, after_lsn);
 
     if (err != ASSAY_OK) {
         return err;

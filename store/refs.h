@@ -26,6 +26,12 @@ enum assay_err store_refs_next(struct store_view *view,
                                const struct assay_id *id, uint64_t kind,
                                uint64_t *after_lsn, struct store_row *row_out);
 
+/* Moves the LSN in the same way, without reading the record. */
+ASSAY_MUST_CHECK
+enum assay_err store_refs_step(struct store_view *view,
+                               const struct assay_id *id, uint64_t kind,
+                               uint64_t *lsn);
+
 /* The same without the record's id and body, which is far quicker. */
 ASSAY_MUST_CHECK
 enum assay_err store_refs_peek(struct store_view *view,

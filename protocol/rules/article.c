@@ -54,6 +54,7 @@ static bool replaces_only(const struct assay_record *verdict,
     return true;
 }
 
+/* It may load dozens of versions, so cheaper tests come first. */
 static enum assay_err find_last_version(const struct assay_log_view *view,
                                         const struct assay_record *verdict,
                                         struct assay_record *earlier_out)
@@ -162,6 +163,11 @@ enum assay_err assay_article_moved_from(const struct assay_log_view *view,
 {
     struct assay_verdict now;
     struct assay_verdict then;
+
+    if (assay_record_about(verdict, ASSAY_REL_SUPERSEDES) == NULL ||
+        !read_with_address(verdict, &now)) {
+        return ASSAY_E_NOT_FOUND;
+    }
     enum assay_err err = find_last_version(view, verdict, earlier_out);
 
     if (err != ASSAY_OK) {
@@ -169,7 +175,6 @@ enum assay_err assay_article_moved_from(const struct assay_log_view *view,
     }
     if (!assay_article_name_same(verdict, earlier_out, ASSAY_REL_ON) ||
         !assay_article_name_same(verdict, earlier_out, ASSAY_REL_RESTS_ON) ||
-        !read_with_address(verdict, &now) ||
         !read_with_address(earlier_out, &then) ||
         !differs_in_address_only(&now, &then)) {
         return ASSAY_E_NOT_FOUND;
@@ -190,17 +195,23 @@ enum assay_err assay_article_had_moved_from(const struct assay_log_view *view,
 {
     struct assay_validity_result author;
     struct assay_record retraction;
-    enum assay_err err = find_last_version(view, verdict, earlier_out);
+
+    if (assay_record_about(verdict, ASSAY_REL_SUPERSEDES) == NULL) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    enum assay_err err = assay_validity_of(validity, verdict, &author);
 
     if (err == ASSAY_OK) {
+        err = author.state == ASSAY_STANDS
+                  ? assay_retraction_find(view, validity, verdict,
+                                          author.authority, &retraction)
+                  : ASSAY_E_NOT_FOUND;
+    }
+    if (err == ASSAY_OK) {
+        err = find_last_version(view, verdict, earlier_out);
+    }
+    if (err == ASSAY_OK) {
         err = assay_article_continues(view, validity, verdict, earlier_out);
-    }
-    if (err == ASSAY_OK) {
-        err = assay_validity_of(validity, verdict, &author);
-    }
-    if (err == ASSAY_OK) {
-        err = assay_retraction_find(view, validity, verdict, author.authority,
-                                    &retraction);
     }
     if (err != ASSAY_OK) {
         return err;

@@ -105,8 +105,8 @@ find_superseder(struct store_chain_walk *walk,
     for (;;) {
         const struct store_chain_seen *seen;
         const struct assay_finding *by;
-        enum assay_err err = store_refs_next(
-            walk->view, &finding->id, ASSAY_KIND_VERDICT, &lsn, &walk->row);
+        enum assay_err err =
+            store_refs_step(walk->view, &finding->id, ASSAY_KIND_VERDICT, &lsn);
 
         if (err != ASSAY_OK) {
             return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
