@@ -162,6 +162,15 @@ def minor_edited(it):
     it.edit(["note"], "--minor")
 
 
+def edit_discarded(it):
+    """The draft of a source is left from it, and no later edit may take that along."""
+    it.publish()
+    uncited = it.desk.by("cyd", "source", "add", it.claim, "--stance=context", "--url=https://c.example/")
+    it.desk.by("cyd", "publish", uncited)
+    edit = it.desk.by("ben", "edit", it.claim, "--source", uncited, "--note=A hunch.", "--update=So.")
+    it.desk.by("ben", "retract", edit, "--reason=No.")
+
+
 def under_review(it):
     it.publish()
     it.desk.by("cyd", "verdict", "review", it.verdict, "--reason=We look again.")
@@ -277,7 +286,7 @@ def much_edited(it):
 
 STATES = (draft, waiting, scheduled, taken_down, withdrawn, verdict_withdrawn, erased,
           from_a_sheet, from_a_website, much_edited, published, corrected, minor_edited,
-          under_review, objected_to, disputed, relied_on, blacked_out, part)
+          edit_discarded, under_review, objected_to, disputed, relied_on, blacked_out, part)
 
 
 class Story:
