@@ -195,7 +195,8 @@ static struct counts count_heads(struct assay_bytes text,
         const struct assay_bytes words =
             is_head ? head.words : assay_ascii_trim(line);
 
-        counts.is_in_quotation &= assay_ascii_at(line, 0) == '>';
+        counts.is_in_quotation &=
+            words.len == 0 || assay_ascii_at(line, 0) == '>';
         if (is_head) {
             note_head(survey, &counts, &head);
             counts.starts = ++starts;

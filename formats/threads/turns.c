@@ -17,7 +17,6 @@
 struct reader {
     struct fmt_collector *collector;
     struct fmt_turn_survey *survey;
-    bool is_captions;
     struct fmt_post_facts facts; /* Of the present turn. */
     struct assay_bytes name;
 };
@@ -57,43 +56,12 @@ static void begin_unnamed_turn(struct reader *reader)
     begin_turn(reader, &(struct fmt_turn_head){.is_of_chat = false});
 }
 
-/* Where a dash stands between two sentences; or the end. */
-static size_t find_dash(struct assay_bytes words)
-{
-    size_t dash = words.len;
-    bool has_ended = false;
-
-    for (size_t pos = 0; pos < words.len;) {
-        const size_t at = pos;
-        const uint32_t code = assay_text_next(words, &pos);
-
-        if (has_ended && uc_is_property_dash(code) &&
-            words.data[at - 1] == ' ') {
-            dash = at;
-        } else if (code != ' ' && !uc_is_property_quotation_mark(code)) {
-            if (dash < words.len && !uc_is_lower(code)) {
-                return dash;
-            }
-            dash = words.len;
-            has_ended = uc_is_property_sentence_terminal(code);
-        }
-    }
-    return words.len;
-}
-
-/* Where somebody else may begin within a line. */
-static size_t find_other_speaker(const struct reader *reader,
-                                 struct assay_bytes words)
-{
-    words.len = fmt_turn_names_find(&reader->survey->names, words);
-    return reader->is_captions ? find_dash(words) : words.len;
-}
-
 static void add_words(struct reader *reader, struct assay_bytes words)
 {
     struct assay_lines *own = &reader->collector->own;
-    const size_t end =
-        reader->survey->is_chat ? words.len : find_other_speaker(reader, words);
+    const size_t end = reader->survey->is_chat
+                           ? words.len
+                           : fmt_turn_names_find(&reader->survey->names, words);
 
     assay_lines_add(own, assay_ascii_slice(words, 0, end));
     if (end < words.len) {
@@ -228,13 +196,16 @@ static enum labels find_labels(struct assay_bytes lines,
     return are_all ? LABELS_OF_CUES : LABELS_OF_TURNS;
 }
 
-/* Words in quotation marks may be the first half of a sentence. */
-static struct assay_bytes without_last_quote(struct assay_bytes text)
+static bool has_dash(struct assay_bytes words, size_t pos)
 {
-    struct assay_bytes rest = text;
+    return pos < words.len && uc_is_property_dash(assay_text_next(words, &pos));
+}
 
-    return uc_is_property_quotation_mark(fmt_chars_take_last(&rest)) ? rest
-                                                                     : text;
+static bool ends_with_quotation(const struct reader *reader)
+{
+    struct assay_bytes text = assay_buffer_bytes(&reader->collector->own.text);
+
+    return uc_is_property_quotation_mark(fmt_chars_take_last(&text));
 }
 
 /* Subtitles also mark another speaker by "- words" or "[Bob] words". */
@@ -243,14 +214,26 @@ static bool may_be_other_speaker(const struct reader *reader,
 {
     const bool has_label = assay_ascii_at(words, 0) == '[' &&
                            assay_ascii_until(words, 0, "]") + 1 < words.len;
-    size_t pos = 0;
-    const bool has_dash =
-        words.len > 0 && uc_is_property_dash(assay_text_next(words, &pos));
-    const struct assay_bytes before =
-        assay_buffer_bytes(&reader->collector->own.text);
 
-    return (has_label && fmt_turn_line_is_closed(before)) ||
-           (has_dash && fmt_turn_line_is_closed(without_last_quote(before)));
+    return (has_label ||
+            (has_dash(words, 0) && !ends_with_quotation(reader))) &&
+           fmt_turn_line_is_closed(
+               assay_buffer_bytes(&reader->collector->own.text));
+}
+
+/* Within a line, or behind a quotation, a dash may begin another speaker's
+ * words, or deny those before it. So such a turn is not cut, but loses its
+ * name. */
+static bool has_doubtful_dash(const struct reader *reader,
+                              struct assay_bytes words)
+{
+    for (size_t pos = 1; pos < words.len; pos++) {
+        if (words.data[pos - 1] == ' ' && has_dash(words, pos) &&
+            fmt_turn_line_is_closed(assay_ascii_slice(words, 0, pos))) {
+            return true;
+        }
+    }
+    return has_dash(words, 0) && ends_with_quotation(reader);
 }
 
 static void read_spoken(struct reader *reader, struct assay_bytes lines)
@@ -284,7 +267,12 @@ static void read_spoken(struct reader *reader, struct assay_bytes lines)
         if (spoken.is_new_speaker) {
             begin_turn(reader, head);
         }
+        const bool is_doubtful = has_doubtful_dash(reader, head->words);
+
         add_head(reader, head);
+        if (is_doubtful) {
+            reader->facts.author = "";
+        }
     }
     end_turn(reader);
 }
@@ -293,7 +281,6 @@ static void read_captions(struct reader *reader, struct assay_bytes text)
 {
     struct assay_buffer lines = {0};
 
-    reader->is_captions = true;
     fmt_cues_read(text, &lines);
     fmt_collector_fail(reader->collector, assay_buffer_err(&lines));
     read_spoken(reader, assay_buffer_bytes(&lines));

@@ -94,7 +94,7 @@ def a_chat_whose_senders_cannot_be_read_stays(folder, _):
              "android.txt": chinese.replace("[", "").replace(":00]", " -").encode("gbk"),
              "sent.txt": f"From: You\r\nType: outgoing\r\nSent: Fri\r\n\r\n{SECRET}".encode("utf-16"),
              "late.html": "<!doctype html>".ljust(65520) + f'<div data-pre-plain-text="Ann">{SECRET}</div>',
-             "mail.txt": f"See this.\n\n> 27/03/2026, 21:20 - Ann: Hi.\n> 27/03/2026, 21:22 - Bob: {SECRET}\n"}
+             "mail.txt": f"See this.\n\n> 27/03/2026, 21:20 - Ann: Hi.\n\n> 27/03/2026, 21:22 - Bob: {SECRET}\n"}
     for name, data in files.items():
         packed = desk.folder / f"{name}.zip"
         with zipfile.ZipFile(packed, "w", zipfile.ZIP_DEFLATED) as archive:

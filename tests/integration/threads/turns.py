@@ -246,9 +246,10 @@ def no_words_go_to_the_speaker_before(folder, _):
                          (cues([">> HOST: Hi.", f">> ANN: Well. HOST: {TWO}"]), None),
                          (cues([">> ANN: Well?", f"— {TWO}"]), None),
                          (cues([f">> ANN: Well? - {TWO}"]), None),
-                         (cues([f'>> ANN: "It is free" - A LIE. {TWO}']), "ANN"),
-                         (cues(['>> ANN: "It is free"', f"— A LIE. {TWO}"]), "ANN"),
-                         (cues([f">> ANN: In the U.S. - they say. {TWO}"]), "ANN"),
+                         (cues([f'>> ANN: "It is free" - A LIE. {TWO}']), None),
+                         (cues([f">> ANN: Hi. (laughs) - {TWO}"]), None),
+                         (cues([f">> ANN: I was going to-- - {TWO}"]), None),
+                         (cues(['>> ANN: "It is free"', f"— A LIE. {TWO}"]), None),
                          (f"[00:00:01] HOST: Hi.\n[00:00:05] ANN: I said in\nNew York: {TWO}\n"
                           "[00:00:25] HOST: So.\n", "ANN"),
                          (cues([f">> ANN: Well - so. {TWO}"]), "ANN"),
@@ -285,8 +286,9 @@ def a_denial_behind_a_dash_gets_no_rating(folder, _):
     claim = desk.add_claim(words)
     desk.add_verdict(claim, "false", "No.")
     check(claim in rated_in(read(desk, cues([f">> ANN: {words}"]))), "no rating")
-    for text in f"{words} - said nobody ever.", f'"{words}" — is a lie.', f'"{words[:-1]}" - is a lie.':
-        for form in text, cues([f">> ANN: {text}"]):
+    for text in f"{words} - said nobody ever.", f'"{words}" — is a lie.', f'"{words[:-1]}" - is a lie.', \
+            f'"{words}" - A LIE.':
+        for form in text, cues([f">> ANN: {text}"]), cues([f">> ANN: {text}".replace('" ', '"\n')]):
             check(claim not in rated_in(read(desk, form)), form)
 
 
