@@ -13,10 +13,13 @@ enum age {
     AGE_MIXED     /* It has something new, and something that was corrected. */
 };
 
-/* Whether job->held, a replaced version, was replaced by hand. After a further
- * import, only the note or mark of an edit still shows that. */
-static bool was_corrected(struct import_job *job, struct store_view *view)
+/* Whether a person has changed some of these contents of job->held, a replaced
+ * version that agrees with the row in them. After a further import, only the
+ * note or mark of an edit still shows that. */
+static bool was_corrected(struct import_job *job, struct store_view *view,
+                          const struct import_entry *entry, unsigned contents)
 {
+    struct workflow_check *held = &job->held;
     struct assay_verdict verdict;
     struct store_row next;
     uint64_t cursor = 0;
@@ -24,12 +27,16 @@ static bool was_corrected(struct import_job *job, struct store_view *view)
     if (import_known_is_last_import(job, view)) {
         return true;
     }
-    return store_verdicts_newer(view, &job->held.item, &cursor, &next) ==
-               ASSAY_OK &&
-           next.record.body.data != NULL &&
-           assay_verdict_read(next.record.body, &verdict, NULL) == ASSAY_OK &&
-           (verdict.change.cause != ASSAY_CAUSE_NONE ||
-            assay_record_about(&next.record, ASSAY_REL_MINOR_EDIT_OF) != NULL);
+    if (store_verdicts_newer(view, &held->item, &cursor, &next) != ASSAY_OK ||
+        next.record.body.data == NULL ||
+        assay_verdict_read(next.record.body, &verdict, NULL) != ASSAY_OK ||
+        (verdict.change.cause == ASSAY_CAUSE_NONE &&
+         assay_record_about(&next.record, ASSAY_REL_MINOR_EDIT_OF) == NULL)) {
+        return false;
+    }
+    held->row = next;
+    return workflow_check_read(view, held) == ASSAY_OK &&
+           (import_change_of(job, view, entry, false).contents & contents) != 0;
 }
 
 /* now compares the row with today's check. */
@@ -52,8 +59,9 @@ static enum age age_of(struct import_job *job, struct store_view *view,
         if (!change.of_claim && !change.of_finding) {
             return AGE_REPLACED;
         }
-        if ((now->contents & ~change.contents) != 0 &&
-            was_corrected(job, view)) {
+        const unsigned undone = now->contents & ~change.contents;
+
+        if (undone != 0 && was_corrected(job, view, entry, undone)) {
             age = AGE_MIXED;
         }
     }

@@ -319,12 +319,23 @@ def a_mended_cell_undoes_no_correction(folder, _):
         desk.run("edit", claim, change, "--correction=We erred.")
         for name in "a.csv", "b.csv":
             corrected = rows(desk)
-            desk.run("import", desk.write(name, f"{row}{URL}2\n"), "--own", "--quiet", code=(3, 5))
+            desk.run("import", desk.write(name, f"{row}{URL}2\n"), "--own", "--quiet",
+                     "--refused", desk.folder / "refused.csv", code=(3, 5))
             says(desk, "was corrected here")
             check(rows(desk) == corrected, (change, name, rows(desk)))
             rating = "True" if number == 0 else "False"
             desk.run("import", "--own", desk.write(
                 "c.csv", f"claim,rating,url,sources\nIt is free.,{rating},{URL}1,{URL}3\n"))
+
+
+def a_sheet_may_return_to_a_rating_that_nobody_has_corrected(folder, _):
+    desk = new_desk(folder)
+    for number, rating in enumerate(("False", "Misleading", "False")):
+        desk.run("import", "--own", desk.write(
+            f"{number}.csv", f"claim,rating,url,rationale\nIt is free.,{rating},{URL},Why {number}.\n"))
+        if number == 0:
+            desk.run("edit", re.search(r"claim1\w+", desk.run("search", "free"))[0], "--headline=Hi", "--minor")
+    check("Why 2." in str(rows(desk)), rows(desk))
 
 
 def no_new_verdict_takes_along_the_source_of_an_abandoned_edit(folder, _):
@@ -462,6 +473,7 @@ if __name__ == "__main__":
         a_mended_correction_keeps_its_note,
         ids_from_before_an_edit_mislead_nobody,
         a_mended_cell_undoes_no_correction,
+        a_sheet_may_return_to_a_rating_that_nobody_has_corrected,
         no_new_verdict_takes_along_the_source_of_an_abandoned_edit,
         an_old_wording_gets_no_correction_that_would_not_count,
         the_export_keeps_the_rating_of_the_newer_wording,
