@@ -39,11 +39,9 @@ struct cli_command {
     const char *name; /* "claim" */
     const char *sub;  /* "add"; NULL where the name is all */
     enum cli_team_use team;
-    bool stays_root;     /* Root runs it as root (service_user.h). */
-    bool expects_damage; /* A failed read doesn't fail it. */
-    /* It reports, leaves out or removes a text that damage has changed. Any
-     * other command must not print that text, or sign it anew. */
-    bool handles_changed_text;
+    bool stays_root;       /* Root runs it as root (service_user.h). */
+    bool expects_damage;   /* A failed read doesn't fail it. */
+    bool lists_texts;      /* It leaves out damaged ones, and then fails. */
     bool shows_own_plan;   /* It follows --dry-run and --yes by itself. */
     const char *summary;   /* One line, an imperative. */
     const char *arguments; /* "CLAIM RELATION CLAIM"; "" for none. */

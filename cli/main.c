@@ -101,13 +101,15 @@ static enum cli_exit run_watched(struct cli_context *context,
                                  const struct cli_command *command,
                                  const struct cli_args *args)
 {
-    struct store_reads reads = {.checks_bodies =
-                                    !command->handles_changed_text};
+    struct store_reads reads = {.checks_bodies = command->lists_texts};
 
     store_reads_use(command->expects_damage ? NULL : &reads);
     const enum cli_exit code = cli_confirm_run(context, command, args);
 
     store_reads_use(NULL);
+    if (reads.err == ASSAY_OK && reads.has_changed_body) {
+        reads.err = ASSAY_E_CORRUPT;
+    }
     if (reads.err == ASSAY_OK || code == CLI_ENVIRONMENT ||
         code == CLI_INTERRUPTED) {
         return code;

@@ -2,6 +2,7 @@
 #include "reads.h"
 
 #include "internal.h"
+#include "rows.h"
 
 static _Thread_local struct store_reads *current;
 
@@ -20,9 +21,13 @@ const atomic_bool *store_reads_cancellation(void)
     return current != NULL ? current->is_cancelled : NULL;
 }
 
-bool store_reads_check_bodies(void)
+void store_reads_check_body(struct store_row *row)
 {
-    return current != NULL && current->checks_bodies;
+    if (current != NULL && current->checks_bodies &&
+        store_row_has_changed_body(row)) {
+        row->record.body = ASSAY_BYTES_NONE;
+        current->has_changed_body = true;
+    }
 }
 
 enum assay_err store_reads_count(struct store_view *view)

@@ -24,7 +24,9 @@
 struct store_reads {
     uint64_t budget;                 /* The most reads; 0: any number. */
     const atomic_bool *is_cancelled; /* Another thread may set it. */
-    bool checks_bodies; /* A record whose body has changed can't be read. */
+    bool checks_bodies; /* One that has changed reads as missing. Not for
+                           writers. */
+    bool has_changed_body;
     uint64_t count;
     enum assay_err err; /* The first. */
     bool has_committed; /* Before any error, so that write is sound. */
@@ -40,7 +42,9 @@ const atomic_bool *store_reads_cancellation(void);
 
 /* The rest is for the store's own files. */
 
-bool store_reads_check_bodies(void);
+/* Takes the body out of a row, if the thread checks bodies and it has changed.
+ */
+void store_reads_check_body(struct store_row *row);
 
 /* Counts a read that is about to be made. ASSAY_E_STOPPED. */
 ASSAY_MUST_CHECK enum assay_err store_reads_count(struct store_view *view);

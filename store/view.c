@@ -72,10 +72,7 @@ static enum assay_err load_row(struct store_view *view, uint64_t lsn,
     if (err != ASSAY_OK) {
         return err;
     }
-    if (!view->is_doubted && store_reads_check_bodies() &&
-        store_row_has_changed_body(row_out)) {
-        return ASSAY_E_CORRUPT;
-    }
+    store_reads_check_body(row_out);
     row_out->lsn = lsn;
     row_out->received_s = raw.received_s;
     row_out->log_lsn = raw.log_lsn;

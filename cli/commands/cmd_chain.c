@@ -426,7 +426,6 @@ static const struct cli_option options[] = {
 
 const struct cli_command cli_cmd_chain = {
     .name = "chain",
-    .handles_changed_text = true,
     .team = CLI_TEAM_HEEDED,
     .summary = "Show a claim with its verdicts, sources and objections.",
     .arguments = "CLAIM...",

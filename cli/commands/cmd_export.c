@@ -284,7 +284,6 @@ static enum cli_exit run(struct cli_context *context,
 
 const struct cli_command cli_cmd_export = {
     .name = "export",
-    .handles_changed_text = true,
     .team = CLI_TEAM_HEEDED,
     .summary = "Export records, ClaimReview or a spreadsheet of checks.",
     .arguments = "[RECORD]",

@@ -73,7 +73,12 @@ static void look_at_check(struct cli_context *context,
     struct store_chain *chain = NULL;
     struct web_visit visit;
 
-    if (web_visit_begin(&visit, &room, STORE_NOW) == ASSAY_OK &&
+    const enum assay_err err = web_visit_begin(&visit, &room, STORE_NOW);
+
+    if (err == ASSAY_OK) {
+        visit.visibility->skips_damage = true;
+    }
+    if (err == ASSAY_OK &&
         web_visit_chain(&visit, id, &options, &chain) == ASSAY_OK) {
         for (size_t i = 0; i < chain->joined_count; i++) {
             if (!chain->joined[i].item.is_waiting) {
@@ -341,7 +346,6 @@ static const struct cli_option options[] = {
 
 const struct cli_command cli_cmd_hide = {
     .name = "hide",
-    .handles_changed_text = true,
     .team = CLI_TEAM_IGNORED,
     .summary = "Take a record or a team out of the reading room.",
     .arguments = "ID",

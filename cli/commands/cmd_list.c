@@ -342,6 +342,7 @@ static enum cli_exit run(struct cli_context *context,
 
 const struct cli_command cli_cmd_list = {
     .name = "list",
+    .lists_texts = true,
     .team = CLI_TEAM_HEEDED,
     .summary = "List claims, verdicts, sources, captures or teams.",
     .arguments = "claims|verdicts|sources|captures|teams|waiting|stale",

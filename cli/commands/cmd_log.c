@@ -87,6 +87,7 @@ static const struct cli_option options[] = {
 
 const struct cli_command cli_cmd_log = {
     .name = "log",
+    .lists_texts = true,
     .team = CLI_TEAM_HEEDED,
     .summary = "List all records, or those of one key or team.",
     .arguments = "[KEY|TEAM]",

@@ -344,6 +344,7 @@ static enum cli_exit run(struct cli_context *context,
 
 const struct cli_command cli_cmd_matches = {
     .name = "matches",
+    .lists_texts = true,
     .team = CLI_TEAM_HEEDED,
     .summary = "Join claims that several desks have checked.",
     .arguments = "",

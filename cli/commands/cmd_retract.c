@@ -211,7 +211,6 @@ static enum cli_exit run(struct cli_context *context,
 
 const struct cli_command cli_cmd_retract = {
     .name = "retract",
-    .handles_changed_text = true,
     .sub = NULL,
     .team = CLI_TEAM_HEEDED,
     .summary = "Withdraw a record of your team.",

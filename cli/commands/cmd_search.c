@@ -81,6 +81,7 @@ static enum cli_exit run(struct cli_context *context,
 
 const struct cli_command cli_cmd_search = {
     .name = "search",
+    .lists_texts = true,
     .team = CLI_TEAM_HEEDED,
     .summary = "Find claims and saved pages by words or by a web address.",
     .arguments = "[WORDS...]",

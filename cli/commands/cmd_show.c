@@ -134,7 +134,6 @@ static const struct cli_option options[] = {
 
 const struct cli_command cli_cmd_show = {
     .name = "show",
-    .handles_changed_text = true,
     .team = CLI_TEAM_NEEDLESS,
     .summary = "Show one record in full, and check its signature.",
     .arguments = "RECORD",

@@ -151,6 +151,7 @@ static enum cli_exit run(struct cli_context *context,
 
 const struct cli_command cli_cmd_similar = {
     .name = "similar",
+    .lists_texts = true,
     .team = CLI_TEAM_HEEDED,
     .summary = "Find out whether a claim has been checked before.",
     .arguments = "TEXT|CLAIM|URL|FILE|CAPTURE...",

@@ -335,7 +335,6 @@ static const struct cli_option options[] = {
 
 const struct cli_command cli_cmd_site = {
     .name = "site",
-    .handles_changed_text = true,
     .team = CLI_TEAM_HEEDED,
     .summary = "Write the reading room as static files.",
     .arguments = "FOLDER|BUCKET",

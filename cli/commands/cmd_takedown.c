@@ -151,7 +151,6 @@ static const struct cli_option options[] = {
 
 const struct cli_command cli_cmd_takedown = {
     .name = "takedown",
-    .handles_changed_text = true,
     .team = CLI_TEAM_HEEDED,
     .summary = "Keep a check from readers, also at your partners.",
     .arguments = "RECORD",

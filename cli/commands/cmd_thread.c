@@ -141,6 +141,7 @@ static enum cli_exit run(struct cli_context *context,
 
 const struct cli_command cli_cmd_thread = {
     .name = "thread",
+    .lists_texts = true,
     .team = CLI_TEAM_HEEDED,
     .summary = "Show a thread or speech with its checked sentences.",
     .arguments = "FILE|URL|CAPTURE",

@@ -9,6 +9,7 @@
 #include "../interrupt.h"
 #include "../report.h"
 #include "local_node.h"
+#include "search/index/index.h"
 #include "store/check/losses.h"
 #include "store/teams/lost.h"
 
@@ -133,6 +134,16 @@ static enum cli_exit copy(struct repair *repair)
                            : report_repair(repair->node.folder, err, &fault);
 }
 
+/* The search index may have been made from damaged texts. */
+static void discard_index(struct cli_context *context)
+{
+    if (cli_context_open(context, STORE_READ) == CLI_DONE &&
+        search_index_exists(context->ledger) &&
+        search_index_delete(context->ledger) != ASSAY_OK) {
+        cli_note("Searches may be out of date. Run: assay search --reindex");
+    }
+}
+
 /* Takes what the ledger has again off the list of losses. */
 static enum cli_exit strike_off(struct repair *repair)
 {
@@ -243,6 +254,7 @@ enum cli_exit cli_repair(struct cli_context *context,
     }
     repaired_out->is_in_place = code == CLI_DONE;
     if (code == CLI_DONE) {
+        discard_index(context);
         cli_erasing_enforce(context);
     }
     if (cli_local_node_resume(&repair.node) != CLI_DONE && code == CLI_DONE) {

@@ -5,7 +5,6 @@
 #include "../publish/edited.h"
 #include "../publish/mark_new_record.h"
 #include "../refs.h"
-#include "../rows.h"
 #include "protocol/rules/holding.h"
 
 #include <sodium.h>
@@ -210,10 +209,6 @@ struct assay_bytes store_act_copy_body(struct store_act *act,
 {
     if (store_act_need(act, target->item.body == STORE_BODY_HELD,
                        STORE_REFUSAL_TEXT_MISSING, &target->item.id)) {
-        /* Its fields will be signed anew. */
-        (void)store_act_ok(act, store_row_has_changed_body(&target->row)
-                                    ? ASSAY_E_CORRUPT
-                                    : ASSAY_OK);
         assay_buffer_add(copy, target->row.record.body);
         (void)store_act_ok(act, assay_buffer_err(copy));
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "author.h"
 
+#include "../rows.h"
 #include "../view_rules.h"
 #include "batch_internal.h"
 #include "protocol/check.h"
@@ -120,6 +121,29 @@ static enum assay_err find_end(struct store_batch *batch,
     return err;
 }
 
+/* A new version takes fields from the old one. Words that damage has changed
+ * there must not get a valid signature. */
+static enum assay_err check_old_versions(struct store_view *view,
+                                         const struct store_draft *draft)
+{
+    struct store_row old;
+
+    for (size_t i = 0; i < draft->about_count; i++) {
+        const uint64_t relation = draft->about[i].relation;
+        const bool is_version = relation == ASSAY_REL_SUPERSEDES ||
+                                relation == ASSAY_REL_REPLACES ||
+                                relation == ASSAY_REL_EDIT_OF ||
+                                relation == ASSAY_REL_EDITED_FROM;
+
+        if (is_version &&
+            store_view_by_id(view, &draft->about[i].id, &old) == ASSAY_OK &&
+            store_row_has_changed_body(&old)) {
+            return ASSAY_E_CORRUPT;
+        }
+    }
+    return ASSAY_OK;
+}
+
 /* Nothing is stored that another node would refuse. */
 static enum assay_err verify(struct store_batch *batch,
                              const struct assay_record *record)
@@ -165,6 +189,9 @@ enum assay_err store_author_write(struct store_batch *batch,
     }
     err = find_end(batch, draft, secret + ASSAY_SECRET_SIZE - ASSAY_KEY_SIZE,
                    &payload);
+    if (err == ASSAY_OK) {
+        err = check_old_versions(&batch->view, draft);
+    }
     if (err == ASSAY_OK) {
         err = assay_envelope_sign(&payload, draft->body, secret, envelope_bytes,
                                   &envelope);

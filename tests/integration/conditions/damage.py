@@ -151,8 +151,36 @@ def a_changed_text_is_neither_printed_nor_signed_anew(folder, _):
         check("70 million" not in printed + desk.said and "damaged" in desk.said, (words, desk.said))
     same(desk.json("stats")["records"], count)
     check("SIGNATURE BAD" in desk.run("show", desk.claim), "it is shown as signed")
-    desk.add_verdict(desk.add_claim("Owls sleep."), "true", "We saw it.")
+    desk.run("verify", "--all", code=1)
+    desk.run("blackout", desk.claim, "--words=bridge", code=4)
+    desk.run("hide", desk.claim)
     desk.run("retract", desk.claim, "--all", "--reason=It is damaged.")
+
+
+def a_changed_text_holds_up_no_other_work(folder, _):
+    desk = new_desk(folder)
+    root = desk.json("key", "list")["keys"][0]["name"]
+    desk.run("key", "new", "--name=ben")
+    desk.by(root, "team", "member", "ben", "--name=Ben", "--role=checker")
+    desk.by("ben", "claim", "add", "--text=The pier is 70 metres long.")
+    other = desk.by("ben", "claim", "add", "--text=Jane Roe keeps owls.")
+    database(desk).write_bytes(database(desk).read_bytes().replace(b"70 metres", b"90 metres"))
+    desk.by(root, "endorse", desk.by("ben", "verdict", "add", other, "--rating=true", "--rationale=So."))
+    shutil.rmtree(desk.path / "search", ignore_errors=True)
+    for words in ("search", "owls"), ("list", "claims"):
+        check("Jane Roe" in desk.run(*words, code=4), words)
+    desk.by(root, "blackout", other, "--words=Jane Roe")
+    desk.by(root, "import", desk.write("a.csv", "claim,rating\nBats sing.,False\n"), "--own")
+    desk.by(root, "team", "revoke", "ben", "--nothing-good")
+
+
+def a_mended_text_is_found_again(folder, _):
+    desk = new_desk(folder)
+    shutil.rmtree(desk.path / "search", ignore_errors=True)
+    change_a_text(desk)
+    desk.run("search", "bridge", code=4)
+    desk.run("check", "--repair")
+    same(len(desk.json("search", '"Bridge 1"')["hits"]), 1)
 
 
 def a_failed_check_is_a_condition_until_one_passes(folder, start):
@@ -250,7 +278,8 @@ def a_check_that_cannot_run_is_no_pass(folder, start):
     node.end()
 
 
-main([a_changed_text_is_neither_printed_nor_signed_anew,
+main([a_changed_text_is_neither_printed_nor_signed_anew, a_changed_text_holds_up_no_other_work,
+      a_mended_text_is_found_again,
       each_changed_byte_becomes_a_condition,
       the_node_checks_every_day_and_a_repair_clears_the_condition,
       other_checks_are_served_and_taken_down_beside_damage,
