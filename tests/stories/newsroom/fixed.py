@@ -89,6 +89,9 @@ RARE = {
         "add, approve, take_in, join, partner_judges, drop 20",
     "a reason outlasts a thief, and partners erase what the operator has":
         "add, approve, take_down, steal, show_again, hide editor node, erase, judge, drop desk",
+    "a check is erased on which a neighbour has a private note":
+        "take_in archivist desk 599, take_down neighbour node 984, steal operator altered 651, "
+        "erase root command 723",
     "a hidden correction is exposed":
         "take_in, judge root 10, hide_verdict 10, second_opinion",
     "a feed keeps its ids in a move": "take_in editor, take_in root, take_in checker, move",

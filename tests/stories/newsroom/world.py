@@ -294,9 +294,11 @@ class World:
             return machine is self.laptop and record["kind"] == "note" and is_erased(record)
 
         def never_had(record):
-            """Of another desk's draft, a node gets no words that it could erase."""
+            """Of another desk's draft, a node gets no words that it could erase. If it
+            marks them as erased, the server still keeps them for that desk."""
             state = record["state"]
-            return state["is_waiting"] and state["body"] == "missing" and not gets_drafts(record)
+            return (state["is_waiting"] and state["body"] in ("missing", "erased") and
+                    not gets_drafts(record))
 
         ours, theirs = machine.records(), self.server.records()
         found = lacks(ours, theirs, gets_drafts) + lacks(theirs, ours, gets_drafts)
