@@ -1,18 +1,25 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * fuzz_typed.c - whatever is typed or saved comes out in the strict form, or is
- * refused with a reason. What is strict already stays the same.
+ * refused with a reason. What is strict already stays the same. For an address,
+ * that includes having no user name or password.
  */
 #include "cli/terminal/spelling.h"
 #include "formats/input/sniff.h"
 #include "formats/input/typed_value.h"
 #include "formats/text/encoding.h"
+#include "formats/url/clean.h"
 #include "protocol/check.h"
 #include "protocol/text.h"
 
 #include <stdlib.h>
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len);
+
+static bool is_url_without_user(struct assay_bytes text)
+{
+    return assay_text_is_url(text) && !fmt_url_has_user(text);
+}
 
 static void check_form(const char *text, enum fmt_option_form form,
                        bool (*is_strict)(struct assay_bytes))
@@ -58,7 +65,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len)
         memcpy(text, data, data_len);
     }
     check_form(text, FMT_TEXT_DATE, assay_text_is_date);
-    check_form(text, FMT_TEXT_URL, assay_text_is_url);
+    check_form(text, FMT_TEXT_URL, is_url_without_user);
     check_form(text, FMT_TEXT_LANG, assay_text_is_lang);
     free(text);
     check_file((struct assay_bytes){data, data_len});
