@@ -2,6 +2,7 @@
 #include "paragraphs.h"
 
 #include "../quote/fold.h"
+#include "../text/characters.h"
 #include "lines.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
@@ -41,24 +42,12 @@ static uint32_t first_char(struct assay_bytes text)
     return assay_text_next(text, &(size_t){0});
 }
 
-/* Takes the last character off a text; 0 if there is none. */
-static uint32_t pop_char(struct assay_bytes *text)
-{
-    size_t pos = text->len;
-
-    while (pos > 0 && (text->data[--pos] & 0xc0) == 0x80) {
-    }
-    const struct assay_bytes last = {text->data + pos, text->len - pos};
-    text->len = pos;
-    return last.len == 0 ? 0 : first_char(last);
-}
-
 static bool ends_sentence(struct assay_bytes text)
 {
-    uint32_t last = pop_char(&text);
+    uint32_t last = fmt_chars_take_last(&text);
 
     while (uc_is_property_quotation_mark(last) || last == ')') {
-        last = pop_char(&text);
+        last = fmt_chars_take_last(&text);
     }
     return last == ':' || uc_is_property_sentence_terminal(last);
 }
@@ -238,14 +227,14 @@ static struct lines take_page(struct lines *rest, size_t number)
 static void join(struct assay_buffer *text, struct assay_bytes next)
 {
     struct assay_bytes rest = assay_buffer_bytes(text);
-    const uint32_t last = pop_char(&rest);
+    const uint32_t last = fmt_chars_take_last(&rest);
     const size_t len = rest.len;
     const bool is_hyphen =
         last == '-' || last == 0x5be || (last >= 0x2010 && last <= 0x2014);
 
     if (last == SOFT_HYPHEN) {
         text->len = len;
-    } else if (!(is_hyphen && uc_is_alnum(pop_char(&rest))) &&
+    } else if (!(is_hyphen && uc_is_alnum(fmt_chars_take_last(&rest))) &&
                !(fmt_is_unspaced(last) && fmt_is_unspaced(first_char(next)))) {
         assay_buffer_add_byte(text, ' ');
     }
