@@ -71,7 +71,8 @@ static void add_words(struct reader *reader, struct assay_bytes words)
     assay_lines_break(own);
 }
 
-static void add_head(struct reader *reader, const struct fmt_turn_head *head)
+static void add_head(struct reader *reader, const struct fmt_turn_head *head,
+                     bool is_name_doubtful)
 {
     struct assay_lines *own = &reader->collector->own;
 
@@ -80,6 +81,9 @@ static void add_head(struct reader *reader, const struct fmt_turn_head *head)
         begin_turn(reader, head);
     } else if (head->stamp.len > 0) {
         own->gap = '\n'; /* An empty line before a time ends no paragraph. */
+    }
+    if (is_name_doubtful) {
+        reader->facts.author = "";
     }
     if (head->words.len > 0) {
         add_words(reader, head->words);
@@ -118,7 +122,7 @@ static void read_lines(struct reader *reader, struct assay_bytes text)
             begin_unnamed_turn(reader);
         }
         if (is_head) {
-            add_head(reader, &head);
+            add_head(reader, &head, false);
             awaits_words = head.words.len == 0;
         } else if (!awaits_words || assay_ascii_trim(line).len > 0) {
             add_words(reader, line);
@@ -267,12 +271,7 @@ static void read_spoken(struct reader *reader, struct assay_bytes lines)
         if (spoken.is_new_speaker) {
             begin_turn(reader, head);
         }
-        const bool is_doubtful = has_doubtful_dash(reader, head->words);
-
-        add_head(reader, head);
-        if (is_doubtful) {
-            reader->facts.author = "";
-        }
+        add_head(reader, head, has_doubtful_dash(reader, head->words));
     }
     end_turn(reader);
 }

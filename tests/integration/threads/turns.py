@@ -252,6 +252,7 @@ def no_words_go_to_the_speaker_before(folder, _):
                          (cues(['>> ANN: "It is free"', f"— A LIE. {TWO}"]), None),
                          (f"[00:00:01] HOST: Hi.\n[00:00:05] ANN: I said in\nNew York: {TWO}\n"
                           "[00:00:25] HOST: So.\n", "ANN"),
+                         (cues([">> HOST: Hi.", f">> ANN: Well? - {TWO} HOST: So."]), None),
                          (cues([f">> ANN: Well - so. {TWO}"]), "ANN"),
                          (debate.format(f".\n(APPLAUSE)\n{TWO}"), "ANN BIRCH"),
                          (debate.format(f".\n[Applause] I say: yes. {TWO}"), "ANN BIRCH"),
