@@ -114,6 +114,7 @@ static const struct cli_option options[] = {{0}};
 
 const struct cli_command cli_cmd_team_list = {
     .name = "team",
+    .lists_texts = true,
     .sub = "list",
     .team = CLI_TEAM_NEEDLESS,
     .summary = "List known teams, and whose verdicts count here.",

@@ -276,6 +276,7 @@ static const struct cli_option options[] = {{0}};
 
 const struct cli_command cli_cmd_team_show = {
     .name = "team",
+    .lists_texts = true,
     .sub = "show",
     .team = CLI_TEAM_NEEDLESS,
     .summary = "Show a team's details and members.",

@@ -122,20 +122,21 @@ static enum assay_err find_end(struct store_batch *batch,
 }
 
 /* A new version takes fields from the old one. Words that damage has changed
- * there must not get a valid signature. */
-static enum assay_err check_old_versions(struct store_view *view,
-                                         const struct store_draft *draft)
+ * there must not get a valid signature. Nor may a damaged draft be published in
+ * the place of a sound text. */
+static enum assay_err check_named_texts(struct store_view *view,
+                                        const struct store_draft *draft)
 {
     struct store_row old;
 
     for (size_t i = 0; i < draft->about_count; i++) {
         const uint64_t relation = draft->about[i].relation;
-        const bool is_version = relation == ASSAY_REL_SUPERSEDES ||
-                                relation == ASSAY_REL_REPLACES ||
-                                relation == ASSAY_REL_EDIT_OF ||
-                                relation == ASSAY_REL_EDITED_FROM;
+        const bool needs_text =
+            relation == ASSAY_REL_SUPERSEDES ||
+            relation == ASSAY_REL_REPLACES || relation == ASSAY_REL_EDIT_OF ||
+            relation == ASSAY_REL_EDITED_FROM || relation == ASSAY_REL_RELEASES;
 
-        if (is_version &&
+        if (needs_text &&
             store_view_by_id(view, &draft->about[i].id, &old) == ASSAY_OK &&
             store_row_has_changed_body(&old)) {
             return ASSAY_E_CORRUPT;
@@ -190,7 +191,7 @@ enum assay_err store_author_write(struct store_batch *batch,
     err = find_end(batch, draft, secret + ASSAY_SECRET_SIZE - ASSAY_KEY_SIZE,
                    &payload);
     if (err == ASSAY_OK) {
-        err = check_old_versions(&batch->view, draft);
+        err = check_named_texts(&batch->view, draft);
     }
     if (err == ASSAY_OK) {
         err = assay_envelope_sign(&payload, draft->body, secret, envelope_bytes,

@@ -12,6 +12,7 @@ import sys
 from driver import Clock, Ledger, check, found_in, main, same, until
 from integration.backup.ledgers import pages_of, quoted_claim
 from integration.faults.ledgers import database, desk_with_claims, records
+from integration.publishing.drafts import staffed_desk, write_claim, write_verdict
 
 COUNT = int(sys.argv[1]) if len(sys.argv) > 1 else 3
 DAMAGED = "ledger-damaged"
@@ -174,6 +175,19 @@ def a_changed_text_holds_up_no_other_work(folder, _):
     desk.by(root, "team", "revoke", "ben", "--nothing-good")
 
 
+def a_changed_draft_is_not_published_nor_a_changed_profile_shown(folder, _):
+    desk = staffed_desk(folder)
+    claim = write_claim(desk, "It is free.")
+    desk.by("cyd", "endorse", write_verdict(desk, claim, "false", "It costs money."))
+    draft = write_verdict(desk, claim, "true", "It has 33 posts.")
+    desk.by("harbor", "team", "profile", "--contact=Call 555-1111")
+    database(desk).write_bytes(database(desk).read_bytes().replace(b"33 posts", b"99 posts"))
+    desk.by("cyd", "endorse", draft, code=4)
+    check(desk.json("show", draft)["state"]["is_waiting"], "it is published")
+    database(desk).write_bytes(database(desk).read_bytes().replace(b"555-1111", b"555-9999"))
+    check("555-9999" not in desk.run("team", "show", desk.team, code=4), "it is shown")
+
+
 def a_mended_text_is_found_again(folder, _):
     desk = new_desk(folder)
     shutil.rmtree(desk.path / "search", ignore_errors=True)
@@ -279,7 +293,7 @@ def a_check_that_cannot_run_is_no_pass(folder, start):
 
 
 main([a_changed_text_is_neither_printed_nor_signed_anew, a_changed_text_holds_up_no_other_work,
-      a_mended_text_is_found_again,
+      a_mended_text_is_found_again, a_changed_draft_is_not_published_nor_a_changed_profile_shown,
       each_changed_byte_becomes_a_condition,
       the_node_checks_every_day_and_a_repair_clears_the_condition,
       other_checks_are_served_and_taken_down_beside_damage,
