@@ -115,7 +115,7 @@ static void list_parts(const struct withdrawing *withdrawing,
                                                &request->id, reach, &parts))) {
         add_due(withdrawing, &parts.own, erases, ids);
     }
-    if (request->reach == STORE_WITH_COPIES) {
+    if (request->reach != STORE_WITH_PARTS) {
         list_mended(withdrawing, named, ids);
     }
     store_parts_clear(&parts);

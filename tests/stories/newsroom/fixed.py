@@ -92,6 +92,8 @@ RARE = {
     "a check is erased on which a neighbour has a private note":
         "take_in archivist desk 599, take_down neighbour node 984, steal operator altered 651, "
         "erase root command 723",
+    "a client erases a verdict with the version before its minor edit":
+        "add root desk 793, edit editor raw 870, withdraw root desk 273",
     "a hidden correction is exposed":
         "take_in, judge root 10, hide_verdict 10, second_opinion",
     "a feed keeps its ids in a move": "take_in editor, take_in root, take_in checker, move",

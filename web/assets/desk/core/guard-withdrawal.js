@@ -149,6 +149,10 @@ export async function checkReach(plan) {
   const more = plan.records.flatMap((retraction) => named(retraction, on))
     .filter((id) => !asked.includes(id));
 
-  expect(reach !== "alone" || more.length === 0);
+  if (reach === "alone" && more.length > 0) {
+    const versions = await plan.mended();
+
+    expect(more.every((id) => versions.has(id)));
+  }
   await checkTied(plan, plan.id, more, reach === "parts" ? [on] : []);
 }
