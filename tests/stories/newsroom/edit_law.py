@@ -171,9 +171,10 @@ def has_partner(view):
 
 
 def patterns_of_word(rating, word):
-    """For a verdict that has the desk's own word in place of the usual one."""
+    """For a verdict that has the desk's own word in place of the usual one. The word is
+    also stamped on the check's picture, which gets a new version."""
     return [r'"word": [^,]*', r',\s*"identifier": ?"assay:[^"]*"', re.escape(word),
-            re.escape(MESSAGES[f"rating.{rating}"])]
+            re.escape(MESSAGES[f"rating.{rating}"]), r"\?v=\w{8}"]
 
 
 def expect_partner_set_apart(before, after, field):

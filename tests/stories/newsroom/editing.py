@@ -65,8 +65,7 @@ def edit(turn, check):
     verdict = turn.text(old.rating, wording, sort=Verdict, mends=is_minor and old)
     verdict.stated_day = old.stated_day
     # A new verdict gets the desk's word for its rating, unless the old one had one.
-    keeps_word = is_minor or old.word != verdict.word
-    verdict.word = old.word if keeps_word else turn.model.words.get(old.rating, old.word)
+    verdict.label = old.label if is_minor or old.label else turn.model.words.get(old.rating)
     words, call = request_for(check, old, verdict, cause, note)
     publishes, before = turn.who == "root", views_of(world, check)
     if not turn.attempt(

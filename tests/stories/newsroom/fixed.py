@@ -94,6 +94,8 @@ RARE = {
         "erase root command 723",
     "a client erases a verdict with the version before its minor edit":
         "add root desk 793, edit editor raw 870, withdraw root desk 273",
+    "an edit keeps the word of the sheet":
+        "take_in checker 335, choose_word root 754, edit checker desk 266",
     "a hidden correction is exposed":
         "take_in, judge root 10, hide_verdict 10, second_opinion",
     "a feed keeps its ids in a move": "take_in editor, take_in root, take_in checker, move",

@@ -67,7 +67,7 @@ def post_article(turn):
     wording = turn.text("claim")
     check = Check(turn.model, wording, turn.model.marker())
     verdict = turn.text(turn.rating(), wording, sort=Verdict)
-    verdict.stated_day = STATED_DAY
+    verdict.stated_day, verdict.label = STATED_DAY, verdict.word
     check.article = Article(check, verdict)
     check.article.sign(turn)
     turn.identify([wording, verdict])

@@ -68,7 +68,7 @@ def take_in(turn):
     elif sheet.is_forgotten and not sheet.is_kept_out():
         wording = sheet.check.current()
     check, verdict = sheet.check, turn.text(turn.rating(), wording, sort=Verdict)
-    verdict.stated_day = STATED_DAY
+    verdict.stated_day, verdict.label = STATED_DAY, verdict.word
     markers = {each.marker for each in turn.new_texts}
     waiting = import_row(turn, sheet, [
         f"{check.name} {wording.marker}.", verdict.word, "https://harbor.example/1",

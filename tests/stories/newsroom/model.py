@@ -45,9 +45,13 @@ class Verdict(Text):
     def __init__(self, marker, rating, wording, desk="harbor"):
         super().__init__(marker, "verdict", wording, desk)
         self.rating = rating
-        self.word = RATINGS[rating]
+        self.label = None  # The word of its desk, sheet or article.
         self.own_day = None  # On which it became public.
         self.stated_day = None  # Of an import.
+
+    @property
+    def word(self):
+        return self.label or RATINGS[self.rating]
 
     @property
     def day(self):

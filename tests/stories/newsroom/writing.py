@@ -6,7 +6,7 @@ import time
 import zlib
 
 from stories.newsroom import forged
-from stories.newsroom.model import MEMBERS, RATINGS, Check, Verdict
+from stories.newsroom.model import MEMBERS, Check, Verdict
 from stories.newsroom.pictures import make_video
 from stories.newsroom.turn import action, any_check
 from stories.newsroom.world import DAY_S, expect, has_command
@@ -98,12 +98,11 @@ def source(turn, check):
 def new_verdict(turn, check):
     """With the same rating, it keeps the word and a stated date."""
     verdict = turn.text(turn.rating(), check.wordings[-1], sort=Verdict)
-    verdict.word = turn.model.words.get(verdict.rating, verdict.word)
+    verdict.label = turn.model.words.get(verdict.rating)
     for last in check.standing()[-1:]:
         if last.rating == verdict.rating and not last.is_wiped:
             verdict.stated_day = last.stated_day
-            if last.word != RATINGS[last.rating]:
-                verdict.word = last.word
+            verdict.label = last.label or verdict.label
     return verdict
 
 
