@@ -4,8 +4,11 @@
  * edit. */
 #include "edit.h"
 
+#include "../publish/bundle.h"
 #include "../publish/edited.h"
+#include "../refs.h"
 #include "sources.h"
+#include "system/array.h"
 
 /* For a wording or a source that the member has not named. */
 static void check_unnamed(const struct store_editing *editing,
@@ -29,23 +32,67 @@ static void check_unnamed(const struct store_editing *editing,
     }
 }
 
+static bool names_source(const struct store_edit *edit,
+                         const struct assay_id *id)
+{
+    bool is_named = edit->evidence != NULL &&
+                    system_array_has_id(edit->evidence->cites.items,
+                                        edit->evidence->cites.count, id);
+
+    for (size_t i = 0; i < edit->source_count; i++) {
+        is_named |= assay_id_equal(&edit->sources[i].from, id);
+    }
+    return is_named;
+}
+
 static void check_source(const struct store_editing *editing,
                          const struct assay_id *source)
 {
-    const struct store_edit *edit = editing->edit;
     const struct assay_id id = store_act_newest_source(editing->act, source);
-    bool is_named = assay_id_equal(&id, source);
 
-    for (size_t i = 0;
-         edit->evidence != NULL && i < edit->evidence->cites.count; i++) {
-        is_named |= assay_id_equal(&edit->evidence->cites.items[i], &id);
-    }
-    for (size_t i = 0; i < edit->source_count; i++) {
-        is_named |= assay_id_equal(&edit->sources[i].from, &id);
-    }
-    if (!is_named) {
+    if (!assay_id_equal(&id, source) && !names_source(editing->edit, &id)) {
         check_unnamed(editing, &id);
     }
+}
+
+static void check_added_source(const struct store_editing *editing,
+                               const struct assay_id *id)
+{
+    struct store_view *view = store_act_view(editing->act);
+    uint64_t citing = 0;
+
+    if (!names_source(editing->edit, id) &&
+        store_act_found(
+            editing->act,
+            store_refs_step(view, id, ASSAY_KIND_VERDICT, &citing)) &&
+        store_edited_is_discarded(view, id)) {
+        check_unnamed(editing, id);
+    }
+}
+
+/* A new source goes out with the next verdict, cited or not. */
+static void check_added_sources(const struct store_editing *editing)
+{
+    struct store_act *act = editing->act;
+    struct store_view *view = store_act_view(act);
+    struct store_lsn_set drafts = {0};
+    struct store_target claim;
+    struct store_row row;
+
+    if (store_act_find(act, &editing->claims[STORE_NEWEST].id, 0, &claim) &&
+        store_act_ok(act,
+                     store_lsn_set_init(&drafts, store_view_last_lsn(view)))) {
+        (void)store_act_ok(act,
+                           store_bundle_gather(view, &act->by.team,
+                                               &claim.row.record, &drafts));
+    }
+    for (size_t i = 0; i < drafts.count; i++) {
+        if (store_act_ok(act, store_view_by_lsn(view, drafts.list[i], &row)) &&
+            row.record.payload.kind == ASSAY_KIND_SOURCE) {
+            check_added_source(editing, &row.record.id);
+        }
+    }
+    store_lsn_set_clear(&drafts);
 }
 
 bool store_editing_drops_note(const struct store_editing *editing)
@@ -107,5 +154,8 @@ void store_editing_check_named_sources(const struct store_editing *editing)
     }
     for (size_t i = 0; i < edit->source_count; i++) {
         check_source(editing, &edit->sources[i].from);
+    }
+    if (editing->verdicts[STORE_PUBLIC].is_there) {
+        check_added_sources(editing);
     }
 }

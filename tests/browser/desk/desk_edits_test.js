@@ -152,6 +152,22 @@ await step("an edit of claim, source and verdict waits for an editor, and goes o
   }
 });
 
+await step("the form warns of a source that a discarded edit has left", async () => {
+  await ben.open(`judge=${claim}`);
+  await ben.fill({ "source.url": `${site}timetable` });
+  await ben.press("source.supports");
+  await ben.control("edit-source.open").nth(1).waitFor();
+  await ben.press("judge.cause.error");
+  await ben.fill({ "judge.what": "A source was missing." });
+  await ben.press("judge.send", "draft.remove");
+  await ben.confirm("discard");
+  await ben.press("check.correct", "judge.cause.minor");
+  await ben.fill({ "judge.reasons": `${FIRST} And more!` });
+  await ben.press("judge.send");
+  await ben.sees("error.discarded-draft");
+  await look(ben, "discarded");
+});
+
 await step("an editor takes the check down, and shows it again", async () => {
   await ann.open(`claim=${claim}`);
   await ann.press("takedown.do");

@@ -282,6 +282,28 @@ def a_discarded_edit_does_not_go_out_with_the_next(folder, _):
     check("Wombat" in shown and "Numbat" not in shown, shown)
 
 
+def a_source_that_was_added_for_a_discarded_edit_has_to_be_named(folder, _):
+    desk = staffed_desk(folder)
+    claim, *_ = entered(desk, "It is slow.")
+    added = desk.by("ben", "source", "add", claim, "--stance=refutes", "--note=Numbat", "--url", URL)
+    desk.by("ben", "retract", desk.by("ben", "edit", claim, "--cite", added, "--update=So."), "--reason=No.")
+    update = "edit", claim, "--headline=No", "--update=More.", "--publish"
+    desk.by("harbor", *update, code=3)
+    says(desk, "left from a discarded edit")
+    desk.by("harbor", *update, "--cite", added)
+    check("Numbat" in page(desk, f"claim/{claim}/index.html"), "the named source is missing")
+
+
+def an_erasure_reaches_a_retracted_version_before_a_minor_edit(folder, _):
+    desk = staffed_desk(folder)
+    claim, *_ = entered(desk, "It is slow.")
+    middle, last = (desk.by("harbor", "edit", claim, "--headline", text, "--minor", "--publish")
+                    for text in ("No", "No!"))
+    desk.by("harbor", "retract", middle, "--reason=No.")
+    desk.by("harbor", "retract", last, "--erase", "--reason=No.")
+    check("Quokka" not in str(desk.json("chain", claim)), "the reasons are still there")
+
+
 def a_mended_correction_keeps_its_note(folder, _):
     desk = staffed_desk(folder)
     claim, *_ = entered(desk, "It is slow.")
@@ -470,6 +492,8 @@ if __name__ == "__main__":
         no_edit_takes_along_what_its_author_has_not_named,
         a_colleagues_edit_goes_out_only_if_it_is_named_and_shown,
         a_discarded_edit_does_not_go_out_with_the_next,
+        a_source_that_was_added_for_a_discarded_edit_has_to_be_named,
+        an_erasure_reaches_a_retracted_version_before_a_minor_edit,
         a_mended_correction_keeps_its_note,
         ids_from_before_an_edit_mislead_nobody,
         a_mended_cell_undoes_no_correction,

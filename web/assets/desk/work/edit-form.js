@@ -112,6 +112,21 @@ function warnOfLeftovers({ published: [last] }, values) {
 }
 
 /**
+ * The form has all drafts, so sending it names those of a discarded edit, too.
+ * @param {Check} check
+ */
+function warnOfDiscarded({ ours, published, sources, chain }) {
+  const [last] = [...ours].sort((a, b) => b.record.lsn - a.record.lsn);
+  const isDiscarded =
+    published.length > 0 && last.record.state.is_waiting && !isLive(last);
+
+  if (isDiscarded && [chain.claim, ...sources].some(({ record }) =>
+    record.state.is_waiting && record.lsn < last.record.lsn)) {
+    warnOnce("discarded-draft", "", last.record.id);
+  }
+}
+
+/**
  * Gives whether the edit was signed.
  * @type {(editing: Editing, edit: Edit) => Promise<boolean>}
  */
@@ -158,6 +173,7 @@ async function sendVerdict(editing, values) {
   const entry = approvable(check);
 
   warnOfLeftovers(check, values);
+  warnOfDiscarded(check);
   // Without a change, the editor approves it and its author stays the same.
   if (entry && isUnchanged(editing, values)) {
     return askToApprove(session, entry);
