@@ -26,6 +26,7 @@ enum place_in_list {
 struct rank {
     enum place_in_list place;
     size_t index; /* Into the findings. */
+    size_t order; /* The index by which it is sorted. */
     bool is_newest_first;
 };
 
@@ -55,7 +56,9 @@ static int compare_ranks(const void *a, const void *b)
     if (first->place != second->place) {
         return first->place < second->place ? -1 : 1;
     }
-    const int order = system_array_order(first->index, second->index);
+    const int order = first->order != second->order
+                          ? system_array_order(first->order, second->order)
+                          : system_array_order(first->index, second->index);
 
     return first->is_newest_first ? -order : order;
 }
@@ -388,6 +391,23 @@ static enum assay_err fill_page(struct store_chain_walk *walk,
     return ASSAY_OK;
 }
 
+/* A minor edit must not put a desk's verdict behind those of other desks. */
+static size_t before_minor_edits(const struct store_chain_findings *findings,
+                                 size_t index)
+{
+    const struct store_item *item = findings->seen[index].item;
+
+    for (size_t i = index;
+         i-- > 0 && item != NULL && item->publication.is_minor_edit;) {
+        if (assay_id_equal(&findings->list[i].id,
+                           &item->publication.moved_from)) {
+            item = findings->seen[i].item;
+            index = i;
+        }
+    }
+    return index;
+}
+
 static enum assay_err rank_and_fill(struct store_chain_walk *walk,
                                     const struct store_chain_findings *findings)
 {
@@ -406,6 +426,7 @@ static enum assay_err rank_and_fill(struct store_chain_walk *walk,
 
             ranks[count++] = (struct rank){
                 place, i,
+                place == PLACE_CURRENT ? before_minor_edits(findings, i) : i,
                 place == PLACE_SUPERSEDED && findings->count >= MANY_VERDICTS};
         }
     }

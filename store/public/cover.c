@@ -279,6 +279,35 @@ static void look_at_earlier(struct question *question,
     store_lineage_clear(&earlier);
 }
 
+static bool is_draft(struct question *question, const struct assay_id *id)
+{
+    struct store_row row;
+
+    return is_ok(question,
+                 store_view_by_id(question->visibility->view, id, &row)) &&
+           !store_visibility_is_published(question->visibility, &row.record);
+}
+
+/* The sources of a replaced draft go out, but not its link to the wording
+ * before it. So it inherits what the wording that was published in its place
+ * does. */
+static void look_past_draft(struct question *question,
+                            const struct assay_id *draft)
+{
+    struct store_lineage later;
+    size_t at = 1;
+
+    is_ok(question, store_lineage_find(question->visibility->view, draft,
+                                       STORE_LATER, &later));
+    while (at < later.count && is_draft(question, &later.entries[at].id)) {
+        at++;
+    }
+    if (at < later.count) {
+        look_at_earlier(question, &later.entries[at].id);
+    }
+    store_lineage_clear(&later);
+}
+
 static bool is_of_this_room(struct question *question,
                             const struct assay_id *id)
 {
@@ -390,6 +419,9 @@ static void look_at_wordings(struct question *question,
     if (has_orders) {
         look_at_earlier(question, claim);
         look_at_later(question, claim);
+        if (is_draft(question, claim)) {
+            look_past_draft(question, claim);
+        }
     } else if (all.count > 1 && !question->has_met_takedown) {
         store_lineage_clear(untouched);
         *untouched = all;

@@ -20,6 +20,13 @@ static bool has_all_verdicts(const struct store_chain *whole)
     return true;
 }
 
+/* A minor edit keeps the place of its verdict. */
+static const struct assay_id *first_id_of(const struct store_item *verdict)
+{
+    return store_item_has_origin(verdict) ? &verdict->publication.origin
+                                          : &verdict->id;
+}
+
 static bool comes_before(const struct store_chain_verdict *lead,
                          const struct store_chain_verdict *a,
                          const struct store_chain_verdict *b)
@@ -30,7 +37,7 @@ static bool comes_before(const struct store_chain_verdict *lead,
     if (of_a != of_b) {
         return of_a < of_b;
     }
-    return memcmp(a->item.id.hash, b->item.id.hash, ASSAY_ID_SIZE) < 0;
+    return assay_id_compare(first_id_of(&a->item), first_id_of(&b->item)) < 0;
 }
 
 static void insert(struct web_others *others,

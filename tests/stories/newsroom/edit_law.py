@@ -23,6 +23,8 @@ MINOR_EDIT, REVIEW = (MESSAGES[f"event.{kind}"].format(name="") for kind in ("mi
 WAY = r'<ol class="way".*?</ol>'
 HISTORY = (WAY, rf'<h2>{MESSAGES["claim.past"]}</h2>.*?(?=<section id="related">)',
            r'<section id="related">.*?</section>')
+# The version of a check's picture, on which its word and its claim are stamped.
+STAMP = r"\?v=\w{8}"
 # Another desk's verdict says which words it has rated.
 WORDING = rf'<p class="small">{MESSAGES["verdict.wording"]}.*?</p>'
 NOTICES = r'<(div|p) class="notice">.*?</\1>'
@@ -171,10 +173,9 @@ def has_partner(view):
 
 
 def patterns_of_word(rating, word):
-    """For a verdict that has the desk's own word in place of the usual one. The word is
-    also stamped on the check's picture, which gets a new version."""
+    """For a verdict that has the desk's own word in place of the usual one."""
     return [r'"word": [^,]*', r',\s*"identifier": ?"assay:[^"]*"', re.escape(word),
-            re.escape(MESSAGES[f"rating.{rating}"]), r"\?v=\w{8}"]
+            re.escape(MESSAGES[f"rating.{rating}"]), STAMP]
 
 
 def expect_partner_set_apart(before, after, field):

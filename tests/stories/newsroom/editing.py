@@ -44,6 +44,7 @@ def check_law(before, after, edited, note):
     """edited has the pairs of an old text and its new version."""
     markers = [f"{old.marker}|{new.marker}" for old, new in edited]
     old, new = edited[0]
+    markers += [edit_law.STAMP] * (len(edited) > 1)
     if new.word != old.word:
         markers += edit_law.patterns_of_word(new.rating, new.word)
     for views in zip(before, after):

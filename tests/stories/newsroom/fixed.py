@@ -96,6 +96,11 @@ RARE = {
         "add root desk 793, edit editor raw 870, withdraw root desk 273",
     "an edit keeps the word of the sheet":
         "take_in checker 335, choose_word root 754, edit checker desk 266",
+    "the source of a replaced draft stays hidden with its check":
+        "take_in 408, hide root 424, reword checker 505, source, reword checker desk, publish",
+    "a minor edit keeps the order of the desks":
+        "add checker 623, approve, take_in archivist 614, join root 601, partner_judges 27, "
+        "edit editor 661",
     "a hidden correction is exposed":
         "take_in, judge root 10, hide_verdict 10, second_opinion",
     "a feed keeps its ids in a move": "take_in editor, take_in root, take_in checker, move",

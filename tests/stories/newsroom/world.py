@@ -293,6 +293,12 @@ class World:
             """A new node also erases the notes that were written after an erasure."""
             return machine is self.laptop and record["kind"] == "note" and is_erased(record)
 
+        def is_late_at_server(id):
+            """So does a restored server that learns of the erasure again."""
+            cause = (theirs[id]["state"]["erasure"] or {}).get("by")
+            return (ours[id]["kind"] == "note" and cause in ours and
+                    ours[cause]["lsn"] < ours[id]["lsn"])
+
         def never_had(record):
             """Of another desk's draft, a node gets no words that it could erase. If it
             marks them as erased, the server still keeps them for that desk."""
@@ -306,7 +312,7 @@ class World:
             found = list(machine.hidden() ^ self.server.hidden()) + [
                 id for id in ours.keys() & theirs.keys()
                 if is_erased(ours[id]) != is_erased(theirs[id]) and
-                not is_late_note(ours[id]) and not never_had(ours[id])]
+                not is_late_note(ours[id]) and not is_late_at_server(id) and not never_had(ours[id])]
         return found and [machine.name, *found]
 
     def settle(self, *more, hurries=True):
