@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "row_cache.h"
 
+#include "rows.h"
+
 #include <stdlib.h>
 
 /* Enough for the records of a usual check. */
@@ -9,6 +11,7 @@
 struct store_row_cache {
     uint64_t lsns[SLOT_COUNT]; /* 0: the slot is empty. */
     bool is_hashed[SLOT_COUNT];
+    bool has_good_body[SLOT_COUNT];
     struct store_row rows[SLOT_COUNT];
 };
 
@@ -49,8 +52,24 @@ void store_row_cache_put(struct store_row_cache *cache,
     if (cache != NULL) {
         cache->lsns[row->lsn % SLOT_COUNT] = row->lsn;
         cache->is_hashed[row->lsn % SLOT_COUNT] = is_hashed;
+        cache->has_good_body[row->lsn % SLOT_COUNT] = false;
         store_row_copy(row, &cache->rows[row->lsn % SLOT_COUNT]);
     }
+}
+
+bool store_row_cache_has_changed_body(struct store_row_cache *cache,
+                                      const struct store_row *row)
+{
+    const size_t slot = row->lsn % SLOT_COUNT;
+
+    if (cache == NULL || cache->lsns[slot] != row->lsn ||
+        row->record.body.data == NULL) {
+        return store_row_has_changed_body(row);
+    }
+    if (!cache->has_good_body[slot]) {
+        cache->has_good_body[slot] = !store_row_has_changed_body(row);
+    }
+    return !cache->has_good_body[slot];
 }
 
 void store_row_copy(const struct store_row *row, struct store_row *row_out)

@@ -23,6 +23,10 @@ bool store_row_cache_get(const struct store_row_cache *cache, uint64_t lsn,
 void store_row_cache_put(struct store_row_cache *cache,
                          const struct store_row *row, bool is_hashed);
 
+/* As store_row_has_changed_body, but hashes a good body only once. */
+bool store_row_cache_has_changed_body(struct store_row_cache *cache,
+                                      const struct store_row *row);
+
 /* Copies a row without the unused part of about, which is most of its size. */
 void store_row_copy(const struct store_row *row, struct store_row *row_out);
 

@@ -15,13 +15,17 @@
 #define STEP_BYTES ((size_t)2 * 1024 * 1024)
 #define PAGE_COST 2048
 
-/* LSNs in a pair of parts: merging it takes about a second. The first is small,
+/* LSNs in a range: merging its part takes about a second. The first is small,
  * so that no ledger of any size does without the others. */
-#define PART_LSNS 200000
-#define FIRST_PART_LSNS 200
+#define RANGE_LSNS 200000
+#define FIRST_RANGE_LSNS 200
 
-/* Pages of segments that are merged after a write, beside one for each row. */
-#define TIDY_PAGES 16
+/* Claims are short, so their part takes as long with so many ranges. */
+#define CLAIM_RANGES 5
+
+/* Pages of segments that are merged after a write, and for each row. */
+#define TIDY_PAGES 64
+#define TIDY_ROW_PAGES 4
 
 #define FIRST_CLAIM SEARCH_TEXT_ID(SEARCH_RANK_CLAIM, 0)
 
@@ -30,17 +34,41 @@ struct head {
     uint64_t id; /* 0: at the end. */
 };
 
+struct page {
+    uint64_t lsn;
+    size_t begin;
+    size_t len;
+};
+
+/* Turns an id into its row number, and back. */
+static uint64_t flip(uint64_t number)
+{
+    return SEARCH_TEXT_END - number;
+}
+
+static uint64_t claims_part(uint64_t range)
+{
+    return range == 0 ? 0 : 2 * (range - (range - 1) % CLAIM_RANGES);
+}
+
 static uint64_t part_of(uint64_t id)
 {
-    const uint64_t pair =
-        (SEARCH_TEXT_LSN(id) + PART_LSNS - FIRST_PART_LSNS) / PART_LSNS;
+    const uint64_t range =
+        (SEARCH_TEXT_LSN(id) + RANGE_LSNS - FIRST_RANGE_LSNS) / RANGE_LSNS;
 
-    return 2 * pair + (id < FIRST_CLAIM);
+    return id < FIRST_CLAIM ? 2 * range + 1 : claims_part(range);
 }
 
 static bool has_claims(uint64_t part)
 {
-    return part % 2 == 0;
+    return part == claims_part(part / 2);
+}
+
+/* Whether a part exists, and is for some id from first to below end. */
+static bool has_rows(uint64_t part, uint64_t first, uint64_t end)
+{
+    return part % 2 == 1 ? first < FIRST_CLAIM
+                         : has_claims(part) && end > FIRST_CLAIM;
 }
 
 static void run_in(struct search_sql *sql, uint64_t part, const char *text)
@@ -51,7 +79,8 @@ static void run_in(struct search_sql *sql, uint64_t part, const char *text)
 static void delete_row(struct search_sql *sql, uint64_t id)
 {
     (void)search_sql_next(search_sql_begin_in(
-        sql, part_of(id), "DELETE FROM texts# WHERE rowid = ?", &id, 1));
+        sql, part_of(id), "DELETE FROM texts# WHERE rowid = ?",
+        &(uint64_t){flip(id)}, 1));
 }
 
 uint64_t search_texts_count_parts(const struct search_index *index)
@@ -59,22 +88,31 @@ uint64_t search_texts_count_parts(const struct search_index *index)
     return index->state.lsn == 0 ? 0 : part_of(index->state.lsn) + 1;
 }
 
+static void add_part(struct search_sql *sql, uint64_t part)
+{
+    run_in(sql, part,
+           "CREATE VIRTUAL TABLE texts# USING fts5(head, rest, columnsize "
+           "= 0, tokenize = \"ascii tokenchars '_'\")");
+    run_in(sql, part,
+           "CREATE VIRTUAL TABLE vocabulary# USING fts5vocab(texts#, "
+           "instance)");
+    run_in(sql, part,
+           "INSERT INTO texts#(texts#, rank) VALUES('usermerge', 2)");
+    /* With the usual megabyte, a long step writes and merges many segments. */
+    run_in(sql, part,
+           "INSERT INTO texts#(texts#, rank) VALUES('hashsize', 33554432)");
+    /* FTS5 can skip only whole pages of a common word. Four of these fit into
+     * one of SQLite's. */
+    run_in(sql, part, "INSERT INTO texts#(texts#, rank) VALUES('pgsz', 980)");
+}
+
 void search_texts_add_parts(struct search_index *index, uint64_t count)
 {
     for (uint64_t part = count; part < search_texts_count_parts(index);
          part++) {
-        run_in(&index->sql, part,
-               "CREATE VIRTUAL TABLE texts# USING fts5(head, rest, columnsize "
-               "= 0, tokenize = \"ascii tokenchars '_'\")");
-        run_in(&index->sql, part,
-               "CREATE VIRTUAL TABLE vocabulary# USING fts5vocab(texts#, "
-               "instance)");
-        run_in(&index->sql, part,
-               "INSERT INTO texts#(texts#, rank) VALUES('usermerge', 2)");
-        /* With the usual megabyte, a long step writes and merges many segments.
-         */
-        run_in(&index->sql, part,
-               "INSERT INTO texts#(texts#, rank) VALUES('hashsize', 33554432)");
+        if (has_rows(part, 0, SEARCH_TEXT_END)) {
+            add_part(&index->sql, part);
+        }
     }
 }
 
@@ -85,19 +123,22 @@ static void merge_part(struct search_sql *sql, uint64_t part)
 
 void search_texts_close_parts(struct search_index *index, uint64_t count)
 {
-    for (uint64_t next = count > 0 ? count : 2;
-         next < search_texts_count_parts(index); next++) {
-        merge_part(&index->sql, next - 2);
+    for (uint64_t next = count > 0 ? count / 2 : 1;
+         next < search_texts_count_parts(index) / 2; next++) {
+        merge_part(&index->sql, claims_part(next - 1));
+        merge_part(&index->sql, 2 * next - 1);
     }
 }
 
 void search_texts_tidy(struct search_index *index, uint64_t added_count)
 {
-    const uint64_t pages = TIDY_PAGES + added_count;
+    const uint64_t pages = TIDY_PAGES + TIDY_ROW_PAGES * added_count;
+    const uint64_t parts[] = {part_of(index->state.lsn),
+                              part_of(FIRST_CLAIM | index->state.lsn)};
 
-    for (uint64_t back = 0; added_count > 0 && back < 2; back++) {
+    for (size_t i = 0; added_count > 0 && i < 2; i++) {
         (void)search_sql_next(search_sql_begin_in(
-            &index->sql, part_of(index->state.lsn) - back,
+            &index->sql, parts[i],
             "INSERT INTO texts#(texts#, rank) VALUES('merge', ?)", &pages, 1));
     }
 }
@@ -117,8 +158,9 @@ void search_texts_merge(struct search_index *index)
 
 static void advance(struct head *head)
 {
-    head->id =
-        search_sql_next(head->rows) ? search_sql_number(head->rows, 0) : 0;
+    head->id = search_sql_next(head->rows)
+                   ? flip(search_sql_number(head->rows, 0))
+                   : 0;
 }
 
 void search_texts_select(struct search_index *index,
@@ -129,15 +171,15 @@ void search_texts_select(struct search_index *index,
 
     (void)search_sql_ok(sql, assay_buffer_err(expression));
     for (uint64_t part = 0; part < search_texts_count_parts(index); part++) {
-        if (has_claims(part) ? end <= FIRST_CLAIM : first >= FIRST_CLAIM) {
+        if (!has_rows(part, first, end)) {
             continue;
         }
         struct head head = {
             .rows = search_sql_begin_in(
                 sql, part,
-                "SELECT rowid FROM texts# WHERE texts# MATCH ?3 AND rowid >= "
-                "?1 AND rowid < ?2 ORDER BY rowid DESC",
-                (const uint64_t[]){first, end}, 2)};
+                "SELECT rowid FROM texts# WHERE texts# MATCH ?3 AND rowid <= "
+                "?1 AND rowid > ?2 ORDER BY rowid",
+                (const uint64_t[]){flip(first), flip(end)}, 2)};
 
         search_sql_bind(head.rows, 3, assay_buffer_bytes(expression));
         advance(&head);
@@ -154,14 +196,14 @@ bool search_texts_have(struct search_index *index,
     const uint64_t first = SEARCH_TEXT_ID(low, 0);
 
     for (; *part < search_texts_count_parts(index); ++*part) {
-        if (!has_claims(*part) && first >= FIRST_CLAIM) {
+        if (!has_rows(*part, first, SEARCH_TEXT_END)) {
             continue;
         }
         struct search_statement *row =
             search_sql_begin_in(&index->sql, *part,
                                 "SELECT rowid FROM texts# WHERE texts# MATCH "
-                                "?2 AND rowid >= ?1 LIMIT 1",
-                                &first, 1);
+                                "?2 AND rowid <= ?1 LIMIT 1",
+                                &(uint64_t){flip(first)}, 1);
 
         search_sql_bind(row, 2, expression);
         if (search_sql_value(row) != 0) {
@@ -191,7 +233,10 @@ size_t search_texts_next_word(struct search_index *index,
 {
     size_t len = 0;
 
-    for (uint64_t part = 0; part < search_texts_count_parts(index); part += 2) {
+    for (uint64_t part = 0; part < search_texts_count_parts(index); part++) {
+        if (!has_claims(part)) {
+            continue;
+        }
         struct search_statement *next = search_sql_begin_in(
             &index->sql, part,
             "SELECT term FROM vocabulary# WHERE term >= CAST(? AS TEXT)", NULL,
@@ -224,7 +269,8 @@ static void insert(struct search_sql *sql, uint64_t id,
     char key[SEARCH_ADDRESS_KEY_SIZE];
     struct search_statement *put = search_sql_begin_in(
         sql, part_of(id),
-        "INSERT INTO texts#(rowid, head, rest) VALUES(?, ?, ?)", &id, 1);
+        "INSERT INTO texts#(rowid, head, rest) VALUES(?, ?, ?)",
+        &(uint64_t){flip(id)}, 1);
 
     for (size_t i = 0; i < count; i++) {
         if (SEARCH_FIELD_IS_ADDRESS(list[i].field)) {
@@ -305,9 +351,10 @@ static bool queue_picture(struct search_sql *sql, const struct store_row *row)
     return true;
 }
 
-/* Returns the length of the text. */
-static size_t add_page(struct search_index *index, struct store_view *view,
-                       uint64_t lsn)
+/* Adds the page's text to texts, and its place there to pages. */
+static void read_page(struct search_index *index, struct store_view *view,
+                      uint64_t lsn, struct assay_buffer *texts,
+                      struct assay_buffer *pages)
 {
     const uint64_t now_s = (uint64_t)time(NULL);
     struct assay_buffer text = {0};
@@ -319,17 +366,16 @@ static size_t add_page(struct search_index *index, struct store_view *view,
               index, search_fields_page(index->ledger, &row.record, &text)))) {
         SEARCH_SQL_RUN(&index->sql, "REPLACE INTO unread VALUES(?, ?)", lsn,
                        now_s);
-        assay_buffer_clear(&text);
-        return 0;
+    } else {
+        const struct page page = {lsn, texts->len, text.len};
+
+        SYSTEM_ARRAY_ADD(pages, page);
+        assay_buffer_add(texts, assay_buffer_bytes(&text));
+        forget_unread(&index->sql, lsn);
     }
-    const size_t len = text.len;
-    search_texts_set_page(index, lsn, assay_buffer_bytes(&text));
-    forget_unread(&index->sql, lsn);
     assay_buffer_clear(&text);
-    return len;
 }
 
-/* FTS5 writes a segment whenever a row's number is below the last one. */
 void search_texts_add(struct search_index *index, struct store_view *view,
                       struct assay_buffer *ids)
 {
@@ -339,7 +385,7 @@ void search_texts_add(struct search_index *index, struct store_view *view,
     struct search_fields fields;
     struct store_row row;
 
-    for (size_t i = 0; i < count; i++) {
+    for (size_t i = count; i-- > 0;) {
         if (!search_sql_ok(
                 &index->sql,
                 store_view_by_lsn(view, SEARCH_TEXT_LSN(list[i]), &row))) {
@@ -363,11 +409,11 @@ void search_texts_add(struct search_index *index, struct store_view *view,
 
 void search_texts_remove(struct search_index *index, uint64_t lsn)
 {
-    for (int rank = SEARCH_RANK_PAGE; rank <= SEARCH_RANK_MAX; rank++) {
+    for (int rank = SEARCH_RANK_MAX; rank >= SEARCH_RANK_PAGE; rank--) {
         delete_row(&index->sql, SEARCH_TEXT_ID(rank, lsn));
     }
-    SEARCH_SQL_RUN(&index->sql, "REPLACE INTO unmerged VALUES(?1), (?1 - 1)",
-                   part_of(lsn));
+    SEARCH_SQL_RUN(&index->sql, "REPLACE INTO unmerged VALUES(?), (?)",
+                   part_of(lsn), part_of(FIRST_CLAIM | lsn));
     forget_unread(&index->sql, lsn);
     SEARCH_SQL_RUN(&index->sql, "DELETE FROM pictures WHERE lsn = ?", lsn);
 }
@@ -388,9 +434,9 @@ void search_texts_get_page(struct search_index *index, uint64_t lsn,
                            struct assay_buffer *text_out)
 {
     const uint64_t id = SEARCH_TEXT_ID(SEARCH_RANK_PAGE, lsn);
-    struct search_statement *row =
-        search_sql_begin_in(&index->sql, part_of(id),
-                            "SELECT rest FROM texts# WHERE rowid = ?", &id, 1);
+    struct search_statement *row = search_sql_begin_in(
+        &index->sql, part_of(id), "SELECT rest FROM texts# WHERE rowid = ?",
+        &(uint64_t){flip(id)}, 1);
 
     while (search_sql_next(row)) {
         assay_buffer_add(text_out, search_sql_bytes(row, 0));
@@ -408,14 +454,27 @@ void search_texts_add_pages(struct search_index *index, struct store_view *view,
                             uint64_t *after_lsn)
 {
     const uint64_t arrival_s = last_arrival_s(index->ledger);
+    struct assay_buffer texts = {0};
+    struct assay_buffer pages = {0};
 
-    for (size_t done = 0; done < STEP_BYTES;) {
+    for (size_t cost = 0; cost + texts.len < STEP_BYTES; cost += PAGE_COST) {
         const uint64_t lsn = next_unread(&index->sql, *after_lsn, arrival_s);
 
         if (lsn == 0) {
-            return;
+            break;
         }
-        done += PAGE_COST + add_page(index, view, lsn);
+        read_page(index, view, lsn, &texts, &pages);
         *after_lsn = lsn;
     }
+    const struct page *list = system_array_items(&pages);
+
+    for (size_t i = pages.len / sizeof(*list); !texts.has_failed && i-- > 0;) {
+        search_texts_set_page(
+            index, list[i].lsn,
+            (struct assay_bytes){
+                assay_buffer_bytes(&texts).data + list[i].begin, list[i].len});
+    }
+    assay_buffer_clear_for(&texts, &pages);
+    (void)search_sql_ok(&index->sql, assay_buffer_err(&pages));
+    assay_buffer_clear(&pages);
 }

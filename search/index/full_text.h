@@ -1,13 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * full_text.h - the full text of records and saved pages, in FTS5. A row's
- * number is its rank and then its LSN, so FTS5 gives the best matches first
- * without reading the others.
+ * full_text.h - the full text of records and saved pages, in FTS5. A text's id
+ * is its rank and then its LSN, so FTS5 gives the best matches first without
+ * reading the others. FTS5 reads much faster forwards, so the higher an id, the
+ * lower its row number. Rows are also written in that order: FTS5 would begin a
+ * segment at each step back.
  *
- * The rows are in several tables, the parts, by LSN. FTS5 keeps deleted words
- * until a whole table is merged, and an erasure should not wait for all. Parts
- * come in pairs: the even one has the claims, the odd one all other rows. FTS5
- * would otherwise go through these, too, whenever no claim fits.
+ * The rows are in several tables, the parts, by ranges of LSNs. FTS5 keeps
+ * deleted words until a whole table is merged, and an erasure should not wait
+ * for all. Each range has two numbers. The odd part has all rows but claims,
+ * which FTS5 would otherwise go through whenever no claim fits. An even part
+ * has the claims of several ranges, so most even numbers are not used.
  */
 #ifndef ASSAY_SEARCH_INDEX_FULL_TEXT_H
 #define ASSAY_SEARCH_INDEX_FULL_TEXT_H
@@ -16,17 +19,18 @@
 #include "index.h"
 
 #define SEARCH_TEXT_ID(rank, lsn) ((uint64_t)(rank) << 48 | (lsn))
+#define SEARCH_TEXT_END SEARCH_TEXT_ID(SEARCH_RANK_MAX + 1, 0)
 #define SEARCH_TEXT_RANK(id) ((id) >> 48)
 #define SEARCH_TEXT_LSN(id) ((id) & ((UINT64_C(1) << 48) - 1))
 
-/* The parts of the index's state. */
+/* How many numbers for parts the index's state has. */
 uint64_t search_texts_count_parts(const struct search_index *index);
 
 /* Makes those that it has beyond a count. */
 void search_texts_add_parts(struct search_index *index, uint64_t count);
 
-/* Merges the parts that have become full since it had so many. A search looks
- * for each word in each segment. */
+/* Merges the parts of the ranges that have ended since it had so many. A search
+ * looks for each word in each segment. */
 void search_texts_close_parts(struct search_index *index, uint64_t count);
 
 /* Merges some segments of the last parts. FTS5 alone would let small writes
@@ -42,7 +46,7 @@ struct search_text_rows {
     uint64_t id; /* Of the current row. */
 };
 
-/* Selects rows from one number to below another, and clears the expression. */
+/* Selects rows from one id to below another, and clears the expression. */
 void search_texts_select(struct search_index *index,
                          struct assay_buffer *expression, uint64_t first,
                          uint64_t end, struct search_text_rows *rows);
@@ -54,7 +58,7 @@ bool search_texts_have(struct search_index *index,
                        struct assay_bytes expression, enum search_rank low,
                        uint64_t *part);
 
-/* Moves to the next lower number; false at the end. */
+/* Moves to the next lower id; false at the end. */
 bool search_texts_next(struct search_text_rows *rows);
 
 /* Copies up to cap bytes of the first word in a claim that is not below from.

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "index.h"
 
+#include "posting_cache.h"
 #include "store/contents.h"
 #include "store/handle.h"
 #include "system/files.h"
@@ -20,6 +21,8 @@
 
 /* A connection that is used so often is a server's. */
 #define REUSED_FROM 8
+
+#define POSTING_CACHE_SIZE (32 * 1024 * 1024)
 
 /* A server indexes so many records for one answer, if it has no other index. */
 #define IMPROVISED_MAX 2000
@@ -58,6 +61,7 @@ static const char settings[] =
 struct pool {
     struct store_kept kept;
     _Atomic(struct search_index *) idle[IDLE_MAX];
+    _Atomic(struct search_posting_cache *) posting_cache; /* NULL at first. */
 };
 
 static void disconnect(struct search_index *index)
@@ -78,8 +82,26 @@ static void empty_pool(struct pool *pool)
 
 static void free_pool(struct store_kept *kept)
 {
-    empty_pool((struct pool *)kept);
-    free(kept);
+    struct pool *pool = (struct pool *)kept;
+
+    empty_pool(pool);
+    search_posting_cache_free(pool->posting_cache);
+    free(pool);
+}
+
+static struct search_posting_cache *posting_cache_of(struct pool *pool)
+{
+    if (pool->posting_cache == NULL) {
+        struct search_posting_cache *cache =
+            search_posting_cache_new(POSTING_CACHE_SIZE);
+        struct search_posting_cache *none = NULL;
+
+        if (!atomic_compare_exchange_strong(&pool->posting_cache, &none,
+                                            cache)) {
+            search_posting_cache_free(cache);
+        }
+    }
+    return pool->posting_cache;
 }
 
 static struct pool *pool_of(struct store_ledger *ledger)
@@ -326,6 +348,7 @@ enum assay_err search_index_use(struct store_ledger *ledger,
             return ASSAY_E_NOMEM;
         }
         if (index->use_count++ == REUSED_FROM) {
+            index->posting_cache = posting_cache_of(pool);
             search_index_set_cache(index, false);
         }
         if (index->sql.err == ASSAY_OK) {

@@ -15,7 +15,7 @@
 #include <sys/stat.h>
 
 /* An index of any other format is made again. */
-#define SEARCH_INDEX_FORMAT "6"
+#define SEARCH_INDEX_FORMAT "7"
 
 #define SEARCH_INDEX_FILE STORE_PATH_SEARCH "/index.db"
 #define SEARCH_PAGE_SIZE 4096
@@ -36,6 +36,7 @@ struct search_index_state {
     struct search_removals removals;
     uint64_t last_wording; /* See postings.h. */
     uint64_t wording_count;
+    uint64_t postings_version; /* Random, and new whenever a list changes. */
     uint64_t lengths[SEARCH_FAMILIES]; /* Of all wordings together. */
     uint64_t languages;
 };
@@ -53,6 +54,7 @@ struct search_index {
     struct search_index_state state;
     struct search_stemmers stemmers;
     struct search_list_sizes list_sizes;
+    struct search_posting_cache *posting_cache; /* Only a server has one. */
     bool is_temporary;
     uint64_t use_count;
     struct stat file;

@@ -3,7 +3,7 @@
 
 #include "system/array.h"
 
-#define COUNT_MAX 4
+#include <sodium.h>
 
 /* A list's id is its block's group, its term, and the block in the group. */
 #define GROUP_BITS 4
@@ -57,6 +57,12 @@ static void put_list(struct search_sql *sql, uint64_t id,
     }
 }
 
+/* A counter would repeat itself in an index that is made again. */
+static void renew_version(struct search_index_state *state)
+{
+    randombytes_buf(&state->postings_version, sizeof(state->postings_version));
+}
+
 static void add_terms(struct search_index *index,
                       const struct search_terms *terms,
                       struct assay_buffer *pending)
@@ -73,11 +79,12 @@ static void add_terms(struct search_index *index,
     state->lengths[SEARCH_PIECES] += terms->lengths[SEARCH_PIECES];
     for (size_t i = 0; i < terms->count; i++) {
         const struct search_term *term = &terms->list[i];
-        const uint64_t head =
-            (at_most(term->count, COUNT_MAX) - 1) << SEARCH_BLOCK_BITS | place;
         const uint64_t length = terms->lengths[SEARCH_TERM_FAMILY(term->hash)];
+        const uint64_t shape =
+            SEARCH_POSTING_SHAPE(at_most(term->count, SEARCH_POSTING_COUNTS),
+                                 at_most(length, SEARCH_POSTING_LENGTHS - 1));
         const uint64_t entry =
-            term->hash << POSTING_BITS | head << 8 | at_most(length, UINT8_MAX);
+            term->hash << POSTING_BITS | shape << SEARCH_BLOCK_BITS | place;
 
         SYSTEM_ARRAY_ADD(pending, entry);
     }
@@ -180,15 +187,18 @@ void search_postings_flush(struct search_index *index,
     (void)search_sql_ok(&index->sql, sort_pending(entries, count)
                                          ? assay_buffer_err(pending)
                                          : ASSAY_E_NOMEM);
+    if (count > 0) {
+        renew_version(&index->state);
+    }
     for (size_t i = 0; i < count;) {
         const uint64_t term = entries[i] >> POSTING_BITS;
 
         list.len = 0;
         assay_buffer_add(&list, get_list(&index->sql, id_of(block, term)));
         for (; i < count && entries[i] >> POSTING_BITS == term; i++) {
-            const uint8_t posting[] = {(uint8_t)(entries[i] >> 16),
+            const uint8_t posting[] = {(uint8_t)entries[i],
                                        (uint8_t)(entries[i] >> 8),
-                                       (uint8_t)entries[i]};
+                                       (uint8_t)(entries[i] >> 16)};
 
             SYSTEM_ARRAY_ADD(&list, posting);
         }
@@ -212,6 +222,7 @@ void search_postings_prune(struct search_index *index)
         "SELECT id, stems, pieces FROM wordings WHERE id BETWEEN 0 AND ?",
         state->last_wording);
 
+    renew_version(state);
     state->wording_count = 0;
     memset(state->lengths, 0, sizeof(state->lengths));
     while (search_sql_next(row)) {

@@ -18,16 +18,26 @@
 #define SEARCH_BLOCK_BITS 14
 #define SEARCH_BLOCK_SIZE (UINT64_C(1) << SEARCH_BLOCK_BITS)
 
+#define SEARCH_POSTING_COUNTS 4
+#define SEARCH_POSTING_LENGTHS 256
+
+/* How often a wording has a term, from 1 on, and its length in the term's
+ * family. */
+#define SEARCH_POSTING_SHAPE(count, length)                                    \
+    ((length)*SEARCH_POSTING_COUNTS + (count)-1)
+
 struct search_posting {
-    uint32_t index;  /* Of the wording, in its block. */
-    uint32_t count;  /* Of the term in the wording; at most 4. */
-    uint32_t length; /* Of the wording in the term's family; at most 255. */
+    size_t index; /* Of the wording, in its block. */
+    size_t shape;
 };
 
 static inline struct search_posting search_posting_read(const uint8_t *bytes)
 {
-    return (struct search_posting){(uint32_t)(bytes[0] & 0x3f) << 8 | bytes[1],
-                                   (uint32_t)(bytes[0] >> 6) + 1, bytes[2]};
+    const uint16_t low = (uint16_t)(bytes[0] | bytes[1] << 8);
+    const uint16_t high = (uint16_t)(bytes[1] | bytes[2] << 8);
+
+    return (struct search_posting){low % SEARCH_BLOCK_SIZE,
+                                   (size_t)high >> (SEARCH_BLOCK_BITS - 8)};
 }
 
 /* Sets a claim's wording; an empty one removes it. The postings wait in

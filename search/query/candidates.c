@@ -397,7 +397,7 @@ static bool walk_matches(const struct search_candidates *walk)
     search_texts_select(
         matcher->filter.index, &expression,
         SEARCH_TEXT_ID(has_address ? SEARCH_RANK_CAPTURE : SEARCH_RANK_NOTE, 0),
-        INT64_MAX, &rows);
+        SEARCH_TEXT_END, &rows);
     while (search_texts_next(&rows) &&
            (has_address || ids.len < FEW_MATCHES * sizeof(rows.id))) {
         SYSTEM_ARRAY_ADD(&ids, rows.id);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "ranking.h"
 
+#include "../index/posting_cache.h"
 #include "../index/postings.h"
 #include "system/array.h"
 
@@ -24,25 +25,33 @@
 #define CHUNK 32
 
 #define LOG_BITS 24
-#define COUNTS 4
-#define LENGTHS 256
 
-/* A block's part of a term's postings. */
-struct run {
-    uint64_t block;
-    size_t term; /* Its place in the question. */
+/* Leaves room for errors of rounding. */
+#define MARGIN 0.99F
+
+/* A block's part of a term's postings, which follow it. */
+struct run_head {
+    uint32_t block;
+    uint32_t len;
+};
+
+/* Where a term's runs are. */
+struct term_runs {
     size_t begin;
     size_t end;
+    size_t next; /* The first that is not added yet. */
 };
 
 struct search_sums {
-    struct assay_buffer postings;
-    struct assay_buffer runs;      /* By block. */
+    struct assay_buffer postings;  /* As load_postings adds them. */
     float found_weight;            /* Of the pieces that some wording has, */
     float added_weight;            /* and of those that are not common. */
     float scales[SEARCH_FAMILIES]; /* Make one score of two. */
-    float gains[SEARCH_FAMILIES][COUNTS][LENGTHS];
+    float gains[SEARCH_FAMILIES]
+               [SEARCH_POSTING_COUNTS * SEARCH_POSTING_LENGTHS];
     float scores[SEARCH_FAMILIES][SEARCH_BLOCK_SIZE]; /* Of one block. */
+    bool has_passed_bar[SEARCH_BLOCK_SIZE / CHUNK];
+    struct term_runs runs[]; /* For each term of the question. */
 };
 
 struct ranked {
@@ -84,12 +93,14 @@ static float gain(const struct search_index_state *state, size_t family,
 static void fill_gains(struct search_sums *sums,
                        const struct search_index_state *state)
 {
-    for (size_t count = 0; count < COUNTS; count++) {
-        for (size_t length = 0; length < LENGTHS; length++) {
-            sums->gains[SEARCH_STEMS][count][length] =
-                gain(state, SEARCH_STEMS, count + 1, length);
-            sums->gains[SEARCH_PIECES][count][length] =
-                gain(state, SEARCH_PIECES, count + 1, length);
+    for (size_t count = 1; count <= SEARCH_POSTING_COUNTS; count++) {
+        for (size_t length = 0; length < SEARCH_POSTING_LENGTHS; length++) {
+            const size_t shape = SEARCH_POSTING_SHAPE(count, length);
+
+            sums->gains[SEARCH_STEMS][shape] =
+                gain(state, SEARCH_STEMS, count, length);
+            sums->gains[SEARCH_PIECES][shape] =
+                gain(state, SEARCH_PIECES, count, length);
         }
     }
 }
@@ -114,42 +125,64 @@ static float estimate_common(const struct search_index_state *state,
                : 0;
 }
 
-/* Returns how many wordings have the term. For a common piece that is an
- * estimate, and no postings are kept. */
-static float read_postings(struct search_ranking *ranking, size_t term)
+/* Adds a term's runs, and then as a float how many wordings have it. For a
+ * common piece that is an estimate, and no runs are kept. */
+static void load_postings(struct search_index *index, uint64_t term,
+                          struct assay_buffer *out)
 {
-    struct search_index *index = ranking->index;
-    struct search_lists lists = {.index = index,
-                                 .term = ranking->question->list[term].hash};
-    struct search_sums *sums = ranking->sums;
-    const size_t postings_len = sums->postings.len;
-    const size_t runs_len = sums->runs.len;
+    struct search_lists lists = {.index = index, .term = term};
+    const size_t begin = out->len;
     size_t count = 0;
-    float estimate = estimate_common(
-        &index->state, search_postings_recall(index, lists.term), 0);
+    float estimate =
+        estimate_common(&index->state, search_postings_recall(index, term), 0);
 
     while (estimate == 0 && search_lists_next(&lists)) {
-        const struct run run = {lists.block, term, sums->postings.len,
-                                sums->postings.len + lists.list.len};
+        const struct run_head head = {(uint32_t)lists.block,
+                                      (uint32_t)lists.list.len};
 
         count += lists.list.len / SEARCH_POSTING_SIZE;
-        if (family_at(ranking, term) == SEARCH_PIECES) {
+        if (SEARCH_TERM_FAMILY(term) == SEARCH_PIECES) {
             estimate = estimate_common(&index->state, count, lists.block);
         }
         if (estimate > 0 && lists.block == 0) {
-            search_postings_remember(index, lists.term, count);
+            search_postings_remember(index, term, count);
         }
-        assay_buffer_add(&sums->postings, lists.list);
-        if (!sums->postings.has_failed) {
-            SYSTEM_ARRAY_ADD(&sums->runs, run);
-        }
+        SYSTEM_ARRAY_ADD(out, head);
+        assay_buffer_add(out, lists.list);
     }
-    if (estimate == 0) {
-        return (float)count;
+    const float found = estimate > 0 ? estimate : (float)count;
+
+    out->len = estimate > 0 ? begin : out->len;
+    SYSTEM_ARRAY_ADD(out, found);
+}
+
+/* Returns how many wordings have the term. */
+static float read_postings(struct search_ranking *ranking, size_t at)
+{
+    struct search_index *index = ranking->index;
+    struct assay_buffer *postings = &ranking->sums->postings;
+    const uint64_t version = index->state.postings_version;
+    const uint64_t term = ranking->question->list[at].hash;
+    const size_t begin = postings->len;
+    const bool is_cached =
+        search_posting_cache_get(index->posting_cache, version, term, postings);
+    float found = 0;
+
+    if (!is_cached) {
+        load_postings(index, term, postings);
     }
-    sums->postings.len = postings_len;
-    sums->runs.len = runs_len;
-    return estimate;
+    if (!search_sql_ok(&index->sql, assay_buffer_err(postings))) {
+        return 0;
+    }
+    if (!is_cached) {
+        search_posting_cache_put(index->posting_cache, version, term,
+                                 (struct assay_bytes){postings->data + begin,
+                                                      postings->len - begin});
+    }
+    postings->len -= sizeof(found);
+    memcpy(&found, postings->data + postings->len, sizeof(found));
+    ranking->sums->runs[at] = (struct term_runs){begin, postings->len, begin};
+    return found;
 }
 
 float search_ranking_weight(const struct search_ranking *ranking, float count)
@@ -161,7 +194,7 @@ float search_ranking_weight(const struct search_ranking *ranking, float count)
 static void read_term(struct search_ranking *ranking, size_t term)
 {
     struct search_sums *sums = ranking->sums;
-    const size_t runs_len = sums->runs.len;
+    const size_t len = sums->postings.len;
     const float found = read_postings(ranking, term);
     const float weight = search_ranking_weight(ranking, found);
 
@@ -169,62 +202,71 @@ static void read_term(struct search_ranking *ranking, size_t term)
     if (family_at(ranking, term) == SEARCH_PIECES) {
         ranking->total += weight;
         sums->found_weight += found > 0 ? weight : 0;
-        sums->added_weight += sums->runs.len > runs_len ? weight : 0;
+        sums->added_weight += sums->postings.len > len ? weight : 0;
     }
 }
 
-/* Orders the runs by block, and keeps the order of the terms in each. */
-static void sort_runs(struct search_ranking *ranking)
+/* Moves behind a term's run for a block, and returns its postings. */
+static struct assay_bytes take_run(const struct search_sums *sums,
+                                   struct term_runs *runs, uint64_t block)
 {
-    struct assay_buffer *runs = &ranking->sums->runs;
-    const struct run *list = system_array_items(runs);
-    const size_t count = runs->len / sizeof(*list);
-    const size_t block_count =
-        ranking->index->state.last_wording / SEARCH_BLOCK_SIZE + 1;
-    size_t *starts = calloc(block_count + 1, sizeof(*starts));
-    struct run *sorted = malloc(runs->len + 1);
+    while (runs->next < runs->end) {
+        const uint8_t *run = sums->postings.data + runs->next;
+        struct run_head head;
 
-    if (starts == NULL || sorted == NULL) {
-        runs->has_failed = true;
-    } else {
-        for (size_t i = 0; i < count; i++) {
-            starts[list[i].block + 1]++;
+        memcpy(&head, run, sizeof(head));
+        if (head.block > block) {
+            break;
         }
-        for (size_t i = 1; i < block_count; i++) {
-            starts[i] += starts[i - 1];
+        runs->next += sizeof(head) + head.len;
+        if (head.block == block) {
+            return (struct assay_bytes){run + sizeof(head), head.len};
         }
-        for (size_t i = 0; i < count; i++) {
-            sorted[starts[list[i].block]++] = list[i];
-        }
-        runs->len = 0;
-        assay_buffer_add(runs, (struct assay_bytes){(const uint8_t *)sorted,
-                                                    count * sizeof(*sorted)});
     }
-    free(starts);
-    free(sorted);
+    return assay_bytes_of("");
 }
 
-static float gain_of(const struct search_sums *sums, size_t family,
-                     struct search_posting posting)
+/* The pieces count for less if only some of them were added. The square is from
+ * trials with bench_similar.py --pad. */
+static float worth_of_pieces(const struct search_sums *sums)
 {
-    return sums->gains[family][posting.count - 1][posting.length];
+    const float share =
+        sums->found_weight > 0 ? sums->added_weight / sums->found_weight : 0;
+
+    return share * share;
 }
 
-static void add_run(struct search_ranking *ranking, const struct run *run)
+/* A wording is above the floor only if one of its scores is above that family's
+ * bar. */
+static float bar_of(const struct search_ranking *ranking, size_t family)
+{
+    return MARGIN * ranking->floor * ranking->best[family] /
+           (1 + worth_of_pieces(ranking->sums));
+}
+
+static void add_run(struct search_ranking *ranking, size_t term, uint64_t block,
+                    const float bars[SEARCH_FAMILIES])
 {
     struct search_sums *sums = ranking->sums;
-    const size_t family = family_at(ranking, run->term);
-    const float weight = ranking->weights[run->term];
+    const struct assay_bytes run = take_run(sums, &sums->runs[term], block);
+    const uint8_t *end = run.data + run.len - run.len % SEARCH_POSTING_SIZE;
+    const size_t family = family_at(ranking, term);
+    const float weight = ranking->weights[term];
+    const float bar = bars[family];
+    const float *gains = sums->gains[family];
+    float *scores = sums->scores[family];
     float best = ranking->best[family];
 
-    for (size_t at = run->begin; at + SEARCH_POSTING_SIZE <= run->end;
-         at += SEARCH_POSTING_SIZE) {
-        const struct search_posting posting =
-            search_posting_read(sums->postings.data + at);
-        float *score = &sums->scores[family][posting.index];
+    for (const uint8_t *at = run.data; at < end; at += SEARCH_POSTING_SIZE) {
+        const struct search_posting posting = search_posting_read(at);
+        const float score =
+            scores[posting.index] + weight * gains[posting.shape];
 
-        *score += weight * gain_of(sums, family, posting);
-        best = *score > best ? *score : best;
+        scores[posting.index] = score;
+        if (__builtin_expect(score > bar, false)) {
+            sums->has_passed_bar[posting.index / CHUNK] = true;
+            best = score > best ? score : best;
+        }
     }
     ranking->best[family] = best;
 }
@@ -247,8 +289,6 @@ static void sift_down(struct search_ranking *ranking, size_t at)
     heap[at] = moved;
 }
 
-/* The pieces count for less if only some of them were added. The square is from
- * trials with bench_similar.py --pad. */
 static void set_scales(struct search_ranking *ranking)
 {
     struct search_sums *sums = ranking->sums;
@@ -257,10 +297,8 @@ static void set_scales(struct search_ranking *ranking)
         sums->scales[SEARCH_STEMS] = 1 / ranking->best[SEARCH_STEMS];
     }
     if (ranking->best[SEARCH_PIECES] > 0) {
-        const float share = sums->added_weight / sums->found_weight;
-
         sums->scales[SEARCH_PIECES] =
-            share * share / ranking->best[SEARCH_PIECES];
+            worth_of_pieces(sums) / ranking->best[SEARCH_PIECES];
     }
 }
 
@@ -295,7 +333,8 @@ static void end_block(struct search_ranking *ranking, uint64_t block)
 
     set_scales(ranking);
     for (size_t first = 0; first < SEARCH_BLOCK_SIZE; first += CHUNK) {
-        if (!is_any_above(sums, first, ranking->floor)) {
+        if (!sums->has_passed_bar[first / CHUNK] ||
+            !is_any_above(sums, first, ranking->floor)) {
             continue;
         }
         for (size_t i = first; i < first + CHUNK; i++) {
@@ -310,6 +349,7 @@ static void end_block(struct search_ranking *ranking, uint64_t block)
         }
     }
     memset(sums->scores, 0, sizeof(sums->scores));
+    memset(sums->has_passed_bar, 0, sizeof(sums->has_passed_bar));
 }
 
 /* The wordings above the ceiling were in an earlier heap. */
@@ -331,17 +371,25 @@ static void make_heap(struct search_ranking *ranking, float ceiling)
 
 static void fill_heap(struct search_ranking *ranking)
 {
-    const struct run *runs = system_array_items(&ranking->sums->runs);
-    const size_t count = ranking->sums->runs.len / sizeof(*runs);
+    struct term_runs *runs = ranking->sums->runs;
+    const size_t count = ranking->question->count;
+    const uint64_t last =
+        ranking->index->state.last_wording / SEARCH_BLOCK_SIZE;
     const float ceiling = ranking->floor;
 
     ranking->floor = ceiling > FLOOR_MIN ? ceiling / 4 : 0;
     ranking->heap.len = 0;
-    for (size_t i = 0; i < count; i++) {
-        add_run(ranking, &runs[i]);
-        if (i + 1 == count || runs[i + 1].block != runs[i].block) {
-            end_block(ranking, runs[i].block);
+    for (uint64_t block = 0; block <= last; block++) {
+        const float bars[] = {bar_of(ranking, SEARCH_STEMS),
+                              bar_of(ranking, SEARCH_PIECES)};
+
+        for (size_t i = 0; i < count; i++) {
+            add_run(ranking, i, block, bars);
         }
+        end_block(ranking, block);
+    }
+    for (size_t i = 0; i < count; i++) {
+        runs[i].next = runs[i].begin;
     }
     (void)search_sql_ok(&ranking->index->sql, assay_buffer_err(&ranking->heap));
     make_heap(ranking, ceiling);
@@ -351,7 +399,8 @@ void search_ranking_init(struct search_ranking *ranking,
                          struct search_index *index,
                          const struct search_terms *question)
 {
-    struct search_sums *sums = calloc(1, sizeof(*sums));
+    struct search_sums *sums =
+        calloc(1, sizeof(*sums) + question->count * sizeof(sums->runs[0]));
 
     *ranking = (struct search_ranking){
         .index = index, .question = question, .sums = sums};
@@ -364,9 +413,6 @@ void search_ranking_init(struct search_ranking *ranking,
     for (size_t i = 0; i < question->count; i++) {
         read_term(ranking, i);
     }
-    sort_runs(ranking);
-    (void)search_sql_ok(&index->sql, assay_buffer_err(&sums->postings));
-    (void)search_sql_ok(&index->sql, assay_buffer_err(&sums->runs));
     ranking->floor = FLOOR_MAX;
     fill_heap(ranking);
 }
@@ -375,7 +421,6 @@ void search_ranking_clear(struct search_ranking *ranking)
 {
     if (ranking->sums != NULL) {
         assay_buffer_clear(&ranking->sums->postings);
-        assay_buffer_clear(&ranking->sums->runs);
     }
     free(ranking->sums);
     free(ranking->weights);
@@ -407,20 +452,22 @@ static int compare_posting(const void *index, const void *posting)
                               search_posting_read(posting).index);
 }
 
-static void recall_run(const struct search_ranking *ranking,
-                       const struct run *run, uint64_t index,
-                       float scores[SEARCH_FAMILIES])
+static void recall_term(const struct search_ranking *ranking, size_t term,
+                        uint64_t wording, float scores[SEARCH_FAMILIES])
 {
-    const size_t family = family_at(ranking, run->term);
-    const uint8_t *found = bsearch(
-        &index, assay_buffer_bytes(&ranking->sums->postings).data + run->begin,
-        (run->end - run->begin) / SEARCH_POSTING_SIZE, SEARCH_POSTING_SIZE,
-        compare_posting);
+    struct term_runs runs = ranking->sums->runs[term];
+    const struct assay_bytes run =
+        take_run(ranking->sums, &runs, wording / SEARCH_BLOCK_SIZE);
+    const uint64_t index = wording % SEARCH_BLOCK_SIZE;
+    const size_t family = family_at(ranking, term);
+    const uint8_t *found =
+        bsearch(&index, run.data, run.len / SEARCH_POSTING_SIZE,
+                SEARCH_POSTING_SIZE, compare_posting);
 
     if (found != NULL) {
         scores[family] +=
-            ranking->weights[run->term] *
-            gain_of(ranking->sums, family, search_posting_read(found));
+            ranking->weights[term] *
+            ranking->sums->gains[family][search_posting_read(found).shape];
     }
 }
 
@@ -432,16 +479,8 @@ void search_ranking_recall(const struct search_ranking *ranking, uint64_t claim,
                    "SELECT id FROM wordings WHERE claim = ?", claim));
 
     scores_out[SEARCH_STEMS] = scores_out[SEARCH_PIECES] = 0;
-    if (wording == 0) {
-        return;
-    }
-    const struct run *runs = system_array_items(&ranking->sums->runs);
-
-    for (size_t i = 0; i < ranking->sums->runs.len / sizeof(*runs); i++) {
-        if (runs[i].block == wording / SEARCH_BLOCK_SIZE) {
-            recall_run(ranking, &runs[i], wording % SEARCH_BLOCK_SIZE,
-                       scores_out);
-        }
+    for (size_t i = 0; wording != 0 && i < ranking->question->count; i++) {
+        recall_term(ranking, i, wording, scores_out);
     }
 }
 

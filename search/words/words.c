@@ -52,11 +52,15 @@ static bool is_in(uint32_t code, const struct range *ranges, size_t count)
     return false;
 }
 
+static bool is_ascii_letter(uint32_t code)
+{
+    return (code | 0x20) >= 'a' && (code | 0x20) <= 'z';
+}
+
 static enum role role_of(uint32_t code)
 {
     if (code < 0x80) {
-        return (code >= '0' && code <= '9') ||
-                       ((code | 0x20) >= 'a' && (code | 0x20) <= 'z')
+        return (code >= '0' && code <= '9') || is_ascii_letter(code)
                    ? LETTER
                    : SEPARATOR;
     }
@@ -161,24 +165,37 @@ static bool ends_before(const struct search_word *word, enum role role)
            (role == LETTER && word->is_unspaced);
 }
 
-/* Most letters are these, which need no other rule inside a word. */
-static size_t add_small_letters(struct search_word *word,
-                                struct assay_bytes text, size_t pos)
+/* Most words are only ASCII letters, between a space and a space or a sign. */
+static bool take_plain_word(struct assay_bytes text, struct search_word *word)
 {
-    size_t len = word->len;
+    const size_t begin =
+        word->end + (word->end < text.len && text.data[word->end] == ' ');
+    size_t len = 0;
 
-    while (pos < text.len && text.data[pos] >= 'a' && text.data[pos] <= 'z' &&
+    while (begin + len < text.len && is_ascii_letter(text.data[begin + len]) &&
            has_room(len)) {
-        word->folded[len++] = (char)text.data[pos++];
+        word->folded[len] = (char)(text.data[begin + len] | 0x20);
+        len++;
     }
+    if (len == 0 || (begin + len < text.len && text.data[begin + len] >= '0')) {
+        return false;
+    }
+    word->folded[len] = '\0';
     word->len = len;
-    return pos;
+    word->begin = begin;
+    word->end = begin + len;
+    word->is_unspaced = false;
+    word->written = (struct assay_bytes){text.data + begin, len};
+    return true;
 }
 
 bool search_word_next(struct assay_bytes text, struct search_word *word)
 {
     size_t pos = word->end;
 
+    if (take_plain_word(text, word)) {
+        return true;
+    }
     word->len = 0;
     while (pos < text.len) {
         const size_t at = pos;
@@ -199,7 +216,6 @@ bool search_word_next(struct assay_bytes text, struct search_word *word)
         }
         if (code < 0x80) {
             append(word, code | 0x20);
-            pos = add_small_letters(word, text, pos);
         } else {
             add_beyond_ascii(word, code);
         }

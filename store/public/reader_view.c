@@ -2,9 +2,10 @@
 #include "reader_view.h"
 
 #include "../fact_check/wordings.h"
+#include "../internal.h"
 #include "../reads.h"
 #include "../refs.h"
-#include "../rows.h"
+#include "../row_cache.h"
 
 /* Other reads trust the disk with a body, but readers must not get words that
  * nobody has signed. */
@@ -15,7 +16,8 @@ static bool gives_body(void *context, const struct store_row *row)
     if (!store_visibility_gives_body(room, &row->record)) {
         return false;
     }
-    if (!store_row_has_changed_body(row)) {
+    if (!store_row_cache_has_changed_body(store_view_root(room->view)->rows,
+                                          row)) {
         return true;
     }
     if (room->skips_damage) {

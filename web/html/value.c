@@ -94,8 +94,8 @@ static void write_query(struct web_html *html, struct assay_bytes text)
             (c >= '0' && c <= '9') || c == '-' || c == '.') {
             assay_buffer_add_byte(html->out, c);
         } else {
-            char code[4];
-            (void)snprintf(code, sizeof(code), "%%%02X", c);
+            static const char digits[] = "0123456789ABCDEF";
+            const char code[] = {'%', digits[c >> 4], digits[c & 0xf], '\0'};
             add(html, code);
         }
     }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The ranking of several blocks of wordings, beside scoring each by itself. */
+#include "search/index/posting_cache.h"
 #include "search/index/postings.h"
 #include "search/similar/ranking.h"
 #include "tests/support/test_ledger.h"
@@ -134,6 +135,43 @@ static void prune_some(struct search_index *index)
     search_postings_prune(index);
 }
 
+static void check_new_claim(struct search_ranking *ranking)
+{
+    assert_int_equal(search_ranking_next(ranking), CLAIMS + 1);
+}
+
+/* The small cache fills up within one question. */
+static void check_caches(struct search_index *index)
+{
+    for (uint32_t size = 4096; size <= 1048576; size *= 256) {
+        index->posting_cache = search_posting_cache_new(size);
+        ask(index, "ferry bridge tunnel lighthouse", check_order);
+        ask(index, "ferry bridge tunnel lighthouse", check_order);
+        search_posting_cache_free(index->posting_cache);
+        index->posting_cache = NULL;
+    }
+}
+
+static void check_cache_after_changes(struct search_index *index)
+{
+    struct search_wording wording = {.languages = ENGLISH};
+    struct assay_buffer pending = {0};
+
+    index->posting_cache = search_posting_cache_new(4096);
+    const float before = weigh(index, "walrus");
+
+    assay_buffer_add(&wording.text, assay_bytes_of("walrus"));
+    search_postings_set(index, CLAIMS + 1, &wording, &pending);
+    search_postings_flush(index, &pending);
+    ask(index, "walrus", check_new_claim);
+    assay_buffer_clear(&wording.text);
+    search_postings_set(index, CLAIMS + 1, &wording, &pending);
+    search_postings_prune(index);
+    assert_true(weigh(index, "walrus") == before);
+    search_posting_cache_free(index->posting_cache);
+    index->posting_cache = NULL;
+}
+
 static void fill_and_ask(struct search_index *index, void *context)
 {
     (void)context;
@@ -141,6 +179,8 @@ static void fill_and_ask(struct search_index *index, void *context)
     ask(index, "ferry bridge tunnel lighthouse", check_order);
     ask(index, "harbor", check_common_word);
     ask(index, "ligthhouse", check_mistyped_word);
+    check_caches(index);
+    check_cache_after_changes(index);
     check_remembered_weights(index);
     prune_some(index);
     check_remembered_weights(index);
