@@ -175,9 +175,10 @@ static void allow_system(struct rules *rules)
 static void allow_own(const struct rules *rules,
                       const struct system_confinement_path *own)
 {
-    const uint64_t never = LANDLOCK_ACCESS_FS_EXECUTE |
-                           LANDLOCK_ACCESS_FS_MAKE_CHAR |
-                           LANDLOCK_ACCESS_FS_MAKE_BLOCK;
+    /* Programs that are not confined would follow a link. */
+    const uint64_t never =
+        LANDLOCK_ACCESS_FS_EXECUTE | LANDLOCK_ACCESS_FS_MAKE_SYM |
+        LANDLOCK_ACCESS_FS_MAKE_CHAR | LANDLOCK_ACCESS_FS_MAKE_BLOCK;
     char folder[PATH_MAX];
 
     switch (own->access) {

@@ -213,6 +213,25 @@ static pid_t start_allowed(const struct system_launcher_rules *rules,
     return -1;
 }
 
+/* A child may open its descriptors anew, which must give it no more rights than
+ * the server has. Landlock lets the server have an O_PATH one of any file. */
+static bool has_honest_descriptors(const struct message *request)
+{
+    for (int i = 0; i < request->fd_count; i++) {
+        const int flags =
+            request->fds[i] < 0 ? O_RDWR : fcntl(request->fds[i], F_GETFL);
+        const bool is_output =
+            i > 0 && request->kind == SYSTEM_CHILD_SANDBOXED_JOB;
+        const int mode = flags & O_ACCMODE;
+
+        if ((flags & O_PATH) != 0 || mode == O_ACCMODE ||
+            (is_output && mode == O_RDONLY)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 static int serve_start(const struct system_launcher_rules *rules,
                        const struct message *request, const char *const *argv)
 {
@@ -225,7 +244,7 @@ static int serve_start(const struct system_launcher_rules *rules,
                                      .is_sibling = true};
 
     /* Without any, the child would keep the launcher's socket. */
-    if (request->fd_count == 0) {
+    if (request->fd_count == 0 || !has_honest_descriptors(request)) {
         return -EPERM;
     }
     memcpy(process.fds, request->fds, sizeof(process.fds));

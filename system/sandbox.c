@@ -26,9 +26,6 @@
 #define OWN_PID 0x7ffffffdU
 #define FILTER_MAX 256
 
-/* The posts of the largest chat take about twice as much as its file. */
-#define OWN_OUTPUT_MAX (3 * SYSTEM_SANDBOX_OUTPUT_MAX)
-
 #define JOB_OUTPUT_FD 3
 #define JOB_STEP_MS 100
 #define JOB_NICENESS 10
@@ -436,8 +433,8 @@ static enum assay_err prepare(struct system_process *process, struct task *task)
 static enum assay_err run(struct system_process process, unsigned time_max_s,
                           struct system_output *result)
 {
-    const struct system_limits limits = {time_max_s, OWN_OUTPUT_MAX,
-                                         &is_cancelled, -1};
+    const struct system_limits limits = {
+        time_max_s, SYSTEM_SANDBOX_OWN_OUTPUT_MAX, &is_cancelled, -1};
     const enum assay_err err = system_process_run(process, limits, result);
 
     if (process.is_abandoned != NULL && *process.is_abandoned) {
@@ -586,9 +583,9 @@ void system_sandbox_cancel(bool cancels)
     is_cancelled = cancels;
 }
 
-enum assay_err system_sandbox_enter(void)
+enum assay_err system_sandbox_enter(uint64_t output_max)
 {
-    struct task task = {.has_threads = true, .output_max = OWN_OUTPUT_MAX};
+    struct task task = {.has_threads = true, .output_max = output_max};
     const enum assay_err err = make_filter(&task, denied_to_programs, false);
 
     if (err != ASSAY_OK) {

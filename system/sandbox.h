@@ -11,6 +11,9 @@
 #define SYSTEM_SANDBOX_MEMORY_MAX ((size_t)1 << 30)
 #define SYSTEM_SANDBOX_OUTPUT_MAX ((size_t)64 << 20)
 
+/* The posts of the largest chat take about twice as much as its file. */
+#define SYSTEM_SANDBOX_OWN_OUTPUT_MAX (3 * SYSTEM_SANDBOX_OUTPUT_MAX)
+
 /* Tests whether a child can be confined. ASSAY_E_UNSAFE, ASSAY_E_LIBRARY. */
 ASSAY_MUST_CHECK enum assay_err system_sandbox_probe(void);
 
@@ -67,7 +70,7 @@ system_sandbox_restart(const char *name, const atomic_bool *is_abandoned,
                        const struct assay_bytes *parts, size_t part_count,
                        unsigned time_max_s, struct system_output *result);
 
-/* For a launcher: starts a process of a sandboxed kind, or returns -1. */
+/* Starts a process of a sandboxed kind, or returns -1. */
 pid_t system_sandbox_start(struct system_process process);
 
 /* From true until false, the children of all threads end at once, with
@@ -76,7 +79,7 @@ void system_sandbox_cancel(bool cancels);
 
 /* Confines this process, which has one thread, like a program; but it may start
  * threads and look for fonts. ASSAY_E_UNSAFE, ASSAY_E_LIBRARY. */
-ASSAY_MUST_CHECK enum assay_err system_sandbox_enter(void);
+ASSAY_MUST_CHECK enum assay_err system_sandbox_enter(uint64_t output_max);
 
 /* The same before a server's program replaces this process. It has no limit of
  * memory, may read paths, which end with NULL, and may listen on a Unix socket

@@ -59,7 +59,8 @@ static enum assay_err prepare(struct fmt_painter *painter)
         !system_library_load(SYSTEM_LIBRARY_PANGO, pango, &painter->lib)) {
         return ASSAY_E_LIBRARY;
     }
-    const enum assay_err err = system_sandbox_enter();
+    const enum assay_err err =
+        system_sandbox_enter(SYSTEM_SANDBOX_OWN_OUTPUT_MAX);
     if (err != ASSAY_OK) {
         return err;
     }

@@ -70,7 +70,7 @@ static int serve(void)
     struct assay_buffer input = {0};
     struct assay_buffer output = {0};
 
-    if (system_sandbox_enter() != ASSAY_OK ||
+    if (system_sandbox_enter(SYSTEM_SANDBOX_OWN_OUTPUT_MAX) != ASSAY_OK ||
         system_files_load(STDIN_FILENO, SYSTEM_SANDBOX_MEMORY_MAX, -1,
                           &input) != ASSAY_OK ||
         input.len < sizeof(struct order)) {

@@ -10,7 +10,6 @@
 
 /* Enough of a name to recognise it. */
 #define NAME_SHOWN_MAX 200
-#define SENTENCE_MAX 1024
 
 void fmt_reader_init(struct fmt_reader *reader, struct fmt_span file,
                      fmt_damage_fn tell, void *context)
@@ -35,9 +34,14 @@ void fmt_reader_clear(struct fmt_reader *reader)
     reader->spool.fd = -1;
 }
 
+static void set_refusal(struct fmt_reader *reader, const char *why)
+{
+    (void)snprintf(reader->refusal, sizeof(reader->refusal), "%s", why);
+}
+
 enum assay_err fmt_reader_refuse(struct fmt_reader *reader, const char *why)
 {
-    reader->refusal = why;
+    set_refusal(reader, why);
     return ASSAY_E_LIMIT;
 }
 
@@ -70,8 +74,8 @@ enum assay_err fmt_reader_spool(void *context, struct assay_bytes bytes)
                   : system_files_write(spool->fd, bytes);
     }
     if (err != ASSAY_OK) {
-        reader->refusal = "could not be unpacked into a temporary file. Set "
-                          "TMPDIR to a folder with enough room";
+        set_refusal(reader, "could not be unpacked into a temporary file. Set "
+                            "TMPDIR to a folder with enough room");
         return err;
     }
     spool->len += bytes.len;
@@ -82,7 +86,7 @@ enum assay_err fmt_reader_damage(struct fmt_reader *reader, const char *part,
                                  struct assay_bytes url, const char *why)
 {
     char address[NAME_SHOWN_MAX + sizeof(" ()")] = "";
-    char sentence[SENTENCE_MAX];
+    char sentence[FMT_READER_SENTENCE_SIZE];
     bool is_in_zip = reader->member != NULL;
 
     if (++reader->damage_count > FMT_READER_DAMAGE_MAX) {

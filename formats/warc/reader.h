@@ -22,6 +22,8 @@
 /* Nobody reads a longer list, and each damaged part costs a search. */
 #define FMT_READER_DAMAGE_MAX 1000
 
+#define FMT_READER_SENTENCE_SIZE 1024
+
 /* Is told a sentence about a part that is skipped. */
 typedef void (*fmt_damage_fn)(void *context, const char *sentence);
 
@@ -33,7 +35,7 @@ struct fmt_reader {
     struct fmt_span spool; /* All that was unpacked. */
     uint64_t budget;       /* Bytes that may still be unpacked or saved. */
     size_t damage_count;
-    const char *refusal; /* Static: why the whole archive is refused. */
+    char refusal[FMT_READER_SENTENCE_SIZE]; /* Of the whole archive, or "". */
 };
 
 void fmt_reader_init(struct fmt_reader *reader, struct fmt_span file,

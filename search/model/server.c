@@ -52,8 +52,7 @@ static const char *const facts[] = {"/proc/cpuinfo", "/proc/meminfo",
 
 /* The program finds its libraries beside itself, or in ../lib. Not its whole
  * folder: that may be the home with the ledger. */
-static void list_readable(const struct search_choice *choice,
-                          char program[PATH_MAX],
+static void list_readable(const char *file, char program[PATH_MAX],
                           const char *paths_out[PATHS_MAX])
 {
     static char libraries[PATH_MAX + sizeof("/../lib")];
@@ -62,7 +61,7 @@ static void list_readable(const struct search_choice *choice,
     size_t count = 0;
 
     paths_out[count++] = program;
-    paths_out[count++] = choice->file;
+    paths_out[count++] = file;
     paths_out[count++] = libraries;
     for (size_t i = 0; i < sizeof(facts) / sizeof(facts[0]); i++) {
         paths_out[count++] = facts[i];
@@ -93,18 +92,37 @@ static const char *folder_to_list(const char *const *paths,
     return NULL;
 }
 
+/* The choice is in the ledger, where an intruder in the node could change it.
+ */
+static bool is_model(const char *path)
+{
+    const int fd = open(path, O_RDONLY | O_NONBLOCK | O_NOCTTY | O_CLOEXEC);
+    char start[4];
+    const bool is_gguf = pread(fd, start, sizeof(start), 0) == sizeof(start) &&
+                         memcmp(start, "GGUF", sizeof(start)) == 0;
+
+    system_files_close(fd);
+    return is_gguf;
+}
+
 static int confine(void *context)
 {
     const struct search_choice *choice = context;
     const char *paths[PATHS_MAX];
     char folder[PATH_MAX];
     char program[PATH_MAX];
+    char file[PATH_MAX];
 
     if (realpath(choice->program, program) == NULL) {
         (void)dprintf(STDERR_FILENO, "%s is missing\n", choice->program);
         return SYSTEM_EXIT_NOT_FOUND;
     }
-    list_readable(choice, program, paths);
+    if (realpath(choice->file, file) == NULL || !is_model(file)) {
+        (void)dprintf(STDERR_FILENO, "%s is missing, or not a GGUF file\n",
+                      choice->file);
+        return SYSTEM_EXIT_CANNOT_RUN;
+    }
+    list_readable(file, program, paths);
     (void)close(FOLDER_FD);
     (void)close(LOCK_FD);
     (void)!nice(NICENESS);

@@ -56,7 +56,7 @@ void fuzz_archive(struct assay_bytes bytes, fuzz_archive_fn reader)
     catalog.reader.budget = BUDGET;
     enum assay_err err = reader(&catalog, file);
     ASSAY_CHECK(err == ASSAY_OK || err == ASSAY_E_MALFORMED ||
-                catalog.reader.refusal != NULL);
+                catalog.reader.refusal[0] != '\0');
     ASSAY_CHECK(catalog.reader.spool.len <= BUDGET);
     fmt_catalog_finish(&catalog);
     for (size_t i = 0; i < catalog.count; i++) {

@@ -27,7 +27,7 @@ static enum assay_err read_zip(struct fmt_catalog *catalog,
                             : span.offset + span.len ==
                                   catalog->reader.spool.len);
         } else {
-            ASSAY_CHECK(why != NULL || catalog->reader.refusal != NULL);
+            ASSAY_CHECK(why != NULL || catalog->reader.refusal[0] != '\0');
         }
     }
     fmt_zip_close(zip);

@@ -64,7 +64,7 @@ static enum assay_err skip(struct fmt_reader *reader,
     };
 
     for (size_t i = 0; i < sizeof(reasons) / sizeof(reasons[0]); i++) {
-        if (reasons[i].err == err && reader->refusal == NULL) {
+        if (reasons[i].err == err && reader->refusal[0] == '\0') {
             return fmt_reader_damage(reader, "a document",
                                      assay_buffer_bytes(&document->url),
                                      reasons[i].why);
@@ -266,7 +266,7 @@ capture_archived_fail(const struct capture_archived *archived,
         return CAPTURE_ARCHIVE_INTERRUPTED;
     }
     archived->job->err = err;
-    return refusal == NULL
+    return refusal[0] == '\0'
                ? capture_fail_err(archived->job, archived->path, err)
                : capture_fail(archived->job, CAPTURE_ARCHIVE_REFUSED,
                               archived->path, refusal);

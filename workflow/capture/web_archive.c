@@ -3,13 +3,12 @@
 
 #include "archived_page.h"
 #include "formats/url/clean.h"
-#include "formats/warc/wacz.h"
+#include "formats/warc/sandboxed_catalog.h"
 #include "system/http.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 /* Records can't be taken back from other ledgers, so a whole crawl must not get
  * in by mistake. */
@@ -30,24 +29,20 @@ static enum capture_reason read_archive(struct capture_archived *archived,
 {
     struct fmt_catalog *catalog = &archived->catalog;
     struct capture_job *job = archived->job;
-    char first[2];
-    bool is_zip =
-        pread(file.fd, first, 2, 0) == 2 && memcmp(first, "PK", 2) == 0;
 
     if (file.len > FMT_READER_SIZE_MAX) {
         return capture_fail(job, CAPTURE_ARCHIVE_TOO_LARGE, archived->path, "");
     }
-    enum assay_err err =
-        is_zip ? fmt_wacz_read(catalog, file) : fmt_catalog_add(catalog, file);
+    enum assay_err err = fmt_sandboxed_catalog_read(catalog, file);
     if (err == ASSAY_E_MALFORMED) {
-        return capture_fail(
-            job, is_zip ? CAPTURE_ARCHIVE_BAD_ZIP : CAPTURE_ARCHIVE_UNKNOWN,
-            archived->path, "");
+        return capture_fail(job,
+                            fmt_catalog_is_zip(file) ? CAPTURE_ARCHIVE_BAD_ZIP
+                                                     : CAPTURE_ARCHIVE_UNKNOWN,
+                            archived->path, "");
     }
     if (err != ASSAY_OK) {
         return capture_archived_fail(archived, err);
     }
-    fmt_catalog_finish(catalog);
     if (catalog->is_signed) {
         job->note(job->context, CAPTURE_NOTE_SIGNATURE_UNCHECKED, "", 0);
     }

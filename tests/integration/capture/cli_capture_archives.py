@@ -2,17 +2,20 @@
 """Pages from WARC and WACZ files, sound and damaged. With --long, also the limit
 of a million documents. With --real, only the files of other tools."""
 import base64
+import contextlib
 import gzip
 import hashlib
 import json
 import os
 import random
+import signal
 import subprocess
 import sys
 import zipfile
+from pathlib import Path
 from unittest import mock
 
-from driver import check, main, real_data, web
+from driver import check, main, real_data, until, web
 from integration.capture.archives import (PNG, SITE, record, response, screenshot, sha1,
                                           sha256, wacz)
 from integration.capture.capturing import CaptureSetup
@@ -206,6 +209,38 @@ def a_million_tiny_records_are_passed(folder, _start):
     check(take(CaptureSetup(folder), tiny * 10**6 + A)[0] == [b"a"], "the page is lost")
 
 
+def stopped_reader(pid):
+    """The folder in /proc of a command's child, once that has confined itself."""
+    for child in Path(f"/proc/{pid}/task/{pid}/children").read_text().split():
+        reader = Path("/proc", child)
+        with contextlib.suppress(OSError):
+            if (b"assay-archive" in (reader / "cmdline").read_bytes()
+                    and "NoNewPrivs:\t1" in (reader / "status").read_text()):
+                os.kill(int(child), signal.SIGSTOP)
+                return reader
+    return None
+
+
+def the_reader_has_no_ledger_and_may_be_ended(folder, _start):
+    """The command's messages fill a pipe, and its reader's another, so both wait."""
+    desk = CaptureSetup(folder)
+    damaged = response("/" + "x" * 200, b"sound").replace(b"sound", b"wrong")
+    path = desk.write("archive", damaged * 999 + A)
+    for is_interrupted, words in (True, "interrupted"), (False, "ended early"):
+        with desk.spawn("capture", "--warc", path) as command:
+            reader = until(lambda: stopped_reader(command.pid), "the reader is confined")
+            files = [os.readlink(fd) for fd in (reader / "fd").iterdir()]
+            files.append((reader / "maps").read_text())
+            if is_interrupted:
+                command.send_signal(signal.SIGINT)
+            else:
+                os.kill(int(reader.name), signal.SIGKILL)
+            said = " ".join(command.communicate()[1].split())
+        check(".mdb" not in str(files), files)
+        check(words in said and command.returncode and not reader.exists(), said[-500:])
+    check(desk.count() == 0, "a page was saved")
+
+
 def a_million_documents_are_the_limit(folder, _start):
     tiny = record("resource", SITE, b"", WARC_Block_Digest=None)
     said = take(CaptureSetup(folder), tiny * 10**6 + A, code=3)[1]
@@ -244,5 +279,6 @@ if __name__ == "__main__":
         a_wacz_file_gives_title_and_picture,
         damaged_wacz_members_are_named_and_skipped,
         hopeless_archives_are_refused,
+        the_reader_has_no_ledger_and_may_be_ended,
         a_million_tiny_records_are_passed,
     ] + [a_million_documents_are_the_limit] * ("--long" in sys.argv))

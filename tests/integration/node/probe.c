@@ -4,14 +4,17 @@
  * file $PROBE_FILE, and logs what has worked.
  */
 #include <fcntl.h>
+#include <limits.h>
 #include <signal.h>
 #include <stdbool.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 static const char *path;
+static char link_path[PATH_MAX];
 
 static void say(const char *words, bool is_true)
 {
@@ -47,12 +50,15 @@ static void probe(int number)
     say("event=can-read\n", reads);
     say("event=can-write\n", writes);
     say("event=can-run\n", runs);
+    say("event=can-link\n",
+        symlink("nowhere", link_path) == 0 && unlink(link_path) == 0);
     say("event=probed\n", true);
 }
 
 __attribute__((constructor)) static void begin(void)
 {
     path = getenv("PROBE_FILE");
+    (void)snprintf(link_path, sizeof(link_path), "%s.link", path);
     (void)sigaction(
         SIGUSR2,
         &(struct sigaction){.sa_handler = probe, .sa_flags = SA_RESTART}, NULL);

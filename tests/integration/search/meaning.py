@@ -200,6 +200,8 @@ os.write(2, str([tries(harm) for harm in (
     corpus.run("model", "use", corpus.write("some.gguf", "GGUF"),
                "--program", str(program), code=4)
     check("said: 7" in corpus.said, corpus.said)
+    corpus.run("model", "use", corpus.write("letter", "Dear Bob"), "--program", program, code=4)
+    check("not a GGUF file" in " ".join(corpus.said.split()), corpus.said)
 
 
 def a_server_finds_the_library_for_its_cpu(folder, _):

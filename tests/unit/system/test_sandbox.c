@@ -2,6 +2,7 @@
 #include "system/sandbox.h"
 
 #include "protocol/reading/ascii.h"
+#include "system/launcher.h"
 #include "system/temporary.h"
 #include "testing.h"
 
@@ -116,7 +117,9 @@ static int enter_and_try(void *path)
 {
     const bool could_open = close(open(path, O_RDONLY)) == 0;
 
-    return could_open && system_sandbox_enter() == ASSAY_OK &&
+    return could_open &&
+                   system_sandbox_enter(SYSTEM_SANDBOX_OWN_OUTPUT_MAX) ==
+                       ASSAY_OK &&
                    open(path, O_RDONLY) < 0 &&
                    socket(AF_INET, SOCK_STREAM, 0) < 0 &&
                    socket(AF_UNIX, SOCK_STREAM, 0) < 0
@@ -151,6 +154,34 @@ static void time_memory_and_output_are_limited(void **state)
            "too large");
 }
 
+static bool launches(enum system_child kind, int place, int flags)
+{
+    struct system_process process = {.kind = kind,
+                                     .argv = (const char *[]){"true", NULL},
+                                     .fds = {-1, -1, -1, -1},
+                                     .fd_count = 4};
+
+    process.fds[place] = open("/dev/null", flags | O_CLOEXEC);
+    const pid_t pid = system_process_start(&process);
+
+    (void)system_process_wait(pid);
+    (void)close(process.fds[place]);
+    return pid > 0;
+}
+
+/* It comes last, since the launcher starts all later children. */
+static void a_launcher_adds_no_rights_to_a_descriptor(void **state)
+{
+    (void)state;
+    assert_int_equal(system_launcher_start(&(struct system_launcher_rules){0}),
+                     ASSAY_OK);
+    assert_true(launches(SYSTEM_CHILD_SANDBOXED_ON_FILE, 0, O_RDONLY));
+    assert_false(launches(SYSTEM_CHILD_SANDBOXED_ON_FILE, 0, O_PATH));
+    assert_true(launches(SYSTEM_CHILD_SANDBOXED_JOB, 3, O_RDWR));
+    assert_false(launches(SYSTEM_CHILD_SANDBOXED_JOB, 3, O_RDONLY));
+    system_launcher_stop();
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -163,6 +194,7 @@ int main(void)
         cmocka_unit_test(an_interrupt_is_not_taken_for_a_limit),
         cmocka_unit_test(a_parser_opens_no_file_and_no_socket),
         cmocka_unit_test(time_memory_and_output_are_limited),
+        cmocka_unit_test(a_launcher_adds_no_rights_to_a_descriptor),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
