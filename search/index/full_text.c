@@ -407,15 +407,26 @@ void search_texts_add(struct search_index *index, struct store_view *view,
     }
 }
 
-void search_texts_remove(struct search_index *index, uint64_t lsn)
+void search_texts_remove(struct search_index *index, struct assay_buffer *lsns)
 {
+    struct search_sql *sql = &index->sql;
+    const uint64_t *list = system_array_items(lsns);
+    const size_t count =
+        system_array_unique(lsns, sizeof(*list), system_array_compare_u64);
+
     for (int rank = SEARCH_RANK_MAX; rank >= SEARCH_RANK_PAGE; rank--) {
-        delete_row(&index->sql, SEARCH_TEXT_ID(rank, lsn));
+        for (size_t i = count; i-- > 0;) {
+            delete_row(sql, SEARCH_TEXT_ID(rank, list[i]));
+        }
     }
-    SEARCH_SQL_RUN(&index->sql, "REPLACE INTO unmerged VALUES(?), (?)",
-                   part_of(lsn), part_of(FIRST_CLAIM | lsn));
-    forget_unread(&index->sql, lsn);
-    SEARCH_SQL_RUN(&index->sql, "DELETE FROM pictures WHERE lsn = ?", lsn);
+    for (size_t i = 0; i < count; i++) {
+        SEARCH_SQL_RUN(sql, "REPLACE INTO unmerged VALUES(?), (?)",
+                       part_of(list[i]), part_of(FIRST_CLAIM | list[i]));
+        forget_unread(sql, list[i]);
+        SEARCH_SQL_RUN(sql, "DELETE FROM pictures WHERE lsn = ?", list[i]);
+    }
+    (void)search_sql_ok(sql, assay_buffer_err(lsns));
+    assay_buffer_clear(lsns);
 }
 
 void search_texts_set_page(struct search_index *index, uint64_t lsn,

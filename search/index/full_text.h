@@ -71,8 +71,8 @@ size_t search_texts_next_word(struct search_index *index,
 void search_texts_add(struct search_index *index, struct store_view *view,
                       struct assay_buffer *ids);
 
-/* Removes a record and its page. */
-void search_texts_remove(struct search_index *index, uint64_t lsn);
+/* Removes the records and pages of an array of LSNs, and clears it. */
+void search_texts_remove(struct search_index *index, struct assay_buffer *lsns);
 
 /* Whether the page of an unread capture behind an LSN may be here now. */
 bool search_texts_has_pages(struct search_index *index, uint64_t after_lsn);

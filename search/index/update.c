@@ -38,8 +38,9 @@ struct step {
     uint64_t record_bytes;
     uint64_t added_count; /* Texts, in all steps. */
     struct search_removals removals;
-    struct assay_buffer texts;  /* STORE_TEXT_IDs to add. */
-    struct assay_buffer claims; /* LSNs to refresh. */
+    struct assay_buffer texts;   /* STORE_TEXT_IDs to add. */
+    struct assay_buffer claims;  /* LSNs to refresh. */
+    struct assay_buffer removed; /* LSNs whose texts must go. */
 };
 
 static bool found(struct step *step, enum assay_err err)
@@ -163,7 +164,7 @@ static void take_removal(struct step *step, uint64_t lsn)
     if (lsn > step->index->state.lsn) {
         note_claims(step, &row);
     } else {
-        search_texts_remove(step->index, lsn);
+        SYSTEM_ARRAY_ADD(&step->removed, lsn);
         take(step, &row);
     }
 }
@@ -189,6 +190,7 @@ static void take_removals(struct step *step)
     while (found(step, store_list_next(step->view, &missing, &cursor, &row))) {
         take_removal(step, row.lsn);
     }
+    search_texts_remove(step->index, &step->removed);
     step->index->state.removals = step->removals;
 }
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The parts of the full text, in a ledger too large for other tests. */
 #include "search/index/full_text.h"
+#include "system/array.h"
 #include "tests/support/test_ledger.h"
 #include "tests/support/testing.h"
 
@@ -42,6 +43,8 @@ static void expect_pages(struct search_index *index, uint64_t end, size_t count)
 
 static void fill_and_empty(struct search_index *index, void *context)
 {
+    struct assay_buffer removed = {0};
+
     (void)context;
     assert_true(search_sql_try_write(&index->sql));
     for (size_t i = 0; i < COUNT; i++) {
@@ -50,7 +53,8 @@ static void fill_and_empty(struct search_index *index, void *context)
     }
     for (size_t i = COUNT; i-- > 0;) {
         expect_pages(index, SEARCH_TEXT_ID(SEARCH_RANK_PAGE, lsns[i]), i);
-        search_texts_remove(index, lsns[i]);
+        SYSTEM_ARRAY_ADD(&removed, lsns[i]);
+        search_texts_remove(index, &removed);
         search_texts_merge(index);
         expect_pages(index, SEARCH_TEXT_END, i);
     }
