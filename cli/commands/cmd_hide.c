@@ -5,6 +5,7 @@
 #include "../write/room_choice.h"
 #include "formats/text/display.h"
 #include "store/chain/lineage.h"
+#include "store/fact_check/parts.h"
 #include "store/fact_check/wordings.h"
 #include "store/lists.h"
 #include "store/public/late_list.h"
@@ -288,6 +289,40 @@ static enum cli_exit choose_wordings(struct cli_context *context,
     return code == CLI_DONE ? result : code;
 }
 
+/* CLI_NO unless it is a verdict's minor edit. */
+static enum cli_exit move_to_mended(struct cli_context *context,
+                                    struct assay_id *id)
+{
+    struct store_view *view = NULL;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+
+    if (code == CLI_DONE) {
+        const enum assay_err err = store_parts_move_to_mended(view, id);
+
+        code =
+            err == ASSAY_E_NOT_FOUND ? CLI_NO : cli_context_err(context, err);
+    }
+    store_view_end(view);
+    return code;
+}
+
+/* The same choice for the versions before a verdict's minor edits. */
+static enum cli_exit choose_mended(struct cli_context *context,
+                                   struct assay_id id,
+                                   const struct assay_bytes *reason)
+{
+    enum cli_exit code = CLI_DONE;
+
+    while ((code = move_to_mended(context, &id)) == CLI_DONE) {
+        code = reason == NULL ? show_again(context, &id)
+                              : put_order(context, &id, reason);
+        if (code != CLI_DONE && code != CLI_NO) {
+            break;
+        }
+    }
+    return code == CLI_NO ? CLI_DONE : code;
+}
+
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
@@ -316,6 +351,9 @@ static enum cli_exit run(struct cli_context *context,
     } else {
         code =
             undoes ? show_again(context, &id) : hide_one(context, &id, &reason);
+    }
+    if (code == CLI_DONE) {
+        code = choose_mended(context, id, undoes ? NULL : &reason);
     }
     if (code == CLI_NO) {
         cli_report("%s is not hidden. See: assay room list", text);
@@ -354,7 +392,8 @@ const struct cli_command cli_cmd_hide = {
     .options = options,
     .details = "The record leaves pages, feeds, search, cards, the API and "
                "static files, with everything that is said about it. Hiding a "
-               "claim also hides wordings of it that arrive later. If "
+               "claim also hides wordings of it that arrive later, and a "
+               "verdict takes along the versions before its minor edits. If "
                "an editor of its desk has added this node, the desk's other "
                "nodes hide it, too. It stays in the ledger, and peers still "
                "get it. To delete its text, use assay erase. For a signed "

@@ -55,18 +55,27 @@ static void check_source(const struct store_editing *editing,
     }
 }
 
+/* A waiting edit that the member has named stands for its sources. */
 static void check_added_source(const struct store_editing *editing,
                                const struct assay_id *id)
 {
-    struct store_view *view = store_act_view(editing->act);
+    struct store_act *act = editing->act;
+    struct store_view *view = store_act_view(act);
+    struct store_target source;
     uint64_t citing = 0;
 
-    if (!names_source(editing->edit, id) &&
-        store_act_found(
-            editing->act,
-            store_refs_step(view, id, ASSAY_KIND_VERDICT, &citing)) &&
+    if (names_source(editing->edit, id)) {
+        return;
+    }
+    if (store_act_found(
+            act, store_refs_step(view, id, ASSAY_KIND_VERDICT, &citing)) &&
         store_edited_is_discarded(view, id)) {
         check_unnamed(editing, id);
+    } else if (assay_id_equal(&editing->verdicts[STORE_NEWEST].id,
+                              &editing->verdicts[STORE_PUBLIC].id) &&
+               store_act_find(act, id, 0, &source)) {
+        (void)store_act_need(act, store_act_is_own_work(act, &source.item),
+                             STORE_REFUSAL_COLLEAGUES_DRAFT, id);
     }
 }
 

@@ -2,6 +2,7 @@
 /* Takes a check or record down, and shows it again (RECORDS 15.2). */
 #include "planner.h"
 
+#include "../fact_check/parts.h"
 #include "../fact_check/wordings.h"
 #include "../handle.h"
 #include "../public/cover.h"
@@ -28,19 +29,10 @@ static bool is_taken_down(struct store_act *act, const struct assay_id *id)
     return cover.is_taken_down;
 }
 
-/* Moves to the version of which a verdict is a minor edit. For readers, the two
- * are one. */
 static bool move_to_mended(struct store_act *act, struct assay_id *verdict)
 {
-    struct store_target target;
-
-    if (!store_act_found(act, store_item_find(store_act_view(act), verdict,
-                                              &target.row, &target.item)) ||
-        !target.item.publication.is_minor_edit) {
-        return false;
-    }
-    *verdict = target.item.publication.moved_from;
-    return true;
+    return store_act_found(
+        act, store_parts_move_to_mended(store_act_view(act), verdict));
 }
 
 static struct assay_id put_takedown(struct store_act *act,

@@ -76,26 +76,6 @@ static void add_due(const struct withdrawing *withdrawing,
     }
 }
 
-/* The verdict of which another is a minor edit. That tie ends when the earlier
- * one is retracted, but readers still get its text until it is erased. */
-static bool find_mended(const struct store_item *item, bool erases,
-                        struct assay_id *id_out)
-{
-    const struct assay_record *record = &item->row->record;
-    const struct assay_id *id =
-        assay_record_about(record, ASSAY_REL_MINOR_EDIT_OF);
-
-    if (item->publication.is_minor_edit) {
-        *id_out = item->publication.moved_from;
-        return true;
-    }
-    if (!erases || item->is_waiting || id == NULL) {
-        return false;
-    }
-    *id_out = *id;
-    return assay_record_names(record, ASSAY_REL_SUPERSEDES, id);
-}
-
 /* For readers, a verdict and its minor edits are one. */
 static void list_mended(const struct withdrawing *withdrawing,
                         const struct store_item *item, struct assay_buffer *ids)
@@ -103,11 +83,12 @@ static void list_mended(const struct withdrawing *withdrawing,
     const bool erases = withdrawing->request->eraser != NULL;
     struct store_act *act = withdrawing->act;
     struct store_target earlier;
-    struct assay_id id;
+    struct assay_id id = item->id;
 
-    while (find_mended(item, erases, &id) &&
-           store_act_found(act, store_item_find(store_act_view(act), &id,
-                                                &earlier.row, &earlier.item))) {
+    while ((erases || item->publication.is_minor_edit) &&
+           store_act_found(
+               act, store_parts_move_to_mended(store_act_view(act), &id)) &&
+           store_act_find(act, &id, 0, &earlier)) {
         item = &earlier.item;
         if (is_due(withdrawing, item, erases)) {
             SYSTEM_ARRAY_ADD(ids, item->id);

@@ -370,6 +370,43 @@ void store_parts_clear(struct store_parts *parts)
     store_lsn_set_clear(&parts->others);
 }
 
+enum assay_err store_parts_move_to_mended(struct store_view *view,
+                                          struct assay_id *verdict)
+{
+    struct store_item item;
+    struct store_row row;
+    struct store_row earlier;
+    enum assay_err err = store_item_find(view, verdict, &row, &item);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (item.publication.is_minor_edit) {
+        *verdict = item.publication.moved_from;
+        return ASSAY_OK;
+    }
+    const struct assay_id *id =
+        assay_record_about(&row.record, ASSAY_REL_MINOR_EDIT_OF);
+
+    if (id == NULL || item.is_waiting || item.validity.state != ASSAY_STANDS ||
+        !assay_record_names(&row.record, ASSAY_REL_SUPERSEDES, id)) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    const struct gathering of_team = {.view = view,
+                                      .team = item.validity.authority->team};
+
+    err = store_view_by_id(view, id, &earlier);
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (earlier.record.payload.kind != ASSAY_KIND_VERDICT ||
+        !is_own(&of_team, &earlier.record)) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    *verdict = *id;
+    return ASSAY_OK;
+}
+
 bool store_parts_is_unedited_copy(const struct assay_record *record)
 {
     struct assay_capture capture;

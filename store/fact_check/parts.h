@@ -39,6 +39,13 @@ enum assay_err store_parts_gather(struct store_view *view,
 
 void store_parts_clear(struct store_parts *parts);
 
+/* Moves from a published minor edit to the verdict that it has mended, even if
+ * that one is retracted: readers get the same words from both.
+ * ASSAY_E_NOT_FOUND for any other record. */
+ASSAY_MUST_CHECK
+enum assay_err store_parts_move_to_mended(struct store_view *view,
+                                          struct assay_id *verdict);
+
 /* Whether a record is a converted copy or a still. It stands for its original,
  * so it is withdrawn, erased and hidden with that. False without its body. */
 bool store_parts_is_unedited_copy(const struct assay_record *record);

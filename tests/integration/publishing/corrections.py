@@ -286,20 +286,29 @@ def a_source_that_was_added_for_a_discarded_edit_has_to_be_named(folder, _):
     desk = staffed_desk(folder)
     claim, *_ = entered(desk, "It is slow.")
     added = desk.by("ben", "source", "add", claim, "--stance=refutes", "--note=Numbat", "--url", URL)
-    desk.by("ben", "retract", desk.by("ben", "edit", claim, "--cite", added, "--update=So."), "--reason=No.")
     update = "edit", claim, "--headline=No", "--update=More.", "--publish"
+    desk.by("harbor", *update, code=3)
+    says(desk, "colleague")
+    desk.by("ben", "retract", desk.by("ben", "edit", claim, "--cite", added, "--update=So."), "--reason=No.")
     desk.by("harbor", *update, code=3)
     says(desk, "left from a discarded edit")
     desk.by("harbor", *update, "--cite", added)
     check("Numbat" in page(desk, f"claim/{claim}/index.html"), "the named source is missing")
 
 
-def an_erasure_reaches_a_retracted_version_before_a_minor_edit(folder, _):
+def each_removal_reaches_a_retracted_version_before_a_minor_edit(folder, _):
     desk = staffed_desk(folder)
     claim, *_ = entered(desk, "It is slow.")
     middle, last = (desk.by("harbor", "edit", claim, "--headline", text, "--minor", "--publish")
                     for text in ("No", "No!"))
     desk.by("harbor", "retract", middle, "--reason=No.")
+    shown = page(desk, f"claim/{claim}/index.html").count("Quokka")
+    check(shown > 1, "the page lacks the earlier versions")
+    for words in ("hide", last), ("--as", "harbor", "takedown", last):
+        desk.run(*words, "--reason=No.")
+        check("Quokka" not in page(desk, f"claim/{claim}/index.html"), words)
+        desk.run(*words, "--undo")
+        check(page(desk, f"claim/{claim}/index.html").count("Quokka") == shown, words)
     desk.by("harbor", "retract", last, "--erase", "--reason=No.")
     check("Quokka" not in str(desk.json("chain", claim)), "the reasons are still there")
 
@@ -493,7 +502,7 @@ if __name__ == "__main__":
         a_colleagues_edit_goes_out_only_if_it_is_named_and_shown,
         a_discarded_edit_does_not_go_out_with_the_next,
         a_source_that_was_added_for_a_discarded_edit_has_to_be_named,
-        an_erasure_reaches_a_retracted_version_before_a_minor_edit,
+        each_removal_reaches_a_retracted_version_before_a_minor_edit,
         a_mended_correction_keeps_its_note,
         ids_from_before_an_edit_mislead_nobody,
         a_mended_cell_undoes_no_correction,

@@ -101,6 +101,8 @@ RARE = {
     "a minor edit keeps the order of the desks":
         "add checker 623, approve, take_in archivist 614, join root 601, partner_judges 27, "
         "edit editor 661",
+    "a hidden verdict takes along the version before its minor edit":
+        "add root desk 793, edit editor raw 870, hide_verdict 10",
     "a hidden correction is exposed":
         "take_in, judge root 10, hide_verdict 10, second_opinion",
     "a feed keeps its ids in a move": "take_in editor, take_in root, take_in checker, move",

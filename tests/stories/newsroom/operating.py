@@ -41,6 +41,7 @@ def back_up(turn):
 
 def forget_server(turn):
     """What only the server's disk had is gone."""
+    turn.world.is_server_renewed = True
     if turn.week.sheet:
         turn.week.sheet.is_forgotten = turn.week.sheet.is_at_server
     for check in turn.model.checks:

@@ -183,7 +183,8 @@ def unhide(turn, check):
 def hide_verdict(turn, check):
     verdict = turn.pick(check.verdicts)
     if order(turn, "hide", verdict.id):
-        verdict.is_hidden = True
+        for each in verdict, *verdict.unmended():
+            each.is_hidden = True
 
 
 @action(1.5, OPERATORS, lambda check: not check.wiped_at, "erase")

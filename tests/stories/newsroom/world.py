@@ -157,6 +157,7 @@ class World:
         self.node_ids = {}  # Of the laptops, by the owner's role.
         self.settings = ""
         self.has_hidings = False
+        self.is_server_renewed = False  # By a restore or a move.
         self.restored_hours = set()  # A restored server passes these on to nobody.
         self.asked_count = 0
 
@@ -296,8 +297,8 @@ class World:
         def is_late_at_server(id):
             """So does a restored server that learns of the erasure again."""
             cause = (theirs[id]["state"]["erasure"] or {}).get("by")
-            return (ours[id]["kind"] == "note" and cause in ours and
-                    ours[cause]["lsn"] < ours[id]["lsn"])
+            return (self.is_server_renewed and ours[id]["kind"] == "note" and cause in ours and
+                    ours[cause]["log"] != ours[id]["log"] and ours[cause]["lsn"] < ours[id]["lsn"])
 
         def never_had(record):
             """Of another desk's draft, a node gets no words that it could erase. If it
