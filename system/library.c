@@ -90,6 +90,13 @@ static struct words words_of_missing(void)
                                           : libraries[missing].to_install;
 }
 
+void system_library_preload(enum system_library library)
+{
+    void *none = NULL;
+
+    (void)system_library_load(library, (const char *[]){NULL}, &none);
+}
+
 bool system_library_load(enum system_library library, const char *const *names,
                          void *functions_out)
 {

@@ -51,6 +51,10 @@ enum system_library {
 bool system_library_load(enum system_library library, const char *const *names,
                          void *functions_out);
 
+/* Before a process enters the sandbox, where it finds only the system's
+ * libraries. */
+void system_library_preload(enum system_library library);
+
 /* Notes a library as missing, and returns ASSAY_E_LIBRARY. */
 enum assay_err system_library_fail(enum system_library library);
 

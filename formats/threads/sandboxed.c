@@ -70,10 +70,16 @@ static int serve(void)
     struct assay_buffer input = {0};
     struct assay_buffer output = {0};
 
-    if (system_sandbox_enter(SYSTEM_SANDBOX_OWN_OUTPUT_MAX) != ASSAY_OK ||
-        system_files_load(STDIN_FILENO, SYSTEM_SANDBOX_MEMORY_MAX, -1,
+    if (system_files_load(STDIN_FILENO, SYSTEM_SANDBOX_MEMORY_MAX, -1,
                           &input) != ASSAY_OK ||
         input.len < sizeof(struct order)) {
+        return SYSTEM_EXIT_CANNOT_RUN;
+    }
+    if (assay_ascii_has(assay_buffer_bytes(&input), sizeof(struct order),
+                        "pk")) {
+        system_library_preload(SYSTEM_LIBRARY_ZIP);
+    }
+    if (system_sandbox_enter(SYSTEM_SANDBOX_OWN_OUTPUT_MAX) != ASSAY_OK) {
         return SYSTEM_EXIT_CANNOT_RUN;
     }
     work(assay_buffer_bytes(&input), &output);

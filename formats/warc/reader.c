@@ -34,14 +34,14 @@ void fmt_reader_clear(struct fmt_reader *reader)
     reader->spool.fd = -1;
 }
 
-static void set_refusal(struct fmt_reader *reader, const char *why)
+void fmt_reader_set_refusal(struct fmt_reader *reader, const char *why)
 {
     (void)snprintf(reader->refusal, sizeof(reader->refusal), "%s", why);
 }
 
 enum assay_err fmt_reader_refuse(struct fmt_reader *reader, const char *why)
 {
-    set_refusal(reader, why);
+    fmt_reader_set_refusal(reader, why);
     return ASSAY_E_LIMIT;
 }
 
@@ -74,8 +74,9 @@ enum assay_err fmt_reader_spool(void *context, struct assay_bytes bytes)
                   : system_files_write(spool->fd, bytes);
     }
     if (err != ASSAY_OK) {
-        set_refusal(reader, "could not be unpacked into a temporary file. Set "
-                            "TMPDIR to a folder with enough room");
+        fmt_reader_set_refusal(
+            reader, "could not be unpacked into a temporary file. Set "
+                    "TMPDIR to a folder with enough room");
         return err;
     }
     spool->len += bytes.len;

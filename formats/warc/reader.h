@@ -42,7 +42,10 @@ void fmt_reader_init(struct fmt_reader *reader, struct fmt_span file,
                      fmt_damage_fn tell, void *context);
 void fmt_reader_clear(struct fmt_reader *reader);
 
-/* Notes why the whole archive is refused, and returns ASSAY_E_LIMIT. */
+/* Notes why the whole archive is refused. */
+void fmt_reader_set_refusal(struct fmt_reader *reader, const char *why);
+
+/* The same, and returns ASSAY_E_LIMIT. */
 ASSAY_MUST_CHECK
 enum assay_err fmt_reader_refuse(struct fmt_reader *reader, const char *why);
 

@@ -161,6 +161,8 @@ static int serve(void)
     struct fmt_catalog catalog = {.count = 0};
     struct stat info;
 
+    system_library_preload(SYSTEM_LIBRARY_ZLIB);
+    system_library_preload(SYSTEM_LIBRARY_ZIP);
     if (system_sandbox_enter(FMT_READER_BUDGET_MAX) != ASSAY_OK ||
         fstat(STDIN_FILENO, &info) != 0) {
         return SYSTEM_EXIT_CANNOT_RUN;
@@ -190,11 +192,13 @@ static enum assay_err fail_child(struct fmt_reader *reader)
 {
     struct pollfd stop = {store_watch_stop_fd(reader->watch), POLLIN, 0};
 
-    return poll(&stop, 1, 0) > 0
-               ? ASSAY_E_STOPPED
-               : fmt_reader_refuse(reader,
-                                   "could not be read, because the program "
-                                   "that reads it has ended early");
+    if (poll(&stop, 1, 0) > 0) {
+        return ASSAY_E_STOPPED;
+    }
+    fmt_reader_set_refusal(
+        reader,
+        "could not be read, because the program that reads it has ended early");
+    return ASSAY_E_IO;
 }
 
 static enum assay_err receive(struct fmt_reader *reader, int fd, void *out,

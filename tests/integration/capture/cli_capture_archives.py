@@ -237,6 +237,7 @@ def the_reader_has_no_ledger_and_may_be_ended(folder, _start):
                 os.kill(int(reader.name), signal.SIGKILL)
             said = " ".join(command.communicate()[1].split())
         check(".mdb" not in str(files), files)
+        check("libz.so" in files[-1], "in the sandbox, only the system's zlib would be found")
         check(words in said and command.returncode and not reader.exists(), said[-500:])
     check(desk.count() == 0, "a page was saved")
 
