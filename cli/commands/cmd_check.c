@@ -309,6 +309,8 @@ static enum cli_exit repair(struct cli_context *context,
     if (repaired.is_in_place && repaired.report.problems > 0) {
         cli_note("To fetch what was lost from a node that has it: assay sync "
                  "NODE@HOST:PORT");
+        cli_note("If only your backup has it, restore that into another "
+                 "folder, export it from there, and import the file here.");
     }
     free(folder);
     return code;
