@@ -114,7 +114,8 @@ static void tell_of_versions(struct store_visibility *room,
                      other);
         } else if (!cover.is_hidden) {
             cli_note("Another version of this claim stays visible, with its "
-                     "own verdicts and sources. To hide it, too: assay hide %s",
+                     "own verdicts and sources, but not those that were added "
+                     "to this one. To hide it, too: assay hide %s",
                      other);
         }
     }
@@ -289,38 +290,65 @@ static enum cli_exit choose_wordings(struct cli_context *context,
     return code == CLI_DONE ? result : code;
 }
 
-/* CLI_NO unless it is a verdict's minor edit. */
-static enum cli_exit move_to_mended(struct cli_context *context,
-                                    struct assay_id *id)
+/* Whether an earlier version is hidden for a reason of its own. */
+static bool has_own_order(struct store_visibility *room,
+                          const struct assay_id *version,
+                          const struct assay_id *id)
 {
-    struct store_view *view = NULL;
-    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
-
-    if (code == CLI_DONE) {
-        const enum assay_err err = store_parts_move_to_mended(view, id);
-
-        code =
-            err == ASSAY_E_NOT_FOUND ? CLI_NO : cli_context_err(context, err);
-    }
-    store_view_end(view);
-    return code;
+    return store_visibility_has(room, STORE_CHOICE_HIDDEN, version) &&
+           (!store_visibility_has(room, STORE_CHOICE_HIDDEN, id) ||
+            store_visibility_decided_at(room, version) <
+                store_visibility_decided_at(room, id) ||
+            !assay_bytes_equal(store_visibility_reason(room, version),
+                               store_visibility_reason(room, id)));
 }
 
-/* The same choice for the versions before a verdict's minor edits. */
-static enum cli_exit choose_mended(struct cli_context *context,
-                                   struct assay_id id,
-                                   const struct assay_bytes *reason)
+/* The earlier versions that are hidden and shown with a source or a verdict. */
+static enum cli_exit list_mended(struct cli_context *context,
+                                 const struct assay_id *id,
+                                 struct assay_buffer *ids)
 {
-    enum cli_exit code = CLI_DONE;
+    struct store_visibility room = {.ledger = context->ledger};
+    struct assay_id version = *id;
+    const enum cli_exit code = cli_context_view(context, STORE_NOW, &room.view);
 
-    while ((code = move_to_mended(context, &id)) == CLI_DONE) {
-        code = reason == NULL ? show_again(context, &id)
-                              : put_order(context, &id, reason);
-        if (code != CLI_DONE && code != CLI_NO) {
-            break;
+    if (code != CLI_DONE) {
+        return code;
+    }
+    while (store_visibility_is_ok(
+        &room, store_parts_move_to_mended(room.view, &version))) {
+        if (!has_own_order(&room, &version, id)) {
+            SYSTEM_ARRAY_ADD(ids, version);
         }
     }
-    return code == CLI_NO ? CLI_DONE : code;
+    const enum assay_err err =
+        room.err != ASSAY_OK ? room.err : assay_buffer_err(ids);
+
+    store_view_end(room.view);
+    store_visibility_clear(&room);
+    return cli_context_err(context, err);
+}
+
+/* reason NULL shows them again. CLI_NO if the record was not hidden. */
+static enum cli_exit choose_versions(struct cli_context *context,
+                                     const struct assay_id *id,
+                                     const struct assay_bytes *reason)
+{
+    struct assay_buffer mended = {0};
+    enum cli_exit code = list_mended(context, id, &mended);
+    const struct assay_id *ids = system_array_items(&mended);
+
+    if (code == CLI_DONE) {
+        code = reason == NULL ? show_again(context, id)
+                              : hide_one(context, id, reason);
+    }
+    for (size_t i = 0; code == CLI_DONE && i < mended.len / sizeof(*ids); i++) {
+        code = reason == NULL ? show_again(context, &ids[i])
+                              : put_order(context, &ids[i], reason);
+        code = code == CLI_NO ? CLI_DONE : code;
+    }
+    assay_buffer_clear(&mended);
+    return code;
 }
 
 static enum cli_exit run(struct cli_context *context,
@@ -349,11 +377,7 @@ static enum cli_exit run(struct cli_context *context,
     if (takes_all) {
         code = choose_wordings(context, &id, undoes ? NULL : &reason);
     } else {
-        code =
-            undoes ? show_again(context, &id) : hide_one(context, &id, &reason);
-    }
-    if (code == CLI_DONE) {
-        code = choose_mended(context, id, undoes ? NULL : &reason);
+        code = choose_versions(context, &id, undoes ? NULL : &reason);
     }
     if (code == CLI_NO) {
         cli_report("%s is not hidden. See: assay room list", text);
@@ -392,8 +416,9 @@ const struct cli_command cli_cmd_hide = {
     .options = options,
     .details = "The record leaves pages, feeds, search, cards, the API and "
                "static files, with everything that is said about it. Hiding a "
-               "claim also hides wordings of it that arrive later, and a "
-               "verdict takes along the versions before its minor edits. If "
+               "claim also hides wordings of it that arrive later. A "
+               "source takes along its earlier versions, and a verdict "
+               "those before its minor edits. If "
                "an editor of its desk has added this node, the desk's other "
                "nodes hide it, too. It stays in the ledger, and peers still "
                "get it. To delete its text, use assay erase. For a signed "

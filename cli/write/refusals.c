@@ -216,8 +216,8 @@ static const struct row {
      "assay show {id}. To build on it, use: --from {id}"},
     {STORE_REFUSAL_COLLEAGUES_DRAFT, CLI_REFUSED, "source",
      "a colleague's draft would go out as a part of your edit. Read it with "
-     "assay show {id}. Publish or discard it first, or take it along with: "
-     "--cite {id}"},
+     "assay show {id}. Have it published or discarded first, or take it along "
+     "with: --cite {id}"},
     {STORE_REFUSAL_COLLEAGUES_DRAFT, CLI_REFUSED, NULL,
      "a colleague's draft, {id}, would go out as a part of your edit. Publish "
      "or discard it first. See: assay list waiting"},

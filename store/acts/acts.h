@@ -244,7 +244,7 @@ void store_act_end_review(struct store_act *act, const struct assay_id *verdict,
 enum store_withdrawn {
     STORE_WITH_COPIES, /* Of a saved page; and verdicts that would revive. */
     STORE_WITH_PARTS,  /* All that belongs to it, as far as the member may. */
-    STORE_ALONE /* But a verdict with the versions before its minor edits. */
+    STORE_ALONE /* But with the versions before a minor or a source's edit. */
 };
 
 struct store_eraser;

@@ -55,7 +55,19 @@ static void check_source(const struct store_editing *editing,
     }
 }
 
-/* A waiting edit that the member has named stands for its sources. */
+/* The naming of a waiting edit is checked, and stands for that of its sources.
+ */
+static bool is_of_waiting_edit(const struct store_editing *editing,
+                               const struct assay_record *source)
+{
+    const struct store_edited_verdict *newest =
+        &editing->verdicts[STORE_NEWEST];
+
+    return !assay_id_equal(&newest->id, &editing->verdicts[STORE_PUBLIC].id) &&
+           (store_draft_names(&newest->named, ASSAY_REL_CITES, &source->id) ||
+            assay_record_about(source, ASSAY_REL_EDIT_OF) != NULL);
+}
+
 static void check_added_source(const struct store_editing *editing,
                                const struct assay_id *id)
 {
@@ -71,9 +83,8 @@ static void check_added_source(const struct store_editing *editing,
             act, store_refs_step(view, id, ASSAY_KIND_VERDICT, &citing)) &&
         store_edited_is_discarded(view, id)) {
         check_unnamed(editing, id);
-    } else if (assay_id_equal(&editing->verdicts[STORE_NEWEST].id,
-                              &editing->verdicts[STORE_PUBLIC].id) &&
-               store_act_find(act, id, 0, &source)) {
+    } else if (store_act_find(act, id, 0, &source) &&
+               !is_of_waiting_edit(editing, &source.row.record)) {
         (void)store_act_need(act, store_act_is_own_work(act, &source.item),
                              STORE_REFUSAL_COLLEAGUES_DRAFT, id);
     }

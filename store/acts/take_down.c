@@ -29,10 +29,10 @@ static bool is_taken_down(struct store_act *act, const struct assay_id *id)
     return cover.is_taken_down;
 }
 
-static bool move_to_mended(struct store_act *act, struct assay_id *verdict)
+static bool move_to_mended(struct store_act *act, struct assay_id *id)
 {
-    return store_act_found(
-        act, store_parts_move_to_mended(store_act_view(act), verdict));
+    return store_act_found(act,
+                           store_parts_move_to_mended(store_act_view(act), id));
 }
 
 static struct assay_id put_takedown(struct store_act *act,
@@ -43,17 +43,27 @@ static struct assay_id put_takedown(struct store_act *act,
     return store_act_put_note(act, &takedown, ASSAY_BYTES_NONE);
 }
 
-/* Whether a takedown is of the record or of a version that it has mended. */
-static bool is_of_version(struct store_act *act,
-                          const struct store_takedown *takedown,
-                          struct assay_id id)
+/* Whether a takedown was signed along with one of a record, for a version that
+ * this has mended. It then follows that one in the log. */
+static bool went_along(struct store_act *act,
+                       const struct store_takedown *takedown,
+                       const struct assay_id *id)
 {
-    while (!assay_id_equal(&takedown->on, &id)) {
-        if (!move_to_mended(act, &id)) {
-            return false;
-        }
+    struct store_view *view = store_act_view(act);
+    struct assay_id version = *id;
+    struct store_row row;
+    bool fits =
+        store_act_found(act, store_view_by_id(view, &takedown->id, &row));
+
+    while (fits && !assay_id_equal(&takedown->on, &version)) {
+        const struct assay_id before = row.record.payload.prev[0];
+
+        fits = move_to_mended(act, &version) &&
+               row.record.payload.prev_count > 0 &&
+               store_act_found(act, store_view_by_id(view, &before, &row)) &&
+               row.record.payload.kind == ASSAY_KIND_TAKEDOWN;
     }
-    return true;
+    return fits && assay_record_is_on(&row.record, id);
 }
 
 void store_act_take_down(struct store_act *act, const struct assay_id *id)
@@ -103,7 +113,7 @@ void store_act_show_again(struct store_act *act, const struct assay_id *id)
         if (!assay_id_equal(&takedown.team, &act->by.team) ||
             (!store_lineage_has(&lineage, &takedown.on) &&
              !assay_id_equal(&takedown.id, id) &&
-             !is_of_version(act, &takedown, on))) {
+             !went_along(act, &takedown, &on))) {
             continue;
         }
         struct store_draft retraction =

@@ -76,28 +76,25 @@ static void add_due(const struct withdrawing *withdrawing,
     }
 }
 
-/* For readers, a verdict and its minor edits are one. */
-static void list_mended(const struct withdrawing *withdrawing,
-                        const struct store_item *item, struct assay_buffer *ids)
+static void list_versions(const struct withdrawing *withdrawing,
+                          struct assay_buffer *ids)
 {
     const bool erases = withdrawing->request->eraser != NULL;
     struct store_act *act = withdrawing->act;
-    struct store_target earlier;
-    struct assay_id id = item->id;
+    struct assay_id id = withdrawing->request->id;
+    struct store_target version;
 
-    while ((erases || item->publication.is_minor_edit) &&
-           store_act_found(
-               act, store_parts_move_to_mended(store_act_view(act), &id)) &&
-           store_act_find(act, &id, 0, &earlier)) {
-        item = &earlier.item;
-        if (is_due(withdrawing, item, erases)) {
-            SYSTEM_ARRAY_ADD(ids, item->id);
+    do {
+        if (store_act_find(act, &id, 0, &version) &&
+            is_due(withdrawing, &version.item, erases)) {
+            SYSTEM_ARRAY_ADD(ids, id);
         }
-    }
+    } while (store_act_found(
+        act, store_parts_move_to_mended(store_act_view(act), &id)));
 }
 
 static void list_parts(const struct withdrawing *withdrawing,
-                       const struct store_item *named, struct assay_buffer *ids)
+                       struct assay_buffer *ids)
 {
     const struct store_withdrawal *request = withdrawing->request;
     const bool erases = request->eraser != NULL;
@@ -108,16 +105,11 @@ static void list_parts(const struct withdrawing *withdrawing,
                                              : STORE_PARTS_COPIES;
 
     if (request->reach == STORE_ALONE) {
-        if (is_due(withdrawing, named, erases)) {
-            SYSTEM_ARRAY_ADD(ids, named->id);
-        }
+        list_versions(withdrawing, ids);
     } else if (store_act_ok(act,
                             store_parts_gather(store_act_view(act),
                                                &request->id, reach, &parts))) {
         add_due(withdrawing, &parts.own, erases, ids);
-    }
-    if (request->reach != STORE_WITH_PARTS) {
-        list_mended(withdrawing, named, ids);
     }
     store_parts_clear(&parts);
 }
@@ -217,7 +209,7 @@ void store_act_withdraw(struct store_act *act,
     withdrawing.is_whole_check =
         withdrawal->reach == STORE_WITH_PARTS &&
         named.row.record.payload.kind == ASSAY_KIND_CLAIM;
-    list_parts(&withdrawing, &named.item, &parts);
+    list_parts(&withdrawing, &parts);
     for (size_t i = 0; i < withdrawal->along.count; i++) {
         if (find_retractable(act, &withdrawal->along.items[i], &other)) {
             SYSTEM_ARRAY_ADD(&parts, other.item.id);

@@ -314,6 +314,25 @@ static enum assay_err look_at_all(const struct gathering *gathering)
     return err;
 }
 
+/* They go with the subject, whoever cites them. */
+static enum assay_err add_mended(const struct gathering *gathering)
+{
+    struct assay_id id = gathering->subject;
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = store_parts_move_to_mended(gathering->view, &id);
+        if (err == ASSAY_OK) {
+            err = store_view_by_id(gathering->view, &id, &row);
+        }
+        if (err == ASSAY_OK) {
+            err = store_lsn_set_add(&gathering->parts->own, row.lsn);
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
 static enum assay_err begin(struct gathering *gathering,
                             const struct assay_id *id)
 {
@@ -340,7 +359,7 @@ static enum assay_err begin(struct gathering *gathering,
         store_lsn_set_add(&parts->own, row.lsn) != ASSAY_OK) {
         return ASSAY_E_NOMEM;
     }
-    return ASSAY_OK;
+    return add_mended(gathering);
 }
 
 enum assay_err store_parts_gather(struct store_view *view,
@@ -370,41 +389,52 @@ void store_parts_clear(struct store_parts *parts)
     store_lsn_set_clear(&parts->others);
 }
 
+/* Whether a record calls itself the next version of one that it names. */
+static bool mends(const struct assay_record *record,
+                  const struct assay_about *about)
+{
+    if (record->payload.kind == ASSAY_KIND_SOURCE) {
+        return about->relation == ASSAY_REL_EDIT_OF;
+    }
+    return about->relation == ASSAY_REL_MINOR_EDIT_OF &&
+           assay_record_names(record, ASSAY_REL_SUPERSEDES, &about->id);
+}
+
 enum assay_err store_parts_move_to_mended(struct store_view *view,
-                                          struct assay_id *verdict)
+                                          struct assay_id *id)
 {
     struct store_item item;
     struct store_row row;
     struct store_row earlier;
-    enum assay_err err = store_item_find(view, verdict, &row, &item);
+    const enum assay_err err = store_item_find(view, id, &row, &item);
 
     if (err != ASSAY_OK) {
         return err;
     }
     if (item.publication.is_minor_edit) {
-        *verdict = item.publication.moved_from;
+        *id = item.publication.moved_from;
         return ASSAY_OK;
     }
-    const struct assay_id *id =
-        assay_record_about(&row.record, ASSAY_REL_MINOR_EDIT_OF);
-
-    if (id == NULL || item.is_waiting || item.validity.state != ASSAY_STANDS ||
-        !assay_record_names(&row.record, ASSAY_REL_SUPERSEDES, id)) {
+    if (item.is_waiting || item.validity.state != ASSAY_STANDS) {
         return ASSAY_E_NOT_FOUND;
     }
     const struct gathering of_team = {.view = view,
                                       .team = item.validity.authority->team};
 
-    err = store_view_by_id(view, id, &earlier);
-    if (err != ASSAY_OK) {
-        return err;
+    for (size_t i = 0; i < row.record.payload.about_count; i++) {
+        const struct assay_about *about = &row.record.payload.about[i];
+
+        if (mends(&row.record, about) &&
+            store_view_by_id(view, &about->id, &earlier) == ASSAY_OK &&
+            earlier.record.payload.kind == row.record.payload.kind &&
+            is_own(&of_team, &earlier.record) &&
+            is_published_part(view, earlier)) {
+            *id = about->id;
+            return ASSAY_OK;
+        }
     }
-    if (earlier.record.payload.kind != ASSAY_KIND_VERDICT ||
-        !is_own(&of_team, &earlier.record)) {
-        return ASSAY_E_NOT_FOUND;
-    }
-    *verdict = *id;
-    return ASSAY_OK;
+    return store_view_err(view) != ASSAY_OK ? store_view_err(view)
+                                            : ASSAY_E_NOT_FOUND;
 }
 
 bool store_parts_is_unedited_copy(const struct assay_record *record)

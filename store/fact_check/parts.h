@@ -11,7 +11,8 @@
 
 enum store_parts_reach {
     /* Other captures of a captured page: its archive, its picture, its
-       original, and the posts and unedited copies of the record itself. */
+       original, and the posts and unedited copies of the record itself. Also
+       the versions that store_parts_move_to_mended finds. */
     STORE_PARTS_COPIES,
     /* Also a claim's other wordings, a verdict's earlier versions, all replies
      * and answers, and the sources and captures. A draft takes along nothing
@@ -39,12 +40,12 @@ enum assay_err store_parts_gather(struct store_view *view,
 
 void store_parts_clear(struct store_parts *parts);
 
-/* Moves from a published minor edit to the verdict that it has mended, even if
- * that one is retracted: readers get the same words from both.
- * ASSAY_E_NOT_FOUND for any other record. */
+/* Moves from a verdict's minor edit, or from an edited source, to the published
+ * version before it, even if that is retracted: readers can get nearly the same
+ * words from both. ASSAY_E_NOT_FOUND for any other record, and for a draft. */
 ASSAY_MUST_CHECK
 enum assay_err store_parts_move_to_mended(struct store_view *view,
-                                          struct assay_id *verdict);
+                                          struct assay_id *id);
 
 /* Whether a record is a converted copy or a still. It stands for its original,
  * so it is withdrawn, erased and hidden with that. False without its body. */

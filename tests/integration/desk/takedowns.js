@@ -245,4 +245,23 @@ await check("a late edit waits in the inbox, and one on purpose doesn't", async 
   await office.node.stop();
 });
 
+await check("a source goes with its earlier version", async () => {
+  for (const call of ["takeDown", "retract", "withdraw"]) {
+    const claim = await ann.claim({ text: `The ${call} ferry is free.` });
+    const first = await ann.source(
+      { claim, stance: "refutes", note: "zzversion", place: { url: "https://v.example/" } });
+    const { id: from } = await ann.verdict(
+      { claim, rating: "false", rationale: "No.", cites: [first], publish: true });
+    await ann.chain(claim);
+    await ann.edit(
+      { claim, from, sources: [{ id: first, note: "zzversion!" }], cause: "minor", publish: true });
+    const { id } = (await ann.chain(claim)).sources.at(-1).record;
+    const isPublic = async () =>
+      (await text(`api/v1/claims/${claim}/chain.json`)).includes("zzversion");
+    await until("the source", isPublic);
+    await ann[call](id, "A name.", { erase: true });
+    await until(`the ${call}`, async () => !await isPublic());
+  }
+});
+
 await node.stop();

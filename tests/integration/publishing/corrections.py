@@ -313,6 +313,39 @@ def each_removal_reaches_a_retracted_version_before_a_minor_edit(folder, _):
     check("Quokka" not in str(desk.json("chain", claim)), "the reasons are still there")
 
 
+def an_undo_leaves_the_order_for_an_earlier_version(folder, _):
+    desk = staffed_desk(folder)
+    for words in ("hide",), ("--as", "harbor", "takedown"):
+        claim, _, _, first = entered(desk, f"It needs a {words[-1]}.")
+        last = desk.by("harbor", "edit", claim, "--rationale=He did it.", "--minor", "--publish")
+        desk.run(*words, first, "--reason=A court says so.")
+        desk.run(*words, last, "--reason=For a day.")
+        desk.run(*words, last, "--undo")
+        shown = page(desk, f"claim/{claim}/index.html")
+        check("He did it." in shown and "Quokka" not in shown, words)
+
+
+def each_removal_reaches_the_earlier_version_of_a_source(folder, _):
+    desk = staffed_desk(folder)
+    for at, words in enumerate((("hide",), ("erase",), ("--as", "harbor", "takedown"),
+                                ("--as", "harbor", "retract", "--erase"))):
+        claim, cited, *_ = entered(desk, f"It has {at} decks.")
+        desk.by("harbor", "edit", claim, "--source", cited, "--note=Wombat!", "--minor", "--publish")
+        chain = f"api/v1/claims/{claim}/chain.json"
+        check("Wombat" in page(desk, chain), "the source is missing")
+        desk.run(*words, desk.json("chain", claim)["sources"][-1]["record"]["id"], "--reason=No.")
+        check("Wombat" not in page(desk, chain), words)
+
+
+def a_waiting_edit_names_no_later_source_of_a_colleague(folder, _):
+    desk = staffed_desk(folder)
+    claim, *_ = entered(desk, "It is slow.")
+    desk.by("ben", "edit", claim, "--headline=No", "--update=More.")
+    desk.by("cyd", "source", "add", claim, "--stance=refutes", "--note=Numbat", "--url", URL)
+    desk.by("ben", "edit", claim, "--headline=No!", code=3)
+    says(desk, "--cite source1")
+
+
 def a_mended_correction_keeps_its_note(folder, _):
     desk = staffed_desk(folder)
     claim, *_ = entered(desk, "It is slow.")
@@ -503,6 +536,9 @@ if __name__ == "__main__":
         a_discarded_edit_does_not_go_out_with_the_next,
         a_source_that_was_added_for_a_discarded_edit_has_to_be_named,
         each_removal_reaches_a_retracted_version_before_a_minor_edit,
+        an_undo_leaves_the_order_for_an_earlier_version,
+        each_removal_reaches_the_earlier_version_of_a_source,
+        a_waiting_edit_names_no_later_source_of_a_colleague,
         a_mended_correction_keeps_its_note,
         ids_from_before_an_edit_mislead_nobody,
         a_mended_cell_undoes_no_correction,

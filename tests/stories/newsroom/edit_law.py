@@ -32,10 +32,10 @@ NOTICES = r'<(div|p) class="notice">.*?</\1>'
 CHANGES = "|".join(re.escape(words) for key, words in MESSAGES.items() if key.startswith("change."))
 TOLD = (r'"dateModified": ?"[^"]*",', r'"correction": ?\{.*?\},', rf" – ({CHANGES}), ({DATE})",
         r'<p dir="auto"><strong>.*?</p>')
-# What belongs to one verdict: notices, replies, dates and credit.
+# What belongs to one verdict: notices, replies, a review, dates and credit.
 OF_A_VERDICT = (NOTICES, r'<div class="objection".*?(?=</article>|</li>|<h2)', *TOLD, DATE,
                 r'(?<=</h3>)\s*<p class="small">.*?</p>', r"<small[ >].*?</small>",
-                r'"of the verdict[^\n]*')
+                r'"of the verdict[^\n]*', '"creativeWorkStatus": "Under review",')
 # A partner's verdict may be about other words now, or rest on one that is replaced.
 OF_THE_PARTNER = (r'<article[^\n]*Valley.*?</article>', r"<h2>(Checked by|One check).*?</h2>",
                   r'<ul class="desks.*?</ul>', r'\{"desk": "Valley"[^\n]*',

@@ -22,6 +22,7 @@ import { endsOf } from "./wordings.js";
 const { on, erases, stillReplaces, removes, removesRating, saw } = RELATION;
 const { capture, cites, supersedes, belongsTo, editedFrom, postOf } = RELATION;
 const COPY_OF = [belongsTo, editedFrom, postOf];
+const VERSION_OF = [supersedes, RELATION.editOf];
 const LINKS = Object.values(RELATION)
   .filter((relation) => relation >= RELATION.sameAs && relation < removes);
 const REPLACED = "A later verdict has replaced it.";
@@ -78,7 +79,7 @@ async function partsOf(plan, claim) {
  */
 async function checkTied(plan, subject, ids, replies) {
   const hasParts = replies.length > 0;
-  const uses = [supersedes, ...COPY_OF, ...hasParts ? [cites, capture] : []];
+  const uses = [...VERSION_OF, ...COPY_OF, ...hasParts ? [cites, capture] : []];
   const tied = new Set([subject]);
   /** @type {Map<string, Set<string>>} */
   const open = new Map();

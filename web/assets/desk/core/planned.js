@@ -122,9 +122,9 @@ export class Plan {
     return wordingsOf(hex(claim.record.id), rewordings);
   }
 
-  /** The act's record, and the versions of which it is a minor edit. */
+  /** The act's record, and the versions that it has mended. */
   async mended() {
-    const { minorEditOf, editedFrom } = RELATION;
+    const { minorEditOf, editedFrom, editOf } = RELATION;
     const ids = new Set([this.id]);
 
     // The set grows while it is read.
@@ -134,6 +134,7 @@ export class Plan {
         .flatMap((relation) => named(record, relation));
 
       if (record.kind === KIND.verdict) earlier.forEach((it) => ids.add(it));
+      named(record, editOf).forEach((it) => ids.add(it));
     }
     return ids;
   }
