@@ -8,6 +8,7 @@
 #include "../write/orders.h"
 #include "protocol/rules/holding.h"
 #include "store/captures/captures.h"
+#include "store/fact_check/parts.h"
 #include "store/handle.h"
 #include "store/write/erase_aside.h"
 #include "store/write/erase_list.h"
@@ -38,6 +39,45 @@ static bool applies(const void *args, struct store_view *view,
            store_erase_aside_has(store_view_ledger(view), &item->id);
 }
 
+static bool is_same_order(struct store_view *view, const struct assay_id *a,
+                          const struct assay_id *b)
+{
+    struct store_erased of_a;
+    struct store_erased of_b;
+
+    return store_erased_get(view, a, &of_a) == ASSAY_OK &&
+           store_erased_get(view, b, &of_b) == ASSAY_OK &&
+           of_a.order == of_b.order && of_a.at_s == of_b.at_s &&
+           assay_bytes_equal(of_a.reason, of_b.reason);
+}
+
+static void drop_target(struct cli_targets *targets, const struct assay_id *id)
+{
+    size_t kept = 0;
+
+    for (size_t i = 0; i < targets->count; i++) {
+        if (!assay_id_equal(&targets->ids[i], id)) {
+            targets->ids[kept++] = targets->ids[i];
+        }
+    }
+    targets->count = kept;
+}
+
+/* An earlier version that was erased by itself needs an undo of its own. */
+static enum assay_err keep_separate_orders(struct store_view *view,
+                                           struct cli_targets *targets)
+{
+    struct assay_id version = targets->named;
+    enum assay_err err = ASSAY_OK;
+
+    while ((err = store_parts_move_to_mended(view, &version)) == ASSAY_OK) {
+        if (!is_same_order(view, &targets->named, &version)) {
+            drop_target(targets, &version);
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
 static enum cli_exit find_targets(struct cli_context *context,
                                   const struct cli_args *args,
                                   struct cli_targets *targets)
@@ -52,6 +92,9 @@ static enum cli_exit find_targets(struct cli_context *context,
     if (code == CLI_DONE) {
         code =
             cli_targets_find(context, targets, view, cli_args_has(args, "all"));
+    }
+    if (code == CLI_DONE && cli_args_has(args, "undo")) {
+        code = cli_context_err(context, keep_separate_orders(view, targets));
     }
     store_view_end(view);
     if (code != CLI_DONE || targets->count > 0) {

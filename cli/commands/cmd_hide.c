@@ -297,7 +297,7 @@ static bool has_own_order(struct store_visibility *room,
 {
     return store_visibility_has(room, STORE_CHOICE_HIDDEN, version) &&
            (!store_visibility_has(room, STORE_CHOICE_HIDDEN, id) ||
-            store_visibility_decided_at(room, version) <
+            store_visibility_decided_at(room, version) !=
                 store_visibility_decided_at(room, id) ||
             !assay_bytes_equal(store_visibility_reason(room, version),
                                store_visibility_reason(room, id)));

@@ -325,6 +325,18 @@ def an_undo_leaves_the_order_for_an_earlier_version(folder, _):
         check("He did it." in shown and "Quokka" not in shown, words)
 
 
+def an_undo_lifts_only_the_erasures_that_were_ordered_together(folder, _):
+    desk = staffed_desk(folder)
+    claim, _, _, first = entered(desk, "It is slow.")
+    middle, last = (desk.by("harbor", "edit", claim, "--headline", text, "--minor", "--publish")
+                    for text in ("No", "No!"))
+    desk.run("erase", first, "--reason=A court says so.")
+    desk.run("erase", last, "--reason=By mistake.")
+    desk.run("erase", last, "--undo", "--reason=Back.")
+    bodies = [desk.json("show", id)["state"]["body"] for id in (first, middle, last)]
+    check(bodies == ["erased", "missing", "missing"], bodies)
+
+
 def each_removal_reaches_the_earlier_version_of_a_source(folder, _):
     desk = staffed_desk(folder)
     for at, words in enumerate((("hide",), ("erase",), ("--as", "harbor", "takedown"),
@@ -537,6 +549,7 @@ if __name__ == "__main__":
         a_source_that_was_added_for_a_discarded_edit_has_to_be_named,
         each_removal_reaches_a_retracted_version_before_a_minor_edit,
         an_undo_leaves_the_order_for_an_earlier_version,
+        an_undo_lifts_only_the_erasures_that_were_ordered_together,
         each_removal_reaches_the_earlier_version_of_a_source,
         a_waiting_edit_names_no_later_source_of_a_colleague,
         a_mended_correction_keeps_its_note,
