@@ -129,12 +129,13 @@ static void send_titles(json_t *titles)
 
     for (void *at = json_object_iter(titles); at != NULL;
          at = json_object_iter_next(titles, at)) {
-        const struct assay_bytes title =
-            assay_bytes_of(json_string_value(json_object_iter_value(at)));
+        const json_t *title = json_object_iter_value(at);
+        const size_t len = json_string_length(title);
 
         memcpy(message.title, json_object_iter_key(at), FMT_CATALOG_KEY_SIZE);
-        memcpy(message.title + FMT_CATALOG_KEY_SIZE, title.data, title.len);
-        send_message(TITLE, &message, FMT_CATALOG_KEY_SIZE + title.len);
+        memcpy(message.title + FMT_CATALOG_KEY_SIZE, json_string_value(title),
+               len);
+        send_message(TITLE, &message, FMT_CATALOG_KEY_SIZE + len);
     }
 }
 
