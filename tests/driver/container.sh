@@ -34,8 +34,11 @@ run_system()
     shift
     # Where systemd runs, it gives the container a control group. Elsewhere we
     # do, for the container would take the one that it is started in.
+    # A real machine has Landlock, which the node and the sandbox use.
     set -- systemd-nspawn --quiet --register=no --console=pipe \
         --kill-signal=SIGKILL --machine="${work##*/}" --directory="$root" \
+        --system-call-filter='landlock_create_ruleset landlock_add_rule' \
+        --system-call-filter=landlock_restrict_self \
         --boot "$@"
     if [ ! -d /run/systemd/system ]; then
         for place in $(awk \

@@ -75,10 +75,12 @@ await step("she corrects the columns, a word and the dates", async () => {
   await ann.press("import.own.yes");
   await ann.sees("import.doubt.sheet", { subject: "Gossip" });
   await ann.sees("import.doubt.sheet.warning");
+  await settled();
   await ann.look("import-confirm");
   await answer("sheet", "import");
   await ann.sees("import.waiting.one");
   await ann.reads("The claim is missing.");
+  await settled();
   await ann.look("import-plan");
   assert.doesNotMatch(await page.locator("main").innerText(), /--\w/);
 });
@@ -161,6 +163,7 @@ await step("she ticks off the rumours among the headlines", async () => {
   await ann.sees("import.for-rest", { count: 2 });
   await answer("headlines", "skip");
   await ann.sees("import.count.skipped");
+  await settled();
   await ann.look("import-ticks");
   await radio(ann.t("import.doubt.ratings.import")).click();
   await sign("import.publish", 7);
@@ -175,6 +178,7 @@ await step("a later headline is asked about, until she says always", async () =>
   await page.getByText(ann.t("import.always")).click();
   await radio(ann.t("import.always.answer", { text: ann.t("import.skip") })).click();
   await ann.sees("import.nothing");
+  await settled();
   await ann.look("import-always");
   await radio(ann.t("import.always.ask")).click();
   await ann.sees("import.for-rest.one");
@@ -203,6 +207,7 @@ await step("she ticks the rumours of a mixed sheet", async () => {
   await answer("sheet", "mixed");
   await box("Cats vote").click();
   await answer("claims", "skip");
+  await settled();
   await ann.look("import-mixed");
   await sign("import.publish.one");
   await ann.sees("import.done.one");

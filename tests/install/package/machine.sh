@@ -12,10 +12,7 @@ set -eu
 
 cp -a "$1" "$root"
 echo "$root"
-# A real machine has Landlock, without which no PDF is read.
-run_system 1800 --network-namespace-path="/run/netns/$2" --resolv-conf=off \
-    --system-call-filter='landlock_create_ruleset landlock_add_rule' \
-    --system-call-filter=landlock_restrict_self
+run_system 1800 --network-namespace-path="/run/netns/$2" --resolv-conf=off
 [ -e "$root/booted" ] || {
     cat "$work/console"
     skip "systemd does not start in a container here"

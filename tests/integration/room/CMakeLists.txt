@@ -11,4 +11,4 @@ assay_needs(chromium room_pictures)
 assay_needs(ffmpeg room_evidence)
 assay_needs(haproxy room_mirrors)
 assay_script_test(NAME room_viral LABELS extra TIMEOUT 900
-  COMMAND "${ASSAY_PYTHON3}" -B viral.py)
+  COMMAND env ASSAY_TEST_TIMEOUT=480 "${ASSAY_PYTHON3}" -B viral.py)
