@@ -11,7 +11,9 @@
 #include "store/fact_check/date.h"
 #include "store/fact_check/verdicts.h"
 #include "store/fact_check/wordings.h"
+#include "store/handle.h"
 #include "store/log.h"
+#include "store/public/cover.h"
 #include "store/public/own_chain.h"
 #include "store/refs.h"
 
@@ -310,6 +312,21 @@ static bool counts_in(const struct store_chain *chain,
     return false;
 }
 
+/* A desk's own view has the words that readers must not get. */
+static bool is_covered(struct store_view *view, const struct assay_id *team,
+                       const struct assay_id *id)
+{
+    struct store_visibility room = {.ledger = store_view_ledger(view),
+                                    .view = view,
+                                    .team = team,
+                                    .ignores_hidden_teams = true};
+    const bool has_cover =
+        store_cover_find_id(&room, id, NULL) || room.err != ASSAY_OK;
+
+    store_visibility_clear(&room);
+    return has_cover;
+}
+
 /* Takes the wording and the notice from the check's summary. */
 static enum assay_err follow_summary(struct store_view *view,
                                      struct workflow_check *held)
@@ -332,6 +349,10 @@ static enum assay_err follow_summary(struct store_view *view,
         notice.of->validity.authority != NULL &&
         !assay_id_equal(&notice.of->validity.authority->team, team)) {
         notice = (struct store_event){.kind = STORE_EVENT_NONE};
+    }
+    if (notice.kind == STORE_EVENT_RETRACTED &&
+        is_covered(view, team, &notice.record)) {
+        notice.text = ASSAY_BYTES_NONE;
     }
     held->notice = notice.kind == STORE_EVENT_RETRACTED ? STORE_EVENT_CHANGED
                                                         : notice.kind;
@@ -403,6 +424,26 @@ enum assay_err workflow_check_reword(struct store_view *view,
     return read_claim(view, held);
 }
 
+/* True after a failure, too, which the walk over the chain then reports. */
+static bool may_have_retracted_verdict(struct store_view *view,
+                                       const struct assay_id *claim)
+{
+    struct store_row row;
+    uint64_t lsn = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while ((err = store_refs_next(view, claim, ASSAY_KIND_VERDICT, &lsn,
+                                  &row)) == ASSAY_OK) {
+        uint64_t retraction = 0;
+
+        if (store_refs_step(view, &row.record.id, ASSAY_KIND_RETRACT,
+                            &retraction) != ASSAY_E_NOT_FOUND) {
+            return true;
+        }
+    }
+    return err != ASSAY_E_NOT_FOUND;
+}
+
 enum assay_err workflow_check_complete(struct store_view *view,
                                        struct workflow_check *held)
 {
@@ -421,7 +462,9 @@ enum assay_err workflow_check_complete(struct store_view *view,
     /* Most checks never changed, and are not worth the walk over a chain. */
     if (err == ASSAY_OK &&
         (wordings.all.count > 1 || held->item.review.is_open ||
-         assay_record_about(&held->row.record, ASSAY_REL_SUPERSEDES) != NULL)) {
+         assay_record_about(&held->row.record, ASSAY_REL_SUPERSEDES) != NULL ||
+         (held->check.is_verdict &&
+          may_have_retracted_verdict(view, &held->claim_id)))) {
         err = follow_summary(view, held);
     }
     /* A rating goes out only with the words that it was given for. */

@@ -371,6 +371,7 @@ static bool is_restored(const struct store_chain *whole,
             const struct store_item *later = &chain->verdicts[i].item;
 
             if (is_public(&chain->verdicts[i]) && !later->is_retracted &&
+                !later->publication.is_minor_edit &&
                 !assay_record_names(&retracted->row->record,
                                     ASSAY_REL_SUPERSEDES, &later->id) &&
                 later->publication.time_s >= retracted->retracted_s &&

@@ -264,4 +264,17 @@ await check("a source goes with its earlier version", async () => {
   }
 });
 
+await check("an article's markup has no reason of a verdict that is taken down", async () => {
+  const claim = await ann.claim({ text: "The marked ferry is free." });
+  const rate = async (rating) =>
+    (await ann.verdict({ claim, rating, rationale: "So.", publish: true })).id;
+  const first = await rate("false");
+  const second = await rate("true");
+  const markup = async () => JSON.stringify(await ann.claimReview(first));
+  await ann.retract(second, "zzreason");
+  assert.match(await markup(), /zzreason/);
+  await ann.takeDown(second, "A name.");
+  assert.doesNotMatch(await markup(), /zzreason/);
+});
+
 await node.stop();

@@ -103,6 +103,8 @@ RARE = {
         "edit editor 661",
     "a hidden verdict takes along the version before its minor edit":
         "add root desk 793, edit editor raw 870, hide_verdict 10",
+    "a minor edit leaves the notice of an earlier retraction":
+        "take_in editor 462, withdraw editor 568, judge root raw 961, edit checker 660",
     "a hidden correction is exposed":
         "take_in, judge root 10, hide_verdict 10, second_opinion",
     "a feed keeps its ids in a move": "take_in editor, take_in root, take_in checker, move",
