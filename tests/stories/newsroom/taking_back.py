@@ -172,11 +172,23 @@ def hide(turn, check):
             each.is_hidden = True
 
 
+def wait_for_same_pages(world, check):
+    """A wording that was hidden through another has no entry in the lists that
+    settle() compares, so only its page shows that the undoing has arrived."""
+    def pages(machine):
+        return {(id, machine.node.get(f"/claim/{id}/")[0])
+                for wording in check.wordings for id in wording.ids}
+
+    world.wait(lambda: pages(world.office) ^ pages(world.server),
+               "an undoing doesn't reach the desk's other node")
+
+
 @action(4, OPERATORS, lambda check: any(each.is_hidden for each in check.wordings))
 def unhide(turn, check):
     if order(turn, "hide", check.current().id, "--all", "--undo"):
         for each in check.wordings:
             each.is_hidden = False
+        wait_for_same_pages(turn.world, check)
 
 
 @action(1, OPERATORS, lambda check: check.verdicts)
