@@ -11,7 +11,6 @@
 #include "store/fact_check/date.h"
 #include "store/fact_check/verdicts.h"
 #include "store/fact_check/wordings.h"
-#include "store/handle.h"
 #include "store/log.h"
 #include "store/public/cover.h"
 #include "store/public/own_chain.h"
@@ -312,21 +311,6 @@ static bool counts_in(const struct store_chain *chain,
     return false;
 }
 
-/* A desk's own view has the words that readers must not get. */
-static bool is_covered(struct store_view *view, const struct assay_id *team,
-                       const struct assay_id *id)
-{
-    struct store_visibility room = {.ledger = store_view_ledger(view),
-                                    .view = view,
-                                    .team = team,
-                                    .ignores_hidden_teams = true};
-    const bool has_cover =
-        store_cover_find_id(&room, id, NULL) || room.err != ASSAY_OK;
-
-    store_visibility_clear(&room);
-    return has_cover;
-}
-
 /* Takes the wording and the notice from the check's summary. */
 static enum assay_err follow_summary(struct store_view *view,
                                      struct workflow_check *held)
@@ -350,8 +334,9 @@ static enum assay_err follow_summary(struct store_view *view,
         !assay_id_equal(&notice.of->validity.authority->team, team)) {
         notice = (struct store_event){.kind = STORE_EVENT_NONE};
     }
+    /* A desk's own view has the words that readers must not get. */
     if (notice.kind == STORE_EVENT_RETRACTED &&
-        is_covered(view, team, &notice.record)) {
+        store_cover_is_any(store_cover_of(view, team, &notice.record))) {
         notice.text = ASSAY_BYTES_NONE;
     }
     held->notice = notice.kind == STORE_EVENT_RETRACTED ? STORE_EVENT_CHANGED

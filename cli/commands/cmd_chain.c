@@ -181,7 +181,7 @@ static void tell_takedowns_of(const struct cli_context *context,
                               const struct store_chain *chain)
 {
     cli_cover_tell_takedown(context, view, &chain->item.id);
-    if (cli_cover_is_taken_down(context, view, NULL, &chain->item.id)) {
+    if (store_cover_of(view, NULL, &chain->item.id).is_taken_down) {
         return;
     }
     for (size_t i = 0; i < chain->traced_count; i++) {
@@ -200,7 +200,7 @@ static void tell_takedowns(const struct cli_context *context,
                            const struct store_chain *whole)
 {
     tell_takedowns_of(context, view, whole);
-    if (cli_cover_is_taken_down(context, view, NULL, &whole->item.id)) {
+    if (store_cover_of(view, NULL, &whole->item.id).is_taken_down) {
         return;
     }
     for (size_t i = 0; i < whole->joined_count; i++) {

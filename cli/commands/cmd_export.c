@@ -113,20 +113,18 @@ static enum cli_exit find_shown(struct cli_context *context,
                                 struct store_view *view, const char *text,
                                 struct assay_id *id_out)
 {
-    struct store_visibility room = {
-        .ledger = context->ledger, .view = view, .ignores_hidden_teams = true};
     enum cli_exit code = cli_resolve_record(context, view, text, id_out);
 
     if (code == CLI_DONE) {
         code = cli_visibility_check_public(view, text, id_out);
     }
-    if (code == CLI_DONE && store_cover_find_id(&room, id_out, NULL)) {
+    if (code == CLI_DONE &&
+        store_cover_is_any(store_cover_of(view, NULL, id_out))) {
         cli_report("%s is taken down or hidden, so no file was written. See: "
                    "assay room list",
                    text);
         code = CLI_REFUSED;
     }
-    store_visibility_clear(&room);
     return code;
 }
 

@@ -137,7 +137,7 @@ static enum cli_exit run(struct cli_context *context,
         code = cli_visibility_check_public(view, text, &id);
     }
     if (code == CLI_DONE && !is_html &&
-        cli_cover_is_taken_down(context, view, NULL, &id)) {
+        store_cover_of(view, NULL, &id).is_taken_down) {
         cli_report(
             "%s is taken down, so no file was written. See: assay room list",
             text);

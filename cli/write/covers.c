@@ -26,47 +26,19 @@ static bool find_log(struct store_view *view, const struct assay_id *id,
 struct store_cover cli_cover_of(const struct cli_context *context,
                                 const struct assay_id *id)
 {
+    struct store_cover cover = {0};
+    struct store_view *view = NULL;
     struct store_log log;
-    struct store_visibility room = {.ledger = context->ledger,
-                                    .team = &log.team,
-                                    .ignores_hidden_teams = true};
-    struct store_cover cover = {0};
 
-    if (store_view_begin(room.ledger, STORE_NOW, &room.view) == ASSAY_OK &&
-        find_log(room.view, id, &log)) {
-        (void)store_cover_find_id(&room, id, &cover);
+    if (store_view_begin(context->ledger, STORE_NOW, &view) == ASSAY_OK &&
+        find_log(view, id, &log)) {
+        cover = store_cover_of(view, &log.team, id);
     }
-    store_view_end(room.view);
-    store_visibility_clear(&room);
+    store_view_end(view);
     return cover;
 }
 
-static struct store_cover cover_in(const struct cli_context *context,
-                                   struct store_view *view,
-                                   const struct assay_id *team,
-                                   const struct assay_id *id)
-{
-    struct store_visibility room = {.ledger = context->ledger,
-                                    .view = view,
-                                    .team = team,
-                                    .ignores_hidden_teams = true};
-    struct store_cover cover = {0};
-
-    (void)store_cover_find_id(&room, id, &cover);
-    store_visibility_clear(&room);
-    return cover;
-}
-
-bool cli_cover_is_taken_down(const struct cli_context *context,
-                             struct store_view *view,
-                             const struct assay_id *team,
-                             const struct assay_id *id)
-{
-    return cover_in(context, view, team, id).is_taken_down;
-}
-
-static bool has_stale_verdict(const struct cli_context *context,
-                              struct store_view *view,
+static bool has_stale_verdict(struct store_view *view,
                               const struct assay_id *claim)
 {
     struct store_row row;
@@ -75,7 +47,7 @@ static bool has_stale_verdict(const struct cli_context *context,
     while (store_refs_next(view, claim, ASSAY_KIND_VERDICT, &lsn, &row) ==
            ASSAY_OK) {
         if (assay_record_about(&row.record, ASSAY_REL_EDITED_FROM) != NULL &&
-            cover_in(context, view, NULL, &row.record.id).is_stale_copy) {
+            store_cover_of(view, NULL, &row.record.id).is_stale_copy) {
             return true;
         }
     }
@@ -91,7 +63,7 @@ void cli_cover_tell_takedown(const struct cli_context *context,
     if (context->json || store_view_by_id(view, id, &row) != ASSAY_OK) {
         return;
     }
-    const struct store_cover cover = cover_in(context, view, NULL, id);
+    const struct store_cover cover = store_cover_of(view, NULL, id);
 
     fmt_id_short(assay_id_type_of_kind(row.record.payload.kind), id->hash, 0,
                  text);
@@ -111,7 +83,7 @@ void cli_cover_tell_takedown(const struct cli_context *context,
     } else if (cover.is_hidden && assay_id_equal(&cover.hidden, id)) {
         cli_note("%s is hidden, so readers don't see it. See: assay room list",
                  text);
-    } else if (has_stale_verdict(context, view, id)) {
+    } else if (has_stale_verdict(view, id)) {
         cli_note(
             "Readers don't see a blacked-out verdict on %s, because another "
             "node retracted, corrected or blacked out its original meanwhile.",

@@ -14,13 +14,6 @@
 struct store_cover cli_cover_of(const struct cli_context *context,
                                 const struct assay_id *id);
 
-/* Whether a takedown keeps a record out of the room of a team, or with NULL out
- * of the ledger's. This and the next work in the caller's view. */
-bool cli_cover_is_taken_down(const struct cli_context *context,
-                             struct store_view *view,
-                             const struct assay_id *team,
-                             const struct assay_id *id);
-
 /* Says so below a command's output, if readers don't see a record. */
 void cli_cover_tell_takedown(const struct cli_context *context,
                              struct store_view *view,

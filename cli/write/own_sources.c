@@ -19,17 +19,12 @@ struct sources {
 static bool is_citable(const struct cli_statement *statement,
                        const struct store_item *item)
 {
-    struct store_visibility room = {.ledger = statement->context->ledger,
-                                    .view = statement->view,
-                                    .ignores_hidden_teams = true};
-    const bool is_covered = store_cover_find_id(&room, &item->id, NULL);
-
-    store_visibility_clear(&room);
     return item->validity.state == ASSAY_STANDS && !item->is_retracted &&
            item->body == STORE_BODY_HELD &&
            assay_id_equal(&item->validity.authority->team,
                           &statement->signer.team) &&
-           !is_covered &&
+           !store_cover_is_any(
+               store_cover_of(statement->view, NULL, &item->id)) &&
            !store_edited_is_left_over(statement->view, &item->row->record,
                                       NULL);
 }

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "planner.h"
 
-#include "../handle.h"
+#include "../public/cover.h"
 #include "../publish/edited.h"
 #include "../publish/mark_new_record.h"
 #include "../refs.h"
@@ -191,10 +191,7 @@ bool store_act_is_covered_alone(struct store_act *act,
                                 const struct store_item *item)
 {
     struct store_view *view = store_act_view(act);
-    struct store_visibility room = {.ledger = store_view_ledger(view),
-                                    .view = view,
-                                    .team = &act->by.team,
-                                    .ignores_hidden_teams = true};
+    struct store_visibility room = store_cover_visibility(view, &act->by.team);
     const bool is_covered =
         store_edited_is_covered_alone(&room, &item->row->record);
 

@@ -4,7 +4,6 @@
 
 #include "../fact_check/parts.h"
 #include "../fact_check/wordings.h"
-#include "../handle.h"
 #include "../public/cover.h"
 
 #define SHOWN_AGAIN "Shown again."
@@ -17,16 +16,7 @@ static bool is_editor(struct store_act *act)
 
 static bool is_taken_down(struct store_act *act, const struct assay_id *id)
 {
-    struct store_view *view = store_act_view(act);
-    struct store_visibility room = {.ledger = store_view_ledger(view),
-                                    .view = view,
-                                    .team = &act->by.team,
-                                    .ignores_hidden_teams = true};
-    struct store_cover cover = {0};
-
-    (void)store_cover_find_id(&room, id, &cover);
-    store_visibility_clear(&room);
-    return cover.is_taken_down;
+    return store_cover_of(store_act_view(act), &act->by.team, id).is_taken_down;
 }
 
 static bool move_to_mended(struct store_act *act, struct assay_id *id)

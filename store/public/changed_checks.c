@@ -3,7 +3,6 @@
 
 #include "../chain/summary.h"
 #include "../desk/stale_causes.h"
-#include "../handle.h"
 #include "../lsn_set.h"
 #include "../refs.h"
 #include "../view_memo.h"
@@ -142,10 +141,8 @@ static enum assay_err judge(struct store_view *view,
                             struct store_changed_check *check)
 {
     const struct assay_id *team = &verdict->validity.authority->team;
-    struct store_visibility room = {.ledger = store_view_ledger(view),
-                                    .view = store_view_lowest(view),
-                                    .team = team,
-                                    .ignores_hidden_teams = true};
+    struct store_visibility room =
+        store_cover_visibility(store_view_lowest(view), team);
     struct store_chain *claim = NULL;
     const enum assay_err err = store_own_chain(
         view, assay_record_about(&verdict->row->record, ASSAY_REL_ON), team,

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "check_chain.h"
 
-#include "../handle.h"
 #include "../view_memo.h"
 #include "cover.h"
 
@@ -55,10 +54,8 @@ enum assay_err store_check_chain(struct store_view *view,
                                  const struct store_chain_options *options,
                                  struct store_chain **chain_out)
 {
-    struct asking asking = {.room = {.ledger = store_view_ledger(view),
-                                     .view = store_view_lowest(view),
-                                     .team = options->desk,
-                                     .ignores_hidden_teams = true}};
+    struct asking asking = {
+        .room = store_cover_visibility(store_view_lowest(view), options->desk)};
     struct store_chain_options ours = *options;
     struct store_chain *chain = NULL;
 

@@ -15,6 +15,7 @@
 #include "../erased.h"
 #include "../fact_check/parts.h"
 #include "../fact_check/wordings.h"
+#include "../handle.h"
 #include "../lists.h"
 #include "../order_terms.h"
 #include "borrowed_words.h"
@@ -611,8 +612,7 @@ bool store_cover_find(struct store_visibility *visibility,
     if (cover_out != NULL) {
         *cover_out = question.cover;
     }
-    return question.cover.is_taken_down || question.cover.is_hidden ||
-           question.cover.is_late;
+    return store_cover_is_any(question.cover);
 }
 
 bool store_cover_find_id(struct store_visibility *visibility,
@@ -628,6 +628,30 @@ bool store_cover_find_id(struct store_visibility *visibility,
            store_visibility_is_ok(
                visibility, store_view_by_id(visibility->view, id, &row)) &&
            store_cover_find(visibility, &row.record, cover_out);
+}
+
+struct store_visibility store_cover_visibility(struct store_view *view,
+                                               const struct assay_id *team)
+{
+    return (struct store_visibility){.ledger = store_view_ledger(view),
+                                     .view = view,
+                                     .team = team,
+                                     .ignores_hidden_teams = true};
+}
+
+struct store_cover store_cover_of(struct store_view *view,
+                                  const struct assay_id *team,
+                                  const struct assay_id *id)
+{
+    struct store_visibility visibility = store_cover_visibility(view, team);
+    struct store_cover cover;
+
+    (void)store_cover_find_id(&visibility, id, &cover);
+    if (visibility.err != ASSAY_OK) {
+        set_hidden(&cover, id, 0);
+    }
+    store_visibility_clear(&visibility);
+    return cover;
 }
 
 bool store_cover_reaches_twin(struct store_visibility *visibility,

@@ -23,6 +23,11 @@ struct store_cover {
     bool needs_editor;  /* It was a signed removal (late.h). */
 };
 
+static inline bool store_cover_is_any(struct store_cover cover)
+{
+    return cover.is_taken_down || cover.is_hidden || cover.is_late;
+}
+
 /* Whether any holds: for the record itself, for what it is on, or through
  * another wording. It does not ask whether the room would show the record
  * otherwise. cover_out may be NULL. */
@@ -34,6 +39,16 @@ bool store_cover_find(struct store_visibility *visibility,
 bool store_cover_find_id(struct store_visibility *visibility,
                          const struct assay_id *id,
                          struct store_cover *cover_out);
+
+/* A visibility in which only records are covered, and no whole teams: what a
+ * desk's own commands and exports go by. team may be NULL. Clear it. */
+struct store_visibility store_cover_visibility(struct store_view *view,
+                                               const struct assay_id *team);
+
+/* One question to such a visibility. After a failure, the record is hidden. */
+struct store_cover store_cover_of(struct store_view *view,
+                                  const struct assay_id *team,
+                                  const struct assay_id *id);
 
 /* Whether a capture goes with another one of the same bytes. */
 bool store_cover_reaches_twin(struct store_visibility *visibility,

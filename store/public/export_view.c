@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "export_view.h"
 
-#include "../handle.h"
 #include "../reads.h"
 #include "../rows.h"
+#include "cover.h"
 
 bool store_export_is_damaged(const struct store_row *row)
 {
@@ -27,12 +27,8 @@ enum assay_err store_export_view_begin(struct store_export_view *masked,
                                        struct store_view *base,
                                        const struct assay_id *team)
 {
-    *masked =
-        (struct store_export_view){.view = base,
-                                   .room = {.ledger = store_view_ledger(base),
-                                            .view = base,
-                                            .team = team,
-                                            .ignores_hidden_teams = true}};
+    *masked = (struct store_export_view){
+        .view = base, .room = store_cover_visibility(base, team)};
     masked->may_be_covered = store_cover_is_possible(&masked->room);
     if (masked->room.err != ASSAY_OK) {
         return masked->room.err;

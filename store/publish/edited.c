@@ -2,7 +2,6 @@
 #include "edited.h"
 
 #include "../chain/chain.h"
-#include "../handle.h"
 #include "../log.h"
 #include "../public/cover.h"
 #include "../refs.h"
@@ -156,11 +155,7 @@ enum assay_err store_edited_check(struct store_view *view,
                                   const struct assay_id *team, bool is_minor,
                                   struct store_release *plan)
 {
-    struct checking checking = {{.ledger = store_view_ledger(view),
-                                 .view = view,
-                                 .team = team,
-                                 .ignores_hidden_teams = true},
-                                is_minor,
+    struct checking checking = {store_cover_visibility(view, team), is_minor,
                                 plan};
     struct store_row row;
     enum assay_err err = ASSAY_OK;

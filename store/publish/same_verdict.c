@@ -2,7 +2,6 @@
 #include "same_verdict.h"
 
 #include "../chain/chain.h"
-#include "../handle.h"
 #include "../public/cover.h"
 #include "protocol/rules/minor_edit.h"
 
@@ -11,10 +10,7 @@ enum assay_err store_same_verdict_check(struct store_view *view,
                                         const struct assay_id *verdict,
                                         enum store_same_verdict *answer_out)
 {
-    struct store_visibility room = {.ledger = store_view_ledger(view),
-                                    .view = view,
-                                    .team = team,
-                                    .ignores_hidden_teams = true};
+    struct store_visibility room = store_cover_visibility(view, team);
     struct store_item item;
     struct store_row row;
     const enum assay_err err = store_item_find(view, verdict, &row, &item);

@@ -67,8 +67,7 @@ enum assay_err store_prove(struct store_view *view,
     struct store_teams teams = {NULL, 0};
     enum assay_err err = store_followed_teams(
         view->ledger, view, &(struct store_teams){0}, 0, &teams);
-    struct store_visibility room = {
-        .ledger = view->ledger, .view = view, .ignores_hidden_teams = true};
+    struct store_visibility room = store_cover_visibility(view, NULL);
     struct assay_id desk;
     const struct store_prove_options options = {
         .desk = find_desk(view, &desk) ? &desk : NULL,

@@ -74,10 +74,7 @@ void import_removed_begin(struct import_job *job, struct store_view *view)
     struct store_row row;
     uint64_t lsn = 0;
 
-    job->room = (struct store_visibility){.ledger = store_view_ledger(view),
-                                          .view = view,
-                                          .team = &job->team,
-                                          .ignores_hidden_teams = true};
+    job->room = store_cover_visibility(view, &job->team);
     job->covered = NULL;
     job->has_removals =
         import_job_has_found(job, store_view_stats(view, &stats)) &&

@@ -43,10 +43,10 @@ static bool open_reader(struct website_run *run, struct reader *reader)
     }
     const enum assay_err err =
         store_view_begin(site->ledger, STORE_NOW, &reader->view);
-    reader->room = (struct store_visibility){.ledger = site->ledger,
-                                             .view = reader->view,
-                                             .team = &site->team,
-                                             .ignores_hidden_teams = true};
+
+    if (err == ASSAY_OK) {
+        reader->room = store_cover_visibility(reader->view, &site->team);
+    }
     return has_found(reader, err);
 }
 
