@@ -38,6 +38,9 @@ struct blackout_part {
     bool has_moved;
     struct assay_id moved_from;
 
+    /* The erased version whose correction note a verdict's copy gets. */
+    const struct blackout_part *note_from;
+
     bool is_copied;
     bool is_erased;
     bool has_copy; /* By now. */

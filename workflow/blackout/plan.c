@@ -2,6 +2,7 @@
 /* Decides which parts are copied, which are erased, and which remain. */
 #include "parts.h"
 
+#include "body.h"
 #include "notes.h"
 #include "store/chain/chain.h"
 #include "store/desk/schedule.h"
@@ -205,6 +206,31 @@ static void list_citing(const struct step *step)
     }
 }
 
+/* A correction's note is in the version before all moves and minor edits. Finds
+ * that version, if this black-out erases it. */
+static const struct blackout_part *find_lost_note(const struct step *step)
+{
+    const struct blackout_part *version = step->part;
+    struct blackout_body body;
+    struct store_item item;
+    struct store_row row;
+
+    while (
+        version != NULL && !version->is_covered &&
+        blackout_is_ok(step->blackout, store_item_find(step->view, &version->id,
+                                                       &row, &item))) {
+        if (blackout_body_read(&row.record, &body) &&
+            body.verdict.change.cause != ASSAY_CAUSE_NONE) {
+            return version != step->part && version->has_words ? version : NULL;
+        }
+        version =
+            item.publication.is_moved
+                ? blackout_part_of(step->blackout, &item.publication.moved_from)
+                : NULL;
+    }
+    return NULL;
+}
+
 static void decide_statement(const struct step *step)
 {
     struct blackout_part *part = step->part;
@@ -216,9 +242,13 @@ static void decide_statement(const struct step *step)
         !part->is_draft &&
         assay_record_about(step->record, ASSAY_REL_REPLACES) != NULL;
 
-    part->is_copied = part->is_live && part->kind != ASSAY_KIND_ENDORSE &&
-                      !is_hidden_wording &&
-                      (part->has_words || names_copied(step));
+    if (part->kind == ASSAY_KIND_VERDICT && part->is_live) {
+        part->note_from = find_lost_note(step);
+    }
+    part->is_copied =
+        part->is_live && part->kind != ASSAY_KIND_ENDORSE &&
+        !is_hidden_wording &&
+        (part->has_words || part->note_from != NULL || names_copied(step));
     part->is_erased = part->has_words || (part->is_copied && !is_history);
     if (part->is_erased && part->kind == ASSAY_KIND_SOURCE) {
         list_citing(step);

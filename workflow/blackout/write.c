@@ -95,14 +95,31 @@ static void copy_about(struct blackout *blackout,
     }
 }
 
+static void take_correction(struct blackout *blackout, struct store_view *view,
+                            const struct blackout_part *from,
+                            struct assay_verdict *copy)
+{
+    struct blackout_body earlier;
+    struct store_row row;
+
+    if (blackout_is_ok(blackout, store_view_by_id(view, &from->id, &row)) &&
+        blackout_body_read(&row.record, &earlier)) {
+        copy->change = earlier.verdict.change;
+    }
+}
+
 /* False if the record gets no copy after all. */
-static bool copy_body(struct blackout *blackout, struct blackout_part *part,
-                      const struct store_item *old, struct blackout_body *body)
+static bool copy_body(struct blackout *blackout, struct store_view *view,
+                      struct blackout_part *part, const struct store_item *old,
+                      struct blackout_body *body)
 {
     struct assay_buffer note = {0};
 
     if (!blackout_body_read(&old->row->record, body)) {
         return blackout_is_ok(blackout, ASSAY_E_MALFORMED);
+    }
+    if (part->note_from != NULL) {
+        take_correction(blackout, view, part->note_from, &body->verdict);
     }
     if (part->file_has_words) {
         blackout_copy_file(blackout, part, &body->capture);
@@ -128,7 +145,7 @@ static void copy(struct blackout *blackout, struct store_batch *batch,
 
     if (!blackout_is_ok(blackout,
                         store_item_find(view, &part->id, &row, &item)) ||
-        !copy_body(blackout, part, &item, &body)) {
+        !copy_body(blackout, view, part, &item, &body)) {
         return;
     }
     copy_about(blackout, part, &row.record, &record);

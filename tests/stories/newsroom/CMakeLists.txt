@@ -10,4 +10,6 @@ assay_script_test(NAME newsroom_commit LABELS extra TIMEOUT 1200
   COMMAND ${weeks} commit 3)
 assay_script_test(NAME newsroom_edits LABELS extra TIMEOUT 600
   COMMAND "${ASSAY_PYTHON3}" -B edits.py)
+assay_script_test(NAME newsroom_notices LABELS extra TIMEOUT 600
+  COMMAND "${ASSAY_PYTHON3}" -B notices.py)
 assay_needs(ffmpeg newsroom newsroom_rare newsroom_commit)

@@ -156,6 +156,12 @@ def corrected(it):
     it.edit(["text"], "--correction=We misheard.")
 
 
+def corrected_by_name(it):
+    """The black-out erases the version with the note, which minor edits have replaced."""
+    it.publish()
+    it.edit(["headline"], f"--correction=We misheard {it.name}.")
+
+
 def minor_edited(it):
     it.publish()
     it.edit(["text"], "--minor")
@@ -285,8 +291,9 @@ def much_edited(it):
 
 
 STATES = (draft, waiting, scheduled, taken_down, withdrawn, verdict_withdrawn, erased,
-          from_a_sheet, from_a_website, much_edited, published, corrected, minor_edited,
-          edit_discarded, under_review, objected_to, disputed, relied_on, blacked_out, part)
+          from_a_sheet, from_a_website, much_edited, published, corrected, corrected_by_name,
+          minor_edited, edit_discarded, under_review, objected_to, disputed, relied_on,
+          blacked_out, part)
 
 
 class Story:
@@ -390,16 +397,18 @@ class Story:
     def shown(self):
         return [it for it in self.checks if it.is_shown and not it.is_down]
 
+    def save_page(self, name, ledger, page):
+        shown, = re.findall(r'data-claim="(\w+)"', page)
+        proof = ledger.node.get(f"/api/v1/claims/{shown}/proof")[1]
+        told = ledger.run("verify", ledger.write("proof", proof))
+        check("withdrawn" not in told, f"{name}: {told}")
+        self.pages.append({"name": name, "html": page, "proof": proof.hex()})
+
     def save_pages(self):
         for it in self.shown():
             for room, view in it.views.items():
                 ledger = self.desk if room == "harbor" else self.valley
-                shown, = re.findall(r'data-claim="(\w+)"', view.page)
-                proof = ledger.node.get(f"/api/v1/claims/{shown}/proof")[1]
-                told = ledger.run("verify", ledger.write("proof", proof))
-                check("withdrawn" not in told, f"{it.state}: {told}")
-                self.pages.append({"name": f"{it.state} at {room}", "html": view.page,
-                                   "proof": proof.hex()})
+                self.save_page(f"{it.state} at {room}", ledger, view.page)
 
     def verify_in_browser(self):
         script = pathlib.Path(__file__).with_name("verify_pages.mjs")

@@ -103,12 +103,8 @@ export function unmended(rules, claim) {
   return earlier ? unmended(rules, earlier) : claim;
 }
 
-/**
- * A verdict's version before a move or a minor edit. These functions treat
- * the two alike.
- * @type {(rules: Rules, verdict: SignedRecord) => SignedRecord | undefined}
- */
-export function movedFrom(rules, verdict) {
+/** @type {(rules: Rules, at: SignedRecord) => SignedRecord | undefined} */
+function beforeMove(rules, verdict) {
   const earlier = !rules.ignoresMoves &&
     (beforeMinorEdit(rules, verdict) ?? atEarlierAddress(rules, verdict));
   return earlier && wasPublic(rules, verdict) && wasPublic(rules, earlier)
@@ -117,12 +113,28 @@ export function movedFrom(rules, verdict) {
 }
 
 /**
+ * Goes back over black-outs, and over the moves that they have erased.
+ * @type {(rules: Rules, verdict: SignedRecord) => SignedRecord}
+ */
+const behindBlackouts = (rules, verdict) => follow(verdict, (at) =>
+  originalOf(rules, at) ??
+    (beforeMove(rules, at) ? undefined : hadMovedFrom(rules, at)));
+
+/**
+ * A verdict's version before a move or a minor edit. These functions treat
+ * the two alike.
+ * @type {(rules: Rules, verdict: SignedRecord) => SignedRecord | undefined}
+ */
+export const movedFrom = (rules, verdict) =>
+  beforeMove(rules, behindBlackouts(rules, verdict));
+
+/**
  * Whether a verdict, or the original of its copy, is a minor edit.
  * @type {(rules: Rules, verdict: SignedRecord) => boolean}
  */
 export function isMinorEdit(rules, verdict) {
-  const original = firstOriginalOf(rules, verdict);
-  const earlier = movedFrom(rules, original);
+  const original = behindBlackouts(rules, verdict);
+  const earlier = beforeMove(rules, original);
   return !!earlier &&
     named(original, RELATION.minorEditOf).includes(earlier.id);
 }
@@ -166,7 +178,7 @@ function hadMovedFrom(rules, verdict) {
  * @type {(rules: Rules, record: SignedRecord) => SignedRecord}
  */
 export const originOf = (rules, record) => follow(record, (at) =>
-  originalOf(rules, at) ?? movedFrom(rules, at) ?? hadMovedFrom(rules, at));
+  originalOf(rules, at) ?? beforeMove(rules, at) ?? hadMovedFrom(rules, at));
 
 /** @type {(rules: Rules, record: SignedRecord) => boolean} */
 function mayHaveWaited(rules, record) {

@@ -10,8 +10,7 @@ import { subjectOf } from "../../rules/counting.js";
 import { memberName, wordOf } from "../../rules/names.js";
 import { surveyParts } from "../../rules/parts.js";
 import {
-  hasOnlyMoved, isMinorEdit, isSameButForBlackouts, movedFrom, movedTo,
-  originOf, publicTimeOf,
+  hasOnlyMoved, isMinorEdit, movedFrom, movedTo, originOf, publicTimeOf,
 } from "../../rules/publication.js";
 import { haveSameWords } from "../../rules/same-words.js";
 import { basisOf } from "../../rules/standing.js";
@@ -111,16 +110,23 @@ function changesFinding({ rules }, verdict, older) {
     findingOf(each) !== findingOf(verdict));
 }
 
-/** @type {Lines} */
-function change(page, verdict) {
+/**
+ * If a black-out has erased the first version, a later one has its note.
+ * @param {Page} page
+ * @param {SignedRecord} verdict
+ * @param {{cause?: string, what?: string}} [later]
+ * @returns {Item[]}
+ */
+function change(page, verdict, later) {
   const { rules, say } = page;
-  const { cause, what } = rules.bodyOf(verdict)?.change ?? {};
+  const own = rules.bodyOf(verdict)?.change;
+  const { cause, what } = (rules.isBlackedOut(verdict) ? later : own) ?? {};
   const ids = named(verdict, RELATION.supersedes);
   const words = say(`change.${cause ?? "changed"}`);
   const line = `${words} ${page.day(publicTimeOf(rules, verdict))}`;
   const earlier = movedFrom(rules, verdict);
   if (earlier && rules.isPublished(earlier)) {
-    return change(page, earlier);
+    return change(page, earlier, later ?? own);
   }
   if (ids.length === 0) {
     return [];
@@ -130,7 +136,8 @@ function change(page, verdict) {
   }
   const older = page.held(ids).filter((each) =>
     each.kind === KIND.verdict && rules.isPublished(each) &&
-    !rules.isWaiting(each) && !isSameButForBlackouts(rules, each, verdict) &&
+    !rules.isWaiting(each) &&
+    originOf(rules, each) !== originOf(rules, verdict) &&
     page.joint.claims.some(({ id }) => id === subjectOf(each)));
   const shown = older.filter((each) => mustBeShown(rules, each));
   return changesFinding(page, verdict, shown)

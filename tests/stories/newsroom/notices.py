@@ -1,0 +1,131 @@
+# SPDX-License-Identifier: Apache-2.0
+"""What readers were told of a check's past outlasts minor edits, new addresses and
+black-outs, in any order. With --all, each past gets each order of three steps."""
+
+import itertools
+import re
+import sys
+
+from driver import check, main
+from stories.newsroom import edit_law as law
+from stories.newsroom.edits import WORDS, Story
+from stories.newsroom.world import DAY_S
+
+
+class Check:
+    def __init__(self, desk, past, steps):
+        self.desk, self.past, self.steps = desk, past, steps
+        self.state = " ".join(each.__name__ for each in (past, *steps))
+        self.name, self.url = next(WORDS), f"https://a.example/{next(WORDS)}"
+        self.words = [next(WORDS) for _ in range(4)]  # Of the reasons.
+        self.claim = self.run("claim", "add", f"--text={self.name}.")
+
+    def run(self, *words):
+        return self.desk.by("harbor", *words)
+
+    def reasons(self):
+        return f"--rationale={' '.join(self.words)}"
+
+    def judge(self, rating, *more):
+        return self.run("verdict", "add", self.claim, "--rating", rating, self.reasons(),
+                        "--review-url", self.url, "--publish", *more)
+
+    def judge_wrongly(self):
+        return self.run("verdict", "add", self.claim, "--rating=true", "--rationale=Yes.",
+                        "--publish")
+
+    def black_out(self, place):
+        word = [each for each in self.words if each.isalpha()][place]
+        self.run("blackout", self.claim, "--words", word)
+        self.words[self.words.index(word)] = "█████"
+
+
+def published(it):
+    yield it.judge("false")
+
+
+def changed(it):
+    yield it.judge_wrongly()
+    yield it.judge("false")
+
+
+def corrected(it):
+    yield it.judge_wrongly()
+    yield it.judge("false", "--correction=We misheard.")
+
+
+def retracted(it):
+    yield it.run("retract", it.judge_wrongly(), "--reason=Too early.")
+    yield it.judge("false")
+
+
+def retracted_and_corrected(it):
+    yield it.judge_wrongly()
+    yield it.run("retract", it.run("verdict", "add", it.claim, "--rating=misleading",
+                                   "--rationale=Hardly.", "--publish"), "--reason=Too early.")
+    yield it.judge("false", "--correction=We misheard.")
+
+
+def minor_edit(it):
+    it.words.append(next(WORDS))
+    it.run("edit", it.claim, "--minor", it.reasons(), "--publish")
+
+
+def move(it):
+    it.url += "x"
+    it.judge("false")
+
+
+def black_out_oldest(it):
+    it.black_out(0)
+
+
+def black_out_newest(it):
+    it.black_out(-1)
+
+
+PASTS = published, changed, corrected, retracted, retracted_and_corrected
+STEPS = minor_edit, move, black_out_oldest, black_out_newest
+ORDERS = list(itertools.product(STEPS, repeat=3)) if "--all" in sys.argv else [
+    (minor_edit, black_out_oldest, minor_edit),
+    (minor_edit, minor_edit, black_out_newest),
+    (minor_edit, move, black_out_newest),
+    (move, black_out_oldest, black_out_newest),
+    (move, minor_edit, black_out_oldest)]
+OF_THE_STEPS = "(?i)blacked out|minor edit|address|moved"
+
+
+def told_of(it):
+    """The page's notices and history, and the notice in a list, without those of the steps."""
+    page, hits = (it.desk.node.get(path)[1].decode()
+                  for path in (f"/claim/{it.claim}/", f"/search/?q=%22{it.name}%22"))
+    found = {"page": re.findall(r'<div class="notice">.*?</div>',
+                                law.without(law.HISTORY, page), re.S),
+             "history": law.events_on(page),
+             "list": re.findall(r" · <b>.*?</b>", hits)}
+    return {where: [law.text_of(each) for each in texts if not re.search(OF_THE_STEPS, each)]
+            for where, texts in found.items()}
+
+
+def the_past_stays_told(folder, start):
+    story = Story(folder, start, 0)
+    checks = [Check(story.desk, *each) for each in itertools.product(PASTS, ORDERS)]
+    for _ in itertools.zip_longest(*(it.past(it) for it in checks)):
+        story.pass_time(DAY_S)
+    story.serve(story.desk, "https://harbor.example/")
+    told = {it: told_of(it) for it in checks}
+    check(all(each["list"] or it.past is published for it, each in told.items()), told)
+    for at in range(3):
+        story.pass_time(DAY_S)
+        for it in checks:
+            it.steps[at](it)
+            if (now := told_of(it)) != told[it]:
+                story.faults.append(f"{it.state}, step {at + 1}: {told[it]} became {now}")
+                told[it] = now
+    check(not story.faults, "\n".join(story.faults))
+    for it in checks:
+        story.save_page(it.state, story.desk, story.desk.node.get(f"/claim/{it.claim}/")[1].decode())
+    story.verify_in_browser()
+
+
+main([the_past_stays_told])
