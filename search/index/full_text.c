@@ -2,6 +2,7 @@
 #include "full_text.h"
 
 #include "../words/forms.h"
+#include "../words/pairs.h"
 #include "../words/url_terms.h"
 #include "store/contents.h"
 #include "store/handle.h"
@@ -292,6 +293,7 @@ static void insert(struct search_sql *sql, uint64_t id,
             search_forms_index(reader, list[i].text, &rest);
         }
     }
+    search_pairs_add(assay_buffer_bytes(&head), &rest);
     search_sql_bind(put, 2, assay_buffer_bytes(&head));
     search_sql_bind(put, 3, assay_buffer_bytes(&rest));
     assay_buffer_clear_for(&head, &rest);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "pattern.h"
 
+#include "../words/pairs.h"
 #include "../words/words.h"
 #include "protocol/text.h"
 
@@ -100,11 +101,16 @@ static void put_phrase(const struct search_pattern *pattern,
 static void put_match(const struct search_pattern *pattern,
                       enum search_match_level match, struct assay_buffer *out)
 {
-    put(out, match == SEARCH_MATCH_RECORD ? "((" : "(head:(");
     if (match == SEARCH_MATCH_WHOLE) {
-        put_phrase(pattern, &pattern->whole, out);
+        put(out, "\"");
+        search_pairs_add(
+            assay_bytes_of(search_pattern_phrase(pattern, &pattern->whole)),
+            out);
+        put(out, pattern->whole.is_prefix ? "\"*" : "\"");
+        return;
     }
-    for (size_t i = 0; i < pattern->count && match != SEARCH_MATCH_WHOLE; i++) {
+    put(out, match == SEARCH_MATCH_RECORD ? "((" : "(head:(");
+    for (size_t i = 0; i < pattern->count; i++) {
         if (!pattern->phrases[i].is_unwanted) {
             put_phrase(pattern, &pattern->phrases[i], out);
         }

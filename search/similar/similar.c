@@ -32,17 +32,13 @@ struct asking {
 };
 
 /* Finds what a text and a hit's claim don't share. */
-static enum assay_err compare(struct assay_bytes text,
+static enum assay_err compare(struct search_stemmers *stemmers,
+                              struct assay_bytes text,
                               const struct search_hit *hit,
                               struct search_comparison *found_out)
 {
-    struct search_stemmers stemmers = {0};
-    const enum assay_err err =
-        search_difference_find(&stemmers, hit->chain->claim.lang, text,
-                               hit->chain->claim.text, found_out);
-
-    search_stemmers_clear(&stemmers);
-    return err;
+    return search_difference_find(stemmers, hit->chain->claim.lang, text,
+                                  hit->chain->claim.text, found_out);
 }
 
 /* The first claim is the likely one if no other is known there in the same way.
@@ -175,6 +171,7 @@ static enum assay_err add_mistyped(const struct asking *asking,
                                    struct search_hits *hits)
 {
     struct search_hits *found = NULL;
+    struct search_stemmers stemmers = {0};
     struct search_comparison comparison;
     enum assay_err err =
         search_claims(asking->view, asking->asker, &asking->query, &found);
@@ -184,13 +181,14 @@ static enum assay_err add_mistyped(const struct asking *asking,
 
         if (hit->snippet.field == SEARCH_FIELD_CLAIM) {
             hit->closeness = SEARCH_CLOSE;
-            err = compare(asking->query.words, hit, &comparison);
+            err = compare(&stemmers, asking->query.words, hit, &comparison);
             err = err == ASSAY_OK ? search_difference_show(&comparison, hit)
                                   : err;
             search_hits_take(hits, asking->query.limit, hit);
         }
     }
     search_hits_free(found);
+    search_stemmers_clear(&stemmers);
     return err == ASSAY_E_LIMIT ? ASSAY_OK : err;
 }
 
@@ -252,6 +250,7 @@ static enum assay_err add_related(const struct asking *asking, size_t limit,
 static enum assay_err warn_of_opposites(struct assay_bytes text,
                                         struct search_hits *hits)
 {
+    struct search_stemmers stemmers = {0};
     struct search_comparison found;
     enum assay_err err = ASSAY_OK;
 
@@ -261,13 +260,14 @@ static enum assay_err warn_of_opposites(struct assay_bytes text,
         if (hit->snippet.field != SEARCH_FIELD_CLAIM) {
             continue;
         }
-        err = compare(text, hit, &found);
+        err = compare(&stemmers, text, hit, &found);
         if (err == ASSAY_OK && found.differences != 0 &&
             (found.differences != SEARCH_DIFFERS_WORD ||
              found.asked.mark_count > 0)) {
             err = search_difference_show(&found, hit);
         }
     }
+    search_stemmers_clear(&stemmers);
     return err;
 }
 

@@ -98,20 +98,6 @@ static bool has_moved_to(const struct store_chain_verdict *earlier,
     return !later->item.is_retracted && has_moved_from(later, earlier);
 }
 
-/* The line of minor edits goes on behind one that is blacked out. */
-static bool is_continued_by(const struct store_chain_verdict *earlier,
-                            const struct store_chain_verdict *later)
-{
-    return !store_item_is_withdrawn(&later->item) &&
-           has_moved_from(later, earlier);
-}
-
-static bool has_origin(const struct store_chain_verdict *verdict,
-                       const struct store_chain_verdict *other)
-{
-    return assay_id_equal(&verdict->item.publication.origin, &other->item.id);
-}
-
 static bool is_changed_by(const struct store_chain_verdict *earlier,
                           const struct store_chain_verdict *later)
 {
@@ -269,13 +255,6 @@ static void visit_verdict(const struct store_chain *whole,
     const struct store_item *item = &verdict->item;
     struct store_event event = store_history_of(whole, verdict);
 
-    /* A first version that is blacked out leaves its event to the last. */
-    if (item->publication.is_moved &&
-        store_history_unmoved(whole, verdict)->item.is_blacked_out &&
-        !item->is_blacked_out &&
-        find_version(whole, verdict, is_continued_by) == NULL) {
-        visit(context, &event);
-    }
     if (item->publication.is_minor_edit ||
         store_history_moved_from(whole, verdict) != NULL) {
         event = (struct store_event){.kind = item->publication.is_minor_edit
@@ -380,17 +359,6 @@ static bool is_replaced_by(const struct store_chain_verdict *earlier,
                               &earlier->item.id);
 }
 
-/* A move, a minor edit or a black-out alone makes no new version. */
-static bool is_new_version(const struct store_chain *whole,
-                           const struct store_chain_verdict *verdict)
-{
-    const struct store_chain_verdict *origin =
-        find_version(whole, verdict, has_origin);
-
-    return origin != NULL && assay_record_about(&origin->item.row->record,
-                                                ASSAY_REL_SUPERSEDES) != NULL;
-}
-
 /* Whether the team has published a new version since it retracted this one. A
  * withdrawal retracts all versions, so the new one need not name this one. */
 static bool is_restored(const struct store_chain *whole,
@@ -403,11 +371,13 @@ static bool is_restored(const struct store_chain *whole,
             const struct store_item *later = &chain->verdicts[i].item;
 
             if (is_public(&chain->verdicts[i]) && !later->is_retracted &&
+                !later->publication.is_minor_edit &&
                 !assay_record_names(&retracted->row->record,
                                     ASSAY_REL_SUPERSEDES, &later->id) &&
                 later->publication.time_s >= retracted->retracted_s &&
                 has_same_team(later, retracted) &&
-                is_new_version(whole, &chain->verdicts[i])) {
+                assay_record_about(&later->row->record, ASSAY_REL_SUPERSEDES) !=
+                    NULL) {
                 return true;
             }
         }
@@ -505,7 +475,7 @@ bool store_history_is_changed(const struct store_chain *whole,
                               const struct store_chain_verdict *verdict)
 {
     return verdict->is_superseded &&
-           (find_version(whole, verdict, is_continued_by) == NULL ||
+           (store_history_moved_to(whole, verdict) == NULL ||
             find_version(whole, verdict, is_changed_by) != NULL);
 }
 
@@ -525,47 +495,26 @@ bool store_history_is_taken_back(const struct store_chain *whole,
            store_history_of(whole, verdict).kind != STORE_EVENT_PUBLISHED;
 }
 
-/* The version that has a verdict's date and note. If a black-out has erased the
- * first one, it has put the note into its copy of a later one. */
-static const struct store_chain_verdict *
-find_noted(const struct store_chain *whole,
-           const struct store_chain_verdict *verdict)
-{
-    const struct store_chain_verdict *first =
-        store_history_unmoved(whole, verdict);
-
-    if (!first->item.is_blacked_out) {
-        return first;
-    }
-    for (const struct store_chain_verdict *at = verdict; at != first;
-         at = store_history_moved_from(whole, at)) {
-        if (at->verdict.change.cause != ASSAY_CAUSE_NONE) {
-            return at;
-        }
-    }
-    return verdict;
-}
-
 struct store_event store_history_of(const struct store_chain *whole,
                                     const struct store_chain_verdict *verdict)
 {
-    const struct store_chain_verdict *first =
-        store_history_unmoved(whole, verdict);
-    const struct store_chain_verdict *noted = find_noted(whole, verdict);
-    const struct assay_record *record = &first->item.row->record;
-    const struct assay_change *change = &noted->verdict.change;
+    verdict = store_history_unmoved(whole, verdict);
+
+    const struct assay_record *record = &verdict->item.row->record;
+    const struct assay_change *change = &verdict->verdict.change;
     const bool replaces =
         assay_record_about(record, ASSAY_REL_SUPERSEDES) != NULL;
-    struct store_event event = publication(STORE_EVENT_PUBLISHED, &noted->item);
+    struct store_event event =
+        publication(STORE_EVENT_PUBLISHED, &verdict->item);
 
     if (replaces && change->cause != ASSAY_CAUSE_NONE) {
         event.kind = change->cause == ASSAY_CAUSE_ERROR ? STORE_EVENT_ERROR
                                                         : STORE_EVENT_NEW_FACTS;
         event.text = change->what;
-    } else if (replaces && changes_finding(whole, first)) {
+    } else if (replaces && changes_finding(whole, verdict)) {
         event.kind = STORE_EVENT_CHANGED;
     } else {
-        const struct store_date date = store_date_of(&noted->item);
+        const struct store_date date = store_date_of(&verdict->item);
 
         event.time_s = date.time_s;
         event.date = date.stated;
