@@ -98,6 +98,52 @@ static bool has_moved_to(const struct store_chain_verdict *earlier,
     return !later->item.is_retracted && has_moved_from(later, earlier);
 }
 
+static bool has_origin(const struct store_chain_verdict *verdict,
+                       const struct store_chain_verdict *other)
+{
+    return assay_id_equal(&verdict->item.publication.origin, &other->item.id);
+}
+
+/* Only moves, minor edits and black-outs lie between the two, and the other
+ * one still has its words. */
+static bool is_kept_version(const struct store_chain_verdict *verdict,
+                            const struct store_chain_verdict *other)
+{
+    return !other->item.is_blacked_out &&
+           has_same_origin(&verdict->item, &other->item);
+}
+
+static bool is_kept_origin(const struct store_chain_verdict *verdict,
+                           const struct store_chain_verdict *other)
+{
+    return is_kept_version(verdict, other) && has_origin(verdict, other);
+}
+
+static bool is_kept_with_note(const struct store_chain_verdict *verdict,
+                              const struct store_chain_verdict *other)
+{
+    return is_kept_version(verdict, other) &&
+           other->verdict.change.cause != ASSAY_CAUSE_NONE;
+}
+
+static bool is_kept_unmoved(const struct store_chain_verdict *verdict,
+                            const struct store_chain_verdict *other)
+{
+    return is_kept_version(verdict, other) && !other->item.publication.is_moved;
+}
+
+/* A copy has the last move or minor edit of its original. */
+static bool has_same_move(const struct store_chain_verdict *verdict,
+                          const struct store_chain_verdict *other)
+{
+    const struct assay_publication *ours = &verdict->item.publication;
+    const struct assay_publication *theirs = &other->item.publication;
+
+    return (other == verdict || is_kept_version(verdict, other)) &&
+           theirs->is_moved &&
+           assay_id_equal(&ours->moved_by, &theirs->moved_by);
+}
+
 static bool is_changed_by(const struct store_chain_verdict *earlier,
                           const struct store_chain_verdict *later)
 {
@@ -127,6 +173,31 @@ find_version(const struct store_chain *whole,
         }
     }
     return found;
+}
+
+/* The version that stands for a verdict's origin, with its note. That is the
+ * origin itself, unless a black-out has erased it. */
+static const struct store_chain_verdict *
+first_kept(const struct store_chain *whole,
+           const struct store_chain_verdict *verdict)
+{
+    static const relation_fn choices[] = {is_kept_origin, is_kept_with_note,
+                                          is_kept_unmoved, is_kept_version};
+    const struct store_chain_verdict *first =
+        store_history_unmoved(whole, verdict);
+
+    if (!first->item.is_blacked_out && !first->item.publication.is_copy) {
+        return first;
+    }
+    for (size_t i = 0; i < sizeof(choices) / sizeof(choices[0]); i++) {
+        const struct store_chain_verdict *found =
+            find_version(whole, first, choices[i]);
+
+        if (found != NULL) {
+            return found;
+        }
+    }
+    return first;
 }
 
 static bool says_same(const struct assay_verdict *a,
@@ -253,22 +324,28 @@ static void visit_verdict(const struct store_chain *whole,
                           store_event_fn visit, void *context)
 {
     const struct store_item *item = &verdict->item;
-    struct store_event event = store_history_of(whole, verdict);
+    struct store_event event;
 
-    if (item->publication.is_minor_edit ||
-        store_history_moved_from(whole, verdict) != NULL) {
+    if (first_kept(whole, verdict) == verdict) {
+        event = store_history_of(whole, verdict);
+        /* The date that it keeps is the earlier verdict's event. */
+        if (event.kind == STORE_EVENT_PUBLISHED &&
+            replaces_public(whole, item, NULL)) {
+            event = publication(STORE_EVENT_PUBLISHED, item);
+        }
+        visit(context, &event);
+    }
+    if ((item->publication.is_minor_edit ||
+         store_history_moved_from(whole, verdict) != NULL) &&
+        find_version(whole, verdict, has_same_move) == verdict) {
         event = (struct store_event){.kind = item->publication.is_minor_edit
                                                  ? STORE_EVENT_MINOR_EDIT
                                                  : STORE_EVENT_MOVED,
                                      .of = item,
                                      .record = item->publication.moved_by,
                                      .time_s = item->publication.moved_s};
-    } else if (event.kind == STORE_EVENT_PUBLISHED &&
-               replaces_public(whole, item, NULL)) {
-        /* The date that it keeps is the earlier verdict's event. */
-        event = publication(STORE_EVENT_PUBLISHED, item);
+        visit(context, &event);
     }
-    visit(context, &event);
     if (store_item_is_withdrawn(item)) {
         event = retraction(STORE_EVENT_RETRACTED, item);
         visit(context, &event);
@@ -359,6 +436,17 @@ static bool is_replaced_by(const struct store_chain_verdict *earlier,
                               &earlier->item.id);
 }
 
+/* A move, a minor edit or a black-out alone makes no new version. */
+static bool is_new_version(const struct store_chain *whole,
+                           const struct store_chain_verdict *verdict)
+{
+    const struct store_chain_verdict *origin =
+        find_version(whole, verdict, has_origin);
+
+    return origin != NULL && assay_record_about(&origin->item.row->record,
+                                                ASSAY_REL_SUPERSEDES) != NULL;
+}
+
 /* Whether the team has published a new version since it retracted this one. A
  * withdrawal retracts all versions, so the new one need not name this one. */
 static bool is_restored(const struct store_chain *whole,
@@ -371,13 +459,11 @@ static bool is_restored(const struct store_chain *whole,
             const struct store_item *later = &chain->verdicts[i].item;
 
             if (is_public(&chain->verdicts[i]) && !later->is_retracted &&
-                !later->publication.is_minor_edit &&
                 !assay_record_names(&retracted->row->record,
                                     ASSAY_REL_SUPERSEDES, &later->id) &&
                 later->publication.time_s >= retracted->retracted_s &&
                 has_same_team(later, retracted) &&
-                assay_record_about(&later->row->record, ASSAY_REL_SUPERSEDES) !=
-                    NULL) {
+                is_new_version(whole, &chain->verdicts[i])) {
                 return true;
             }
         }
@@ -498,7 +584,7 @@ bool store_history_is_taken_back(const struct store_chain *whole,
 struct store_event store_history_of(const struct store_chain *whole,
                                     const struct store_chain_verdict *verdict)
 {
-    verdict = store_history_unmoved(whole, verdict);
+    verdict = first_kept(whole, verdict);
 
     const struct assay_record *record = &verdict->item.row->record;
     const struct assay_change *change = &verdict->verdict.change;

@@ -31,6 +31,11 @@ static int compare_parts(const void *left, const void *right)
     if (a->is_draft != b->is_draft) {
         return system_array_order(a->is_draft, b->is_draft);
     }
+    /* A node may have got a verdict before the one that it replaces. */
+    if (a->kind == ASSAY_KIND_VERDICT && !a->is_draft &&
+        a->time_s != b->time_s) {
+        return system_array_order(a->time_s, b->time_s);
+    }
     return system_array_order(a->lsn, b->lsn);
 }
 

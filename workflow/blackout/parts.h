@@ -18,6 +18,7 @@ struct blackout_part {
     struct assay_id id;
     uint64_t kind;
     uint64_t lsn;
+    uint64_t time_s;
     size_t check_index; /* Of the first check that has it. */
     bool is_ours;
     bool is_signers;
@@ -38,8 +39,10 @@ struct blackout_part {
     bool has_moved;
     struct assay_id moved_from;
 
-    /* The erased version whose correction note a verdict's copy gets. */
-    const struct blackout_part *note_from;
+    /* Of any verdict: */
+    struct assay_id origin;
+    bool has_note;                         /* Of an update or a correction. */
+    const struct blackout_part *note_from; /* Its copy gets that one's note. */
 
     bool is_copied;
     bool is_erased;

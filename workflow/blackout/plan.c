@@ -7,6 +7,7 @@
 #include "store/chain/chain.h"
 #include "store/desk/schedule.h"
 #include "store/desk/stage.h"
+#include "store/public/cover.h"
 #include "store/refs.h"
 #include "system/array.h"
 
@@ -206,29 +207,55 @@ static void list_citing(const struct step *step)
     }
 }
 
-/* A correction's note is in the version before all moves and minor edits. Finds
- * that version, if this black-out erases it. */
-static const struct blackout_part *find_lost_note(const struct step *step)
+/* Whether an earlier version is kept from readers for a reason of its own. */
+static bool is_covered_apart(const struct step *step,
+                             const struct blackout_part *earlier)
 {
-    const struct blackout_part *version = step->part;
+    const struct assay_id *team = &step->blackout->by.team;
+
+    if (!earlier->is_covered || !step->part->is_covered) {
+        return earlier->is_covered;
+    }
+    const struct store_cover then =
+        store_cover_of(step->view, team, &earlier->id);
+    const struct store_cover now =
+        store_cover_of(step->view, team, &step->part->id);
+
+    return then.hidden_s != now.hidden_s ||
+           then.takedown.time_s != now.takedown.time_s;
+}
+
+/* Whether a verdict has to go with an earlier version that is erased. A move is
+ * known only by the words of both versions, or by its own black-out. And the
+ * note of a correction stands before all moves and minor edits, so today's
+ * verdict needs a copy to keep it. */
+static bool goes_with_earlier(const struct step *step)
+{
+    struct blackout_part *part = step->part;
     struct blackout_body body;
     struct store_item item;
     struct store_row row;
 
-    while (
-        version != NULL && !version->is_covered &&
-        blackout_is_ok(step->blackout, store_item_find(step->view, &version->id,
-                                                       &row, &item))) {
-        if (blackout_body_read(&row.record, &body) &&
-            body.verdict.change.cause != ASSAY_CAUSE_NONE) {
-            return version != step->part && version->has_words ? version : NULL;
-        }
-        version =
-            item.publication.is_moved
-                ? blackout_part_of(step->blackout, &item.publication.moved_from)
-                : NULL;
+    if (!blackout_is_ok(step->blackout,
+                        store_item_find(step->view, &part->id, &row, &item)) ||
+        !blackout_body_read(&row.record, &body)) {
+        return false;
     }
-    return NULL;
+    part->origin = item.publication.origin;
+    part->has_note = body.verdict.change.cause != ASSAY_CAUSE_NONE;
+    for (const struct blackout_part *other = step->blackout->parts;
+         part->is_live && !part->has_note && other < part; other++) {
+        if (other->has_note && other->is_erased &&
+            assay_id_equal(&other->origin, &part->origin) &&
+            !is_covered_apart(step, other)) {
+            part->note_from = other;
+        }
+    }
+    const struct blackout_part *earlier =
+        blackout_part_of(step->blackout, &item.publication.moved_from);
+
+    return part->note_from != NULL || (earlier != NULL && earlier->is_erased &&
+                                       !item.publication.is_minor_edit);
 }
 
 static void decide_statement(const struct step *step)
@@ -241,15 +268,13 @@ static void decide_statement(const struct step *step)
     const bool is_history =
         !part->is_draft &&
         assay_record_about(step->record, ASSAY_REL_REPLACES) != NULL;
+    const bool must_go =
+        (part->kind == ASSAY_KIND_VERDICT && goes_with_earlier(step)) ||
+        part->has_words;
 
-    if (part->kind == ASSAY_KIND_VERDICT && part->is_live) {
-        part->note_from = find_lost_note(step);
-    }
-    part->is_copied =
-        part->is_live && part->kind != ASSAY_KIND_ENDORSE &&
-        !is_hidden_wording &&
-        (part->has_words || part->note_from != NULL || names_copied(step));
-    part->is_erased = part->has_words || (part->is_copied && !is_history);
+    part->is_copied = part->is_live && part->kind != ASSAY_KIND_ENDORSE &&
+                      !is_hidden_wording && (must_go || names_copied(step));
+    part->is_erased = must_go || (part->is_copied && !is_history);
     if (part->is_erased && part->kind == ASSAY_KIND_SOURCE) {
         list_citing(step);
     }

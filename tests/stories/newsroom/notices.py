@@ -11,6 +11,10 @@ from stories.newsroom import edit_law as law
 from stories.newsroom.edits import WORDS, Story
 from stories.newsroom.world import DAY_S
 
+# Each step has its own names to black out.
+IN_CLAIM, IN_NOTE = ("Cyra", "Cleo", "Cato"), ("Nils", "Nora", "Nemo")
+CORRECTION = f"--correction=We misheard {' '.join(IN_NOTE)}."
+
 
 class Check:
     def __init__(self, desk, past, steps):
@@ -18,10 +22,14 @@ class Check:
         self.state = " ".join(each.__name__ for each in (past, *steps))
         self.name, self.url = next(WORDS), f"https://a.example/{next(WORDS)}"
         self.words = [next(WORDS) for _ in range(4)]  # Of the reasons.
-        self.claim = self.run("claim", "add", f"--text={self.name}.")
+        self.step = 0
+        self.claim = self.run("claim", "add", f"--text={self.name} {' '.join(IN_CLAIM)}.")
 
     def run(self, *words):
         return self.desk.by("harbor", *words)
+
+    def page(self):
+        return self.desk.node.get(f"/claim/{self.claim}/")[1].decode()
 
     def reasons(self):
         return f"--rationale={' '.join(self.words)}"
@@ -51,7 +59,7 @@ def changed(it):
 
 def corrected(it):
     yield it.judge_wrongly()
-    yield it.judge("false", "--correction=We misheard.")
+    yield it.judge("false", CORRECTION)
 
 
 def retracted(it):
@@ -63,7 +71,7 @@ def retracted_and_corrected(it):
     yield it.judge_wrongly()
     yield it.run("retract", it.run("verdict", "add", it.claim, "--rating=misleading",
                                    "--rationale=Hardly.", "--publish"), "--reason=Too early.")
-    yield it.judge("false", "--correction=We misheard.")
+    yield it.judge("false", CORRECTION)
 
 
 def minor_edit(it):
@@ -84,26 +92,45 @@ def black_out_newest(it):
     it.black_out(-1)
 
 
+def black_out_claim(it):
+    it.claim = it.run("blackout", it.claim, "--words", IN_CLAIM[it.step])
+
+
+def black_out_note(it):
+    if it.past in (corrected, retracted_and_corrected):
+        it.run("blackout", it.claim, "--words", IN_NOTE[it.step])
+
+
+def black_out_while_hidden(it):
+    verdict = re.search(r"verdict1\w+", law.without(law.HISTORY, it.page()))[0]
+    it.desk.run("hide", verdict)
+    black_out_oldest(it)
+    it.desk.run("hide", verdict, "--undo")
+
+
 PASTS = published, changed, corrected, retracted, retracted_and_corrected
-STEPS = minor_edit, move, black_out_oldest, black_out_newest
+STEPS = minor_edit, move, black_out_oldest, black_out_newest, black_out_claim, black_out_note
 ORDERS = list(itertools.product(STEPS, repeat=3)) if "--all" in sys.argv else [
     (minor_edit, black_out_oldest, minor_edit),
     (minor_edit, minor_edit, black_out_newest),
     (minor_edit, move, black_out_newest),
     (move, black_out_oldest, black_out_newest),
-    (move, minor_edit, black_out_oldest)]
+    (move, minor_edit, black_out_note),
+    (minor_edit, move, black_out_note),
+    (move, black_out_claim, black_out_note),
+    (minor_edit, black_out_while_hidden, move)]
 OF_THE_STEPS = "(?i)blacked out|minor edit|address|moved"
 
 
 def told_of(it):
     """The page's notices and history, and the notice in a list, without those of the steps."""
-    page, hits = (it.desk.node.get(path)[1].decode()
-                  for path in (f"/claim/{it.claim}/", f"/search/?q=%22{it.name}%22"))
+    page, hits = it.page(), it.desk.node.get(f"/search/?q=%22{it.name}%22")[1].decode()
     found = {"page": re.findall(r'<div class="notice">.*?</div>',
                                 law.without(law.HISTORY, page), re.S),
              "history": law.events_on(page),
              "list": re.findall(r" · <b>.*?</b>", hits)}
-    return {where: [law.text_of(each) for each in texts if not re.search(OF_THE_STEPS, each)]
+    return {where: [re.sub("misheard.*", "misheard", law.text_of(each))
+                    for each in texts if not re.search(OF_THE_STEPS, each)]
             for where, texts in found.items()}
 
 
@@ -118,13 +145,17 @@ def the_past_stays_told(folder, start):
     for at in range(3):
         story.pass_time(DAY_S)
         for it in checks:
+            it.step = at
             it.steps[at](it)
             if (now := told_of(it)) != told[it]:
                 story.faults.append(f"{it.state}, step {at + 1}: {told[it]} became {now}")
                 told[it] = now
+            events = law.events_on(it.page())
+            if sum(each.endswith(law.MINOR_EDIT) for each in events) > it.steps.count(minor_edit):
+                story.faults.append(f"{it.state}: {events}")
     check(not story.faults, "\n".join(story.faults))
     for it in checks:
-        story.save_page(it.state, story.desk, story.desk.node.get(f"/claim/{it.claim}/")[1].decode())
+        story.save_page(it.state, story.desk, it.page())
     story.verify_in_browser()
 
 

@@ -180,6 +180,29 @@ function hadMovedFrom(rules, verdict) {
 export const originOf = (rules, record) => follow(record, (at) =>
   originalOf(rules, at) ?? beforeMove(rules, at) ?? hadMovedFrom(rules, at));
 
+/**
+ * The version that stands for a verdict's origin, with its note. That is the
+ * origin itself, unless a black-out has erased it.
+ * @type {(rules: Rules, verdict: SignedRecord) => SignedRecord}
+ */
+export function firstKept(rules, verdict) {
+  const earlier = movedFrom(rules, verdict);
+  if (earlier && rules.isPublished(earlier)) {
+    return firstKept(rules, earlier);
+  }
+  if (!rules.isBlackedOut(verdict) && !originalOf(rules, verdict)) {
+    return verdict;
+  }
+  const origin = originOf(rules, verdict);
+  const kept = [...rules.proof.records.values()].filter((each) =>
+    each.kind === verdict.kind && originOf(rules, each) === origin &&
+    rules.isPublished(each) && !rules.isBlackedOut(each) &&
+    !rules.withheld.has(each.id)).sort(byId);
+  return kept.find((each) => each === origin) ??
+    kept.find((each) => rules.bodyOf(each)?.change) ??
+    kept.find((each) => !movedFrom(rules, each)) ?? kept[0] ?? verdict;
+}
+
 /** @type {(rules: Rules, record: SignedRecord) => boolean} */
 function mayHaveWaited(rules, record) {
   const author = rules.authorOf(record);

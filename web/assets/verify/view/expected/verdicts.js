@@ -10,7 +10,7 @@ import { subjectOf } from "../../rules/counting.js";
 import { memberName, wordOf } from "../../rules/names.js";
 import { surveyParts } from "../../rules/parts.js";
 import {
-  hasOnlyMoved, isMinorEdit, movedFrom, movedTo, originOf, publicTimeOf,
+  firstKept, hasOnlyMoved, isMinorEdit, movedTo, originOf, publicTimeOf,
 } from "../../rules/publication.js";
 import { haveSameWords } from "../../rules/same-words.js";
 import { basisOf } from "../../rules/standing.js";
@@ -110,24 +110,14 @@ function changesFinding({ rules }, verdict, older) {
     findingOf(each) !== findingOf(verdict));
 }
 
-/**
- * If a black-out has erased the first version, a later one has its note.
- * @param {Page} page
- * @param {SignedRecord} verdict
- * @param {{cause?: string, what?: string}} [later]
- * @returns {Item[]}
- */
-function change(page, verdict, later) {
+/** @type {Lines} */
+function change(page, latest) {
   const { rules, say } = page;
-  const own = rules.bodyOf(verdict)?.change;
-  const { cause, what } = (rules.isBlackedOut(verdict) ? later : own) ?? {};
+  const verdict = firstKept(rules, latest);
+  const { cause, what } = rules.bodyOf(verdict)?.change ?? {};
   const ids = named(verdict, RELATION.supersedes);
   const words = say(`change.${cause ?? "changed"}`);
   const line = `${words} ${page.day(publicTimeOf(rules, verdict))}`;
-  const earlier = movedFrom(rules, verdict);
-  if (earlier && rules.isPublished(earlier)) {
-    return change(page, earlier, later ?? own);
-  }
   if (ids.length === 0) {
     return [];
   }
