@@ -267,7 +267,9 @@ void cli_check_state_words(struct cli_term *term, enum cli_style style,
                                           : &chain->summary.joint;
     const char *reason = reasons[chain->state];
 
-    if (joint->standing == ASSAY_STANDING_NONE && reason != NULL) {
+    if (store_state_lacks_text(chain)) {
+        cli_put(term, style, "the verdict's text is missing here");
+    } else if (joint->standing == ASSAY_STANDING_NONE && reason != NULL) {
         cli_put(term, style, reason);
     } else if (store_state_is_lost(chain)) {
         cli_putf(term, style, "%s; other desks: ", reason);

@@ -27,6 +27,24 @@ bool store_state_is_lost(const struct store_chain *whole)
     return whole->summary.is_own && whole->state > STORE_STATE_RATED;
 }
 
+bool store_state_lacks_text(const struct store_chain *whole)
+{
+    for (size_t at = 0;
+         whole->state == STORE_STATE_NONE && at <= whole->joined_count; at++) {
+        const struct store_chain *claim = store_chain_at(whole, at);
+
+        for (size_t i = 0; i < claim->verdict_count; i++) {
+            const struct store_chain_verdict *verdict = &claim->verdicts[i];
+
+            if (verdict->is_accepted && verdict->item.publication.was_public &&
+                verdict->item.body == STORE_BODY_MISSING) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 bool store_state_is_part(const struct store_chain *claim)
 {
     const struct assay_authority *author = claim->item.validity.authority;

@@ -20,6 +20,10 @@ bool store_state_is_shown(const struct store_chain *whole);
 /* Whether it is the desk's own check, and none of its verdicts counts. */
 bool store_state_is_lost(const struct store_chain *whole);
 
+/* Whether the state is "none" only because this ledger lacks the text of a
+ * verdict, as after a repair. */
+bool store_state_lacks_text(const struct store_chain *whole);
+
 /* Whether a claim's own team has linked it as a part of another one. */
 bool store_state_is_part(const struct store_chain *claim);
 

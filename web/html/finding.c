@@ -98,6 +98,8 @@ struct web_finding web_finding_under(const struct store_chain *whole,
     const struct assay_joint *joint = &whole->summary.joint;
     struct web_finding finding = {
         .state = claim->state,
+        .lacks_text =
+            claim->state == STORE_STATE_NONE && store_state_lacks_text(whole),
         .standing = joint->standing,
         .summary = assay_joint_summary(joint),
     };
@@ -122,7 +124,9 @@ struct web_finding web_finding_under(const struct store_chain *whole,
 void web_finding_words(struct web_html *html, const struct web_finding *finding)
 {
     const char *rating = assay_rating_name(finding->rating);
-    if (finding->state != STORE_STATE_RATED) {
+    if (finding->lacks_text) {
+        WEB_HTML(html, "{finding.unavailable}");
+    } else if (finding->state != STORE_STATE_RATED) {
         WEB_HTML(html, "{}",
                  web_word("finding", store_state_name(finding->state)));
     } else if (finding->standing == ASSAY_STANDING_CONTESTED) {
@@ -142,6 +146,15 @@ void web_finding_words(struct web_html *html, const struct web_finding *finding)
                 web_word("rated", assay_rating_name(finding->last_rating)));
         }
     }
+}
+
+struct web_value web_finding_unrated(const struct store_chain *whole)
+{
+    if (store_state_lacks_text(whole)) {
+        return web_word("text.gone", NULL);
+    }
+    return web_word(
+        whole->has_rated_parts ? "claim.in-parts" : "claim.unchecked", NULL);
 }
 
 void web_finding_dissent(struct web_html *html,

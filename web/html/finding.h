@@ -16,6 +16,7 @@
 
 struct web_finding {
     enum store_state state;
+    bool lacks_text; /* Of its only verdicts. */
     enum assay_standing standing;
     struct assay_summary summary;
     enum assay_rating rating; /* The first of those given; 0 without any. */
@@ -36,6 +37,9 @@ struct web_finding web_finding_under(const struct store_chain *whole,
 /* Writes "3 desks: false", "False", "Desks differ", "Not checked yet". */
 void web_finding_words(struct web_html *html,
                        const struct web_finding *finding);
+
+/* The sentence for a claim on which no verdict counts. */
+struct web_value web_finding_unrated(const struct store_chain *whole);
 
 /* The class that gives a finding its colour and sign, such as "false". */
 const char *web_finding_sign(const struct web_finding *finding);

@@ -35,9 +35,7 @@ static void begin(struct web_page *page, const struct store_chain *chain)
     web_finding_title(&plain, chain);
     struct web_head head = {
         .title = web_text(assay_buffer_bytes(&title)),
-        .description = web_word(chain->has_rated_parts ? "claim.in-parts"
-                                                       : "claim.unchecked",
-                                NULL),
+        .description = web_finding_unrated(chain),
         .claim = &chain->item.id,
         .chain = chain,
         .has_card =

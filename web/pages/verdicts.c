@@ -344,9 +344,7 @@ void web_verdicts_write(struct web_page *page, const struct store_chain *whole)
                                     .first = whole->summary.lead};
     if (joint->standing == ASSAY_STANDING_NONE) {
         WEB_HTML(html, "<h2>{claim.found-none}</h2><p>{}</p>\n",
-                 web_word(whole->has_rated_parts ? "claim.in-parts"
-                                                 : "claim.unchecked",
-                          NULL));
+                 web_finding_unrated(whole));
     } else if (joint->repeat_count > 0) {
         WEB_HTML(html, "<h2>{}, {}</h2>\n",
                  WEB_SAY("claim.checks", web_count(joint->check_count)),

@@ -1,12 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """What readers were told of a check's past outlasts minor edits, new addresses and
-black-outs, in any order. With --all, each past gets each order of three steps."""
+black-outs, in any order, and a repair.
+
+With --all, each past gets each order of three steps."""
 
 import itertools
 import re
 import sys
 
 from driver import check, main
+from integration.faults.ledgers import database
 from stories.newsroom import edit_law as law
 from stories.newsroom.edits import WORDS, Story
 from stories.newsroom.world import DAY_S
@@ -30,6 +33,9 @@ class Check:
 
     def page(self):
         return self.desk.node.get(f"/claim/{self.claim}/")[1].decode()
+
+    def hits(self):
+        return self.desk.node.get(f"/search/?q=%22{self.name}%22")[1].decode()
 
     def reasons(self):
         return f"--rationale={' '.join(self.words)}"
@@ -124,7 +130,7 @@ OF_THE_STEPS = "(?i)blacked out|minor edit|address|moved"
 
 def told_of(it):
     """The page's notices and history, and the notice in a list, without those of the steps."""
-    page, hits = it.page(), it.desk.node.get(f"/search/?q=%22{it.name}%22")[1].decode()
+    page, hits = it.page(), it.hits()
     found = {"page": re.findall(r'<div class="notice">.*?</div>',
                                 law.without(law.HISTORY, page), re.S),
              "history": law.events_on(page),
@@ -159,4 +165,19 @@ def the_past_stays_told(folder, start):
     story.verify_in_browser()
 
 
-main([the_past_stays_told])
+def a_lost_verdict_is_not_called_unchecked(folder, start):
+    story = Story(folder, start, 0)
+    it = Check(story.desk, published, ())
+    it.judge("false")
+    file = database(it.desk)
+    file.write_bytes(file.read_bytes().replace(it.words[0].encode(), b"damaged"))
+    it.desk.run("check", "--repair", code=1)
+    check("the verdict's text is missing here" in it.desk.run("chain", it.claim), "the terminal")
+    story.serve(it.desk, "https://harbor.example/")
+    for page in it.page(), it.hits():
+        check("Verdict not available here" in page and "No desk here has" not in page, page)
+    story.save_page(it.state, it.desk, it.page())
+    story.verify_in_browser()
+
+
+main([the_past_stays_told, a_lost_verdict_is_not_called_unchecked])

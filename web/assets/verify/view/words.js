@@ -71,7 +71,10 @@ export function findingWords(say, headline) {
     return [say("finding.withdrawn")];
   }
   if (standing === "none") {
-    return headline.reasonsForNone.map((reason) => say(`finding.${reason}`));
+    // A proof doesn't tell erased words from lost ones.
+    return headline.reasonsForNone
+      .flatMap((each) => (each === "erased" ? [each, "unavailable"] : each))
+      .map((reason) => say(`finding.${reason}`));
   }
   if (standing === "contested") {
     const alone = contradicts ? "contradictory" : "unsettled";

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The verdicts on a claim's page.
-import { mustBeShown, otherChecks, publishedVerdicts } from "../../headline.js";
+import {
+  headlineOf, mustBeShown, otherChecks, publishedVerdicts,
+} from "../../headline.js";
 import { idOf } from "../../id.js";
 import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
@@ -249,6 +251,9 @@ function heading({ rules, say, joint, claim }) {
     const { isRated, isCut } = surveyParts(rules, claim);
     const line = say(isRated ? "claim.in-parts" : "claim.unchecked");
     const lines = isCut ? [line, say("claim.in-parts")] : [line];
+    if (headlineOf(rules, joint).reasonsForNone.includes("erased")) {
+      lines.push(say("text.gone"));
+    }
     return [say("claim.found-none"), required(lines)];
   }
   const checks = say("claim.checks", { count: joint.ratings.length });
