@@ -290,19 +290,6 @@ static enum cli_exit choose_wordings(struct cli_context *context,
     return code == CLI_DONE ? result : code;
 }
 
-/* Whether an earlier version is hidden for a reason of its own. */
-static bool has_own_order(struct store_visibility *room,
-                          const struct assay_id *version,
-                          const struct assay_id *id)
-{
-    return store_visibility_has(room, STORE_CHOICE_HIDDEN, version) &&
-           (!store_visibility_has(room, STORE_CHOICE_HIDDEN, id) ||
-            store_visibility_decided_at(room, version) !=
-                store_visibility_decided_at(room, id) ||
-            !assay_bytes_equal(store_visibility_reason(room, version),
-                               store_visibility_reason(room, id)));
-}
-
 /* The earlier versions that are hidden and shown with a source or a verdict. */
 static enum cli_exit list_mended(struct cli_context *context,
                                  const struct assay_id *id,
@@ -317,7 +304,7 @@ static enum cli_exit list_mended(struct cli_context *context,
     }
     while (store_visibility_is_ok(
         &room, store_parts_move_to_mended(room.view, &version))) {
-        if (!has_own_order(&room, &version, id)) {
+        if (!store_cover_is_hidden_apart(&room, &version, id)) {
             SYSTEM_ARRAY_ADD(ids, version);
         }
     }

@@ -144,6 +144,17 @@ static bool has_same_move(const struct store_chain_verdict *verdict,
            assay_id_equal(&ours->moved_by, &theirs->moved_by);
 }
 
+/* One retraction takes along the versions before moves and minor edits. */
+static bool is_retracted_with(const struct store_chain_verdict *earlier,
+                              const struct store_chain_verdict *later)
+{
+    return store_item_is_withdrawn(&later->item) &&
+           later->item.retracted_s == earlier->item.retracted_s &&
+           has_same_origin(&later->item, &earlier->item) &&
+           assay_record_names(&later->item.row->record, ASSAY_REL_SUPERSEDES,
+                              &earlier->item.id);
+}
+
 static bool is_changed_by(const struct store_chain_verdict *earlier,
                           const struct store_chain_verdict *later)
 {
@@ -182,7 +193,8 @@ first_kept(const struct store_chain *whole,
            const struct store_chain_verdict *verdict)
 {
     static const relation_fn choices[] = {is_kept_origin, is_kept_with_note,
-                                          is_kept_unmoved, is_kept_version};
+                                          is_kept_unmoved, is_kept_version,
+                                          has_origin};
     const struct store_chain_verdict *first =
         store_history_unmoved(whole, verdict);
 
@@ -346,7 +358,8 @@ static void visit_verdict(const struct store_chain *whole,
                                      .time_s = item->publication.moved_s};
         visit(context, &event);
     }
-    if (store_item_is_withdrawn(item)) {
+    if (store_item_is_withdrawn(item) &&
+        find_version(whole, verdict, is_retracted_with) == NULL) {
         event = retraction(STORE_EVENT_RETRACTED, item);
         visit(context, &event);
     }

@@ -654,6 +654,18 @@ struct store_cover store_cover_of(struct store_view *view,
     return cover;
 }
 
+bool store_cover_is_hidden_apart(struct store_visibility *visibility,
+                                 const struct assay_id *version,
+                                 const struct assay_id *id)
+{
+    return store_visibility_has(visibility, STORE_CHOICE_HIDDEN, version) &&
+           (!store_visibility_has(visibility, STORE_CHOICE_HIDDEN, id) ||
+            store_visibility_decided_at(visibility, version) !=
+                store_visibility_decided_at(visibility, id) ||
+            !assay_bytes_equal(store_visibility_reason(visibility, version),
+                               store_visibility_reason(visibility, id)));
+}
+
 bool store_cover_reaches_twin(struct store_visibility *visibility,
                               const struct assay_record *capture,
                               const struct assay_id *twin)

@@ -50,6 +50,11 @@ struct store_cover store_cover_of(struct store_view *view,
                                   const struct assay_id *team,
                                   const struct assay_id *id);
 
+/* Whether a record's earlier version is hidden for a reason of its own. */
+bool store_cover_is_hidden_apart(struct store_visibility *visibility,
+                                 const struct assay_id *version,
+                                 const struct assay_id *id);
+
 /* Whether a capture goes with another one of the same bytes. */
 bool store_cover_reaches_twin(struct store_visibility *visibility,
                               const struct assay_record *capture,

@@ -85,6 +85,7 @@ static void add(struct gathering *gathering, uint64_t lsn)
         .id = item.id,
         .kind = row.record.payload.kind,
         .lsn = lsn,
+        .origin = item.publication.origin,
         .time_s = row.record.payload.time_s,
         .check_index = gathering->check_index,
         .is_ours =

@@ -2,14 +2,13 @@
 /* Decides which parts are copied, which are erased, and which remain. */
 #include "parts.h"
 
-#include "body.h"
 #include "notes.h"
 #include "store/chain/chain.h"
 #include "store/desk/schedule.h"
 #include "store/desk/stage.h"
-#include "store/public/cover.h"
 #include "store/refs.h"
 #include "system/array.h"
+#include "versions.h"
 
 /* One part, while a pass looks at it. */
 struct step {
@@ -207,57 +206,6 @@ static void list_citing(const struct step *step)
     }
 }
 
-/* Whether an earlier version is kept from readers for a reason of its own. */
-static bool is_covered_apart(const struct step *step,
-                             const struct blackout_part *earlier)
-{
-    const struct assay_id *team = &step->blackout->by.team;
-
-    if (!earlier->is_covered || !step->part->is_covered) {
-        return earlier->is_covered;
-    }
-    const struct store_cover then =
-        store_cover_of(step->view, team, &earlier->id);
-    const struct store_cover now =
-        store_cover_of(step->view, team, &step->part->id);
-
-    return then.hidden_s != now.hidden_s ||
-           then.takedown.time_s != now.takedown.time_s;
-}
-
-/* Whether a verdict has to go with an earlier version that is erased. A move is
- * known only by the words of both versions, or by its own black-out. And the
- * note of a correction stands before all moves and minor edits, so today's
- * verdict needs a copy to keep it. */
-static bool goes_with_earlier(const struct step *step)
-{
-    struct blackout_part *part = step->part;
-    struct blackout_body body;
-    struct store_item item;
-    struct store_row row;
-
-    if (!blackout_is_ok(step->blackout,
-                        store_item_find(step->view, &part->id, &row, &item)) ||
-        !blackout_body_read(&row.record, &body)) {
-        return false;
-    }
-    part->origin = item.publication.origin;
-    part->has_note = body.verdict.change.cause != ASSAY_CAUSE_NONE;
-    for (const struct blackout_part *other = step->blackout->parts;
-         part->is_live && !part->has_note && other < part; other++) {
-        if (other->has_note && other->is_erased &&
-            assay_id_equal(&other->origin, &part->origin) &&
-            !is_covered_apart(step, other)) {
-            part->note_from = other;
-        }
-    }
-    const struct blackout_part *earlier =
-        blackout_part_of(step->blackout, &item.publication.moved_from);
-
-    return part->note_from != NULL || (earlier != NULL && earlier->is_erased &&
-                                       !item.publication.is_minor_edit);
-}
-
 static void decide_statement(const struct step *step)
 {
     struct blackout_part *part = step->part;
@@ -269,7 +217,8 @@ static void decide_statement(const struct step *step)
         !part->is_draft &&
         assay_record_about(step->record, ASSAY_REL_REPLACES) != NULL;
     const bool must_go =
-        (part->kind == ASSAY_KIND_VERDICT && goes_with_earlier(step)) ||
+        (part->kind == ASSAY_KIND_VERDICT &&
+         blackout_goes_with_earlier(step->blackout, step->view, part)) ||
         part->has_words;
 
     part->is_copied = part->is_live && part->kind != ASSAY_KIND_ENDORSE &&

@@ -82,12 +82,12 @@ def retracted_and_corrected(it):
 
 def minor_edit(it):
     it.words.append(next(WORDS))
-    it.run("edit", it.claim, "--minor", it.reasons(), "--publish")
+    return it.run("edit", it.claim, "--minor", it.reasons(), "--publish")
 
 
 def move(it):
     it.url += "x"
-    it.judge("false")
+    return it.judge("false")
 
 
 def black_out_oldest(it):
@@ -165,6 +165,31 @@ def the_past_stays_told(folder, start):
     story.verify_in_browser()
 
 
+def past_versions_keep_what_is_theirs(folder, start):
+    story = Story(folder, start, 0)
+    story.serve(story.desk, "https://harbor.example/")
+    replaced, hidden = checks = [Check(story.desk, corrected, ()) for _ in range(2)]
+    noted = {it: list(corrected(it))[-1] for it in checks}
+
+    move(replaced)
+    replaced.judge_wrongly()
+    black_out_note(replaced)
+    check(replaced.words[0] in replaced.page(), "a past verdict is erased without cause")
+
+    moved = move(hidden)
+    for verdict in noted[hidden], moved:
+        story.desk.run("hide", verdict)
+    black_out_oldest(hidden)
+    story.desk.run("hide", moved, "--undo")
+    check(hidden.words[1] in hidden.page() and "misheard" not in hidden.page(), hidden.page())
+
+    mended = Check(story.desk, published, ())
+    mended.judge("false")
+    mended.run("retract", minor_edit(mended), "--reason=Too early.")
+    events = law.events_on(mended.page())
+    check(sum("retracted" in each for each in events) == 1, events)
+
+
 def a_lost_verdict_is_not_called_unchecked(folder, start):
     story = Story(folder, start, 0)
     it = Check(story.desk, published, ())
@@ -180,4 +205,5 @@ def a_lost_verdict_is_not_called_unchecked(folder, start):
     story.verify_in_browser()
 
 
-main([the_past_stays_told, a_lost_verdict_is_not_called_unchecked])
+main([the_past_stays_told, past_versions_keep_what_is_theirs,
+      a_lost_verdict_is_not_called_unchecked])
