@@ -38,6 +38,7 @@ static bool takes_over(const struct store_act *act,
         for (size_t n = 0; n < ours->joined_count; n++) {
             if (assay_id_equal(&ours->joined[n].item.id, &link->other.id) &&
                 !store_act_is_own(act, &ours->joined[n].item) &&
+                !ours->joined[n].item.is_waiting &&
                 ours->joined[n].current == theirs->current) {
                 return true;
             }

@@ -301,6 +301,8 @@ export class History {
   /** The member reads what the act will publish or replace. */
   async prepare(name, details) {
     if (["verdict", "approve", "publish", "edit-source"].includes(name)) await this.read(details.id);
+    const parts = (name === "approve" && (await this.read(details.id))?.parts) || [];
+    for (const part of parts) await this.read(hex(part.claim.record.id));
     for (const id of [details.cites ?? [], details.source ?? []].flat()) await this.read(id);
     const touched = [details.id, details.source];
     const traced = this.all("carry").filter(({ on }) => touched.includes(on))

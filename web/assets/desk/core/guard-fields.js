@@ -82,7 +82,12 @@ async function newestWording(plan) {
 
 /** @type {(plan: Plan) => Promise<Json[]>} The verdicts that it can replace. */
 async function openOnBranch(plan) {
-  const branch = sameBranch(await plan.chain());
+  const chain = await plan.chain();
+  // Another desk's draft is no wording of a check.
+  const drafts = [...chain.joined].map(({ claim }) => claim.record)
+    .filter((it) => waits(it) && it.speaker?.team !== plan.member.me.team)
+    .map(({ id }) => hex(id));
+  const branch = sameBranch(chain).filter((id) => !drafts.includes(id));
 
   return (await plan.openVerdicts())
     .filter(({ record }) => branch.includes(named(recordOf(record), on)[0]));
@@ -223,13 +228,17 @@ async function checkEvidence(plan, verdict, later) {
       checkSeen(plan.member, source);
     }
   }
-  for (const source of await plan.find(asked)) {
+  // What a colleague has cited meanwhile stays, too.
+  const added = later.length === 1 ? named(later[0], cites) : [];
+
+  for (const source of await plan.find([...asked, ...added])) {
     if (covered.includes(source.id)) continue;
     const versions = [source, ...await earlierSources(plan, source)];
     /** @param {SignedRecord} it */
     const hasIt = (it) =>
       versions.some(({ id }) => named(it, cites).includes(id));
-    const isTakenOut = from && hasIt(from) && !later.every(hasIt);
+    const isTakenOut = from && hasIt(from) &&
+      (!asked.includes(source.id) || !later.every(hasIt));
 
     expect(isEdit && (plan.entries.get(source.id).is_dropped || isTakenOut));
   }
