@@ -21,10 +21,12 @@ static bool is_covered_along(struct blackout *blackout, struct store_view *view,
         }
     }
     struct store_visibility room = store_cover_visibility(view, team);
+    const struct store_cover then = store_cover_of(view, team, earlier);
+    const struct store_cover now = store_cover_of(view, team, verdict);
     const bool is_along =
         !store_cover_is_hidden_apart(&room, earlier, verdict) &&
-        store_cover_of(view, team, earlier).takedown.time_s ==
-            store_cover_of(view, team, verdict).takedown.time_s;
+        then.hidden_s == now.hidden_s &&
+        then.takedown.time_s == now.takedown.time_s;
 
     blackout_is_ok(blackout, room.err);
     store_visibility_clear(&room);

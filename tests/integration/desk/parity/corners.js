@@ -142,6 +142,13 @@ export const CORNERS = {
     ["verdict", "ben", { id: 0, ...rated, cites: [2] }],
     ["edit", "ann", { id: 0, from: 1, rationale: "No!" }],
   ],
+  "an edit keeps the source that was edited meanwhile": [
+    ["claim", "ann", { text }],
+    ["source", "ann", { id: 0, ...stats }],
+    ["verdict", "ann", { id: 0, ...rated, cites: [1], publish: true }],
+    ["edit", "ann", { id: 0, from: 2, source: 1, ...stats, note: "Fares.", ...corrected, publish: true }],
+    ["edit", "ann", { id: 0, from: 2, rationale: "No!", ...corrected, publish: true }],
+  ],
   "an approval is repeated with an hour": [
     ["claim", "ben", { text }],
     ["verdict", "ben", { id: 0, ...rated }],

@@ -14,7 +14,7 @@ import { recordOf } from "./evidence.js";
 import { waits } from "./holding.js";
 import { hex } from "./input.js";
 import { hasOnly, isEqual } from "./planned.js";
-import { endsOf, ownParts, sameBranch } from "./wordings.js";
+import { endsOf, isLive, ownParts, sameBranch } from "./wordings.js";
 
 /** @import { SignedRecord } from "../../verify/record.js" */
 /** @import { Fields } from "./drafts.js" */
@@ -207,6 +207,22 @@ async function checkReplaced(plan, old) {
 }
 
 /**
+ * The sources that a colleague has cited since the member's version, as far as
+ * they can be read and have no newer version. An edit keeps them.
+ * @type {(plan: Plan, from: SignedRecord, later: SignedRecord) =>
+ *   Promise<string[]>}
+ */
+async function citedSince(plan, from, later) {
+  const sources = ownParts(await plan.chain()).flatMap((part) => part.sources)
+    .filter((it) => it.stance && isLive(it)).map((it) => recordOf(it.record));
+  const old =
+    [...named(from, cites), ...sources.flatMap((it) => named(it, editOf))];
+
+  return named(later, cites)
+    .filter((id) => !old.includes(id) && sources.some((it) => it.id === id));
+}
+
+/**
  * @type {(plan: Plan, verdict: SignedRecord, later: SignedRecord[]) =>
  *   Promise<void>}
  */
@@ -228,8 +244,8 @@ async function checkEvidence(plan, verdict, later) {
       checkSeen(plan.member, source);
     }
   }
-  // What a colleague has cited meanwhile stays, too.
-  const added = later.length === 1 ? named(later[0], cites) : [];
+  const added =
+    from && later.length === 1 ? await citedSince(plan, from, later[0]) : [];
 
   for (const source of await plan.find([...asked, ...added])) {
     if (covered.includes(source.id)) continue;
@@ -237,8 +253,8 @@ async function checkEvidence(plan, verdict, later) {
     /** @param {SignedRecord} it */
     const hasIt = (it) =>
       versions.some(({ id }) => named(it, cites).includes(id));
-    const isTakenOut = from && hasIt(from) &&
-      (!asked.includes(source.id) || !later.every(hasIt));
+    const isAsked = versions.some(({ id }) => asked.includes(id));
+    const isTakenOut = from && hasIt(from) && !(isAsked && later.every(hasIt));
 
     expect(isEdit && (plan.entries.get(source.id).is_dropped || isTakenOut));
   }
