@@ -21,8 +21,11 @@ static bool is_covered_along(struct blackout *blackout, struct store_view *view,
         }
     }
     struct store_visibility room = store_cover_visibility(view, team);
-    const struct store_cover then = store_cover_of(view, team, earlier);
-    const struct store_cover now = store_cover_of(view, team, verdict);
+    struct store_cover then;
+    struct store_cover now;
+
+    (void)store_cover_find_id(&room, earlier, &then);
+    (void)store_cover_find_id(&room, verdict, &now);
     const bool is_along =
         !store_cover_is_hidden_apart(&room, earlier, verdict) &&
         then.hidden_s == now.hidden_s &&
