@@ -21,6 +21,9 @@ target_compile_options(assay_options INTERFACE
 target_compile_options(assay_options INTERFACE
   "$<$<NOT:$<CONFIG:Debug>>:-fno-semantic-interposition>")
 
+# Libraries are bound at the start, so a call needs no stub that binds it later.
+target_compile_options(assay_options INTERFACE "$<$<NOT:$<CONFIG:Debug>>:-fno-plt>")
+
 include(AssayWarnings)
 include(AssayHardening)
 include(AssaySanitizers)

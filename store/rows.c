@@ -15,6 +15,9 @@
 #define LENGTH_AT (RECEIVED_AT + RECEIVED_SIZE)
 #define LENGTH_SIZE 2
 
+#define CACHE_LINE 64
+#define PREFETCHED_MAX 2048
+
 #define RECEIVED_MAX ((UINT64_C(1) << 40) - 1)
 
 _Static_assert(LOG_AT + STORE_LSN_SIZE == STORE_ROW_FLAGS_AT &&
@@ -119,6 +122,16 @@ enum assay_err store_row_replace(struct store_view *view, uint64_t lsn,
     return err;
 }
 
+/* A large ledger's rows are in no cache of the processor. Their lines arrive
+ * sooner if all are asked for at once. */
+static void prefetch(MDB_val row)
+{
+    for (size_t at = 0; at < row.mv_size && at < PREFETCHED_MAX;
+         at += CACHE_LINE) {
+        __builtin_prefetch((const uint8_t *)row.mv_data + at);
+    }
+}
+
 enum assay_err store_row_get(struct store_view *view, uint64_t lsn,
                              struct store_raw_row *row_out)
 {
@@ -131,6 +144,7 @@ enum assay_err store_row_get(struct store_view *view, uint64_t lsn,
     enum assay_err err = store_table_get(view, STORE_RECORDS, key, &val);
 
     if (err == ASSAY_OK) {
+        prefetch(val);
         err = store_row_read((struct assay_bytes){val.mv_data, val.mv_size},
                              row_out);
     }

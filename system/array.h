@@ -22,8 +22,20 @@ enum assay_err system_array_push(void *items_pointer, size_t *count,
                                  const void *item, size_t size);
 
 #define SYSTEM_ARRAY_ADD(buffer, item)                                         \
-    assay_buffer_add((buffer), (struct assay_bytes){(const uint8_t *)&(item),  \
-                                                    sizeof(item)})
+    system_array_add((buffer), &(item), sizeof(item))
+
+/* Copying a small item takes less time than a call. */
+static inline void system_array_add(struct assay_buffer *buffer,
+                                    const void *item, size_t size)
+{
+    if (buffer->data != NULL && !buffer->has_failed &&
+        buffer->len + size <= buffer->cap) {
+        memcpy(buffer->data + buffer->len, item, size);
+        buffer->len += size;
+    } else {
+        assay_buffer_add(buffer, (struct assay_bytes){item, size});
+    }
+}
 
 static inline void *system_array_items(const struct assay_buffer *buffer)
 {

@@ -32,7 +32,9 @@
 
 struct head {
     struct search_statement *rows;
-    uint64_t id; /* 0: at the end. */
+    uint64_t id;  /* 0: at the end. */
+    bool is_read; /* If not, id is only the highest that the next row can have.
+                   */
 };
 
 struct page {
@@ -144,6 +146,20 @@ void search_texts_tidy(struct search_index *index, uint64_t added_count)
     }
 }
 
+static void remake_filter(struct search_sql *sql, uint64_t part)
+{
+    struct search_new_words words = {0};
+    struct search_statement *row = search_sql_begin_in(
+        sql, part, "SELECT head, rest FROM texts#", NULL, 0);
+
+    search_word_filter_empty(sql, part);
+    while (search_sql_next(row)) {
+        search_word_filter_add(sql, &words, part, search_sql_bytes(row, 0));
+        search_word_filter_add(sql, &words, part, search_sql_bytes(row, 1));
+    }
+    search_word_filter_flush(sql, &words);
+}
+
 void search_texts_merge(struct search_index *index)
 {
     struct search_sql *sql = &index->sql;
@@ -152,6 +168,7 @@ void search_texts_merge(struct search_index *index)
         if (search_sql_value(SEARCH_SQL(
                 sql, "SELECT 1 FROM unmerged WHERE part = ?", part)) != 0) {
             merge_part(sql, part);
+            remake_filter(sql, part);
         }
     }
     search_sql_script(sql, "DELETE FROM unmerged");
@@ -162,6 +179,17 @@ static void advance(struct head *head)
     head->id = search_sql_next(head->rows)
                    ? flip(search_sql_number(head->rows, 0))
                    : 0;
+    head->is_read = true;
+}
+
+/* A page often fills before the older parts have to be searched. */
+static uint64_t highest_id_in(uint64_t part)
+{
+    if (has_claims(part)) {
+        return SEARCH_TEXT_END;
+    }
+    return SEARCH_TEXT_ID(SEARCH_RANK_CLAIM - 1,
+                          part / 2 * RANGE_LSNS + FIRST_RANGE_LSNS - 1);
 }
 
 void search_texts_select(struct search_index *index,
@@ -172,10 +200,12 @@ void search_texts_select(struct search_index *index,
 
     (void)search_sql_ok(sql, assay_buffer_err(expression));
     for (uint64_t part = 0; part < search_texts_count_parts(index); part++) {
-        if (!has_rows(part, first, end)) {
+        if ((rows->parts & SEARCH_PART_BIT(part)) == 0 ||
+            !has_rows(part, first, end)) {
             continue;
         }
-        struct head head = {
+        const struct head head = {
+            .id = highest_id_in(part),
             .rows = search_sql_begin_in(
                 sql, part,
                 "SELECT rowid FROM texts# WHERE texts# MATCH ?3 AND rowid <= "
@@ -183,7 +213,6 @@ void search_texts_select(struct search_index *index,
                 (const uint64_t[]){flip(first), flip(end)}, 2)};
 
         search_sql_bind(head.rows, 3, assay_buffer_bytes(expression));
-        advance(&head);
         SYSTEM_ARRAY_ADD(&rows->heads, head);
     }
     (void)search_sql_ok(sql, assay_buffer_err(&rows->heads));
@@ -192,12 +221,13 @@ void search_texts_select(struct search_index *index,
 
 bool search_texts_have(struct search_index *index,
                        struct assay_bytes expression, enum search_rank low,
-                       uint64_t *part)
+                       uint64_t parts, uint64_t *part)
 {
     const uint64_t first = SEARCH_TEXT_ID(low, 0);
 
     for (; *part < search_texts_count_parts(index); ++*part) {
-        if (!has_rows(*part, first, SEARCH_TEXT_END)) {
+        if ((parts & SEARCH_PART_BIT(*part)) == 0 ||
+            !has_rows(*part, first, SEARCH_TEXT_END)) {
             continue;
         }
         struct search_statement *row =
@@ -214,19 +244,36 @@ bool search_texts_have(struct search_index *index,
     return false;
 }
 
-bool search_texts_next(struct search_text_rows *rows)
+/* NULL if all are at their end. */
+static struct head *highest_head(const struct search_text_rows *rows)
 {
     struct head *heads = system_array_items(&rows->heads);
-    const uint64_t last = rows->id;
+    struct head *highest = NULL;
+    uint64_t id = 0;
 
-    rows->id = 0;
     for (size_t i = 0; i < rows->heads.len / sizeof(*heads); i++) {
-        if (heads[i].id == last && last != 0) {
-            advance(&heads[i]);
+        if (heads[i].id > id) {
+            highest = &heads[i];
+            id = highest->id;
         }
-        rows->id = heads[i].id > rows->id ? heads[i].id : rows->id;
     }
-    return rows->id != 0;
+    return highest;
+}
+
+bool search_texts_next(struct search_text_rows *rows)
+{
+    struct head *head = highest_head(rows);
+
+    while (head != NULL && !head->is_read) {
+        advance(head);
+        head = highest_head(rows);
+    }
+    rows->id = 0;
+    if (head != NULL) {
+        rows->id = head->id;
+        head->is_read = false;
+    }
+    return head != NULL;
 }
 
 size_t search_texts_next_word(struct search_index *index,
@@ -261,8 +308,8 @@ size_t search_texts_next_word(struct search_index *index,
 }
 
 /* A claim has a reader, for the other forms of its words. */
-static void insert(struct search_sql *sql, uint64_t id,
-                   const struct search_reader *reader,
+static void insert(struct search_sql *sql, struct search_new_words *words,
+                   uint64_t id, const struct search_reader *reader,
                    const struct search_field_text *list, size_t count)
 {
     struct assay_buffer head = {0};
@@ -293,6 +340,8 @@ static void insert(struct search_sql *sql, uint64_t id,
             search_forms_index(reader, list[i].text, &rest);
         }
     }
+    search_word_filter_add(sql, words, part_of(id), assay_buffer_bytes(&head));
+    search_word_filter_add(sql, words, part_of(id), assay_buffer_bytes(&rest));
     search_pairs_add(assay_buffer_bytes(&head), &rest);
     search_sql_bind(put, 2, assay_buffer_bytes(&head));
     search_sql_bind(put, 3, assay_buffer_bytes(&rest));
@@ -384,6 +433,7 @@ void search_texts_add(struct search_index *index, struct store_view *view,
     const uint64_t *list = system_array_items(ids);
     const size_t count =
         system_array_unique(ids, sizeof(*list), system_array_compare_u64);
+    struct search_new_words words = {0};
     struct search_fields fields;
     struct store_row row;
 
@@ -391,14 +441,14 @@ void search_texts_add(struct search_index *index, struct store_view *view,
         if (!search_sql_ok(
                 &index->sql,
                 store_view_by_lsn(view, SEARCH_TEXT_LSN(list[i]), &row))) {
-            return;
+            break;
         }
         search_fields_of(&row.record, &fields);
         if (fields.count > 0) {
             const struct search_reader reader = {
                 &index->stemmers, search_stems_language(fields.lang), false};
 
-            insert(&index->sql, list[i],
+            insert(&index->sql, &words, list[i],
                    fields.rank >= SEARCH_RANK_CLAIM ? &reader : NULL,
                    fields.list, fields.count);
         }
@@ -407,6 +457,7 @@ void search_texts_add(struct search_index *index, struct store_view *view,
                            row.lsn);
         }
     }
+    search_word_filter_flush(&index->sql, &words);
 }
 
 void search_texts_remove(struct search_index *index, struct assay_buffer *lsns)
@@ -431,16 +482,25 @@ void search_texts_remove(struct search_index *index, struct assay_buffer *lsns)
     assay_buffer_clear(lsns);
 }
 
-void search_texts_set_page(struct search_index *index, uint64_t lsn,
-                           struct assay_bytes text)
+static void set_page(struct search_sql *sql, struct search_new_words *words,
+                     uint64_t lsn, struct assay_bytes text)
 {
     const uint64_t id = SEARCH_TEXT_ID(SEARCH_RANK_PAGE, lsn);
     const struct search_field_text page = {SEARCH_FIELD_PAGE, text};
 
-    delete_row(&index->sql, id);
+    delete_row(sql, id);
     if (text.len > 0) {
-        insert(&index->sql, id, NULL, &page, 1);
+        insert(sql, words, id, NULL, &page, 1);
     }
+}
+
+void search_texts_set_page(struct search_index *index, uint64_t lsn,
+                           struct assay_bytes text)
+{
+    struct search_new_words words = {0};
+
+    set_page(&index->sql, &words, lsn, text);
+    search_word_filter_flush(&index->sql, &words);
 }
 
 void search_texts_get_page(struct search_index *index, uint64_t lsn,
@@ -480,13 +540,15 @@ void search_texts_add_pages(struct search_index *index, struct store_view *view,
         *after_lsn = lsn;
     }
     const struct page *list = system_array_items(&pages);
+    struct search_new_words words = {0};
 
     for (size_t i = pages.len / sizeof(*list); !texts.has_failed && i-- > 0;) {
-        search_texts_set_page(
-            index, list[i].lsn,
-            (struct assay_bytes){
-                assay_buffer_bytes(&texts).data + list[i].begin, list[i].len});
+        set_page(&index->sql, &words, list[i].lsn,
+                 (struct assay_bytes){assay_buffer_bytes(&texts).data +
+                                          list[i].begin,
+                                      list[i].len});
     }
+    search_word_filter_flush(&index->sql, &words);
     assay_buffer_clear_for(&texts, &pages);
     (void)search_sql_ok(&index->sql, assay_buffer_err(&pages));
     assay_buffer_clear(&pages);

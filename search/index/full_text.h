@@ -17,6 +17,7 @@
 
 #include "fields.h"
 #include "index.h"
+#include "word_filter.h"
 
 #define SEARCH_TEXT_ID(rank, lsn) ((uint64_t)(rank) << 48 | (lsn))
 #define SEARCH_TEXT_END SEARCH_TEXT_ID(SEARCH_RANK_MAX + 1, 0)
@@ -40,8 +41,10 @@ void search_texts_tidy(struct search_index *index, uint64_t added_count);
 /* Merges the parts from which records were removed. */
 void search_texts_merge(struct search_index *index);
 
-/* The rows that fit an expression. Begins as zeros; the caller clears heads. */
+/* The rows that fit an expression. The caller sets parts and zeros, and clears
+ * heads at the end. */
 struct search_text_rows {
+    uint64_t parts; /* Those that may have such rows. */
     struct assay_buffer heads;
     uint64_t id; /* Of the current row. */
 };
@@ -51,12 +54,12 @@ void search_texts_select(struct search_index *index,
                          struct assay_buffer *expression, uint64_t first,
                          uint64_t end, struct search_text_rows *rows);
 
-/* Whether any row from a rank on fits an expression. The search begins at
- * *part, and sets *part to the first part that has such a row. A search for a
- * stricter expression can begin there. */
+/* Whether any row from a rank on fits an expression, in a set of parts. The
+ * search begins at *part, and sets *part to the first part that has such a row.
+ * A search for a stricter expression can begin there. */
 bool search_texts_have(struct search_index *index,
                        struct assay_bytes expression, enum search_rank low,
-                       uint64_t *part);
+                       uint64_t parts, uint64_t *part);
 
 /* Moves to the next lower id; false at the end. */
 bool search_texts_next(struct search_text_rows *rows);

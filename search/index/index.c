@@ -35,6 +35,7 @@ static const char schema[] =
     "PRAGMA page_size = 4096; PRAGMA journal_mode = WAL; BEGIN;"
     "CREATE TABLE state(id INTEGER PRIMARY KEY, value, checksum);"
     "CREATE TABLE unmerged(part INTEGER PRIMARY KEY);"
+    "CREATE TABLE word_filters(id INTEGER PRIMARY KEY, bits);"
     "CREATE TABLE bodiless(lsn INTEGER PRIMARY KEY);"
     "CREATE TABLE unread(lsn INTEGER PRIMARY KEY, tried);"
     "CREATE TABLE pictures(lsn INTEGER PRIMARY KEY, sha256, languages);"

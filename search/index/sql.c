@@ -153,6 +153,15 @@ void search_sql_script(struct search_sql *sql, const char *text)
     }
 }
 
+bool search_sql_begin_reading(struct search_sql *sql)
+{
+    if (sql->err != ASSAY_OK || library.sqlite3_get_autocommit(sql->db) == 0) {
+        return false;
+    }
+    (void)search_sql_next(search_sql_begin(sql, "BEGIN", NULL, 0));
+    return sql->err == ASSAY_OK;
+}
+
 bool search_sql_try_write(struct search_sql *sql)
 {
     if (sql->err != ASSAY_OK) {
@@ -175,10 +184,13 @@ void search_sql_end(struct search_sql *sql)
          statement != NULL; statement = statement->next) {
         (void)library.sqlite3_reset(statement->prepared);
     }
-    if (library.sqlite3_get_autocommit(sql->db) == 0) {
-        note(sql, library.sqlite3_exec(
-                      sql->db, sql->err == ASSAY_OK ? "COMMIT" : "ROLLBACK",
-                      NULL, NULL, NULL));
+    if (library.sqlite3_get_autocommit(sql->db) != 0) {
+        return;
+    }
+    if (sql->err == ASSAY_OK) {
+        (void)search_sql_next(search_sql_begin(sql, "COMMIT", NULL, 0));
+    } else {
+        (void)library.sqlite3_exec(sql->db, "ROLLBACK", NULL, NULL, NULL);
     }
 }
 
@@ -372,6 +384,12 @@ void search_sql_script(struct search_sql *sql, const char *text)
 {
     (void)sql;
     (void)text;
+}
+
+bool search_sql_begin_reading(struct search_sql *sql)
+{
+    (void)sql;
+    return false;
 }
 
 bool search_sql_try_write(struct search_sql *sql)

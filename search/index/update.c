@@ -355,6 +355,7 @@ static void write_step(struct step *step)
 /* False if another writer is at work. */
 static bool try_step(struct step *step)
 {
+    search_sql_end(&step->index->sql);
     if (!search_sql_try_write(&step->index->sql)) {
         return false;
     }
@@ -441,6 +442,11 @@ bool search_index_read(struct search_index *index, struct store_view *view,
     /* What is indexed on the way is no input of the answer. */
     struct store_inputs *inputs = store_inputs_into(NULL);
 
+    /* Mostly there is nothing to write, and the search goes on in this
+     * transaction. */
+    if (has_budget) {
+        (void)search_sql_begin_reading(&index->sql);
+    }
     search_index_catch_up(index, view, &follow);
     (void)store_inputs_into(inputs);
     store_inputs_note(STORE_INPUT_INDEX);
@@ -455,8 +461,9 @@ bool search_index_read(struct search_index *index, struct store_view *view,
         index->sql.err = ASSAY_OK;
         follow.is_behind = true;
     }
-    search_sql_script(&index->sql, "BEGIN");
-    search_index_load(index);
+    if (search_sql_begin_reading(&index->sql)) {
+        search_index_load(index);
+    }
     return follow.is_behind;
 }
 

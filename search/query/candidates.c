@@ -39,15 +39,15 @@ static bool visit(const struct search_candidates *walk,
 
 /* Walks the rows of some ranks that fit an expression, which is cleared. A
  * row's key is base and its rank. */
-static bool walk_rows(const struct search_candidates *walk, uint64_t base,
-                      struct assay_buffer *expression, enum search_rank low,
-                      enum search_rank high)
+static bool walk_rows(const struct search_candidates *walk, uint64_t parts,
+                      uint64_t base, struct assay_buffer *expression,
+                      enum search_rank low, enum search_rank high)
 {
     const struct search_position after = walk->after;
     const uint64_t end = after.key <= base + high
                              ? SEARCH_TEXT_ID(after.key - base, after.tie)
                              : SEARCH_TEXT_ID(high + 1, 0);
-    struct search_text_rows rows = {.id = 0};
+    struct search_text_rows rows = {.parts = parts};
     bool goes_on = true;
 
     search_texts_select(walk->matcher->filter.index, expression,
@@ -67,19 +67,19 @@ static bool walk_rows(const struct search_candidates *walk, uint64_t base,
  * Smaller samples have ruled out the parts of the index before *part. */
 static bool rules_out(const struct search_candidates *walk,
                       struct assay_buffer *sample, enum search_rank low,
-                      uint64_t *part)
+                      uint64_t parts, uint64_t *part)
 {
     const bool is_ruled_out =
         search_sql_ok(sql_of(walk), assay_buffer_err(sample)) &&
         sample->len > 0 &&
         !search_texts_have(walk->matcher->filter.index,
-                           assay_buffer_bytes(sample), low, part);
+                           assay_buffer_bytes(sample), low, parts, part);
 
     assay_buffer_clear(sample);
     return is_ruled_out;
 }
 
-static bool walk_ranks(const struct search_candidates *walk,
+static bool walk_ranks(const struct search_candidates *walk, uint64_t parts,
                        enum search_match_level match, enum search_rank low,
                        enum search_rank high)
 {
@@ -93,7 +93,8 @@ static bool walk_ranks(const struct search_candidates *walk,
     search_pattern_express(&walk->matcher->pattern, match,
                            low >= SEARCH_RANK_CLAIM && !may_repeat,
                            &expression);
-    return walk_rows(walk, SEARCH_MATCH_KEY(match, 0), &expression, low, high);
+    return walk_rows(walk, parts, SEARCH_MATCH_KEY(match, 0), &expression, low,
+                     high);
 }
 
 static bool express_loose(struct search_matcher *matcher,
@@ -118,7 +119,8 @@ static bool walk_loose(const struct search_candidates *walk,
         search_loose_express_sample(&walk->matcher->loose,
                                     walk->matcher->filter.index, looseness,
                                     size, &expression);
-        if (rules_out(walk, &expression, SEARCH_RANK_CLAIM, &part)) {
+        if (rules_out(walk, &expression, SEARCH_RANK_CLAIM, SEARCH_ALL_PARTS,
+                      &part)) {
             return true;
         }
     }
@@ -128,13 +130,15 @@ static bool walk_loose(const struct search_candidates *walk,
     assay_buffer_add(&expression, assay_bytes_of(" NOT "));
     search_pattern_express(&walk->matcher->pattern, SEARCH_MATCH_RECORD, false,
                            &expression);
-    return walk_rows(walk, looseness, &expression, SEARCH_RANK_CLAIM,
-                     SEARCH_RANK_MAX);
+    return walk_rows(walk, SEARCH_ALL_PARTS, looseness, &expression,
+                     SEARCH_RANK_CLAIM, SEARCH_RANK_MAX);
 }
 
 static bool walk_exact(const struct search_candidates *walk)
 {
     const struct search_matcher *matcher = walk->matcher;
+    const uint64_t parts =
+        search_pattern_parts(&matcher->pattern, sql_of(walk));
     struct assay_buffer sample = {0};
     uint64_t part = 0;
     enum search_match_level match = matcher->pattern.whole.word_count > 0
@@ -143,16 +147,17 @@ static bool walk_exact(const struct search_candidates *walk)
 
     for (size_t size = SAMPLE_MIN; size <= SAMPLE_MAX; size *= 2) {
         search_pattern_express_sample(&matcher->pattern, size, &sample);
-        if (rules_out(walk, &sample, SEARCH_RANK_PAGE, &part)) {
+        if (rules_out(walk, &sample, SEARCH_RANK_PAGE, parts, &part)) {
             return true;
         }
     }
     for (; match != SEARCH_MATCH_NONE; match--) {
-        if (!walk_ranks(walk, match, SEARCH_RANK_CLAIM, SEARCH_RANK_MAX)) {
+        if (!walk_ranks(walk, parts, match, SEARCH_RANK_CLAIM,
+                        SEARCH_RANK_MAX)) {
             return false;
         }
     }
-    return walk_ranks(walk, SEARCH_MATCH_RECORD,
+    return walk_ranks(walk, parts, SEARCH_MATCH_RECORD,
                       matcher->filter.query->with_pages ? SEARCH_RANK_PAGE
                                                         : SEARCH_RANK_NOTE,
                       SEARCH_RANK_VERDICT);
@@ -381,12 +386,14 @@ static bool walk_matches(const struct search_candidates *walk)
     struct search_matcher *matcher = walk->matcher;
     const bool has_address = matcher->address[0] != '\0';
     struct assay_buffer expression = {0};
-    struct search_text_rows rows = {.id = 0};
+    struct search_text_rows rows = {.parts = SEARCH_ALL_PARTS};
     struct assay_buffer ids = {0};
     struct assay_buffer claims = {0};
 
     if (has_address) {
         assay_buffer_add(&expression, assay_bytes_of(matcher->address));
+        rows.parts = search_word_filter_parts(sql_of(walk),
+                                              assay_bytes_of(matcher->address));
     } else {
         if (express_loose(matcher, SEARCH_LOOSE_FORM, &expression)) {
             assay_buffer_add(&expression, assay_bytes_of(" OR "));

@@ -477,18 +477,17 @@ static bool needs_more(const struct search_query *query,
            (chain->challenges.more.count > 0 && has_words);
 }
 
-enum assay_err search_filter_walk(struct search_filter *filter,
-                                  const struct assay_id *claim,
-                                  uint32_t page_max,
-                                  struct store_chain **chain_out)
+static enum assay_err walk_with(struct search_filter *filter,
+                                const struct assay_id *claim,
+                                struct store_chain_options options,
+                                struct store_chain **chain_out)
 {
     const struct search_asker *asker = filter->asker;
-    const struct store_chain_options options = {.page_max = page_max,
-                                                .desk = asker->desk,
-                                                .is_for_list = true,
-                                                .own_teams = asker->own_teams,
-                                                .own_team_count =
-                                                    asker->own_team_count};
+
+    options.desk = asker->desk;
+    options.is_for_list = true;
+    options.own_teams = asker->own_teams;
+    options.own_team_count = asker->own_team_count;
     struct store_chain *chain = NULL;
     const enum assay_err err =
         asker->chain != NULL
@@ -508,8 +507,19 @@ enum assay_err search_filter_walk(struct search_filter *filter,
     return ASSAY_OK;
 }
 
-struct store_chain *search_filter_chain(struct search_filter *filter,
-                                        const struct store_row *claim)
+enum assay_err search_filter_walk(struct search_filter *filter,
+                                  const struct assay_id *claim,
+                                  uint32_t page_max,
+                                  struct store_chain **chain_out)
+{
+    return walk_with(filter, claim,
+                     (struct store_chain_options){.page_max = page_max},
+                     chain_out);
+}
+
+static struct store_chain *chain_of(struct search_filter *filter,
+                                    const struct store_row *claim,
+                                    bool spares_sources)
 {
     if (claim->record.payload.kind != ASSAY_KIND_CLAIM ||
         (claim->record.body.data == NULL && !filter->query->with_erased) ||
@@ -518,8 +528,9 @@ struct store_chain *search_filter_chain(struct search_filter *filter,
         return NULL;
     }
     struct store_chain *chain = NULL;
-    enum assay_err err =
-        search_filter_walk(filter, &claim->record.id, 0, &chain);
+    enum assay_err err = walk_with(
+        filter, &claim->record.id,
+        (struct store_chain_options){.spares_sources = spares_sources}, &chain);
 
     if (chain != NULL && needs_more(filter->query, chain)) {
         store_chain_free(chain);
@@ -527,6 +538,18 @@ struct store_chain *search_filter_chain(struct search_filter *filter,
     }
     (void)search_sql_ok(&filter->index->sql, err);
     return chain;
+}
+
+struct store_chain *search_filter_chain(struct search_filter *filter,
+                                        const struct store_row *claim)
+{
+    return chain_of(filter, claim, false);
+}
+
+struct store_chain *search_filter_brief_chain(struct search_filter *filter,
+                                              const struct store_row *claim)
+{
+    return chain_of(filter, claim, filter->query->spares_sources);
 }
 
 uint64_t search_filter_pass(const struct search_filter *filter,

@@ -65,6 +65,10 @@ enum assay_err search_filter_walk(struct search_filter *filter,
 struct store_chain *search_filter_chain(struct search_filter *filter,
                                         const struct store_row *claim);
 
+/* The same for a claim whose sources need not be searched. */
+struct store_chain *search_filter_brief_chain(struct search_filter *filter,
+                                              const struct store_row *claim);
+
 /* Whether the claim of hit->chain passes. If so, this fills the hit but for its
  * snippet, and returns the LSN of the record that dates it; else 0. */
 uint64_t search_filter_pass(const struct search_filter *filter,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "loose.h"
 
+#include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "snippet.h"
 #include "system/array.h"
@@ -137,29 +138,56 @@ static void put_once(struct assay_buffer *out, size_t group, size_t start)
     }
 }
 
-static void put_key(struct assay_buffer *out, size_t group, const char *key)
+/* Adds a token in quotation marks. False if no row has it. */
+static bool put_token(struct search_sql *sql, const char *sign,
+                      struct assay_bytes letters, struct assay_buffer *out)
+{
+    put(out, " \"");
+    const size_t begin = out->len;
+
+    put(out, sign);
+    assay_buffer_add(out, letters);
+    const uint64_t parts = search_word_filter_parts(
+        sql, assay_ascii_slice(assay_buffer_bytes(out), begin, out->len));
+
+    put(out, "\"");
+    return parts != 0;
+}
+
+/* Adds an alternative that needs all pieces of a key, unless no row has one of
+ * them. */
+static void put_pieces(struct search_sql *sql, const char *sign,
+                       struct assay_bytes key, size_t piece_len,
+                       struct assay_buffer *out)
 {
     const size_t start = out->len;
-    const size_t len = strlen(key);
+    const size_t last = key.len - piece_len;
 
-    put(out, " OR \"");
-    put(out, key);
-    put(out, "\" OR \"" SEARCH_KEY_SIGN);
-    put(out, key);
-    put(out, "\"");
-    if (len >= SEARCH_PART_MIN &&
-        strspn(key, "abcdefghijklmnopqrstuvwxyz") == len) {
-        for (size_t at = 0; at < len; at += SEARCH_PART_MIN) {
-            const size_t last = len - SEARCH_PART_MIN;
+    put(out, " OR");
+    for (size_t at = 0; at < key.len; at += piece_len) {
+        const struct assay_bytes piece = {key.data + (at < last ? at : last),
+                                          piece_len};
 
-            put(out, at == 0 ? " OR " : " ");
-            put(out, "\"" SEARCH_PIECE_SIGN);
-            assay_buffer_add(out,
-                             (struct assay_bytes){(const uint8_t *)key +
-                                                      (at < last ? at : last),
-                                                  SEARCH_PART_MIN});
-            put(out, "\"");
+        if (!put_token(sql, sign, piece, out)) {
+            out->len = start;
+            return;
         }
+    }
+}
+
+static void put_key(struct search_sql *sql, struct assay_buffer *out,
+                    size_t group, const char *letters)
+{
+    const struct assay_bytes key = assay_bytes_of(letters);
+    const size_t start = out->len;
+
+    if (key.len > 0) {
+        put_pieces(sql, "", key, key.len, out);
+        put_pieces(sql, SEARCH_KEY_SIGN, key, key.len, out);
+    }
+    if (key.len >= SEARCH_PART_MIN &&
+        strspn(letters, "abcdefghijklmnopqrstuvwxyz") == key.len) {
+        put_pieces(sql, SEARCH_PIECE_SIGN, key, SEARCH_PART_MIN, out);
     }
     put_once(out, group, start);
 }
@@ -177,7 +205,7 @@ static void put_forms(const struct search_loose *loose,
         if (i == 0 || (index->state.languages >> i & 1) != 0) {
             search_forms_keys(&reader, &loose->words[word], &keys);
             for (size_t k = 0; k < keys.count; k++) {
-                put_key(out, group, keys.list[k]);
+                put_key(&index->sql, out, group, keys.list[k]);
             }
         }
     }

@@ -25,25 +25,31 @@ struct best {
     bool is_in_thread;
 };
 
-static void try_words(struct best *best, const struct store_item *item)
+static void try_fields(struct best *best, const struct store_item *item,
+                       const struct search_fields *fields)
 {
     struct search_pattern *pattern = &best->matcher->pattern;
-    struct search_fields fields;
 
     if (!search_filter_reads(&best->matcher->filter, item)) {
         return;
     }
-    search_fields_of(&item->row->record, &fields);
-    const enum search_match_level match =
-        search_pattern_match(pattern, &fields);
+    const enum search_match_level match = search_pattern_match(pattern, fields);
     const struct search_position position = {
-        SEARCH_MATCH_KEY(match, fields.rank), item->row->lsn};
+        SEARCH_MATCH_KEY(match, fields->rank), item->row->lsn};
     if (match != SEARCH_MATCH_NONE &&
         search_position_compare(&position, &best->position) > 0 &&
-        !search_pattern_rejects(pattern, &fields)) {
+        !search_pattern_rejects(pattern, fields)) {
         best->position = position;
         best->record = &item->row->record;
     }
+}
+
+static void try_words(struct best *best, const struct store_item *item)
+{
+    struct search_fields fields;
+
+    search_fields_of(&item->row->record, &fields);
+    try_fields(best, item, &fields);
 }
 
 static void try_replies(struct best *best, const struct store_replies *replies)
@@ -61,12 +67,8 @@ static bool reads_on(const struct best *best, const struct store_item *item,
            assay_record_is_on(&item->row->record, &chain->item.id);
 }
 
-static void find_words(struct best *best, const struct store_chain *chain)
+static void find_in_evidence(struct best *best, const struct store_chain *chain)
 {
-    try_words(best, &chain->item);
-    if (best->record != NULL) {
-        return;
-    }
     for (size_t i = 0; i < chain->verdict_count; i++) {
         const struct store_chain_verdict *verdict = &chain->verdicts[i];
 
@@ -262,6 +264,19 @@ static bool take_loose(struct best *best, const struct search_fields *fields,
     return true;
 }
 
+/* The fields are the claim's. */
+static bool take_words(struct best *best, const struct search_fields *fields,
+                       struct search_hit *hit)
+{
+    try_fields(best, &hit->chain->item, fields);
+    if (best->record != NULL) {
+        search_snippet_make(&best->matcher->pattern, fields, &hit->snippet);
+        return true;
+    }
+    find_in_evidence(best, hit->chain);
+    return take(best, hit) || take_loose(best, fields, hit);
+}
+
 static struct search_position position_of(struct search_matcher *matcher,
                                           struct search_hit *hit)
 {
@@ -275,8 +290,7 @@ static struct search_position position_of(struct search_matcher *matcher,
     search_fields_of(&hit->chain->item.row->record, &fields);
     bool fits = !search_pattern_rejects(&matcher->pattern, &fields);
     if (fits && matcher->pattern.wanted_count > 0) {
-        find_words(&best, hit->chain);
-        fits = take(&best, hit) || take_loose(&best, &fields, hit);
+        fits = take_words(&best, &fields, hit);
     }
     if (fits && matcher->address[0] != '\0') {
         best = (struct best){.matcher = matcher};
@@ -489,11 +503,31 @@ static bool is_old_wording(const struct search_matcher *matcher,
             store_wordings_is_left_behind(chain));
 }
 
+bool search_matcher_has_words(struct search_matcher *matcher,
+                              const struct store_row *claim)
+{
+    struct search_fields fields;
+
+    search_fields_of(&claim->record, &fields);
+    return search_pattern_match(&matcher->pattern, &fields) !=
+           SEARCH_MATCH_NONE;
+}
+
+static struct store_chain *chain_of(struct search_matcher *matcher,
+                                    const struct store_row *claim)
+{
+    if (matcher->pattern.wanted_count > 0 && matcher->address[0] == '\0' &&
+        search_matcher_has_words(matcher, claim)) {
+        return search_filter_brief_chain(&matcher->filter, claim);
+    }
+    return search_filter_chain(&matcher->filter, claim);
+}
+
 struct search_position search_matcher_claim(struct search_matcher *matcher,
                                             const struct store_row *claim,
                                             struct search_hit *hit)
 {
-    hit->chain = search_filter_chain(&matcher->filter, claim);
+    hit->chain = chain_of(matcher, claim);
     const struct search_position position = position_of(matcher, hit);
 
     judge_joined(matcher, hit->chain, position.tie != 0);

@@ -67,4 +67,8 @@ void search_matcher_quoting(struct search_matcher *matcher,
                             const struct assay_id *capture,
                             struct assay_buffer *lsns);
 
+/* Whether a claim's own record has the wanted words. */
+bool search_matcher_has_words(struct search_matcher *matcher,
+                              const struct store_row *claim);
+
 #endif

@@ -227,6 +227,35 @@ static size_t list_wanted(const struct search_pattern *pattern,
     return count;
 }
 
+static size_t longest_of(const size_t *lens, size_t count)
+{
+    size_t longest = 0;
+
+    for (size_t i = 1; i < count; i++) {
+        longest = lens[i] > lens[longest] ? i : longest;
+    }
+    return longest;
+}
+
+/* Long words are the likeliest to be absent. */
+uint64_t search_pattern_parts(const struct search_pattern *pattern,
+                              struct search_sql *sql)
+{
+    const char *words[SEARCH_WORDS_MAX];
+    size_t lens[SEARCH_WORDS_MAX] = {0};
+    const size_t count = list_wanted(pattern, words, lens);
+    uint64_t parts = SEARCH_ALL_PARTS;
+
+    for (size_t i = 0; i < count && parts != 0; i++) {
+        const size_t at = longest_of(lens, count);
+
+        parts &= search_word_filter_parts(
+            sql, (struct assay_bytes){(const uint8_t *)words[at], lens[at]});
+        lens[at] = 0;
+    }
+    return parts;
+}
+
 void search_pattern_express_sample(const struct search_pattern *pattern,
                                    size_t size, struct assay_buffer *out)
 {
@@ -310,9 +339,8 @@ const char *search_pattern_phrase(const struct search_pattern *pattern,
     return (const char *)pattern->text.data + phrase->at;
 }
 
-const char *search_pattern_fold(struct search_pattern *pattern,
-                                const struct search_field_text *list,
-                                size_t count)
+static void fold(struct search_pattern *pattern,
+                 const struct search_field_text *list, size_t count)
 {
     pattern->scratch.len = 0;
     for (size_t i = 0; i < count; i++) {
@@ -322,6 +350,21 @@ const char *search_pattern_fold(struct search_pattern *pattern,
         }
     }
     assay_buffer_add_byte(&pattern->scratch, '\0');
+}
+
+/* A claim's text is matched and then marked. It lies in the ledger, so the same
+ * bytes stay at its address. */
+const char *search_pattern_fold(struct search_pattern *pattern,
+                                const struct search_field_text *list,
+                                size_t count)
+{
+    const bool is_claim = count == 1 && list[0].field == SEARCH_FIELD_CLAIM;
+
+    if (!is_claim || list[0].text.data != pattern->folded_claim.data ||
+        list[0].text.len != pattern->folded_claim.len) {
+        fold(pattern, list, count);
+        pattern->folded_claim = is_claim ? list[0].text : ASSAY_BYTES_NONE;
+    }
     return pattern->scratch.has_failed ? ""
                                        : (const char *)pattern->scratch.data;
 }

@@ -6,6 +6,7 @@
 #ifndef ASSAY_SEARCH_QUERY_PATTERN_H
 #define ASSAY_SEARCH_QUERY_PATTERN_H
 
+#include "../index/word_filter.h"
 #include "search.h"
 
 struct search_phrase {
@@ -28,6 +29,7 @@ struct search_pattern {
     struct assay_buffer loose;
     bool is_unfinished;          /* The last of them is a prefix. */
     struct assay_buffer scratch; /* It has failed if matching lacked memory. */
+    struct assay_bytes folded_claim; /* Whose words are in scratch; or none. */
 };
 
 /* How well a record matches. */
@@ -54,6 +56,10 @@ void search_pattern_express(const struct search_pattern *pattern,
  * belongs to it; a length of 0 never does. */
 bool search_pattern_is_in_sample(size_t size, const size_t *lens, size_t count,
                                  size_t at);
+
+/* The parts of the full text that may have all wanted words. */
+uint64_t search_pattern_parts(const struct search_pattern *pattern,
+                              struct search_sql *sql);
 
 /* Adds an expression for a sample, or nothing unless two words are left. */
 void search_pattern_express_sample(const struct search_pattern *pattern,

@@ -65,17 +65,6 @@ static bool is_at(const struct search *search, struct search_position found,
             sort == SEARCH_SORT_SPEAKER);
 }
 
-/* Most rationales repeat the words of their claim, which has come before. */
-static bool has_words_itself(struct search_matcher *matcher,
-                             const struct store_row *claim)
-{
-    struct search_fields fields;
-
-    search_fields_of(&claim->record, &fields);
-    return search_pattern_match(&matcher->pattern, &fields) !=
-           SEARCH_MATCH_NONE;
-}
-
 /* The index proposes a claim once for each of its verdicts. */
 static bool is_judged_elsewhere(const struct search *search,
                                 const struct search_candidate *candidate)
@@ -110,7 +99,9 @@ static bool is_hit(struct search *search,
                      search_matcher_capture(matcher, &row, by_text, hit),
                      proposed);
     }
-    if (row.lsn != candidate->lsn && has_words_itself(matcher, &row)) {
+    /* Most rationales repeat the words of their claim, which has come before.
+     */
+    if (row.lsn != candidate->lsn && search_matcher_has_words(matcher, &row)) {
         return false;
     }
     struct search_judged *judged = SEARCH_CLAIM_ENTRY(matcher->judged, row.lsn);

@@ -156,10 +156,9 @@ static struct search_comparison compare(struct search_scoring *scoring,
     struct search_index *index = scoring->filter.index;
     struct search_comparison comparison = {.differences = 0};
 
-    (void)search_sql_ok(&index->sql,
-                        search_difference_find(&index->stemmers, claim->lang,
-                                               scoring->filter.query->words,
-                                               claim->text, &comparison));
+    (void)search_sql_ok(
+        &index->sql, search_difference_find(&index->stemmers, &scoring->asked,
+                                            claim, &comparison));
     return comparison;
 }
 

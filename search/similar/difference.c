@@ -534,18 +534,30 @@ static void take_tokens(struct side *side, struct assay_buffer buffer)
     side->count = buffer.len / sizeof(*side->tokens);
 }
 
+static struct assay_buffer tokens_in(struct search_stemmers *stemmers,
+                                     struct search_compared_text *asked,
+                                     struct assay_bytes lang)
+{
+    if (asked->tokens.len == 0 || !assay_bytes_equal(asked->lang, lang)) {
+        asked->lang = lang;
+        asked->tokens.len = 0;
+        search_sentence_read(stemmers, lang, asked->text, TEXT_WORDS_MAX,
+                             &asked->tokens);
+    }
+    return asked->tokens;
+}
+
 enum assay_err search_difference_find(struct search_stemmers *stemmers,
-                                      struct assay_bytes lang,
-                                      struct assay_bytes text,
-                                      struct assay_bytes claim,
+                                      struct search_compared_text *asked,
+                                      const struct assay_claim *claim,
                                       struct search_comparison *comparison_out)
 {
     const size_t size = sizeof(struct search_token);
     struct assay_buffer of_claim = {0};
-    struct assay_buffer of_text = {0};
+    const struct assay_buffer of_text = tokens_in(stemmers, asked, claim->lang);
 
-    search_sentence_read(stemmers, lang, claim, CLAIM_WORDS_MAX, &of_claim);
-    search_sentence_read(stemmers, lang, text, TEXT_WORDS_MAX, &of_text);
+    search_sentence_read(stemmers, claim->lang, claim->text, CLAIM_WORDS_MAX,
+                         &of_claim);
     struct sides *sides =
         calloc(1, sizeof(*sides) + (of_claim.len / size + 1) *
                                        (of_text.len / size + 1) *
@@ -560,13 +572,12 @@ enum assay_err search_difference_find(struct search_stemmers *stemmers,
         widen(sides);
         pair_moved(sides, sides->text.begin, sides->text.end);
         *comparison_out = (struct search_comparison){
-            .differences = differences_of(sides, lang),
-            .claim = {.field = SEARCH_FIELD_CLAIM, .text = claim}};
-        describe(sides, text, comparison_out);
+            .differences = differences_of(sides, claim->lang),
+            .claim = {.field = SEARCH_FIELD_CLAIM, .text = claim->text}};
+        describe(sides, asked->text, comparison_out);
     }
     free(sides);
     assay_buffer_clear(&of_claim);
-    assay_buffer_clear(&of_text);
     return has_memory ? ASSAY_OK : ASSAY_E_NOMEM;
 }
 

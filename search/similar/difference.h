@@ -20,12 +20,19 @@ struct search_comparison {
     struct search_snippet asked; /* Only the passage. */
 };
 
-/* The snippets borrow from the texts. lang is the claim's. ASSAY_E_NOMEM. */
+/* A text that claims are compared with. The caller sets text and zeros, and
+ * clears tokens at the end. */
+struct search_compared_text {
+    struct assay_bytes text;
+    struct assay_bytes lang; /* The last claim's, in which it was read. */
+    struct assay_buffer tokens;
+};
+
+/* The snippets borrow from the texts. ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err search_difference_find(struct search_stemmers *stemmers,
-                                      struct assay_bytes lang,
-                                      struct assay_bytes text,
-                                      struct assay_bytes claim,
+                                      struct search_compared_text *asked,
+                                      const struct assay_claim *claim,
                                       struct search_comparison *comparison_out);
 
 /* Gives a hit the differences and the marks. ASSAY_E_NOMEM. */

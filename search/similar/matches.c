@@ -157,9 +157,11 @@ static enum assay_err describe(struct assay_bytes text, struct search_hit *hit)
     if (hit->closeness != SEARCH_CLOSE) {
         return ASSAY_OK;
     }
-    const enum assay_err err = search_difference_find(
-        &stemmers, claim->lang, text, claim->text, &found);
+    struct search_compared_text asked = {.text = text};
+    const enum assay_err err =
+        search_difference_find(&stemmers, &asked, claim, &found);
 
+    assay_buffer_clear(&asked.tokens);
     search_stemmers_clear(&stemmers);
     return err == ASSAY_OK ? search_difference_show(&found, hit) : err;
 }

@@ -21,8 +21,7 @@
 #define FLOOR_MAX 2.2F
 #define FLOOR_MIN 0.2F
 
-/* Wordings that are passed over together; a block has whole chunks. */
-#define CHUNK 32
+#define SET_BITS 64
 
 #define LOG_BITS 24
 
@@ -50,7 +49,7 @@ struct search_sums {
     float gains[SEARCH_FAMILIES]
                [SEARCH_POSTING_COUNTS * SEARCH_POSTING_LENGTHS];
     float scores[SEARCH_FAMILIES][SEARCH_BLOCK_SIZE]; /* Of one block. */
-    bool has_passed_bar[SEARCH_BLOCK_SIZE / CHUNK];
+    uint64_t above_bar[SEARCH_BLOCK_SIZE / SET_BITS]; /* A bit for each. */
     struct term_runs runs[]; /* For each term of the question. */
 };
 
@@ -65,16 +64,22 @@ struct ranked {
  * slow the start of every command. */
 static float log2_of(float value)
 {
+    static const float factors[] = {1, 0.5F};
     float result = 0;
     float bit = 1;
 
-    for (int i = 0; i < LOG_BITS; i++) {
-        while (value >= 2) {
-            value /= 2;
-            result += bit;
-        }
-        value *= value;
+    while (value >= 2) {
+        value /= 2;
+        result += bit;
+    }
+    /* No branch, since the processor can't predict the bits. */
+    for (int i = 1; i < LOG_BITS; i++) {
+        const float square = value * value;
+        const int is_set = square >= 2;
+
         bit /= 2;
+        value = square * factors[is_set];
+        result += bit * (float)is_set;
     }
     return result;
 }
@@ -264,7 +269,8 @@ static void add_run(struct search_ranking *ranking, size_t term, uint64_t block,
 
         scores[posting.index] = score;
         if (__builtin_expect(score > bar, false)) {
-            sums->has_passed_bar[posting.index / CHUNK] = true;
+            sums->above_bar[posting.index / SET_BITS] |=
+                UINT64_C(1) << posting.index % SET_BITS;
             best = score > best ? score : best;
         }
     }
@@ -308,22 +314,17 @@ static float scaled(const struct search_sums *sums, float stems, float pieces)
            pieces * sums->scales[SEARCH_PIECES];
 }
 
-static bool is_above(const struct search_sums *sums, size_t at, float floor)
+static void offer(struct search_ranking *ranking, uint64_t block, size_t index)
 {
-    return scaled(sums, sums->scores[SEARCH_STEMS][at],
-                  sums->scores[SEARCH_PIECES][at]) > floor;
-}
+    const struct search_sums *sums = ranking->sums;
+    const struct ranked ranked = {
+        .stems = sums->scores[SEARCH_STEMS][index],
+        .pieces = sums->scores[SEARCH_PIECES][index],
+        .wording = (uint32_t)(block * SEARCH_BLOCK_SIZE + index)};
 
-/* Without a branch, so that the compiler tests several wordings at once. */
-static bool is_any_above(const struct search_sums *sums, size_t first,
-                         float floor)
-{
-    int count = 0;
-
-    for (size_t i = 0; i < CHUNK; i++) {
-        count += is_above(sums, first + i, floor);
+    if (scaled(sums, ranked.stems, ranked.pieces) > ranking->floor) {
+        SYSTEM_ARRAY_ADD(&ranking->heap, ranked);
     }
-    return count > 0;
 }
 
 /* A later block can only lower the scales, so no wording is missed. */
@@ -332,24 +333,14 @@ static void end_block(struct search_ranking *ranking, uint64_t block)
     struct search_sums *sums = ranking->sums;
 
     set_scales(ranking);
-    for (size_t first = 0; first < SEARCH_BLOCK_SIZE; first += CHUNK) {
-        if (!sums->has_passed_bar[first / CHUNK] ||
-            !is_any_above(sums, first, ranking->floor)) {
-            continue;
-        }
-        for (size_t i = first; i < first + CHUNK; i++) {
-            if (is_above(sums, i, ranking->floor)) {
-                const struct ranked ranked = {
-                    .stems = sums->scores[SEARCH_STEMS][i],
-                    .pieces = sums->scores[SEARCH_PIECES][i],
-                    .wording = (uint32_t)(block * SEARCH_BLOCK_SIZE + i)};
-
-                SYSTEM_ARRAY_ADD(&ranking->heap, ranked);
-            }
+    for (size_t first = 0; first < SEARCH_BLOCK_SIZE; first += SET_BITS) {
+        for (uint64_t bits = sums->above_bar[first / SET_BITS]; bits != 0;
+             bits &= bits - 1) {
+            offer(ranking, block, first + (size_t)__builtin_ctzll(bits));
         }
     }
     memset(sums->scores, 0, sizeof(sums->scores));
-    memset(sums->has_passed_bar, 0, sizeof(sums->has_passed_bar));
+    memset(sums->above_bar, 0, sizeof(sums->above_bar));
 }
 
 /* The wordings above the ceiling were in an earlier heap. */

@@ -70,10 +70,14 @@ static bool score(struct search_scoring *scoring, struct search_scored *scored)
     struct search_terms *own = &scored->terms;
 
     read_wording(scoring, chain);
-    search_terms_of(terms, stemmers, scoring->wording.languages,
-                    assay_buffer_bytes(&scoring->wording.text));
+    if (scoring->wording.text.has_failed) {
+        return false;
+    }
+    /* A wording's first line is the claim's text. */
+    search_terms_with_head(terms, stemmers, scoring->wording.languages,
+                           assay_buffer_bytes(&scoring->wording.text),
+                           chain->claim.text.len, own);
     search_ranking_score(&scoring->ranking, terms, scored->scores);
-    search_terms_of(own, stemmers, 0, chain->claim.text);
     (void)search_sql_ok(&scoring->filter.index->sql,
                         assay_buffer_err(&own->buffer));
     const double shared = count_shared_pieces(own, &scoring->question);
@@ -130,6 +134,7 @@ void search_scoring_begin(struct search_scoring *scoring)
 {
     struct search_index *index = scoring->filter.index;
 
+    scoring->asked.text = scoring->filter.query->words;
     /* The question's language is not known: it may be any of the ledger's. */
     search_terms_of(&scoring->question, &index->stemmers,
                     index->state.languages, scoring->filter.query->words);
@@ -144,6 +149,7 @@ void search_scoring_end(struct search_scoring *scoring)
         search_scored_clear(&scoring->list[--scoring->count]);
     }
     search_ranking_clear(&scoring->ranking);
+    assay_buffer_clear(&scoring->asked.tokens);
     assay_buffer_clear_for(&scoring->wording.text, buffer);
     assay_buffer_clear_for(&scoring->terms.buffer, buffer);
     (void)search_sql_ok(&scoring->filter.index->sql, assay_buffer_err(buffer));
@@ -162,7 +168,7 @@ enum search_outcome search_scoring_add(struct search_scoring *scoring,
         return SEARCH_LEFT_OUT;
     }
     struct search_scored scored = {.hit.chain =
-                                       search_filter_chain(filter, &row)};
+                                       search_filter_brief_chain(filter, &row)};
     const bool passes = search_filter_pass(filter, &scored.hit) != 0 &&
                         !(filter->query->is_joined_once &&
                           is_joined_to_one(scoring, scored.hit.chain));

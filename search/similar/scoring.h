@@ -7,6 +7,7 @@
 #define ASSAY_SEARCH_SIMILAR_SCORING_H
 
 #include "../index/wording.h"
+#include "difference.h"
 #include "meaning.h"
 
 struct search_scored {
@@ -26,6 +27,7 @@ struct search_scoring {
     struct search_ranking ranking;
     struct search_meaning meaning;
     struct search_terms question;
+    struct search_compared_text asked;
     struct search_wording wording; /* These two are of one claim. */
     struct search_terms terms;
     struct search_scored *list; /* The caller's, with room for what it adds. */

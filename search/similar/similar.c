@@ -31,16 +31,6 @@ struct asking {
     bool has_searched; /* For these very words, in vain. */
 };
 
-/* Finds what a text and a hit's claim don't share. */
-static enum assay_err compare(struct search_stemmers *stemmers,
-                              struct assay_bytes text,
-                              const struct search_hit *hit,
-                              struct search_comparison *found_out)
-{
-    return search_difference_find(stemmers, hit->chain->claim.lang, text,
-                                  hit->chain->claim.text, found_out);
-}
-
 /* The first claim is the likely one if no other is known there in the same way.
  * A message may contradict its link, and a page that is only somebody's source
  * says too little there. */
@@ -172,6 +162,7 @@ static enum assay_err add_mistyped(const struct asking *asking,
 {
     struct search_hits *found = NULL;
     struct search_stemmers stemmers = {0};
+    struct search_compared_text asked = {.text = asking->query.words};
     struct search_comparison comparison;
     enum assay_err err =
         search_claims(asking->view, asking->asker, &asking->query, &found);
@@ -181,13 +172,15 @@ static enum assay_err add_mistyped(const struct asking *asking,
 
         if (hit->snippet.field == SEARCH_FIELD_CLAIM) {
             hit->closeness = SEARCH_CLOSE;
-            err = compare(&stemmers, asking->query.words, hit, &comparison);
+            err = search_difference_find(&stemmers, &asked, &hit->chain->claim,
+                                         &comparison);
             err = err == ASSAY_OK ? search_difference_show(&comparison, hit)
                                   : err;
             search_hits_take(hits, asking->query.limit, hit);
         }
     }
     search_hits_free(found);
+    assay_buffer_clear(&asked.tokens);
     search_stemmers_clear(&stemmers);
     return err == ASSAY_E_LIMIT ? ASSAY_OK : err;
 }
@@ -251,6 +244,7 @@ static enum assay_err warn_of_opposites(struct assay_bytes text,
                                         struct search_hits *hits)
 {
     struct search_stemmers stemmers = {0};
+    struct search_compared_text asked = {.text = text};
     struct search_comparison found;
     enum assay_err err = ASSAY_OK;
 
@@ -260,13 +254,15 @@ static enum assay_err warn_of_opposites(struct assay_bytes text,
         if (hit->snippet.field != SEARCH_FIELD_CLAIM) {
             continue;
         }
-        err = compare(&stemmers, text, hit, &found);
+        err = search_difference_find(&stemmers, &asked, &hit->chain->claim,
+                                     &found);
         if (err == ASSAY_OK && found.differences != 0 &&
             (found.differences != SEARCH_DIFFERS_WORD ||
              found.asked.mark_count > 0)) {
             err = search_difference_show(&found, hit);
         }
     }
+    assay_buffer_clear(&asked.tokens);
     search_stemmers_clear(&stemmers);
     return err;
 }

@@ -23,3 +23,9 @@ void search_pairs_add(struct assay_bytes folded, struct assay_buffer *out)
         last = word;
     }
 }
+
+bool search_pairs_is_pair(struct assay_bytes token)
+{
+    return token.len > strlen(PAIR_SIGN) &&
+           memcmp(token.data, PAIR_SIGN, strlen(PAIR_SIGN)) == 0;
+}

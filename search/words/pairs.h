@@ -12,4 +12,6 @@
 /* Takes what search_words_fold gives, and adds each token behind a space. */
 void search_pairs_add(struct assay_bytes folded, struct assay_buffer *out);
 
+bool search_pairs_is_pair(struct assay_bytes token);
+
 #endif

@@ -241,28 +241,58 @@ static void count_terms(struct search_terms *terms)
     terms->list = list;
 }
 
-void search_terms_of(struct search_terms *terms,
-                     struct search_stemmers *stemmers, uint64_t languages,
-                     struct assay_bytes text)
+static void add_text(struct reading *reading, struct assay_bytes text)
 {
-    struct reading reading = {
-        .terms = terms, .stemmers = stemmers, .languages = languages};
     size_t begin = 0;
 
-    *terms = (struct search_terms){.buffer = terms->buffer,
-                                   .skips_pieces = terms->skips_pieces};
-    terms->buffer.len = 0;
     for (size_t pos = 0; pos <= text.len; pos++) {
         if (pos < text.len && text.data[pos] > ' ') {
             continue;
         }
         if (pos > begin) {
-            add_run(&reading,
+            add_run(reading,
                     (struct assay_bytes){text.data + begin, pos - begin});
         }
         begin = pos + 1;
     }
-    terms->is_cut = reading.letter_count >= (size_t)WORDS_MAX * WORD_LETTERS;
+    reading->terms->is_cut =
+        reading->letter_count >= (size_t)WORDS_MAX * WORD_LETTERS;
+}
+
+static struct reading begin_reading(struct search_terms *terms,
+                                    struct search_stemmers *stemmers,
+                                    uint64_t languages)
+{
+    *terms = (struct search_terms){.buffer = terms->buffer,
+                                   .skips_pieces = terms->skips_pieces};
+    terms->buffer.len = 0;
+    return (struct reading){
+        .terms = terms, .stemmers = stemmers, .languages = languages};
+}
+
+void search_terms_of(struct search_terms *terms,
+                     struct search_stemmers *stemmers, uint64_t languages,
+                     struct assay_bytes text)
+{
+    struct reading reading = begin_reading(terms, stemmers, languages);
+
+    add_text(&reading, text);
+    count_terms(terms);
+}
+
+void search_terms_with_head(struct search_terms *terms,
+                            struct search_stemmers *stemmers,
+                            uint64_t languages, struct assay_bytes text,
+                            size_t head_len, struct search_terms *head_out)
+{
+    struct reading reading = begin_reading(terms, stemmers, languages);
+
+    add_text(&reading, assay_ascii_slice(text, 0, head_len));
+    *head_out = *terms;
+    head_out->buffer = (struct assay_buffer){0};
+    assay_buffer_add(&head_out->buffer, assay_buffer_bytes(&terms->buffer));
+    count_terms(head_out);
+    add_text(&reading, assay_ascii_slice(text, head_len, text.len));
     count_terms(terms);
 }
 

@@ -35,6 +35,13 @@ void search_terms_of(struct search_terms *terms,
                      struct search_stemmers *stemmers, uint64_t languages,
                      struct assay_bytes text);
 
+/* The same, and makes new terms of the text's first bytes, which a space
+ * follows. */
+void search_terms_with_head(struct search_terms *terms,
+                            struct search_stemmers *stemmers,
+                            uint64_t languages, struct assay_bytes text,
+                            size_t head_len, struct search_terms *head_out);
+
 /* How often a term occurs. */
 uint64_t search_terms_count(const struct search_terms *terms, uint64_t hash);
 

@@ -227,14 +227,21 @@ bool search_word_next(struct assay_bytes text, struct search_word *word)
     return word->len > 0;
 }
 
+/* strstr stops wherever its first two bytes fit, so the first is not the space.
+ */
 bool search_word_is_in(const struct search_word *word, const char *list)
 {
-    char entry[SEARCH_WORD_MAX + sizeof("  ")];
+    char entry[SEARCH_WORD_MAX + sizeof(" ")];
 
-    entry[0] = ' ';
-    memcpy(entry + 1, word->folded, word->len);
-    memcpy(entry + 1 + word->len, " ", sizeof(" "));
-    return word->len > 0 && strstr(list, entry) != NULL;
+    memcpy(entry, word->folded, SEARCH_WORD_MAX);
+    memcpy(entry + word->len, " ", sizeof(" "));
+    for (const char *at = strstr(list, entry); at != NULL && word->len > 0;
+         at = strstr(at + 1, entry)) {
+        if (at > list && at[-1] == ' ') {
+            return true;
+        }
+    }
+    return false;
 }
 
 void search_words_fold(struct assay_bytes text, struct assay_buffer *out)

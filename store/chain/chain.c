@@ -230,7 +230,7 @@ static bool is_plain(const struct store_chain_options *options,
         }
     }
     return item_count < page_max_of(options) && !options->verify_signatures &&
-           !options->check_captures;
+           !options->check_captures && !options->spares_sources;
 }
 
 /* Chains for such options are cut alike. */
@@ -363,10 +363,11 @@ enum assay_err store_chain_evidence(struct store_chain_walk *walk)
     if (err == ASSAY_OK) {
         err = store_chain_verdicts(walk);
     }
-    if (err == ASSAY_OK) {
-        err = store_chain_sources(walk);
+    if (err != ASSAY_OK || (walk->options->spares_sources &&
+                            store_chain_has_plain_sources(walk))) {
+        return err;
     }
-    return err;
+    return store_chain_sources(walk);
 }
 
 enum assay_err store_chain_check(struct store_chain_walk *walk)

@@ -73,6 +73,7 @@ struct store_item {
     enum assay_dating dating;
     struct assay_publication publication; /* Of a claim, source or verdict. */
     bool is_blacked_out; /* Retracted only to remove words from the check. */
+    struct assay_bytes stated_date; /* Of a verdict with a rating; or none. */
 };
 
 /* Whether a record stands, is not retracted and has its words. False for NULL.
@@ -404,6 +405,9 @@ struct store_chain_options {
      * for any, the desk's sources don't come before others, and joined wordings
      * that are replaced have no places. */
     bool is_for_list;
+    /* A claim's sources may be left out if they affect neither its state nor
+     * its history. Then no verdict is stale through them. */
+    bool spares_sources;
 };
 
 /*

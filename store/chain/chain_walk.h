@@ -173,6 +173,9 @@ enum assay_err store_chain_sources(struct store_chain_walk *walk);
 ASSAY_MUST_CHECK
 enum assay_err store_chain_links(struct store_chain_walk *walk);
 
+/* Whether the option spares_sources may leave them out. Needs the verdicts. */
+bool store_chain_has_plain_sources(struct store_chain_walk *walk);
+
 /* Takes the claim at hand, with all its parts but the links. */
 ASSAY_MUST_CHECK
 enum assay_err store_chain_evidence(struct store_chain_walk *walk);

@@ -82,6 +82,7 @@ static enum assay_err fill_verdict(struct store_view *view,
         assay_verdict_read(record->body, &verdict, NULL) == ASSAY_OK) {
         item->rating = verdict.rating;
         item->word = verdict.label;
+        item->stated_date = verdict.published;
     }
     if (of != NULL && !item->is_retracted) {
         err = assay_review_find(store_view_logs(view), validity, record, of,

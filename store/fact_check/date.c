@@ -24,11 +24,11 @@ static struct assay_bytes stated_in(const struct assay_record *record)
 }
 
 static struct store_date date_of(const struct assay_record *record,
+                                 struct assay_bytes stated,
                                  const struct assay_publication *publication)
 {
     const uint64_t kind = record->payload.kind;
-    struct store_date date = {record->payload.time_s, stated_in(record),
-                              record->id};
+    struct store_date date = {record->payload.time_s, stated, record->id};
 
     if (publication->was_public &&
         (kind == ASSAY_KIND_CLAIM || kind == ASSAY_KIND_VERDICT)) {
@@ -61,7 +61,11 @@ static uint64_t newest_on(const struct store_chain *claim)
 
 struct store_date store_date_of(const struct store_item *item)
 {
-    return date_of(&item->row->record, &item->publication);
+    const struct assay_record *record = &item->row->record;
+
+    return date_of(record,
+                   item->rating != 0 ? item->stated_date : stated_in(record),
+                   &item->publication);
 }
 
 enum assay_err store_date_find(struct store_view *view,
@@ -77,7 +81,7 @@ enum assay_err store_date_find(struct store_view *view,
                                      &publication);
     }
     if (err == ASSAY_OK) {
-        *date_out = date_of(record, &publication);
+        *date_out = date_of(record, stated_in(record), &publication);
     }
     return err;
 }

@@ -121,6 +121,7 @@ void web_search_page(struct web_page *page)
         .topic = asked(page, "topic"),
         .rating = assay_rating_by_name(asked(page, "rating")),
         .is_joined_once = true,
+        .spares_sources = true,
         .after = asked(page, "after"),
     };
     query.limit = query.is_typing ? TYPING_COUNT : 0;

@@ -205,5 +205,26 @@ def a_lost_verdict_is_not_called_unchecked(folder, start):
     story.verify_in_browser()
 
 
-main([the_past_stays_told, past_versions_keep_what_is_theirs,
+def search_and_lists_tell_the_same(folder, start):
+    """A search for a claim's words reads its sources only if they matter."""
+    story = Story(folder, start, 0)
+    story.serve(story.desk, "https://harbor.example/")
+    for count in 1, 40:
+        it = Check(story.desk, published, ())
+        notes = [next(WORDS) for _ in range(count)]
+        sources = [it.run("source", "add", it.claim, "--stance=refutes",
+                          f"--url={it.url}/{number}", f"--note=Says {note}.")
+                   for number, note in enumerate(notes)]
+        it.judge("false", "--cite", sources[-1])
+        check(it.name in story.desk.node.get(f"/search/?q=%22{notes[-1]}%22")[1].decode(),
+              "a source's words find its claim")
+        check("blacked out" not in it.hits().lower(), it.hits())
+        story.pass_time(DAY_S)
+        it.run("blackout", it.claim, "--words", notes[0])
+        facts = re.search(r"<li>.*?(<small>.*?</small>)", it.hits())[1]
+        check("blacked out" in facts.lower(), facts)
+        check(facts in story.desk.node.get("/list/")[1].decode(), facts)
+
+
+main([search_and_lists_tell_the_same, the_past_stays_told, past_versions_keep_what_is_theirs,
       a_lost_verdict_is_not_called_unchecked])

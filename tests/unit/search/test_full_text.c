@@ -8,8 +8,8 @@
 #include <sodium.h>
 
 /* On both sides of the ends of ranges. */
-static const uint64_t lsns[] = {1,      199,     200,     200199,
-                                200200, 1000199, 1000200, 2500000};
+static const uint64_t lsns[] = {1,       199,     200,     200199, 200200,
+                                1000199, 1000200, 2500000, 6400001};
 
 #define COUNT (sizeof(lsns) / sizeof(lsns[0]))
 
@@ -24,9 +24,14 @@ static void add_page(struct search_index *index, uint64_t lsn)
     search_texts_tidy(index, 1);
 }
 
+static uint64_t parts_of(struct search_index *index, const char *word)
+{
+    return search_word_filter_parts(&index->sql, assay_bytes_of(word));
+}
+
 static void expect_pages(struct search_index *index, uint64_t end, size_t count)
 {
-    struct search_text_rows rows = {.id = 0};
+    struct search_text_rows rows = {.parts = parts_of(index, "ferry")};
     struct assay_buffer expression = {0};
 
     assay_buffer_add(&expression, assay_bytes_of("ferry"));
@@ -51,6 +56,7 @@ static void fill_and_empty(struct search_index *index, void *context)
         add_page(index, lsns[i]);
         expect_pages(index, SEARCH_TEXT_END, i + 1);
     }
+    assert_int_equal(parts_of(index, "bridge"), 0);
     for (size_t i = COUNT; i-- > 0;) {
         expect_pages(index, SEARCH_TEXT_ID(SEARCH_RANK_PAGE, lsns[i]), i);
         SYSTEM_ARRAY_ADD(&removed, lsns[i]);
@@ -58,6 +64,7 @@ static void fill_and_empty(struct search_index *index, void *context)
         search_texts_merge(index);
         expect_pages(index, SEARCH_TEXT_END, i);
     }
+    assert_int_equal(parts_of(index, "ferry"), 0);
 }
 
 static void all_parts_give_the_newest_first(void **state)

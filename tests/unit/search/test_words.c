@@ -212,10 +212,12 @@ static unsigned differences(const char *text, const char *claim)
     struct search_comparison found;
 
     assert_true(search_stems_load());
-    assert_int_equal(search_difference_find(&stemmers, ASSAY_BYTES_NONE,
-                                            assay_bytes_of(text),
-                                            assay_bytes_of(claim), &found),
+    struct search_compared_text asked = {.text = assay_bytes_of(text)};
+    const struct assay_claim stored = {.text = assay_bytes_of(claim)};
+
+    assert_int_equal(search_difference_find(&stemmers, &asked, &stored, &found),
                      ASSAY_OK);
+    assay_buffer_clear(&asked.tokens);
     search_stemmers_clear(&stemmers);
     return found.differences;
 }
