@@ -94,7 +94,6 @@ static void take_verdict(struct check *check, size_t claim_index,
         cli_proof_challenges(reader, &from->finding.id, &verdict->challenges);
     }
     verdict->item.rating = from->verdict.rating;
-    verdict->item.stated_date = from->verdict.published;
     verdict->item.word = from->word;
     verdict->item.basis = from->basis;
     note_loss(reader->proof, chain_at(check, claim_index), verdict);

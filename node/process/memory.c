@@ -11,8 +11,7 @@ void node_memory_keep_freed(void)
 #ifdef __GLIBC__
     (void)mallopt(M_TRIM_THRESHOLD, KEPT_BYTES);
     (void)mallopt(M_MMAP_THRESHOLD, KEPT_BYTES / 2);
-    /* Each chain's large block would make glibc merge its lists of small ones.
-     */
+    /* glibc would merge its fast bins for each chain's large block. */
     (void)mallopt(M_MXFAST, 0);
 #endif
 }

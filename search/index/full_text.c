@@ -33,8 +33,7 @@
 struct head {
     struct search_statement *rows;
     uint64_t id;  /* 0: at the end. */
-    bool is_read; /* If not, id is only the highest that the next row can have.
-                   */
+    bool is_read; /* If not, id is only an upper bound. */
 };
 
 struct page {
@@ -146,6 +145,17 @@ void search_texts_tidy(struct search_index *index, uint64_t added_count)
     }
 }
 
+static void add_to_filter(struct search_sql *sql,
+                          struct search_new_words *words, uint64_t part,
+                          struct assay_bytes head, struct assay_bytes rest)
+{
+    search_word_filter_add(sql, words, part, SEARCH_ANYWHERE, head);
+    search_word_filter_add(sql, words, part, SEARCH_ANYWHERE, rest);
+    if (has_claims(part)) {
+        search_word_filter_add(sql, words, part, SEARCH_BESIDE_CLAIM, rest);
+    }
+}
+
 static void remake_filter(struct search_sql *sql, uint64_t part)
 {
     struct search_new_words words = {0};
@@ -154,8 +164,8 @@ static void remake_filter(struct search_sql *sql, uint64_t part)
 
     search_word_filter_empty(sql, part);
     while (search_sql_next(row)) {
-        search_word_filter_add(sql, &words, part, search_sql_bytes(row, 0));
-        search_word_filter_add(sql, &words, part, search_sql_bytes(row, 1));
+        add_to_filter(sql, &words, part, search_sql_bytes(row, 0),
+                      search_sql_bytes(row, 1));
     }
     search_word_filter_flush(sql, &words);
 }
@@ -340,8 +350,8 @@ static void insert(struct search_sql *sql, struct search_new_words *words,
             search_forms_index(reader, list[i].text, &rest);
         }
     }
-    search_word_filter_add(sql, words, part_of(id), assay_buffer_bytes(&head));
-    search_word_filter_add(sql, words, part_of(id), assay_buffer_bytes(&rest));
+    add_to_filter(sql, words, part_of(id), assay_buffer_bytes(&head),
+                  assay_buffer_bytes(&rest));
     search_pairs_add(assay_buffer_bytes(&head), &rest);
     search_sql_bind(put, 2, assay_buffer_bytes(&head));
     search_sql_bind(put, 3, assay_buffer_bytes(&rest));

@@ -45,8 +45,7 @@ void search_sql_damaged(struct search_sql *sql);
 /* Runs statements that have no parameters. */
 void search_sql_script(struct search_sql *sql, const char *text);
 
-/* Begins to read. False if a transaction is open already, or after a failure.
- */
+/* False if a transaction is open already, or after a failure. */
 bool search_sql_begin_reading(struct search_sql *sql);
 
 /* Begins to write. False, without a failure, if another writer is still at work

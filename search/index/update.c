@@ -352,7 +352,7 @@ static void write_step(struct step *step)
     search_index_save(index);
 }
 
-/* False if another writer is at work. */
+/* Ends any transaction for reading. False if another writer is at work. */
 static bool try_step(struct step *step)
 {
     search_sql_end(&step->index->sql);
@@ -442,8 +442,8 @@ bool search_index_read(struct search_index *index, struct store_view *view,
     /* What is indexed on the way is no input of the answer. */
     struct store_inputs *inputs = store_inputs_into(NULL);
 
-    /* Mostly there is nothing to write, and the search goes on in this
-     * transaction. */
+    /* Mostly there is nothing to write. Then the search goes on in this
+     * transaction, with the state that catching up has loaded. */
     if (has_budget) {
         (void)search_sql_begin_reading(&index->sql);
     }

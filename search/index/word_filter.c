@@ -19,9 +19,9 @@ struct search_word_bucket {
     uint8_t bits[BUCKET_BITS / CHAR_BIT];
 };
 
-static uint64_t hash_of(struct assay_bytes word)
+static uint64_t hash_of(enum search_word_set set, struct assay_bytes word)
 {
-    return search_words_mix(0, word.data, word.len);
+    return search_words_mix(set, word.data, word.len);
 }
 
 static void set_bits(struct search_word_bucket *bucket, uint64_t hash)
@@ -80,9 +80,19 @@ static void add_bucket(struct search_sql *sql, uint64_t id,
     (void)search_sql_next(row);
 }
 
+/* The tokens of addresses and of other forms begin with "_". */
+static bool belongs_in(enum search_word_set set, struct assay_bytes token)
+{
+    if (token.len == 0) {
+        return false;
+    }
+    return set == SEARCH_BESIDE_CLAIM ? token.data[0] != '_'
+                                      : !search_pairs_is_pair(token);
+}
+
 void search_word_filter_add(struct search_sql *sql,
                             struct search_new_words *pending, uint64_t part,
-                            struct assay_bytes words)
+                            enum search_word_set set, struct assay_bytes words)
 {
     if (pending->buckets == NULL || pending->part != part) {
         search_word_filter_flush(sql, pending);
@@ -100,8 +110,8 @@ void search_word_filter_add(struct search_sql *sql,
         if (space != NULL) {
             word.len = (size_t)(space - word.data);
         }
-        if (word.len > 0 && !search_pairs_is_pair(word)) {
-            const uint64_t hash = hash_of(word);
+        if (belongs_in(set, word)) {
+            const uint64_t hash = hash_of(set, word);
 
             set_bits(&pending->buckets[hash % BUCKET_COUNT], hash);
         }
@@ -131,9 +141,10 @@ void search_word_filter_empty(struct search_sql *sql, uint64_t part)
 }
 
 uint64_t search_word_filter_parts(struct search_sql *sql,
+                                  enum search_word_set set,
                                   struct assay_bytes word)
 {
-    const uint64_t hash = hash_of(word);
+    const uint64_t hash = hash_of(set, word);
     const uint64_t first = hash % BUCKET_COUNT * PARTS_MAX;
     struct search_statement *row = SEARCH_SQL(
         sql, "SELECT bits, id FROM word_filters WHERE id >= ? AND id < ?",

@@ -17,6 +17,9 @@
 #define SEARCH_PART_BIT(part) (UINT64_C(1) << (part) % 64)
 #define SEARCH_ALL_PARTS UINT64_MAX
 
+/* A word beside a claim's text, such as its speaker's name, is in both sets. */
+enum search_word_set { SEARCH_ANYWHERE, SEARCH_BESIDE_CLAIM };
+
 /* Words that are not written yet. Begins as zeros, and must be flushed. */
 struct search_new_words {
     uint64_t part;
@@ -26,7 +29,7 @@ struct search_new_words {
 /* Adds words that are separated by spaces. Pairs of words are left out. */
 void search_word_filter_add(struct search_sql *sql,
                             struct search_new_words *pending, uint64_t part,
-                            struct assay_bytes words);
+                            enum search_word_set set, struct assay_bytes words);
 void search_word_filter_flush(struct search_sql *sql,
                               struct search_new_words *pending);
 
@@ -34,6 +37,7 @@ void search_word_filter_empty(struct search_sql *sql, uint64_t part);
 
 /* The parts that may have a word. */
 uint64_t search_word_filter_parts(struct search_sql *sql,
+                                  enum search_word_set set,
                                   struct assay_bytes word);
 
 #endif

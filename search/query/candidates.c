@@ -152,7 +152,13 @@ static bool walk_exact(const struct search_candidates *walk)
         }
     }
     for (; match != SEARCH_MATCH_NONE; match--) {
-        if (!walk_ranks(walk, parts, match, SEARCH_RANK_CLAIM,
+        uint64_t fitting = parts;
+
+        if (match == SEARCH_MATCH_RECORD && parts != 0) {
+            fitting &=
+                search_pattern_parts_beside(&matcher->pattern, sql_of(walk));
+        }
+        if (!walk_ranks(walk, fitting, match, SEARCH_RANK_CLAIM,
                         SEARCH_RANK_MAX)) {
             return false;
         }
@@ -392,7 +398,7 @@ static bool walk_matches(const struct search_candidates *walk)
 
     if (has_address) {
         assay_buffer_add(&expression, assay_bytes_of(matcher->address));
-        rows.parts = search_word_filter_parts(sql_of(walk),
+        rows.parts = search_word_filter_parts(sql_of(walk), SEARCH_ANYWHERE,
                                               assay_bytes_of(matcher->address));
     } else {
         if (express_loose(matcher, SEARCH_LOOSE_FORM, &expression)) {

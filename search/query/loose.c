@@ -148,31 +148,34 @@ static bool put_token(struct search_sql *sql, const char *sign,
     put(out, sign);
     assay_buffer_add(out, letters);
     const uint64_t parts = search_word_filter_parts(
-        sql, assay_ascii_slice(assay_buffer_bytes(out), begin, out->len));
+        sql, SEARCH_ANYWHERE,
+        assay_ascii_slice(assay_buffer_bytes(out), begin, out->len));
 
     put(out, "\"");
     return parts != 0;
 }
 
-/* Adds an alternative that needs all pieces of a key, unless no row has one of
- * them. */
-static void put_pieces(struct search_sql *sql, const char *sign,
-                       struct assay_bytes key, size_t piece_len,
+/* Adds an alternative that needs a key as tokens of some length, unless no row
+ * has one of them. Its brackets keep put_once from finding it in a longer one.
+ */
+static void put_tokens(struct search_sql *sql, const char *sign,
+                       struct assay_bytes key, size_t token_len,
                        struct assay_buffer *out)
 {
     const size_t start = out->len;
-    const size_t last = key.len - piece_len;
+    const size_t last = key.len - token_len;
 
-    put(out, " OR");
-    for (size_t at = 0; at < key.len; at += piece_len) {
+    put(out, " OR (");
+    for (size_t at = 0; at < key.len; at += token_len) {
         const struct assay_bytes piece = {key.data + (at < last ? at : last),
-                                          piece_len};
+                                          token_len};
 
         if (!put_token(sql, sign, piece, out)) {
             out->len = start;
             return;
         }
     }
+    put(out, ")");
 }
 
 static void put_key(struct search_sql *sql, struct assay_buffer *out,
@@ -182,12 +185,12 @@ static void put_key(struct search_sql *sql, struct assay_buffer *out,
     const size_t start = out->len;
 
     if (key.len > 0) {
-        put_pieces(sql, "", key, key.len, out);
-        put_pieces(sql, SEARCH_KEY_SIGN, key, key.len, out);
+        put_tokens(sql, "", key, key.len, out);
+        put_tokens(sql, SEARCH_KEY_SIGN, key, key.len, out);
     }
     if (key.len >= SEARCH_PART_MIN &&
         strspn(letters, "abcdefghijklmnopqrstuvwxyz") == key.len) {
-        put_pieces(sql, SEARCH_PIECE_SIGN, key, SEARCH_PART_MIN, out);
+        put_tokens(sql, SEARCH_PIECE_SIGN, key, SEARCH_PART_MIN, out);
     }
     put_once(out, group, start);
 }

@@ -270,6 +270,7 @@ static bool take_words(struct best *best, const struct search_fields *fields,
 {
     try_fields(best, &hit->chain->item, fields);
     if (best->record != NULL) {
+        hit->record = best->record->id;
         search_snippet_make(&best->matcher->pattern, fields, &hit->snippet);
         return true;
     }

@@ -250,8 +250,28 @@ uint64_t search_pattern_parts(const struct search_pattern *pattern,
         const size_t at = longest_of(lens, count);
 
         parts &= search_word_filter_parts(
-            sql, (struct assay_bytes){(const uint8_t *)words[at], lens[at]});
+            sql, SEARCH_ANYWHERE,
+            (struct assay_bytes){(const uint8_t *)words[at], lens[at]});
         lens[at] = 0;
+    }
+    return parts;
+}
+
+uint64_t search_pattern_parts_beside(const struct search_pattern *pattern,
+                                     struct search_sql *sql)
+{
+    uint64_t parts = 0;
+
+    for (size_t i = 0; i < pattern->count; i++) {
+        const struct search_phrase *phrase = &pattern->phrases[i];
+        const char *first = search_pattern_phrase(pattern, phrase) + 1;
+
+        if (phrase->is_prefix) {
+            return SEARCH_ALL_PARTS;
+        }
+        parts |= search_word_filter_parts(
+            sql, SEARCH_BESIDE_CLAIM,
+            (struct assay_bytes){(const uint8_t *)first, strcspn(first, " ")});
     }
     return parts;
 }

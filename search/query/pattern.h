@@ -61,6 +61,10 @@ bool search_pattern_is_in_sample(size_t size, const size_t *lens, size_t count,
 uint64_t search_pattern_parts(const struct search_pattern *pattern,
                               struct search_sql *sql);
 
+/* The parts in which a claim may have a wanted phrase outside its text. */
+uint64_t search_pattern_parts_beside(const struct search_pattern *pattern,
+                                     struct search_sql *sql);
+
 /* Adds an expression for a sample, or nothing unless two words are left. */
 void search_pattern_express_sample(const struct search_pattern *pattern,
                                    size_t size, struct assay_buffer *out);

@@ -81,7 +81,7 @@ struct search_query {
     bool with_pages;   /* Also saved pages. Never for the public. */
     bool spares_model; /* Similar claims by meaning only for a stored claim. */
     bool spares_links; /* The spread may count only the first links. */
-    bool spares_sources; /* The hits may have that option of chains. */
+    bool spares_sources; /* Chains may lack sources: see their options. */
     enum search_sort sort;
     struct assay_bytes after; /* next of the page before. */
     size_t limit;             /* 0: 20. */

@@ -244,14 +244,42 @@ bool search_word_is_in(const struct search_word *word, const char *list)
     return false;
 }
 
+/* Folds some whole words of ASCII letters, and returns where they end. It has
+ * no branch for a word's end, which the processor can't predict. */
+static size_t fold_plain_words(struct assay_bytes text, size_t begin,
+                               struct assay_buffer *out)
+{
+    uint8_t folded[SEARCH_WORD_MAX];
+    size_t pos = begin;
+    size_t len = 0;
+    size_t word_len = 0;
+
+    for (; pos < text.len && has_room(len) && text.data[pos] < 0x80 &&
+           !is_digit_at(text, pos);
+         pos++) {
+        const size_t is_letter = is_ascii_letter(text.data[pos]);
+
+        folded[len] = ' ';
+        len += is_letter & (word_len == 0);
+        folded[len] = text.data[pos] | 0x20;
+        len += is_letter;
+        word_len = (word_len + 1) & (0 - is_letter);
+    }
+    /* The last word may go on. */
+    assay_buffer_add(
+        out, (struct assay_bytes){folded, len - word_len - (word_len > 0)});
+    return pos - word_len;
+}
+
 void search_words_fold(struct assay_bytes text, struct assay_buffer *out)
 {
-    struct search_word word = {.end = 0};
+    struct search_word word = {.end = fold_plain_words(text, 0, out)};
 
     while (search_word_next(text, &word)) {
         assay_buffer_add_byte(out, ' ');
         assay_buffer_add(
             out, (struct assay_bytes){(uint8_t *)word.folded, word.len});
+        word.end = fold_plain_words(text, word.end, out);
     }
 }
 

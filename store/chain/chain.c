@@ -26,7 +26,7 @@ struct chain_memory {
     size_t sharer_count;
     size_t item_count;
     bool has_witnesses;
-    bool is_plain; /* No list of it is cut, and nothing was checked. */
+    bool is_plain; /* No list is cut or spared, and nothing was checked. */
     bool is_list_entry;
 };
 

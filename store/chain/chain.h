@@ -73,7 +73,7 @@ struct store_item {
     enum assay_dating dating;
     struct assay_publication publication; /* Of a claim, source or verdict. */
     bool is_blacked_out; /* Retracted only to remove words from the check. */
-    struct assay_bytes stated_date; /* Of a verdict with a rating; or none. */
+    struct assay_verdict verdict; /* Zeros if it is none, or was not read. */
 };
 
 /* Whether a record stands, is not retracted and has its words. False for NULL.

@@ -2,7 +2,6 @@
 #include "../refs.h"
 #include "../rows.h"
 #include "chain_findings.h"
-#include "protocol/check.h"
 #include "summary.h"
 #include "system/array.h"
 
@@ -323,11 +322,7 @@ static enum assay_err fill_verdict(struct store_chain_walk *walk,
     if (err != ASSAY_OK) {
         return err;
     }
-    if (verdict->item.body == STORE_BODY_HELD) {
-        err = assay_verdict_read(verdict->item.row->record.body,
-                                 &verdict->verdict, NULL);
-        ASSAY_CHECK(err == ASSAY_OK);
-    }
+    verdict->verdict = verdict->item.verdict;
     verdict->is_accepted = finding->is_accepted;
     verdict->is_published = finding->is_published && !verdict->item.is_waiting;
     verdict->is_current = finding->is_current;

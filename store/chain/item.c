@@ -75,14 +75,12 @@ static enum assay_err fill_verdict(struct store_view *view,
 {
     const struct assay_record *record = &item->row->record;
     const struct assay_authority *of = item->validity.authority;
-    struct assay_verdict verdict;
     enum assay_err err = ASSAY_OK;
 
     if (item->body == STORE_BODY_HELD &&
-        assay_verdict_read(record->body, &verdict, NULL) == ASSAY_OK) {
-        item->rating = verdict.rating;
-        item->word = verdict.label;
-        item->stated_date = verdict.published;
+        assay_verdict_read(record->body, &item->verdict, NULL) == ASSAY_OK) {
+        item->rating = item->verdict.rating;
+        item->word = item->verdict.label;
     }
     if (of != NULL && !item->is_retracted) {
         err = assay_review_find(store_view_logs(view), validity, record, of,

@@ -33,7 +33,7 @@ static bool may_be_retracted(struct store_view *view, uint64_t lsn)
                            : err != ASSAY_E_NOT_FOUND;
 }
 
-static bool is_plain(const struct store_raw_row *row)
+static bool is_plain_source(const struct store_raw_row *row)
 {
     static const struct assay_id unknown;
     struct assay_record record;
@@ -85,7 +85,7 @@ bool store_chain_has_plain_sources(struct store_chain_walk *walk)
 
         if (seen.count == SOURCES_MAX ||
             store_row_get(walk->view, lsn, &row) != ASSAY_OK ||
-            !is_plain(&row) || may_be_retracted(walk->view, lsn)) {
+            !is_plain_source(&row) || may_be_retracted(walk->view, lsn)) {
             return false;
         }
         memcpy(seen.ids[seen.count++], row.id, sizeof(row.id));

@@ -64,7 +64,8 @@ struct store_date store_date_of(const struct store_item *item)
     const struct assay_record *record = &item->row->record;
 
     return date_of(record,
-                   item->rating != 0 ? item->stated_date : stated_in(record),
+                   item->verdict.rating != 0 ? item->verdict.published
+                                             : stated_in(record),
                    &item->publication);
 }
 

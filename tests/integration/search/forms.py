@@ -40,6 +40,13 @@ def other_forms_are_found_and_marked(folder, _):
         corpus.finds("", nothing)
 
 
+def a_longer_form_hides_no_compound(folder, _):
+    corpus = SearchCorpus(folder)
+    corpus.load_claims(claim("stem", "Das Kindergeld steigt", lang="de"),
+                       claim("form", "Die Hilfsgelder fehlen", lang="de"))
+    corpus.finds("form stem", "Gelder")
+
+
 def exact_hits_come_first(folder, start):
     corpus = SearchCorpus(folder)
     corpus.load_claims(claim("exact", "Old bridges fell."),
@@ -96,5 +103,5 @@ def all_of_a_post_and_a_headline_counts(folder, _):
     corpus.finds("ferry", "Ferry collision video", command="similar")
 
 
-main([other_forms_are_found_and_marked, exact_hits_come_first,
+main([other_forms_are_found_and_marked, a_longer_form_hides_no_compound, exact_hits_come_first,
       enough_hits_have_no_typing_error, all_of_a_post_and_a_headline_counts])

@@ -26,7 +26,8 @@ static void add_page(struct search_index *index, uint64_t lsn)
 
 static uint64_t parts_of(struct search_index *index, const char *word)
 {
-    return search_word_filter_parts(&index->sql, assay_bytes_of(word));
+    return search_word_filter_parts(&index->sql, SEARCH_ANYWHERE,
+                                    assay_bytes_of(word));
 }
 
 static void expect_pages(struct search_index *index, uint64_t end, size_t count)

@@ -31,6 +31,45 @@ static void spellings_fold_to_one(void **state)
     assert_false(are_same_words("?", "!"));
 }
 
+static void expect_folded_word_by_word(struct assay_bytes text)
+{
+    struct assay_buffer whole = {0};
+    struct assay_buffer each = {0};
+    struct search_word word = {.end = 0};
+
+    search_words_fold(text, &whole);
+    while (search_word_next(text, &word)) {
+        assay_buffer_add_byte(&each, ' ');
+        assay_buffer_add(&each, assay_bytes_of(word.folded));
+    }
+    assert_true(assay_bytes_equal(assay_buffer_bytes(&whole),
+                                  assay_buffer_bytes(&each)));
+    assay_buffer_clear(&whole);
+    assay_buffer_clear(&each);
+}
+
+static void a_text_folds_as_its_words_do(void **state)
+{
+    static const char *const pieces[] = {
+        "",   "A",      " ",
+        ",",  "100",    "@[`{",
+        "é",  "\u0301", "\u00ad",
+        "字", "\xff",   "Pneumonoultramicroscopicsilicovolcanoconiosis"};
+
+    (void)state;
+    for (uint64_t seed = 0; seed < 20000; seed++) {
+        struct assay_buffer text = {0};
+
+        for (uint64_t dice = search_words_mix(seed, "", 1); dice > 0;
+             dice /= COUNT(pieces)) {
+            assay_buffer_add(&text,
+                             assay_bytes_of(pieces[dice % COUNT(pieces)]));
+        }
+        expect_folded_word_by_word(assay_buffer_bytes(&text));
+        assay_buffer_clear(&text);
+    }
+}
+
 static bool are_same_address(const char *a, const char *b)
 {
     char keys[2][SEARCH_ADDRESS_KEY_SIZE];
@@ -351,6 +390,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(spellings_fold_to_one),
+        cmocka_unit_test(a_text_folds_as_its_words_do),
         cmocka_unit_test(shared_addresses_are_recognised),
         cmocka_unit_test(a_post_has_one_key_of_its_own),
         cmocka_unit_test(the_last_word_may_be_unfinished),
