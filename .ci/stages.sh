@@ -30,19 +30,11 @@ report_options=
 export CI=true ASSAY_WERROR=ON
 # The clone may belong to another user than the one who runs this.
 export GIT_CONFIG_COUNT=1 GIT_CONFIG_KEY_0=safe.directory GIT_CONFIG_VALUE_0="$root"
-# The optimised build is shared with a bare system, which has no ccache. So only
-# some stages turn it on.
-export CCACHE_DISABLE=1
 # All clones on a machine share the cache, also where a test has another home. In
 # the depend mode a miss costs little, since the preprocessor doesn't run twice.
 export CCACHE_DIR="${CCACHE_DIR:-${HOME:-/root}/.cache/ccache}"
 export CCACHE_BASEDIR="$root" CCACHE_NOHASHDIR=1 CCACHE_DEPEND=1
 export CCACHE_SLOPPINESS=locale
-
-with_ccache()
-{
-    env -u CCACHE_DISABLE "$@"
-}
 
 # print_result NAME OUTCOME START
 print_result()

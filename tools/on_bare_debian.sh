@@ -9,7 +9,8 @@
 #
 # The command finds build/ empty, apart from the reports in build/ci. With
 # --share-build, the system is of this machine's release, and build/release is
-# ours, so that this machine can use what the command has compiled.
+# ours, so that this machine can use what the command has compiled. If CCACHE_DIR
+# is set, such a system also gets ccache, with this machine's cache and settings.
 set -eu
 
 if [ $# -ne 2 ] || [ "$(id -u)" -ne 0 ]; then
@@ -20,9 +21,11 @@ fi
 cd "$(dirname "$0")/.."
 suite=$1
 shared=build/ci
+cache=
 if [ "$1" = --share-build ]; then
     suite=
     shared="build/ci build/release"
+    cache=${CCACHE_DIR:-}
 fi
 
 archive=$(tools/bare_system.sh "$suite")
@@ -32,6 +35,7 @@ trap 'exit 1' HUP INT TERM
 tar -C "$system" -xf "$archive"
 # npm reaches its registry with the certificates that this machine trusts.
 cp /etc/ssl/certs/ca-certificates.crt "$system/etc/host-certificates.crt"
+export -p | grep '^export CCACHE_' >"$system/etc/host-ccache.sh" || :
 
 # What the command mounts or starts ends with it. After chroot, Linux would refuse
 # the user namespaces of Chromium's sandbox.
@@ -39,7 +43,7 @@ unshare --mount --pid --fork --kill-child env -i HOME=/root PATH=/usr/sbin:/usr/
     ${CI:+"CI=$CI"} ${ASSAY_WERROR:+"ASSAY_WERROR=$ASSAY_WERROR"} \
     ${ASSAY_REPORT:+"ASSAY_REPORT=$ASSAY_REPORT"} \
     NODE_EXTRA_CA_CERTS=/etc/host-certificates.crt sh -ec '
-    system=$0 source=$1 shared=$2 command=$3
+    system=$0 source=$1 shared=$2 command=$3 cache=$4
     bind() { mkdir -p "$1" "$2" && mount --bind "$1" "$2"; }
     bind "$system" "$system"
     bind "$source" "$system$source"
@@ -47,6 +51,7 @@ unshare --mount --pid --fork --kill-child env -i HOME=/root PATH=/usr/sbin:/usr/
     for folder in $shared; do
         bind "$source/$folder" "$system$source/$folder"
     done
+    [ -z "$cache" ] || bind "$cache" "$system$cache"
     cd "$system"
     mount -t proc proc proc
     mount --rbind /dev dev
@@ -56,4 +61,12 @@ unshare --mount --pid --fork --kill-child env -i HOME=/root PATH=/usr/sbin:/usr/
     umount --lazy /old-root
     cd "$source"
     trap "exit 1" HUP INT TERM
-    sh -ec "$command"' "$system" "$PWD" "$shared" "$2"
+    if [ -n "$cache" ]; then
+        . /etc/host-ccache.sh
+        apt-get update -qq
+        DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-install-recommends \
+            ccache >/dev/null
+        # The command must fetch the lists of packages itself.
+        rm -r /var/lib/apt/lists/*
+    fi
+    sh -ec "$command"' "$system" "$PWD" "$shared" "$2" "$cache"

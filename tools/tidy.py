@@ -7,7 +7,10 @@
 The path analyzer follows the paths through a function until its budget is spent.
 With the full budget, that takes nine tenths of the time. So --recent gives a small
 budget to the product's files, except those that differ from origin/main and those
-that were changed last. Tests have their budget in tests/.clang-tidy."""
+that were changed last. Tests have their budget in tests/.clang-tidy.
+
+A file that has passed with the very same inputs is not checked again: see
+tidy_cache.py."""
 
 import concurrent.futures
 import json
@@ -15,6 +18,8 @@ import os
 import subprocess
 import sys
 from pathlib import Path
+
+from tidy_cache import TidyCache
 
 ROOT = Path(__file__).resolve().parent.parent
 BUILD = ROOT / "build/tidy"
@@ -50,11 +55,15 @@ def older_files() -> set[Path]:
         product_files("diff", "--name-only", "origin/main..."))
 
 
-def check(file: Path, is_older: bool) -> bool:
+def check(file: Path, is_older: bool, cache: TidyCache) -> bool:
     options = SMALL_BUDGET if is_older else []
+    if cache.has_passed(file, []) or cache.has_passed(file, options):
+        return True
     done = subprocess.run(["clang-tidy", "--quiet", "-p", BUILD, *options, file],
                           capture_output=True, text=True, check=False)
-    if done.returncode != 0:
+    if done.returncode == 0:
+        cache.note_pass(file, options)
+    else:
         print(done.stdout, done.stderr, flush=True)
     return done.returncode == 0
 
@@ -66,11 +75,13 @@ def main(words: list[str]) -> int:
     if not all(map(os.path.isfile, words)):
         sys.exit(__doc__)
     built = configure()
-    files = [Path(word) for word in words] or built
+    files = [Path(word).resolve() for word in words] or built
+    cache = TidyCache(ROOT, BUILD / "compile_commands.json")
     with concurrent.futures.ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
-        results = list(pool.map(lambda file: check(file, file in older), files))
+        results = list(pool.map(lambda file: check(file, file in older, cache), files))
     print(f"clang-tidy passed {sum(results)} of {len(files)} files; "
-          f"{len(older.intersection(files))} had the small budget.")
+          f"{len(older.intersection(files))} needed only the small budget, "
+          f"and {len(cache.hits)} had passed before with the same inputs.")
     return 0 if results and all(results) else 1
 
 

@@ -42,8 +42,6 @@ rm -rf source build "$RELEASED_ASSAYD"
 trap 'rm -rf build' EXIT HUP INT TERM
 mkdir source
 in_clone archive "$commit" | tar -x -C source
-# A release never changes, so a shared compiler cache serves all later clones.
-[ -z "${CCACHE_DIR:-}" ] || unset CCACHE_DISABLE
 # Optimising and debug information would take most of the time.
 cmake -G Ninja -S source -B build -D CMAKE_BUILD_TYPE=Debug \
     -D CMAKE_C_FLAGS_DEBUG='-O0 -pipe' -D ASSAY_TESTS=OFF 9>&-

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Checks of the source, the message files and the manual.
 assay_script_test(NAME gate COMMAND "${ASSAY_PYTHON3}" gate.py LABELS extra)
+assay_script_test(NAME tidy_cache COMMAND "${ASSAY_PYTHON3}" tidy_cache.py LABELS extra)
 assay_script_test(NAME layers COMMAND "${ASSAY_PYTHON3}"
   "${PROJECT_SOURCE_DIR}/tools/check_layers.py" "${PROJECT_BINARY_DIR}")
 assay_script_test(NAME lints COMMAND sh lints.sh LABELS extra)

@@ -1,0 +1,67 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Remembers which files have passed clang-tidy, as ccache does for the compiler.
+
+A pass is an empty file in ~/.cache/assay-tidy, which anybody may delete. Its name is
+a hash of all that decides the result: the program, its options and configuration, the
+compiler's command, and each byte of the file and of the headers that it includes now.
+The clone's own path is left out, so that clones share their passes."""
+
+import contextlib
+import hashlib
+import json
+import os
+import re
+import shutil
+import subprocess
+from pathlib import Path
+
+
+def digest(path: Path) -> str:
+    return hashlib.sha256(path.read_bytes()).hexdigest()
+
+
+def includes_in(commands: Path, scanner: Path) -> dict[Path, list[Path]]:
+    """Each file that can be preprocessed, with itself and its headers."""
+    rules = subprocess.run([scanner, f"--compilation-database={commands}"],
+                           capture_output=True, text=True, check=False).stdout
+    found = {}
+    for rule in rules.replace("\\\n", " ").splitlines():
+        words = re.findall(r"(?:\\ |\S)+", rule)[1:]
+        paths = [Path(word.replace("\\ ", " ")) for word in words]
+        found[paths[0].resolve()] = paths
+    return found
+
+
+class TidyCache:
+    def __init__(self, root: Path, commands: Path):
+        program = Path(shutil.which("clang-tidy") or "clang-tidy").resolve()
+        self.root = root
+        self.folder = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache",
+                           "assay-tidy")
+        self.program = digest(program)
+        self.commands = {Path(entry["file"]).resolve(): entry["command"]
+                         for entry in json.loads(commands.read_text())}
+        self.inputs = includes_in(commands, program.with_name("clang-scan-deps"))
+        for file, paths in self.inputs.items():
+            paths += filter(Path.exists, (folder / ".clang-tidy" for folder in file.parents))
+        self.digests = {path: digest(path) for path in set().union(*self.inputs.values())}
+        self.hits: set[Path] = set()
+
+    def entry(self, file: Path, options: list[str]) -> Path:
+        digests = sorted({f"{path.name} {self.digests[path]}" for path in self.inputs[file]})
+        key = "\n".join([self.program, self.commands[file], *options, *digests])
+        return self.folder / hashlib.sha256(key.replace(str(self.root), "").encode()).hexdigest()
+
+    def has_passed(self, file: Path, options: list[str]) -> bool:
+        if file not in self.inputs or not self.entry(file, options).exists():
+            return False
+        self.hits.add(file)
+        return True
+
+    def note_pass(self, file: Path, options: list[str]) -> None:
+        """Does nothing if an input was edited meanwhile, or the cache can't be written."""
+        with contextlib.suppress(OSError):
+            if file in self.inputs and all(digest(path) == self.digests[path]
+                                           for path in self.inputs[file]):
+                self.folder.mkdir(parents=True, exist_ok=True)
+                self.entry(file, options).touch()
