@@ -24,6 +24,7 @@ struct web_languages {
 };
 
 static struct web_languages built_in;
+static struct web_languages only_english;
 
 static size_t index_of(const struct web_languages *set, const char *tag)
 {
@@ -235,9 +236,22 @@ struct web_language web_languages_find(const struct web_languages *set,
     return language;
 }
 
+static void load_english(void)
+{
+    (void)add_asset(&only_english,
+                    web_asset_find(WEB_MESSAGES_FOLDER "en.json"));
+}
+
+/* Reading all languages would take a third of a short command's time. */
 struct web_language web_language_find(const char *tag)
 {
-    return web_languages_find(NULL, tag);
+    static pthread_once_t once = PTHREAD_ONCE_INIT;
+
+    if (tag != NULL) {
+        return web_languages_find(NULL, tag);
+    }
+    (void)pthread_once(&once, load_english);
+    return web_languages_find(&only_english, NULL);
 }
 
 struct web_language web_languages_of_path(const struct web_languages *set,
