@@ -8,7 +8,7 @@ import itertools
 import re
 import sys
 
-from driver import check, main
+from driver import check, main, same
 from integration.faults.ledgers import database
 from stories.newsroom import edit_law as law
 from stories.newsroom.edits import WORDS, Story
@@ -226,5 +226,28 @@ def search_and_lists_tell_the_same(folder, start):
         check(facts in story.desk.node.get("/list/")[1].decode(), facts)
 
 
-main([search_and_lists_tell_the_same, the_past_stays_told, past_versions_keep_what_is_theirs,
-      a_lost_verdict_is_not_called_unchecked])
+def many_moves_keep_the_notice(folder, start):
+    """More versions than a list's entry or an export has room for."""
+    story = Story(folder, start, 0)
+    story.serve(story.desk, "https://harbor.example/")
+
+    def notices(it):
+        listed = re.search(f"{it.name}.*", story.desk.node.get("/list/")[1].decode())[0]
+        row = re.search(f"{it.name}.*", story.desk.run("export", "--csv"))[0]
+        return [told_of(it)["page"], re.findall(r" · <b>.*?</b>", listed),
+                re.findall(r",verdict,[a-z]+,[^,]+", row)]
+
+    it = Check(story.desk, corrected, (move,))
+    for _ in corrected(it):
+        story.pass_time(DAY_S)
+    before = notices(it)
+    check(all(before), before)
+    for _ in range(50):
+        move(it)
+    same(notices(it), before)
+    story.save_page(it.state, it.desk, it.page())
+    story.verify_in_browser()
+
+
+main([many_moves_keep_the_notice, search_and_lists_tell_the_same, the_past_stays_told,
+      past_versions_keep_what_is_theirs, a_lost_verdict_is_not_called_unchecked])
