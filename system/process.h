@@ -47,7 +47,7 @@ struct system_process {
     /* Runs before the program; any result but 0 is the exit code. Optional. */
     int (*in_child)(void *context);
     void *context;
-    uint64_t output_max; /* Of a sandboxed job. */
+    uint64_t output_max; /* Of a sandboxed child; 0: the usual limit. */
     /* Optional. system_process_run kills the child once another thread sets it.
      */
     const atomic_bool *is_abandoned;

@@ -40,7 +40,7 @@ struct task {
     bool (*work)(void *context);
     void *context;
     bool is_job;
-    uint64_t output_max; /* 0: the usual one. */
+    struct system_sandbox_limits limits;
     bool has_threads;
     bool is_server;
     bool may_truncate;
@@ -312,12 +312,18 @@ static rlim_t mapped_size(void)
     return size;
 }
 
+static uint64_t or_usual(uint64_t limit, uint64_t usual)
+{
+    return limit > 0 ? limit : usual;
+}
+
 /* These calls fail only where the limit is lower already. */
 static void set_limits(const struct task *task, rlim_t mapped)
 {
-    rlim_t memory = mapped + SYSTEM_SANDBOX_MEMORY_MAX;
+    rlim_t memory =
+        mapped + or_usual(task->limits.memory_max, SYSTEM_SANDBOX_MEMORY_MAX);
     const rlim_t output =
-        task->output_max > 0 ? task->output_max : SYSTEM_SANDBOX_OUTPUT_MAX;
+        or_usual(task->limits.output_max, SYSTEM_SANDBOX_OUTPUT_MAX);
 
     if (task->is_job) {
         memory = JOB_MEMORY_MAX;
@@ -420,7 +426,7 @@ static enum assay_err prepare(struct system_process *process, struct task *task)
     }
     *task = (struct task){.file = is_on_file ? "/dev/stdin" : NULL,
                           .is_job = process->kind == SYSTEM_CHILD_SANDBOXED_JOB,
-                          .output_max = process->output_max,
+                          .limits.output_max = process->output_max,
                           .has_threads = is_on_file};
     process->path = task->program;
     process->in_child = confine_program;
@@ -434,7 +440,8 @@ static enum assay_err run(struct system_process process, unsigned time_max_s,
                           struct system_output *result)
 {
     const struct system_limits limits = {
-        time_max_s, SYSTEM_SANDBOX_OWN_OUTPUT_MAX, &is_cancelled, -1};
+        time_max_s, or_usual(process.output_max, SYSTEM_SANDBOX_OUTPUT_MAX),
+        &is_cancelled, -1};
     const enum assay_err err = system_process_run(process, limits, result);
 
     if (process.is_abandoned != NULL && *process.is_abandoned) {
@@ -443,10 +450,8 @@ static enum assay_err run(struct system_process process, unsigned time_max_s,
     return err == ASSAY_OK ? err_of(result->exit_code) : err;
 }
 
-/* The parts are the program's standard input. */
-static enum assay_err run_on_parts(struct system_process process,
-                                   const struct assay_bytes *parts,
-                                   size_t part_count, unsigned time_max_s,
+static enum assay_err run_on_input(struct system_process process,
+                                   const struct system_sandbox_input *input,
                                    struct system_output *result)
 {
     struct task task;
@@ -458,12 +463,13 @@ static enum assay_err run_on_parts(struct system_process process,
     const int fd = memfd_create("input", MFD_CLOEXEC);
     bool is_written = fd >= 0;
 
-    for (size_t i = 0; is_written && i < part_count; i++) {
-        is_written = system_files_write(fd, parts[i]) == ASSAY_OK;
+    for (size_t i = 0; is_written && i < input->part_count; i++) {
+        is_written = system_files_write(fd, input->parts[i]) == ASSAY_OK;
     }
     process.fds[0] = fd;
+    process.is_abandoned = input->is_abandoned;
     err = is_written && lseek(fd, 0, SEEK_SET) == 0
-              ? run(process, time_max_s, result)
+              ? run(process, input->time_max_s, result)
               : ASSAY_E_NOMEM;
     system_files_close(fd);
     return err;
@@ -501,7 +507,9 @@ enum assay_err system_sandbox_run(const char *const *argv,
     const struct system_process process = {.kind = SYSTEM_CHILD_SANDBOXED,
                                            .argv = argv};
 
-    return run_on_parts(process, &input, 1, time_max_s, result);
+    return run_on_input(
+        process, &(struct system_sandbox_input){&input, 1, time_max_s, NULL},
+        result);
 }
 
 enum assay_err system_sandbox_run_file(const char *const *argv, int fd,
@@ -557,17 +565,16 @@ enum assay_err system_sandbox_call(bool (*work)(void *context), void *context,
 }
 
 enum assay_err system_sandbox_restart(const char *name,
-                                      const atomic_bool *is_abandoned,
-                                      const struct assay_bytes *parts,
-                                      size_t part_count, unsigned time_max_s,
+                                      const struct system_sandbox_input *input,
+                                      uint64_t output_max,
                                       struct system_output *result)
 {
     const char *const argv[] = {name, NULL};
     const struct system_process process = {.kind = SYSTEM_CHILD_SANDBOXED_SELF,
-                                           .is_abandoned = is_abandoned,
-                                           .argv = argv};
+                                           .argv = argv,
+                                           .output_max = output_max};
 
-    return run_on_parts(process, parts, part_count, time_max_s, result);
+    return run_on_input(process, input, result);
 }
 
 pid_t system_sandbox_start(struct system_process process)
@@ -583,9 +590,9 @@ void system_sandbox_cancel(bool cancels)
     is_cancelled = cancels;
 }
 
-enum assay_err system_sandbox_enter(uint64_t output_max)
+enum assay_err system_sandbox_enter(struct system_sandbox_limits limits)
 {
-    struct task task = {.has_threads = true, .output_max = output_max};
+    struct task task = {.has_threads = true, .limits = limits};
     const enum assay_err err = make_filter(&task, denied_to_programs, false);
 
     if (err != ASSAY_OK) {

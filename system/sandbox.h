@@ -14,6 +14,12 @@
 /* The posts of the largest chat take about twice as much as its file. */
 #define SYSTEM_SANDBOX_OWN_OUTPUT_MAX (3 * SYSTEM_SANDBOX_OUTPUT_MAX)
 
+/* In bytes. 0 stands for the usual limit. */
+struct system_sandbox_limits {
+    uint64_t output_max;
+    uint64_t memory_max; /* Besides what the process has already. */
+};
+
 /* Tests whether a child can be confined. ASSAY_E_UNSAFE, ASSAY_E_LIBRARY. */
 ASSAY_MUST_CHECK enum assay_err system_sandbox_probe(void);
 
@@ -62,13 +68,20 @@ ASSAY_MUST_CHECK enum assay_err
 system_sandbox_call(bool (*work)(void *context), void *context,
                     unsigned time_max_s, struct system_output *result);
 
-/* The same for this program itself, started anew with name as its only argument
- * and with the parts as its input. It must call system_sandbox_enter.
- * ASSAY_E_STOPPED once is_abandoned, which may be NULL, is set. */
+struct system_sandbox_input {
+    const struct assay_bytes *parts; /* In turn, they are the standard input. */
+    size_t part_count;
+    unsigned time_max_s;
+    const atomic_bool *is_abandoned; /* Optional. */
+};
+
+/* The same for this program itself, started anew with name as its only
+ * argument. It must call system_sandbox_enter. ASSAY_E_STOPPED once
+ * is_abandoned is set. */
 ASSAY_MUST_CHECK enum assay_err
-system_sandbox_restart(const char *name, const atomic_bool *is_abandoned,
-                       const struct assay_bytes *parts, size_t part_count,
-                       unsigned time_max_s, struct system_output *result);
+system_sandbox_restart(const char *name,
+                       const struct system_sandbox_input *input,
+                       uint64_t output_max, struct system_output *result);
 
 /* Starts a process of a sandboxed kind, or returns -1. */
 pid_t system_sandbox_start(struct system_process process);
@@ -79,7 +92,8 @@ void system_sandbox_cancel(bool cancels);
 
 /* Confines this process, which has one thread, like a program; but it may start
  * threads and look for fonts. ASSAY_E_UNSAFE, ASSAY_E_LIBRARY. */
-ASSAY_MUST_CHECK enum assay_err system_sandbox_enter(uint64_t output_max);
+ASSAY_MUST_CHECK enum assay_err
+system_sandbox_enter(struct system_sandbox_limits limits);
 
 /* The same before a server's program replaces this process. It has no limit of
  * memory, may read paths, which end with NULL, and may listen on a Unix socket

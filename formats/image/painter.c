@@ -60,7 +60,8 @@ static enum assay_err prepare(struct fmt_painter *painter)
         return ASSAY_E_LIBRARY;
     }
     const enum assay_err err =
-        system_sandbox_enter(SYSTEM_SANDBOX_OWN_OUTPUT_MAX);
+        system_sandbox_enter((struct system_sandbox_limits){
+            .output_max = SYSTEM_SANDBOX_OWN_OUTPUT_MAX});
     if (err != ASSAY_OK) {
         return err;
     }

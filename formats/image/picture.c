@@ -127,20 +127,21 @@ static enum assay_err draw(const struct fmt_order *order, const char *type,
                            struct assay_buffer *picture_out)
 {
     struct fmt_order sent;
-    struct assay_bytes input[1 + FMT_ORDER_PARTS] = {
+    struct assay_bytes parts[1 + FMT_ORDER_PARTS] = {
         {(const uint8_t *)&sent, sizeof(sent)}};
+    const struct system_sandbox_input input = {parts, 1 + FMT_ORDER_PARTS,
+                                               TIME_MAX_S, NULL};
     struct system_output result = {0};
 
     /* The child is not told our addresses. */
     sent = *order;
     for (size_t i = 0; i < FMT_ORDER_PARTS; i++) {
-        input[1 + i] = order->parts[i];
+        parts[1 + i] = order->parts[i];
         sent.parts[i].data = NULL;
     }
     count_children(+1);
-    enum assay_err err =
-        system_sandbox_restart(FMT_PICTURE_CHILD, NULL, input,
-                               1 + FMT_ORDER_PARTS, TIME_MAX_S, &result);
+    enum assay_err err = system_sandbox_restart(
+        FMT_PICTURE_CHILD, &input, SYSTEM_SANDBOX_OWN_OUTPUT_MAX, &result);
     count_children(-1);
     if (err == ASSAY_OK) {
         err =

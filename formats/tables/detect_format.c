@@ -3,6 +3,7 @@
 
 #include "../text/characters.h"
 #include "../text/encoding.h"
+#include "../workbook/sandboxed.h"
 #include "claimreview_rows.h"
 #include "join.h"
 #include "json_list.h"
@@ -170,7 +171,7 @@ void fmt_table_read(struct fmt_table *table, struct assay_bytes bytes,
     char *text = NULL;
 
     if (fmt_workbook_begins(bytes)) {
-        fmt_workbook_rows(table, bytes, map);
+        fmt_workbook_rows(table, bytes, map, fmt_sandboxed_workbook_read);
         return;
     }
     for (size_t i = 0; i < sizeof(others) / sizeof(others[0]); i++) {

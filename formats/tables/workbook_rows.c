@@ -416,15 +416,15 @@ static void account(struct reader *reader)
 }
 
 void fmt_workbook_rows(struct fmt_table *table, struct assay_bytes bytes,
-                       const struct fmt_map *map)
+                       const struct fmt_map *map,
+                       fmt_workbook_read_fn read_sheets)
 {
     struct reader reader = {.table = table, .map = map};
     struct fmt_remark remark = {""};
 
     fmt_table_init(&reader.others);
     fmt_table_init(&reader.likeliest);
-    const enum assay_err err =
-        fmt_workbook_read(bytes, take_sheet, &reader, &remark);
+    const enum assay_err err = read_sheets(bytes, take_sheet, &reader, &remark);
     if (err == ASSAY_E_MALFORMED) {
         fmt_table_refuse(table, "%s", remark.words);
     }

@@ -12,6 +12,7 @@
 /* Fills an empty table. If no sheet has both columns, it gets the likeliest
  * sheet, so that a person can name them. */
 void fmt_workbook_rows(struct fmt_table *table, struct assay_bytes bytes,
-                       const struct fmt_map *map);
+                       const struct fmt_map *map,
+                       fmt_workbook_read_fn read_sheets);
 
 #endif

@@ -3,10 +3,8 @@
  * sandboxed.h - reads a stranger's page or ZIP file in a child process that has
  * no ledger, no other file and no network.
  *
- * The child is this program, started anew. It gets the file on its standard
- * input, and prints the posts. It may have been taken over by the file, so its
- * answer is checked like a stranger's. Where the system has no sandbox, the
- * file is read in this process.
+ * The child is a helper (system/helper.h) that prints the posts. Where the
+ * system has no sandbox, the file is read in this process.
  */
 #ifndef ASSAY_FORMATS_THREADS_SANDBOXED_H
 #define ASSAY_FORMATS_THREADS_SANDBOXED_H

@@ -159,12 +159,14 @@ static void send_catalog(const struct fmt_catalog *catalog, enum assay_err err)
 static int serve(void)
 {
     const struct store_watch watch = {&(uint64_t){0}, send_progress, -1};
+    const struct system_sandbox_limits limits = {.output_max =
+                                                     FMT_READER_BUDGET_MAX};
     struct fmt_catalog catalog = {.count = 0};
     struct stat info;
 
     system_library_preload(SYSTEM_LIBRARY_ZLIB);
     system_library_preload(SYSTEM_LIBRARY_ZIP);
-    if (system_sandbox_enter(FMT_READER_BUDGET_MAX) != ASSAY_OK ||
+    if (system_sandbox_enter(limits) != ASSAY_OK ||
         fstat(STDIN_FILENO, &info) != 0) {
         return SYSTEM_EXIT_CANNOT_RUN;
     }

@@ -45,10 +45,19 @@ void fmt_book_gather(struct fmt_book *book, struct assay_buffer *buffer,
     fmt_package_fail(&book->package, assay_buffer_err(buffer));
 }
 
+bool fmt_book_may_follow(const struct assay_buffer *cells,
+                         const struct fmt_workbook_cell *cell)
+{
+    const struct fmt_workbook_cell *list = system_array_items(cells);
+    const size_t count = cells->len / sizeof(*list);
+
+    return cell->row > 0 && cell->row <= FMT_WORKBOOK_ROWS_MAX &&
+           cell->column < FMT_WORKBOOK_COLUMNS_MAX &&
+           (count == 0 || place_of(cell) > place_of(&list[count - 1]));
+}
+
 void fmt_book_add(struct fmt_book *book, struct fmt_workbook_cell cell)
 {
-    const struct fmt_workbook_cell *cells = system_array_items(&book->cells);
-    const size_t count = book->cells.len / sizeof(cell);
     const struct assay_bytes text = assay_bytes_of(cell.text);
     const size_t links_len = cell.links != NULL ? strlen(cell.links) : 0;
     const size_t copies = cell.unstruck != NULL ? 2 : 1;
@@ -59,9 +68,7 @@ void fmt_book_add(struct fmt_book *book, struct fmt_workbook_cell cell)
          cell.type != FMT_WORKBOOK_UNCALCULATED)) {
         return;
     }
-    if (cell.row == 0 || cell.row > FMT_WORKBOOK_ROWS_MAX ||
-        cell.column >= FMT_WORKBOOK_COLUMNS_MAX ||
-        (count > 0 && place_of(&cell) <= place_of(&cells[count - 1]))) {
+    if (!fmt_book_may_follow(&book->cells, &cell)) {
         fmt_package_refuse(&book->package, FMT_PACKAGE_DAMAGED);
     }
     if (fmt_package_spend(&book->package, sizeof(cell))) {

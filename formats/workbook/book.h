@@ -11,6 +11,9 @@
 #include "system/arena.h"
 #include "workbook.h"
 
+#define FMT_BOOK_ODS "OpenDocument workbook"
+#define FMT_BOOK_XLSX "Excel workbook"
+
 /* Ten years with a sheet for each week. */
 #define FMT_BOOK_SHEETS_MAX 1000
 
@@ -30,6 +33,10 @@ const char *fmt_book_keep(struct fmt_book *book, struct assay_bytes text);
 /* Adds to a buffer that holds one cell's text, within the package's limit. */
 void fmt_book_gather(struct fmt_book *book, struct assay_buffer *buffer,
                      struct assay_bytes text);
+
+/* Whether a cell's place is in a sheet, and behind those of the others. */
+bool fmt_book_may_follow(const struct assay_buffer *cells,
+                         const struct fmt_workbook_cell *cell);
 
 /* Adds a cell behind all others, unless it is empty. */
 void fmt_book_add(struct fmt_book *book, struct fmt_workbook_cell cell);

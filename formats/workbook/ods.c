@@ -371,7 +371,7 @@ void fmt_ods_read(struct fmt_book *book)
     const struct fmt_package_hooks manifest_hooks = {.start = start_manifest,
                                                      .context = &book->package};
 
-    book->sheet.format = "OpenDocument workbook";
+    book->sheet.format = FMT_BOOK_ODS;
     if (fmt_package_has(&book->package, manifest)) {
         fmt_package_read(&book->package, manifest, &manifest_hooks);
     }

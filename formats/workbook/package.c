@@ -12,8 +12,6 @@
 #define GROWTH_MAX 100
 #define ALLOWANCE (32 * MIB)
 #define UNPACKED_MAX (1024 * MIB)
-/* Room for the 16 million cells of a table. */
-#define KEPT_MAX (896 * MIB)
 
 /* libzip holds the whole directory in memory; a sheet has a few files. */
 #define MEMBERS_MAX 65536
@@ -170,11 +168,11 @@ void fmt_package_open(struct fmt_package *package, struct assay_bytes bytes,
     const uint64_t allowed = ALLOWANCE + GROWTH_MAX * (uint64_t)bytes.len;
     const struct fmt_unzip_source source = {bytes.len, package, read_bytes};
 
-    *package =
-        (struct fmt_package){.remark = remark,
-                             .unpacked_left = at_most(allowed, UNPACKED_MAX),
-                             .kept_left = at_most(allowed, KEPT_MAX),
-                             .bytes = bytes};
+    *package = (struct fmt_package){
+        .remark = remark,
+        .unpacked_left = at_most(allowed, UNPACKED_MAX),
+        .kept_left = at_most(allowed, FMT_PACKAGE_KEPT_MAX),
+        .bytes = bytes};
     if (has_too_many_members(bytes)) {
         fmt_package_refuse(package, TOO_LARGE);
     } else {

@@ -12,6 +12,9 @@
 #include "protocol/bytes.h"
 #include "protocol/err.h"
 
+/* Room for the 16 million cells of a table. */
+#define FMT_PACKAGE_KEPT_MAX ((uint64_t)896 << 20)
+
 #define FMT_PACKAGE_DAMAGED                                                    \
     "is a workbook or ZIP file that is cut off or damaged. Get the file "      \
     "again, or save the sheet as \"CSV UTF-8\"."

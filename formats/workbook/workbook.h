@@ -60,6 +60,12 @@ enum assay_err fmt_workbook_read(struct assay_bytes bytes,
                                  fmt_workbook_sheet_fn take, void *context,
                                  struct fmt_remark *remark);
 
+/* That function, or one that does the same. */
+typedef enum assay_err (*fmt_workbook_read_fn)(struct assay_bytes bytes,
+                                               fmt_workbook_sheet_fn take,
+                                               void *context,
+                                               struct fmt_remark *remark);
+
 /* The day that a spreadsheet stores as a number; false if there is none. */
 bool fmt_workbook_day(const char *number, bool is_from_1904,
                       char day_out[FMT_WORKBOOK_DAY_MAX]);

@@ -310,7 +310,7 @@ void fmt_xlsx_read(struct fmt_book *book)
     json_t *relations = fmt_xlsx_relations(book, "");
     char path[FMT_XLSX_PATH_MAX];
 
-    book->sheet.format = "Excel workbook";
+    book->sheet.format = FMT_BOOK_XLSX;
     if (fmt_xlsx_target(relations, "/officeDocument", "", path)) {
         fmt_package_read(&book->package, path, &hooks);
         fmt_package_fail(&book->package, assay_buffer_err(&reader.sheets));

@@ -6,6 +6,8 @@
  */
 #include "formats/tables/csv.h"
 #include "formats/tables/detect_format.h"
+#include "formats/tables/workbook_rows.h"
+#include "formats/workbook/transfer.h"
 #include "protocol/check.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
@@ -115,14 +117,49 @@ static void check_page(struct assay_bytes page)
     fmt_table_clear(&table);
 }
 
+/* Both ends of the sandbox, in the process that the fuzzer watches. */
+static enum assay_err read_by_transfer(struct assay_bytes bytes,
+                                       fmt_workbook_sheet_fn take,
+                                       void *context, struct fmt_remark *remark)
+{
+    struct assay_buffer sent = {0};
+    enum assay_err err = fmt_workbook_transfer_write(bytes, &sent);
+
+    if (err == ASSAY_OK) {
+        err = fmt_workbook_transfer_read(assay_buffer_bytes(&sent), take,
+                                         context, remark);
+    }
+    assay_buffer_clear(&sent);
+    return err;
+}
+
+/* The child that reads a workbook may print anything. */
+static void check_child_output(struct assay_bytes bytes,
+                               const struct fmt_map *map)
+{
+    struct fmt_table table;
+
+    fmt_table_init(&table);
+    fmt_workbook_rows(&table, bytes, map, fmt_workbook_transfer_read);
+    ASSAY_CHECK(table.err == ASSAY_OK || table.err == ASSAY_E_MALFORMED ||
+                table.err == ASSAY_E_TRUNCATED);
+    fmt_table_clear(&table);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len)
 {
+    const struct assay_bytes bytes = {data, data_len};
     const struct assay_profile profile = {
         .url = assay_bytes_of("https://a.example/")};
     struct import_job *job = new_job();
     struct fmt_table *table = &job->table;
-    fmt_table_read(table, (struct assay_bytes){data, data_len}, NULL,
-                   &job->map);
+
+    check_child_output(bytes, &job->map);
+    if (fmt_workbook_begins(bytes)) {
+        fmt_workbook_rows(table, bytes, &job->map, read_by_transfer);
+    } else {
+        fmt_table_read(table, bytes, NULL, &job->map);
+    }
     job->inputs =
         fmt_table_alloc(table, table->file_count + 1, sizeof(*job->inputs));
     import_entries_make(job, &profile,
@@ -142,7 +179,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len)
         }
     }
     if (data_len > 0 && data[0] == '<') {
-        check_page((struct assay_bytes){data, data_len});
+        check_page(bytes);
     }
     job->map = (struct fmt_map){.is_own = false};
     import_job_free(job);

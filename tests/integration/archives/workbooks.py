@@ -3,7 +3,9 @@
 
 import datetime
 import io
+import os
 import re
+import signal
 import zipfile
 
 import openpyxl
@@ -14,7 +16,8 @@ from openpyxl.utils.datetime import CALENDAR_MAC_1904
 from integration.archives.doubts import answer, asks
 from integration.archives.importing import (HEADER, desk_with_site, exported_rows,
                                             rejects, row, sheet, takes)
-from driver import main, same
+from driver import check, main, same, until
+from driver.helpers import files_of, stopped_helper
 
 DAY = datetime.datetime(2019, 6, 22, 23, 30)
 SHEET = "xl/worksheets/sheet1.xml"
@@ -298,6 +301,34 @@ def what_is_no_workbook_is_refused_with_its_cause(folder, _):
     same(exported_rows(desk), [])
 
 
+def the_reader_has_no_ledger_and_may_be_ended(folder, _):
+    desk = desk_with_site(folder)
+    path = desk.write("slow.xlsx", with_rows("<row/>" * 10**6))
+
+    def start_and_stop_reader():
+        """None if the reader has finished before it could be stopped."""
+        command = desk.spawn("import", path)
+        while command.poll() is None:
+            if reader := stopped_helper(command.pid, "assay-workbook"):
+                return command, reader
+        command.communicate()
+        return None
+
+    command, reader = until(start_and_stop_reader, "the reader is confined")
+    files = files_of(reader)
+    os.kill(int(reader.name), signal.SIGKILL)
+    said = " ".join(command.communicate()[1].split())
+    check(".mdb" not in files and "libexpat" in files, files)
+    check("ended early" in said and command.returncode == 3, said)
+
+    command, reader = until(start_and_stop_reader, "the reader is confined")
+    command.send_signal(signal.SIGINT)
+    command.communicate()
+    same(command.returncode, -signal.SIGINT)
+    until(lambda: not (reader / "exe").exists(), "the reader ends with its command")
+    same(exported_rows(desk), [])
+
+
 if __name__ == "__main__":
     main([
         an_xlsx_gives_what_its_csv_gives,
@@ -312,4 +343,5 @@ if __name__ == "__main__":
         names_in_the_zip_may_have_backslashes,
         our_own_workbook_comes_back_whole,
         what_is_no_workbook_is_refused_with_its_cause,
+        the_reader_has_no_ledger_and_may_be_ended,
     ])

@@ -2,7 +2,6 @@
 """Pages from WARC and WACZ files, sound and damaged. With --long, also the limit
 of a million documents. With --real, only the files of other tools."""
 import base64
-import contextlib
 import gzip
 import hashlib
 import json
@@ -12,10 +11,10 @@ import signal
 import subprocess
 import sys
 import zipfile
-from pathlib import Path
 from unittest import mock
 
 from driver import check, main, real_data, until, web
+from driver.helpers import files_of, stopped_helper
 from integration.capture.archives import (PNG, SITE, record, response, screenshot, sha1,
                                           sha256, wacz)
 from integration.capture.capturing import CaptureSetup
@@ -209,18 +208,6 @@ def a_million_tiny_records_are_passed(folder, _start):
     check(take(CaptureSetup(folder), tiny * 10**6 + A)[0] == [b"a"], "the page is lost")
 
 
-def stopped_reader(pid):
-    """The folder in /proc of a command's child, once that has confined itself."""
-    for child in Path(f"/proc/{pid}/task/{pid}/children").read_text().split():
-        reader = Path("/proc", child)
-        with contextlib.suppress(OSError):
-            if (b"assay-archive" in (reader / "cmdline").read_bytes()
-                    and "NoNewPrivs:\t1" in (reader / "status").read_text()):
-                os.kill(int(child), signal.SIGSTOP)
-                return reader
-    return None
-
-
 def the_reader_has_no_ledger_and_may_be_ended(folder, _start):
     """The command's messages fill a pipe, and its reader's another, so both wait."""
     desk = CaptureSetup(folder)
@@ -228,16 +215,16 @@ def the_reader_has_no_ledger_and_may_be_ended(folder, _start):
     path = desk.write("archive", damaged * 999 + A)
     for is_interrupted, words in (True, "interrupted"), (False, "ended early"):
         with desk.spawn("capture", "--warc", path) as command:
-            reader = until(lambda: stopped_reader(command.pid), "the reader is confined")
-            files = [os.readlink(fd) for fd in (reader / "fd").iterdir()]
-            files.append((reader / "maps").read_text())
+            reader = until(lambda: stopped_helper(command.pid, "assay-archive"),
+                           "the reader is confined")
+            files = files_of(reader)
             if is_interrupted:
                 command.send_signal(signal.SIGINT)
             else:
                 os.kill(int(reader.name), signal.SIGKILL)
             said = " ".join(command.communicate()[1].split())
-        check(".mdb" not in str(files), files)
-        check("libz.so" in files[-1], "in the sandbox, only the system's zlib would be found")
+        check(".mdb" not in files, files)
+        check("libz.so" in files, "in the sandbox, only the system's zlib would be found")
         check(words in said and command.returncode and not reader.exists(), said[-500:])
     check(desk.count() == 0, "a page was saved")
 

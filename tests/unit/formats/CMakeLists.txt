@@ -8,6 +8,8 @@ assay_test(NAME encoding SOURCES test_encoding.c LIBS assay_formats)
 assay_test(NAME typed_value SOURCES test_typed_value.c LIBS assay_formats)
 assay_test(NAME post_origin SOURCES test_post_origin.c LIBS assay_formats)
 assay_test(NAME tables SOURCES test_tables.c LIBS assay_formats)
+assay_test(NAME workbook_transfer SOURCES test_workbook_transfer.c
+  LIBS assay_formats)
 
 add_executable(draw_picture draw_picture.c)
 target_include_directories(draw_picture PRIVATE "${PROJECT_SOURCE_DIR}")

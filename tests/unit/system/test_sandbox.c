@@ -118,7 +118,8 @@ static int enter_and_try(void *path)
     const bool could_open = close(open(path, O_RDONLY)) == 0;
 
     return could_open &&
-                   system_sandbox_enter(SYSTEM_SANDBOX_OWN_OUTPUT_MAX) ==
+                   system_sandbox_enter((struct system_sandbox_limits){
+                       .output_max = SYSTEM_SANDBOX_OWN_OUTPUT_MAX}) ==
                        ASSAY_OK &&
                    open(path, O_RDONLY) < 0 &&
                    socket(AF_INET, SOCK_STREAM, 0) < 0 &&
