@@ -54,25 +54,35 @@ static bool replaces_only(const struct assay_record *verdict,
     return true;
 }
 
-/* It may load dozens of versions, so cheaper tests come first. */
+/* The version that replaces all the others. Hashes make no circles, so it is
+ * none of those that another version replaces: a few loads rule out dozens. */
 static enum assay_err find_last_version(const struct assay_log_view *view,
                                         const struct assay_record *verdict,
                                         struct assay_record *earlier_out)
 {
-    enum assay_err err = ASSAY_E_NOT_FOUND;
+    const struct assay_payload *payload = &verdict->payload;
+    bool is_older[ASSAY_LIST_MAX] = {false};
 
-    for (size_t i = 0;
-         err == ASSAY_E_NOT_FOUND && i < verdict->payload.about_count; i++) {
-        const struct assay_about *about = &verdict->payload.about[i];
-
-        if (about->relation == ASSAY_REL_SUPERSEDES) {
-            err = view->load(view->context, &about->id, earlier_out);
+    for (size_t i = 0; i < payload->about_count; i++) {
+        if (is_older[i] || payload->about[i].relation != ASSAY_REL_SUPERSEDES) {
+            continue;
         }
-        if (err == ASSAY_OK && !replaces_only(verdict, earlier_out)) {
-            err = ASSAY_E_NOT_FOUND;
+        const enum assay_err err =
+            view->load(view->context, &payload->about[i].id, earlier_out);
+
+        if (err == ASSAY_E_NOT_FOUND) {
+            continue;
+        }
+        if (err != ASSAY_OK || replaces_only(verdict, earlier_out)) {
+            return err;
+        }
+        for (size_t n = i + 1; n < payload->about_count; n++) {
+            is_older[n] = is_older[n] ||
+                          assay_record_names(earlier_out, ASSAY_REL_SUPERSEDES,
+                                             &payload->about[n].id);
         }
     }
-    return err;
+    return ASSAY_E_NOT_FOUND;
 }
 
 /* Whether all that only the first verdict cites are copies of the article. */

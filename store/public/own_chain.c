@@ -2,7 +2,6 @@
 #include "own_chain.h"
 
 #include "../desk/gate.h"
-#include "../fact_check/history.h"
 #include "../log.h"
 
 /* A link that the view masks joins nothing, as in a room. */
@@ -35,19 +34,12 @@ enum assay_err store_own_chain(struct store_view *view,
         return err;
     }
     const struct assay_id teams[] = {*desk, log.team};
-    struct store_chain_options options = {.own_teams = teams,
-                                          .own_team_count = 2,
-                                          .ignores_trust = true,
-                                          .filter = {is_published, view},
-                                          .desk = desk,
-                                          .is_for_list = true};
+    const struct store_chain_options options = {.own_teams = teams,
+                                                .own_team_count = 2,
+                                                .ignores_trust = true,
+                                                .filter = {is_published, view},
+                                                .desk = desk,
+                                                .is_for_list = true};
 
-    err = store_chain_walk(view, NULL, claim, &options, chain_out);
-    if (err != ASSAY_OK || !store_history_is_cut(*chain_out)) {
-        return err;
-    }
-    store_chain_free(*chain_out);
-    *chain_out = NULL;
-    options.page_max = UINT32_MAX;
     return store_chain_walk(view, NULL, claim, &options, chain_out);
 }
