@@ -467,8 +467,7 @@ static bool needs_more(const struct search_query *query,
 {
     const bool has_words = query->words.len + query->url.len > 0;
 
-    return store_history_is_cut(chain) ||
-           (chain->verdict_more.count > 0 &&
+    return (chain->verdict_more.count > 0 &&
             (has_words || !is_dated_by_desk(query, chain))) ||
            (chain->source_more.count > 0 &&
             (has_words || chain->joint.standing == ASSAY_STANDING_NONE ||

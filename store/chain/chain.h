@@ -403,11 +403,14 @@ struct store_chain_options {
     struct store_filter withheld;
     /* For a list of checks: a count of 1 more source, link or challenge stands
      * for any, the desk's sources don't come before others, and joined wordings
-     * that are replaced have no places. */
+     * that are replaced have no places. It implies keeps_past. */
     bool is_for_list;
     /* A claim's sources may be left out if they affect neither its state nor
      * its history. Then no verdict is stale through them. */
     bool spares_sources;
+    /* The first page has up to 100 superseded and retracted verdicts beyond
+     * page_max, since any of them may hold the check's notice. */
+    bool keeps_past;
 };
 
 /*

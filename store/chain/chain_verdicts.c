@@ -11,6 +11,9 @@
  * needs the versions before a minor edit, for their note and objections. */
 #define MANY_VERDICTS 40
 
+/* More versions than a check gets. Dating each may take milliseconds. */
+#define ADDED_PAST_MAX 100
+
 /* Where a verdict stands in the list. */
 enum place_in_list {
     PLACE_DESKS, /* Current, of the desk that asks, in a list that is cut. */
@@ -27,6 +30,7 @@ struct rank {
     size_t index; /* Into the findings. */
     size_t order; /* The index by which it is sorted. */
     bool is_newest_first;
+    bool is_on_later_page;
 };
 
 static enum place_in_list place_of(const struct assay_finding *finding,
@@ -52,6 +56,9 @@ static int compare_ranks(const void *a, const void *b)
     const struct rank *first = a;
     const struct rank *second = b;
 
+    if (first->is_on_later_page != second->is_on_later_page) {
+        return first->is_on_later_page ? 1 : -1;
+    }
     if (first->place != second->place) {
         return first->place < second->place ? -1 : 1;
     }
@@ -355,14 +362,53 @@ static size_t find_first(struct store_chain_walk *walk,
     return 0;
 }
 
+static bool has_desks_verdict(const struct store_chain_findings *findings)
+{
+    for (size_t i = 0; i < findings->count; i++) {
+        if (findings->seen[i].is_desks) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Moves past verdicts that the first page lacks to its end, and returns its
+ * length with them. A desk's own check has only the desk's notices. */
+static size_t extend_first_page(const struct store_chain_findings *findings,
+                                struct rank *ranks, size_t count, size_t len)
+{
+    const bool is_own = has_desks_verdict(findings);
+    size_t added = 0;
+
+    for (size_t i = len; i < count; i++) {
+        const bool is_past = ranks[i].place == PLACE_SUPERSEDED ||
+                             ranks[i].place == PLACE_RETRACTED;
+        const bool is_added =
+            is_past && added < ADDED_PAST_MAX &&
+            (!is_own || findings->seen[ranks[i].index].is_desks);
+
+        ranks[i].is_on_later_page = !is_added;
+        added += is_added;
+    }
+    qsort(ranks + len, count - len, sizeof(*ranks), compare_ranks);
+    return len + added;
+}
+
 static enum assay_err fill_page(struct store_chain_walk *walk,
                                 const struct store_chain_findings *findings,
-                                const struct rank *ranks, size_t count)
+                                struct rank *ranks, size_t count)
 {
     struct store_chain *chain = walk->chain;
-    size_t first = find_first(walk, findings, ranks, count);
-    size_t left = count - first;
-    size_t room = left < walk->page_max ? left : walk->page_max;
+    size_t first_len = walk->page_max;
+
+    if (count > first_len && store_chain_has_room(walk) &&
+        (walk->options->keeps_past || walk->options->is_for_list)) {
+        first_len = extend_first_page(findings, ranks, count, first_len);
+    }
+    const size_t first = find_first(walk, findings, ranks, count);
+    const size_t len = first == 0 ? first_len : walk->page_max;
+    const size_t left = count - first;
+    const size_t room = left < len ? left : len;
 
     chain->verdicts =
         system_arena_alloc_array(walk->arena, room, sizeof(*chain->verdicts));
@@ -422,7 +468,8 @@ static enum assay_err rank_and_fill(struct store_chain_walk *walk,
             ranks[count++] = (struct rank){
                 place, i,
                 place == PLACE_CURRENT ? before_minor_edits(findings, i) : i,
-                place == PLACE_SUPERSEDED && findings->count >= MANY_VERDICTS};
+                place == PLACE_SUPERSEDED && findings->count >= MANY_VERDICTS,
+                false};
         }
     }
     qsort(ranks, count, sizeof(*ranks), compare_ranks);

@@ -570,16 +570,6 @@ store_history_unmoved(const struct store_chain *whole,
     return verdict;
 }
 
-bool store_history_is_cut(const struct store_chain *whole)
-{
-    const struct store_summary *summary = &whole->summary;
-
-    return summary->lead != NULL &&
-           summary->lead_claim->verdict_more.count > 0 &&
-           store_history_unmoved(whole, summary->lead)
-               ->item.publication.is_moved;
-}
-
 bool store_history_is_changed(const struct store_chain *whole,
                               const struct store_chain_verdict *verdict)
 {

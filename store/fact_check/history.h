@@ -35,10 +35,6 @@ const struct store_chain_verdict *
 store_history_unmoved(const struct store_chain *whole,
                       const struct store_chain_verdict *verdict);
 
-/* Whether a longer page of verdicts may have the version, and so the notice,
- * that the leading verdict has moved from. */
-bool store_history_is_cut(const struct store_chain *whole);
-
 /* Whether a verdict is superseded by more than a new address. */
 bool store_history_is_changed(const struct store_chain *whole,
                               const struct store_chain_verdict *verdict);

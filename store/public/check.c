@@ -23,7 +23,8 @@ static enum assay_err current_chain(struct store_visibility *room,
                                     struct assay_id *claim,
                                     struct store_chain **chain_out)
 {
-    const struct store_chain_options options = {.desk = room->team};
+    const struct store_chain_options options = {.desk = room->team,
+                                                .keeps_past = true};
     enum assay_err err =
         store_reader_chain(room, view, claim, &options, chain_out);
     struct assay_id next;

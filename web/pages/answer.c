@@ -122,6 +122,7 @@ find_chain(struct web_page *page, struct assay_bytes text, uint32_t page_max)
         .after = &after,
         .after_count = 1,
         .finds_witnesses = true,
+        .keeps_past = true,
     };
     struct store_chain *chain = NULL;
     struct assay_id id;

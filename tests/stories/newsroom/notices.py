@@ -8,7 +8,7 @@ import itertools
 import re
 import sys
 
-from driver import check, main, same
+from driver import check, main, new_ledger, same
 from integration.faults.ledgers import database
 from stories.newsroom import edit_law as law
 from stories.newsroom.edits import WORDS, Story
@@ -226,28 +226,61 @@ def search_and_lists_tell_the_same(folder, start):
         check(facts in story.desk.node.get("/list/")[1].decode(), facts)
 
 
+def notices_of(it):
+    """On the page, in the list, in the feed, beside a pasted text and in an export."""
+    def get(path, **more):
+        return it.desk.node.get(path, **more)[1].decode()
+
+    listed = re.search(f"{it.name}.*", get("/list/"))[0]
+    marked = get("/thread/", form={"text": re.search(rf"{it.name}.*?\.", listed)[0]})
+    row = re.search(f"{it.name}.*", it.desk.run("export", "--csv"))[0]
+    return [told_of(it)["page"], re.findall(r" · <b>.*?</b>", listed),
+            *(set(re.findall("Corrected|changed|retracted", text))
+              for text in (get("/feed.atom"), marked)),
+            re.findall(r",verdict,[a-z]+,[^,]+", row)]
+
+
 def many_moves_keep_the_notice(folder, start):
-    """More versions than a list's entry or an export has room for."""
+    """More versions than a page of verdicts has room for, at last on an old wording."""
     story = Story(folder, start, 0)
     story.serve(story.desk, "https://harbor.example/")
-
-    def notices(it):
-        listed = re.search(f"{it.name}.*", story.desk.node.get("/list/")[1].decode())[0]
-        row = re.search(f"{it.name}.*", story.desk.run("export", "--csv"))[0]
-        return [told_of(it)["page"], re.findall(r" · <b>.*?</b>", listed),
-                re.findall(r",verdict,[a-z]+,[^,]+", row)]
-
     it = Check(story.desk, corrected, (move,))
     for _ in corrected(it):
         story.pass_time(DAY_S)
-    before = notices(it)
+    before = notices_of(it)
     check(all(before), before)
-    for _ in range(50):
+    for _ in range(55):
         move(it)
-    same(notices(it), before)
+    same(notices_of(it), before)
     story.save_page(it.state, it.desk, it.page())
+    black_out_claim(it)
+    same(notices_of(it), before)
     story.verify_in_browser()
 
 
-main([many_moves_keep_the_notice, search_and_lists_tell_the_same, the_past_stays_told,
+def many_desks_keep_the_notice(folder, start):
+    """Their current verdicts fill a page."""
+    story = Story(folder, start, 0)
+    story.serve(story.desk, "https://harbor.example/")
+    checks = [Check(story.desk, past, ()) for past in (changed, retracted)]
+    for _ in itertools.zip_longest(*(it.past(it) for it in checks)):
+        story.pass_time(DAY_S)
+    before = [notices_of(it) for it in checks]
+    check(all(each[1] for each in before), before)
+    others = new_ledger(folder, "others")
+    story.desk.run("export", "--all", "--output", f"{folder}/ours")
+    others.run("import", f"{folder}/ours")
+    for number in range(101):
+        story.desk.trust(others.new_team(f"desk{number}"))
+        for it in checks:
+            others.by(f"desk{number}", "verdict", "add", it.claim, "--rating=false",
+                      "--rationale=No.", "--publish")
+    others.run("export", "--all", "--output", f"{folder}/theirs")
+    story.desk.run("import", f"{folder}/theirs")
+    check("desk49" in story.desk.run("chain", checks[0].claim, "--full", "--limit=200"), "desks")
+    same([notices_of(it) for it in checks], before)
+
+
+main([many_moves_keep_the_notice, many_desks_keep_the_notice,
+      search_and_lists_tell_the_same, the_past_stays_told,
       past_versions_keep_what_is_theirs, a_lost_verdict_is_not_called_unchecked])
