@@ -20,6 +20,14 @@ def digest(path: Path) -> str:
     return hashlib.sha256(path.read_bytes()).hexdigest()
 
 
+def identity_of(program: Path) -> str:
+    """Of clang-tidy, the libraries that have its analyzer, and the scripts that call it."""
+    linked = subprocess.run(["ldd", program], capture_output=True, text=True, check=False).stdout
+    libraries = re.findall(r"=> (/\S*(?:clang|LLVM)\S*)", linked)
+    scripts = sorted(Path(__file__).parent.glob("tidy*.py"))
+    return " ".join(digest(Path(path)) for path in [program, *libraries, *scripts])
+
+
 def includes_in(commands: Path, scanner: Path) -> dict[Path, list[Path]]:
     """Each file that can be preprocessed, with itself and its headers."""
     rules = subprocess.run([scanner, f"--compilation-database={commands}"],
@@ -38,7 +46,7 @@ class TidyCache:
         self.root = root
         self.folder = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache",
                            "assay-tidy")
-        self.program = digest(program)
+        self.program = identity_of(program)
         self.commands = {Path(entry["file"]).resolve(): entry["command"]
                          for entry in json.loads(commands.read_text())}
         self.inputs = includes_in(commands, program.with_name("clang-scan-deps"))
@@ -48,7 +56,7 @@ class TidyCache:
         self.hits: set[Path] = set()
 
     def entry(self, file: Path, options: list[str]) -> Path:
-        digests = sorted({f"{path.name} {self.digests[path]}" for path in self.inputs[file]})
+        digests = sorted({f"{os.path.normpath(path)} {self.digests[path]}" for path in self.inputs[file]})
         key = "\n".join([self.program, self.commands[file], *options, *digests])
         return self.folder / hashlib.sha256(key.replace(str(self.root), "").encode()).hexdigest()
 
