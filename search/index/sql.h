@@ -45,7 +45,8 @@ void search_sql_damaged(struct search_sql *sql);
 /* Runs statements that have no parameters. */
 void search_sql_script(struct search_sql *sql, const char *text);
 
-/* False if a transaction is open already, or after a failure. */
+/* Begins a read transaction, which search_sql_end ends. False if one is open
+ * already, or after a failure. */
 bool search_sql_begin_reading(struct search_sql *sql);
 
 /* Begins to write. False, without a failure, if another writer is still at work

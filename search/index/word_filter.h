@@ -33,6 +33,7 @@ void search_word_filter_add(struct search_sql *sql,
 void search_word_filter_flush(struct search_sql *sql,
                               struct search_new_words *pending);
 
+/* Forgets all words of a part. */
 void search_word_filter_empty(struct search_sql *sql, uint64_t part);
 
 /* The parts that may have a word. */

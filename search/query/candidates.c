@@ -39,8 +39,8 @@ static bool visit(const struct search_candidates *walk,
 
 /* Walks the rows of some ranks that fit an expression, which is cleared. A
  * row's key is base and its rank. */
-static bool walk_rows(const struct search_candidates *walk, uint64_t parts,
-                      uint64_t base, struct assay_buffer *expression,
+static bool walk_rows(const struct search_candidates *walk, uint64_t base,
+                      struct assay_buffer *expression, uint64_t parts,
                       enum search_rank low, enum search_rank high)
 {
     const struct search_position after = walk->after;
@@ -93,7 +93,7 @@ static bool walk_ranks(const struct search_candidates *walk, uint64_t parts,
     search_pattern_express(&walk->matcher->pattern, match,
                            low >= SEARCH_RANK_CLAIM && !may_repeat,
                            &expression);
-    return walk_rows(walk, parts, SEARCH_MATCH_KEY(match, 0), &expression, low,
+    return walk_rows(walk, SEARCH_MATCH_KEY(match, 0), &expression, parts, low,
                      high);
 }
 
@@ -130,7 +130,7 @@ static bool walk_loose(const struct search_candidates *walk,
     assay_buffer_add(&expression, assay_bytes_of(" NOT "));
     search_pattern_express(&walk->matcher->pattern, SEARCH_MATCH_RECORD, false,
                            &expression);
-    return walk_rows(walk, SEARCH_ALL_PARTS, looseness, &expression,
+    return walk_rows(walk, looseness, &expression, SEARCH_ALL_PARTS,
                      SEARCH_RANK_CLAIM, SEARCH_RANK_MAX);
 }
 

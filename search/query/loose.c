@@ -188,9 +188,9 @@ static void put_key(struct search_sql *sql, struct assay_buffer *out,
         put_tokens(sql, "", key, key.len, out);
         put_tokens(sql, SEARCH_KEY_SIGN, key, key.len, out);
     }
-    if (key.len >= SEARCH_PART_MIN &&
+    if (key.len >= SEARCH_PIECE_LEN &&
         strspn(letters, "abcdefghijklmnopqrstuvwxyz") == key.len) {
-        put_tokens(sql, SEARCH_PIECE_SIGN, key, SEARCH_PART_MIN, out);
+        put_tokens(sql, SEARCH_PIECE_SIGN, key, SEARCH_PIECE_LEN, out);
     }
     put_once(out, group, start);
 }

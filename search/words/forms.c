@@ -271,9 +271,9 @@ static void index_word(void *context, const struct search_word *word,
         if (!is_compound || begins_earlier_key(&keys, i)) {
             continue;
         }
-        for (size_t at = 0; at + SEARCH_PART_MIN <= len; at++) {
+        for (size_t at = 0; at + SEARCH_PIECE_LEN <= len; at++) {
             put(indexing->out, " " SEARCH_PIECE_SIGN, key + at,
-                SEARCH_PART_MIN);
+                SEARCH_PIECE_LEN);
         }
     }
 }
@@ -346,10 +346,10 @@ bool search_forms_is_part(const char *part, const char *compound)
     const size_t len = strlen(part);
     const size_t whole = strlen(compound);
 
-    if (len < SEARCH_PART_MIN || len + REST_MIN > whole) {
+    if (len < SEARCH_PIECE_LEN || len + REST_MIN > whole) {
         return false;
     }
-    return len > SEARCH_PART_MIN
+    return len > SEARCH_PIECE_LEN
                ? strstr(compound, part) != NULL
                : strncmp(compound, part, len) == 0 ||
                      strcmp(compound + whole - len, part) == 0;

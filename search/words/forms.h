@@ -15,7 +15,7 @@
 #define SEARCH_PIECE_SIGN "__"
 
 /* Letters of such a piece, and of the shortest part that is found. */
-#define SEARCH_PART_MIN 4
+#define SEARCH_PIECE_LEN 4
 
 /* Whose words are read. */
 struct search_reader {

@@ -227,8 +227,8 @@ bool search_word_next(struct assay_bytes text, struct search_word *word)
     return word->len > 0;
 }
 
-/* strstr stops wherever its first two bytes fit, so the first is not the space.
- */
+/* The space before the word is tested apart: strstr is slow if a text begins
+ * with a byte that the list is full of. */
 bool search_word_is_in(const struct search_word *word, const char *list)
 {
     char entry[SEARCH_WORD_MAX + sizeof(" ")];
