@@ -107,6 +107,10 @@ static enum cli_exit run_watched(struct cli_context *context,
     const enum cli_exit code = cli_confirm_run(context, command, args);
 
     store_reads_use(NULL);
+    if (reads.has_bad_signature) {
+        cli_note("The ledger is damaged: a record is not as it was signed, so "
+                 "don't rely on its words. See: assay check");
+    }
     if (reads.err == ASSAY_OK && reads.has_changed_body) {
         reads.err = ASSAY_E_CORRUPT;
     }

@@ -71,3 +71,10 @@ void store_reads_note_commit(void)
         current->has_committed = true;
     }
 }
+
+void store_reads_note_bad_signature(void)
+{
+    if (current != NULL) {
+        current->has_bad_signature = true;
+    }
+}

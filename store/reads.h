@@ -27,6 +27,7 @@ struct store_reads {
     bool checks_bodies; /* One that has changed reads as missing. Not for
                            writers. */
     bool has_changed_body;
+    bool has_bad_signature; /* Of a record that is shown with that mark. */
     uint64_t count;
     enum assay_err err; /* The first. */
     bool has_committed; /* Before any error, so that write is sound. */
@@ -76,5 +77,6 @@ static inline enum assay_err store_reads_note_indexed(struct store_view *view,
 ASSAY_MUST_CHECK enum assay_err store_reads_err(struct store_view *view);
 
 void store_reads_note_commit(void);
+void store_reads_note_bad_signature(void);
 
 #endif

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "problem.h"
 
+#include "system/launcher.h"
 #include "system/library.h"
 
 #include <jansson.h>
@@ -63,6 +64,12 @@ void web_problem_of(struct web_response *response, enum assay_err err)
 
     if (err == ASSAY_E_NOT_FOUND) {
         web_problem(response, 404, "This room shows nothing at this address.");
+        return;
+    }
+    if (err == ASSAY_E_NOMEM && system_launcher_is_lost()) {
+        web_problem(response, 503,
+                    "The server can't start the program that this request "
+                    "needs. Ask its operator to restart it.");
         return;
     }
     (void)snprintf(detail, sizeof(detail), "The ledger gave no answer: %s.",

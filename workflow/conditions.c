@@ -41,7 +41,7 @@ static const struct {
          5 * MINUTE_S},
     [WORKFLOW_LAUNCHER] = {{"launcher",
                             "The node's launcher has ended, so backups, "
-                            "captures and reloads fail.",
+                            "captures, reloads and readers' files fail.",
                             "Restart the node."},
                            0},
     [WORKFLOW_DISK_LOW] =

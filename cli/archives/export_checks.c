@@ -6,6 +6,8 @@
 #include "../report.h"
 #include "files.h"
 #include "store/public/export_view.h"
+#include "store/reads.h"
+#include "system/temporary.h"
 #include "workflow/export/claimreview.h"
 #include "workflow/export/sheet.h"
 
@@ -90,6 +92,9 @@ static enum cli_exit write_review(struct output *output)
         err = export_claimreview(masked.view, &verdict, &address, &review);
     }
     err = store_export_view_end(&masked, err);
+    if (store_reads_err(output->view) != ASSAY_OK) {
+        return exit_of(store_reads_err(output->view));
+    }
     if (err == ASSAY_E_NOT_FOUND) {
         cli_report("the verdict %s, so it has no markup. See: assay show %s",
                    why_not(output->view, &verdict), text);
@@ -169,6 +174,12 @@ static enum cli_exit exit_of_sheet(enum assay_err err)
         cli_report("a workbook can't hold so many checks. Export fewer with "
                    "--since and --until, or use --csv.");
         return CLI_REFUSED;
+    }
+    if (err == ASSAY_E_IO) {
+        cli_report("no temporary file can be written in %s. Set TMPDIR to "
+                   "another folder, or use --csv.",
+                   system_temporary_parent());
+        return CLI_ENVIRONMENT;
     }
     return err == ASSAY_OK
                ? CLI_DONE

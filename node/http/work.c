@@ -2,6 +2,7 @@
 #include "work.h"
 
 #include "exchange.h"
+#include "store/check/damage.h"
 #include "web/problem.h"
 
 #include <stdio.h>
@@ -26,6 +27,16 @@ static void refuse_if_incomplete(struct node_exchange *exchange,
     }
     if (reads->err != ASSAY_OK) {
         exchange->put_off = 0;
+    }
+}
+
+/* The daily check would tell the operator only hours later. */
+static void note_damage(struct store_ledger *ledger)
+{
+    struct store_damage damage;
+
+    if (!store_damage_read(ledger, &damage)) {
+        store_damage_note(ledger, "A request has met a damaged record.");
     }
 }
 
@@ -65,6 +76,9 @@ void node_work(void *context)
     answer(exchange, &inputs, &response);
     response.is_partial |= exchange->patience.has_missed;
     refuse_if_incomplete(exchange, &response);
+    if (exchange->reads.err == ASSAY_E_CORRUPT) {
+        note_damage(exchange->all->site.room->ledger);
+    }
     if (exchange->put_off != 0) {
         assay_buffer_clear(&inputs.list);
         web_response_clear(&response);

@@ -2,6 +2,7 @@
 /* What is known of one record. */
 #include "chain.h"
 
+#include "../reads.h"
 #include "basis.h"
 #include "names.h"
 #include "protocol/kinds/body.h"
@@ -122,6 +123,9 @@ static enum assay_err fill_state(struct store_view *view,
         item->signature = assay_record_check(&row->record) == ASSAY_OK
                               ? STORE_SIGNATURE_GOOD
                               : STORE_SIGNATURE_BAD;
+    }
+    if (item->signature == STORE_SIGNATURE_BAD) {
+        store_reads_note_bad_signature();
     }
     err = assay_validity_of(validity, &row->record, &item->validity);
     if (err == ASSAY_OK) {

@@ -5,12 +5,12 @@
  *
  * The note is a memo (../memo.h), since a damaged database can't be trusted to
  * keep it. Whoever finds damage writes it: assay check, the node's background
- * check or a backup. A running node shows it as a condition. It goes with the
- * database, in a repair or a restore, and when the whole check finds nothing.
- * The other checks look at less, so they never remove it.
+ * check, a backup or a request. A running node shows it as a condition. It goes
+ * with the database, in a repair or a restore, and when the whole check finds
+ * nothing. The other checks look at less, so they never remove it.
  *
- * LMDB follows wrong pointers, so a check can crash. Nothing here is for the
- * node's own process, but store_damage_read.
+ * LMDB follows wrong pointers, so a check can crash. The node's own process
+ * only reads and writes the note.
  */
 #ifndef ASSAY_STORE_CHECK_DAMAGE_H
 #define ASSAY_STORE_CHECK_DAMAGE_H

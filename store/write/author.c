@@ -121,24 +121,47 @@ static enum assay_err find_end(struct store_batch *batch,
     return err;
 }
 
-/* A new version takes fields from the old one. Words that damage has changed
- * there must not get a valid signature. Nor may a damaged draft be published in
- * the place of a sound text. */
+/* A new version takes fields from the old one, and a verdict or an approval
+ * judges a text. Words that damage has changed must get neither. Nor may a
+ * damaged draft be published in the place of a sound text. */
+static bool relies_on_text(const struct store_draft *draft, uint64_t relation)
+{
+    if (relation == ASSAY_REL_ON) {
+        return draft->kind == ASSAY_KIND_VERDICT ||
+               draft->kind == ASSAY_KIND_ENDORSE;
+    }
+    return relation == ASSAY_REL_SUPERSEDES || relation == ASSAY_REL_REPLACES ||
+           relation == ASSAY_REL_EDIT_OF || relation == ASSAY_REL_EDITED_FROM ||
+           relation == ASSAY_REL_RELEASES;
+}
+
+/* With is_approved, a verdict's claim counts as a part of its text. */
+static bool has_changed_text(struct store_view *view, const struct assay_id *id,
+                             bool is_approved)
+{
+    struct store_row row;
+
+    if (store_view_by_id(view, id, &row) != ASSAY_OK) {
+        return false;
+    }
+    if (store_row_has_changed_body(&row)) {
+        return true;
+    }
+    const struct assay_id *on = assay_record_about(&row.record, ASSAY_REL_ON);
+    struct store_row claim;
+
+    return is_approved && on != NULL &&
+           store_view_by_id(view, on, &claim) == ASSAY_OK &&
+           store_row_has_changed_body(&claim);
+}
+
 static enum assay_err check_named_texts(struct store_view *view,
                                         const struct store_draft *draft)
 {
-    struct store_row old;
-
     for (size_t i = 0; i < draft->about_count; i++) {
-        const uint64_t relation = draft->about[i].relation;
-        const bool needs_text =
-            relation == ASSAY_REL_SUPERSEDES ||
-            relation == ASSAY_REL_REPLACES || relation == ASSAY_REL_EDIT_OF ||
-            relation == ASSAY_REL_EDITED_FROM || relation == ASSAY_REL_RELEASES;
-
-        if (needs_text &&
-            store_view_by_id(view, &draft->about[i].id, &old) == ASSAY_OK &&
-            store_row_has_changed_body(&old)) {
+        if (relies_on_text(draft, draft->about[i].relation) &&
+            has_changed_text(view, &draft->about[i].id,
+                             draft->kind == ASSAY_KIND_ENDORSE)) {
             return ASSAY_E_CORRUPT;
         }
     }

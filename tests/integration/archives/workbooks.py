@@ -277,6 +277,12 @@ def our_own_workbook_comes_back_whole(folder, _):
     same(columns(other, "claim", "sources"), columns(desk, "claim", "sources"))
 
 
+def an_export_names_a_missing_temporary_folder(folder, _):
+    desk = desk_with_site(folder)
+    desk.refuses(f"{folder}/gone", "export", "--xlsx", "-o", f"{folder}/checks.xlsx", code=4,
+                 env={**os.environ, "TMPDIR": f"{folder}/gone"})
+
+
 def what_is_no_workbook_is_refused_with_its_cause(folder, _):
     desk = desk_with_site(folder)
     whole = saved(workbook(row(1)))
@@ -342,6 +348,7 @@ if __name__ == "__main__":
         a_merged_claim_is_one_check_with_all_its_sources,
         names_in_the_zip_may_have_backslashes,
         our_own_workbook_comes_back_whole,
+        an_export_names_a_missing_temporary_folder,
         what_is_no_workbook_is_refused_with_its_cause,
         the_reader_has_no_ledger_and_may_be_ended,
     ])

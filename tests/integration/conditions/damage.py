@@ -116,6 +116,7 @@ def other_checks_are_served_and_taken_down_beside_damage(folder, start):
         node = start(desk, "--http", "127.0.0.1:0")
         same([node.get(f"/claim/{claim}/")[0] for claim in (broken, sound.claim)], [500, 200])
         check(b"90 metres" not in node.get("/")[1], "the changed text is shown")
+        check("request" in node.wait_for_condition(DAMAGED)["detail"], "only the check notices")
         desk.run("takedown", sound.claim)
         check(b"50 million" not in node.get(f"/claim/{sound.claim}/")[1], "it is still shown")
         node.end()
@@ -142,16 +143,22 @@ def a_changed_text_holds_up_no_takedown(folder, start):
 def a_changed_text_is_neither_printed_nor_signed_anew(folder, _):
     desk = new_desk(folder)
     desk.run("search", "bridge")
+    verdict = desk.add_verdict(desk.claim, "false", "It was less.", "--update=New figures.")
     count = desk.json("stats")["records"]
     database(desk).write_bytes(database(desk).read_bytes().replace(b"50 million", b"70 million"))
     for words in (("list", "claims"), ("search", "million"), ("export", "--csv"),
                   ("export", "--feed", "Desk", "--url=https://a.example/"),
+                  ("export", "--claimreview", verdict, "--url=https://a.example/"),
+                  ("verdict", "add", desk.claim, "--rating=true", "--rationale=So."),
+                  ("edit", desk.claim, "--rating=true", "--correction=We erred."),
                   ("edit", desk.claim, "--topic=roads", "--minor"),
                   ("claim", "correct", desk.claim, "--topic=roads")):
         printed = desk.run(*words, code=4)
         check("70 million" not in printed + desk.said and "damaged" in desk.said, (words, desk.said))
+        check("taken down" not in desk.said, desk.said)
     same(desk.json("stats")["records"], count)
-    check("SIGNATURE BAD" in desk.run("show", desk.claim), "it is shown as signed")
+    for command in "show", "chain":
+        check("SIGNATURE BAD" in desk.run(command, desk.claim) and "damaged" in desk.said, command)
     desk.run("verify", "--all", code=1)
     desk.run("blackout", desk.claim, "--words=bridge", code=4)
     desk.run("hide", desk.claim)
@@ -186,6 +193,16 @@ def a_changed_draft_is_not_published_nor_a_changed_profile_shown(folder, _):
     check(desk.json("show", draft)["state"]["is_waiting"], "it is published")
     database(desk).write_bytes(database(desk).read_bytes().replace(b"555-1111", b"555-9999"))
     check("555-9999" not in desk.run("team", "show", desk.team, code=4), "it is shown")
+
+
+def a_verdict_on_a_changed_claim_is_not_approved(folder, _):
+    desk = staffed_desk(folder)
+    claim = write_claim(desk, "It has 33 posts.")
+    desk.by("cyd", "endorse", write_verdict(desk, claim, "false", "It has more."))
+    draft = write_verdict(desk, claim, "true", "We counted them.")
+    database(desk).write_bytes(database(desk).read_bytes().replace(b"33 posts", b"99 posts"))
+    desk.by("cyd", "endorse", draft, code=4)
+    check(desk.json("show", draft)["state"]["is_waiting"], "it is published")
 
 
 def a_mended_text_is_found_again(folder, _):
@@ -294,7 +311,7 @@ def a_check_that_cannot_run_is_no_pass(folder, start):
 
 main([a_changed_text_is_neither_printed_nor_signed_anew, a_changed_text_holds_up_no_other_work,
       a_mended_text_is_found_again, a_changed_draft_is_not_published_nor_a_changed_profile_shown,
-      each_changed_byte_becomes_a_condition,
+      a_verdict_on_a_changed_claim_is_not_approved, each_changed_byte_becomes_a_condition,
       the_node_checks_every_day_and_a_repair_clears_the_condition,
       other_checks_are_served_and_taken_down_beside_damage,
       a_changed_text_holds_up_no_takedown,

@@ -119,10 +119,12 @@ def the_database_may_be_on_another_disk(folder, start):
 
 
 def a_killed_launcher_is_a_condition(folder, start):
-    node = start(new_desk(folder))
+    node = start(new_desk(folder), "--http=127.0.0.1:0")
     node.ready()
     os.kill(int(children_of(node.process.pid)[0]), signal.SIGKILL)
     node.wait_for_condition("launcher")
+    status, body = node.get("/api/v1/thread", "POST", b"<!doctype html><p>It sank.")
+    check(status == 503 and b"restart" in body, body)
     node.end()
 
 
