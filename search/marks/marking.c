@@ -65,8 +65,7 @@ static struct search_marked_claim judge(struct search_marking *marking,
         judged.words = (struct search_checked_words){
             hit.chain->claim.text, hit.chain->claim.speaker,
             hit.chain->claim.said,
-            store_date_in_list(hit.chain,
-                               store_date_of(&hit.chain->item).time_s)};
+            store_date_in_list(hit.chain, hit.published_s)};
     }
     for (size_t i = 0; hit.chain != NULL && i < hit.chain->joined_count; i++) {
         const struct store_chain *joined = &hit.chain->joined[i];

@@ -60,6 +60,13 @@ def posted(node, text):
     return marks_in(until(ask, "the index is whole"))
 
 
+def a_mark_has_the_date_of_its_check(folder, _):
+    desk = new_desk(folder)
+    desk.add_verdict(desk.add_claim(FERRY), "false", "No.", "--published=2019-03-04")
+    said = desk.run("thread", desk.write("text.txt", FERRY))
+    check("checked 2019-03-04" in said, said)
+
+
 def only_the_same_words_get_a_rating(folder, _):
     desk = new_desk(folder)
     rate(desk, FERRY)
@@ -304,6 +311,7 @@ main([
     a_quote_from_a_chat_is_rated_in_that_chat,
     a_part_of_a_number_is_not_the_same_words,
     a_long_text_has_similar_claims,
+    a_mark_has_the_date_of_its_check,
     marks_follow_what_the_desk_takes_back,
     a_stale_verdict_is_shown_as_stale,
     the_whole_text_needs_a_release,
