@@ -378,6 +378,9 @@ struct store_chain {
     bool has_rated_parts; /* At any depth. */
 };
 
+/* What the option keeps_past adds at most. Dating one may take milliseconds. */
+#define STORE_CHAIN_PAST_MAX 100
+
 struct store_chain_options {
     uint32_t page_max; /* Entries of each list; 0: 50; 4096 at most. */
     /* Where lists go on that were cut: next_lsn of their pages before, in any
@@ -408,8 +411,9 @@ struct store_chain_options {
     /* A claim's sources may be left out if they affect neither its state nor
      * its history. Then no verdict is stale through them. */
     bool spares_sources;
-    /* The first page has up to 100 superseded and retracted verdicts beyond
-     * page_max, since any of them may hold the check's notice. */
+    /* The first page also has superseded and retracted verdicts beyond
+     * page_max, since any of them may hold the check's notice. The desk's are
+     * taken first. */
     bool keeps_past;
 };
 

@@ -11,9 +11,6 @@
  * needs the versions before a minor edit, for their note and objections. */
 #define MANY_VERDICTS 40
 
-/* More versions than a check gets. Dating each may take milliseconds. */
-#define ADDED_PAST_MAX 100
-
 /* Where a verdict stands in the list. */
 enum place_in_list {
     PLACE_DESKS, /* Current, of the desk that asks, in a list that is cut. */
@@ -30,7 +27,7 @@ struct rank {
     size_t index; /* Into the findings. */
     size_t order; /* The index by which it is sorted. */
     bool is_newest_first;
-    bool is_on_later_page;
+    bool is_brought_forward;
 };
 
 static enum place_in_list place_of(const struct assay_finding *finding,
@@ -56,8 +53,8 @@ static int compare_ranks(const void *a, const void *b)
     const struct rank *first = a;
     const struct rank *second = b;
 
-    if (first->is_on_later_page != second->is_on_later_page) {
-        return first->is_on_later_page ? 1 : -1;
+    if (first->is_brought_forward != second->is_brought_forward) {
+        return first->is_brought_forward ? -1 : 1;
     }
     if (first->place != second->place) {
         return first->place < second->place ? -1 : 1;
@@ -362,36 +359,36 @@ static size_t find_first(struct store_chain_walk *walk,
     return 0;
 }
 
-static bool has_desks_verdict(const struct store_chain_findings *findings)
+/* A notice is about the desk's own verdicts, if it has any. */
+static const struct {
+    bool is_desks;
+    enum place_in_list place;
+} past_by_weight[] = {{true, PLACE_RETRACTED},
+                      {true, PLACE_SUPERSEDED},
+                      {false, PLACE_RETRACTED},
+                      {false, PLACE_SUPERSEDED}};
+
+/* Moves past verdicts to the front of those that the first page has no room
+ * for, and returns how many these are. */
+static size_t bring_past_forward(const struct store_chain_findings *findings,
+                                 struct rank *ranks, size_t count)
 {
-    for (size_t i = 0; i < findings->count; i++) {
-        if (findings->seen[i].is_desks) {
-            return true;
+    const size_t sort_count = sizeof(past_by_weight) / sizeof(*past_by_weight);
+    size_t moved_count = 0;
+
+    for (size_t sort = 0; sort < sort_count; sort++) {
+        for (size_t i = 0; i < count && moved_count < STORE_CHAIN_PAST_MAX;
+             i++) {
+            if (ranks[i].place == past_by_weight[sort].place &&
+                findings->seen[ranks[i].index].is_desks ==
+                    past_by_weight[sort].is_desks) {
+                ranks[i].is_brought_forward = true;
+                moved_count++;
+            }
         }
     }
-    return false;
-}
-
-/* Moves past verdicts that the first page lacks to its end, and returns its
- * length with them. A desk's own check has only the desk's notices. */
-static size_t extend_first_page(const struct store_chain_findings *findings,
-                                struct rank *ranks, size_t count, size_t len)
-{
-    const bool is_own = has_desks_verdict(findings);
-    size_t added = 0;
-
-    for (size_t i = len; i < count; i++) {
-        const bool is_past = ranks[i].place == PLACE_SUPERSEDED ||
-                             ranks[i].place == PLACE_RETRACTED;
-        const bool is_added =
-            is_past && added < ADDED_PAST_MAX &&
-            (!is_own || findings->seen[ranks[i].index].is_desks);
-
-        ranks[i].is_on_later_page = !is_added;
-        added += is_added;
-    }
-    qsort(ranks + len, count - len, sizeof(*ranks), compare_ranks);
-    return len + added;
+    qsort(ranks, count, sizeof(*ranks), compare_ranks);
+    return moved_count;
 }
 
 static enum assay_err fill_page(struct store_chain_walk *walk,
@@ -399,16 +396,17 @@ static enum assay_err fill_page(struct store_chain_walk *walk,
                                 struct rank *ranks, size_t count)
 {
     struct store_chain *chain = walk->chain;
-    size_t first_len = walk->page_max;
+    size_t past_count = 0;
 
-    if (count > first_len && store_chain_has_room(walk) &&
-        (walk->options->keeps_past || walk->options->is_for_list)) {
-        first_len = extend_first_page(findings, ranks, count, first_len);
+    if (walk->keeps_past && count > walk->page_max &&
+        store_chain_has_room(walk)) {
+        past_count = bring_past_forward(findings, ranks + walk->page_max,
+                                        count - walk->page_max);
     }
     const size_t first = find_first(walk, findings, ranks, count);
-    const size_t len = first == 0 ? first_len : walk->page_max;
+    const size_t room_max = walk->page_max + (first == 0 ? past_count : 0);
     const size_t left = count - first;
-    const size_t room = left < len ? left : len;
+    const size_t room = left < room_max ? left : room_max;
 
     chain->verdicts =
         system_arena_alloc_array(walk->arena, room, sizeof(*chain->verdicts));
@@ -466,10 +464,13 @@ static enum assay_err rank_and_fill(struct store_chain_walk *walk,
                 &findings->list[i], is_cut && findings->seen[i].is_desks);
 
             ranks[count++] = (struct rank){
-                place, i,
-                place == PLACE_CURRENT ? before_minor_edits(findings, i) : i,
-                place == PLACE_SUPERSEDED && findings->count >= MANY_VERDICTS,
-                false};
+                .place = place,
+                .index = i,
+                .order = place == PLACE_CURRENT
+                             ? before_minor_edits(findings, i)
+                             : i,
+                .is_newest_first = place == PLACE_SUPERSEDED &&
+                                   findings->count >= MANY_VERDICTS};
         }
     }
     qsort(ranks, count, sizeof(*ranks), compare_ranks);

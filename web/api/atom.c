@@ -340,7 +340,7 @@ static enum assay_err add_check(struct feed *feed, struct store_chain *chain,
 /* Adds the check that a record changes, unless it is there. */
 static enum assay_err add_subject(struct feed *feed, struct store_row *row)
 {
-    const struct store_chain_options options = {.keeps_past = true};
+    const struct store_chain_options options = {0};
     struct store_chain *chain = NULL;
     bool has_passed = true;
     const bool is_shown = web_visit_shows(feed->visit, row);

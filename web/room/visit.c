@@ -184,6 +184,9 @@ enum assay_err web_visit_chain(struct web_visit *visit,
         }
     }
     ours.desk = web_visit_desk(visit);
+    /* A caller that doesn't page through the verdicts may show the check's
+     * notice. */
+    ours.keeps_past |= options->page_max == 0;
     const enum assay_err err = store_reader_chain(
         visit->visibility, visit->view, claim, &ours, &chain);
 

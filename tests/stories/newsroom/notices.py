@@ -235,7 +235,7 @@ def notices_of(it):
     marked = get("/thread/", form={"text": re.search(rf"{it.name}.*?\.", listed)[0]})
     row = re.search(f"{it.name}.*", it.desk.run("export", "--csv"))[0]
     return [told_of(it)["page"], re.findall(r" · <b>.*?</b>", listed),
-            *(set(re.findall("Corrected|changed|retracted", text))
+            *(set(re.findall("Corrected|Changed|retracted", text))
               for text in (get("/feed.atom"), marked)),
             re.findall(r",verdict,[a-z]+,[^,]+", row)]
 
@@ -261,24 +261,29 @@ def many_moves_keep_the_notice(folder, start):
 def many_desks_keep_the_notice(folder, start):
     """Their current verdicts fill a page."""
     story = Story(folder, start, 0)
-    story.serve(story.desk, "https://harbor.example/")
-    checks = [Check(story.desk, past, ()) for past in (changed, retracted)]
+    desk, others = story.desk, new_ledger(folder, "others")
+    story.serve(desk, "https://harbor.example/")
+    checks = [Check(desk, past, ()) for past in (changed, retracted)]
     for _ in itertools.zip_longest(*(it.past(it) for it in checks)):
         story.pass_time(DAY_S)
     before = [notices_of(it) for it in checks]
     check(all(each[1] for each in before), before)
-    others = new_ledger(folder, "others")
-    story.desk.run("export", "--all", "--output", f"{folder}/ours")
-    others.run("import", f"{folder}/ours")
-    for number in range(101):
-        story.desk.trust(others.new_team(f"desk{number}"))
-        for it in checks:
-            others.by(f"desk{number}", "verdict", "add", it.claim, "--rating=false",
-                      "--rationale=No.", "--publish")
-    others.run("export", "--all", "--output", f"{folder}/theirs")
-    story.desk.run("import", f"{folder}/theirs")
-    check("desk49" in story.desk.run("chain", checks[0].claim, "--full", "--limit=200"), "desks")
+    others.run("import", desk.export())
+    teams = [others.new_team(f"desk{number}") for number in range(101)]
+    theirs = others.by("desk0", "claim", "add", "--text=Theirs is wet.")
+    others.by("desk0", "verdict", "add", theirs, "--rating=true", "--rationale=Yes.")
+    for number in range(len(teams)):
+        for claim in theirs, *(it.claim for it in checks):
+            others.by(f"desk{number}", "verdict", "add", claim, "--rating=false", "--rationale=No.")
+    desk.trust(*teams).run("import", others.export())
     same([notices_of(it) for it in checks], before)
+
+    desk.by("ben", "verdict", "add", theirs, "--rating=true", "--rationale=It is a draft.")
+    first = desk.node.get(f"/claim/{theirs}/")[1].decode()
+    second = desk.node.get(f"/claim/{theirs}/" + re.search(r"\?after=\d+", first)[0])[1].decode()
+    check("Changed" in first and "It is a draft" not in first, first[:3000])
+    listed = [set(re.findall(r'data-record="(verdict1\w+)"', page)) for page in (first, second)]
+    same((len(listed[0] | listed[1]), listed[0] & listed[1]), (len(teams) + 1, set()))
 
 
 main([many_moves_keep_the_notice, many_desks_keep_the_notice,
