@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-/* It follows the output. */
+/* The answer follows the output of work. */
 struct answer {
     uint32_t err;
     uint32_t missing; /* The library, after ASSAY_E_LIBRARY. */

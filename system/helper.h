@@ -5,7 +5,8 @@
  * A helper is this program, started anew under another name, so it has none of
  * our memory or files. It reads its standard input, confines itself, does its
  * work and prints the result. The input may have taken it over, so the caller
- * checks its output like a stranger's.
+ * checks its output like a stranger's. A node can start only the helpers that
+ * node/confine.c names.
  */
 #ifndef ASSAY_SYSTEM_HELPER_H
 #define ASSAY_SYSTEM_HELPER_H

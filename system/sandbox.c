@@ -647,9 +647,14 @@ enum assay_err system_sandbox_probe(void)
     struct task task = {.file = NULL};
     const enum assay_err err = make_filter(&task, allowed_to_functions, true);
 
-    if (err == ASSAY_OK && syscall(SYS_landlock_create_ruleset, NULL, 0,
-                                   LANDLOCK_CREATE_RULESET_VERSION) <= 0) {
-        return ASSAY_E_UNSAFE;
+    if (err != ASSAY_OK) {
+        return err;
     }
-    return err;
+    const bool has_landlock = syscall(SYS_landlock_create_ruleset, NULL, 0,
+                                      LANDLOCK_CREATE_RULESET_VERSION) > 0;
+
+    /* Without /proc, this program can't start itself anew. */
+    return has_landlock && access(SYSTEM_PROGRAM_SELF, F_OK) == 0
+               ? ASSAY_OK
+               : ASSAY_E_UNSAFE;
 }

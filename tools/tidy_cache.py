@@ -56,7 +56,8 @@ class TidyCache:
         self.hits: set[Path] = set()
 
     def entry(self, file: Path, options: list[str]) -> Path:
-        digests = sorted({f"{os.path.normpath(path)} {self.digests[path]}" for path in self.inputs[file]})
+        digests = sorted({f"{os.path.normpath(path)} {self.digests[path]}"
+                          for path in self.inputs[file]})
         key = "\n".join([self.program, self.commands[file], *options, *digests])
         return self.folder / hashlib.sha256(key.replace(str(self.root), "").encode()).hexdigest()
 

@@ -37,6 +37,11 @@ static uint64_t at_most(uint64_t value, uint64_t limit)
     return value < limit ? value : limit;
 }
 
+static uint64_t allowed_for(size_t file_len)
+{
+    return ALLOWANCE + GROWTH_MAX * (uint64_t)file_len;
+}
+
 static const char *without_prefix(const char *name)
 {
     const char *colon = strchr(name, ':');
@@ -162,16 +167,20 @@ static bool find(const struct fmt_package *package, const char *name,
            fmt_unzip_find(package->zip, other, index_out);
 }
 
+uint64_t fmt_package_kept_max(size_t file_len)
+{
+    return at_most(allowed_for(file_len), FMT_PACKAGE_KEPT_MAX);
+}
+
 void fmt_package_open(struct fmt_package *package, struct assay_bytes bytes,
                       struct fmt_remark *remark)
 {
-    const uint64_t allowed = ALLOWANCE + GROWTH_MAX * (uint64_t)bytes.len;
     const struct fmt_unzip_source source = {bytes.len, package, read_bytes};
 
     *package = (struct fmt_package){
         .remark = remark,
-        .unpacked_left = at_most(allowed, UNPACKED_MAX),
-        .kept_left = at_most(allowed, FMT_PACKAGE_KEPT_MAX),
+        .unpacked_left = at_most(allowed_for(bytes.len), UNPACKED_MAX),
+        .kept_left = fmt_package_kept_max(bytes.len),
         .bytes = bytes};
     if (has_too_many_members(bytes)) {
         fmt_package_refuse(package, TOO_LARGE);

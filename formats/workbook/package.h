@@ -38,6 +38,9 @@ struct fmt_package_hooks {
     void *context;
 };
 
+/* The bytes that the cells of such a file may take. */
+uint64_t fmt_package_kept_max(size_t file_len);
+
 /* Borrows the bytes. Don't move the package, and close it in any case. */
 void fmt_package_open(struct fmt_package *package, struct assay_bytes bytes,
                       struct fmt_remark *remark);

@@ -34,7 +34,9 @@ static struct fmt_workbook_sheet pass_sheet(struct fmt_serializer *serializer,
     sheet.is_hidden = fmt_serializer_flag(serializer, sheet.is_hidden);
     sheet.is_from_1904 = fmt_serializer_flag(serializer, sheet.is_from_1904);
     sheet.count = fmt_serializer_number(serializer, sheet.count);
-    serializer->has_failed |= sheet.name == NULL;
+    serializer->has_failed |=
+        sheet.name == NULL ||
+        sheet.count > FMT_PACKAGE_KEPT_MAX / sizeof(*sheet.cells);
     return sheet;
 }
 

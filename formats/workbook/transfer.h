@@ -15,8 +15,8 @@ ASSAY_MUST_CHECK
 enum assay_err fmt_workbook_transfer_write(struct assay_bytes workbook,
                                            struct assay_buffer *out);
 
-/* As fmt_workbook_read, from what the function above has written. Takes any
- * bytes; ASSAY_E_TRUNCATED if they are not of that form. */
+/* As fmt_workbook_read, from the output of fmt_workbook_transfer_write. Takes
+ * any bytes; ASSAY_E_TRUNCATED if they are not of that form. */
 ASSAY_MUST_CHECK
 enum assay_err fmt_workbook_transfer_read(struct assay_bytes bytes,
                                           fmt_workbook_sheet_fn take,

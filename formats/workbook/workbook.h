@@ -60,7 +60,7 @@ enum assay_err fmt_workbook_read(struct assay_bytes bytes,
                                  fmt_workbook_sheet_fn take, void *context,
                                  struct fmt_remark *remark);
 
-/* That function, or one that does the same. */
+/* fmt_workbook_read, or a function that does the same. */
 typedef enum assay_err (*fmt_workbook_read_fn)(struct assay_bytes bytes,
                                                fmt_workbook_sheet_fn take,
                                                void *context,

@@ -12,7 +12,7 @@
 /* Takes what search_words_fold gives, and adds each token behind a space. */
 void search_pairs_add(struct assay_bytes folded, struct assay_buffer *out);
 
-/* Whether a token is one that the function above adds. */
+/* Whether a token is one that search_pairs_add has made. */
 bool search_pairs_is_pair(struct assay_bytes token);
 
 #endif

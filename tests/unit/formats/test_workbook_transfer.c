@@ -86,6 +86,29 @@ static void a_sheet_with_an_impossible_cell_is_not_handed_over(void **state)
     expect_no_sheet(READ(SHEET("\377\377\377\377\177") CELL("\1\1\0") END));
 }
 
+static void an_impossible_workbook_is_refused(void **state)
+{
+    static const char sheet[] = SHEET("\1") CELL("\1\1\0");
+    struct assay_buffer sheets = {0};
+    char refusal[FMT_REMARK_MAX + 5] = "\1\0\201\2";
+
+    (void)state;
+    expect_no_sheet(READ("\4CSV\0"
+                         "\2S\0"
+                         "\0\0\1" CELL("\1\1\0") END));
+    memset(refusal + 4, 'a', FMT_REMARK_MAX);
+    expect_no_sheet(read_bytes(refusal, sizeof(refusal)));
+    for (int i = 0; i < 1001; i++) {
+        assay_buffer_add(&sheets, (struct assay_bytes){(const uint8_t *)sheet,
+                                                       sizeof(sheet) - 1});
+    }
+    assay_buffer_add(
+        &sheets, (struct assay_bytes){(const uint8_t *)END, sizeof(END) - 1});
+    assert_int_equal(read_bytes((const char *)sheets.data, sheets.len),
+                     ASSAY_E_TRUNCATED);
+    assay_buffer_clear(&sheets);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -93,6 +116,7 @@ int main(void)
         cmocka_unit_test(a_refusal_follows_the_sheets),
         cmocka_unit_test(shorter_and_longer_output_is_refused),
         cmocka_unit_test(a_sheet_with_an_impossible_cell_is_not_handed_over),
+        cmocka_unit_test(an_impossible_workbook_is_refused),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
