@@ -28,6 +28,7 @@ struct chain_memory {
     bool has_witnesses;
     bool is_plain; /* No list is cut or spared, and nothing was checked. */
     bool is_list_entry;
+    bool keeps_past;
 };
 
 enum assay_err store_id_list_add(struct store_id_list *list,
@@ -219,6 +220,11 @@ static size_t page_max_of(const struct store_chain_options *options)
     }
     return options->page_max < STORE_CHAIN_ITEMS_MAX ? options->page_max
                                                      : STORE_CHAIN_ITEMS_MAX;
+}
+
+static bool keeps_past(const struct store_chain_options *options)
+{
+    return options->keeps_past || options->is_for_list;
 }
 
 static bool is_plain(const struct store_chain_options *options,
@@ -451,7 +457,7 @@ enum assay_err store_chain_walk(struct store_view *view,
         .captures_of = captures_of,
         .options = options,
         .claim = *claim,
-        .keeps_past = options->keeps_past || options->is_for_list,
+        .keeps_past = keeps_past(options),
         .page_max = page_max_of(options),
         .chain = &memory->chain,
         .arena = &memory->arena,
@@ -464,6 +470,7 @@ enum assay_err store_chain_walk(struct store_view *view,
     memory->has_witnesses = options->finds_witnesses;
     memory->is_plain = is_plain(options, walk.item_count);
     memory->is_list_entry = is_list_entry(options);
+    memory->keeps_past = walk.keeps_past;
     store_chain_places_end(&walk);
     assay_buffer_clear(&walk.voices);
     system_arena_clear(&scratch);
@@ -482,8 +489,11 @@ bool store_chain_share(struct store_chain *chain,
     const bool is_cut_alike =
         (memory->is_plain && is_plain(options, memory->item_count)) ||
         (memory->is_list_entry && is_list_entry(options));
-    const bool fits =
-        is_cut_alike && (memory->has_witnesses || !options->finds_witnesses);
+    /* Parts have short pages, so they may be cut in a plain chain, too. */
+    const bool has_parts_alike =
+        chain->part_count == 0 || memory->keeps_past == keeps_past(options);
+    const bool fits = is_cut_alike && has_parts_alike &&
+                      (memory->has_witnesses || !options->finds_witnesses);
 
     memory->sharer_count += fits;
     return fits;

@@ -63,7 +63,7 @@ struct store_chain_walk {
     struct store_ledger *captures_of;
     const struct store_chain_options *options;
     struct assay_id claim;
-    bool keeps_past; /* As the option; never in the parts of a claim. */
+    bool keeps_past;
     size_t page_max;
     struct store_chain_cursor *cursors; /* As many as the options' after. */
     struct store_chain *chain;          /* The result, */

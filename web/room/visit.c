@@ -176,17 +176,16 @@ enum assay_err web_visit_chain(struct web_visit *visit,
     struct store_chain_options ours = *options;
     struct store_chain *chain = NULL;
 
+    /* A caller that doesn't page through the verdicts may show a notice. */
+    ours.keeps_past |= options->page_max == 0;
     for (size_t i = 0; i < visit->chain_count; i++) {
         if (assay_id_equal(&visit->chains[i]->item.id, claim) &&
-            store_chain_share(visit->chains[i], options)) {
+            store_chain_share(visit->chains[i], &ours)) {
             *chain_out = visit->chains[i];
             return ASSAY_OK;
         }
     }
     ours.desk = web_visit_desk(visit);
-    /* A caller that doesn't page through the verdicts may show the check's
-     * notice. */
-    ours.keeps_past |= options->page_max == 0;
     const enum assay_err err = store_reader_chain(
         visit->visibility, visit->view, claim, &ours, &chain);
 
@@ -194,7 +193,7 @@ enum assay_err web_visit_chain(struct web_visit *visit,
         return err;
     }
     if (visit->keeps_chains && visit->chain_count < WEB_VISIT_CHAINS_MAX &&
-        store_chain_share(chain, options)) {
+        store_chain_share(chain, &ours)) {
         visit->chains[visit->chain_count++] = chain;
     }
     *chain_out = chain;

@@ -8,7 +8,7 @@ import itertools
 import re
 import sys
 
-from driver import check, main, new_ledger, same
+from driver import check, main, new_desk, new_ledger, same
 from integration.faults.ledgers import database
 from stories.newsroom import edit_law as law
 from stories.newsroom.edits import WORDS, Story
@@ -258,6 +258,19 @@ def many_moves_keep_the_notice(folder, start):
     story.verify_in_browser()
 
 
+def many_moves_keep_the_notice_of_a_part(folder, start):
+    """A part's page of verdicts is shorter."""
+    desk = new_desk(folder)
+    whole, part = desk.add_claim("It is free and fast."), desk.add_claim("It is free.")
+    desk.run("link", part, "part-of", whole)
+    desk.add_verdict(part, "true", "So.")
+    for number in range(45):
+        desk.add_verdict(part, "false", "No.", f"--review-url=https://a.example/{number}",
+                         *([] if number else [CORRECTION]))
+    feed = start(desk, "--http=127.0.0.1:0").get("/feed.atom")[1].decode()
+    check(re.search(f"{part}/.*Corrected", feed), feed)
+
+
 def many_desks_keep_the_notice(folder, start):
     """Their current verdicts fill a page."""
     story = Story(folder, start, 0)
@@ -286,6 +299,7 @@ def many_desks_keep_the_notice(folder, start):
     same((len(listed[0] | listed[1]), listed[0] & listed[1]), (len(teams) + 1, set()))
 
 
-main([many_moves_keep_the_notice, many_desks_keep_the_notice,
+main([many_moves_keep_the_notice, many_moves_keep_the_notice_of_a_part,
+      many_desks_keep_the_notice,
       search_and_lists_tell_the_same, the_past_stays_told,
       past_versions_keep_what_is_theirs, a_lost_verdict_is_not_called_unchecked])
