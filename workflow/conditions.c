@@ -107,8 +107,8 @@ static const struct {
     [WORKFLOW_SANDBOX] = {{"sandbox",
                            "The sandbox doesn't work, so readers get no "
                            "pictures, and PDFs are not read.",
-                           "Use Linux 5.13 or later, with Landlock and "
-                           "libseccomp."},
+                           "Use Linux 5.13 or later, with Landlock, "
+                           "libseccomp and /proc."},
                           5 * MINUTE_S},
     [WORKFLOW_INDEX] =
         {{"search-index",

@@ -92,8 +92,8 @@ static enum cli_exit write_review(struct output *output)
         err = export_claimreview(masked.view, &verdict, &address, &review);
     }
     err = store_export_view_end(&masked, err);
-    if (store_reads_err(output->view) != ASSAY_OK) {
-        return exit_of(store_reads_err(output->view));
+    if (err == ASSAY_E_NOT_FOUND && store_reads_err(output->view) != ASSAY_OK) {
+        err = store_reads_err(output->view);
     }
     if (err == ASSAY_E_NOT_FOUND) {
         cli_report("the verdict %s, so it has no markup. See: assay show %s",
@@ -176,8 +176,8 @@ static enum cli_exit exit_of_sheet(enum assay_err err)
         return CLI_REFUSED;
     }
     if (err == ASSAY_E_IO) {
-        cli_report("no temporary file can be written in %s. Set TMPDIR to "
-                   "another folder, or use --csv.",
+        cli_report("the workbook could not be written. It needs temporary "
+                   "files in %s, and /proc. See to these, or use --csv.",
                    system_temporary_parent());
         return CLI_ENVIRONMENT;
     }

@@ -121,14 +121,26 @@ static enum assay_err find_end(struct store_batch *batch,
     return err;
 }
 
+/* Such a copy judges nothing anew, and removing words must not wait. */
+static bool is_blacked_out_copy(const struct store_draft *draft)
+{
+    for (size_t i = 0; i < draft->about_count; i++) {
+        if (draft->about[i].relation == ASSAY_REL_EDITED_FROM) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A new version takes fields from the old one, and a verdict or an approval
  * judges a text. Words that damage has changed must get neither. Nor may a
  * damaged draft be published in the place of a sound text. */
 static bool relies_on_text(const struct store_draft *draft, uint64_t relation)
 {
     if (relation == ASSAY_REL_ON) {
-        return draft->kind == ASSAY_KIND_VERDICT ||
-               draft->kind == ASSAY_KIND_ENDORSE;
+        return draft->kind == ASSAY_KIND_ENDORSE ||
+               (draft->kind == ASSAY_KIND_VERDICT &&
+                !is_blacked_out_copy(draft));
     }
     return relation == ASSAY_REL_SUPERSEDES || relation == ASSAY_REL_REPLACES ||
            relation == ASSAY_REL_EDIT_OF || relation == ASSAY_REL_EDITED_FROM ||

@@ -205,6 +205,15 @@ def a_verdict_on_a_changed_claim_is_not_approved(folder, _):
     check(desk.json("show", draft)["state"]["is_waiting"], "it is published")
 
 
+def a_changed_claim_holds_up_no_black_out_in_its_verdict(folder, _):
+    desk = new_desk(folder)
+    claim = desk.add_claim("The pier is 70 metres long.")
+    desk.add_verdict(claim, "false", "Jane Roe measured it.")
+    database(desk).write_bytes(database(desk).read_bytes().replace(b"70 metres", b"90 metres"))
+    desk.run("blackout", claim, "--words=Jane Roe")
+    same(found_in(database(desk), ["Jane Roe", "measured it"]), {"measured it"})
+
+
 def a_mended_text_is_found_again(folder, _):
     desk = new_desk(folder)
     shutil.rmtree(desk.path / "search", ignore_errors=True)
@@ -311,6 +320,7 @@ def a_check_that_cannot_run_is_no_pass(folder, start):
 
 main([a_changed_text_is_neither_printed_nor_signed_anew, a_changed_text_holds_up_no_other_work,
       a_mended_text_is_found_again, a_changed_draft_is_not_published_nor_a_changed_profile_shown,
+      a_changed_claim_holds_up_no_black_out_in_its_verdict,
       a_verdict_on_a_changed_claim_is_not_approved, each_changed_byte_becomes_a_condition,
       the_node_checks_every_day_and_a_repair_clears_the_condition,
       other_checks_are_served_and_taken_down_beside_damage,
