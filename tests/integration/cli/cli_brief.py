@@ -5,7 +5,7 @@ import hashlib
 import os
 import re
 
-from driver import check, main, new_desk, new_ledger, same
+from driver import check, main, new_desk, new_ledger, same, until
 from integration.cli.sample import load_sample
 from integration.erasure.removing import withdraw_newer
 
@@ -259,8 +259,16 @@ def a_proof_that_unfolds_is_told_in_full(folder, start):
             for at in range(40)],
         links=[{"from": f"p{at}", "relation": relation, "to": to} for at in range(40)
                for relation, to in (("part-of", "whole"), ("same-as", "p0")) if to != f"p{at}"])
-    says(brief(desk, f"{serve(start, desk).url()}claim/{ids['whole']}/", "--allow-private"),
-         "This is the proof of one claim")
+    link = f"{serve(start, desk).url()}claim/{ids['whole']}/"
+
+    def ask():
+        """On a busy machine, the room may need longer than the command waits."""
+        done = desk.attempt("chain", link, "--allow-private", "--brief", env=os.environ | ENV)
+        return None if "did not answer within" in done.stderr else done
+
+    done = until(ask, "the room answers in time")
+    check(done.returncode == 0, done.stderr)
+    says(done.stdout, "This is the proof of one claim")
 
 
 def drafts_are_marked(folder, _):
