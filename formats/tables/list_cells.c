@@ -169,7 +169,8 @@ static bool add_described(struct sources *sources, struct assay_bytes line,
 {
     const size_t gap = assay_ascii_until(line, 0, " ");
     const size_t end = assay_ascii_until(line, gap, ",]");
-    const size_t start = assay_ascii_until(line, end, "]") + 2;
+    const size_t after = assay_ascii_until(line, end, "]") + 1;
+    const size_t start = after + (assay_ascii_at(line, after) == ' ');
     struct assay_buffer note = {0};
     struct fmt_check_source source = {
         .url = assay_ascii_slice(line, 0, gap),

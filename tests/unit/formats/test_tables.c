@@ -415,6 +415,26 @@ static bool fits(const char *text, const char *tag)
     return fmt_language_fits(assay_bytes_of(text), assay_bytes_of(tag));
 }
 
+static void has_note(const char *cell, const char *want)
+{
+    struct fmt_check check = {0};
+
+    start();
+    assert_true(fmt_lists_sources(&table, assay_bytes_of(cell), &check));
+    assert_int_equal(check.source_count, 1);
+    assert_true(assay_bytes_equal(check.sources[0].note, assay_bytes_of(want)));
+}
+
+static void a_note_is_whole_with_or_without_a_space_before_it(void **state)
+{
+    (void)state;
+    has_note("https://a.example/ [refutes] Table 2", "Table 2");
+    has_note("https://a.example/ [refutes]Table 2", "Table 2");
+    has_note("https://a.example/ [refutes]“So.”\n  More.", "“So.”\nMore.");
+    has_note("https://a.example/ [context, not cited]表2", "表2");
+    has_note("https://a.example/ [refutes]", "");
+}
+
 static void only_a_plainly_wrong_language_does_not_fit(void **state)
 {
     (void)state;
@@ -451,6 +471,7 @@ int main(void)
         cmocka_unit_test(only_links_in_the_article_are_offered),
         cmocka_unit_test(a_column_of_dates_has_one_order),
         cmocka_unit_test(lists_are_cut_where_a_reader_would),
+        cmocka_unit_test(a_note_is_whole_with_or_without_a_space_before_it),
         cmocka_unit_test(only_a_plainly_wrong_language_does_not_fit),
     };
 
