@@ -55,11 +55,14 @@ class TidyCache:
         self.digests = {path: digest(path) for path in set().union(*self.inputs.values())}
         self.hits: set[Path] = set()
 
+    def without_root(self, text: str) -> str:
+        return text.replace(str(self.root), "")
+
     def entry(self, file: Path, options: list[str]) -> Path:
-        digests = sorted({f"{os.path.normpath(path)} {self.digests[path]}"
+        digests = sorted({f"{self.without_root(os.path.normpath(path))} {self.digests[path]}"
                           for path in self.inputs[file]})
-        key = "\n".join([self.program, self.commands[file], *options, *digests])
-        return self.folder / hashlib.sha256(key.replace(str(self.root), "").encode()).hexdigest()
+        key = "\n".join([self.program, self.without_root(self.commands[file]), *options, *digests])
+        return self.folder / hashlib.sha256(key.encode()).hexdigest()
 
     def has_passed(self, file: Path, options: list[str]) -> bool:
         if file not in self.inputs or not self.entry(file, options).exists():

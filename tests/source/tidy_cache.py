@@ -41,12 +41,16 @@ def tidy(root, files, code):
 
 def only_the_same_inputs_pass_again(folder, _start):
     os.environ["XDG_CACHE_HOME"] = str(folder)
-    for count in range(2):
-        printed = tidy(pathlib.Path(folder, f"clone {count}"), FILES, 0)
+    # The clones' paths sort before and behind that of a header of the system.
+    system_header = pathlib.Path(folder, "b.h")
+    system_header.touch()
+    files = FILES | {"small.c": f'#include "{system_header}"\n' + FILES["small.c"]}
+    for count, clone in enumerate(["a clone", "c clone"]):
+        printed = tidy(pathlib.Path(folder, clone), files, 0)
         check(f"{count} had passed before" in printed, printed)
     for number, (name, text) in enumerate(FAULTS.items()):
         for _ in range(2):
-            printed = tidy(pathlib.Path(folder, f"fault {number}"), FILES | {name: text}, 1)
+            printed = tidy(pathlib.Path(folder, f"fault {number}"), files | {name: text}, 1)
             check("passed 0 of 1" in printed, printed)
 
 
