@@ -6,6 +6,7 @@
 #include "../fact_check/wordings.h"
 #include "../teams/profile.h"
 #include "protocol/date.h"
+#include "protocol/rules/article.h"
 #include "protocol/text.h"
 #include "publish.h"
 #include "succession.h"
@@ -172,10 +173,23 @@ static void succeed(struct store_act *act,
 
     (void)store_act_need_field(act, replaces || !has_cause,
                                STORE_REFUSAL_NOTHING_TO_CORRECT, "cause");
-    if (replaces && !has_cause) {
-        act->outcome.hints |= STORE_HINT_NO_CAUSE;
-    }
     store_act_check_basis(act, judgement->evidence.basis);
+}
+
+/* Whether a verdict only gives its article a new address. */
+static bool is_move(struct store_act *act, const struct assay_id *id)
+{
+    struct store_view *view = store_act_view(act);
+    struct assay_validity *validity = NULL;
+    struct assay_record earlier;
+    struct store_row row;
+
+    return act->err == ASSAY_OK &&
+           store_act_ok(act, store_view_by_id(view, id, &row)) &&
+           store_act_ok(act, store_view_validity(view, &validity)) &&
+           store_act_found(act, assay_article_moved_from(store_view_logs(view),
+                                                         validity, &row.record,
+                                                         &earlier));
 }
 
 void store_act_check_basis(struct store_act *act, const struct assay_id *basis)
@@ -243,6 +257,9 @@ void store_act_judge(struct store_act *act,
         store_act_name_all(act, &draft, ASSAY_REL_SUPERSEDES,
                            *judgement->supersedes);
     }
+    const bool lacks_cause = !judgement->is_history && draft.about_count > 1 &&
+                             verdict.change.cause == ASSAY_CAUSE_NONE;
+
     store_act_cite(act, &draft, evidence->cites);
     if (evidence->basis != NULL) {
         store_act_name(act, &draft, ASSAY_REL_RESTS_ON, evidence->basis);
@@ -252,5 +269,8 @@ void store_act_judge(struct store_act *act,
     }
     store_verdict_write(verdict, &body);
     act->outcome.id = store_act_put_body(act, &draft, &body);
+    if (lacks_cause && !is_move(act, &act->outcome.id)) {
+        act->outcome.hints |= STORE_HINT_NO_CAUSE;
+    }
     store_act_publish_new(act, &act->outcome.id);
 }

@@ -159,6 +159,19 @@ def a_new_verdict_keeps_its_article_and_an_update_gets_a_new_date(folder, _):
         check((body["review_url"], body["published"]) == (URL, date), body)
 
 
+def only_a_change_without_a_cause_gets_the_advice_to_give_one(folder, _):
+    desk = new_desk(folder)
+    claim = desk.add_claim("The ferry is free.")
+    for is_advised, rationale, *more in (
+            (False, "No.", "--review-url", URL),
+            (False, "No.", "--review-url", URL + "moved"),
+            (True, "Never.", "--review-url", URL + "changed"),
+            (False, "Not yet.", "--update=It will be.")):
+        said = desk.attempt("verdict", "add", claim, "--rating=false", "--rationale", rationale,
+                            *more)
+        check(said.returncode == 0 and ("--correction" in said.stderr) == is_advised, said)
+
+
 def refuses_edit(desk, code, sentence, *words):
     """Nothing is saved, and the sentence fits a terminal."""
     count = desk.json("stats")["records"]
@@ -562,6 +575,7 @@ if __name__ == "__main__":
         an_uncited_source_goes_out_with_its_edit,
         an_edit_waits_for_a_scheduled_one_and_shows_what_it_changes,
         a_part_with_rival_drafts_is_not_approved_with_its_whole,
+        only_a_change_without_a_cause_gets_the_advice_to_give_one,
         edit_lays_its_fields_over_the_newest_version,
         an_edit_names_the_rating_that_stays_on_an_undone_rewording,
         minor_edits_end_before_the_page_is_full,
