@@ -92,6 +92,10 @@ static const struct group reasons[] = {
     {"missing", "These would stay, because their text is not in this ledger:",
      "These stay, because their text is not in this ledger:",
      "Run the command again on a desk node that has it."},
+    {"damaged",
+     "These texts are damaged, and would stay. They may have the words:",
+     "These texts are damaged, and stay. They may have the words:",
+     "Run assay check --repair, and then black out the words again."},
     {0}};
 
 struct writer {

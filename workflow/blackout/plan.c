@@ -7,6 +7,7 @@
 #include "store/desk/schedule.h"
 #include "store/desk/stage.h"
 #include "store/refs.h"
+#include "store/rows.h"
 #include "system/array.h"
 #include "versions.h"
 
@@ -15,7 +16,8 @@ struct step {
     struct blackout *blackout;
     struct store_view *view;
     struct blackout_part *part;
-    const struct assay_record *record;
+    const struct store_row *row;
+    const struct assay_record *record; /* The row's. */
 };
 
 typedef void (*pass_fn)(const struct step *step);
@@ -31,7 +33,7 @@ static void each_part(struct blackout *blackout, struct store_view *view,
         if (blackout_is_ok(blackout,
                            store_view_by_lsn(view, part->lsn, &row)) &&
             !row.is_erased) {
-            pass(&(struct step){blackout, view, part, &row.record});
+            pass(&(struct step){blackout, view, part, &row, &row.record});
         }
     }
 }
@@ -283,13 +285,9 @@ static void list_linked(const struct step *step)
 static void decide_schedule(const struct step *step)
 {
     struct store_schedule schedule = {.state = STORE_SCHEDULE_OVER};
-    struct store_row row;
 
-    if (blackout_is_ok(step->blackout,
-                       store_view_by_lsn(step->view, step->part->lsn, &row))) {
-        blackout_is_ok(step->blackout,
-                       store_schedule_of(step->view, &row, &schedule));
-    }
+    blackout_is_ok(step->blackout,
+                   store_schedule_of(step->view, step->row, &schedule));
     step->part->is_erased =
         step->part->has_words ||
         (schedule.state != STORE_SCHEDULE_OVER && names_copied(step));
@@ -317,6 +315,9 @@ static void decide(const struct step *step)
     }
     if (part->is_erased) {
         check_of(step)->last_erased = part;
+    } else if (store_row_has_changed_body(step->row)) {
+        /* A repair may bring back words that the damage hides. */
+        leave(step, "damaged");
     }
 }
 

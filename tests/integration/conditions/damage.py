@@ -214,6 +214,21 @@ def a_changed_claim_holds_up_no_black_out_in_its_verdict(folder, _):
     same(found_in(database(desk), ["Jane Roe", "measured it"]), {"measured it"})
 
 
+def a_black_out_names_the_text_in_which_damage_hides_the_words(folder, _):
+    desk = new_desk(folder)
+    for rationale, code in ("Jane Roe did not.", 0), ("No.", 1):
+        claim = desk.add_claim(f"Jane Roe stole pier {code}.")
+        desk.add_verdict(claim, "false", rationale)
+        database(desk).write_bytes(database(desk).read_bytes().replace(b"Roe stole", b"Rod stole"))
+        done = desk.attempt("blackout", claim, "--words=Jane Roe")
+        said = " ".join((done.stdout + done.stderr).split())
+        same(done.returncode, code)
+        check("texts are damaged" in said and "black out the words again" in said, said)
+        desk.run("check", "--repair")
+        desk.run("blackout", claim, "--words=Jane Roe")
+        check("Jane Ro" not in desk.run("export", "--csv"), "the name is back")
+
+
 def a_mended_text_is_found_again(folder, _):
     desk = new_desk(folder)
     shutil.rmtree(desk.path / "search", ignore_errors=True)
@@ -321,6 +336,7 @@ def a_check_that_cannot_run_is_no_pass(folder, start):
 main([a_changed_text_is_neither_printed_nor_signed_anew, a_changed_text_holds_up_no_other_work,
       a_mended_text_is_found_again, a_changed_draft_is_not_published_nor_a_changed_profile_shown,
       a_changed_claim_holds_up_no_black_out_in_its_verdict,
+      a_black_out_names_the_text_in_which_damage_hides_the_words,
       a_verdict_on_a_changed_claim_is_not_approved, each_changed_byte_becomes_a_condition,
       the_node_checks_every_day_and_a_repair_clears_the_condition,
       other_checks_are_served_and_taken_down_beside_damage,
