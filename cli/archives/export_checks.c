@@ -265,6 +265,9 @@ enum cli_exit cli_export_checks(struct cli_context *context,
     if (code == CLI_DONE) {
         code = write_checks(&output);
     }
+    if (code == CLI_DONE) {
+        code = exit_of(store_reads_err(output.view));
+    }
     /* A slow reader must not keep the ledger open. */
     cli_search_end(&output.search);
     export_selection_clear(&output.selection);

@@ -18,7 +18,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from driver import TIMEOUT_S, Ledger, check, main
+from driver import TIMEOUT_S, Ledger, check, main, new_desk
 from integration.faults.ledgers import desk_with_claims, failing, manifest, records
 from integration.faults.writes import write_jobs
 
@@ -154,4 +154,23 @@ def every_failure_is_told_and_loses_nothing(folder, start):
     check(faults == 0, f"{faults} faults")
 
 
-main([every_failure_is_told_and_loses_nothing])
+def no_failed_look_up_changes_an_export(folder, _):
+    desk = new_desk(folder)
+    claim = desk.add_claim("The bridge is open.")
+    desk.add_verdict(claim, "true", "It is.")
+    verdict = desk.add_verdict(claim, "false", "It is shut.", "--correction=We erred.")
+    output = Path(folder, "output")
+    for form in ["--claimreview", verdict, "--url=https://a.example/"], ["--csv"]:
+        words = "export", *form, "-o", str(output)
+        desk.run(*words)  # The first export builds the search index.
+        desk.run(*words, env=failing(folder, "ledger", 0, "once"))
+        right = output.read_bytes()
+        for number in range(1, int(Path(folder, "count").read_text()) + 1):
+            output.unlink(missing_ok=True)
+            done = desk.attempt(*words, env=failing(folder, "ledger", number, "once"))
+            written = output.read_bytes() if output.exists() else None
+            check((done.returncode, written) in ((0, right), (4, right), (4, None)),
+                  f"{number}: {done}: {written}")
+
+
+main([every_failure_is_told_and_loses_nothing, no_failed_look_up_changes_an_export])
