@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """A terminal that a program runs on; for the other scripts."""
+import contextlib
 import fcntl
 import os
 import pty
@@ -9,17 +10,17 @@ import termios
 COLUMNS = 80
 
 
+def read_some(fd):
+    """Waits for more output; nothing once the last program has left the terminal."""
+    # Linux may report that end before what was written just ahead of it.
+    for _ in range(2):
+        with contextlib.suppress(OSError):
+            return os.read(fd, 4096)
+    return b""
+
+
 def read_all(fd):
-    """What was written until the last program has left the terminal."""
-    seen = b""
-    while True:
-        try:
-            part = os.read(fd, 4096)
-        except OSError:  # The other side is gone.
-            return seen
-        if not part:
-            return seen
-        seen += part
+    return b"".join(iter(lambda: read_some(fd), b""))
 
 
 def run(argv, typed=b"", **environment):

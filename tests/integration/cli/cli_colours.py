@@ -8,6 +8,8 @@ import subprocess
 import sys
 import tempfile
 
+from driver.terminal import read_all
+
 ASSAY = os.environ["ASSAY_BIN"]
 COLOUR = re.compile(rb"\x1b\[[0-9;]*m")
 
@@ -23,15 +25,7 @@ def on_terminal(words, **more):
     with subprocess.Popen([ASSAY, *words], stdin=side, stdout=side,
                           stderr=side, env=environment(**more)) as process:
         os.close(side)
-        seen = b""
-        while True:
-            try:
-                part = os.read(main, 4096)
-            except OSError:  # The other side is gone.
-                break
-            if not part:
-                break
-            seen += part
+        seen = read_all(main)
     os.close(main)
     assert process.returncode == 0, (words, seen)
     return seen.replace(b"\r\n", b"\n")

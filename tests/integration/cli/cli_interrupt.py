@@ -22,6 +22,7 @@ import tempfile
 import termios
 
 from driver import ASSAY, attempt
+from driver.terminal import read_all
 
 CLAIMS = 6000
 ATTEMPTS = 30
@@ -77,21 +78,9 @@ def start(work, words, stdin, stderr):
     return pid
 
 
-def read_rest(fd):
-    seen = b""
-    while True:
-        try:
-            part = os.read(fd, 4096)
-        except OSError:  # Nobody has the terminal any more.
-            return seen
-        if not part:
-            return seen
-        seen += part
-
-
 def end_of(pid, main, seen):
     _, status = os.waitpid(pid, 0)
-    seen += read_rest(main)
+    seen += read_all(main)
     os.close(main)
     return os.waitstatus_to_exitcode(status), seen.decode()
 

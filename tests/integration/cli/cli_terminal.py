@@ -15,19 +15,14 @@ import tempfile
 import termios
 
 from driver import ASSAY, run
+from driver.terminal import read_some
 
 COLUMNS = 80
 
 
 def read_until(fd, word):
     seen = b""
-    while word not in seen:
-        try:
-            part = os.read(fd, 1024)
-        except OSError:  # The other side is gone.
-            break
-        if not part:
-            break
+    while word not in seen and (part := read_some(fd)):
         seen += part
     return seen
 

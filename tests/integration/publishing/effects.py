@@ -8,6 +8,7 @@ import select
 import subprocess
 
 from driver import TIMEOUT_S, check, main, next_second
+from driver.terminal import read_some
 from integration.publishing.drafts import Check, ratings_of, staffed_desk, waiting_in
 
 
@@ -32,14 +33,11 @@ def on_terminal(desk, words, answer, meanwhile=lambda: None):
                                stdin=theirs, stdout=theirs, stderr=theirs)
     os.close(theirs)
     screen = ""
-    try:
-        while select.select([ours], [], [], TIMEOUT_S)[0]:
-            screen += os.read(ours, 4096).decode(errors="replace")
-            if screen.endswith("(y/n)? "):
-                meanwhile()
-                os.write(ours, answer)
-    except OSError:
-        pass  # The command has ended.
+    while select.select([ours], [], [], TIMEOUT_S)[0] and (part := read_some(ours)):
+        screen += part.decode(errors="replace")
+        if screen.endswith("(y/n)? "):
+            meanwhile()
+            os.write(ours, answer)
     os.close(ours)
     return process.wait(TIMEOUT_S), screen
 
