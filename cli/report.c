@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "system/library.h"
+#include "system/message.h"
 #include "terminal/term.h"
 
 /* What a message may be long: a path, an id and some words. */
@@ -128,7 +129,7 @@ static void say(const char *prefix, const char *format, va_list values)
 {
     char message[MESSAGE_MAX]; /* There may be no memory left to ask for. */
 
-    (void)vsnprintf(message, sizeof(message), format, values);
+    system_message_format(message, sizeof(message), format, values);
     (void)fputs(prefix, stderr);
     write_harmless(message, strlen(prefix));
     (void)fputc('\n', stderr);

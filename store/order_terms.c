@@ -2,6 +2,7 @@
 #include "order_terms.h"
 
 #include "protocol/limits.h"
+#include "protocol/utf8.h"
 #include "system/array.h"
 
 #include <sodium.h>
@@ -65,14 +66,7 @@ void store_order_terms_write(struct assay_bytes reason,
     const size_t room =
         ASSAY_TEXT_MAX - strlen(heads[reach]) - count * KEPT_SIZE;
 
-    /* A long reason is cut before a whole character. */
-    if (reason.len > room) {
-        reason.len = room;
-        while (reason.len > 0 && (reason.data[reason.len] & 0xc0) == 0x80) {
-            reason.len--;
-        }
-    }
-    assay_buffer_add(out, reason);
+    assay_buffer_add(out, assay_utf8_prefix(reason, room));
     assay_buffer_add(out, assay_bytes_of(heads[reach]));
     for (size_t i = 0; i < count; i++) {
         sodium_bin2hex(word + 1, KEPT_SIZE, ids[i].hash, sizeof(ids[i].hash));

@@ -2,7 +2,8 @@
 # What the store uses is built into the store's library, so that programs which
 # use the store have nothing more to link.
 add_library(assay_files OBJECT
-  arena.c array.c aside.c files.c listing.c lock.c temporary.c tree.c user.c)
+  arena.c array.c aside.c files.c listing.c lock.c message.c temporary.c
+  tree.c user.c)
 set_source_files_properties(temporary.c user.c
   PROPERTIES COMPILE_DEFINITIONS _GNU_SOURCE)
 target_link_libraries(assay_files PRIVATE assay_options assay_protocol)

@@ -6,6 +6,7 @@
 #include "formats/input/date.h"
 #include "protocol/check.h"
 #include "protocol/reading/ascii.h"
+#include "system/message.h"
 #include "system/process.h"
 #include "system/proxy.h"
 #include "system/reason.h"
@@ -128,7 +129,8 @@ bool cli_restic_fail(struct cli_restic *restic, const char *format, ...)
     va_list values;
 
     va_start(values, format);
-    (void)vsnprintf(restic->reason, sizeof(restic->reason), format, values);
+    system_message_format(restic->reason, sizeof(restic->reason), format,
+                          values);
     va_end(values);
     return false;
 }

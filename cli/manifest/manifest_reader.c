@@ -5,6 +5,7 @@
 #include "formats/fields/body_values.h"
 #include "formats/text/characters.h"
 #include "protocol/check.h"
+#include "system/message.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -63,8 +64,8 @@ void cli_manifest_fail(struct cli_manifest_reader *reader, enum assay_err err,
     (void)snprintf(reader->fault->where, sizeof(reader->fault->where), "%s",
                    reader->path_len > 0 ? reader->path : "the manifest");
     va_start(arguments, format);
-    (void)vsnprintf(reader->fault->why, sizeof(reader->fault->why), format,
-                    arguments);
+    system_message_format(reader->fault->why, sizeof(reader->fault->why),
+                          format, arguments);
     va_end(arguments);
 }
 

@@ -2,6 +2,7 @@
 #include "hits.h"
 
 #include "chain_words.h"
+#include "protocol/utf8.h"
 #include "search/similar/similar.h"
 #include "store/fact_check/date.h"
 #include "store/fact_check/state.h"
@@ -215,10 +216,7 @@ static void write_claim(struct cli_term *term, const struct search_hit *hit)
     }
     if (text.mark_count == 0 && text.text.len > CLAIM_LEN_MAX) {
         text.is_cut_after = true;
-        text.text.len = CLAIM_LEN_MAX;
-        while ((text.text.data[text.text.len] & 0xc0) == 0x80) {
-            text.text.len--;
-        }
+        text.text = assay_utf8_prefix(text.text, CLAIM_LEN_MAX);
     }
     cli_put(term, CLI_PLAIN, "\u201c");
     put_snippet(term, &text);

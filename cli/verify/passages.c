@@ -4,15 +4,11 @@
 #include "formats/quote/signed_words.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/rules/sighting.h"
+#include "protocol/utf8.h"
 #include "verify.h"
 
 /* Bytes on each side of a quote: about two lines. */
 #define CONTEXT_LEN 160
-
-static bool is_inside_character(struct assay_bytes text, size_t pos)
-{
-    return pos < text.len && (text.data[pos] & 0xc0) == 0x80;
-}
 
 static void write_context(struct cli_term *term, struct assay_bytes lines,
                           const struct assay_text_quote *quote)
@@ -22,10 +18,10 @@ static void write_context(struct cli_term *term, struct assay_bytes lines,
     size_t end = at + quote->exact.len + CONTEXT_LEN;
 
     end = end < lines.len ? end : lines.len;
-    while (is_inside_character(lines, begin)) {
+    while (assay_utf8_is_inside(lines, begin)) {
         begin++;
     }
-    while (is_inside_character(lines, end)) {
+    while (assay_utf8_is_inside(lines, end)) {
         end++;
     }
     cli_put(term, CLI_DIM, begin > 0 ? "Passage: \u2026" : "Passage: ");

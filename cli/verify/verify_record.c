@@ -6,6 +6,7 @@
 #include "protocol/kinds/body.h"
 #include "store/chain/chain.h"
 #include "store/log.h"
+#include "system/message.h"
 #include "verify.h"
 #include "web/json/record.h"
 
@@ -87,7 +88,7 @@ static void step(struct verifier *verifier, const char *check,
     va_list values;
 
     va_start(values, format);
-    (void)vsnprintf(sentence, sizeof(sentence), format, values);
+    system_message_format(sentence, sizeof(sentence), format, values);
     va_end(values);
     verifier->is_good = verifier->is_good && outcome != CLI_STEP_BAD;
     if (verifier->document != NULL) {

@@ -3,6 +3,7 @@
 
 #include "cut.h"
 #include "protocol/reading/ascii.h"
+#include "protocol/utf8.h"
 
 #include <stdlib.h>
 
@@ -114,7 +115,7 @@ static enum assay_err search(const struct fmt_folded *text,
 
 static bool is_inside_character(struct assay_bytes text, size_t pos)
 {
-    return pos > 0 && pos < text.len && (text.data[pos] & 0xc0) == 0x80;
+    return pos > 0 && assay_utf8_is_inside(text, pos);
 }
 
 enum assay_err fmt_matches_find(const struct fmt_folded *text,

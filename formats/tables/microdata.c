@@ -4,6 +4,7 @@
 #include "protocol/limits.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/elements.h"
+#include "protocol/utf8.h"
 
 /* An open element that is an item, a property, or both. */
 struct element {
@@ -65,10 +66,12 @@ static void close_element(struct reader *reader)
         element->item, element->start.data.data, false};
 
     if (element->item == NULL) {
+        const struct assay_bytes text =
+            assay_ascii_slice(assay_buffer_bytes(&reader->text),
+                              element->text_begin, reader->text.len);
+
         add_property(reader, &element->start,
-                     string_of(assay_ascii_slice(
-                         assay_buffer_bytes(&reader->text), element->text_begin,
-                         element->text_begin + ASSAY_RECORD_MAX)));
+                     string_of(assay_utf8_prefix(text, ASSAY_RECORD_MAX)));
     } else if (fmt_lenient_json_is_review(element->item)) {
         fmt_markup_add(reader->markup, &review);
         json_decref(element->item);

@@ -2,9 +2,9 @@
 #include "table.h"
 
 #include "system/array.h"
+#include "system/message.h"
 
 #include <stdarg.h>
-#include <stdio.h>
 
 #define FIRST_BLOCK ((size_t)64 * 1024)
 #define SENTENCE_MAX 1024
@@ -41,7 +41,7 @@ void fmt_table_refuse(struct fmt_table *table, const char *format, ...)
     }
     table->err = ASSAY_E_MALFORMED;
     va_start(values, format);
-    (void)vsnprintf(table->remark.words, FMT_REMARK_MAX, format, values);
+    system_message_format(table->remark.words, FMT_REMARK_MAX, format, values);
     va_end(values);
 }
 
@@ -90,7 +90,7 @@ const char *fmt_table_say(struct fmt_table *table, const char *format, ...)
     va_list values;
 
     va_start(values, format);
-    (void)vsnprintf(sentence, sizeof(sentence), format, values);
+    system_message_format(sentence, sizeof(sentence), format, values);
     va_end(values);
     return fmt_table_keep(table, assay_bytes_of(sentence));
 }

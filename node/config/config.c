@@ -9,6 +9,7 @@
 #include "system/files.h"
 #include "system/launcher.h"
 #include "system/listing.h"
+#include "system/message.h"
 
 #include <errno.h>
 #include <ini.h>
@@ -45,8 +46,8 @@ refuse(struct reading *reading, const char *format, ...)
         return;
     }
     va_start(values, format);
-    (void)vsnprintf(reading->fault.text, sizeof(reading->fault.text), format,
-                    values);
+    system_message_format(reading->fault.text, sizeof(reading->fault.text),
+                          format, values);
     va_end(values);
     fail(reading, ASSAY_E_MALFORMED);
 }

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "nearest.h"
 
+#include "../utf8.h"
+
 /* Of longer words every second, third, ... run is a seed. */
 #define SEEDS_MAX 1024
 
@@ -269,11 +271,6 @@ static struct stretch snap_both(struct assay_bytes text, struct stretch stretch,
     return snapped.start < snapped.end ? snapped : stretch;
 }
 
-static bool is_inside_character(struct assay_bytes text, size_t pos)
-{
-    return pos < text.len && (text.data[pos] & 0xc0) == 0x80;
-}
-
 /* Widens a stretch to whole characters; at most three bytes either way, as
  * the text may be no UTF-8 at all. */
 static struct assay_bytes whole_characters(struct assay_bytes text,
@@ -284,10 +281,10 @@ static struct assay_bytes whole_characters(struct assay_bytes text,
     size_t end = stretch.end < text.len ? stretch.end : text.len;
 
     for (int step = 0; step < 3 && start > 0; step++) {
-        start -= is_inside_character(text, start) ? 1 : 0;
+        start -= assay_utf8_is_inside(text, start) ? 1 : 0;
     }
     for (int step = 0; step < 3; step++) {
-        end += is_inside_character(text, end) ? 1 : 0;
+        end += assay_utf8_is_inside(text, end) ? 1 : 0;
     }
     *offset_out = start;
     return (struct assay_bytes){text.data + start, end - start};

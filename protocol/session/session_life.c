@@ -3,6 +3,7 @@
 #include "session_internal.h"
 
 #include "../check.h"
+#include "../utf8.h"
 
 static const struct {
     uint32_t points;
@@ -31,15 +32,8 @@ assay_session_event_add(struct session_call *call,
 static void keep_close(struct assay_session *session, uint64_t code,
                        struct assay_bytes text)
 {
-    size_t len = text.len;
+    const size_t len = assay_utf8_prefix(text, ASSAY_CLOSE_TEXT_MAX).len;
 
-    if (len > ASSAY_CLOSE_TEXT_MAX) {
-        len = ASSAY_CLOSE_TEXT_MAX;
-        /* Not in the middle of a character. */
-        while (len > 0 && (text.data[len] & 0xc0) == 0x80) {
-            len--;
-        }
-    }
     if (len > 0) {
         memcpy(session->close_text, text.data, len);
     }

@@ -2,6 +2,7 @@
 #include "snippet.h"
 
 #include "../words/words.h"
+#include "protocol/utf8.h"
 #include "system/array.h"
 
 /* Bytes of a passage, and of its part before the first mark. */
@@ -104,7 +105,7 @@ static size_t cut_from(struct assay_bytes text, size_t pos)
             return at < text.len ? at : text.len;
         }
     }
-    while (pos < text.len && (text.data[pos] & 0xc0) == 0x80) {
+    while (assay_utf8_is_inside(text, pos)) {
         pos++;
     }
     return pos;

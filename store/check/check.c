@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "check.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -14,6 +13,7 @@
 #include "check_database.h"
 #include "check_indexes.h"
 #include "check_records.h"
+#include "system/message.h"
 
 #define SENTENCE_MAX 256
 #define PROGRESS_EVERY 1000
@@ -30,7 +30,7 @@ void store_check_say(struct store_checking *checking, uint64_t lsn,
     va_list values;
 
     va_start(values, format);
-    (void)vsnprintf(sentence, sizeof(sentence), format, values);
+    system_message_format(sentence, sizeof(sentence), format, values);
     va_end(values);
     checking->report.problems++;
     if (checking->hooks->problem != NULL) {

@@ -4,6 +4,7 @@
 #include "protocol/text.h"
 #include "store/contents.h"
 #include "system/files.h"
+#include "system/message.h"
 #include "value.h"
 
 #include <dirent.h>
@@ -35,7 +36,7 @@ complain(const struct loading *loading, const char *format, ...)
     va_list values;
 
     va_start(values, format);
-    (void)vsnprintf(reason, sizeof(reason), format, values);
+    system_message_format(reason, sizeof(reason), format, values);
     va_end(values);
     loading->report(loading->context, loading->path, reason);
 }

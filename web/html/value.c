@@ -3,6 +3,7 @@
 
 #include "formats/text/display.h"
 #include "protocol/text.h"
+#include "protocol/utf8.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -79,7 +80,7 @@ static void write_excerpt(struct web_html *html, struct assay_bytes text,
     }
     size_t end = len_max;
     while (end > 0 && text.data[end] != ' ' &&
-           (len_max - end < WORD_LEN_MAX || (text.data[end] & 0xc0) == 0x80)) {
+           (len_max - end < WORD_LEN_MAX || assay_utf8_is_inside(text, end))) {
         end--;
     }
     write_text(html, part(text, 0, end));

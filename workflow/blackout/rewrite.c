@@ -5,6 +5,7 @@
 #include "formats/url/split.h"
 #include "notes.h"
 #include "protocol/kinds/plan.h"
+#include "protocol/utf8.h"
 
 /* A part of a bar, percent-encoded, in place of all behind the host. */
 #define BARRED_PATH "/%E2%96%88"
@@ -73,11 +74,8 @@ static void bar(void *context, struct assay_bytes *text,
         *text = bar_address(walk->blackout, *text);
     }
     /* A bar may be longer than its words. */
-    if (form == FMT_TEXT_NAME && text->len > ASSAY_NAME_MAX) {
-        text->len = ASSAY_NAME_MAX;
-        while ((text->data[text->len] & 0xc0) == 0x80) {
-            text->len--;
-        }
+    if (form == FMT_TEXT_NAME) {
+        *text = assay_utf8_prefix(*text, ASSAY_NAME_MAX);
     }
 }
 

@@ -4,6 +4,7 @@
 #include "protocol/hash.h"
 #include "protocol/key.h"
 #include "system/library.h"
+#include "system/message.h"
 #include "xml.h"
 
 #include <poll.h>
@@ -47,7 +48,7 @@ enum assay_err bucket_fail(struct bucket_client *client, const char *format,
     va_list values;
 
     va_start(values, format);
-    (void)vsnprintf(client->why, sizeof(client->why), format, values);
+    system_message_format(client->why, sizeof(client->why), format, values);
     va_end(values);
     for (char *at = client->why; *at != '\0'; at++) {
         if (*at < ' ' || *at > '~') {

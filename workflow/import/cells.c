@@ -10,6 +10,7 @@
 #include "formats/url/clean.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
+#include "protocol/utf8.h"
 
 #include <stdlib.h>
 
@@ -380,7 +381,8 @@ static void read_lists(const struct reader *reader, struct fmt_check *check)
                           &check->topics)) {
         import_entry_note(
             reader->entry,
-            "A topic is left out: it is too long, or there are too many.");
+            "A topic is left out: it is too long or has a control character, "
+            "or there are too many.");
     }
 }
 
@@ -500,15 +502,12 @@ bool import_cells_are_exact(const struct import_job *job,
 struct assay_bytes import_cells_shorten(struct fmt_table *table,
                                         struct assay_bytes text, size_t len_max)
 {
-    size_t len = len_max - strlen(ELLIPSIS);
-
     if (text.len <= len_max) {
         return text;
     }
+    const size_t len = assay_utf8_prefix(text, len_max - strlen(ELLIPSIS)).len;
     char *copy = fmt_table_alloc(table, len_max + 1, 1);
-    while (len > 0 && (text.data[len] & 0xc0) == 0x80) {
-        len--;
-    }
+
     if (copy == NULL) {
         return assay_bytes_of(ELLIPSIS);
     }

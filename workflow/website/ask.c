@@ -7,6 +7,7 @@
 #include "formats/warc/content_coding.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
+#include "system/message.h"
 
 #include <poll.h>
 #include <stdarg.h>
@@ -58,8 +59,8 @@ enum website_outcome website_trouble(struct website_run *run,
 
     run->last.problem = problem;
     va_start(arguments, format);
-    (void)vsnprintf(run->last.sentence, sizeof(run->last.sentence), format,
-                    arguments);
+    system_message_format(run->last.sentence, sizeof(run->last.sentence),
+                          format, arguments);
     va_end(arguments);
     return WEBSITE_FAILED;
 }

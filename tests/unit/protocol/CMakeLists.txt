@@ -96,6 +96,7 @@ assay_test(NAME session_sync SOURCES test_session_sync.c
   sync_scene.c sync_scene.h LIBS assay_pairs LABELS extra)
 assay_test(NAME standing SOURCES test_standing.c LIBS assay_protocol)
 assay_test(NAME text SOURCES test_text.c LIBS assay_protocol)
+assay_test(NAME utf8 SOURCES test_utf8.c LIBS assay_protocol)
 assay_test(NAME validity SOURCES test_validity.c desk.c desk.h
   LIBS assay_histories)
 assay_test(NAME validity_endings SOURCES test_validity_endings.c desk.c desk.h
