@@ -85,8 +85,8 @@ static int32_t unit_at(struct assay_bytes raw, size_t pos)
     return unit;
 }
 
-static size_t add_escape(struct assay_bytes raw, size_t pos,
-                         struct assay_buffer *text)
+size_t fmt_lenient_json_escape(struct assay_bytes raw, size_t pos,
+                               struct assay_buffer *text)
 {
     static const char letters[] = "\"'\\/bfnrt";
     static const char meanings[] = "\"'\\/\b\f\n\r\t";
@@ -142,7 +142,7 @@ static void decode(struct assay_bytes raw, struct assay_buffer *text)
             break;
         }
         pos = raw.data[end] == '&' ? add_reference(raw, end, text)
-                                   : add_escape(raw, end, text);
+                                   : fmt_lenient_json_escape(raw, end, text);
     }
 }
 

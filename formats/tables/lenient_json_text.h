@@ -20,4 +20,9 @@ enum fmt_lenient_json_role fmt_lenient_json_text(struct assay_bytes json,
                                                  size_t *pos, bool is_in_list,
                                                  struct assay_buffer *text);
 
+/* Adds what the escape at pos stands for, and returns where it ends. The
+ * backslash of an unknown one stays. */
+size_t fmt_lenient_json_escape(struct assay_bytes raw, size_t pos,
+                               struct assay_buffer *text);
+
 #endif

@@ -4,12 +4,15 @@
 #include "../text/characters.h"
 #include "../url/clean.h"
 #include "../url/split.h"
+#include "lenient_json_text.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
+#include "protocol/utf8.h"
 
 /* Also the Arabic, Chinese, Japanese and Ethiopic ones. */
 #define SEPARATORS ",;|\u060c\u061b\u3001\uff0c\uff1b\uff5c\u1363\u1364"
-#define NOT_CITED ", not cited"
+#define QUOTES "'\""
+#define NOT_CITED "not cited"
 /* Begins each further line of a source's note. */
 #define INDENT "  "
 
@@ -41,7 +44,7 @@ static size_t sign_len(struct assay_bytes text, size_t pos, const char *signs)
     char sign[sizeof("\U0010ffff")] = "";
     size_t end = pos;
 
-    if (pos >= text.len || (text.data[pos] & 0xc0) == 0x80) {
+    if (pos >= text.len || assay_utf8_is_inside(text, pos)) {
         return 0;
     }
     (void)assay_text_next(text, &end);
@@ -162,20 +165,36 @@ static void add_addresses(struct sources *sources, struct assay_bytes line)
     }
 }
 
+/* Reads "[STANCE]" or "[STANCE, not cited]" at begin, and returns where the
+ * note begins. A bracket that says more is a part of the note. */
+static size_t read_stance(struct assay_bytes line, size_t begin,
+                          struct fmt_check_source *source)
+{
+    size_t end = assay_ascii_until(line, begin, ",]");
+    const size_t second = assay_ascii_skip_space(line, end + 1);
+
+    source->stance =
+        assay_stance_by_name(assay_ascii_slice(line, begin + 1, end));
+    source->is_cited = assay_ascii_at(line, end) != ',' ||
+                       !assay_ascii_has(line, second, NOT_CITED);
+    if (!source->is_cited) {
+        end = second + strlen(NOT_CITED);
+    }
+    if (end < line.len && line.data[end] != ']') {
+        return begin;
+    }
+    return assay_ascii_at(line, end + 1) == ' ' ? end + 2 : end + 1;
+}
+
 /* Reads "ADDRESS [STANCE] NOTE", and takes the note's further lines off rest.
  */
 static bool add_described(struct sources *sources, struct assay_bytes line,
                           struct assay_bytes *rest)
 {
     const size_t gap = assay_ascii_until(line, 0, " ");
-    const size_t end = assay_ascii_until(line, gap, ",]");
-    const size_t after = assay_ascii_until(line, end, "]") + 1;
-    const size_t start = after + (assay_ascii_at(line, after) == ' ');
+    struct fmt_check_source source = {.url = assay_ascii_slice(line, 0, gap)};
+    const size_t start = read_stance(line, gap + 1, &source);
     struct assay_buffer note = {0};
-    struct fmt_check_source source = {
-        .url = assay_ascii_slice(line, 0, gap),
-        .stance = assay_stance_by_name(assay_ascii_slice(line, gap + 2, end)),
-        .is_cited = !assay_ascii_has(line, end, NOT_CITED)};
 
     if (!assay_ascii_has(line, gap, " [") || source.stance == 0) {
         return false;
@@ -227,24 +246,87 @@ static bool add_topic(struct assay_text_list *topics, struct assay_bytes topic)
     return true;
 }
 
-bool fmt_lists_topics(struct fmt_table *table, struct assay_bytes cell,
-                      struct fmt_check_texts *topics_out)
+static bool add_separated(struct assay_text_list *topics,
+                          struct assay_bytes cell, const char *stops)
 {
-    const bool has_lines = assay_ascii_until(cell, 0, "\n") < cell.len;
-    const bool is_printed = !has_lines && is_printed_list(cell);
-    const char *stops = has_lines ? "\n" : SEPARATORS;
-    struct assay_text_list topics = {.count = 0};
     bool is_whole = true;
 
     for (size_t pos = 0; pos < cell.len;) {
-        if (is_printed) {
-            pos = assay_ascii_until(cell, pos, "'\"");
-            stops = assay_ascii_at(cell, pos++) == '"' ? "\"" : "'";
-        }
         const size_t end = until_sign(cell, pos, stops);
+
         is_whole &= add_topic(
-            &topics, fmt_chars_trimmed(assay_ascii_slice(cell, pos, end)));
-        pos = end + (end < cell.len ? sign_len(cell, end, stops) : 1);
+            topics, fmt_chars_trimmed(assay_ascii_slice(cell, pos, end)));
+        pos = end + sign_len(cell, end, stops);
+    }
+    return is_whole;
+}
+
+/* JSON's escapes, and that with which Python prints a no-break space. */
+static size_t add_escape(struct assay_bytes cell, size_t pos,
+                         struct assay_buffer *text)
+{
+    const int high = assay_ascii_hex(assay_ascii_at(cell, pos + 2));
+    const int low = assay_ascii_hex(assay_ascii_at(cell, pos + 3));
+
+    if (assay_ascii_at(cell, pos + 1) != 'x' || high < 0 || low < 0) {
+        return fmt_lenient_json_escape(cell, pos, text);
+    }
+    assay_buffer_add_char(text, (uint32_t)(high * 16 + low));
+    return pos + strlen("\\xa0");
+}
+
+/* Adds the string whose opening mark is at pos, and returns where it ends. */
+static size_t add_quoted(struct assay_bytes cell, size_t pos,
+                         struct assay_buffer *text)
+{
+    const uint8_t mark = cell.data[pos++];
+
+    while (pos < cell.len && cell.data[pos] != mark) {
+        if (cell.data[pos] == '\\') {
+            pos = add_escape(cell, pos, text);
+        } else {
+            assay_buffer_add_byte(text, cell.data[pos++]);
+        }
+    }
+    return pos + 1;
+}
+
+static bool add_printed(struct fmt_table *table, struct assay_text_list *topics,
+                        struct assay_bytes cell)
+{
+    bool is_whole = true;
+
+    for (size_t pos = assay_ascii_until(cell, 0, QUOTES); pos < cell.len;
+         pos = assay_ascii_until(cell, pos, QUOTES)) {
+        struct assay_buffer text = {0};
+
+        pos = add_quoted(cell, pos, &text);
+        const struct assay_bytes topic =
+            fmt_chars_trimmed(assay_buffer_bytes(&text));
+
+        /* An escape may stand for a control character. */
+        is_whole &=
+            assay_text_check(topic, NULL) == ASSAY_OK &&
+            assay_ascii_until(topic, 0, "\n") == topic.len &&
+            add_topic(topics, assay_bytes_of(fmt_table_keep(table, topic)));
+        fmt_table_fail(table, assay_buffer_err(&text));
+        assay_buffer_clear(&text);
+    }
+    return is_whole;
+}
+
+bool fmt_lists_topics(struct fmt_table *table, struct assay_bytes cell,
+                      struct fmt_check_texts *topics_out)
+{
+    struct assay_text_list topics = {.count = 0};
+    bool is_whole;
+
+    if (assay_ascii_until(cell, 0, "\n") < cell.len) {
+        is_whole = add_separated(&topics, cell, "\n");
+    } else if (is_printed_list(cell)) {
+        is_whole = add_printed(table, &topics, cell);
+    } else {
+        is_whole = add_separated(&topics, cell, SEPARATORS);
     }
     topics_out->count = topics.count;
     topics_out->items = keep_items(table, topics.items, sizeof(topics.items[0]),
@@ -310,7 +392,8 @@ void fmt_lists_write_sources(const struct fmt_check *check,
             assay_buffer_add(cell,
                              assay_bytes_of(assay_stance_name(source->stance)));
             assay_buffer_add(
-                cell, assay_bytes_of(source->is_cited ? "]" : NOT_CITED "]"));
+                cell,
+                assay_bytes_of(source->is_cited ? "]" : ", " NOT_CITED "]"));
         }
         for (const char *gap = " "; note.len > 0; gap = "\n" INDENT) {
             assay_buffer_add(cell, assay_bytes_of(gap));

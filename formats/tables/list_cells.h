@@ -13,7 +13,7 @@
 #define FMT_SOURCES_MAX 256
 
 /* Each keeps its result in the table, without repeats, and returns false if it
- * had to leave something out: an invalid address, or one past a limit. */
+ * had to leave something out: something invalid, or past a limit. */
 bool fmt_lists_topics(struct fmt_table *table, struct assay_bytes cell,
                       struct fmt_check_texts *topics_out);
 bool fmt_lists_addresses(struct fmt_table *table, struct assay_bytes cell,

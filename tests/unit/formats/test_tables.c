@@ -410,29 +410,59 @@ static void lists_are_cut_where_a_reader_would(void **state)
     lists(fmt_lists_topics, "交通、经济\n", "交通、经济 ");
 }
 
+static void a_printed_list_has_escapes(void **state)
+{
+    struct fmt_check_texts texts;
+
+    (void)state;
+    start();
+    lists(fmt_lists_topics, "[\"f\\u00fcr\", \"\\u5065\\ud83d\\ude00\"]",
+          "für 健😀 ");
+    lists(fmt_lists_topics, "[\"a \\\"big\\\" lie\", \"R&amp;D\", \"\"]",
+          "a \"big\" lie R&amp;D ");
+    lists(fmt_lists_topics, "['d\\'Ivoire', \"l'eau\", 'a\\xa0b', 'c\\n']",
+          "d'Ivoire l'eau a\u00a0b c ");
+    lists(fmt_lists_topics, "['C:\\\\', 'a\\q', 'cut\\", "C:\\ a\\q cut\\ ");
+    assert_false(fmt_lists_topics(
+        &table, assay_bytes_of("['a\\x00b', 'a\\nb', 'a\\u0085b', 'ok']"),
+        &texts));
+    assert_int_equal(texts.count, 1);
+}
+
+/* Compares the one source, written back, with what follows its address. */
+static void describes(const char *read, const char *written)
+{
+    const char *cell = fmt_table_say(&table, "https://a.example/ %s", read);
+    struct fmt_check check = {0};
+    struct assay_buffer out = {0};
+
+    assert_true(fmt_lists_sources(&table, assay_bytes_of(cell), &check));
+    fmt_lists_write_sources(&check, &out);
+    assert_string_equal(
+        fmt_table_keep(&table, assay_buffer_bytes(&out)),
+        fmt_table_say(&table, "https://a.example/ %s", written));
+    assay_buffer_clear(&out);
+}
+
+static void a_source_keeps_all_of_its_note(void **state)
+{
+    (void)state;
+    start();
+    describes("[refutes] Table 2", "[refutes] Table 2");
+    describes("[refutes]Table 2", "[refutes] Table 2");
+    describes("[refutes]“So.”\n  More.", "[refutes] “So.”\n  More.");
+    describes("[context, not cited]表2", "[context, not cited] 表2");
+    describes("[refutes,not cited]", "[refutes, not cited]");
+    describes("[refutes] not cited", "[refutes] not cited");
+    describes("[refutes, for 2019] See 2",
+              "[refutes] [refutes, for 2019] See 2");
+    describes("[refutes, see table 2", "[refutes] [refutes, see table 2");
+    describes("[refutes", "[refutes]");
+}
+
 static bool fits(const char *text, const char *tag)
 {
     return fmt_language_fits(assay_bytes_of(text), assay_bytes_of(tag));
-}
-
-static void has_note(const char *cell, const char *want)
-{
-    struct fmt_check check = {0};
-
-    start();
-    assert_true(fmt_lists_sources(&table, assay_bytes_of(cell), &check));
-    assert_int_equal(check.source_count, 1);
-    assert_true(assay_bytes_equal(check.sources[0].note, assay_bytes_of(want)));
-}
-
-static void a_note_is_whole_with_or_without_a_space_before_it(void **state)
-{
-    (void)state;
-    has_note("https://a.example/ [refutes] Table 2", "Table 2");
-    has_note("https://a.example/ [refutes]Table 2", "Table 2");
-    has_note("https://a.example/ [refutes]“So.”\n  More.", "“So.”\nMore.");
-    has_note("https://a.example/ [context, not cited]表2", "表2");
-    has_note("https://a.example/ [refutes]", "");
 }
 
 static void only_a_plainly_wrong_language_does_not_fit(void **state)
@@ -471,7 +501,8 @@ int main(void)
         cmocka_unit_test(only_links_in_the_article_are_offered),
         cmocka_unit_test(a_column_of_dates_has_one_order),
         cmocka_unit_test(lists_are_cut_where_a_reader_would),
-        cmocka_unit_test(a_note_is_whole_with_or_without_a_space_before_it),
+        cmocka_unit_test(a_printed_list_has_escapes),
+        cmocka_unit_test(a_source_keeps_all_of_its_note),
         cmocka_unit_test(only_a_plainly_wrong_language_does_not_fit),
     };
 
