@@ -34,7 +34,7 @@ static void keep_close(struct assay_session *session, uint64_t code,
 {
     const size_t len = assay_utf8_prefix(text, ASSAY_CLOSE_TEXT_MAX).len;
 
-    if (len > 0) {
+    if (text.len > 0) {
         memcpy(session->close_text, text.data, len);
     }
     session->close_text[len] = '\0';
