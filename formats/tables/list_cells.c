@@ -11,6 +11,7 @@
 
 /* Also the Arabic, Chinese, Japanese and Ethiopic ones. */
 #define SEPARATORS ",;|\u060c\u061b\u3001\uff0c\uff1b\uff5c\u1363\u1364"
+#define CHARACTER_LAST 0x10ffff
 #define QUOTES "'\""
 #define NOT_CITED "not cited"
 /* Begins each further line of a source's note. */
@@ -165,6 +166,18 @@ static void add_addresses(struct sources *sources, struct assay_bytes line)
     }
 }
 
+/* In any case of letters; 0 if the word is none. */
+static enum assay_stance stance_of(struct assay_bytes word)
+{
+    for (enum assay_stance stance = ASSAY_STANCE_SUPPORTS;
+         stance <= ASSAY_STANCE_CONTEXT; stance++) {
+        if (assay_ascii_is(assay_ascii_trim(word), assay_stance_name(stance))) {
+            return stance;
+        }
+    }
+    return (enum assay_stance)0;
+}
+
 /* Reads "[STANCE]" or "[STANCE, not cited]" at begin, and returns where the
  * note begins. A bracket that says more is a part of the note. */
 static size_t read_stance(struct assay_bytes line, size_t begin,
@@ -173,12 +186,11 @@ static size_t read_stance(struct assay_bytes line, size_t begin,
     size_t end = assay_ascii_until(line, begin, ",]");
     const size_t second = assay_ascii_skip_space(line, end + 1);
 
-    source->stance =
-        assay_stance_by_name(assay_ascii_slice(line, begin + 1, end));
+    source->stance = stance_of(assay_ascii_slice(line, begin + 1, end));
     source->is_cited = assay_ascii_at(line, end) != ',' ||
                        !assay_ascii_has(line, second, NOT_CITED);
     if (!source->is_cited) {
-        end = second + strlen(NOT_CITED);
+        end = assay_ascii_skip_space(line, second + strlen(NOT_CITED));
     }
     if (end < line.len && line.data[end] != ']') {
         return begin;
@@ -261,18 +273,32 @@ static bool add_separated(struct assay_text_list *topics,
     return is_whole;
 }
 
-/* JSON's escapes, and that with which Python prints a no-break space. */
+/* The character that so many hexadecimal digits at pos name; else -1. */
+static int64_t character_at(struct assay_bytes cell, size_t pos, size_t count)
+{
+    int64_t number = 0;
+
+    for (size_t i = 0; number >= 0 && i < count; i++) {
+        const int digit = assay_ascii_hex(assay_ascii_at(cell, pos + i));
+
+        number = digit < 0 ? -1 : number * 16 + digit;
+    }
+    return number <= CHARACTER_LAST ? number : -1;
+}
+
+/* Python has two escapes that JSON lacks, with two digits and with eight. */
 static size_t add_escape(struct assay_bytes cell, size_t pos,
                          struct assay_buffer *text)
 {
-    const int high = assay_ascii_hex(assay_ascii_at(cell, pos + 2));
-    const int low = assay_ascii_hex(assay_ascii_at(cell, pos + 3));
+    const int letter = assay_ascii_at(cell, pos + 1);
+    const size_t count = letter == 'U' ? 8 : 2;
+    const int64_t character = character_at(cell, pos + 2, count);
 
-    if (assay_ascii_at(cell, pos + 1) != 'x' || high < 0 || low < 0) {
+    if (!fmt_chars_is_one_of(letter, "xU") || character < 0) {
         return fmt_lenient_json_escape(cell, pos, text);
     }
-    assay_buffer_add_char(text, (uint32_t)(high * 16 + low));
-    return pos + strlen("\\xa0");
+    assay_buffer_add_char(text, (uint32_t)character);
+    return pos + 2 + count;
 }
 
 /* Adds the string whose opening mark is at pos, and returns where it ends. */

@@ -423,6 +423,7 @@ static void a_printed_list_has_escapes(void **state)
     lists(fmt_lists_topics, "['d\\'Ivoire', \"l'eau\", 'a\\xa0b', 'c\\n']",
           "d'Ivoire l'eau a\u00a0b c ");
     lists(fmt_lists_topics, "['C:\\\\', 'a\\q', 'cut\\", "C:\\ a\\q cut\\ ");
+    lists(fmt_lists_topics, "['a\\U0001f600b', '\\Unknown']", "a😀b \\Unknown ");
     assert_false(fmt_lists_topics(
         &table, assay_bytes_of("['a\\x00b', 'a\\nb', 'a\\u0085b', 'ok']"),
         &texts));
@@ -453,6 +454,7 @@ static void a_source_keeps_all_of_its_note(void **state)
     describes("[refutes]“So.”\n  More.", "[refutes] “So.”\n  More.");
     describes("[context, not cited]表2", "[context, not cited] 表2");
     describes("[refutes,not cited]", "[refutes, not cited]");
+    describes("[ Refutes , Not cited ] z", "[refutes, not cited] z");
     describes("[refutes] not cited", "[refutes] not cited");
     describes("[refutes, for 2019] See 2",
               "[refutes] [refutes, for 2019] See 2");
