@@ -266,7 +266,7 @@ enum cli_exit cli_export_checks(struct cli_context *context,
         code = write_checks(&output);
     }
     if (code == CLI_DONE) {
-        code = exit_of(store_reads_err(output.view));
+        code = exit_of(store_view_err(output.view));
     }
     /* A slow reader must not keep the ledger open. */
     cli_search_end(&output.search);

@@ -305,6 +305,8 @@ static enum cli_exit repair(struct cli_context *context,
         cli_note("The old database is now %s/%s. Delete it when you no longer "
                  "need it.",
                  folder, repaired.old_name);
+        cli_note("A repair leaves saved pages as they are. To check them: "
+                 "assay check");
     }
     if (repaired.is_in_place && repaired.report.problems > 0) {
         cli_note("To fetch what was lost from a node that has it: assay sync "

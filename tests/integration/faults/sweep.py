@@ -160,7 +160,8 @@ def no_failed_look_up_changes_an_export(folder, _):
     desk.add_verdict(claim, "true", "It is.")
     verdict = desk.add_verdict(claim, "false", "It is shut.", "--correction=We erred.")
     output = Path(folder, "output")
-    for form in ["--claimreview", verdict, "--url=https://a.example/"], ["--csv"]:
+    url = "--url=https://a.example/"
+    for form in ["--claimreview", verdict, url], ["--feed", "Desk", url], ["--csv"]:
         words = "export", *form, "-o", str(output)
         desk.run(*words)  # The first export builds the search index.
         desk.run(*words, env=failing(folder, "ledger", 0, "once"))
@@ -169,6 +170,7 @@ def no_failed_look_up_changes_an_export(folder, _):
             output.unlink(missing_ok=True)
             done = desk.attempt(*words, env=failing(folder, "ledger", number, "once"))
             written = output.read_bytes() if output.exists() else None
+            # The command also reads for its warnings, once the file is written.
             check((done.returncode, written) in ((0, right), (4, right), (4, None)),
                   f"{number}: {done}: {written}")
 
