@@ -74,6 +74,10 @@ static const struct group reasons[] = {
      "These private originals have the words, and would stay in the desk:",
      "These private originals have the words, and stay in the desk:",
      "To delete one: assay retract CAPTURE --erase"},
+    {"same-file", "These other captures of the same file would keep the words:",
+     "These other captures of the same file keep the words:",
+     "If a check uses one, black out the words there, too. Otherwise: assay "
+     "retract CAPTURE --erase"},
     {"other-check", "These linked claims have the words, and would stay:",
      "These linked claims have the words, and stay:",
      "Each is a check of its own. To remove the words there: assay blackout "

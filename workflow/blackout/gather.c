@@ -95,6 +95,7 @@ static void add(struct gathering *gathering, uint64_t lsn)
         .is_draft = item.is_waiting,
         .is_live = item.validity.state == ASSAY_STANDS && !item.is_retracted &&
                    item.body == STORE_BODY_HELD,
+        .is_blacked_out = item.is_blacked_out,
         .is_covered = is_covered(gathering, &row.record)};
 
     if (part.kind == ASSAY_KIND_VERDICT) {

@@ -23,9 +23,11 @@ struct blackout_part {
     bool is_ours;
     bool is_signers;
     bool is_draft;
-    bool is_live;    /* It counts, or may once it is published. */
-    bool is_covered; /* Hidden or taken down by itself. */
+    bool is_live;        /* It counts, or may once it is published. */
+    bool is_covered;     /* Hidden or taken down by itself. */
+    bool is_blacked_out; /* Earlier. */
     bool has_words;
+    struct assay_id origin; /* Of a claim, source or verdict. */
 
     /* Of a capture: */
     bool file_has_words;
@@ -40,7 +42,6 @@ struct blackout_part {
     struct assay_id moved_from;
 
     /* Of any verdict: */
-    struct assay_id origin;
     bool has_note;                         /* Of an update or a correction. */
     const struct blackout_part *note_from; /* Its copy gets that one's note. */
 

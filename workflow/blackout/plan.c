@@ -6,6 +6,7 @@
 #include "store/chain/chain.h"
 #include "store/desk/schedule.h"
 #include "store/desk/stage.h"
+#include "store/lists.h"
 #include "store/refs.h"
 #include "store/rows.h"
 #include "system/array.h"
@@ -249,6 +250,17 @@ static bool is_listed(const struct blackout *blackout,
     return false;
 }
 
+/* NULL if the claim is sound and lacks the words. */
+static const char *reason_for_linked(struct blackout *blackout,
+                                     const struct store_row *claim,
+                                     bool is_ours)
+{
+    if (blackout_is_in_record(blackout, &claim->record)) {
+        return is_ours ? "other-check" : "other-desk";
+    }
+    return store_row_has_changed_body(claim) ? "damaged" : NULL;
+}
+
 /* A linked claim is a check of its own, but often has the same words. */
 static void list_linked(const struct step *step)
 {
@@ -271,12 +283,47 @@ static void list_linked(const struct step *step)
         }
         const bool is_ours =
             assay_id_equal(&stage.author->team, &blackout->by.team);
-        const struct blackout_remainder claim = {
-            *end, is_ours ? "other-check" : "other-desk", is_ours};
 
-        if ((is_ours || !stage.waits) &&
-            blackout_is_in_record(blackout, &row.record)) {
+        if (!is_ours && stage.waits) {
+            continue;
+        }
+        const struct blackout_remainder claim = {
+            *end, reason_for_linked(blackout, &row, is_ours), is_ours};
+
+        if (claim.reason != NULL) {
             SYSTEM_ARRAY_ADD(&blackout->remainders, claim);
+        }
+    }
+}
+
+/* The desk may have saved a file twice, such as to mend it after damage. The
+ * other capture is no part of this check, and keeps the file in the ledger. */
+static void list_same_file(const struct step *step)
+{
+    struct store_list_query query = {.list = STORE_LIST_SHA256};
+    struct blackout *blackout = step->blackout;
+    struct assay_capture file;
+    struct store_stage stage;
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    if (!step->part->is_erased || !step->part->file_has_words ||
+        assay_capture_read(step->record->body, &file, NULL) != ASSAY_OK) {
+        return;
+    }
+    memcpy(query.id.hash, file.sha256, sizeof(file.sha256));
+    while (blackout_is_ok(blackout,
+                          store_list_next(step->view, &query, &lsn, &row))) {
+        const struct blackout_remainder other = {row.record.id, "same-file",
+                                                 true};
+
+        if (!row.is_erased && blackout_part_of(blackout, &other.id) == NULL &&
+            !is_listed(blackout, &other.id) &&
+            blackout_is_ok(blackout,
+                           store_stage_of(step->view, &row, &stage)) &&
+            stage.author != NULL &&
+            assay_id_equal(&stage.author->team, &blackout->by.team)) {
+            SYSTEM_ARRAY_ADD(&blackout->remainders, other);
         }
     }
 }
@@ -388,6 +435,7 @@ enum assay_err blackout_plan(struct blackout *blackout, struct store_view *view)
     find_newest_drafts(blackout);
     each_part(blackout, view, 0, decide);
     each_part(blackout, view, 0, list_linked);
+    each_part(blackout, view, 0, list_same_file);
     blackout_is_ok(blackout, assay_buffer_err(&blackout->remainders));
     blackout->refusal = refusal_of(blackout);
     if (blackout->refusal == BLACKOUT_FINDS_NOTHING &&

@@ -65,6 +65,27 @@ static void sign_text(struct blackout *blackout, struct store_draft *record,
                                        .note.text = text});
 }
 
+/* A verdict whose text was missing in an earlier black-out still names the
+ * claim and the sources that were erased then. Its copy names their copies. */
+static const struct assay_id *in_place_of(const struct blackout *blackout,
+                                          const struct assay_id *id)
+{
+    const struct blackout_part *old = blackout_part_of(blackout, id);
+
+    if (old == NULL || !old->is_blacked_out || !old->is_ours) {
+        return id;
+    }
+    for (size_t i = blackout->part_count; i > 0; i--) {
+        const struct blackout_part *part = &blackout->parts[i - 1];
+
+        if (part->is_live && part->is_ours && part->kind == old->kind &&
+            assay_id_equal(&part->origin, &old->origin)) {
+            return &part->id;
+        }
+    }
+    return id;
+}
+
 /* The copy of an edited file keeps the way to the desk's original, unless it
  * has to stay hidden with the file that it replaces. */
 static void copy_about(struct blackout *blackout,
@@ -85,12 +106,17 @@ static void copy_about(struct blackout *blackout,
     }
     for (size_t i = 0; i < old->payload.about_count; i++) {
         const struct assay_about *about = &old->payload.about[i];
+        const bool is_judged = part->kind == ASSAY_KIND_VERDICT &&
+                               (about->relation == ASSAY_REL_ON ||
+                                about->relation == ASSAY_REL_CITES);
+        const struct assay_id *named =
+            is_judged ? in_place_of(blackout, &about->id) : &about->id;
 
         if (about->relation != ASSAY_REL_HELD_FOR &&
             about->relation != ASSAY_REL_EDITED_FROM &&
             about->relation != ASSAY_REL_BELONGS_TO) {
             add_about(blackout, copy, about->relation,
-                      blackout_new_id(blackout, &about->id));
+                      blackout_new_id(blackout, named));
         }
     }
 }

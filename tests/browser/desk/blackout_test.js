@@ -3,6 +3,7 @@
 // A desk with one editor and one checker: private details that were missed, and
 // what the checker says in the desk's name.
 import assert from "node:assert/strict";
+import { open } from "node:fs/promises";
 
 import { BAR } from "../../../web/assets/desk/core/blackout.js";
 import { Person } from "./person.js";
@@ -173,6 +174,19 @@ await step("a picture with the words is erased", async () => {
   );
   ledger.run("blackout", id, "--words", "Mia Quill");
   assert.equal(ledger.json("show", capture).state.body, "erased");
+});
+
+await step("a damaged text is not said to lack the words", async () => {
+  const { ledger } = harbor;
+  const id = ledger.run("claim", "add", "--text", "The ferry sank.");
+  const twin = ledger.run("claim", "add", "--text", "Ida Moss sank the ferry.");
+  ledger.run("link", twin, "repeats", id);
+  const database = await open(`${ledger.folder}/db/data.mdb`, "r+");
+  const bytes = (await database.readFile()).toString("latin1");
+  for (const { index } of bytes.matchAll(/Moss sank/g)) await database.write("B", index);
+  await database.close();
+  await plan(ann, id, "Ida Moss");
+  await ann.sees("error.blackout.unsearched");
 });
 
 await browser.close();

@@ -19,6 +19,10 @@ DAMAGED = "ledger-damaged"
 PAGE = 4096
 
 
+def damage(desk, old, new):
+    database(desk).write_bytes(database(desk).read_bytes().replace(old, new))
+
+
 def new_desk(folder, claims=3):
     """Its database is compact, so the file has each record once."""
     desk = desk_with_claims(folder, "desk", claims)
@@ -145,7 +149,7 @@ def a_changed_text_is_neither_printed_nor_signed_anew(folder, _):
     desk.run("search", "bridge")
     verdict = desk.add_verdict(desk.claim, "false", "It was less.", "--update=New figures.")
     count = desk.json("stats")["records"]
-    database(desk).write_bytes(database(desk).read_bytes().replace(b"50 million", b"70 million"))
+    damage(desk, b"50 million", b"70 million")
     for words in (("list", "claims"), ("search", "million"), ("export", "--csv"),
                   ("export", "--feed", "Desk", "--url=https://a.example/"),
                   ("export", "--claimreview", verdict, "--url=https://a.example/"),
@@ -172,7 +176,7 @@ def a_changed_text_holds_up_no_other_work(folder, _):
     desk.by(root, "team", "member", "ben", "--name=Ben", "--role=checker")
     desk.by("ben", "claim", "add", "--text=The pier is 70 metres long.")
     other = desk.by("ben", "claim", "add", "--text=Jane Roe keeps owls.")
-    database(desk).write_bytes(database(desk).read_bytes().replace(b"70 metres", b"90 metres"))
+    damage(desk, b"70 metres", b"90 metres")
     desk.by(root, "endorse", desk.by("ben", "verdict", "add", other, "--rating=true", "--rationale=So."))
     shutil.rmtree(desk.path / "search", ignore_errors=True)
     for words in ("search", "owls"), ("list", "claims"):
@@ -188,10 +192,10 @@ def a_changed_draft_is_not_published_nor_a_changed_profile_shown(folder, _):
     desk.by("cyd", "endorse", write_verdict(desk, claim, "false", "It costs money."))
     draft = write_verdict(desk, claim, "true", "It has 33 posts.")
     desk.by("harbor", "team", "profile", "--contact=Call 555-1111")
-    database(desk).write_bytes(database(desk).read_bytes().replace(b"33 posts", b"99 posts"))
+    damage(desk, b"33 posts", b"99 posts")
     desk.by("cyd", "endorse", draft, code=4)
     check(desk.json("show", draft)["state"]["is_waiting"], "it is published")
-    database(desk).write_bytes(database(desk).read_bytes().replace(b"555-1111", b"555-9999"))
+    damage(desk, b"555-1111", b"555-9999")
     check("555-9999" not in desk.run("team", "show", desk.team, code=4), "it is shown")
 
 
@@ -200,7 +204,7 @@ def a_verdict_on_a_changed_claim_is_not_approved(folder, _):
     claim = write_claim(desk, "It has 33 posts.")
     desk.by("cyd", "endorse", write_verdict(desk, claim, "false", "It has more."))
     draft = write_verdict(desk, claim, "true", "We counted them.")
-    database(desk).write_bytes(database(desk).read_bytes().replace(b"33 posts", b"99 posts"))
+    damage(desk, b"33 posts", b"99 posts")
     desk.by("cyd", "endorse", draft, code=4)
     check(desk.json("show", draft)["state"]["is_waiting"], "it is published")
 
@@ -209,7 +213,7 @@ def a_changed_claim_holds_up_no_black_out_in_its_verdict(folder, _):
     desk = new_desk(folder)
     claim = desk.add_claim("The pier is 70 metres long.")
     desk.add_verdict(claim, "false", "Jane Roe measured it.")
-    database(desk).write_bytes(database(desk).read_bytes().replace(b"70 metres", b"90 metres"))
+    damage(desk, b"70 metres", b"90 metres")
     desk.run("blackout", claim, "--words=Jane Roe")
     same(found_in(database(desk), ["Jane Roe", "measured it"]), {"measured it"})
 
@@ -219,7 +223,7 @@ def a_black_out_names_the_text_in_which_damage_hides_the_words(folder, _):
     for rationale, code in ("Jane Roe did not.", 0), ("No.", 1):
         claim = desk.add_claim(f"Jane Roe stole pier {code}.")
         desk.add_verdict(claim, "false", rationale)
-        database(desk).write_bytes(database(desk).read_bytes().replace(b"Roe stole", b"Rod stole"))
+        damage(desk, b"Roe stole", b"Rod stole")
         done = desk.attempt("blackout", claim, "--words=Jane Roe")
         said = " ".join((done.stdout + done.stderr).split())
         same(done.returncode, code)
@@ -227,6 +231,63 @@ def a_black_out_names_the_text_in_which_damage_hides_the_words(folder, _):
         desk.run("check", "--repair")
         desk.run("blackout", claim, "--words=Jane Roe")
         check("Jane Ro" not in desk.run("export", "--csv"), "the name is back")
+
+
+def a_black_out_names_a_damaged_claim_that_is_linked(folder, _):
+    desk = new_desk(folder)
+    claim, twin = (desk.add_claim(f"Jane Roe {verb} it.") for verb in ("stole", "took"))
+    desk.run("link", twin, "repeats", claim)
+    damage(desk, b"Roe took", b"Rod took")
+    stays = desk.json("blackout", claim, "--words=Jane Roe", "--dry-run")["stays"]
+    same([(each["id"], each["reason"]) for each in stays], [(twin, "damaged")])
+
+
+def a_black_out_copies_no_damaged_verdict(folder, _):
+    desk = new_desk(folder)
+    claim = desk.add_claim("Jane Roe stole it.")
+    desk.add_verdict(claim, "false", "It was lent.")
+    count = desk.json("stats")["records"]
+    damage(desk, b"was lent", b"was sent")
+    desk.refuses("damaged", "blackout", claim, "--words=Jane Roe")
+    same(desk.json("stats")["records"], count)
+    desk.run("takedown", claim)
+
+
+def a_verdict_that_is_back_after_a_black_out_keeps_its_sources(folder, _):
+    desk = new_desk(folder)
+    claim = desk.add_claim("Jane Roe and Al Poe stole it.")
+    source = desk.run("source", "add", claim, "--stance=refutes", "--url=https://log.example/",
+                      "--note=Log of Jane Roe and Al Poe")
+    desk.add_verdict(claim, "false", "Secondly, Jane Roe was away.", "--cite", source)
+    good = desk.export("export", "--all", "--unpublished")
+    damage(desk, b"Secondly", b"Secondla")
+    desk.run("check", "--repair", code=1)
+    for words in "Jane Roe", "Al Poe":
+        desk.run("blackout", claim, "--words", words)
+    desk.run("import", good)
+    copy = desk.run("blackout", claim, "--words=Jane Roe")
+    chain, sheet = desk.run("chain", copy), desk.run("export", "--csv")
+    check("another wording" not in chain and "no verdict cites" not in chain, chain)
+    check("https://log.example/ [refutes] Log of" in sheet and "Jane" not in sheet, sheet)
+
+
+def an_export_leaves_out_only_the_changed_text(folder, _):
+    desk = new_desk(folder)
+    claim = desk.add_claim("The pier is long.")
+    sources = [desk.run("source", "add", claim, "--stance=refutes", "--note", note,
+                        f"--url=https://a.example/{note}") for note in ("Timetable", "Logbook")]
+    desk.add_verdict(claim, "false", "It is short.", *(f"--cite={each}" for each in sources))
+    damage(desk, b"Timetable", b"Timecable")
+    for form in ["--csv"], ["--feed", "Desk", "--url=https://a.example/"]:
+        printed = desk.run("export", *form, code=4)
+        same({word for word in ("Timecable", "Logbook", "50 million") if word in printed},
+             {"Logbook", "50 million"})
+
+
+def a_repair_says_that_it_has_not_looked_at_saved_pages(folder, _):
+    desk = new_desk(folder)
+    desk.run("check", "--repair")
+    check("leaves saved pages as they are" in desk.said, desk.said)
 
 
 def a_mended_text_is_found_again(folder, _):
@@ -337,6 +398,10 @@ main([a_changed_text_is_neither_printed_nor_signed_anew, a_changed_text_holds_up
       a_mended_text_is_found_again, a_changed_draft_is_not_published_nor_a_changed_profile_shown,
       a_changed_claim_holds_up_no_black_out_in_its_verdict,
       a_black_out_names_the_text_in_which_damage_hides_the_words,
+      a_black_out_names_a_damaged_claim_that_is_linked, a_black_out_copies_no_damaged_verdict,
+      a_verdict_that_is_back_after_a_black_out_keeps_its_sources,
+      an_export_leaves_out_only_the_changed_text,
+      a_repair_says_that_it_has_not_looked_at_saved_pages,
       a_verdict_on_a_changed_claim_is_not_approved, each_changed_byte_becomes_a_condition,
       the_node_checks_every_day_and_a_repair_clears_the_condition,
       other_checks_are_served_and_taken_down_beside_damage,

@@ -461,6 +461,22 @@ def references_linked_claims_and_old_ids(folder, _):
     desk.refuses("If you meant the copy", "retract", verdict, "--reason", "No.", code=1)
 
 
+def it_lists_other_captures_of_the_same_file(folder, _):
+    desk = new_desk(folder)
+    log = desk.write("log.txt", "Zora Quill wrote that the bus left.")
+    earlier, cited, later = (desk.run("capture", log, "--title", title) for title in "ABC")
+    claim = desk.add_claim("The bus left.", "--capture", cited, "--quote=the bus left")
+    stays = desk.json("blackout", claim, *NAME, "--dry-run")["stays"]
+    same([(each["id"], each["reason"]) for each in stays],
+         [(earlier, "same-file"), (later, "same-file")])
+    desk.run("blackout", claim, *NAME)
+    check("assay retract CAPTURE --erase" in " ".join(desk.said.split()), desk.said)
+    for capture in earlier, later:
+        desk.run("retract", capture, "--erase", "--reason=It is private.")
+    desk.run("search", "Zora", code=1)
+    same(found_in(desk.path / "captures", FORMS), set())
+
+
 def the_source_of_a_page_is_searched(folder, _):
     desk = new_desk(folder)
     page = desk.run("capture", desk.write("post.html", "<p>A bus.<!-- Zora Quill -->"))
@@ -512,6 +528,7 @@ main([
     the_same_blackout_on_two_nodes_keeps_the_check,
     two_blackouts_do_not_undo_each_other,
     references_linked_claims_and_old_ids,
+    it_lists_other_captures_of_the_same_file,
     the_source_of_a_page_is_searched,
     publishing_warns,
 ])

@@ -20,7 +20,7 @@ const CHANGES = [
 const REASONS = [
   "left-out", "shared", "words", "other-desk", "draft",
   "unread", "original", "other-check", "address", "cites", "final", "missing",
-  "damaged",
+  "damaged", "same-file",
 ];
 
 // Notes have JSON for a text, and the others say nothing to a journalist.

@@ -24,6 +24,14 @@ async function unreadFiles({ desk }, { id }) {
   return effect.stays.filter((/** @type {Json} */ f) => f.reason === "unread");
 }
 
+/** @param {Json} plan */
+function refusalOf({ refusal, effect }) {
+  /** @param {Json} it */
+  const isUnsearched = (it) => ["damaged", "missing"].includes(it.reason);
+  const mayHide = refusal === "not-found" && effect.stays.some(isUnsearched);
+  return mayHide ? "unsearched" : refusal;
+}
+
 /** @param {Json} file */
 function fileField({ id, body }) {
   const field = checkbox(id, "blackout.file");
@@ -65,7 +73,7 @@ export async function blackOut(session, check, why) {
     what.words = String(values.words).split("\n").filter((l) => l.trim());
     what.files = files.map(({ id }) => id).filter((id) => values[id]);
     plan = await session.desk.planBlackout(what);
-    if (plan.refusal) throw problem(`blackout.${plan.refusal}`, "words");
+    if (plan.refusal) throw problem(`blackout.${refusalOf(plan)}`, "words");
   }
   const words = textarea("words", "blackout.words", { "data-start": true });
   if (await ask("blackout", { send }, why, words, files.map(fileField))) {
