@@ -75,14 +75,9 @@ find_end(struct assay_bytes json, size_t begin, bool is_in_list, size_t *end)
 /* The number in an escape with four digits; -1 if there is no such escape. */
 static int32_t unit_at(struct assay_bytes raw, size_t pos)
 {
-    int32_t unit = assay_ascii_has(raw, pos, "\\u") ? 0 : -1;
-
-    for (size_t i = 2; unit >= 0 && i < UNIT_LEN; i++) {
-        const int digit = assay_ascii_hex(assay_ascii_at(raw, pos + i));
-
-        unit = digit < 0 ? -1 : unit * 16 + digit;
-    }
-    return unit;
+    return assay_ascii_has(raw, pos, "\\u")
+               ? fmt_chars_hex(raw, pos + 2, UNIT_LEN - 2)
+               : -1;
 }
 
 size_t fmt_lenient_json_escape(struct assay_bytes raw, size_t pos,

@@ -11,7 +11,6 @@
 
 /* Also the Arabic, Chinese, Japanese and Ethiopic ones. */
 #define SEPARATORS ",;|\u060c\u061b\u3001\uff0c\uff1b\uff5c\u1363\u1364"
-#define CHARACTER_LAST 0x10ffff
 #define QUOTES "'\""
 #define NOT_CITED "not cited"
 /* Begins each further line of a source's note. */
@@ -273,26 +272,13 @@ static bool add_separated(struct assay_text_list *topics,
     return is_whole;
 }
 
-/* The character that so many hexadecimal digits at pos name; else -1. */
-static int64_t character_at(struct assay_bytes cell, size_t pos, size_t count)
-{
-    int64_t number = 0;
-
-    for (size_t i = 0; number >= 0 && i < count; i++) {
-        const int digit = assay_ascii_hex(assay_ascii_at(cell, pos + i));
-
-        number = digit < 0 ? -1 : number * 16 + digit;
-    }
-    return number <= CHARACTER_LAST ? number : -1;
-}
-
 /* Python has two escapes that JSON lacks, with two digits and with eight. */
 static size_t add_escape(struct assay_bytes cell, size_t pos,
                          struct assay_buffer *text)
 {
     const int letter = assay_ascii_at(cell, pos + 1);
     const size_t count = letter == 'U' ? 8 : 2;
-    const int64_t character = character_at(cell, pos + 2, count);
+    const int32_t character = fmt_chars_hex(cell, pos + 2, count);
 
     if (!fmt_chars_is_one_of(letter, "xU") || character < 0) {
         return fmt_lenient_json_escape(cell, pos, text);

@@ -147,3 +147,16 @@ uint32_t fmt_chars_take_last(struct assay_bytes *text)
 
     return whole.len > 0 ? assay_text_next(whole, &pos) : 0;
 }
+
+int32_t fmt_chars_hex(struct assay_bytes text, size_t pos, size_t count)
+{
+    const int64_t code_point_last = 0x10ffff;
+    int64_t number = 0;
+
+    for (size_t i = 0; number >= 0 && i < count; i++) {
+        const int digit = assay_ascii_hex(assay_ascii_at(text, pos + i));
+
+        number = digit < 0 ? -1 : number * 16 + digit;
+    }
+    return number <= code_point_last ? (int32_t)number : -1;
+}

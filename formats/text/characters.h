@@ -37,6 +37,10 @@ void fmt_chars_replace(char *text, const char *from, char to);
 bool fmt_chars_number(struct assay_bytes text, size_t digits_max,
                       uint64_t *number_out);
 
+/* The code point that up to eight hexadecimal digits at pos give, as in an
+ * escape. -1 if one of the count is no digit, or the number is too large. */
+int32_t fmt_chars_hex(struct assay_bytes text, size_t pos, size_t count);
+
 static inline bool fmt_chars_is_one_of(int byte, const char *set)
 {
     return byte > 0 && strchr(set, byte) != NULL;

@@ -165,17 +165,10 @@ bool fmt_tree_says(const struct fmt_tree *node, const char *path,
 /* The code unit of the \u escape at pos; U+FFFD if there is none. */
 static uint32_t unit_at(struct assay_bytes text, size_t pos)
 {
-    uint32_t unit = 0;
+    const int32_t unit = fmt_chars_hex(text, pos + 2, 4);
 
-    for (size_t i = 2; i < 6; i++) {
-        const int digit = assay_ascii_hex(assay_ascii_at(text, pos + i));
-
-        if (digit < 0) {
-            return 0xfffd;
-        }
-        unit = unit * 16 + (uint32_t)digit;
-    }
-    return assay_ascii_has(text, pos, "\\u") ? unit : 0xfffd;
+    return unit >= 0 && assay_ascii_has(text, pos, "\\u") ? (uint32_t)unit
+                                                          : 0xfffd;
 }
 
 /* Returns the position behind the escape. */

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "xlsx_parts.h"
 
+#include "../text/characters.h"
 #include "protocol/reading/ascii.h"
 #include "system/array.h"
 
@@ -29,19 +30,12 @@ struct part {
 /* The unit of UTF-16 in an escape such as "_x000D_"; else -1. */
 static int32_t unit_at(struct assay_bytes raw, size_t pos)
 {
-    int32_t unit = 0;
-
     if (assay_ascii_at(raw, pos) != '_' ||
         assay_ascii_at(raw, pos + 1) != 'x' ||
         assay_ascii_at(raw, pos + ESCAPE_LEN - 1) != '_') {
         return -1;
     }
-    for (size_t i = 2; unit >= 0 && i < ESCAPE_LEN - 1; i++) {
-        const int digit = assay_ascii_hex(raw.data[pos + i]);
-
-        unit = digit < 0 ? -1 : unit * 16 + digit;
-    }
-    return unit;
+    return fmt_chars_hex(raw, pos + 2, ESCAPE_LEN - 3);
 }
 
 static size_t add_escape(struct assay_bytes raw, size_t pos,

@@ -2,6 +2,7 @@
 /* A notice as a message of RFC 5322. */
 #include "send.h"
 
+#include "protocol/utf8.h"
 #include "system/files.h"
 #include "system/launcher.h"
 #include "system/smtp.h"
@@ -43,7 +44,7 @@ static void add_subject(struct assay_buffer *out,
     for (const char *at = subject; *at != '\0';) {
         size_t len = strnlen(at, WORD_LEN);
 
-        while (len > 1 && ((uint8_t)at[len] & 0xc0) == 0x80) {
+        while (len > 1 && assay_utf8_is_inside(assay_bytes_of(at), len)) {
             len--; /* A word holds whole characters. */
         }
         add(out, " =?UTF-8?B?");
