@@ -12,13 +12,28 @@ foreach(release IN LISTS ASSAY_RELEASES)
       "${ASSAY_RUNTIME_FLAG}")
   # Installing writes the unit into the build's folder first.
   set_tests_properties(release_api_${release} PROPERTIES RESOURCE_LOCK install)
-  assay_script_test(NAME release_stored_${release}
-    COMMAND "${ASSAY_PYTHON3}" stored.py ${release})
   assay_script_test(NAME release_words_${release}
     COMMAND "${ASSAY_PYTHON3}" words.py ${release}/words.txt)
 endforeach()
-assay_label(extra release_stored_d3d3196 release_stored_48cc4dc
-  release_stored_9f9045c)
+
+# stored_test(NAME SINCE COMMAND…) runs a command on the folder of each release
+# since that one. Only the newest release's data is opened for every change.
+function(stored_test name since)
+  assay_releases_since(${since} releases)
+  list(GET releases -1 newest)
+  foreach(release IN LISTS releases)
+    assay_script_test(NAME ${name}_${release} COMMAND ${ARGN} ${release})
+    if(NOT release STREQUAL newest)
+      assay_label(extra ${name}_${release})
+    endif()
+  endforeach()
+endfunction()
+
+stored_test(release_stored d3d3196 "${ASSAY_PYTHON3}" stored.py)
+stored_test(release_stored_servers 9f9045c "${ASSAY_PYTHON3}" stored_servers.py)
+stored_test(release_stored_private 81f50ab "${ASSAY_PYTHON3}" stored_private.py)
+stored_test(release_stored_desk 81f50ab sh ../browser/run.sh stored_desk.js)
+stored_test(release_stored_edits 88bb042 "${ASSAY_PYTHON3}" stored_edits.py)
 
 assay_released_test(NAME release_added_keys
   COMMAND "${ASSAY_PYTHON3}" added_keys.py $<TARGET_FILE:make_added>
@@ -29,40 +44,28 @@ assay_released_test(NAME release_peers COMMAND "${ASSAY_PYTHON3}" peers.py)
 assay_released_test(NAME release_records
   COMMAND "${ASSAY_PYTHON3}" story.py)
 
-# That release had no desk app, and no import of checks.
-list(REMOVE_ITEM ASSAY_RELEASES d3d3196)
-assay_released_test(NAME release_desk_calls TIMEOUT 600
-  COMMAND sh desk_calls.sh)
-assay_released_test(NAME release_browser_profile TIMEOUT 600
+# The first release had no desk app, and no import of checks.
+assay_released_test(NAME release_browser_profile SINCE 48cc4dc TIMEOUT 600
   COMMAND sh ../browser/run.sh browser_profile.mjs)
-assay_released_test(NAME release_import_marks
+assay_released_test(NAME release_import_marks SINCE 48cc4dc
   COMMAND "${ASSAY_PYTHON3}" import_marks.py)
-assay_released_test(NAME release_checks COMMAND "${ASSAY_PYTHON3}" checks.py)
-assay_released_test(NAME release_moving TIMEOUT 600
+assay_released_test(NAME release_checks SINCE 48cc4dc
+  COMMAND "${ASSAY_PYTHON3}" checks.py)
+assay_released_story(NAME release_desk_calls OLDEST 48cc4dc TIMEOUT 600
+  COMMAND sh desk_calls.sh)
+assay_released_story(NAME release_moving OLDEST 48cc4dc TIMEOUT 600
   COMMAND env ASSAY_ONLY=peers sh ../browser/run.sh ../integration/desk/moving.js)
 
-# That release had no partners, mirrors, buckets, websites or whole backups.
-list(REMOVE_ITEM ASSAY_RELEASES 48cc4dc)
-foreach(release IN LISTS ASSAY_RELEASES)
-  assay_script_test(NAME release_stored_servers_${release}
-    COMMAND "${ASSAY_PYTHON3}" stored_servers.py ${release}/servers)
-endforeach()
-assay_released_test(NAME release_upgraded_servers TIMEOUT 600
-  COMMAND sh ../browser/run.sh upgraded_servers.js)
-foreach(name bucket imports mirrors)
-  assay_released_test(NAME release_upgraded_${name} TIMEOUT 600
+# The second had no partners, mirrors, buckets or websites.
+foreach(name bucket imports)
+  assay_released_test(NAME release_upgraded_${name} SINCE 9f9045c TIMEOUT 600
     COMMAND "${ASSAY_PYTHON3}" upgraded_${name}.py)
 endforeach()
-assay_released_test(NAME release_older_room
+assay_released_story(NAME release_upgraded_mirrors OLDEST 9f9045c TIMEOUT 600
+  COMMAND "${ASSAY_PYTHON3}" upgraded_mirrors.py)
+assay_released_story(NAME release_upgraded_servers OLDEST 9f9045c TIMEOUT 600
+  COMMAND sh ../browser/run.sh upgraded_servers.js)
+assay_released_story(NAME release_older_room OLDEST 9f9045c
   COMMAND "${ASSAY_PYTHON3}" ../integration/cli/cli_short_ways.py --released)
-assay_released_test(NAME release_older_mirror TIMEOUT 600
+assay_released_story(NAME release_older_mirror OLDEST 9f9045c 81f50ab TIMEOUT 600
   COMMAND sh ../browser/run.sh older_mirror.js)
-
-# That release had no takedowns, black-outs, private chats or notices.
-list(REMOVE_ITEM ASSAY_RELEASES 9f9045c)
-foreach(release IN LISTS ASSAY_RELEASES)
-  assay_script_test(NAME release_stored_private_${release}
-    COMMAND "${ASSAY_PYTHON3}" stored_private.py ${release}/desk)
-  assay_script_test(NAME release_stored_desk_${release} LABELS extra
-    COMMAND sh ../browser/run.sh stored_desk.js ${release}/desk)
-endforeach()

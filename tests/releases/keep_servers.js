@@ -10,7 +10,7 @@ import fs from "node:fs";
 import { join, resolve } from "node:path";
 
 import { Ledger, until } from "../driver/index.js";
-import { proofAt, witnessed } from "../integration/time/desks.js";
+import { chainAt, names, proofAt, witnessed } from "../integration/time/desks.js";
 import { keepIn } from "./keeping.js";
 import { RELEASED, Server, WITNESSES, setUpServers } from "./servers.js";
 
@@ -44,7 +44,9 @@ async function addMirror(first, pier) {
 const { pack, keepJson, keepAnswers } = keepIn(folder);
 const { north, south, west, pier } = await setUpServers();
 const opinion = south.run("verdict", "add", pier.claim, "--rating", "true", "--rationale", "It is.");
-await witnessed(north, { claim: pier.claim, verdict: opinion }, "Harbor sound");
+// North signs for two desks, and its receipt may bear either name.
+await until("north's receipt", async () => (await chainAt(north, pier.claim)).verdicts.some(
+  ({ record, witnesses }) => record.id === opinion && /^(Dune|Harbor) sound$/.test(names(witnesses))));
 const claims = [pier.claim, ...(await addPrivateWork(north, pier))];
 const mirror = await addMirror(north, pier);
 fs.writeFileSync(join(folder, "receipts.proof"), await proofAt(north, pier.claim));

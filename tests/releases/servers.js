@@ -67,10 +67,13 @@ async function serverWithDesk(name, desk) {
   return server;
 }
 
+export async function releasedConnect() {
+  return (await import(join(process.env.RELEASED_DIR, "source/web/assets/desk/core/index.js"))).connect;
+}
+
 /** Founds a desk as the release's app does. Call logIn() again after a restart. */
 export async function hostDesk(server, name) {
-  const { connect } = await import(join(process.env.RELEASED_DIR, "source/web/assets/desk/core/index.js"));
-  const browser = client(server.node, undefined, connect);
+  const browser = client(server.node, undefined, await releasedConnect());
   const said = founding(codeOf(server.run("host", "invite")), name, 0);
   const { team, grant } = await browser.found(said);
   return { team, root: said.root, logIn: () => browser.login(said.founder, grant) };

@@ -12,7 +12,7 @@ import { client, hire, logIn, refuses, report } from "../integration/desk/suppor
 import { Ledger, check, source } from "../driver/index.js";
 import { PASSPHRASE, appOf, mails, noticed, posts, startDesk, webhook } from "./desk.js";
 
-const stored = (name) => fs.readFileSync(join(process.argv[2], name));
+const stored = (name) => fs.readFileSync(join(process.argv[2], "desk", name));
 const made = JSON.parse(stored("made.json"));
 const recovery = stored("harbor.recovery");
 const app = await appOf(source);

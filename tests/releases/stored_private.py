@@ -3,7 +3,8 @@
 
     stored_private.py FOLDER
 
-keep_desk.js wrote the folder. Start no node here: it would call the old webhook.
+keep_desk.js wrote its subfolder desk. Start no node here: it would call the old
+webhook.
 """
 
 import json
@@ -15,7 +16,7 @@ from integration.backup.ledgers import check_whole
 from driver import Ledger, found_in, main, new_ledger, same
 from releases import answers
 
-STORED = pathlib.Path(sys.argv[1])
+STORED = pathlib.Path(sys.argv[1], "desk")
 MADE = json.loads((STORED / "made.json").read_bytes())
 TAKEN_DOWN = "lodger"
 PRIVATE = {"Featherstone", "Ottilie", "Barnaby", "quillwort"}

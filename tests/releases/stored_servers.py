@@ -3,8 +3,8 @@
 
     stored_servers.py FOLDER
 
-keep_servers.js wrote the folder. Start no node on these ledgers: it would dial
-the addresses that their partners once had.
+keep_servers.js wrote its subfolder servers. Start no node on these ledgers: it
+would dial the addresses that their partners once had.
 """
 
 import json
@@ -16,7 +16,7 @@ from integration.backup.ledgers import check_whole
 from driver import Ledger, check, found_in, main, same
 from releases import answers
 
-STORED = pathlib.Path(sys.argv[1])
+STORED = pathlib.Path(sys.argv[1], "servers")
 DRAFT, ERASED = "quillwort draft", "Featherstone"
 
 

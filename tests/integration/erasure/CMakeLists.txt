@@ -8,5 +8,6 @@ assay_released_test(NAME erasure_released
   COMMAND "${ASSAY_PYTHON3}" released.py)
 
 # Verdicts under review, and corrections.
-assay_released_test(NAME reviewing COMMAND "${ASSAY_PYTHON3}" reviewing.py)
+assay_released_story(NAME reviewing OLDEST d3d3196
+  COMMAND "${ASSAY_PYTHON3}" reviewing.py)
 assay_label(extra erasure_lasting)

@@ -6,7 +6,7 @@ foreach(name copying drawing frames saving serving syncing)
 endforeach()
 assay_script_test(NAME media_uploading LABELS extra
   COMMAND sh ../../browser/run.sh uploading.js)
-assay_released_test(NAME media_released
+assay_released_story(NAME media_released OLDEST d3d3196 9f9045c
   COMMAND "${ASSAY_PYTHON3}" released.py)
 assay_label(extra media_drawing media_frames media_saving media_serving media_syncing)
 assay_needs(ffmpeg media_uploading)

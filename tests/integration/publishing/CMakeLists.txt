@@ -10,11 +10,11 @@ assay_script_test(NAME publishing_parts
   COMMAND "${ASSAY_PYTHON3}" -B parts.py LABELS extra)
 assay_script_test(NAME publishing_kills
   COMMAND "${ASSAY_PYTHON3}" -B kills.py)
-assay_released_test(NAME publishing_network
+assay_released_story(NAME publishing_network OLDEST d3d3196 48cc4dc
   COMMAND "${ASSAY_PYTHON3}" -B network.py)
 assay_script_test(NAME publishing_rights
   COMMAND "${ASSAY_PYTHON3}" -B rights.py)
-assay_released_test(NAME publishing_own_node
+assay_released_story(NAME publishing_own_node OLDEST d3d3196
   COMMAND "${ASSAY_PYTHON3}" -B own_node.py)
 assay_script_test(NAME publishing_blackout
   COMMAND "${ASSAY_PYTHON3}" -B blackout.py LABELS extra)
@@ -22,13 +22,13 @@ assay_script_test(NAME publishing_origins
   COMMAND "${ASSAY_PYTHON3}" -B origins.py)
 assay_script_test(NAME publishing_stale
   COMMAND "${ASSAY_PYTHON3}" -B stale.py)
-assay_released_test(NAME publishing_origins_released
+assay_released_story(NAME publishing_origins_released OLDEST d3d3196 48cc4dc
   COMMAND "${ASSAY_PYTHON3}" -B origins.py)
 assay_script_test(NAME publishing_same_words
   COMMAND sh ../../browser/run.sh same_words.js)
 assay_script_test(NAME publishing_cancelled
   COMMAND "${ASSAY_PYTHON3}" -B cancelled.py)
-assay_released_test(NAME publishing_cancelled_released
+assay_released_story(NAME publishing_cancelled_released OLDEST 9f9045c
   COMMAND "${ASSAY_PYTHON3}" -B cancelled.py)
 assay_script_test(NAME publishing_missing_bodies
   COMMAND "${ASSAY_PYTHON3}" -B missing_bodies.py)

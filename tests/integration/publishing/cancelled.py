@@ -186,8 +186,6 @@ def planned_records_that_arrive_anyway_release_nothing(folder, start):
 
 
 def a_released_laptop_publishes_in_vain(folder, start):
-    if RELEASED.is_before(0, 2):
-        return
     desk = staffed_desk(folder)
     one = Check(desk, "a")
     planned = schedule(desk, one.verdict)

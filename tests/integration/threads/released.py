@@ -1,8 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Quoted posts beside a released version."""
 
-from driver import RELEASED, Ledger, check, main, new_desk, new_ledger, same
-from integration.threads.chats import FORMS, QUOTE
+from driver import RELEASED, Ledger, check, found_in, main, new_desk, new_ledger, same
+from integration.threads.chats import FORMS, QUOTE, SECRET
 from integration.threads.samples import BOB, FOLDER
 
 
@@ -48,9 +48,14 @@ def its_draft_takes_no_chat_along(folder, start):
         return  # The first release has no drafts.
     claim = old.run("claim", "add", "--text", "It sank.", "--quote", QUOTE,
                     "--capture", old.run("capture", old.write("a.txt", FORMS["telegram.txt"])))
+    desk = Ledger(folder)
+    if not RELEASED.is_before(0, 4):  # It knows the chat, and has saved the quote by itself.
+        desk.run("publish", claim)
+        same(found_in(desk.export(), {QUOTE, SECRET}), {QUOTE})
+        return
     for command in (("publish", claim), ("claim", "correct", claim, "--text", "It sank twice.", "--publish"),
                     ("verdict", "add", claim, "--rating", "false", "--rationale", "No.", "--publish")):
-        Ledger(folder).refuses("a private chat", *command, code=3)
+        desk.refuses("a private chat", *command, code=3)
 
 
 main([its_draft_takes_no_chat_along, it_accepts_quoted_posts, its_passages_end_with_their_post])

@@ -55,6 +55,7 @@ class Machine:
         self.host, self.router = f"10.77.{number}.2", f"10.77.{number}.1"
         self.has_desk = number % 2 == 0
         self.is_old = number % 5 == 2
+        self.knows_takedowns = not (self.is_old and RELEASED.is_before(0, 3))
         self.is_steady = number % 5 == 1  # It is never killed, so leaks add up.
         self.is_full = False
         self.node = None

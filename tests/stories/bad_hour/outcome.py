@@ -40,13 +40,14 @@ def standing(machine, claim):
 def different_standings(machines, work):
     """All rooms give each claim the same standing and current verdicts. After a
     takedown there are three groups: the desk's own room drops the whole check,
-    other rooms keep other desks' verdicts, and old nodes ignore the takedown."""
+    other rooms keep other desks' verdicts, and nodes of 0.2.0 ignore the takedown."""
     for claim in work.claims:
         groups = [machines]
         is_removed = work.survives(claim.removal)
         if is_removed and not claim.is_erased:
-            groups = [[each for each in machines if each.is_old == old and each != claim.desk]
-                      for old in (False, True)]
+            groups = [[each for each in machines
+                       if each.knows_takedowns == knows and each != claim.desk]
+                      for knows in (False, True)]
             if standing(claim.desk, claim) != 404:
                 yield f"{claim.desk} rates {claim.id}, which it has taken down"
         may_be_gone = is_removed or ("words", claim.id) not in work.acknowledged
@@ -60,7 +61,7 @@ def different_standings(machines, work):
 
 
 def shown_words(machine, claim):
-    if claim.is_erased or not machine.is_old:
+    if claim.is_erased or machine.knows_takedowns:
         for path in (f"/claim/{claim.id}/", f"/api/v1/claims/{claim.id}/chain.json",
                      f"/api/v1/claims?q={claim.word}"):
             if claim.word.encode() in machine.get(path)[1]:
