@@ -11,8 +11,7 @@
 # $background run meanwhile, in turn and at the lowest priority. When the
 # foreground has ended, the lists $left and $right run side by side, each in turn.
 #
-# The script also defines prepare, which runs first, and may set
-# $report_options for the report of a whole run.
+# The script also defines prepare, which runs first.
 
 root=$(cd "$(dirname "$0")/.." && pwd)
 script=.ci/${0##*/}
@@ -24,10 +23,11 @@ foreground=
 left=
 right=
 background=
-report_options=
 
 # Warnings are errors only here: a new library must not fail a user's build.
 export CI=true ASSAY_WERROR=ON
+# Debian's Node is the oldest that we support.
+export ASSAY_DEBIAN_NODE=1
 # The clone may belong to another user than the one who runs this.
 export GIT_CONFIG_COUNT=1 GIT_CONFIG_KEY_0=safe.directory GIT_CONFIG_VALUE_0="$root"
 # All clones on a machine share the cache, also where a test has another home. In
@@ -50,9 +50,6 @@ run_in_turn()
         outcome=passed
         ASSAY_REPORT=$root/$logs/$stage "$script" --stage "$stage" \
             >"$logs/$stage.log" 2>&1 || outcome=FAILED
-        if [ $outcome = passed ] && [ -e "$logs/$stage.skipped" ]; then
-            outcome=skipped
-        fi
         print_result "$stage" $outcome "$start" | tee "$logs/$stage.result"
     done
 }
@@ -63,12 +60,6 @@ need_root()
         echo "Run $script as root: it makes bare systems. ./test needs no root." >&2
         exit 2
     fi
-}
-
-# For a stage's command that exits 77 where this machine can't run it.
-may_skip()
-{
-    "$@" || { [ $? -eq 77 ] && touch "$ASSAY_REPORT.skipped"; }
 }
 
 run_foreground()
@@ -104,13 +95,15 @@ sum_up()
     status=0
     reports=
     for stage in "$@"; do
-        grep -q ' passed ' "$logs/$stage.result" || print_log "$stage"
-        grep -qE ' (passed|skipped) ' "$logs/$stage.result" || status=1
+        if ! grep -q ' passed ' "$logs/$stage.result"; then
+            print_log "$stage"
+            status=1
+        fi
         [ ! -e "$logs/$stage.xml" ] || reports="$reports $logs/$stage.xml"
     done
     printf '\n=== Summary\n'
     if [ -n "$reports" ]; then
-        python3 tools/test_report.py $report_options $reports || status=1
+        python3 tools/test_report.py $reports || status=1
     fi
     echo
     for stage in "$@"; do
@@ -138,7 +131,6 @@ choose_stages()
     left=
     right=
     background=
-    report_options=
 }
 
 run_stages()

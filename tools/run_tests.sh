@@ -5,8 +5,7 @@
 #
 #   tools/run_tests.sh PRESET TARGETS [CTEST-OPTION]...
 #
-# The results go to $ASSAY_REPORT.xml, and the names of the preset's tests that the
-# gate must run to $ASSAY_REPORT.declared. By default that is build/PRESET/report.
+# The results go to $ASSAY_REPORT.xml, by default build/PRESET/report.xml.
 set -eu
 
 cd "$(dirname "$0")/.."
@@ -34,8 +33,6 @@ rm -f "$report.xml"
 tools/build_tests.sh "$preset" "$targets"
 
 echo "== running the tests in $build"
-ctest --test-dir "$build" -N -LE '^release$' |
-    sed -n 's/^ *Test *#[0-9]*: //p' >"$report.declared"
 # More tests than cores, since many wait for disks and timers.
 status=0
 as_sanitized ctest --test-dir "$build" --no-tests=error --no-label-summary \

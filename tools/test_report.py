@@ -68,16 +68,12 @@ def skip_lines(skipped: list[Result]) -> list[str]:
             for reason, names in names_by_reason.items()]
 
 
-def summarise(reports: list[Path], is_complete: bool) -> bool:
+def summarise(reports: list[Path]) -> bool:
     results = [result for report in reports for result in read_results(report)]
     names = {result.name for result in results}
     ran = {result.name for result in results if result.outcome != "skipped"}
     failed = [result for result in results if result.outcome == "failed"]
     slowest = sorted(results, key=lambda result: -result.seconds)[:SLOWEST_COUNT]
-    forgotten: set[str] = set()
-    if is_complete:
-        for report in reports:
-            forgotten |= set(report.with_suffix(".declared").read_text().split()) - names
 
     def label(result: Result) -> str:
         return f"{result.name} ({result.stage})" if len(reports) > 1 else result.name
@@ -89,22 +85,19 @@ def summarise(reports: list[Path], is_complete: bool) -> bool:
     print_section("Skipped in one stage, but run in another:",
                   [label(result) for result in results
                    if result.outcome == "skipped" and result.name in ran])
-    print_section("Tests that no stage ran:", [", ".join(sorted(forgotten))] if forgotten else [])
     print_section("Failed tests:", [label(result) for result in failed])
     failed_count = len({result.name for result in failed})
     print(f"\nTests: {len(ran) - failed_count} passed, {len(names - ran)} skipped, "
           f"{failed_count} failed. Runs: {len(results)}.")
-    return not failed and not forgotten
+    return not failed
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--complete", action="store_true",
-                        help="also fail if a declared test is in no report")
     parser.add_argument("reports", nargs="+", type=Path)
     options = parser.parse_args()
     try:
-        return 0 if summarise(options.reports, options.complete) else 1
+        return 0 if summarise(options.reports) else 1
     except (OSError, ElementTree.ParseError) as error:
         sys.exit(f"A report of the tests can't be read: {error}")
 

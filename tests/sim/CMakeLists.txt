@@ -31,7 +31,7 @@ if(ASSAY_TESTS)
     SIM_FLOOD_NODES=${ASSAY_SIM_NODES})
   if(ASSAY_SIM_NODES EQUAL 1000)
     assay_test(NAME sim_flood_large SOURCES test_sim_flood.c LIBS assay_sim
-      TIMEOUT 900 LABELS extra release)
+      TIMEOUT 900 LABELS extra)
     target_compile_definitions(test_sim_flood_large PRIVATE
       SIM_FLOOD_NODES=10000)
   endif()

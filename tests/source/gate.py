@@ -24,14 +24,13 @@ set_tests_properties(good no_data PROPERTIES SKIP_RETURN_CODE 77)
 set_tests_properties(partly bad_setup PROPERTIES SKIP_REGULAR_EXPRESSION SKIPPED)
 """
 STAGES = """
-report_options=--complete
 prepare() { :; }
 stage_good() { tools/run_tests.sh small all -R 'good|no_data|partly'; }
 stage_skipping() { CODE=77 tools/run_tests.sh small all -R good; }
 stage_bad() { tools/run_tests.sh small all -R 'bad|unbuilt'; }
 stage_early() { echo 'The cause.'; false; true; }
-stage_unable() { may_skip sh -c 'exit 77'; }
-stage_broken() { may_skip false; }
+stage_quick() { :; }
+stage_broken() { sh -c 'exit 77'; }
 stage_endless() { sh -c 'echo $$ >new && mv new pid && exec tail -f /dev/null'; }
 stage_sender() { echo word >pipe; sh -c 'kill -INT $$'; }
 stage_receiver() { grep -q word pipe; }
@@ -69,7 +68,7 @@ def a_run_ends_with_all_its_failures(folder, _start):
 
 
 def two_lists_run_side_by_side_and_hear_signals(folder, _start):
-    gate = new_gate(folder, "unable", left="sender", right="receiver broken")
+    gate = new_gate(folder, "quick", left="sender", right="receiver broken")
     os.mkfifo(gate.parent.parent / "pipe")
     says([gate], 1, "sender FAILED", "receiver passed", "broken FAILED")
 
@@ -77,15 +76,11 @@ def two_lists_run_side_by_side_and_hear_signals(folder, _start):
 def a_stage_runs_alone(folder, _start):
     gate = new_gate(folder, "bad good", "early")
     says([gate, "early"], 1, "early FAILED")
-    says([gate, "good", "unable"], 0, "good passed", "unable skipped",
+    says([gate, "good", "quick"], 0, "good passed", "quick passed",
          "no_data: there is no", "github.com/webrecorder/warcio",
          "partly: all cases passed except needs_root")
     says([gate, "good", "skipping"], 0, "but run in another: good (skipping)")
     check("bad good early" in execute([gate, "goood"], 2).stderr, "no list of stages")
-
-
-def a_test_that_no_stage_runs_fails_the_gate(folder, _start):
-    says([new_gate(folder, "good")], 1, "Tests that no stage ran: bad, bad_setup, unbuilt")
 
 
 def a_signal_ends_the_stages(folder, _start):
@@ -98,5 +93,4 @@ def a_signal_ends_the_stages(folder, _start):
 
 
 main([a_run_ends_with_all_its_failures, a_stage_runs_alone,
-      two_lists_run_side_by_side_and_hear_signals,
-      a_test_that_no_stage_runs_fails_the_gate, a_signal_ends_the_stages])
+      two_lists_run_side_by_side_and_hear_signals, a_signal_ends_the_stages])

@@ -3,7 +3,7 @@
 # what.
 set(weeks "${ASSAY_PYTHON3}" -B weeks.py)
 assay_script_test(NAME newsroom TIMEOUT 1200 COMMAND ${weeks} guards
-  LABELS extra)
+  LABELS extra gate)
 assay_script_test(NAME newsroom_rare LABELS extra TIMEOUT 1200
   COMMAND ${weeks} rare)
 assay_script_test(NAME newsroom_commit LABELS extra TIMEOUT 1200
