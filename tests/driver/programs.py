@@ -80,7 +80,7 @@ TODAY = Programs(
     os.environ.get("ASSAY_BIN", SOURCE / "build/debug/cli/assay"),
     os.environ.get("ASSAYD_BIN", SOURCE / "build/debug/node/assayd"))
 
-# Only an assay_released_test has one.
+# Only an assay_released_test or assay_released_story has one.
 RELEASED = None
 if "RELEASED_ASSAY" in os.environ:
     RELEASED = Programs(os.environ["RELEASED_ASSAY"],

@@ -65,7 +65,7 @@ assay_released_story(NAME release_upgraded_mirrors OLDEST 9f9045c TIMEOUT 600
   COMMAND "${ASSAY_PYTHON3}" upgraded_mirrors.py)
 assay_released_story(NAME release_upgraded_servers OLDEST 9f9045c TIMEOUT 600
   COMMAND sh ../browser/run.sh upgraded_servers.js)
-assay_released_story(NAME release_older_room OLDEST 9f9045c
+assay_released_test(NAME release_older_room SINCE 9f9045c
   COMMAND "${ASSAY_PYTHON3}" ../integration/cli/cli_short_ways.py --released)
 assay_released_story(NAME release_older_mirror OLDEST 9f9045c 81f50ab TIMEOUT 600
   COMMAND sh ../browser/run.sh older_mirror.js)

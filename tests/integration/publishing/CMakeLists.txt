@@ -12,9 +12,11 @@ assay_script_test(NAME publishing_kills
   COMMAND "${ASSAY_PYTHON3}" -B kills.py)
 assay_released_story(NAME publishing_network OLDEST d3d3196 48cc4dc
   COMMAND "${ASSAY_PYTHON3}" -B network.py)
+assay_released_test(NAME publishing_stored_name
+  COMMAND "${ASSAY_PYTHON3}" -B network.py --stored)
 assay_script_test(NAME publishing_rights
   COMMAND "${ASSAY_PYTHON3}" -B rights.py)
-assay_released_story(NAME publishing_own_node OLDEST d3d3196
+assay_released_test(NAME publishing_own_node
   COMMAND "${ASSAY_PYTHON3}" -B own_node.py)
 assay_script_test(NAME publishing_blackout
   COMMAND "${ASSAY_PYTHON3}" -B blackout.py LABELS extra)

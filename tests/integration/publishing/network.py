@@ -245,12 +245,11 @@ def published_words_travel_beyond_followers(folder, start):
 
 
 if __name__ == "__main__":
-    main([
+    main([a_name_is_taken_out_of_a_released_ledger] if "--stored" in sys.argv else [
         no_word_is_outside_until_the_last_signoff,
         drafts_reach_the_desk_and_stay_there,
         a_large_check_arrives_whole,
         a_set_hour_is_kept,
         the_server_keeps_the_hour_for_a_closed_laptop,
-        a_name_is_taken_out_of_a_released_ledger,
         published_words_travel_beyond_followers,
     ])
