@@ -4,7 +4,7 @@
 # Runs the fuzzers, two at a time.
 #
 #   tools/fuzz.sh SECONDS [NAME]...       no name: every fuzzer
-#   tools/fuzz.sh --seeded [NAME]...      a short run from a fixed seed, for CI
+#   tools/fuzz.sh --seeded [NAME]...      a short run from a fixed seed
 #
 # Each starts from its seeds in tests/fuzz/corpus/NAME and keeps what it finds
 # in build/fuzz/found/NAME, so that the next run goes on from there. An input

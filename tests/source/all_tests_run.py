@@ -15,6 +15,10 @@ from driver.programs import execute
 OPTIMISED = "release"
 # Some tests exist only with sanitizers, or only without.
 PRESETS = OPTIMISED, "dev"
+# How a stage calls the tests that these presets don't have.
+OTHER_CALLS = ["tools/fuzz.sh --seeded", "tests/install/package/run.sh",
+               "tests/install/container/run.sh", "tests/install/minimal/story.py",
+               "|install/arm64", "tsan_tests -L '^tsan$'"]
 BUILDS = tempfile.TemporaryDirectory()
 
 
@@ -72,14 +76,22 @@ def a_whole_run_has_every_stage(_folder, _start):
 
 
 def some_stage_runs_each_test(_folder, _start):
-    forgotten = forgotten_by([*GATE.values(), *RELEASE.values()])
-    check(not forgotten, f"No stage of .ci/run or .ci/release runs {sorted(forgotten)}.")
+    stages = [*GATE.values(), *RELEASE.values()]
+    forgotten = [*sorted(forgotten_by(stages)),
+                 *(call for call in OTHER_CALLS if call not in "".join(stages))]
+    check(not forgotten, "\n  ".join([
+        "Neither .ci/run nor .ci/release runs these tests, or not in the optimised build.\n"
+        "Compare their labels (tests/README.md) with the stages' filters:", *forgotten]))
 
 
 def a_missing_stage_is_noticed(_folder, _start):
     others = [text for name, text in RELEASE.items() if name != "browsers"]
     forgotten = forgotten_by([*GATE.values(), *others])
     check("browser_inbox" in forgotten and "browser_desk" not in forgotten, forgotten)
+
+
+def the_gate_has_the_c_tests_and_bad_input_under_the_sanitizers(_folder, _start):
+    same(tests_of("dev", "-L", "^asan$") - tests_run_by(GATE.values()), set())
 
 
 def the_gate_has_every_interface_and_the_newest_data(_folder, _start):
@@ -93,4 +105,5 @@ def the_gate_has_every_interface_and_the_newest_data(_folder, _start):
 
 with BUILDS:
     main([a_whole_run_has_every_stage, some_stage_runs_each_test, a_missing_stage_is_noticed,
+          the_gate_has_the_c_tests_and_bad_input_under_the_sanitizers,
           the_gate_has_every_interface_and_the_newest_data])
