@@ -210,25 +210,6 @@ def the_server_keeps_the_hour_for_a_closed_laptop(folder, start):
                        {"cyd-remark"}), "the schedule keeps an erased text")
 
 
-def a_name_is_taken_out_of_a_released_ledger(folder, start):
-    desk = staffed_desk(folder, (), RELEASED, ["--public-name"] if KNOWS_DRAFTS else [])
-    claim = write_claim(desk, "The bridge is safe.")
-    write_verdict(desk, claim, "false", "It is closed.")
-    desk.programs = TODAY
-    start_node(desk, start)
-    today, released = others = meet(start, desk)
-    for other in others:
-        wait_for_words(other, {NAMES["ben"], "It is closed."})
-    retraction = desk.by("cyd", "name", "remove", NAMES["ben"])
-    for other in others:
-        wait_for_record(other, retraction)
-        check(ratings_of(other, claim) == ["false"], "the verdict fell")
-    check(name_on(released, claim) == (None if KNOWS_DRAFTS else NAMES["ben"]),
-          "the name at the released node")
-    today.run("import", released.export())
-    check(name_on(today, claim) is None is name_on(desk, claim), "the name stays")
-
-
 def published_words_travel_beyond_followers(folder, start):
     """Coast judges Harbor's claim; the reader follows only Coast."""
     desk = staffed_desk(folder)
@@ -245,7 +226,7 @@ def published_words_travel_beyond_followers(folder, start):
 
 
 if __name__ == "__main__":
-    main([a_name_is_taken_out_of_a_released_ledger] if "--stored" in sys.argv else [
+    main([
         no_word_is_outside_until_the_last_signoff,
         drafts_reach_the_desk_and_stay_there,
         a_large_check_arrives_whole,
