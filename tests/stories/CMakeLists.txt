@@ -2,5 +2,6 @@
 # Long runs through many features.
 add_subdirectory(bad_hour)
 add_subdirectory(demo)
+add_subdirectory(history)
 add_subdirectory(manual)
 add_subdirectory(newsroom)

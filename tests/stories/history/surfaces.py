@@ -1,0 +1,305 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Looks at the checks of one ledger on every surface, from every id."""
+
+import base64
+import csv
+import html
+import http.client
+import io
+import json
+import re
+import urllib.parse
+
+from driver import TIMEOUT_S, Node, until
+from driver.programs import execute
+
+import model
+import reading
+from judging import choose, judge, judge_entries, judge_secrets
+from playing import listed
+
+# All first speakers and all claims have these words, so one search serves all stories.
+SEARCHES = [("", "boat", True), (" by the first speaker", "Quill", False)]
+MARKS = "retracted|withdrawn|superseded|replaced|overtaken|waiting|outdated|earlier|erased|blacked"
+
+
+class Surfaces:
+    def __init__(self, desk, stories, verifier, library):
+        self.desk, self.verifier, self.library = desk, verifier, library
+        self.stories = [story for story in stories if not story.is_lost]
+        self.node = self.connection = None
+
+    def get(self, path, body=None):
+        self.connection.request("POST" if body else "GET", path, body,
+                                {"Content-Type": "text/plain"} if body else {})
+        response = self.connection.getresponse()
+        return response.status, response.read()
+
+    def text(self, path, body=None):
+        status, data = self.get(path, body)
+        assert status == 200, f"{status} for {path}: {data[:300]}"
+        return data.decode()
+
+    def command(self, story, surface, *words):
+        end = self.desk.attempt(*words)
+        judge_secrets(story, surface, end.stdout + end.stderr)
+        if end.returncode not in range(5):
+            story.fail(surface, "crashes", end.stderr)
+        return end
+
+    def look(self, partner):
+        self.node = Node(self.desk, self.desk.configure(
+            "[http]", "listen = 127.0.0.1:0", "requests-per-second = 10000"))
+        try:
+            self.connection = http.client.HTTPConnection(self.node.http_address(),
+                                                         timeout=TIMEOUT_S)
+            for story in self.stories:
+                self.pages(story)
+                self.chains(story)
+                self.proofs(story)
+                self.edits(story)
+            self.lists()
+            self.searches()
+            self.marks()
+            self.feeds()
+            self.exports()
+            self.verdict_lists()
+            self.libraries()
+            self.borrowers(partner)
+        finally:
+            self.node.kill()
+
+    # From each id.
+
+    def pages(self, story):
+        story.check = story.right[0]
+        for wording in story.wordings:
+            status, data = self.get(f"/claim/{wording}/")
+            judge_secrets(story, "page", data.decode())
+            if status != 200:
+                if status >= 500 or not (story.check.is_down or wording in story.late):
+                    story.fail("page", "is missing", status)
+                continue
+            seen = reading.page(data.decode())
+            if wording == story.wordings[0]:
+                choose(story, seen)
+            judge(story, "page", seen)
+            title = html.unescape(reading.first("<title>(.*?)</title>", data.decode()))
+            judge(story, "page title", reading.title(title))
+
+    def link(self, wording):
+        return [f"{self.node.url()}claim/{wording}/", "--allow-private"]
+
+    def chains(self, story):
+        for name in story.timely(story.wordings + story.verdicts):
+            surface = "chain of a " + ("wording" if name in story.wordings else "verdict")
+            end = self.command(story, surface, "chain", name, "--brief")
+            if not story.check.is_down:
+                judge(story, surface, reading.short_chain(end.stdout))
+            elif not re.search("taken down|took .* down", end.stdout + end.stderr, re.I):
+                story.fail(surface, "doesn't tell of the takedown", end.stdout)
+
+    def proofs(self, story):
+        for wording in story.wordings:
+            status, proof = self.get(f"/api/v1/claims/{wording}/proof")
+            judge_secrets(story, "proof", proof.decode(errors="replace"))
+            if (status == 200) == story.check.is_down and (status == 200 or wording not in story.late):
+                story.fail("proof", "is served" if status == 200 else "is missing", status)
+            if status != 200:
+                continue
+            self.javascript(story, proof)
+            end = self.command(story, "chain of a link", "chain", *self.link(wording), "--brief")
+            judge(story, "chain of a link", reading.short_chain(end.stdout))
+            file = self.desk.write("claim.proof", proof)
+            asked = self.link(wording) if wording == story.wordings[0] else [file]
+            end = self.command(story, "verify", "verify", *asked)
+            judge(story, "verify", reading.verified_text(end.stdout))
+            self.verified_json(story, file)
+
+    def verified_json(self, story, file):
+        report = json.loads(self.command(story, "verify --json", "verify", file, "--json").stdout)
+        if not report["is_good"]:
+            story.fail("verify --json", "refuses the proof", report["faults"])
+        claims = [reading.summary(each) for each in report["claims"]]
+        # An entry for an earlier wording keeps that wording's words and state.
+        seen = next((each for each in claims if each["state"] != "replaced"), {})
+        judge(story, "verify --json",
+              {**seen, "ratings": set().union(*(each["ratings"] for each in claims))})
+
+    def javascript(self, story, proof):
+        print(base64.b64encode(proof).decode(), file=self.verifier.stdin, flush=True)
+        report = json.loads(self.verifier.stdout.readline())
+        if not report["ok"]:
+            story.fail("JavaScript verifier", "refuses the proof", report["problems"])
+            return
+        headline = report["headline"]
+        words, speaker = story.claims[report["claim"]]
+        seen = {"words": words, "speaker": speaker, "rating": headline.get("leadRating"),
+                "ratings": set() if headline["isWithdrawn"] else set(headline["ratings"])}
+        judge(story, "JavaScript verifier", seen)
+
+    def edits(self, story):
+        if not model.shown(story.check):
+            return
+        for wording in story.timely(story.wordings):
+            end = self.command(story, "edit --dry-run", "edit", wording, "--as", "harbor",
+                               "--text", "Other words.", "--speaker", "Somebody", "--rating",
+                               "satire", "--headline", "Other", "--rationale", "Other.",
+                               "--correction", "A trial.", "--dry-run")
+            if end.returncode == 0:
+                judge(story, "edit --dry-run", reading.edit_preview(end.stderr))
+            elif not (story.are_concurrent and "--from" in end.stderr):
+                story.fail("edit --dry-run", "is refused", end.stderr)
+
+    # Lists, which are read once for all stories.
+
+    def share(self, surface, raw, entries, is_whole=True):
+        """Gives each story the entries that have its town."""
+        for story in self.stories:
+            judge_secrets(story, surface, raw)
+            own = [each for each in entries if story.town in (each["words"] or "")]
+            judge_entries(story, surface, own, is_whole)
+
+    def html_list(self, surface, path, is_whole=True):
+        raw, entries = "", []
+        while path:
+            page = self.text(path)
+            raw += page
+            main = page[page.index("<main"):].split("<aside")[0]
+            entries += map(reading.entry, re.findall(r"(?s)<li\b.*?</li>", main))
+            tag = reading.first(r'(<a [^>]*rel="next"[^>]*>)', main) if is_whole is not None else None
+            path = tag and urllib.parse.urljoin(
+                path, html.unescape(reading.first('href="(.*?)"', tag)))
+        self.share(surface, raw, entries, bool(is_whole))
+
+    def lists(self):
+        self.html_list("list of claims", "/list/")
+        self.html_list("list of checks", "/checks/")
+        self.html_list("front page", "/", is_whole=None)
+
+    def hits(self, surface, read, is_whole):
+        raw, entries, after = "", [], None
+        while after or not raw:
+            text = read(after)
+            found = json.loads(text)
+            raw, after = raw + text, found.get("next")
+            entries += [reading.summary(hit["claim"]) for hit in found["hits"]]
+        if surface.startswith("assay"):  # The desk still finds what it has taken down.
+            towns = [story.town for story in self.stories if story.check.is_down]
+            entries = [each for each in entries
+                       if not any(town in (each["words"] or "") for town in towns)]
+        self.share(surface, raw, entries, is_whole)
+
+    def searches(self):
+        until(lambda: not json.loads(self.text("/api/v1/claims?q=boat")).get("is_behind"),
+              "the search index")
+        for how, word, is_whole in SEARCHES:
+            self.html_list("search page" + how, f"/search/?q={word}", is_whole)
+            self.hits("search API" + how, lambda after: self.text(
+                f"/api/v1/claims?q={word}&limit=200" + (f"&after={after}" if after else "")),
+                is_whole)
+            self.hits("assay search" + how, lambda after: self.desk.run(
+                "search", word, "--json", "--limit", 200, *(["--after", after] if after else []),
+                code=(0, 1)), is_whole)
+            raw = self.text(f"/api/v1alpha1/claims:search?query={word}&pageSize=200")
+            self.share("claims:search" + how, raw, [
+                {"words": claim["text"], "speaker": claim.get("claimant"),
+                 "headline": review.get("title"),
+                 "one_rating": reading.rating_of(review["textualRating"])}
+                for claim in json.loads(raw).get("claims", [])
+                for review in claim["claimReview"]], is_whole)
+
+    def marks(self):
+        """A text with all words that the checks have had, but for blacked-out ones."""
+        sentences = {words for story in self.stories for words, _ in story.claims.values()
+                     if model.BLACK in words or model.BLACK not in story.check.words}
+        if not sentences:
+            return
+        raw = self.text("/api/v1/thread", "\n\n".join(sorted(sentences)).encode())
+        entries = [reading.summary(hit["claim"]) for hit in json.loads(raw)["checks"]]
+        self.share("thread marks", raw, entries)
+
+    def feeds(self):
+        for surface, path in (("feed", "/feed.atom"),
+                              ("desk's feed", f"/team/{self.desk.team}/feed.atom")):
+            raw = self.text(path)
+            self.share(surface, raw, [reading.title(html.unescape(title)) for title in
+                                      re.findall(r"(?s)<entry>.*?<title>(.*?)</title>", raw)])
+
+    def exports(self):
+        team = self.desk.team
+        raw = self.desk.run("export", "--csv", "--team", team, code=(0, 1)).lstrip("\ufeff")
+        self.share("CSV", raw, [
+            {"words": row["claim"], "speaker": row["speaker"], "headline": row["assay-headline"],
+             "one_rating": row["assay-rating"]}
+            for row in csv.DictReader(io.StringIO(raw)) if row["assay-rating"]])
+        for surface, raw in (
+                ("ClaimReview file",
+                 self.desk.run("export", "--feed", team, "--url", self.node.url(), code=(0, 1))),
+                ("ClaimReview feed", self.text(f"/api/v1/teams/{team}/feed.json"))):
+            self.share(surface, raw, [
+                reading.claim_review(review) for item in json.loads(raw)["dataFeedElement"]
+                for review in item.get("item") or []])
+        for story in self.stories:
+            for verdict in story.verdicts:
+                status, data = self.get(f"/api/v1/verdicts/{verdict}/claimreview.json")
+                judge_secrets(story, "ClaimReview of a verdict", data.decode())
+                if status == 200:
+                    judge(story, "ClaimReview of a verdict", reading.claim_review(json.loads(data)))
+
+    def verdict_lists(self):
+        records = {each["id"]: each for each in listed(self.desk, "verdicts")}
+        text = self.desk.run("list", "verdicts", "--limit", len(records))
+        blocks = {block[:16]: block for block in re.split(r"(?m)^(?=verdict1)", text)}
+        for story in self.stories:
+            # The room withholds these, whatever their versions are.
+            if story.check.is_down or story.late:
+                continue
+            judge_secrets(story, "list verdicts", text)
+            own = [records[each] for each in story.verdicts]
+            for surface, unmarked in (
+                    ("list verdicts --json", [each for each in own if is_current(each)]),
+                    ("list verdicts", [each for each in own if not re.search(
+                        MARKS, blocks[each["id"][:16]], re.I)])):
+                ratings = [(each["body"] or {}).get("rating") for each in unmarked]
+                most = 2 if story.are_concurrent or story.acts[-2:] == ["blackout"] * 2 else 1
+                if set(ratings) != {each.rating for each in model.shown(story.check)}:
+                    story.fail(surface, "wrong verdicts are unmarked", ratings)
+                elif len(ratings) > most:
+                    story.fail(surface, "an earlier version is unmarked", ratings)
+
+    def read_library(self, ledger, claims):
+        lines = execute([self.library, ledger, ledger.team, *claims], code=0).stdout
+        return {claim: line.split("|") for claim, line in zip(claims, lines.splitlines())}
+
+    def libraries(self):
+        if not self.library:
+            return
+        found = self.read_library(self.desk, [each for story in self.stories
+                                              for each in story.wordings])
+        for story in self.stories:
+            for wording in story.wordings:
+                status, words, speaker, rating, headline, _ = found[wording]
+                judge_secrets(story, "library", " ".join(found[wording]))
+                if words or not (story.check.is_down or wording in story.late):
+                    judge(story, "library", {"state": status, "words": words, "speaker": speaker,
+                                             "rating": rating or None, "headline": headline or None})
+
+    def borrowers(self, partner):
+        if not any(story.borrowers for story in self.stories):
+            return
+        hits = json.loads(partner.run("search", "vessel", "--json", "--limit", 200))["hits"]
+        leads = {hit["id"]: (hit["claim"]["lead"] or {}).get("rating") for hit in hits}
+        for story in self.stories:
+            ratings = {each.rating for each in model.shown(story.check)}
+            for claim, rating in zip(story.borrowers, [*story.check.borrowed, None]):
+                if leads[claim] and rating not in ratings:
+                    story.fail("borrowed verdict", "still counts", leads[claim])
+                elif ratings == {rating} and leads[claim] != rating:
+                    story.fail("borrowed verdict", "no longer counts", rating)
+
+
+def is_current(verdict):
+    if "version" in verdict:
+        return verdict["version"]["state"] == "current"
+    return not verdict["state"]["retraction"]
