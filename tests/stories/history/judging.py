@@ -16,6 +16,10 @@ def differences(story, check, seen):
     if "one_rating" in seen and check.rival:
         allowed["words"] = [story.fill(each.words) for each in story.right]
         allowed["speaker"] = [each.speaker for each in story.right]
+    if check.loss == "withdrawn" and model.BLACK in check.words:
+        # A black-out erases what is withdrawn, in place of copying it.
+        allowed["words"] += [None, ""]
+        allowed["speaker"] += [None, ""]
     if model.state(check) in ("retracted", "withdrawn"):
         allowed["state"] = [model.state(check)]
     for field, right in allowed.items():

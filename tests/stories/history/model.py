@@ -7,7 +7,9 @@ from collections import namedtuple
 
 MUST, MAY, CANNOT = "must", "may", "cannot"  # Whether an act takes effect.
 NAME, BLACK = "<name>", "█████"
-TYPOS = [("yelow", "yellow"), ("woden", "wooden"), ("nothern", "northern")]
+# A large mend and two small ones, since an import matches rows by their likeness.
+TYPOS = [("teh samll yelolw fihsing", "the small yellow fishing"),
+         ("woden", "wooden"), ("peir", "pier")]
 VERBS = ["sold", "stole", "painted"]
 FIRST_SPEAKER = "Mayor Quill"
 SPEAKERS = ["Deputy Marsh", "Captain Reed", "Judge Alder"]
@@ -25,7 +27,7 @@ Finding = namedtuple("Finding", "rating headline words")
 Check = namedtuple("Check", "words speaker findings rival loss is_down has_source "
                    "sheet_rating is_finding_edited borrowed")
 
-WORDS = f"{NAME} sank the yelow woden boat at the nothern pier of <town>."
+WORDS = f"{NAME} sank teh samll yelolw fihsing woden boat at <town> peir."
 FIRST = Check(WORDS, FIRST_SPEAKER, (Finding("false", "What the port says", WORDS),),
               None, None, False, True, "false", False, ())
 

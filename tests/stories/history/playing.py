@@ -156,9 +156,9 @@ class Stage:
             story, acts = one.story, {one.act, other.act}
             story.right = model.merged(one.before, one.outcome, other.outcome)
             story.are_concurrent = acts <= model.MINOR or acts <= model.CORRECTIONS
-            if acts & {"withdraw", "blackout"}:
-                story.late = set().union(*(move.ids for move in (one, other) if move.act != "blackout"
-                                           or "withdraw" in acts))
+            for move, removal in ((one, other.act), (other, one.act)):
+                if removal in ("withdraw", "blackout") and removal != move.act:
+                    story.late |= move.ids
 
     def play(self):
         """Returns a pair of a desk's ledger and a partner's for each order of arrival."""

@@ -25,7 +25,7 @@ from surfaces import Surfaces
 
 BATCH = 40  # The stories of one ledger. A feed has 50 checks.
 WORKERS = 2
-# Stories that once went wrong, for the shortest run.
+# The shortest run has these, and a few by chance.
 FEW = ["speaker", "mend-claim,reverse", "borrow,reword,retract", "mend-claim,import",
        "blackout,reverse", "takedown,undo", "mend-claim|reverse", "reword|reverse",
        "retract|mend-reasons"]

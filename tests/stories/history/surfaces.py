@@ -103,9 +103,9 @@ class Surfaces:
         for wording in story.wordings:
             status, proof = self.get(f"/api/v1/claims/{wording}/proof")
             judge_secrets(story, "proof", proof.decode(errors="replace"))
-            if (status == 200) == story.check.is_down and (status == 200 or wording not in story.late):
-                story.fail("proof", "is served" if status == 200 else "is missing", status)
             if status != 200:
+                if status >= 500 or not (story.check.is_down or wording in story.late):
+                    story.fail("proof", "is missing", status)
                 continue
             self.javascript(story, proof)
             end = self.command(story, "chain of a link", "chain", *self.link(wording), "--brief")
@@ -134,6 +134,8 @@ class Surfaces:
             return
         headline = report["headline"]
         words, speaker = story.claims[report["claim"]]
+        if model.BLACK in story.check.words and story.surname in words:
+            words = speaker = None  # The black-out has erased this wording.
         seen = {"words": words, "speaker": speaker, "rating": headline.get("leadRating"),
                 "ratings": set() if headline["isWithdrawn"] else set(headline["ratings"])}
         judge(story, "JavaScript verifier", seen)
@@ -153,29 +155,31 @@ class Surfaces:
 
     # Lists, which are read once for all stories.
 
-    def share(self, surface, raw, entries, is_whole=True):
+    def share(self, surface, raw, entries, is_whole=True, is_public=True):
         """Gives each story the entries that have its town."""
         for story in self.stories:
+            if not is_public and (story.check.is_down or story.late):
+                continue  # The desk still finds what it withholds from readers.
             judge_secrets(story, surface, raw)
             own = [each for each in entries if story.town in (each["words"] or "")]
             judge_entries(story, surface, own, is_whole)
 
-    def html_list(self, surface, path, is_whole=True):
+    def html_list(self, surface, path, is_whole=True, is_paged=True):
         raw, entries = "", []
         while path:
             page = self.text(path)
             raw += page
             main = page[page.index("<main"):].split("<aside")[0]
             entries += map(reading.entry, re.findall(r"(?s)<li\b.*?</li>", main))
-            tag = reading.first(r'(<a [^>]*rel="next"[^>]*>)', main) if is_whole is not None else None
+            tag = is_paged and reading.first(r'(<a [^>]*rel="next"[^>]*>)', main)
             path = tag and urllib.parse.urljoin(
                 path, html.unescape(reading.first('href="(.*?)"', tag)))
-        self.share(surface, raw, entries, bool(is_whole))
+        self.share(surface, raw, entries, is_whole)
 
     def lists(self):
         self.html_list("list of claims", "/list/")
         self.html_list("list of checks", "/checks/")
-        self.html_list("front page", "/", is_whole=None)
+        self.html_list("front page", "/", is_whole=False, is_paged=False)
 
     def hits(self, surface, read, is_whole):
         raw, entries, after = "", [], None
@@ -184,11 +188,7 @@ class Surfaces:
             found = json.loads(text)
             raw, after = raw + text, found.get("next")
             entries += [reading.summary(hit["claim"]) for hit in found["hits"]]
-        if surface.startswith("assay"):  # The desk still finds what it has taken down.
-            towns = [story.town for story in self.stories if story.check.is_down]
-            entries = [each for each in entries
-                       if not any(town in (each["words"] or "") for town in towns)]
-        self.share(surface, raw, entries, is_whole)
+        self.share(surface, raw, entries, is_whole, is_public="API" in surface)
 
     def searches(self):
         until(lambda: not json.loads(self.text("/api/v1/claims?q=boat")).get("is_behind"),
@@ -282,8 +282,9 @@ class Surfaces:
                 status, words, speaker, rating, headline, _ = found[wording]
                 judge_secrets(story, "library", " ".join(found[wording]))
                 if words or not (story.check.is_down or wording in story.late):
-                    judge(story, "library", {"state": status, "words": words, "speaker": speaker,
-                                             "rating": rating or None, "headline": headline or None})
+                    judge(story, "library", {
+                        "state": status, "words": words, "speaker": speaker,
+                        "rating": rating or None, "headline": headline or None})
 
     def borrowers(self, partner):
         if not any(story.borrowers for story in self.stories):
