@@ -109,7 +109,9 @@ class Surfaces:
                 continue
             self.javascript(story, proof)
             end = self.command(story, "chain of a link", "chain", *self.link(wording), "--brief")
-            judge(story, "chain of a link", reading.short_chain(end.stdout))
+            is_in_full = "so here it is in full" in end.stderr
+            read = reading.verified_text if is_in_full else reading.short_chain
+            judge(story, "chain of a link", read(end.stdout))
             file = self.desk.write("claim.proof", proof)
             asked = self.link(wording) if wording == story.wordings[0] else [file]
             end = self.command(story, "verify", "verify", *asked)
