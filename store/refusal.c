@@ -113,6 +113,11 @@ static const struct {
         {"changed", "A correction or update waits, and would lose its note."},
     [STORE_REFUSAL_RATED_LATER] =
         {"dropped", "Readers get the verdict on a newer wording. Edit that."},
+    [STORE_REFUSAL_OVERTAKEN] =
+        {"changed", "The check was corrected or retracted after this edit "
+                    "began. Apply the edit again, or discard it."},
+    [STORE_REFUSAL_NOT_OVERTAKEN] =
+        {"changed", "This is no edit that waits to be applied again."},
 };
 
 const char *store_refusal_code(enum store_refusal refusal)

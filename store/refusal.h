@@ -79,7 +79,9 @@ enum store_refusal {
     STORE_REFUSAL_TOO_MANY_WORDINGS,
     STORE_REFUSAL_DISCARDED_DRAFT,
     STORE_REFUSAL_DROPS_NOTE,
-    STORE_REFUSAL_RATED_LATER
+    STORE_REFUSAL_RATED_LATER,
+    STORE_REFUSAL_OVERTAKEN,
+    STORE_REFUSAL_NOT_OVERTAKEN
 };
 
 /* The error code of docs/engineers/desk-api.md, such as "forbidden". Several

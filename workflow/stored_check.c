@@ -6,6 +6,7 @@
 #include "protocol/rules/review.h"
 #include "protocol/rules/same_words.h"
 #include "signed_article.h"
+#include "store/chain/version.h"
 #include "store/desk/gate.h"
 #include "store/desk/stage.h"
 #include "store/fact_check/date.h"
@@ -162,34 +163,11 @@ static void take_date(struct workflow_check *held)
     }
 }
 
-/* Readers keep a verdict that only those on earlier wordings supersede. */
-static bool is_kept_by_wording(struct store_view *view,
-                               const struct store_item *verdict)
-{
-    struct store_stage stage;
-    struct store_row newer;
-    uint64_t cursor = 0;
-    bool is_kept = false;
-
-    while (store_verdicts_newer(view, verdict, &cursor, &newer) == ASSAY_OK) {
-        if (store_wordings_rates_later(
-                view, &verdict->row->record,
-                assay_record_about(&newer.record, ASSAY_REL_ON))) {
-            is_kept = true;
-        } else if (store_stage_of(view, &newer, &stage) != ASSAY_OK ||
-                   !stage.waits) {
-            return false;
-        }
-    }
-    return is_kept;
-}
-
-/* The newer verdict may be on a better wording of the claim. */
 static enum assay_err weigh_verdict(struct store_view *view,
                                     struct workflow_check *held)
 {
     const struct assay_authority *author = held->item.validity.authority;
-    struct assay_validity *validity = NULL;
+    enum store_version_state state = STORE_VERSION_NONE;
     struct store_approvals approvals;
     struct store_row row;
     uint64_t cursor = 0;
@@ -201,20 +179,16 @@ static enum assay_err weigh_verdict(struct store_view *view,
     held->is_public &= err == ASSAY_OK && approvals.lacking == 0;
     if (err == ASSAY_OK) {
         err = store_verdicts_newer(view, &held->item, &cursor, &row);
-        held->has_newer = err == ASSAY_OK;
+        held->has_newer = err == ASSAY_OK || held->item.is_overtaken;
+        err = assay_allow_not_found(err);
     }
     if (err == ASSAY_OK) {
-        err = store_view_validity(view, &validity);
+        err = store_version_state(view, &held->row.record, &state);
     }
-    if (err == ASSAY_OK) {
-        err = assay_review_is_superseded(store_view_logs(view), validity,
-                                         &held->row.record, author, NULL,
-                                         &held->is_replaced);
-    }
-    if (err == ASSAY_OK && held->is_replaced) {
-        held->is_replaced = !is_kept_by_wording(view, &held->item);
-    }
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    held->is_replaced =
+        state == STORE_VERSION_SUPERSEDED || held->item.is_overtaken;
+    held->is_withdrawn |= state == STORE_VERSION_OUTDATED;
+    return err;
 }
 
 /* Whether a source is a copy of the article that an earlier version has saved.

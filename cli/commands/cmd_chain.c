@@ -17,7 +17,7 @@
 #include "../write/input.h"
 #include "formats/text/display.h"
 #include "store/chain/chain.h"
-#include "store/fact_check/wordings.h"
+#include "store/fact_check/state.h"
 #include "store/public/check_chain.h"
 #include "web/json/chain.h"
 #include "workflow/capture/pdf_text.h"
@@ -211,14 +211,7 @@ static void tell_takedowns(const struct cli_context *context,
     }
 }
 
-static bool is_mended(const struct store_chain *chain)
-{
-    return chain->is_replaced && !chain->current->item.is_waiting &&
-           store_wordings_unmended(chain, chain->current) ==
-               store_wordings_unmended(chain, chain);
-}
-
-/* After a minor edit, the short chain shows the check as it is now. */
+/* The short chain shows a check as it is now, from any of its wordings. */
 static enum assay_err find_chain(const struct request *request,
                                  struct store_view *view,
                                  struct store_chain_options *options,
@@ -229,10 +222,10 @@ static enum assay_err find_chain(const struct request *request,
         store_check_chain(view, ledger, &request->found.id, options, chain_out);
 
     if (err != ASSAY_OK || request->form != FORM_BRIEF ||
-        !is_mended(*chain_out)) {
+        store_state_leads_to(*chain_out) == *chain_out) {
         return err;
     }
-    const struct assay_id current = (*chain_out)->current->item.id;
+    const struct assay_id current = store_state_leads_to(*chain_out)->item.id;
 
     store_chain_free(*chain_out);
     *chain_out = NULL;

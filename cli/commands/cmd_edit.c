@@ -47,6 +47,8 @@ static const struct cli_option options[] = {
      true},
     {"from", "VERDICT", "the version that you began from (default: the newest)",
      false, false},
+    {"again", NULL, "apply an edit that missed a correction or retraction",
+     false, false},
     {"publish", NULL, "if no sign-off is needed: publish at once", false,
      false},
     {"at", "TIME", "if no sign-off is needed: publish at this time", false,
@@ -73,6 +75,8 @@ struct request {
     struct store_evidence evidence;
 };
 
+/* The first options, which give the cause. */
+#define CAUSE_COUNT 3
 #define TEXT_COUNT 12
 
 /* The first three are required, and --clear may name the others. */
@@ -379,12 +383,26 @@ static void warn_of_versions(const struct request *request)
     }
 }
 
+/* The id of any verdict leads to its check, too. */
+static enum cli_exit read_claim(const struct cli_statement *statement,
+                                struct assay_id *claim_out)
+{
+    const char *text = cli_args_positional(statement->args, 0);
+    struct assay_id_prefix prefix;
+
+    if (assay_id_parse(assay_bytes_of(text), &prefix, NULL) == ASSAY_OK &&
+        prefix.type == ASSAY_ID_VERDICT) {
+        return cli_resolve_claim(statement->context, statement->view, text,
+                                 claim_out);
+    }
+    return cli_resolve_certain(statement->context, statement->view,
+                               &statement->signer.team, text, claim_out);
+}
+
 static enum cli_exit read_request(struct cli_statement *statement)
 {
     struct request *request = statement->request;
-    enum cli_exit code = cli_resolve_certain(
-        statement->context, statement->view, &statement->signer.team,
-        cli_args_positional(statement->args, 0), &request->edit.claim);
+    enum cli_exit code = read_claim(statement, &request->edit.claim);
 
     if (code == CLI_DONE) {
         code = read_cause(statement->args, &request->edit);
@@ -433,18 +451,56 @@ static void warn(struct cli_statement *statement, struct store_act *act)
     cli_hints_report(&act->outcome);
 }
 
+/* The options from "text" to "from" would say what to change. */
+static enum cli_exit read_again(struct cli_statement *statement)
+{
+    struct request *request = statement->request;
+
+    for (const struct cli_option *option = &options[CAUSE_COUNT];
+         strcmp(option->name, "again") != 0; option++) {
+        if (cli_args_has(statement->args, option->name)) {
+            cli_report(
+                "--again applies the changes that the edit has. Leave out "
+                "--%s, and make that change afterwards.",
+                option->name);
+            return CLI_USAGE;
+        }
+    }
+    const enum cli_exit code = read_cause(statement->args, &request->edit);
+
+    return code == CLI_DONE
+               ? cli_context_record(statement->view,
+                                    cli_args_positional(statement->args, 0),
+                                    ASSAY_KIND_VERDICT, &request->from)
+               : code;
+}
+
+static void plan_again(struct cli_statement *statement, struct store_act *act,
+                       struct assay_bytes text)
+{
+    const struct request *request = statement->request;
+
+    (void)text;
+    store_act_edit_again(act, &request->from, request->edit.cause,
+                         request->edit.note);
+}
+
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     static const struct cli_statement_form form = {
         .name = "edit", .read = read_request, .plan = plan, .warn = warn};
+    static const struct cli_statement_form again = {
+        .name = "edit", .read = read_again, .plan = plan_again, .warn = warn};
     struct request request = {.cites.count = 0};
 
     context->publishing.is_asked = cli_args_has(args, "publish");
     enum cli_exit code = cli_act_options(context, args);
 
     if (code == CLI_DONE) {
-        code = cli_statement_make(context, args, &form, &request);
+        code = cli_statement_make(context, args,
+                                  cli_args_has(args, "again") ? &again : &form,
+                                  &request);
     }
     store_editing_clear(&request.versions);
     assay_buffer_clear(&request.source_body);
@@ -469,7 +525,9 @@ const struct cli_command cli_cmd_edit = {
         "number is never minor. Assay knows only numbers that are written in "
         "digits.\n\nWith --from, only the fields that differ from that version "
         "are changed, and the command refuses if a colleague has changed one "
-        "of them meanwhile.",
+        "of them meanwhile.\n\nAn edit that missed a correction or a "
+        "retraction doesn't count, and assay list stale lists it. Give its id "
+        "with --again to lay its changes over the current version.",
     .example = "assay edit claim1qqqqqqqq --text \"The ferry is free on "
                "Sundays.\" --minor",
     .run = run};

@@ -6,6 +6,7 @@
 #include "../render/record_text.h"
 #include "../report.h"
 #include "../write/covers.h"
+#include "store/chain/version.h"
 #include "web/json/record.h"
 
 #include <stdio.h>
@@ -72,6 +73,7 @@ static enum cli_exit show(const struct cli_context *context,
         if (err == ASSAY_OK && context->json) {
             return write_json(view, &item);
         }
+        err = err == ASSAY_OK ? store_version_fill(view, &item) : err;
         err = err == ASSAY_OK ? write_text(view, &item) : err;
     }
     err = err == ASSAY_OK ? end_output() : err;

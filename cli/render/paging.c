@@ -4,6 +4,7 @@
 #include "../report.h"
 #include "json.h"
 #include "record_text.h"
+#include "store/chain/version.h"
 #include "web/json/record.h"
 
 #include <inttypes.h>
@@ -36,6 +37,9 @@ enum assay_err cli_page_add(struct cli_page *page, struct store_row *row)
     json_t *record;
     enum assay_err err = store_item_fill(page->view, row, false, &item);
 
+    if (err == ASSAY_OK && page->list == NULL) {
+        err = store_version_fill(page->view, &item);
+    }
     if (err != ASSAY_OK) {
         return err;
     }

@@ -3,6 +3,8 @@
 
 #include "formats/text/display.h"
 #include "render_tree.h"
+#include "store/chain/version.h"
+#include "store/fact_check/wordings.h"
 #include "web/json/fields.h"
 
 #include <inttypes.h>
@@ -192,6 +194,26 @@ static void write_place(struct cli_term *term, struct store_view *view,
     }
 }
 
+/* Where an earlier version or wording leads. */
+static void write_current(struct cli_term *term, struct store_view *view,
+                          const struct store_item *item)
+{
+    const struct assay_record *record = &item->row->record;
+    const bool is_claim = record->payload.kind == ASSAY_KIND_CLAIM;
+    struct assay_id current;
+    const enum assay_err err =
+        is_claim ? store_wordings_public(view, &item->id, &current)
+                 : store_version_current(view, record, &current);
+
+    if (err == ASSAY_OK && !item->is_waiting &&
+        !assay_id_equal(&current, &item->id)) {
+        put_label(term,
+                  is_claim ? "replaced by the wording" : "current version");
+        put_id_of(term, view, &current);
+        cli_end(term);
+    }
+}
+
 enum assay_err cli_record_text(struct cli_term *term, struct store_view *view,
                                const struct store_item *item)
 {
@@ -205,6 +227,7 @@ enum assay_err cli_record_text(struct cli_term *term, struct store_view *view,
     put_id(term, assay_id_type_of_kind(record->payload.kind), item->id.hash);
     cli_end(term);
     cli_render_state(term, item, WHOLE);
+    write_current(term, view, item);
     if (item->word.data != NULL) {
         put_label(term, "in its team's words");
         cli_put_text(term, CLI_PLAIN, item->word, CLI_LINE);

@@ -2,6 +2,7 @@
 #include "render_tree.h"
 
 #include "chain_words.h"
+#include "store/chain/version.h"
 #include "store/order_terms.h"
 
 static bool is_set(const struct assay_id *id)
@@ -116,6 +117,23 @@ static void put_retraction(struct cli_term *term, const struct store_item *item,
     put_reason(term, item->retract_reason);
 }
 
+/* Other phrases tell of a verdict that is retracted or waits. */
+static void put_version(struct cli_term *term, const struct store_item *item)
+{
+    if (item->version == STORE_VERSION_SUPERSEDED && !item->is_blacked_out) {
+        put_marked(term, CLI_BAD, "\u2717 ", "replaced by a later version");
+    } else if (item->version == STORE_VERSION_OUTDATED) {
+        put_marked(term, CLI_BAD, "\u2717 ",
+                   "outdated: its correction was retracted");
+    } else if (item->version == STORE_VERSION_OVERTAKEN) {
+        put_marked(term, CLI_WARN, "\u25cb ",
+                   "not counted: this edit missed a correction or retraction");
+    } else if (item->is_concurrent) {
+        put_marked(term, CLI_WARN, "! ",
+                   "another version was published at the same time");
+    }
+}
+
 static void put_review(struct cli_term *term, const struct assay_review *review)
 {
     if (review->is_open) {
@@ -211,6 +229,7 @@ void cli_render_faults(struct cli_term *term, const struct store_item *item,
 {
     put_validity(term, item, id_chars);
     put_retraction(term, item, id_chars);
+    put_version(term, item);
     put_review(term, &item->review);
     if (assay_basis_has_changed(&item->basis)) {
         put_marked(term, CLI_WARN, "! ", cli_basis_trouble(&item->basis));

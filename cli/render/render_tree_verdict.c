@@ -49,6 +49,10 @@ static void write_status(struct cli_tree *tree,
 {
     struct cli_term *term = &tree->term;
 
+    if (verdict->item.version == STORE_VERSION_OVERTAKEN &&
+        !verdict->item.is_waiting) {
+        return;
+    }
     put_signoffs(tree, verdict);
     if (verdict->is_superseded) {
         cli_dot(term);
@@ -69,6 +73,15 @@ static void write_status(struct cli_tree *tree,
                     : "its team has a verdict on the corrected wording");
     }
     cli_end(term);
+}
+
+/* The status has said by what a verdict is replaced. */
+static void write_state(struct cli_tree *tree, struct store_item item)
+{
+    if (item.version == STORE_VERSION_SUPERSEDED) {
+        item.version = STORE_VERSION_NONE;
+    }
+    cli_render_state(&tree->term, &item, tree->id_chars);
 }
 
 static void write_basis(struct cli_tree *tree, const struct store_item *item)
@@ -174,7 +187,7 @@ void cli_tree_verdict(struct cli_tree *tree,
     write_basis(tree, &verdict->item);
     write_status(tree, verdict);
     cli_stale_words(term, verdict->stale_source, tree->id_chars);
-    cli_render_state(term, &verdict->item, tree->id_chars);
+    write_state(tree, verdict->item);
     cli_tree_witnesses(tree, &verdict->item);
     if (verdict->other_history != NULL) {
         cli_histories_write(term, &verdict->other_history->item.id,

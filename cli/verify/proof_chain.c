@@ -6,6 +6,7 @@
 #include "protocol/rules/histories.h"
 #include "store/chain/source_graph.h"
 #include "store/chain/summary.h"
+#include "store/fact_check/state.h"
 #include "system/array.h"
 
 #include <stdlib.h>
@@ -46,7 +47,7 @@ static void note_loss(const struct assay_proof *proof,
     const struct store_item *item = &verdict->item;
     enum store_state loss = STORE_STATE_NONE;
 
-    if (!item->publication.was_public) {
+    if (!item->publication.was_public || item->is_overtaken) {
         return;
     }
     if (item->is_blacked_out) {
@@ -70,10 +71,8 @@ static void add_voice(struct check *check, size_t claim_index,
     struct assay_voice voice =
         assay_joint_voice(&from->finding, &from->basis, claim_index);
 
-    if (is_desks(proof, item)) {
-        check->reader->err = store_summary_own_voice(
-            &asker, chain_at(check, claim_index), item, &voice);
-    }
+    check->reader->err =
+        store_summary_hear(&asker, chain_at(check, claim_index), item, &voice);
     SYSTEM_ARRAY_ADD(&check->voices, voice);
 }
 
@@ -418,15 +417,38 @@ static bool has_takedown(const struct assay_proof *proof)
     return false;
 }
 
+enum assay_err cli_proof_shown(const struct assay_proof *proof,
+                               struct assay_id *claim_out)
+{
+    struct system_arena arena;
+    struct cli_proof_reader reader = {.proof = proof, .arena = &arena};
+    struct store_chain chain;
+
+    *claim_out = assay_proof_claim(proof)->id;
+    system_arena_init(&arena, CLI_PROOF_BLOCK_SIZE);
+    const enum assay_err err =
+        cli_proof_summary(&reader, claim_out, false, &chain);
+
+    if (err == ASSAY_OK) {
+        *claim_out = store_state_leads_to(&chain)->item.id;
+    }
+    system_arena_clear(&arena);
+    return err == ASSAY_E_LIMIT ? ASSAY_OK : err;
+}
+
 enum assay_err cli_proof_chain(struct cli_proof_reader *reader,
                                struct store_chain *chain_out)
 {
     struct check check = {.reader = reader, .whole = chain_out};
+    struct assay_id shown;
 
     *chain_out = (struct store_chain){.as_of_s = STORE_NOW};
     reader->has_more =
         has_takedown(reader->proof) || cli_proof_is_partial(reader->proof);
-    take_check(&check, &assay_proof_claim(reader->proof)->id);
+    reader->err = cli_proof_shown(reader->proof, &shown);
+    if (reader->err == ASSAY_OK) {
+        take_check(&check, &shown);
+    }
     if (reader->err == ASSAY_OK) {
         take_parts(&check);
     }

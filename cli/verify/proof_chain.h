@@ -30,4 +30,9 @@ enum assay_err cli_proof_summary(struct cli_proof_reader *reader,
 /* Whether its maker has left out some of other desks' records. */
 bool cli_proof_is_partial(const struct assay_proof *proof);
 
+/* Finds the wording to which the proof's claim leads. ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err cli_proof_shown(const struct assay_proof *proof,
+                               struct assay_id *claim_out);
+
 #endif

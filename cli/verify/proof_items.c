@@ -3,6 +3,7 @@
 
 #include "proof_roots.h"
 #include "protocol/kind_row.h"
+#include "protocol/rules/overtaken.h"
 #include "protocol/rules/retraction.h"
 
 /* Room for some 10,000 sources. Parts that are joined share their records, so a
@@ -184,6 +185,10 @@ void cli_proof_item(struct cli_proof_reader *reader,
                                     .is_blacked_out = item.is_blacked_out,
                                     .review = item.review};
     reader->err = add_history(reader->proof, item_out);
+    item_out->is_overtaken =
+        assay_overtaken_find(assay_proof_view(reader->proof),
+                             assay_proof_validity(reader->proof), record,
+                             &(struct assay_id){{0}}) == ASSAY_OK;
 }
 
 void cli_proof_place(struct cli_proof_reader *reader,

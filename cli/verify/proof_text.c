@@ -19,6 +19,7 @@
 #include "protocol/rules/decisions.h"
 #include "protocol/rules/endorsement.h"
 #include "protocol/rules/histories.h"
+#include "protocol/rules/overtaken.h"
 #include "protocol/rules/publication.h"
 #include "verify_proof.h"
 
@@ -253,13 +254,35 @@ static enum assay_err write_cites(struct telling *telling,
     return err;
 }
 
+static bool is_replaced_elsewhere(const struct telling *telling,
+                                  const struct assay_proof_verdict *verdict)
+{
+    bool is_superseded = false;
+
+    return verdict->finding.is_current &&
+           assay_review_is_superseded(
+               telling->view, assay_proof_validity(telling->proof),
+               verdict->item.record, verdict->item.validity.authority, NULL,
+               &is_superseded) == ASSAY_OK &&
+           is_superseded;
+}
+
 /* What keeps a good verdict from counting now. */
-static void write_status(struct cli_term *term,
+static void write_status(const struct telling *telling,
                          const struct assay_proof_verdict *verdict)
 {
+    struct cli_term *term = telling->term;
+    struct assay_id by;
     const struct assay_authority *authority = verdict->item.validity.authority;
 
-    if (authority != NULL && !verdict->finding.is_published) {
+    if (assay_overtaken_find(telling->view,
+                             assay_proof_validity(telling->proof),
+                             verdict->item.record, &by) == ASSAY_OK) {
+        cli_put(term, CLI_WARN, "\u25cb ");
+        cli_put(term, CLI_PLAIN,
+                "not counted: this edit missed a correction or retraction");
+        cli_end(term);
+    } else if (authority != NULL && !verdict->finding.is_published) {
         cli_put(term, CLI_WARN, "\u25cb ");
         cli_putf(term, CLI_PLAIN, "not published: %zu of %" PRIu32 " sign-offs",
                  verdict->signoff_count, authority->signoffs);
@@ -273,7 +296,8 @@ static void write_status(struct cli_term *term,
                 trouble != NULL ? trouble : "rests on another team's verdict");
         cli_end(term);
     }
-    if (verdict->finding.is_superseded) {
+    if (verdict->finding.is_superseded ||
+        is_replaced_elsewhere(telling, verdict)) {
         cli_put(term, CLI_WARN, "\u25cb ");
         cli_put(term, CLI_PLAIN, "replaced by a later verdict of its team");
         cli_end(term);
@@ -395,7 +419,7 @@ static enum assay_err write_verdict(struct telling *telling,
     put_says(term, "Why: ", verdict->verdict.rationale);
     put_says(term, "Review: ", verdict->verdict.review_url);
     err = write_publication(telling, verdict);
-    write_status(term, verdict);
+    write_status(telling, verdict);
     if (verdict->finding.is_current) {
         write_stale(telling, verdict->item.record);
     }
@@ -690,6 +714,20 @@ static enum assay_err write_part(struct telling *telling,
     return err == ASSAY_OK ? write_check(telling) : err;
 }
 
+static void write_lead_on(struct cli_term *term,
+                          const struct assay_proof *proof,
+                          const struct assay_id *shown)
+{
+    if (!assay_id_equal(shown, &assay_proof_claim(proof)->id)) {
+        cli_put(term, CLI_WARN, "! ");
+        cli_put(term, CLI_PLAIN,
+                "The proof is for another wording of the claim, which follows "
+                "below. This is the check as it reads now:");
+        cli_end(term);
+        cli_gap_line(term);
+    }
+}
+
 enum assay_err cli_proof_tell(struct cli_term *term,
                               const struct assay_proof *proof,
                               const struct assay_passages *passages)
@@ -701,9 +739,13 @@ enum assay_err cli_proof_tell(struct cli_term *term,
         .view = assay_proof_view(proof),
     };
     struct cli_proof_roots parts = {.count = 0};
-    enum assay_err err =
-        cli_proof_joined(proof, &assay_proof_claim(proof)->id, &telling.joined);
+    struct assay_id shown;
+    enum assay_err err = cli_proof_shown(proof, &shown);
 
+    if (err == ASSAY_OK) {
+        write_lead_on(term, proof, &shown);
+        err = cli_proof_joined(proof, &shown, &telling.joined);
+    }
     if (err == ASSAY_OK) {
         err = cli_proof_parts(proof, &telling.joined, &parts);
     }

@@ -15,6 +15,7 @@
 #include "verify.h"
 #include "verify_proof.h"
 #include "web/json/chain.h"
+#include "web/json/check.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -154,10 +155,15 @@ static enum assay_err find_teams(struct store_view *view,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-static void write_standing(struct cli_term *term,
+/* The chain is that of the wording to which the claim leads. */
+static void write_standing(struct cli_term *term, const struct assay_id *claim,
                            const struct store_chain *chain)
 {
-    cli_put_id(term, CLI_PLAIN, ASSAY_ID_CLAIM, chain->item.id.hash, 0);
+    cli_put_id(term, CLI_PLAIN, ASSAY_ID_CLAIM, claim->hash, 0);
+    if (!assay_id_equal(claim, &chain->item.id)) {
+        cli_put(term, CLI_PLAIN, ", now ");
+        cli_put_id(term, CLI_PLAIN, ASSAY_ID_CLAIM, chain->item.id.hash, 0);
+    }
     cli_put(term, CLI_PLAIN, ": ");
     cli_check_state_words(term, CLI_BOLD, chain);
     if (chain->joined_count > 0) {
@@ -185,11 +191,11 @@ static void write_standing(struct cli_term *term,
     }
 }
 
-static void add_standing(struct output *output, const struct store_chain *chain)
+static void add_standing(struct output *output, const struct store_chain *chain,
+                         const struct store_chain *shown)
 {
     struct fmt_doc *doc = &output->doc;
     json_t *object = fmt_doc_object(doc);
-    json_t *verdicts = fmt_doc_list(doc);
 
     fmt_doc_put_id(doc, object, "id", ASSAY_ID_CLAIM, chain->item.id.hash);
     fmt_doc_put_text(doc, object, "text", chain->claim.text);
@@ -202,27 +208,7 @@ static void add_standing(struct output *output, const struct store_chain *chain)
     fmt_doc_put_word(doc, object, "check_state",
                      store_state_name(chain->state));
     fmt_doc_put(doc, object, "lead", web_lead_json(doc, chain));
-    for (size_t i = 0; i < chain->verdict_count; i++) {
-        const struct store_chain_verdict *verdict = &chain->verdicts[i];
-        json_t *entry;
-
-        if (!verdict->is_current) {
-            continue;
-        }
-        entry = fmt_doc_object(doc);
-        fmt_doc_put_id(doc, entry, "id", ASSAY_ID_VERDICT,
-                       verdict->item.id.hash);
-        fmt_doc_put_word(doc, entry, "rating",
-                         assay_rating_name(verdict->verdict.rating));
-        fmt_doc_put_text(doc, entry, "word", verdict->item.word);
-        fmt_doc_put_id(doc, entry, "team", ASSAY_ID_TEAM,
-                       verdict->item.validity.authority->team.hash);
-        fmt_doc_put_text(doc, entry, "team_name", verdict->item.team_name);
-        fmt_doc_put_bool(doc, entry, "is_under_review",
-                         verdict->item.review.is_open);
-        fmt_doc_add(doc, verdicts, entry);
-    }
-    fmt_doc_put(doc, object, "verdicts", verdicts);
+    web_check_put(doc, object, chain, shown);
     fmt_doc_add(doc, output->claims, object);
 }
 
@@ -233,13 +219,22 @@ static enum assay_err tell_claim(struct output *output,
                                  const struct assay_id *claim)
 {
     struct store_chain *chain = NULL;
+    struct store_chain *later = NULL;
     enum assay_err err = store_chain_walk(view, ledger, claim, options, &chain);
 
-    if (err == ASSAY_OK && output->document == NULL) {
-        write_standing(&output->term, chain);
-    } else if (err == ASSAY_OK) {
-        add_standing(output, chain);
+    if (err == ASSAY_OK && store_state_leads_to(chain) != chain) {
+        err = store_chain_walk(view, ledger,
+                               &store_state_leads_to(chain)->item.id, options,
+                               &later);
     }
+    const struct store_chain *shown = later != NULL ? later : chain;
+
+    if (err == ASSAY_OK && output->document == NULL) {
+        write_standing(&output->term, claim, shown);
+    } else if (err == ASSAY_OK) {
+        add_standing(output, chain, shown);
+    }
+    store_chain_free(later);
     store_chain_free(chain);
     return err;
 }

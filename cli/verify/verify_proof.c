@@ -22,6 +22,7 @@
 #include "system/files.h"
 #include "verify.h"
 #include "web/json/chain.h"
+#include "web/json/check.h"
 #include "web/json/fields.h"
 
 /* ["assay-records", 2 */
@@ -249,47 +250,56 @@ static enum cli_exit tell_briefly(struct checking *checking)
     return tell_people(checking);
 }
 
-static json_t *verdict_of(struct fmt_doc *doc,
-                          const struct assay_proof_verdict *verdict)
+static enum assay_err put_check(struct fmt_doc *doc, json_t *object,
+                                struct cli_proof_reader *reader)
 {
-    json_t *object = fmt_doc_object(doc);
-
-    fmt_doc_put_id(doc, object, "id", ASSAY_ID_VERDICT,
-                   verdict->finding.id.hash);
-    fmt_doc_put_word(doc, object, "rating",
-                     assay_rating_name(verdict->finding.rating));
-    fmt_doc_put_text(doc, object, "word", verdict->word);
-    fmt_doc_put_id(doc, object, "team", ASSAY_ID_TEAM,
-                   verdict->finding.team.hash);
-    fmt_doc_put_text(doc, object, "team_name", verdict->item.team_name);
-    fmt_doc_put_bool(doc, object, "is_under_review",
-                     verdict->item.review.is_open);
-    return object;
-}
-
-/* Both are null if the proof is too large for a chain. */
-static enum assay_err put_summary(struct fmt_doc *doc, json_t *object,
-                                  const struct assay_proof *proof)
-{
-    struct system_arena arena;
-    struct cli_proof_reader reader = {.proof = proof, .arena = &arena};
+    const struct assay_id *claim = &assay_proof_claim(reader->proof)->id;
     struct store_chain chain;
+    struct store_chain shown;
     bool has_rated_parts = false;
-
-    system_arena_init(&arena, CLI_PROOF_BLOCK_SIZE);
-    enum assay_err err = cli_proof_has_rated_parts(
-        proof, &assay_proof_claim(proof)->id, &has_rated_parts);
+    enum assay_err err =
+        cli_proof_has_rated_parts(reader->proof, claim, &has_rated_parts);
 
     if (err == ASSAY_OK) {
-        err = cli_proof_summary(&reader, &assay_proof_claim(proof)->id,
-                                has_rated_parts, &chain);
+        err = cli_proof_summary(reader, claim, has_rated_parts, &chain);
     }
-    fmt_doc_put_word(doc, object, "check_state",
-                     err == ASSAY_OK ? store_state_name(chain.state) : NULL);
-    fmt_doc_put(doc, object, "lead",
-                err == ASSAY_OK ? web_lead_json(doc, &chain) : json_null());
-    system_arena_clear(&arena);
-    return err == ASSAY_E_LIMIT ? ASSAY_OK : err;
+    if (err == ASSAY_OK) {
+        err = cli_proof_summary(reader, &store_state_leads_to(&chain)->item.id,
+                                has_rated_parts, &shown);
+    }
+    if (err == ASSAY_OK) {
+        fmt_doc_put_word(doc, object, "check_state",
+                         store_state_name(chain.state));
+        fmt_doc_put(doc, object, "lead", web_lead_json(doc, &chain));
+        web_check_put(doc, object, &chain, &shown);
+    }
+    return err;
+}
+
+/* Without a summary, all that is current on the claim is listed. */
+static void put_unweighed(struct fmt_doc *doc, json_t *object,
+                          const struct assay_proof_verdict *verdicts,
+                          size_t count)
+{
+    json_t *list = fmt_doc_list(doc);
+
+    for (size_t i = 0; i < count; i++) {
+        const struct assay_proof_verdict *verdict = &verdicts[i];
+        const struct store_item item = {.id = verdict->finding.id,
+                                        .validity = verdict->item.validity,
+                                        .team_name = verdict->item.team_name,
+                                        .review = verdict->item.review,
+                                        .rating = verdict->finding.rating,
+                                        .word = verdict->word};
+
+        if (verdict->finding.is_current) {
+            fmt_doc_add(doc, list, web_check_verdict(doc, &item));
+        }
+    }
+    fmt_doc_put_null(doc, object, "check_state");
+    fmt_doc_put_null(doc, object, "lead");
+    fmt_doc_put(doc, object, "verdicts", list);
+    fmt_doc_put_null(doc, object, "check");
 }
 
 /* The claim as a file of records gives it, too. */
@@ -299,14 +309,16 @@ static enum assay_err add_claim(struct fmt_doc *doc, json_t *claims,
     const struct assay_record *record = assay_proof_claim(proof);
     struct assay_proof_verdict *verdicts = NULL;
     struct assay_standing_result standing;
+    struct system_arena arena;
+    struct cli_proof_reader reader = {.proof = proof, .arena = &arena};
     struct assay_joined joined;
     struct assay_joint joint;
     size_t count = 0;
     json_t *object = fmt_doc_object(doc);
-    json_t *list = fmt_doc_list(doc);
     enum assay_err err =
         assay_proof_verdicts(proof, &verdicts, &count, &standing);
 
+    system_arena_init(&arena, CLI_PROOF_BLOCK_SIZE);
     if (err == ASSAY_OK) {
         fmt_doc_put_id(doc, object, "id", ASSAY_ID_CLAIM, record->id.hash);
         fmt_doc_put_text(doc, object, "text", web_fields_gist(record));
@@ -317,15 +329,14 @@ static enum assay_err add_claim(struct fmt_doc *doc, json_t *claims,
         fmt_doc_put(doc, object, "joint_standing",
                     joined.has_too_many ? json_null()
                                         : web_joint_json(doc, &joint));
-        err = put_summary(doc, object, proof);
+        err = put_check(doc, object, &reader);
     }
-    for (size_t i = 0; i < count; i++) {
-        if (verdicts[i].finding.is_current) {
-            fmt_doc_add(doc, list, verdict_of(doc, &verdicts[i]));
-        }
+    if (err == ASSAY_E_LIMIT) {
+        put_unweighed(doc, object, verdicts, count);
+        err = ASSAY_OK;
     }
-    fmt_doc_put(doc, object, "verdicts", list);
     fmt_doc_add(doc, claims, object);
+    system_arena_clear(&arena);
     free(verdicts);
     return err;
 }

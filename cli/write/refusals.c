@@ -232,6 +232,13 @@ static const struct row {
     {STORE_REFUSAL_RATED_LATER, CLI_REFUSED, NULL,
      "readers get your verdict on a newer wording of that claim, so this one "
      "would not count. Use assay edit, or name that wording: {id}"},
+    {STORE_REFUSAL_OVERTAKEN, CLI_REFUSED, NULL,
+     "the check was corrected or retracted after this edit began, and the edit "
+     "would undo that. Discard it with assay retract, or lay its changes over "
+     "the current version: assay edit {id} --again"},
+    {STORE_REFUSAL_NOT_OVERTAKEN, CLI_REFUSED, NULL,
+     "--again is for an edit that missed a correction or retraction, and {id} "
+     "is none that waits. They are listed by: assay list stale"},
     {STORE_REFUSAL_EDITS_REMOVED, CLI_REFUSED, NULL,
      "this edit would bring back the words of {id}, which was withdrawn, "
      "hidden "

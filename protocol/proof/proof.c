@@ -6,10 +6,12 @@
 #include "../rules/endorsement.h"
 #include "../rules/holding.h"
 #include "../rules/names.h"
+#include "../rules/overtaken.h"
 #include "../rules/profile.h"
 #include "../rules/publication.h"
 #include "../rules/retraction.h"
 #include "../rules/team_name.h"
+#include "../rules/versions.h"
 #include "proof_form.h"
 #include "proof_read.h"
 #include "wordings.h"
@@ -244,8 +246,8 @@ static enum assay_err find(const struct assay_proof *proof,
         assay_endorsement_count(&proof->set.view, proof->validity, &finding->id,
                                 authority, &verdict->signoff_count);
     if (err == ASSAY_OK) {
-        err = assay_holding_defers(&proof->set.view, proof->validity,
-                                   item->record, &defers);
+        err = assay_overtaken_or_defers(&proof->set.view, proof->validity,
+                                        item->record, &defers);
     }
     finding->is_published =
         verdict->signoff_count >= authority->signoffs && !defers;
@@ -384,11 +386,14 @@ static enum assay_err add_voices(const struct assay_proof *proof,
     enum assay_err err = assay_proof_verdicts_on(
         proof, &joined->claims[index].id, &verdicts, &count, &standing);
 
-    for (size_t i = 0; i < count; i++) {
-        const struct assay_voice voice =
+    for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
+        struct assay_voice voice =
             assay_joint_voice(&verdicts[i].finding, &verdicts[i].basis, index);
 
         if (assay_proof_has_voice(proof, &verdicts[i])) {
+            err = assay_versions_is_concurrent(
+                &proof->set.view, proof->validity, verdicts[i].item.record,
+                &voice.is_concurrent);
             assay_buffer_add(
                 voices,
                 (struct assay_bytes){(const uint8_t *)&voice, sizeof(voice)});

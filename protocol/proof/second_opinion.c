@@ -3,7 +3,7 @@
 
 #include "../rules/decisions.h"
 #include "../rules/endorsement.h"
-#include "../rules/holding.h"
+#include "../rules/overtaken.h"
 #include "../rules/publication.h"
 #include "../rules/retraction.h"
 #include "proof_form.h"
@@ -312,7 +312,8 @@ static bool has_effect(const struct assay_proof *proof,
            assay_endorsement_count(view, validity, id, item.validity.authority,
                                    &signoffs) == ASSAY_OK &&
            signoffs >= item.validity.authority->signoffs &&
-           assay_holding_defers(view, validity, verdict, &defers) == ASSAY_OK &&
+           assay_overtaken_or_defers(view, validity, verdict, &defers) ==
+               ASSAY_OK &&
            !defers;
 }
 

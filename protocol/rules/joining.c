@@ -3,6 +3,7 @@
 
 #include "../buffer.h"
 #include "holding.h"
+#include "replacements.h"
 #include "retraction.h"
 
 #include <stdlib.h>
@@ -342,23 +343,31 @@ static enum assay_err follow_ways(struct search *search, enum rank rank)
     return err;
 }
 
-static void note_ways(const struct search *search)
+static enum assay_err note_ways(const struct search *search)
 {
-    enum replacing best[ASSAY_JOINED_ALL_MAX] = {REPLACING_NOT};
+    struct assay_buffer links = {0};
 
     for (size_t i = 0; i < search->ways.len / sizeof(struct way); i++) {
         const struct way way = way_at(search, i);
-        struct assay_joined_claim *claim = &search->joined->claims[way.from];
+        const struct assay_replacement link = {
+            way.from, way.to, way.replacing == REPLACING_RETRACTED,
+            way.rank == RANK_WORDING};
 
-        claim->has_desk_link |= way.rank == RANK_DESK;
-        if (way.replacing > best[way.from] ||
-            (claim->is_replaced && way.replacing == best[way.from] &&
-             assay_id_compare(&way.to, &claim->replaced_by) < 0)) {
-            best[way.from] = way.replacing;
-            claim->is_replaced = true;
-            claim->replaced_by = way.to;
+        search->joined->claims[way.from].has_desk_link |= way.rank == RANK_DESK;
+        if (way.replacing != REPLACING_NOT) {
+            assay_buffer_add(&links, (struct assay_bytes){
+                                         (const uint8_t *)&link, sizeof(link)});
         }
     }
+    enum assay_err err = assay_buffer_err(&links);
+
+    if (err == ASSAY_OK) {
+        err = assay_replacements_choose(
+            search->asker, (const void *)links.data,
+            links.len / sizeof(struct assay_replacement), search->joined);
+    }
+    assay_buffer_clear(&links);
+    return err;
 }
 
 enum assay_err assay_joining_find(const struct assay_asker *asker,
@@ -376,7 +385,9 @@ enum assay_err assay_joining_find(const struct assay_asker *asker,
          rank++) {
         err = follow_ways(&search, rank);
     }
-    note_ways(&search);
+    if (err == ASSAY_OK) {
+        err = note_ways(&search);
+    }
     qsort(joined_out->claims + 1, joined_out->count - 1,
           sizeof(joined_out->claims[0]), assay_id_compare);
     assay_buffer_clear(&search.ways);

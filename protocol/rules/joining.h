@@ -42,6 +42,8 @@ struct assay_joined_claim {
     bool is_wording;    /* Wordings alone lead to it. */
     bool is_own;        /* Wordings and the desk's own links do. */
     bool has_desk_link; /* One of the desk's own links names it. */
+    /* It came with an edit that has lost. No link says what replaces it. */
+    bool is_set_aside;
 };
 
 struct assay_joined {

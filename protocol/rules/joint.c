@@ -70,7 +70,7 @@ static void count_team(struct assay_voice *voices, size_t count,
         is_judged[voices[i].claim_index] = true;
     }
     for (size_t i = 0; i < count; i++) {
-        if (!voices[i].never_gives_way &&
+        if (!voices[i].never_gives_way && !voices[i].is_concurrent &&
             is_judged_later(successors, is_judged, voices[i].claim_index)) {
             voices[i].part = ASSAY_PART_NONE;
         }

@@ -32,6 +32,7 @@ struct assay_voice {
     enum assay_part part;
     size_t claim_index;   /* Among the joined claims. */
     bool never_gives_way; /* To its team's verdict on a later wording. */
+    bool is_concurrent;   /* With another version; then it doesn't, either. */
 };
 
 struct assay_joint {

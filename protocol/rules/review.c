@@ -5,7 +5,7 @@
 #include "../kinds/team.h"
 #include "../kinds/verdict.h"
 #include "endorsement.h"
-#include "holding.h"
+#include "overtaken.h"
 #include "publication.h"
 #include "retraction.h"
 
@@ -141,8 +141,8 @@ static enum assay_err find_superseder(struct search *search,
                 assay_endorsement_count(search->view, search->validity,
                                         &search->found.id, search->by, &count);
             if (err == ASSAY_OK) {
-                err = assay_holding_defers(search->view, search->validity,
-                                           &search->found, &defers);
+                err = assay_overtaken_or_defers(search->view, search->validity,
+                                                &search->found, &defers);
             }
             is_found = count >= search->by->signoffs && !defers;
         }

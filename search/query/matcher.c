@@ -4,6 +4,7 @@
 #include "../index/pictures.h"
 #include "formats/input/reasons.h"
 #include "snippet.h"
+#include "store/fact_check/state.h"
 #include "store/fact_check/wordings.h"
 #include "store/refs.h"
 #include "system/array.h"
@@ -498,7 +499,8 @@ static bool is_old_wording(const struct search_matcher *matcher,
 {
     const struct search_query *query = matcher->filter.query;
 
-    return (query->is_joined_once || query->is_corrected) &&
+    return (query->is_joined_once || query->is_corrected ||
+            query->is_check_once) &&
            matcher->pattern.wanted_count == 0 && matcher->address[0] == '\0' &&
            (chain->state == STORE_STATE_REPLACED ||
             store_wordings_is_left_behind(chain));
@@ -524,6 +526,45 @@ static struct store_chain *chain_of(struct search_matcher *matcher,
     return search_filter_chain(&matcher->filter, claim);
 }
 
+/* Whether a later wording has the same words. This one then differs in what the
+ * desk has put right, such as the speaker, and must not stand beside the
+ * rating.
+ */
+static bool is_restated(const struct store_chain *chain)
+{
+    const struct store_chain *shown = store_state_leads_to(chain);
+
+    return chain->is_replaced && chain->state != STORE_STATE_REPLACED &&
+           shown != chain && shown->claim.text.len > 0;
+}
+
+/* What is found only through such a wording, by its evidence or an address,
+ * is a hit of the wording that is shown. */
+static bool lead_on(struct search_matcher *matcher, struct search_hit *hit,
+                    struct search_position position)
+{
+    const struct store_chain *chain = hit->chain;
+    const struct store_row *shown = store_state_leads_to(chain)->item.row;
+
+    if (matcher->address[0] == '\0' &&
+        assay_id_equal(&hit->record, &chain->item.id)) {
+        return false;
+    }
+    for (size_t i = 0; i < chain->joined_count; i++) {
+        if (store_wordings_have(chain, &chain->joined[i]) &&
+            yields_to(matcher, chain, position, &chain->joined[i])) {
+            return false;
+        }
+    }
+    struct search_hit later = {
+        .chain = search_filter_chain(&matcher->filter, shown)};
+    const bool passes = search_filter_pass(&matcher->filter, &later) != 0;
+
+    store_chain_free(hit->chain);
+    hit->chain = later.chain;
+    return passes;
+}
+
 struct search_position search_matcher_claim(struct search_matcher *matcher,
                                             const struct store_row *claim,
                                             struct search_hit *hit)
@@ -535,10 +576,13 @@ struct search_position search_matcher_claim(struct search_matcher *matcher,
     if (position.tie == 0 || is_old_wording(matcher, hit->chain)) {
         return NO_HIT;
     }
-    return matcher->filter.query->is_joined_once &&
-                   yields_to_joined(matcher, hit->chain, position)
-               ? NO_HIT
-               : position;
+    if (matcher->filter.query->is_joined_once &&
+        yields_to_joined(matcher, hit->chain, position)) {
+        return NO_HIT;
+    }
+    return !is_restated(hit->chain) || lead_on(matcher, hit, position)
+               ? position
+               : NO_HIT;
 }
 
 struct search_position search_matcher_capture(struct search_matcher *matcher,

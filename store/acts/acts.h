@@ -106,6 +106,7 @@ struct store_act {
     uint64_t schedule_lsn; /* The records from here on wait for at_s. */
     struct assay_bytes edit_reason; /* For withdrawing an edited source. */
     bool will_publish; /* The caller publishes later in this batch. */
+    bool omits_saw;    /* For a desk app of a release that refuses this mark. */
 };
 
 /* Begins an act under a grant, and takes the batch. secret is borrowed; NULL
@@ -205,12 +206,20 @@ struct store_edit {
     size_t source_count;
     enum store_edit_cause cause;
     struct assay_bytes note; /* For readers of an update or correction. */
-    bool resends; /* A verdict that waits is signed again, even unchanged. */
+    bool resends;  /* A verdict that waits is signed again, even unchanged. */
+    bool restores; /* A retracted from_verdict comes back, with the changes. */
 };
 
 /* Signs all that follows from an edit, so that it goes out in one publication.
  * The outcome's id is the new verdict, or else the new wording or source. */
 void store_act_edit(struct store_act *act, const struct store_edit *edit);
+
+/* Lays the changes of an overtaken edit over the current version, and discards
+ * that edit (docs/engineers/records.md, 12.13). With STORE_EDIT_UNSTATED, it
+ * keeps its cause and note. Only an update or a correction can bring back a
+ * retracted verdict. */
+void store_act_edit_again(struct store_act *act, const struct assay_id *verdict,
+                          enum store_edit_cause cause, struct assay_bytes note);
 
 /* Approves a colleague's verdict. The last sign-off publishes it. With a claim,
  * does so for all that waits on it and its parts, and publishes the claim. */

@@ -16,7 +16,7 @@
  *
  * edit_versions.c reads, edit_drafts.c says which drafts may go along,
  * edit_evidence.c finds what the verdict cites, edit_cause.c judges the cause,
- * and edit.c merges and signs.
+ * and edit.c merges and signs. edit_again.c makes an edit of an overtaken one.
  */
 #ifndef ASSAY_STORE_ACTS_EDIT_H
 #define ASSAY_STORE_ACTS_EDIT_H
@@ -82,6 +82,11 @@ static inline enum store_edit_cause store_edit_cause_of(enum assay_cause cause)
     return cause == ASSAY_CAUSE_ERROR ? STORE_EDIT_CORRECTION
                                       : STORE_EDIT_UPDATE;
 }
+
+void store_edited_copy_claim(struct store_act *act, const struct assay_id *id,
+                             struct store_edited_claim *copy);
+void store_edited_copy_verdict(struct store_act *act, const struct assay_id *id,
+                               struct store_edited_verdict *copy);
 
 /* Reads the versions, and names in the draft what the next verdict replaces. */
 void store_editing_read(struct store_editing *editing);

@@ -7,8 +7,8 @@
 
 #include <string.h>
 
-static void copy_claim(struct store_act *act, const struct assay_id *id,
-                       struct store_edited_claim *copy)
+void store_edited_copy_claim(struct store_act *act, const struct assay_id *id,
+                             struct store_edited_claim *copy)
 {
     struct store_target claim;
 
@@ -52,17 +52,17 @@ static void read_claims(struct store_editing *editing)
                                               STORE_FOR_DESK, &wordings))) {
         editing->wording_count = wordings.all.count;
     }
-    copy_claim(act, &editing->edit->claim, &claims[STORE_FROM]);
-    copy_claim(act, &wordings.current, &claims[STORE_NEWEST]);
+    store_edited_copy_claim(act, &editing->edit->claim, &claims[STORE_FROM]);
+    store_edited_copy_claim(act, &wordings.current, &claims[STORE_NEWEST]);
     if (!is_own || store_act_found(act, store_wordings_public(
                                             store_act_view(act),
                                             &wordings.current, &published))) {
-        copy_claim(act, &published, &claims[STORE_PUBLIC]);
+        store_edited_copy_claim(act, &published, &claims[STORE_PUBLIC]);
     }
 }
 
-static void copy_verdict(struct store_act *act, const struct assay_id *id,
-                         struct store_edited_verdict *copy)
+void store_edited_copy_verdict(struct store_act *act, const struct assay_id *id,
+                               struct store_edited_verdict *copy)
 {
     struct store_target verdict;
     const struct assay_payload *payload = &verdict.row.record.payload;
@@ -148,6 +148,20 @@ find_public(const struct store_succession *succession,
     return found;
 }
 
+/* Readers last had the retracted version, so the next one follows that. */
+static void read_retracted(struct store_editing *editing)
+{
+    const struct assay_id *from = editing->edit->from_verdict;
+    struct store_act *act = editing->act;
+
+    (void)store_act_need(act, editing->edit->cause > STORE_EDIT_MINOR,
+                         STORE_REFUSAL_EDITS_REMOVED, from);
+    for (size_t i = 0; i < STORE_VERSIONS; i++) {
+        store_edited_copy_verdict(act, from, &editing->verdicts[i]);
+    }
+    store_act_name(act, &editing->draft, ASSAY_REL_SUPERSEDES, from);
+}
+
 static void read_verdicts(struct store_editing *editing,
                           const struct store_succession *succession)
 {
@@ -156,6 +170,10 @@ static void read_verdicts(struct store_editing *editing,
     const struct store_chain_verdict *newest = find_newest(editing, succession);
     struct store_act *act = editing->act;
 
+    if (from != NULL && newest == NULL && editing->edit->restores) {
+        read_retracted(editing);
+        return;
+    }
     if (from != NULL) {
         (void)store_act_need(act,
                              store_succession_verdict(succession, from) != NULL,
@@ -170,11 +188,12 @@ static void read_verdicts(struct store_editing *editing,
 
     editing->is_covered =
         published != NULL && store_act_is_covered_alone(act, &published->item);
-    copy_verdict(act, &newest->item.id, &verdicts[STORE_NEWEST]);
-    copy_verdict(act, from != NULL ? from : &newest->item.id,
-                 &verdicts[STORE_FROM]);
+    store_edited_copy_verdict(act, &newest->item.id, &verdicts[STORE_NEWEST]);
+    store_edited_copy_verdict(act, from != NULL ? from : &newest->item.id,
+                              &verdicts[STORE_FROM]);
     if (published != NULL && published->item.body == STORE_BODY_HELD) {
-        copy_verdict(act, &published->item.id, &verdicts[STORE_PUBLIC]);
+        store_edited_copy_verdict(act, &published->item.id,
+                                  &verdicts[STORE_PUBLIC]);
     }
     for (size_t i = 0; i < succession->count; i++) {
         editing->public_count +=

@@ -2,6 +2,7 @@
 #include "succession.h"
 
 #include "../fact_check/wordings.h"
+#include "../teams/counted.h"
 #include "../view_rules.h"
 
 /* A team's verdicts on one claim that are looked at. */
@@ -89,7 +90,8 @@ static void add_claim(const struct store_act *act,
         const struct store_chain_verdict *verdict = &claim->verdicts[i];
 
         if (verdict->item.validity.state != ASSAY_STANDS ||
-            verdict->item.is_retracted || verdict->is_superseded) {
+            verdict->item.is_retracted || verdict->is_superseded ||
+            verdict->item.is_overtaken) {
             continue;
         }
         if (is_same_check) {
@@ -100,19 +102,33 @@ static void add_claim(const struct store_act *act,
     }
 }
 
+/* The desk's pages follow its partners' rewordings, so its edits must, too. */
+static bool find_chain(struct store_act *act, const struct assay_id *claim,
+                       struct store_chain **chain_out)
+{
+    struct store_teams counted = {NULL, 0};
+
+    if (store_act_has(act, claim, ASSAY_KIND_CLAIM) &&
+        store_act_ok(act, store_counted_by_desk(store_act_view(act),
+                                                &act->by.team, &counted))) {
+        const struct store_chain_options options = {.page_max = VERDICTS_MAX,
+                                                    .own_teams = counted.ids,
+                                                    .own_team_count =
+                                                        counted.count,
+                                                    .filter = {picks_own, act}};
+
+        (void)store_act_ok(act, store_chain_walk(store_act_view(act), NULL,
+                                                 claim, &options, chain_out));
+    }
+    store_teams_clear(&counted);
+    return act->err == ASSAY_OK;
+}
+
 bool store_succession_find(struct store_act *act, const struct assay_id *claim,
                            struct store_succession *succession_out)
 {
-    const struct store_chain_options options = {.page_max = VERDICTS_MAX,
-                                                .own_teams = &act->by.team,
-                                                .own_team_count = 1,
-                                                .filter = {picks_own, act}};
-
     *succession_out = (struct store_succession){.chain = NULL};
-    if (!store_act_has(act, claim, ASSAY_KIND_CLAIM) ||
-        !store_act_ok(act,
-                      store_chain_walk(store_act_view(act), NULL, claim,
-                                       &options, &succession_out->chain))) {
+    if (!find_chain(act, claim, &succession_out->chain)) {
         return false;
     }
     for (size_t at = 0; at <= succession_out->chain->joined_count; at++) {

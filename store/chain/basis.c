@@ -2,7 +2,9 @@
 #include "basis.h"
 
 #include "../view_memo.h"
+#include "protocol/rules/review.h"
 #include "takedown.h"
+#include "version.h"
 
 static enum assay_err find(struct store_view *view,
                            const struct assay_record *verdict,
@@ -18,9 +20,42 @@ static enum assay_err find(struct store_view *view,
                            : err;
 }
 
-/* ASSAY_OK if a basis is taken down, or one that it repeats in turn. */
-static enum assay_err find_takedown(struct store_view *view,
-                                    struct assay_basis basis)
+typedef enum assay_err (*test_fn)(struct store_view *view,
+                                  const struct assay_record *verdict,
+                                  const struct assay_id *team);
+
+/* ASSAY_OK if a verdict that nothing supersedes is not its desk's finding all
+ * the same. Only its wordings tell that, and a proof may lack those. */
+static enum assay_err is_left_behind(struct store_view *view,
+                                     const struct assay_record *verdict,
+                                     const struct assay_id *team)
+{
+    enum store_version_state state = STORE_VERSION_NONE;
+    struct assay_id current;
+    struct store_row row;
+    enum assay_err err = store_version_state(view, verdict, &state);
+
+    (void)team;
+    if (err != ASSAY_OK || state == STORE_VERSION_OUTDATED) {
+        return err;
+    }
+    if (state != STORE_VERSION_OVERTAKEN) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    err = store_version_current(view, verdict, &current);
+    if (err == ASSAY_OK) {
+        err = store_view_by_id(view, &current, &row);
+    }
+    if (err == ASSAY_OK && assay_review_rating_of(&row.record) ==
+                               assay_review_rating_of(verdict)) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    return assay_allow_not_found(err);
+}
+
+/* ASSAY_OK if a basis passes a test, or one that it repeats in turn. */
+static enum assay_err find_among(struct store_view *view,
+                                 struct assay_basis basis, test_fn test)
 {
     struct store_row row;
 
@@ -31,7 +66,7 @@ static enum assay_err find_takedown(struct store_view *view,
         enum assay_err err = store_view_by_id(view, &basis.newest, &row);
 
         if (err == ASSAY_OK) {
-            err = store_takedown_of_verdict(view, &row.record, &team);
+            err = test(view, &row.record, &team);
         }
         if (err != ASSAY_E_NOT_FOUND) {
             return err;
@@ -63,7 +98,10 @@ enum assay_err store_basis_find(struct store_view *view,
         err = find(unmasked, verdict, &of->team, &whole);
     }
     if (err == ASSAY_OK && whole.is_repeat) {
-        err = find_takedown(unmasked, whole);
+        err = find_among(unmasked, whole, store_takedown_of_verdict);
+        if (err == ASSAY_E_NOT_FOUND) {
+            err = find_among(unmasked, whole, is_left_behind);
+        }
         basis_out->is_stale |= err == ASSAY_OK;
     }
     return assay_allow_not_found(err);
@@ -85,7 +123,11 @@ enum assay_err store_basis_check(struct store_view *view,
         return err;
     }
     found.is_repeat = true;
-    err = find_takedown(view, found);
+    err = find_among(view, found, is_left_behind);
+    found.is_stale |= err == ASSAY_OK;
+    if (assay_allow_not_found(err) == ASSAY_OK) {
+        err = find_among(view, found, store_takedown_of_verdict);
+    }
     if (err == ASSAY_OK) {
         *obstacle_out = STORE_BASIS_IS_TAKEN_DOWN;
     } else if (found.state == ASSAY_BASIS_NONE) {

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * basis.h - the basis of a borrowed verdict, as a ledger knows it: a repeat is
- * also stale if that basis is taken down by its desk (RECORDS 9.7). Not
- * installed.
+ * also stale if that basis is taken down by its desk, outdated or overtaken
+ * (RECORDS 9.7). Not installed.
  */
 #ifndef ASSAY_STORE_CHAIN_BASIS_H
 #define ASSAY_STORE_CHAIN_BASIS_H

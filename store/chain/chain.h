@@ -39,6 +39,17 @@ enum store_signature_state {
     STORE_SIGNATURE_BAD     /* Checked again just now, and it fails. */
 };
 
+/* Where a verdict stands in the history of its check (RECORDS 12.13). */
+enum store_version_state {
+    STORE_VERSION_NONE, /* It is no verdict that stands. */
+    STORE_VERSION_RETRACTED,
+    STORE_VERSION_SUPERSEDED,
+    STORE_VERSION_OVERTAKEN,
+    STORE_VERSION_WAITING,
+    STORE_VERSION_OUTDATED, /* The version for today's words is retracted. */
+    STORE_VERSION_CURRENT
+};
+
 /* What is known of any record in the chain. */
 struct store_item {
     struct assay_id id;
@@ -74,6 +85,10 @@ struct store_item {
     struct assay_publication publication; /* Of a claim, source or verdict. */
     bool is_blacked_out; /* Retracted only to remove words from the check. */
     struct assay_verdict verdict; /* Zeros if it is none, or was not read. */
+    bool is_overtaken; /* An edit that missed a correction or a retraction. */
+    /* In a chain: it counts beside a version that it had not seen. */
+    bool is_concurrent;
+    enum store_version_state version; /* With the option finds_witnesses. */
 };
 
 /* Whether a record stands, is not retracted and has its words. False for NULL.
@@ -376,6 +391,7 @@ struct store_chain {
     size_t part_count;
     bool has_more_parts;
     bool has_rated_parts; /* At any depth. */
+    bool is_set_aside;    /* As in struct assay_joined_claim. */
 };
 
 /* What the option keeps_past adds at most. Dating one may take milliseconds. */
@@ -399,7 +415,7 @@ struct store_chain_options {
     /* The records that lists have. A verdict that is left out does not count,
      * but still supersedes; sign-offs and cited sources always stay. */
     struct store_filter filter;
-    bool finds_witnesses;        /* And two histories. */
+    bool finds_witnesses;        /* And two histories, and versions. */
     const struct assay_id *desk; /* Whose check leads; or NULL. */
     /* The verdicts and links that it picks are listed, but don't count. Zeros
      * pick none. */

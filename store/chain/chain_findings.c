@@ -255,7 +255,7 @@ static void note_loss(struct store_chain_walk *walk,
     enum store_state loss = STORE_STATE_TAKEN_DOWN;
 
     if ((is_shown && !is_retracted && !is_erased) ||
-        !item->publication.was_public ||
+        !item->publication.was_public || item->is_overtaken ||
         !store_chain_accepts(walk, &item->validity.authority->team)) {
         return;
     }
@@ -285,6 +285,7 @@ static enum assay_err see_signoffs(struct store_chain_walk *walk,
                                    &item->row->record, &defers);
     }
     finding->is_published = item->validity.authority != NULL && !defers &&
+                            !item->is_overtaken &&
                             seen->signoffs_count >= seen->signoffs_needed;
     note_loss(walk, item, seen);
     findings->count++;

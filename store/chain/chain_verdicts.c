@@ -4,6 +4,7 @@
 #include "chain_findings.h"
 #include "summary.h"
 #include "system/array.h"
+#include "version.h"
 
 #include <stdlib.h>
 
@@ -340,6 +341,10 @@ static enum assay_err fill_verdict(struct store_chain_walk *walk,
     if (finding->is_superseded) {
         err = find_superseder(walk, findings, finding, &verdict->superseded_by);
     }
+    if (err == ASSAY_OK && walk->options->finds_witnesses) {
+        err = store_version_state(walk->view, &verdict->item.row->record,
+                                  &verdict->item.version);
+    }
     return err == ASSAY_OK ? fill_parts(walk, seen, verdict) : err;
 }
 
@@ -479,8 +484,8 @@ static enum assay_err rank_and_fill(struct store_chain_walk *walk,
     return err;
 }
 
-static enum assay_err hear_desk(struct store_chain_walk *walk,
-                                struct store_chain_seen *seen)
+static enum assay_err hear(struct store_chain_walk *walk,
+                           struct store_chain_seen *seen)
 {
     const struct assay_asker asker = store_chain_asker(walk);
     struct store_item item;
@@ -490,9 +495,9 @@ static enum assay_err hear_desk(struct store_chain_walk *walk,
         err = store_item_find(walk->view, &seen->voice.id, &walk->row, &item);
     }
     return err == ASSAY_OK
-               ? store_summary_own_voice(
-                     &asker, walk->chain,
-                     seen->item != NULL ? seen->item : &item, &seen->voice)
+               ? store_summary_hear(&asker, walk->chain,
+                                    seen->item != NULL ? seen->item : &item,
+                                    &seen->voice)
                : err;
 }
 
@@ -507,7 +512,9 @@ static enum assay_err add_voices(struct store_chain_walk *walk,
 
         if (finding->is_current ||
             (seen->may_speak && assay_joint_has_voice(finding))) {
-            err = seen->is_desks ? hear_desk(walk, seen) : ASSAY_OK;
+            if (seen->is_desks || finding->about_count > 0) {
+                err = hear(walk, seen);
+            }
             SYSTEM_ARRAY_ADD(&walk->voices, seen->voice);
         }
     }

@@ -7,6 +7,7 @@
 #include "names.h"
 #include "protocol/kinds/body.h"
 #include "protocol/rules/holding.h"
+#include "protocol/rules/overtaken.h"
 #include "protocol/rules/profile.h"
 #include "protocol/rules/retraction.h"
 
@@ -76,6 +77,7 @@ static enum assay_err fill_verdict(struct store_view *view,
 {
     const struct assay_record *record = &item->row->record;
     const struct assay_authority *of = item->validity.authority;
+    struct assay_id by;
     enum assay_err err = ASSAY_OK;
 
     if (item->body == STORE_BODY_HELD &&
@@ -86,6 +88,12 @@ static enum assay_err fill_verdict(struct store_view *view,
     if (of != NULL && !item->is_retracted) {
         err = assay_review_find(store_view_logs(view), validity, record, of,
                                 &item->review);
+    }
+    if (err == ASSAY_OK) {
+        err =
+            assay_overtaken_find(store_view_logs(view), validity, record, &by);
+        item->is_overtaken = err == ASSAY_OK;
+        err = assay_allow_not_found(err);
     }
     if (err == ASSAY_OK && of != NULL) {
         err = store_basis_find(view, record, of, &item->basis);

@@ -2,6 +2,7 @@
 #include "summary.h"
 
 #include "protocol/rules/same_words.h"
+#include "protocol/rules/versions.h"
 
 #include <stdlib.h>
 
@@ -51,6 +52,7 @@ static void take_parts(const struct store_weighing *weighing)
         for (size_t i = 0; i < claim->verdict_count; i++) {
             if (assay_id_equal(&claim->verdicts[i].item.id, &voice->id)) {
                 claim->verdicts[i].part = voice->part;
+                claim->verdicts[i].item.is_concurrent = voice->is_concurrent;
             }
         }
         if (weighing->desk != NULL &&
@@ -302,6 +304,7 @@ static void find_wordings(const struct store_weighing *weighing)
         claim->replaced_by = joined->claims[i].replaced_by;
         claim->is_wording = joined->claims[i].is_wording;
         claim->has_desk_link = joined->claims[i].has_desk_link;
+        claim->is_set_aside = joined->claims[i].is_set_aside;
         claim->next = find_replacement(whole, claim);
     }
     for (size_t i = 0; i <= whole->joined_count; i++) {
@@ -363,6 +366,28 @@ static bool has_other_words(const struct store_chain *whole,
     return claim->is_outdated || is_kept(whole, claim, claim->shown);
 }
 
+/* Whether a verdict on other words contradicts a concurrent version on today's.
+ * Its desk has not chosen between them, so the other must not stand alone. */
+static bool contradicts_version(const struct store_weighing *weighing,
+                                const bool *is_left_out,
+                                const struct assay_voice *voice)
+{
+    struct store_chain *whole = weighing->whole;
+
+    for (size_t i = 0; voice->is_concurrent && i < weighing->voice_count; i++) {
+        const struct assay_voice *other = &weighing->voices[i];
+
+        if (other->is_concurrent && !is_left_out[other->claim_index] &&
+            counts(other->part) && other->rating != voice->rating &&
+            assay_id_equal(&other->team, &voice->team) &&
+            chain_at(whole, other->claim_index)->current ==
+                chain_at(whole, voice->claim_index)->current) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static struct assay_joint weigh_without(const struct store_weighing *weighing,
                                         const bool *is_left_out)
 {
@@ -370,7 +395,8 @@ static struct assay_joint weigh_without(const struct store_weighing *weighing,
     size_t count = 0;
 
     for (size_t i = 0; i < weighing->voice_count; i++) {
-        if (!is_left_out[voices[i].claim_index]) {
+        if (!is_left_out[voices[i].claim_index] ||
+            contradicts_version(weighing, is_left_out, &voices[i])) {
             const struct assay_voice first = voices[count];
 
             voices[count++] = voices[i];
@@ -445,6 +471,23 @@ static bool is_desks_check(const struct store_chain *whole)
            (is_current && has_verdict_elsewhere(whole));
 }
 
+/* False if a concurrent version contradicts the lead, in whatever words. */
+static bool agrees_with_lead(const struct store_chain *claim,
+                             const struct store_summary *summary)
+{
+    for (size_t i = 0; i < claim->verdict_count; i++) {
+        const struct store_chain_verdict *verdict = &claim->verdicts[i];
+
+        if (verdict->item.is_concurrent && counts(verdict->part) &&
+            is_of(&verdict->item, &summary->desk) &&
+            claim->current == summary->lead_claim->current &&
+            verdict->item.rating != summary->lead->item.rating) {
+            return false;
+        }
+    }
+    return true;
+}
+
 static void find_lead(struct store_chain *whole)
 {
     struct store_summary *summary = &whole->summary;
@@ -459,6 +502,12 @@ static void find_lead(struct store_chain *whole)
         for (size_t i = 0; may_lead && i < claim->verdict_count; i++) {
             is_one_rating &= offer_lead(summary, claim, &claim->verdicts[i]);
         }
+    }
+    for (size_t at = 0;
+         summary->lead != NULL && summary->lead->item.is_concurrent &&
+         at <= whole->joined_count;
+         at++) {
+        is_one_rating &= agrees_with_lead(store_chain_at(whole, at), summary);
     }
     if (!is_one_rating) {
         summary->lead = NULL;
@@ -545,17 +594,21 @@ static enum store_state state_of(const struct store_chain *whole,
                                  : joint_state_of(whole, claim);
 }
 
-enum assay_err store_summary_own_voice(const struct assay_asker *asker,
-                                       struct store_chain *claim,
-                                       const struct store_item *verdict,
-                                       struct assay_voice *voice)
+enum assay_err store_summary_hear(const struct assay_asker *asker,
+                                  struct store_chain *claim,
+                                  const struct store_item *verdict,
+                                  struct assay_voice *voice)
 {
     bool is_superseded = false;
+    enum assay_err err = assay_versions_is_concurrent(
+        asker->view, asker->validity, &verdict->row->record,
+        &voice->is_concurrent);
 
-    if (is_of(&claim->item, asker->desk)) {
-        return ASSAY_OK;
+    if (err != ASSAY_OK || !is_of(verdict, asker->desk) ||
+        is_of(&claim->item, asker->desk)) {
+        return err;
     }
-    const enum assay_err err = assay_review_is_superseded(
+    err = assay_review_is_superseded(
         asker->view, asker->validity, &verdict->row->record,
         verdict->validity.authority, NULL, &is_superseded);
 

@@ -20,14 +20,16 @@ struct store_weighing {
     const struct assay_id *desk; /* May be NULL. */
 };
 
-/* A verdict of the desk on another desk's claim counts until another verdict
- * supersedes it: that desk's links must not choose between ours. Call it
- * for each voice of the desk. The view's errors; ASSAY_E_NOMEM. */
+/* Notes in a voice why it doesn't give way to a verdict on a later wording: it
+ * is a concurrent version, or the desk's verdict on another desk's claim. That
+ * counts until another verdict supersedes it, since the other desk's links must
+ * not choose between ours. Call it for each voice that is the desk's or
+ * supersedes something. The view's errors; ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
-enum assay_err store_summary_own_voice(const struct assay_asker *asker,
-                                       struct store_chain *claim,
-                                       const struct store_item *verdict,
-                                       struct assay_voice *voice);
+enum assay_err store_summary_hear(const struct assay_asker *asker,
+                                  struct store_chain *claim,
+                                  const struct store_item *verdict,
+                                  struct assay_voice *voice);
 
 /* Notes that readers have lost a verdict on a claim: it was retracted, taken
  * down or erased. Any other state notes nothing. */

@@ -10,9 +10,10 @@
 
 struct store_stage {
     const struct assay_authority *author; /* NULL only if it is dropped. */
-    bool waits;       /* Its words are for the desk alone. */
-    bool is_dropped;  /* It fell, or was retracted, erased or replaced. */
-    bool is_replaced; /* Only the last of these. */
+    bool waits;        /* Its words are for the desk alone. */
+    bool is_dropped;   /* It fell, or was retracted, erased or replaced. */
+    bool is_replaced;  /* Only the last of these. */
+    bool is_overtaken; /* As in struct store_item. */
 };
 
 ASSAY_MUST_CHECK

@@ -104,10 +104,13 @@ static enum assay_err check_cause(struct store_view *view,
     if (assay_kind_is_authority(payload->kind)) {
         return ASSAY_OK;
     }
-    if (on != NULL && payload->kind == ASSAY_KIND_RETRACT) {
-        return find_resting(view, on);
+    if (on != NULL && payload->kind == ASSAY_KIND_RETRACT &&
+        (err = find_resting(view, on)) != ASSAY_E_NOT_FOUND) {
+        return err;
     }
-    if (on != NULL && payload->kind == ASSAY_KIND_ENDORSE) {
+    /* What happens to a verdict also bears on the versions before it. */
+    if (on != NULL && (payload->kind == ASSAY_KIND_ENDORSE ||
+                       payload->kind == ASSAY_KIND_RETRACT)) {
         const struct assay_id verdict = *on;
 
         err = store_view_by_id(view, &verdict, row);

@@ -641,7 +641,7 @@ void store_history_each(const struct store_chain *whole, store_event_fn visit,
     for (size_t at = 0; at <= whole->joined_count; at++) {
         const struct store_chain *chain = store_chain_at(whole, at);
 
-        if ((at == 0 || !chain->item.is_waiting) &&
+        if ((at == 0 || !chain->item.is_waiting) && !chain->is_set_aside &&
             store_wordings_have(whole, chain) && !is_put_behind(whole, chain)) {
             visit_wording(whole, chain, visit, context);
         }

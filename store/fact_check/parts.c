@@ -5,6 +5,7 @@
 #include "../log.h"
 #include "../refs.h"
 #include "protocol/kind_row.h"
+#include "protocol/rules/overtaken.h"
 
 struct gathering {
     struct store_view *view;
@@ -400,6 +401,25 @@ static bool mends(const struct assay_record *record,
            assay_record_names(record, ASSAY_REL_SUPERSEDES, &about->id);
 }
 
+/* Readers never had an overtaken edit in place of the version before it. */
+static enum assay_err move_to_overtaken(struct store_view *view,
+                                        const struct assay_record *edit,
+                                        struct assay_id *id)
+{
+    const struct assay_id *base = assay_overtaken_base(edit);
+    struct store_item item;
+    struct store_row row;
+    const enum assay_err err = base != NULL
+                                   ? store_item_find(view, base, &row, &item)
+                                   : ASSAY_E_NOT_FOUND;
+
+    if (err != ASSAY_OK || !item.is_overtaken) {
+        return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
+    }
+    *id = item.id;
+    return ASSAY_OK;
+}
+
 enum assay_err store_parts_move_to_mended(struct store_view *view,
                                           struct assay_id *id)
 {
@@ -410,6 +430,9 @@ enum assay_err store_parts_move_to_mended(struct store_view *view,
 
     if (err != ASSAY_OK) {
         return err;
+    }
+    if (item.is_overtaken) {
+        return move_to_overtaken(view, &row.record, id);
     }
     if (item.publication.is_minor_edit) {
         *id = item.publication.moved_from;

@@ -22,6 +22,50 @@ bool store_state_is_shown(const struct store_chain *whole)
     return whole->shown == whole && whole->state != STORE_STATE_REPLACED;
 }
 
+const struct store_chain *store_state_leads_to(const struct store_chain *whole)
+{
+    const struct store_chain *last = whole;
+
+    if (!whole->shown->item.is_waiting) {
+        return whole->shown;
+    }
+    for (const struct store_chain *at = whole; at != whole->current;) {
+        at = at->next;
+        last = at->item.is_waiting ? last : at;
+    }
+    return last;
+}
+
+bool store_state_keeps_rating(const struct store_chain *whole,
+                              const struct store_chain_verdict *verdict)
+{
+    bool is_taken_back = false;
+
+    if (!verdict->is_current || verdict->item.is_concurrent ||
+        (verdict->part != ASSAY_PART_NONE && !whole->is_outdated)) {
+        return verdict->is_current;
+    }
+    for (const struct store_chain *at = whole; at != whole->current;) {
+        at = at->next;
+        for (size_t i = 0; i < at->verdict_count; i++) {
+            const struct store_chain_verdict *later = &at->verdicts[i];
+
+            if (!later->is_published ||
+                later->item.validity.authority == NULL ||
+                !assay_id_equal(&later->item.validity.authority->team,
+                                &verdict->item.validity.authority->team)) {
+                continue;
+            }
+            if (later->part != ASSAY_PART_NONE &&
+                later->item.rating == verdict->item.rating) {
+                return true;
+            }
+            is_taken_back = true;
+        }
+    }
+    return !is_taken_back;
+}
+
 bool store_state_is_lost(const struct store_chain *whole)
 {
     return whole->summary.is_own && whole->state > STORE_STATE_RATED;

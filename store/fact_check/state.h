@@ -17,6 +17,15 @@ bool store_state_is_rated(const struct store_chain *whole);
 /* Whether readers get the check in this wording. */
 bool store_state_is_shown(const struct store_chain *whole);
 
+/* The wording to which a claim's id leads: the one that is shown, or the last
+ * before it that is no draft. It may be the claim itself. */
+const struct store_chain *store_state_leads_to(const struct store_chain *whole);
+
+/* Whether a verdict is current on the first claim, and its team has not taken
+ * its rating back on a later wording. */
+bool store_state_keeps_rating(const struct store_chain *whole,
+                              const struct store_chain_verdict *verdict);
+
 /* Whether it is the desk's own check, and none of its verdicts counts. */
 bool store_state_is_lost(const struct store_chain *whole);
 

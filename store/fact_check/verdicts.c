@@ -2,7 +2,9 @@
 #include "verdicts.h"
 
 #include "../refs.h"
+#include "protocol/rules/overtaken.h"
 #include "protocol/rules/review.h"
+#include "protocol/rules/versions.h"
 
 /* For held-for, and the publish records of what it cites. */
 #define ROOM_LEFT 8
@@ -57,6 +59,93 @@ enum assay_err store_verdicts_name_ancestors(struct store_view *view,
         }
     }
     return ASSAY_OK;
+}
+
+/* The rest of the room is for the draft mark and the removals. */
+static bool name_seen(struct store_draft *record, const struct assay_id *id)
+{
+    const bool has_room = record->about_count + ROOM_LEFT / 2 < ASSAY_LIST_MAX;
+
+    if (has_room) {
+        record->about[record->about_count++] =
+            (struct assay_about){ASSAY_REL_SAW, *id};
+    }
+    return has_room;
+}
+
+static enum assay_err name_base(struct store_view *view,
+                                struct store_draft *verdict)
+{
+    struct assay_validity *validity = NULL;
+    struct store_row row;
+    enum assay_err err = store_view_validity(view, &validity);
+
+    for (size_t i = 0; err == ASSAY_OK && i < verdict->about_count; i++) {
+        if (verdict->about[i].relation != ASSAY_REL_SUPERSEDES) {
+            continue;
+        }
+        err = store_view_by_id(view, &verdict->about[i].id, &row);
+        if (err == ASSAY_OK) {
+            err = assay_versions_is_last(store_view_logs(view), validity,
+                                         &row.record);
+        }
+        if (err == ASSAY_OK) {
+            (void)name_seen(verdict, &row.record.id);
+        }
+        err = assay_allow_not_found(err);
+    }
+    return err;
+}
+
+/* A list that lacks a version would say that the signer had missed it. */
+static enum assay_err name_successors(struct store_view *view,
+                                      struct store_draft *retraction)
+{
+    const struct assay_id id = retraction->about[0].id;
+    const size_t count = retraction->about_count;
+    struct store_item item;
+    struct store_row row;
+    uint64_t lsn = 0;
+    enum assay_err err = store_item_find(view, &id, &row, &item);
+
+    if (err != ASSAY_OK || row.record.payload.kind != ASSAY_KIND_VERDICT ||
+        !item.publication.was_public) {
+        return assay_allow_not_found(err);
+    }
+    bool is_whole = name_seen(retraction, &id);
+
+    while (err == ASSAY_OK &&
+           (err = store_refs_next(view, &id, ASSAY_KIND_VERDICT, &lsn, &row)) ==
+               ASSAY_OK) {
+        const struct assay_id *base = assay_overtaken_base(&row.record);
+
+        if (base != NULL && assay_id_equal(base, &id) &&
+            (err = store_item_fill(view, &row, false, &item)) == ASSAY_OK &&
+            item.publication.was_public && !item.is_overtaken) {
+            is_whole &= name_seen(retraction, &item.id);
+        }
+    }
+    retraction->about_count = is_whole ? retraction->about_count : count;
+    return assay_allow_not_found(err);
+}
+
+enum assay_err store_verdicts_name_seen(struct store_view *view,
+                                        struct store_draft *record)
+{
+    for (size_t i = 0; i < record->about_count; i++) {
+        const uint64_t relation = record->about[i].relation;
+
+        /* Minor edits, black-outs and removals say it in their own ways. */
+        if (relation == ASSAY_REL_MINOR_EDIT_OF ||
+            relation == ASSAY_REL_EDITED_FROM || relation == ASSAY_REL_SAW) {
+            return ASSAY_OK;
+        }
+    }
+    if (record->kind == ASSAY_KIND_RETRACT && record->about_count > 0) {
+        return name_successors(view, record);
+    }
+    return record->kind == ASSAY_KIND_VERDICT ? name_base(view, record)
+                                              : ASSAY_OK;
 }
 
 /* Adds a verdict that only the retracted one names, or those in the set. */
@@ -145,6 +234,7 @@ enum assay_err store_verdicts_newer(struct store_view *view,
         }
     } while (err == ASSAY_OK &&
              !(is_upheld(&item) &&
+               (!item.is_overtaken || verdict->is_overtaken) &&
                assay_record_names(&row_out->record, ASSAY_REL_SUPERSEDES,
                                   &verdict->id) &&
                assay_id_equal(&item.validity.authority->team,

@@ -17,6 +17,12 @@ ASSAY_MUST_CHECK
 enum assay_err store_verdicts_name_ancestors(struct store_view *view,
                                              struct store_draft *verdict);
 
+/* Makes a new verdict, or the retraction of one, say with saw which versions
+ * its signer has (RECORDS 12.13). Any other record stays as it is. */
+ASSAY_MUST_CHECK
+enum assay_err store_verdicts_name_seen(struct store_view *view,
+                                        struct store_draft *record);
+
 /* Adds the verdicts that would count again if a replaced one were retracted,
  * since only that one names them. */
 ASSAY_MUST_CHECK
@@ -25,8 +31,8 @@ enum assay_err store_verdicts_revived(struct store_view *view,
                                       struct store_lsn_set *revived);
 
 /* Finds the team's next verdict that names one with supersedes, stands and is
- * not retracted, be it a draft or not. Begin with *after_lsn = 0.
- * ASSAY_E_NOT_FOUND at the end. */
+ * not retracted, be it a draft or not. An overtaken one follows only its like.
+ * Begin with *after_lsn = 0. ASSAY_E_NOT_FOUND at the end. */
 ASSAY_MUST_CHECK
 enum assay_err store_verdicts_newer(struct store_view *view,
                                     const struct store_item *verdict,

@@ -254,8 +254,8 @@ const struct store_chain *store_wordings_first(const struct store_chain *whole,
         const struct store_chain *other = store_chain_at(whole, i);
 
         if (other->is_replaced && !other->item.is_waiting &&
-            other->current == current && other->shown == claim->shown &&
-            is_same_team(other, claim->shown) &&
+            !other->is_set_aside && other->current == current &&
+            other->shown == claim->shown && is_same_team(other, claim->shown) &&
             (first == current || is_older(other->item.row, first->item.row))) {
             first = other;
         }

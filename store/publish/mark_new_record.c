@@ -117,6 +117,9 @@ enum assay_err store_mark_new_record(struct store_view *view,
     enum store_reach reach = STORE_REACH_NONE;
     enum assay_err err = store_verdicts_name_ancestors(view, record);
 
+    if (err == ASSAY_OK && !author->omits_saw) {
+        err = store_verdicts_name_seen(view, record);
+    }
     if (err == ASSAY_OK && author->needs_editor) {
         const struct store_new_record new_record = {
             (uint64_t)record->kind, record->about, record->about_count,

@@ -14,6 +14,7 @@ struct store_mark_author {
     bool may_replace;  /* The record needs a sign-off, or is about to be
                           published. */
     bool needs_editor; /* The author has no right to publish. */
+    bool omits_saw;    /* As in struct store_act. */
 };
 
 enum store_marking {
@@ -28,8 +29,8 @@ enum store_marking {
 };
 
 /* Adds held-for to an unsigned record if it is a draft, released-by for other
- * teams' records that it names, a verdict's earlier versions, and the removals
- * that the author knows of. The view's errors; ASSAY_E_NOMEM. */
+ * teams' records that it names, a verdict's earlier versions, and the versions
+ * and removals that the author knows of. The view's errors; ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK enum assay_err
 store_mark_new_record(struct store_view *view,
                       const struct store_mark_author *author,

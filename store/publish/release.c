@@ -22,6 +22,8 @@ static void check_kept(struct store_release *plan,
         STORE_REFUSAL_REWORDED, record);
     store_release_refuse_if(plan, stage->is_dropped, STORE_REFUSAL_DROPPED,
                             record);
+    store_release_refuse_if(plan, stage->is_overtaken, STORE_REFUSAL_OVERTAKEN,
+                            record);
     store_release_refuse_if(plan, record->body.data == NULL,
                             STORE_REFUSAL_TEXT_MISSING, record);
 }

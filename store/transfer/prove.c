@@ -19,6 +19,7 @@
 #include "protocol/rules/alliance.h"
 #include "protocol/rules/decisions.h"
 #include "protocol/rules/joining.h"
+#include "protocol/rules/overtaken.h"
 #include "protocol/rules/profile.h"
 #include "protocol/rules/publication.h"
 #include "protocol/rules/team_name.h"
@@ -117,6 +118,26 @@ static bool is_counted(void *context, const struct assay_id *team)
     return system_array_has_id(options->teams, options->team_count, team);
 }
 
+/* An edit that was let out is not overtaken by the retraction that it missed.
+ */
+static enum assay_err add_admissions(struct maker *maker,
+                                     const struct assay_record *record)
+{
+    struct store_row row;
+    uint64_t lsn = 0;
+    enum assay_err err =
+        assay_overtaken_base(record) != NULL ? ASSAY_OK : ASSAY_E_NOT_FOUND;
+
+    while (err == ASSAY_OK &&
+           (err = store_refs_next(maker->view, &record->id, ASSAY_KIND_PUBLISH,
+                                  &lsn, &row)) == ASSAY_OK) {
+        if (assay_record_names(&row.record, ASSAY_REL_ADMITS, &record->id)) {
+            err = add_id(maker, &row.record.id);
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
 /* Adds the publish record that dates a claim or verdict. */
 static enum assay_err add_date(struct maker *maker,
                                const struct assay_record *record)
@@ -213,6 +234,9 @@ static enum assay_err add_authority(struct maker *maker, uint64_t lsn)
     }
     if (err == ASSAY_OK && record->payload.kind == ASSAY_KIND_VERDICT) {
         err = add_words_of(maker, record);
+    }
+    if (err == ASSAY_OK) {
+        err = add_admissions(maker, record);
     }
     if (err == ASSAY_OK && record->body.data == NULL) {
         err = store_evidence_release(maker->view, record, &maker->records);

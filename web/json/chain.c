@@ -368,6 +368,7 @@ static void put_verdict(struct fmt_stream *out, const char *key,
     web_record_stream_brief(out, "record", &verdict->item);
     put_finding(out, verdict);
     web_record_stream_verdict(out, &verdict->item);
+    web_record_stream_version(out, &verdict->item);
     put_earlier(out, &verdict->item.publication);
     put_credit(out, "credit", verdict->origin);
     fmt_stream_word(out, "joint_part", assay_part_name(verdict->part));

@@ -2,6 +2,7 @@
 #include "record.h"
 
 #include "fields.h"
+#include "store/chain/version.h"
 #include "store/order_terms.h"
 
 #include <stdlib.h>
@@ -382,6 +383,34 @@ static void put_credit(struct fmt_stream *out, struct store_view *view,
     }
 }
 
+void web_record_stream_version(struct fmt_stream *out,
+                               const struct store_item *item)
+{
+    if (item->version == STORE_VERSION_NONE) {
+        fmt_stream_null(out, "version");
+        return;
+    }
+    fmt_stream_object(out, "version");
+    fmt_stream_word(out, "state", store_version_name(item->version));
+    fmt_stream_bool(out, "is_concurrent", item->is_concurrent);
+    fmt_stream_end(out);
+}
+
+static void put_versions(struct fmt_stream *out, struct store_view *view,
+                         struct store_item item)
+{
+    struct assay_id current;
+    enum assay_err err = store_version_fill(view, &item);
+
+    if (err == ASSAY_OK) {
+        err = store_version_current(view, &item.row->record, &current);
+    }
+    web_record_stream_version(out, &item);
+    fmt_stream_id(out, "current_version", ASSAY_ID_VERDICT,
+                  err == ASSAY_OK ? current.hash : NULL);
+    out->doc->has_failed |= assay_allow_not_found(err) != ASSAY_OK;
+}
+
 void web_record_put_whole(struct fmt_doc *doc, json_t *object,
                           struct store_view *view,
                           const struct store_item *item)
@@ -392,6 +421,7 @@ void web_record_put_whole(struct fmt_doc *doc, json_t *object,
     put_brief(&out, item);
     web_record_stream_verdict(&out, item);
     put_credit(&out, view, item);
+    put_versions(&out, view, *item);
     put_names(doc, object, view, &record->payload);
     fmt_doc_put_hash(doc, object, "body_hash", record->payload.body_hash);
     fmt_doc_put(doc, object, "grant",

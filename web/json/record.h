@@ -29,4 +29,8 @@ void web_record_stream_verdict(struct fmt_stream *out,
 void web_record_put_id(struct fmt_doc *doc, json_t *object, const char *key,
                        struct store_view *view, const struct assay_id *id);
 
+/* Puts the member "version", if the item has that filled. */
+void web_record_stream_version(struct fmt_stream *out,
+                               const struct store_item *item);
+
 #endif

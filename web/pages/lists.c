@@ -47,6 +47,7 @@ static struct search_query query_of(const struct list *list,
         /* In static files, a page is written only if a list leads to it. */
         .with_withdrawn = list->standings == 0,
         .is_joined_once = list->standings != 0,
+        .is_check_once = true,
         .is_split_once = list->is_split_once,
         .spares_links = true,
         .sort = SEARCH_SORT_NEWEST,

@@ -61,24 +61,20 @@ function* describeWitnesses({ witnessed, histories }) {
  * @param {import("./index.js").Chain} chain
  */
 function* describeFinding(chain) {
-  const { standing, outdatedVerdicts, reasonsForNone, leadRating } =
-    chain.headline;
-  const isReplaced = reasonsForNone.includes("replaced");
-  if (isReplaced) {
-    yield "Its desk has reworded this claim since.";
-    yield `Standing: ${chain.joint.standing}`;
-  } else if (standing === "none" && outdatedVerdicts.length > 0) {
+  const { standing, outdatedVerdicts, leadRating } =
+    chain.check.headline;
+
+  if (standing === "none" && outdatedVerdicts.length > 0) {
     yield "Standing: none (reworded, not rated again)";
   } else {
     yield `Standing: ${standing}`;
   }
-  if (leadRating && chain.headline.desks > 1) {
+  if (leadRating && chain.check.headline.desks > 1) {
     yield `The proof leads with: ${leadRating}`;
   }
   for (const { id, body, team } of countedVerdicts(chain)) {
-    const current = isReplaced ? "for the new wording, " : "";
     const scope =
-      outdatedVerdicts.includes(id) ? "for an earlier wording, " : current;
+      outdatedVerdicts.includes(id) ? "for an earlier wording, " : "";
     yield `  ${scope}${body?.rating}: ${oneLine(team?.name)}\n    ${team?.id}`;
   }
 }
@@ -88,9 +84,12 @@ function* describe({ ok, problems, chain }) {
   const file = new URL("cli.json", import.meta.url);
   const messages = JSON.parse(readFileSync(file, "utf8"));
   if (ok && chain) {
-    const claim = chain.records.find(({ id }) => id === chain.claim);
+    const claim = chain.records.find(({ id }) => id === chain.check.claim);
     const counts = claim?.state === "stands" &&
-      (!claim.isRetracted || claim.isBlackedOut) && !chain.headline.isWithdrawn;
+      (!claim.isRetracted || claim.isBlackedOut) && !chain.check.headline.isWithdrawn;
+    if (chain.check.claim !== chain.claim) {
+      yield "Its desk has reworded this claim since. It now reads as follows.";
+    }
     yield `Claim${counts ? "" : " (withdrawn)"}: ${oneLine(claim?.body?.text)}`;
     yield* describeFinding(chain);
     yield* describeWitnesses(chain);

@@ -8,7 +8,9 @@ import { subjectOf } from "./rules/counting.js";
 import { wordOf } from "./rules/names.js";
 import { surveyParts } from "./rules/parts.js";
 import { wasPublic } from "./rules/publication.js";
-import { basisOf, desksVerdicts, tallyOf } from "./rules/standing.js";
+import {
+  basisOf, desksVerdicts, isWeighed, tallyOf,
+} from "./rules/standing.js";
 
 /** @import { SignedRecord } from "./record.js" */
 /** @import { Rules } from "./rules/counting.js" */
@@ -71,7 +73,7 @@ const mayBeReworded = (rules, claim) =>
 
 /** @type {(rules: Rules, past: SignedRecord[]) => string[]} */
 function lossesOf(rules, past) {
-  if (past.some((each) => !rules.isBlackedOut(each) &&
+  if (past.some((each) => !rules.isBlackedOut(each) && !rules.isOvertaken(each) &&
     (rules.isRetracted(each) || !rules.isPublished(each)))) {
     return ["retracted"];
   }
@@ -144,7 +146,7 @@ export function headlineOf(rules, joint) {
   const isWithdrawn = !isOutdated && joint.wordings.isWithdrawn(claim);
   const deskRatings = new Set(desks.map((each) => rules.bodyOf(each)?.rating));
   const fitting = joint.verdicts.filter((verdict) =>
-    !isOutdated && !isLost && !outdated.has(subjectOf(verdict) ?? ""));
+    !isOutdated && !isLost && isWeighed(rules, joint, verdict));
   const { standing, ratings, voices } = tallyOf(rules, fitting);
   return {
     standing,

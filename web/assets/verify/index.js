@@ -38,6 +38,18 @@ export { roomsOf, secondOpinion } from "./opinion.js";
  */
 
 /**
+ * The check as it reads now, whichever of its wordings the proof is for.
+ * @param {Rules} rules
+ * @param {ReturnType<typeof jointOf>} joint
+ */
+function checkOf(rules, joint) {
+  const shown = joint.wordings.leadsTo(joint.claims[0]);
+  const today = shown === joint.claims[0] ? joint : jointOf(rules, shown);
+
+  return { claim: idOf(shown), headline: headlineOf(rules, today) };
+}
+
+/**
  * @param {Proof} proof
  * @param {Options} options
  */
@@ -59,6 +71,7 @@ async function judge(proof, { loadCapture, onProgress }) {
       standing, ratings, claims: claims.map(idOf), verdicts: verdicts.map(idOf),
     },
     headline: headlineOf(rules, joint),
+    check: checkOf(rules, joint),
     records: entriesOf(rules),
     witnessed,
     histories: historiesOf(rules),

@@ -22,7 +22,7 @@ import { endsOf, isLive, ownParts, sameBranch } from "./wordings.js";
 /** @import { Change, Check } from "./guard.js" */
 /** @import { Plan } from "./planned.js" */
 
-const { on, capture, cites, supersedes, restsOn, editOf, minorEditOf } =
+const { on, capture, cites, supersedes, restsOn, editOf, minorEditOf, saw } =
   RELATION;
 const [RATING, LABEL, PUBLISHED] = [1, 2, 6];
 // A verdict has no room to name many more that wait.
@@ -396,7 +396,8 @@ export async function checkVerdict(plan, verdict) {
   const newest = from ? await newestVerdicts(plan, from) : [];
   const settled = await filledKeys(plan, planned, old);
 
-  expect(hasOnly(verdict, on, cites, supersedes, restsOn, minorEditOf));
+  expect(hasOnly(verdict, on, cites, supersedes, restsOn, minorEditOf, saw));
+  expect(named(verdict, saw).every((id) => old.some((it) => it.id === id)));
   if (!plan.has(claim)) {
     const [wording] = isEdit ? await newestWording(plan) : [];
 

@@ -102,13 +102,26 @@ async function checkTied(plan, subject, ids, replies) {
   expect(false);
 }
 
+/**
+ * The retraction of a verdict says which of its versions the signer had.
+ * @type {(plan: Plan, retraction: SignedRecord) => Promise<void>}
+ */
+async function checkSeenVersions(plan, retraction) {
+  const [id] = named(retraction, on);
+
+  for (const version of await plan.named(retraction, saw)) {
+    expect(version.kind === KIND.verdict &&
+      [version.id, ...named(version, RELATION.supersedes)].includes(id));
+  }
+}
+
 /** @type {(plan: Plan, retraction: SignedRecord) => Promise<void>} */
 async function checkRemoval(plan, retraction) {
   const claims = namedBy(retraction, [removes, removesRating]);
   const seen = named(retraction, saw);
   const grant = hex(plan.member.me.grant);
 
-  if (claims.length + seen.length === 0) return;
+  if (claims.length === 0) return checkSeenVersions(plan, retraction);
   const [subject] = await plan.find([plan.id]);
   const [claim = subject.id] = named(subject, on);
 
@@ -129,13 +142,13 @@ export async function checkWithdrawn(plan, retraction) {
   const [old] = await plan.named(retraction, on);
   const { 1: reason, 2: article, ...rest } = fieldsOf(retraction);
   const isRevived = reason === REPLACED && old.kind === KIND.verdict;
-  const removals = reach === "parts" ? [removes, removesRating, saw] : [];
+  const removals = reach === "parts" ? [removes, removesRating] : [];
   const { team } = await readGrant(
     member.call, formatId("record", old.auth), fromHex(old.key));
 
   expect(team === member.me.team && isEqual(rest, {}));
   expect(reason === wish.text || isRevived);
-  expect(hasOnly(retraction, on, erases, stillReplaces, ...removals));
+  expect(hasOnly(retraction, on, erases, stillReplaces, saw, ...removals));
   expect(named(retraction, stillReplaces).every((id) => id === old.id));
   expect(`${named(retraction, erases)}` === (erase ? old.id : "") ||
     (isRevived && named(retraction, erases).length === 0));

@@ -126,7 +126,8 @@ export async function signPlan(batch, request, wish) {
   const { call, rehearsal, agreed } = batch.member;
   const { at } = request;
   const isTried = Boolean(rehearsal ?? agreed);
-  const plan = await call("plan", { ...request, now: now(), imagine: isTried });
+  const plan = await call(
+    "plan", { ...request, now: now(), imagine: isTried, knows_saw: true });
   /** @type {SignedRecord[]} */
   const records = plan.records.map(parsed);
   const main = records.findIndex(({ id }) => id === hex(plan.id));

@@ -8,6 +8,7 @@ import { named } from "../payload.js";
 import { extrasOf } from "../proof.js";
 import { asHex } from "../shapes.js";
 import { Authority } from "./authority.js";
+import { isOvertaken } from "./overtaken.js";
 import { atAllAddresses } from "./publication.js";
 
 /** @import { Proof } from "../proof.js" */
@@ -168,8 +169,15 @@ export class Rules extends Authority {
       named(verdict, RELATION.supersedes)
         .flatMap((id) => this.proof.records.get(id) ?? [])
         .some((old) => !this.isWaiting(old));
-    return this.signoffsOf(verdict) >= needed && !defers;
+    return this.signoffsOf(verdict) >= needed && !defers &&
+      !this.isOvertaken(verdict);
   }
+
+  /**
+   * Whether an edit has missed a correction or a retraction (12.13).
+   * @type {(verdict: SignedRecord) => boolean}
+   */
+  isOvertaken = remembered((verdict) => isOvertaken(this, verdict));
 
   /**
    * Whether a verdict supersedes those that it names. A black-out leaves that.
@@ -230,13 +238,18 @@ export class Rules extends Authority {
 
   /** @param {SignedRecord} record */
   releasesOf(record) {
-    return this.naming(record.id, KIND.publish)
-      .filter((p) => named(p, RELATION.releases).includes(record.id))
-      .filter((p) => this.stateOf(p) === "stands" && this.isSameTeam(p, record))
-      .filter((publish) => {
-        const by = this.authorOf(publish);
-        return by?.role === "editor" || by?.signoffs === 0;
-      });
+    return this.naming(record.id, KIND.publish).filter((publish) =>
+      named(publish, RELATION.releases).includes(record.id) &&
+      this.mayRelease(publish, record));
+  }
+
+  /** @type {(publish: SignedRecord, record: SignedRecord) => boolean} */
+  mayRelease(publish, record) {
+    const by = this.authorOf(publish);
+
+    return this.stateOf(publish) === "stands" &&
+      this.isSameTeam(publish, record) &&
+      (by?.role === "editor" || by?.signoffs === 0);
   }
 
   /** @param {SignedRecord} verdict */

@@ -3,6 +3,7 @@
 // Which claims are one and the same (records.md, 9.6).
 import { KIND, RELATION, isLink } from "../kinds.js";
 import { named } from "../payload.js";
+import { Replacements } from "./versions.js";
 
 /** @import { SignedRecord } from "../record.js" */
 /** @import { Rules } from "./counting.js" */
@@ -28,15 +29,6 @@ const isInForce = (rules, record) =>
   rules.stateOf(record) === "stands" && !rules.isWaiting(record) &&
   (!rules.isRetracted(record) || stillReplaces(rules, record) ||
     (record.kind === KIND.claim && rules.isBlackedOut(record)));
-
-/**
- * Of two claims that replace the same one, whether the first is chosen.
- * @type {(rules: Rules, a: SignedRecord, b: SignedRecord) => boolean}
- */
-const goesBefore = (rules, a, b) =>
-  rules.isWithdrawn(a) === rules.isWithdrawn(b)
-    ? a.id <= b.id
-    : rules.isWithdrawn(b);
 
 /**
  * The well-formed links of a claim, each with the claim at its other end.
@@ -124,18 +116,13 @@ export function join(rules, first) {
   const all = new Set(own);
   const max = Math.min(ALL_MAX, own.size + JOINED_MAX - 1);
   const claims = isWhole && follow(all, OTHER, max) ? all : own;
-  /** @type {Map<SignedRecord, SignedRecord | undefined>} */
-  const joined = new Map([...claims].map((claim) => [claim, undefined]));
-  for (const { from, to, isBetter } of ways) {
-    if (isBetter && claims.has(from) && claims.has(to) &&
-      goesBefore(rules, to, joined.get(from) ?? to)) {
-      joined.set(from, to);
-    }
-  }
+  const { joined, setAside } = new Replacements(rules, claims, ways
+    .filter((it) => it.isBetter && claims.has(it.from) && claims.has(it.to))
+    .map(({ from, to, rank }) => ({ from, to, isWording: rank === WORDING })));
   const linked = new Set(ways
     .filter(({ from, rank }) => rank === DESK && claims.has(from))
     .map(({ from }) => from));
-  return { joined, own, wordings, linked };
+  return { joined, own, wordings, linked, setAside };
 }
 
 /**

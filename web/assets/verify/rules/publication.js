@@ -213,16 +213,21 @@ function mayHaveWaited(rules, record) {
 }
 
 /**
+ * When a public record became so, whatever its origin.
+ * @type {(rules: Rules, record: SignedRecord) => number}
+ */
+export function ownPublicTimeOf(rules, record) {
+  const [release] =
+    mayHaveWaited(rules, record) ? rules.releasesOf(record).sort(byTime) : [];
+  const approved = approvalTime(rules, record) ?? 0;
+
+  return Math.max(record.time, release?.time ?? 0, approved);
+}
+
+/**
  * When a record became public; its own time if it never did.
  * @type {(rules: Rules, record: SignedRecord) => number}
  */
-export function publicTimeOf(rules, record) {
-  if (!wasPublic(rules, record)) {
-    return record.time;
-  }
-  const first = originOf(rules, record);
-  const [release] =
-    mayHaveWaited(rules, first) ? rules.releasesOf(first).sort(byTime) : [];
-  const approved = approvalTime(rules, first) ?? 0;
-  return Math.max(first.time, release?.time ?? 0, approved);
-}
+export const publicTimeOf = (rules, record) => (wasPublic(rules, record)
+  ? ownPublicTimeOf(rules, originOf(rules, record))
+  : record.time);

@@ -7,6 +7,7 @@ import { named } from "../payload.js";
 import { subjectOf } from "./counting.js";
 import { join, successorsOf } from "./joining.js";
 import { newestCopyOf, wasPublic } from "./publication.js";
+import { isConcurrent } from "./versions.js";
 import { Wordings } from "./wordings.js";
 
 /** @import { SignedRecord } from "../record.js" */
@@ -160,7 +161,7 @@ function lastingOn(rules, joined, claim) {
   return currentOn(rules, claim).filter((verdict) =>
     (rules.isDesks(verdict) && !rules.isDesks(claim)
       ? rules.correctionsOf(verdict).length === 0
-      : !moved.has(teamOf(verdict))));
+      : !moved.has(teamOf(verdict)) || isConcurrent(rules, verdict)));
 }
 
 /**
@@ -196,19 +197,39 @@ export function jointOf(rules, first) {
     claims,
     outdated,
     wordings,
+    setAside: group.setAside,
     own: isOwn ? [...own].map(({ id }) => id) : undefined,
     stale: lasting.filter((verdict) => !verdicts.includes(verdict)),
   };
 }
 
 /**
+ * Whether a verdict that counts is weighed with those on the words that are
+ * shown. One on other words is, if it contradicts a concurrent version there.
+ * @type {(rules: Rules, joint: Joint, verdict: SignedRecord) => boolean}
+ */
+export function isWeighed(rules, { verdicts, outdated, wordings }, verdict) {
+  /** @param {SignedRecord} each */
+  const fits = (each) => !outdated.has(subjectOf(each) ?? "");
+  /** @param {SignedRecord} each */
+  const currentOf = (each) => wordings.currentOf(/** @type {SignedRecord} */ (
+    rules.proof.records.get(subjectOf(each) ?? "")));
+
+  return fits(verdict) || (isConcurrent(rules, verdict) &&
+    verdicts.some((other) => fits(other) && isConcurrent(rules, other) &&
+      rules.isSameTeam(other, verdict) &&
+      currentOf(other) === currentOf(verdict) &&
+      rules.bodyOf(other)?.rating !== rules.bodyOf(verdict)?.rating));
+}
+
+/**
  * The desk's verdicts on the words that are shown.
  * @type {(rules: Rules, joint: Joint) => SignedRecord[]}
  */
-export function desksVerdicts(rules, { claims, verdicts, outdated, own }) {
-  return verdicts.filter((verdict) => {
-    const on = subjectOf(verdict) ?? "";
-    return rules.isDesks(verdict) && (own?.includes(on) ?? true) &&
-      !outdated.has(on) && !outdated.has(claims[0].id);
-  });
+export function desksVerdicts(rules, joint) {
+  const { claims, verdicts, outdated, own } = joint;
+
+  return verdicts.filter((verdict) =>
+    rules.isDesks(verdict) && (own?.includes(subjectOf(verdict) ?? "") ?? true) &&
+    isWeighed(rules, joint, verdict) && !outdated.has(claims[0].id));
 }

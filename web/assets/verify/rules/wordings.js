@@ -2,6 +2,7 @@
 //
 // With which words a check is shown (records.md, 9.10). As the second step of
 // store/chain/summary.c.
+import { byId } from "../collections.js";
 import { successorsOf } from "./joining.js";
 import { isSameButForBlackouts } from "./publication.js";
 import { haveSameWords } from "./same-words.js";
@@ -138,6 +139,17 @@ export class Wordings {
     return this.left.some(isWording) && !this.rated.some(isWording) &&
       this.rated.some((each) => this.own.has(each)) &&
       !this.isRewordedSinceLink(first);
+  }
+
+  /**
+   * The wording to which a claim's address leads.
+   * @type {(first: SignedRecord) => SignedRecord}
+   */
+  leadsTo(first) {
+    const carried = this.isCarriedOn(first) &&
+      this.rated.filter((each) => this.own.has(each)).sort(byId)[0];
+
+    return this.shownOf(carried || first);
   }
 
   /**

@@ -1,0 +1,408 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "versions.h"
+
+#include "../kinds/verdict.h"
+#include "endorsement.h"
+#include "overtaken.h"
+#include "publication.h"
+#include "retraction.h"
+#include "review.h"
+
+struct rules {
+    const struct assay_log_view *view;
+    struct assay_validity *validity;
+};
+
+/* A place among the verdicts that may be concurrent with one. Begin with zeros.
+ */
+struct others {
+    size_t about_index;
+    uint64_t cursor;
+    struct assay_record found;
+};
+
+/* A place among the verdicts that a claim's team has on it. */
+struct own_verdicts {
+    struct assay_record claim;
+    const struct assay_authority *author;
+    uint64_t cursor;
+    struct assay_record found;
+};
+
+static enum assay_err found_if(enum assay_err err, bool holds)
+{
+    return err == ASSAY_OK && !holds ? ASSAY_E_NOT_FOUND : err;
+}
+
+static enum assay_err found_unless(enum assay_err err)
+{
+    return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : assay_allow_not_found(err);
+}
+
+/* ASSAY_E_NOT_FOUND unless the record stands. */
+static enum assay_err find_author(const struct rules *rules,
+                                  const struct assay_record *record,
+                                  const struct assay_authority **author_out)
+{
+    struct assay_validity_result result = {.authority = NULL};
+    const enum assay_err err =
+        assay_validity_of(rules->validity, record, &result);
+
+    *author_out = result.authority;
+    return found_if(err, result.state == ASSAY_STANDS);
+}
+
+static enum assay_err is_of_team(const struct rules *rules,
+                                 const struct assay_record *record,
+                                 const struct assay_authority *member)
+{
+    const struct assay_authority *author = NULL;
+    const enum assay_err err = find_author(rules, record, &author);
+
+    return err == ASSAY_OK
+               ? found_if(err, assay_id_equal(&author->team, &member->team))
+               : err;
+}
+
+static enum assay_err was_public(const struct rules *rules,
+                                 const struct assay_record *record)
+{
+    struct assay_publication publication = {.was_public = false};
+    const enum assay_err err = assay_publication_find(
+        rules->view, rules->validity, record, &publication);
+
+    return found_if(err, publication.was_public);
+}
+
+/* ASSAY_OK if a record stands and is not retracted, even by a black-out. */
+static enum assay_err is_upheld(const struct rules *rules,
+                                const struct assay_record *record)
+{
+    const struct assay_authority *author = NULL;
+    struct assay_record retraction;
+    const enum assay_err err = find_author(rules, record, &author);
+
+    return err == ASSAY_OK
+               ? found_unless(assay_retraction_find(
+                     rules->view, rules->validity, record, author, &retraction))
+               : err;
+}
+
+/* ASSAY_OK if nothing has ended a verdict or a draft, or taken its place. */
+static enum assay_err is_open(const struct rules *rules,
+                              const struct assay_record *verdict)
+{
+    const struct assay_authority *author = NULL;
+    bool is_superseded = true;
+    struct assay_id by;
+    enum assay_err err = find_author(rules, verdict, &author);
+
+    if (err == ASSAY_OK) {
+        err = assay_review_is_superseded(rules->view, rules->validity, verdict,
+                                         author, NULL, &is_superseded);
+    }
+    err = found_if(err, !is_superseded);
+    if (err == ASSAY_OK) {
+        err = is_upheld(rules, verdict);
+    }
+    return err == ASSAY_OK ? found_unless(assay_overtaken_find(
+                                 rules->view, rules->validity, verdict, &by))
+                           : err;
+}
+
+static enum assay_err is_last(const struct rules *rules,
+                              const struct assay_record *verdict)
+{
+    const struct assay_authority *author = NULL;
+    size_t count = 0;
+    enum assay_err err = is_open(rules, verdict);
+
+    if (err == ASSAY_OK) {
+        err = find_author(rules, verdict, &author);
+    }
+    if (err == ASSAY_OK && author->signoffs > 0) {
+        err = assay_endorsement_count(rules->view, rules->validity,
+                                      &verdict->id, author, &count);
+        err = found_if(err, count >= author->signoffs);
+    }
+    return err == ASSAY_OK ? was_public(rules, verdict) : err;
+}
+
+/* A verdict that is put beside another on purpose is no edit. */
+static bool is_edit(const struct assay_record *record)
+{
+    struct assay_verdict verdict;
+
+    return assay_record_about(record, ASSAY_REL_MINOR_EDIT_OF) != NULL ||
+           (record->body.data != NULL &&
+            assay_verdict_read(record->body, &verdict, NULL) == ASSAY_OK &&
+            verdict.change.cause != ASSAY_CAUSE_NONE);
+}
+
+static bool is_copy(const struct assay_record *record)
+{
+    return assay_record_about(record, ASSAY_REL_EDITED_FROM) != NULL;
+}
+
+/* What has missed a removal or a black-out is late, and no equal of the rest.
+ */
+static enum assay_err is_concurrent(const struct rules *rules,
+                                    const struct assay_record *verdict,
+                                    const struct assay_record *other,
+                                    const struct assay_id *earlier)
+{
+    const struct assay_authority *author = NULL;
+    struct assay_record shared;
+
+    if (assay_id_equal(&other->id, &verdict->id) ||
+        !assay_record_names(other, ASSAY_REL_SUPERSEDES, earlier) ||
+        assay_record_names(other, ASSAY_REL_SUPERSEDES, &verdict->id) ||
+        assay_record_names(verdict, ASSAY_REL_SUPERSEDES, &other->id) ||
+        !(is_edit(verdict) || is_edit(other))) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    enum assay_err err = find_author(rules, verdict, &author);
+
+    if (err == ASSAY_OK) {
+        err = is_of_team(rules, other, author);
+    }
+    if (err == ASSAY_OK) {
+        err = rules->view->load(rules->view->context, earlier, &shared);
+    }
+    if (err == ASSAY_OK && !(is_copy(verdict) && is_copy(other))) {
+        err = is_upheld(rules, &shared);
+    }
+    return err == ASSAY_OK ? is_last(rules, other) : err;
+}
+
+/* Moves to the next last version with which a verdict is concurrent. One may
+ * come several times. */
+static enum assay_err next_concurrent(const struct rules *rules,
+                                      const struct assay_record *verdict,
+                                      struct others *others)
+{
+    const struct assay_log_view *view = rules->view;
+    enum assay_err err = ASSAY_E_NOT_FOUND;
+
+    while (err == ASSAY_E_NOT_FOUND &&
+           others->about_index < verdict->payload.about_count) {
+        const struct assay_about *about =
+            &verdict->payload.about[others->about_index];
+
+        if (about->relation == ASSAY_REL_SUPERSEDES) {
+            err =
+                view->next_naming(view->context, &about->id, ASSAY_KIND_VERDICT,
+                                  &others->cursor, &others->found);
+        }
+        if (err == ASSAY_OK) {
+            err = is_concurrent(rules, verdict, &others->found, &about->id);
+        } else {
+            others->about_index++;
+            others->cursor = 0;
+        }
+    }
+    return err;
+}
+
+static enum assay_err begin_own(const struct rules *rules,
+                                const struct assay_id *claim,
+                                struct own_verdicts *own)
+{
+    const enum assay_err err =
+        rules->view->load(rules->view->context, claim, &own->claim);
+
+    own->cursor = 0;
+    return err == ASSAY_OK ? find_author(rules, &own->claim, &own->author)
+                           : err;
+}
+
+static enum assay_err next_own(const struct rules *rules,
+                               struct own_verdicts *own)
+{
+    const struct assay_log_view *view = rules->view;
+    enum assay_err err;
+
+    while ((err = view->next_naming(view->context, &own->claim.id,
+                                    ASSAY_KIND_VERDICT, &own->cursor,
+                                    &own->found)) == ASSAY_OK) {
+        err = found_if(is_of_team(rules, &own->found, own->author),
+                       assay_record_is_on(&own->found, &own->claim.id));
+        if (err != ASSAY_E_NOT_FOUND) {
+            break;
+        }
+    }
+    return err;
+}
+
+/* ASSAY_OK if one of those verdicts passes a test. */
+static enum assay_err
+any_own(const struct rules *rules, struct own_verdicts *own,
+        enum assay_err (*test)(const struct rules *rules,
+                               const struct assay_record *verdict))
+{
+    enum assay_err err;
+
+    own->cursor = 0;
+    while ((err = next_own(rules, own)) == ASSAY_OK &&
+           (err = test(rules, &own->found)) == ASSAY_E_NOT_FOUND) {
+    }
+    return err;
+}
+
+/* For a verdict or draft that is not open. */
+static enum assay_err has_lost(const struct rules *rules,
+                               const struct assay_record *verdict)
+{
+    struct assay_id by;
+    const enum assay_err err =
+        assay_overtaken_find(rules->view, rules->validity, verdict, &by);
+
+    return err == ASSAY_E_NOT_FOUND
+               ? next_concurrent(rules, verdict, &(struct others){.cursor = 0})
+               : err;
+}
+
+static enum assay_err has_lost_in_public(const struct rules *rules,
+                                         const struct assay_record *verdict)
+{
+    const enum assay_err err = was_public(rules, verdict);
+
+    return err == ASSAY_OK ? has_lost(rules, verdict) : err;
+}
+
+static void add_rival(struct assay_rivals *rivals,
+                      const struct assay_record *version)
+{
+    const struct assay_id *claim = assay_record_about(version, ASSAY_REL_ON);
+
+    for (size_t i = 0; claim != NULL && i < rivals->count; i++) {
+        claim = assay_id_equal(&rivals->claims[i], claim) ? NULL : claim;
+    }
+    if (claim != NULL && rivals->count < ASSAY_RIVALS_MAX) {
+        rivals->claims[rivals->count++] = *claim;
+    }
+}
+
+static enum assay_err add_concurrent(const struct rules *rules,
+                                     const struct assay_record *verdict,
+                                     struct assay_rivals *rivals)
+{
+    struct others others = {.cursor = 0};
+    enum assay_err err;
+
+    rivals->has_last = true;
+    while ((err = next_concurrent(rules, verdict, &others)) == ASSAY_OK) {
+        add_rival(rivals, &others.found);
+    }
+    return assay_allow_not_found(err);
+}
+
+static enum assay_err add_superseding(const struct rules *rules,
+                                      const struct own_verdicts *own,
+                                      struct assay_rivals *rivals)
+{
+    const struct assay_log_view *view = rules->view;
+    const struct assay_id *id = &own->found.id;
+    struct assay_record later;
+    uint64_t cursor = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = view->next_naming(view->context, id, ASSAY_KIND_VERDICT,
+                                    &cursor, &later)) == ASSAY_OK) {
+        err = found_if(is_of_team(rules, &later, own->author),
+                       assay_record_names(&later, ASSAY_REL_SUPERSEDES, id));
+        if (err == ASSAY_OK && (err = is_last(rules, &later)) == ASSAY_OK) {
+            add_rival(rivals, &later);
+        }
+        err = assay_allow_not_found(err);
+    }
+    return assay_allow_not_found(err);
+}
+
+static enum assay_err add_rivals(const struct rules *rules,
+                                 const struct own_verdicts *own,
+                                 struct assay_rivals *rivals)
+{
+    const enum assay_err err = is_last(rules, &own->found);
+
+    rivals->is_rated = true;
+    if (err == ASSAY_E_NOT_FOUND) {
+        return add_superseding(rules, own, rivals);
+    }
+    return err == ASSAY_OK ? add_concurrent(rules, &own->found, rivals) : err;
+}
+
+enum assay_err assay_versions_is_last(const struct assay_log_view *view,
+                                      struct assay_validity *validity,
+                                      const struct assay_record *verdict)
+{
+    return is_last(&(struct rules){view, validity}, verdict);
+}
+
+enum assay_err assay_versions_is_concurrent(const struct assay_log_view *view,
+                                            struct assay_validity *validity,
+                                            const struct assay_record *verdict,
+                                            bool *is_out)
+{
+    const struct rules rules = {view, validity};
+    enum assay_err err = ASSAY_E_NOT_FOUND;
+
+    if (assay_record_about(verdict, ASSAY_REL_SUPERSEDES) != NULL) {
+        err = is_last(&rules, verdict);
+    }
+    if (err == ASSAY_OK) {
+        err = next_concurrent(&rules, verdict, &(struct others){.cursor = 0});
+    }
+    *is_out = err == ASSAY_OK;
+    return assay_allow_not_found(err);
+}
+
+/* A draft changes nothing about a wording that readers have. */
+enum assay_err assay_versions_has_lost(const struct assay_log_view *view,
+                                       struct assay_validity *validity,
+                                       const struct assay_id *claim)
+{
+    const struct rules rules = {view, validity};
+    struct own_verdicts own;
+    struct assay_id by;
+    enum assay_err err = begin_own(&rules, claim, &own);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    err = was_public(&rules, &own.claim);
+    const bool is_public = err == ASSAY_OK;
+
+    if (assay_allow_not_found(err) == ASSAY_OK) {
+        err =
+            found_unless(any_own(&rules, &own, is_public ? is_last : is_open));
+    }
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    err = any_own(&rules, &own, is_public ? has_lost_in_public : has_lost);
+    return err == ASSAY_E_NOT_FOUND
+               ? assay_overtaken_find_wording(view, validity, &own.claim, &by)
+               : err;
+}
+
+enum assay_err assay_versions_rivals(const struct assay_log_view *view,
+                                     struct assay_validity *validity,
+                                     const struct assay_id *claim,
+                                     struct assay_rivals *rivals_out)
+{
+    const struct rules rules = {view, validity};
+    struct own_verdicts own;
+    enum assay_err err = begin_own(&rules, claim, &own);
+
+    rivals_out->is_rated = false;
+    rivals_out->has_last = false;
+    rivals_out->count = 0;
+    while (err == ASSAY_OK && (err = next_own(&rules, &own)) == ASSAY_OK) {
+        err = was_public(&rules, &own.found);
+        err = err == ASSAY_OK ? add_rivals(&rules, &own, rivals_out)
+                              : assay_allow_not_found(err);
+    }
+    return assay_allow_not_found(err);
+}

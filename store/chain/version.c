@@ -1,0 +1,417 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "version.h"
+
+#include "../fact_check/wordings.h"
+#include "../refs.h"
+#include "links.h"
+
+#include "protocol/rules/endorsement.h"
+#include "protocol/rules/overtaken.h"
+#include "protocol/rules/retraction.h"
+#include "protocol/rules/same_words.h"
+#include "protocol/rules/versions.h"
+
+/* No store_item is filled here, since that asks this file about its basis. */
+struct question {
+    struct store_view *view;
+    const struct assay_log_view *logs;
+    struct assay_validity *validity;
+    struct assay_id team;
+    enum assay_err err;
+};
+
+static bool is_ok(struct question *question, enum assay_err err)
+{
+    if (question->err == ASSAY_OK) {
+        question->err = assay_allow_not_found(err);
+    }
+    return err == ASSAY_OK && question->err == ASSAY_OK;
+}
+
+/* NULL unless the record stands. */
+static const struct assay_authority *
+author_of(struct question *question, const struct assay_record *record)
+{
+    struct assay_validity_result result;
+
+    return is_ok(question,
+                 assay_validity_of(question->validity, record, &result)) &&
+                   result.state == ASSAY_STANDS
+               ? result.authority
+               : NULL;
+}
+
+/* False unless the record is a verdict that stands. */
+static bool begin(struct question *question, struct store_view *view,
+                  const struct assay_record *verdict)
+{
+    const struct assay_authority *author = NULL;
+
+    *question = (struct question){.view = view, .logs = store_view_logs(view)};
+    if (verdict->payload.kind == ASSAY_KIND_VERDICT &&
+        is_ok(question, store_view_validity(view, &question->validity))) {
+        author = author_of(question, verdict);
+    }
+    if (author != NULL) {
+        question->team = author->team;
+    }
+    return author != NULL;
+}
+
+static bool is_overtaken(struct question *question,
+                         const struct assay_record *verdict)
+{
+    struct assay_id by;
+
+    return is_ok(
+        question,
+        assay_overtaken_find(question->logs, question->validity, verdict, &by));
+}
+
+static bool was_public(struct question *question,
+                       const struct assay_record *verdict)
+{
+    struct assay_publication publication;
+
+    return is_ok(question,
+                 assay_publication_find(question->logs, question->validity,
+                                        verdict, &publication)) &&
+           publication.was_public;
+}
+
+/* What one verdict of the team says about itself. A black-out leaves it
+ * superseded, but those before it stay so, too. */
+static enum store_version_state state_alone(struct question *question,
+                                            const struct assay_record *verdict)
+{
+    const struct assay_authority *author = author_of(question, verdict);
+    struct assay_record retraction;
+    size_t count = 0;
+
+    if (author == NULL || !assay_id_equal(&author->team, &question->team)) {
+        return STORE_VERSION_NONE;
+    }
+    if (is_ok(question,
+              assay_retraction_find(question->logs, question->validity, verdict,
+                                    author, &retraction))) {
+        return assay_retraction_blacks_out(&retraction)
+                   ? STORE_VERSION_SUPERSEDED
+                   : STORE_VERSION_RETRACTED;
+    }
+    if (is_overtaken(question, verdict)) {
+        return STORE_VERSION_OVERTAKEN;
+    }
+    if (author->signoffs > 0) {
+        is_ok(question,
+              assay_endorsement_count(question->logs, question->validity,
+                                      &verdict->id, author, &count));
+    }
+    return count >= author->signoffs && was_public(question, verdict)
+               ? STORE_VERSION_CURRENT
+               : STORE_VERSION_WAITING;
+}
+
+static bool had_readers(struct question *question,
+                        const struct assay_record *verdict)
+{
+    return was_public(question, verdict) && !is_overtaken(question, verdict);
+}
+
+/* Whether a verdict ends those before it. */
+static bool takes_over(struct question *question,
+                       const struct assay_record *verdict)
+{
+    const enum store_version_state state = state_alone(question, verdict);
+
+    return state == STORE_VERSION_CURRENT ||
+           (state == STORE_VERSION_SUPERSEDED &&
+            had_readers(question, verdict));
+}
+
+static bool next_verdict(struct question *question, const struct assay_id *id,
+                         enum assay_relation relation, uint64_t *lsn,
+                         struct store_row *row_out)
+{
+    while (is_ok(question, store_refs_next(question->view, id,
+                                           ASSAY_KIND_VERDICT, lsn, row_out))) {
+        if (assay_record_names(&row_out->record, relation, id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a verdict is on another's claim, or on the wording right after it.
+ * That spares most versions the search for all wordings. */
+static bool follows_closely(struct question *question,
+                            const struct assay_record *later,
+                            const struct assay_record *verdict)
+{
+    const struct assay_id *claim = assay_record_about(later, ASSAY_REL_ON);
+    const struct assay_id *old = assay_record_about(verdict, ASSAY_REL_ON);
+    struct store_row link;
+    uint64_t lsn = 0;
+    bool follows = claim == NULL || old == NULL || assay_id_equal(claim, old);
+
+    while (!follows &&
+           is_ok(question, store_links_next(question->view, claim,
+                                            ASSAY_REL_REPLACES, &lsn, &link))) {
+        follows = assay_record_is_on(&link.record, claim) &&
+                  assay_record_names(&link.record, ASSAY_REL_REPLACES, old);
+    }
+    return follows;
+}
+
+/* Readers keep a verdict that only those on earlier wordings supersede. */
+static bool is_superseded(struct question *question,
+                          const struct assay_record *verdict)
+{
+    struct store_row later;
+    uint64_t lsn = 0;
+
+    while (next_verdict(question, &verdict->id, ASSAY_REL_SUPERSEDES, &lsn,
+                        &later)) {
+        if (takes_over(question, &later.record) &&
+            (follows_closely(question, &later.record, verdict) ||
+             !store_wordings_rates_later(
+                 question->view, verdict,
+                 assay_record_about(&later.record, ASSAY_REL_ON)))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* None if the words are not here. */
+static struct assay_bytes text_of(struct question *question,
+                                  const struct assay_id *id)
+{
+    struct assay_claim claim;
+    struct store_row row;
+
+    if (!is_ok(question, store_view_by_id(question->view, id, &row)) ||
+        row.record.body.data == NULL ||
+        assay_claim_read_into(row.record.body, &claim, NULL) != ASSAY_OK) {
+        return ASSAY_BYTES_NONE;
+    }
+    return claim.text;
+}
+
+/* False unless the verdict's own team has replaced the claim that it is on. */
+static bool find_wordings(struct question *question,
+                          const struct assay_record *verdict,
+                          struct store_wordings *wordings_out)
+{
+    const struct assay_id *claim = assay_record_about(verdict, ASSAY_REL_ON);
+    const struct assay_authority *author = NULL;
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    if (claim != NULL &&
+        is_ok(question, store_links_next(question->view, claim,
+                                         ASSAY_REL_REPLACES, &lsn, &row)) &&
+        is_ok(question, store_view_by_id(question->view, claim, &row))) {
+        author = author_of(question, &row.record);
+    }
+    return author != NULL && assay_id_equal(&author->team, &question->team) &&
+           is_ok(question,
+                 store_wordings_find(question->view, claim, STORE_FOR_PUBLIC,
+                                     wordings_out)) &&
+           !assay_id_equal(&wordings_out->current, claim);
+}
+
+/* What the verdicts on later wordings make of one that nothing supersedes. */
+static enum store_version_state
+state_by_wordings(struct question *question,
+                  const struct store_wordings *wordings)
+{
+    const struct assay_joined *all = &wordings->all;
+    struct store_row later;
+    bool has_retracted = false;
+
+    for (size_t at = 0; all->claims[at].is_replaced;
+         at = assay_joining_index(all, &all->claims[at].replaced_by)) {
+        uint64_t lsn = 0;
+
+        while (next_verdict(question, &all->claims[at].replaced_by,
+                            ASSAY_REL_ON, &lsn, &later)) {
+            const enum store_version_state state =
+                state_alone(question, &later.record);
+
+            if (state == STORE_VERSION_CURRENT) {
+                return STORE_VERSION_SUPERSEDED;
+            }
+            has_retracted |= state == STORE_VERSION_RETRACTED &&
+                             had_readers(question, &later.record);
+        }
+    }
+    return has_retracted &&
+                   !assay_same_words(text_of(question, &all->claims[0].id),
+                                     text_of(question, &wordings->current))
+               ? STORE_VERSION_OUTDATED
+               : STORE_VERSION_CURRENT;
+}
+
+static enum store_version_state state_of(struct question *question,
+                                         const struct assay_record *verdict)
+{
+    const enum store_version_state state = state_alone(question, verdict);
+    struct store_wordings wordings;
+    bool is_concurrent = false;
+
+    if (state <= STORE_VERSION_SUPERSEDED) {
+        return state;
+    }
+    if (is_superseded(question, verdict)) {
+        return STORE_VERSION_SUPERSEDED;
+    }
+    if (state != STORE_VERSION_CURRENT ||
+        !find_wordings(question, verdict, &wordings)) {
+        return state;
+    }
+    is_ok(question,
+          assay_versions_is_concurrent(question->logs, question->validity,
+                                       verdict, &is_concurrent));
+    return is_concurrent ? state : state_by_wordings(question, &wordings);
+}
+
+static void move_before_overtaken(struct question *question,
+                                  struct assay_record *verdict)
+{
+    while (is_overtaken(question, verdict)) {
+        const struct assay_id *original =
+            assay_record_about(verdict, ASSAY_REL_EDITED_FROM);
+        const struct assay_id *earlier =
+            original != NULL ? original : assay_overtaken_base(verdict);
+        struct store_row row;
+
+        if (earlier == NULL ||
+            !is_ok(question, store_view_by_id(question->view, earlier, &row))) {
+            return;
+        }
+        *verdict = row.record;
+    }
+}
+
+struct candidates {
+    bool has_found;
+    struct assay_id found;
+};
+
+static void offer(struct question *question, const struct assay_record *verdict,
+                  struct candidates *candidates)
+{
+    if ((!candidates->has_found ||
+         assay_id_compare(&verdict->id, &candidates->found) < 0) &&
+        state_of(question, verdict) == STORE_VERSION_CURRENT) {
+        *candidates = (struct candidates){true, verdict->id};
+    }
+}
+
+/* Offers the verdicts that name an id with a relation. */
+static void offer_naming(struct question *question, const struct assay_id *id,
+                         enum assay_relation relation,
+                         struct candidates *candidates)
+{
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    while (next_verdict(question, id, relation, &lsn, &row)) {
+        offer(question, &row.record, candidates);
+    }
+}
+
+/* A retraction may have led back to an earlier version, and on from there. */
+static void offer_earlier(struct question *question,
+                          const struct assay_record *verdict,
+                          struct candidates *candidates)
+{
+    struct store_row row;
+
+    for (size_t i = 0; i < verdict->payload.about_count; i++) {
+        const struct assay_about *about = &verdict->payload.about[i];
+
+        if (!candidates->has_found && about->relation == ASSAY_REL_SUPERSEDES &&
+            is_ok(question,
+                  store_view_by_id(question->view, &about->id, &row)) &&
+            row.record.payload.kind == ASSAY_KIND_VERDICT) {
+            offer(question, &row.record, candidates);
+            offer_naming(question, &about->id, ASSAY_REL_SUPERSEDES,
+                         candidates);
+        }
+    }
+}
+
+enum assay_err store_version_state(struct store_view *view,
+                                   const struct assay_record *verdict,
+                                   enum store_version_state *state_out)
+{
+    struct question question;
+
+    *state_out = begin(&question, view, verdict) ? state_of(&question, verdict)
+                                                 : STORE_VERSION_NONE;
+    return question.err;
+}
+
+enum assay_err store_version_fill(struct store_view *view,
+                                  struct store_item *item)
+{
+    const struct assay_record *verdict = &item->row->record;
+    struct question question;
+
+    if (begin(&question, view, verdict)) {
+        item->version = state_of(&question, verdict);
+        is_ok(&question,
+              assay_versions_is_concurrent(question.logs, question.validity,
+                                           verdict, &item->is_concurrent));
+    }
+    return question.err;
+}
+
+enum assay_err store_version_current(struct store_view *view,
+                                     const struct assay_record *verdict,
+                                     struct assay_id *current_out)
+{
+    struct candidates candidates = {.has_found = false};
+    struct store_wordings wordings;
+    struct question question;
+
+    if (begin(&question, view, verdict)) {
+        offer(&question, verdict, &candidates);
+        if (!candidates.has_found) {
+            offer_naming(&question, &verdict->id, ASSAY_REL_SUPERSEDES,
+                         &candidates);
+        }
+        offer_earlier(&question, verdict, &candidates);
+        if (!candidates.has_found &&
+            find_wordings(&question, verdict, &wordings)) {
+            offer_naming(&question, &wordings.current, ASSAY_REL_ON,
+                         &candidates);
+        }
+    }
+    if (question.err != ASSAY_OK) {
+        return question.err;
+    }
+    *current_out = candidates.found;
+    return candidates.has_found ? ASSAY_OK : ASSAY_E_NOT_FOUND;
+}
+
+enum assay_err store_version_before_overtaken(struct store_view *view,
+                                              struct assay_record *verdict)
+{
+    struct question question;
+
+    if (begin(&question, view, verdict)) {
+        move_before_overtaken(&question, verdict);
+    }
+    return question.err;
+}
+
+const char *store_version_name(enum store_version_state state)
+{
+    static const char *const names[] = {NULL,        "retracted", "superseded",
+                                        "overtaken", "waiting",   "outdated",
+                                        "current"};
+
+    return names[state];
+}

@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * version.h - where a verdict stands in the history of its check, and which
+ * version is current (RECORDS 12.13). Not installed.
+ *
+ * A chain gives this for a whole check at once. Whatever begins with a single
+ * verdict asks here: lists of records, exports, and the verdicts that other
+ * desks have borrowed. Errors are the view's and ASSAY_E_NOMEM.
+ */
+#ifndef ASSAY_STORE_CHAIN_VERSION_H
+#define ASSAY_STORE_CHAIN_VERSION_H
+
+#include "chain.h"
+
+ASSAY_MUST_CHECK
+enum assay_err store_version_state(struct store_view *view,
+                                   const struct assay_record *verdict,
+                                   enum store_version_state *state_out);
+
+/* Finds the current version of a verdict's check, which may be the verdict
+ * itself. Of several, it is the one with the smallest id. ASSAY_E_NOT_FOUND if
+ * the check has none. */
+ASSAY_MUST_CHECK
+enum assay_err store_version_current(struct store_view *view,
+                                     const struct assay_record *verdict,
+                                     struct assay_id *current_out);
+
+/* Sets a verdict's version and is_concurrent, which store_item_fill leaves. */
+ASSAY_MUST_CHECK
+enum assay_err store_version_fill(struct store_view *view,
+                                  struct store_item *item);
+
+/* Replaces an overtaken verdict by the last version before it that is not.
+ * Any other stays as it is. */
+ASSAY_MUST_CHECK
+enum assay_err store_version_before_overtaken(struct store_view *view,
+                                              struct assay_record *verdict);
+
+/* "current", "superseded" and so on; NULL for none. */
+const char *store_version_name(enum store_version_state state);
+
+#endif

@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// The last versions of a check, and how its wordings follow them (records.md,
+// 12.13). As protocol/rules/versions.c and replacements.c.
+
+import { byId } from "../collections.js";
+import { KIND, RELATION } from "../kinds.js";
+import { named } from "../payload.js";
+import { isCopy, isMinor, isWordingOvertaken } from "./overtaken.js";
+import { wasPublic } from "./publication.js";
+
+/** @import { SignedRecord } from "../record.js" */
+/** @import { Rules } from "./counting.js" */
+
+/**
+ * @typedef {Map<SignedRecord, SignedRecord | undefined>} Joined
+ * @typedef {{from: SignedRecord, to: SignedRecord, isWording: boolean}} Link
+ *   A link that counts, from a claim to one that replaces it.
+ */
+
+/** @type {(later: SignedRecord, earlier: SignedRecord) => boolean} */
+const follows = (later, earlier) =>
+  named(later, RELATION.supersedes).includes(earlier.id);
+
+/** @type {(rules: Rules, verdict: SignedRecord) => boolean} */
+const isLast = (rules, verdict) => rules.isUpheld(verdict) &&
+  rules.isPublished(verdict) && wasPublic(rules, verdict) &&
+  rules.correctionsOf(verdict).length === 0;
+
+/** @type {(rules: Rules, verdict: SignedRecord) => boolean} */
+const isEdit = (rules, verdict) =>
+  isMinor(verdict) || !!rules.bodyOf(verdict)?.change;
+
+/**
+ * The last versions with which a verdict is concurrent.
+ * @type {(rules: Rules, verdict: SignedRecord) => SignedRecord[]}
+ */
+const concurrentWith = (rules, verdict) => named(verdict, RELATION.supersedes)
+  .flatMap((id) => rules.proof.records.get(id) ?? [])
+  .flatMap((shared) => rules.naming(shared.id, KIND.verdict).filter((other) =>
+    other !== verdict && follows(other, shared) &&
+    !follows(other, verdict) && !follows(verdict, other) &&
+    (isEdit(rules, verdict) || isEdit(rules, other)) &&
+    rules.isSameTeam(other, verdict) &&
+    (rules.isUpheld(shared) || (isCopy(verdict) && isCopy(other))) &&
+    isLast(rules, other)));
+
+/** @type {(rules: Rules, verdict: SignedRecord) => boolean} */
+export const isConcurrent = (rules, verdict) =>
+  isLast(rules, verdict) && concurrentWith(rules, verdict).length > 0;
+
+/** @type {(rules: Rules, claim: SignedRecord) => SignedRecord[]} */
+const publicVerdictsOn = (rules, claim) =>
+  rules.repliesTo(claim.id, KIND.verdict)
+    .filter((each) => rules.isSameTeam(each, claim) && wasPublic(rules, each));
+
+/** @type {(rules: Rules, claim: SignedRecord) => boolean} */
+function hasLost(rules, claim) {
+  const own = publicVerdictsOn(rules, claim);
+
+  return rules.stateOf(claim) === "stands" &&
+    !own.some((each) => isLast(rules, each)) &&
+    (isWordingOvertaken(rules, claim) || own.some((each) =>
+      rules.isOvertaken(each) || concurrentWith(rules, each).length > 0));
+}
+
+/** Chooses what replaces each of some joined claims. */
+export class Replacements {
+  /** @type {Set<SignedRecord>} */
+  setAside = new Set();
+
+  /**
+   * @param {Rules} rules
+   * @param {Iterable<SignedRecord>} claims
+   * @param {Link[]} links
+   */
+  constructor(rules, claims, links) {
+    this.rules = rules;
+    this.links = links;
+    /** @type {Joined} */
+    this.joined = new Map([...claims].map((claim) => [claim, undefined]));
+    this.#followLinks();
+    while (this.#setAsideNext()) this.#followLinks();
+    if (links.some((it) => it.isWording && it.to !== this.joined.get(it.from))) {
+      this.#joinRivals();
+    }
+  }
+
+  #followLinks() {
+    /** @param {SignedRecord} claim */
+    const weight = (claim) => Number(this.rules.isWithdrawn(claim));
+
+    for (const claim of this.joined.keys()) {
+      if (this.setAside.has(claim)) continue;
+      this.joined.set(claim, this.links
+        .filter(({ from, to }) => from === claim && !this.setAside.has(to))
+        .map(({ to }) => to)
+        .sort((a, b) => weight(a) - weight(b) || byId(a, b))[0]);
+    }
+  }
+
+  /** @type {(claim: SignedRecord) => SignedRecord | undefined} */
+  #earlierOf(claim) {
+    return this.links.filter(({ to, isWording }) => isWording && to === claim)
+      .map(({ from }) => from).sort(byId)[0];
+  }
+
+  /** The wordings that nothing replaces, but that replace another. */
+  #ends() {
+    return [...this.joined.keys()]
+      .filter((claim) => !this.joined.get(claim) && this.#earlierOf(claim));
+  }
+
+  #setAsideNext() {
+    const { rules } = this;
+    const lost = this.#ends().find((claim) => {
+      const earlier = /** @type {SignedRecord} */ (this.#earlierOf(claim));
+
+      return hasLost(rules, claim) && rules.stateOf(earlier) === "stands" &&
+        !rules.isWithdrawn(earlier);
+    });
+
+    if (lost) {
+      this.setAside.add(lost);
+      this.joined.set(lost, this.#earlierOf(lost));
+    }
+    return !!lost;
+  }
+
+  /** @type {(from: SignedRecord, to: SignedRecord) => boolean} */
+  #leadsTo(from, to) {
+    /** @type {SignedRecord | undefined} */
+    let at = from;
+
+    for (let step = 0; at && at !== to && step < this.joined.size; step++) {
+      at = this.joined.get(at);
+    }
+    return at === to;
+  }
+
+  /**
+   * The wordings on which the check of a wording has gone on as well.
+   * @type {(claim: SignedRecord) => SignedRecord[]}
+   */
+  #rivalsOf(claim) {
+    const { rules } = this;
+
+    return publicVerdictsOn(rules, claim)
+      .flatMap((verdict) => (isLast(rules, verdict)
+        ? concurrentWith(rules, verdict)
+        : rules.correctionsOf(verdict).filter((it) => isLast(rules, it))))
+      .flatMap((version) => [...this.joined.keys()]
+        .filter(({ id }) => id === named(version, RELATION.on)[0]));
+  }
+
+  /** @type {(claim: SignedRecord) => SignedRecord | undefined} */
+  #ratedUpTo(claim) {
+    /** @type {SignedRecord | undefined} */
+    let at = claim;
+
+    for (let step = 0; at && step < this.joined.size; step++) {
+      if (publicVerdictsOn(this.rules, at).length > 0) return at;
+      at = this.#earlierOf(at);
+    }
+    return undefined;
+  }
+
+  /** @type {(claim: SignedRecord, ends: SignedRecord[]) => void} */
+  #giveWay(claim, ends) {
+    const rated = this.#ratedUpTo(claim);
+
+    if (!rated) return;
+    const hasLast = rated === claim && publicVerdictsOn(this.rules, claim)
+      .some((each) => isLast(this.rules, each));
+    /** @param {SignedRecord | undefined} other */
+    const mayLead = (other) => !!other && !!this.#earlierOf(other) &&
+      !this.#leadsTo(other, claim) &&
+      (!hasLast || !ends.includes(other) || other.id < claim.id);
+    const next = rated === claim ? undefined : this.joined.get(rated);
+    const best = [...this.#rivalsOf(rated).sort(byId), next].find(mayLead);
+
+    if (best) this.joined.set(claim, best);
+    if (best && rated !== claim) this.setAside.add(claim);
+  }
+
+  #joinRivals() {
+    const ends = this.#ends().sort(byId);
+
+    for (const claim of ends) this.#giveWay(claim, ends);
+  }
+}
