@@ -10,6 +10,7 @@
 #include "store/desk/gate.h"
 #include "store/desk/stage.h"
 #include "store/fact_check/date.h"
+#include "store/fact_check/state.h"
 #include "store/fact_check/verdicts.h"
 #include "store/fact_check/wordings.h"
 #include "store/log.h"
@@ -299,6 +300,7 @@ static enum assay_err follow_summary(struct store_view *view,
     struct store_event notice = store_history_notice(chain, team);
     const bool is_rated =
         counts_in(chain, &held->item.id) &&
+        !store_state_is_doubled(chain, &held->item) &&
         chain->shown->state != STORE_STATE_WITHDRAWN &&
         (chain->state != STORE_STATE_REPLACED || !held->is_for_readers);
 

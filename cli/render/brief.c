@@ -115,14 +115,14 @@ static bool next_finding(struct finding *at)
 {
     while (at->chain_index <= at->whole->joined_count) {
         at->chain = store_chain_at(at->whole, at->chain_index);
-        if (at->index == at->chain->verdict_count ||
-            !at->chain->shares_ratings) {
+        if (at->index == at->chain->verdict_count) {
             at->chain_index++;
             at->index = 0;
             continue;
         }
         at->verdict = &at->chain->verdicts[at->index++];
-        if (web_verdict_counts(at->verdict)) {
+        if (web_verdict_counts(at->verdict) &&
+            store_state_shows(at->whole, at->chain, at->verdict)) {
             return true;
         }
     }

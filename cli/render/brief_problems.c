@@ -66,6 +66,8 @@ static const struct sentence {
     [CLI_PROBLEM_UNCOUNTED] = {GAP, "", ", which is not counted here, found"},
     [CLI_PROBLEM_UNCOUNTED_OBJECTION] =
         {GAP, "", ", which is not counted here, objects"},
+    [CLI_PROBLEM_OVERTAKEN] =
+        {GAP, "", " has an edit that missed a correction or retraction"},
     [CLI_PROBLEM_UNPUBLISHED] = {GAP, "",
                                  " has a verdict that is not published"},
     [CLI_PROBLEM_DRAFT] = {GAP, "", " has a draft, which readers don't get"},

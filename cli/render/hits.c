@@ -134,12 +134,14 @@ static void write_headline(struct cli_term *term, struct assay_bytes headline)
 }
 
 static void write_findings(struct cli_term *term,
+                           const struct store_chain *whole,
                            const struct store_chain *chain, size_t *count)
 {
     for (size_t i = 0; i < chain->verdict_count; i++) {
         const struct store_chain_verdict *verdict = &chain->verdicts[i];
 
-        if (verdict->part != ASSAY_PART_NONE && (*count)++ < FINDINGS_MAX) {
+        if (store_state_shows(whole, chain, verdict) &&
+            (*count)++ < FINDINGS_MAX) {
             cli_rating_heading(term, verdict->verdict.rating,
                                verdict->item.word);
             cli_review_mark(term, &verdict->item.review);
@@ -157,7 +159,7 @@ static void write_findings(struct cli_term *term,
             }
         }
     }
-    for (size_t i = 0; i < chain->source_count; i++) {
+    for (size_t i = 0; chain->shares_ratings && i < chain->source_count; i++) {
         if (chain->sources[i].is_check && (*count)++ < FINDINGS_MAX) {
             cli_check_words(term, &chain->sources[i].source.check);
             end_with_link(term, chain->sources[i].source.place.url);
@@ -197,9 +199,7 @@ void cli_findings_write(struct cli_term *term, const struct store_chain *chain)
     size_t count = 0;
 
     for (size_t i = 0; i <= chain->joined_count; i++) {
-        if (store_chain_at(chain, i)->shares_ratings) {
-            write_findings(term, store_chain_at(chain, i), &count);
-        }
+        write_findings(term, chain, store_chain_at(chain, i), &count);
     }
     if (count > FINDINGS_MAX) {
         cli_putf(term, CLI_DIM, "and %zu more", count - FINDINGS_MAX);

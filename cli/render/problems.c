@@ -6,6 +6,7 @@
 #include "protocol/rules/trace.h"
 #include "store/fact_check/history.h"
 #include "store/fact_check/source_tree.h"
+#include "store/fact_check/state.h"
 
 struct survey {
     struct cli_problems *problems;
@@ -239,6 +240,9 @@ why_left_out(const struct survey *survey, const struct store_chain *claim,
         return verdict->is_published ? CLI_PROBLEM_UNCOUNTED
                                      : CLI_PROBLEM_COUNT;
     }
+    if (verdict->item.is_overtaken) {
+        return CLI_PROBLEM_OVERTAKEN;
+    }
     if (!verdict->is_published) {
         return CLI_PROBLEM_UNPUBLISHED;
     }
@@ -247,7 +251,8 @@ why_left_out(const struct survey *survey, const struct store_chain *claim,
     }
     return claim != survey->whole && claim->is_outdated &&
                    claim->state == STORE_STATE_REPLACED &&
-                   verdict->part != ASSAY_PART_NONE
+                   verdict->part != ASSAY_PART_NONE &&
+                   !store_state_shows(survey->whole, claim, verdict)
                ? CLI_PROBLEM_EARLIER
                : CLI_PROBLEM_COUNT;
 }
@@ -273,11 +278,44 @@ static void look_at_verdict(const struct survey *survey,
     look_at_replies(survey, item, &verdict->challenges);
 }
 
+/* A new wording repeats the places of the one before it. */
+static bool is_repeated(const struct store_chain *claim,
+                        const struct assay_place *place)
+{
+    for (size_t i = 0;
+         claim->current != claim && i < claim->current->place_count; i++) {
+        const struct assay_place *later = &claim->current->places[i].place;
+
+        if (place->has_capture && later->has_capture &&
+            assay_id_equal(&place->capture, &later->capture) &&
+            assay_bytes_equal(assay_trace_quote(place),
+                              assay_trace_quote(later))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a version on other words counts beside the first claim's. */
+static bool has_concurrent(const struct store_chain *claim)
+{
+    for (size_t i = 0; claim->is_replaced && i < claim->verdict_count; i++) {
+        if (claim->verdicts[i].item.is_concurrent) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void look_at_claim(const struct survey *survey,
                           const struct store_chain *claim)
 {
     look_at_item(survey, &claim->item);
     for (size_t i = 0; i < claim->place_count; i++) {
+        if (claim != survey->whole &&
+            is_repeated(claim, &claim->places[i].place)) {
+            continue;
+        }
         look_at_place(survey, &claim->item, &claim->places[i], true);
         add_if(survey,
                claim->places[i].state == STORE_PLACE_URL_ONLY &&
@@ -295,7 +333,8 @@ static void look_at_claim(const struct survey *survey,
                CLI_PROBLEM_SIGNATURE, &claim->links[i].item);
     }
     look_at_replies(survey, &claim->item, &claim->challenges);
-    add_if(survey, claim->standing.is_unsettled, CLI_PROBLEM_UNSETTLED, NULL);
+    add_if(survey, claim->standing.is_unsettled || has_concurrent(claim),
+           CLI_PROBLEM_UNSETTLED, NULL);
     add_if(survey,
            claim->verdict_more.count + claim->source_more.count +
                    claim->link_more.count >

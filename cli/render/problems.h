@@ -45,6 +45,7 @@ enum cli_problem_kind {
     /* What doesn't count, or is not known: */
     CLI_PROBLEM_UNCOUNTED,
     CLI_PROBLEM_UNCOUNTED_OBJECTION,
+    CLI_PROBLEM_OVERTAKEN,
     CLI_PROBLEM_UNPUBLISHED,
     CLI_PROBLEM_DRAFT,
     CLI_PROBLEM_MISSING,

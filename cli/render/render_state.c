@@ -124,10 +124,10 @@ static void put_version(struct cli_term *term, const struct store_item *item)
         put_marked(term, CLI_BAD, "\u2717 ", "replaced by a later version");
     } else if (item->version == STORE_VERSION_OUTDATED) {
         put_marked(term, CLI_BAD, "\u2717 ",
-                   "outdated: its correction was retracted");
+                   "outdated: its team has taken the check back since");
     } else if (item->version == STORE_VERSION_OVERTAKEN) {
         put_marked(term, CLI_WARN, "\u25cb ",
-                   "not counted: this edit missed a correction or retraction");
+                   "overtaken: this edit missed a correction or retraction");
     } else if (item->is_concurrent) {
         put_marked(term, CLI_WARN, "! ",
                    "another version was published at the same time");

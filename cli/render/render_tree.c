@@ -96,7 +96,10 @@ static void write_claim(struct cli_tree *tree)
     cli_render_state(term, &chain->item, tree->id_chars);
     if (chain->is_replaced) {
         cli_put(term, CLI_WARN, "! ");
-        cli_put(term, CLI_PLAIN, "its team has corrected this claim: see ");
+        cli_put(term, CLI_PLAIN,
+                chain->is_set_aside
+                    ? "this wording came with an edit that doesn't count: see "
+                    : "its team has corrected this claim: see ");
         cli_tree_named(tree, ASSAY_ID_CLAIM, &chain->replaced_by);
         if (chain->current != chain &&
             store_item_is_withdrawn(&chain->current->item)) {

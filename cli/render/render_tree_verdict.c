@@ -64,7 +64,8 @@ static void write_status(struct cli_tree *tree,
         cli_dot(term);
         cli_put(term, CLI_WARN, "\u25cb ");
         cli_put(term, CLI_PLAIN, "not counted here");
-    } else if (verdict->is_current && !web_verdict_counts(verdict)) {
+    } else if (verdict->is_current && !web_verdict_counts(verdict) &&
+               verdict->item.version != STORE_VERSION_OUTDATED) {
         cli_dot(term);
         cli_put(term, CLI_WARN, "\u25cb ");
         cli_put(term, CLI_PLAIN,

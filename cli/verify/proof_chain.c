@@ -4,6 +4,7 @@
 #include "proof_roots.h"
 #include "protocol/proof/proof_form.h"
 #include "protocol/rules/histories.h"
+#include "protocol/rules/versions.h"
 #include "store/chain/source_graph.h"
 #include "store/chain/summary.h"
 #include "store/fact_check/state.h"
@@ -234,12 +235,18 @@ static void take_claim(struct check *check, size_t index)
 
 static void weigh(struct check *check)
 {
-    store_summary_weigh(&(struct store_weighing){
+    const struct assay_proof *proof = check->reader->proof;
+    const struct store_weighing weighing = {
         .whole = check->whole,
         .joined = &check->joined,
         .voices = system_array_items(&check->voices),
         .voice_count = check->voices.len / sizeof(struct assay_voice),
-        .desk = assay_proof_desk(check->reader->proof)});
+        .desk = assay_proof_desk(proof)};
+
+    check->reader->err = assay_versions_drop_outdated(
+        assay_proof_view(proof), assay_proof_validity(proof), &check->joined,
+        weighing.voices, weighing.voice_count);
+    store_summary_weigh(&weighing);
 }
 
 static struct store_chain_source *find_listed(const struct check *check,

@@ -21,6 +21,7 @@
 #include "protocol/rules/histories.h"
 #include "protocol/rules/overtaken.h"
 #include "protocol/rules/publication.h"
+#include "store/fact_check/state.h"
 #include "verify_proof.h"
 
 /* What is being told. */
@@ -33,7 +34,7 @@ struct telling {
     struct assay_proof_verdict *verdicts; /* Of the claim at hand. */
     size_t verdict_count;
     struct assay_standing_result standing;
-    bool has_rated_parts;
+    const struct store_chain *summary; /* Of the first claim; may be NULL. */
 };
 
 /* "Harbor Desk", or its id where the proof does not name it. */
@@ -280,7 +281,7 @@ static void write_status(const struct telling *telling,
                              verdict->item.record, &by) == ASSAY_OK) {
         cli_put(term, CLI_WARN, "\u25cb ");
         cli_put(term, CLI_PLAIN,
-                "not counted: this edit missed a correction or retraction");
+                "overtaken: this edit missed a correction or retraction");
         cli_end(term);
     } else if (authority != NULL && !verdict->finding.is_published) {
         cli_put(term, CLI_WARN, "\u25cb ");
@@ -539,24 +540,6 @@ static enum assay_err write_other_sources(struct telling *telling,
     return err;
 }
 
-/* The verdicts that count, or all others. */
-static enum assay_err write_verdicts(struct telling *telling, bool is_current)
-{
-    size_t left =
-        is_current ? telling->standing.current_count
-                   : telling->verdict_count - telling->standing.current_count;
-    enum assay_err err = ASSAY_OK;
-
-    for (size_t i = 0; err == ASSAY_OK && i < telling->verdict_count; i++) {
-        const struct assay_proof_verdict *verdict = &telling->verdicts[i];
-
-        if (verdict->finding.is_current == is_current) {
-            err = write_verdict(telling, verdict, --left == 0);
-        }
-    }
-    return err;
-}
-
 static bool is_withdrawn(const struct assay_proof *proof,
                          const struct assay_id *id)
 {
@@ -597,7 +580,10 @@ static enum assay_err write_claim(struct telling *telling,
     }
     if (joined->is_replaced) {
         cli_put(term, CLI_WARN, "! ");
-        cli_put(term, CLI_PLAIN, "its team has corrected this claim");
+        cli_put(term, CLI_PLAIN,
+                joined->is_set_aside
+                    ? "this wording came with an edit that doesn't count"
+                    : "its team has corrected this claim");
         if (is_withdrawn(telling->proof, &joined->replaced_by)) {
             cli_put(term, CLI_WARN, ", and has WITHDRAWN the new wording");
         }
@@ -625,77 +611,148 @@ static void write_summary(struct cli_term *term,
     }
 }
 
-static enum assay_err write_finding(const struct telling *telling)
+static enum assay_err take_verdicts(struct telling *telling, size_t index)
 {
-    struct system_arena arena;
-    struct cli_proof_reader reader = {.proof = telling->proof, .arena = &arena};
-    struct store_chain chain;
+    free(telling->verdicts);
+    telling->verdicts = NULL;
+    return assay_proof_verdicts_on(
+        telling->proof, &telling->joined.claims[index].id, &telling->verdicts,
+        &telling->verdict_count, &telling->standing);
+}
 
-    system_arena_init(&arena, CLI_PROOF_BLOCK_SIZE);
-    const enum assay_err err =
-        cli_proof_summary(&reader, &telling->joined.claims[0].id,
-                          telling->has_rated_parts, &chain);
+/* Whether a verdict is told right under the first claim's words. */
+static bool is_finding(const struct telling *telling, size_t index,
+                       const struct assay_proof_verdict *verdict)
+{
+    const struct store_chain *whole = telling->summary;
 
-    if (err == ASSAY_OK) {
-        write_summary(telling->term, &chain);
+    if (index == 0 || whole == NULL) {
+        return index == 0 && verdict->finding.is_current;
     }
-    system_arena_clear(&arena);
-    return err == ASSAY_E_LIMIT ? ASSAY_OK : err;
+    const struct store_chain *claim = store_chain_at(whole, index);
+
+    return claim->current == whole->current &&
+           store_state_shows(whole, claim,
+                             &claim->verdicts[verdict - telling->verdicts]);
+}
+
+/* Counts the findings, or with a count left, writes them. */
+static enum assay_err visit_findings(struct telling *telling, size_t *count,
+                                     size_t left)
+{
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t at = 0; err == ASSAY_OK && at < telling->joined.count; at++) {
+        err = take_verdicts(telling, at);
+        for (size_t i = 0; err == ASSAY_OK && i < telling->verdict_count; i++) {
+            if (is_finding(telling, at, &telling->verdicts[i]) &&
+                ++*count <= left) {
+                err = write_verdict(telling, &telling->verdicts[i],
+                                    *count == left);
+            }
+        }
+    }
+    return err;
+}
+
+static enum assay_err write_findings(struct telling *telling)
+{
+    size_t count = 0;
+    size_t written_count = 0;
+    const enum assay_err err = visit_findings(telling, &count, 0);
+
+    if (telling->summary != NULL) {
+        write_summary(telling->term, telling->summary);
+    }
+    return err == ASSAY_OK ? visit_findings(telling, &written_count, count)
+                           : err;
+}
+
+/* The other verdicts of a claim: those that are current on it, or the rest. */
+static enum assay_err write_verdicts(struct telling *telling, size_t index,
+                                     bool is_current)
+{
+    const struct assay_proof_verdict *last = NULL;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < telling->verdict_count; i++) {
+        const struct assay_proof_verdict *verdict = &telling->verdicts[i];
+
+        if (verdict->finding.is_current != is_current ||
+            is_finding(telling, index, verdict)) {
+            continue;
+        }
+        if (last != NULL) {
+            err = write_verdict(telling, last, false);
+        } else if (!is_current) {
+            cli_gap_line(telling->term);
+            cli_put(telling->term, CLI_BOLD, "Verdicts that do not count now");
+            cli_end(telling->term);
+        }
+        last = verdict;
+    }
+    return err == ASSAY_OK && last != NULL ? write_verdict(telling, last, true)
+                                           : err;
 }
 
 static enum assay_err write_evidence(struct telling *telling, size_t index)
 {
-    struct cli_term *term = telling->term;
-    size_t other_count =
-        telling->verdict_count - telling->standing.current_count;
+    const struct store_chain *whole = telling->summary;
+
+    if (index > 0) {
+        const bool is_wording =
+            whole != NULL && telling->joined.claims[index].is_replaced &&
+            store_chain_at(whole, index)->current == whole->current;
+
+        cli_gap_line(telling->term);
+        cli_put(telling->term, CLI_BOLD,
+                is_wording ? "Another wording of this claim"
+                           : "Joined to this claim");
+        cli_end(telling->term);
+    }
     enum assay_err err = write_claim(telling, &telling->joined.claims[index]);
 
-    if (err != ASSAY_OK) {
-        return err;
-    }
-    if (index == 0) {
-        err = write_finding(telling);
+    if (err == ASSAY_OK && index == 0) {
+        err = write_findings(telling);
     }
     if (err == ASSAY_OK) {
-        err = write_verdicts(telling, true);
-    }
-    if (err == ASSAY_OK && other_count > 0) {
-        cli_gap_line(term);
-        cli_put(term, CLI_BOLD, "Verdicts that do not count now");
-        cli_end(term);
-        err = write_verdicts(telling, false);
+        err = take_verdicts(telling, index);
     }
     if (err == ASSAY_OK) {
-        err = write_other_sources(telling, &telling->joined.claims[index].id);
+        err = write_verdicts(telling, index, true);
     }
-    return err;
+    if (err == ASSAY_OK) {
+        err = write_verdicts(telling, index, false);
+    }
+    return err == ASSAY_OK
+               ? write_other_sources(telling, &telling->joined.claims[index].id)
+               : err;
 }
 
 /* Writes the claim at hand, and those joined to it. */
 static enum assay_err write_check(struct telling *telling)
 {
-    struct cli_term *term = telling->term;
+    const struct assay_id *claim = &telling->joined.claims[0].id;
+    struct system_arena arena;
+    struct cli_proof_reader reader = {.proof = telling->proof, .arena = &arena};
+    struct store_chain summary;
+    bool has_rated_parts = false;
     enum assay_err err =
-        cli_proof_has_rated_parts(telling->proof, &telling->joined.claims[0].id,
-                                  &telling->has_rated_parts);
+        cli_proof_has_rated_parts(telling->proof, claim, &has_rated_parts);
 
-    for (size_t i = 0; err == ASSAY_OK && i < telling->joined.count; i++) {
-        const struct assay_id claim = telling->joined.claims[i].id;
-
-        if (i > 0) {
-            cli_gap_line(term);
-            cli_put(term, CLI_BOLD, "Joined to this claim");
-            cli_end(term);
-        }
-        err = assay_proof_verdicts_on(
-            telling->proof, &claim, &telling->verdicts, &telling->verdict_count,
-            &telling->standing);
-        if (err == ASSAY_OK) {
-            err = write_evidence(telling, i);
-            free(telling->verdicts);
-            telling->verdicts = NULL;
-        }
+    system_arena_init(&arena, CLI_PROOF_BLOCK_SIZE);
+    if (err == ASSAY_OK) {
+        err = cli_proof_summary(&reader, claim, has_rated_parts, &summary);
+        telling->summary = err == ASSAY_OK ? &summary : NULL;
+        err = err == ASSAY_E_LIMIT ? ASSAY_OK : err;
     }
+    for (size_t i = 0; err == ASSAY_OK && i < telling->joined.count; i++) {
+        err = write_evidence(telling, i);
+    }
+    free(telling->verdicts);
+    telling->verdicts = NULL;
+    telling->summary = NULL;
+    system_arena_clear(&arena);
     return err;
 }
 

@@ -418,6 +418,11 @@ enum assay_err assay_proof_joint(const struct assay_proof *proof,
         err = add_voices(proof, &joined, i, &voices);
     }
     if (err == ASSAY_OK) {
+        err = assay_versions_drop_outdated(
+            asker.view, asker.validity, &joined, (void *)voices.data,
+            voices.len / sizeof(struct assay_voice));
+    }
+    if (err == ASSAY_OK) {
         *joined_out = joined;
         *joint_out =
             assay_joint_of((void *)voices.data,

@@ -1,12 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "versions.h"
 
+#include "../kinds/claim.h"
 #include "../kinds/verdict.h"
 #include "endorsement.h"
 #include "overtaken.h"
 #include "publication.h"
 #include "retraction.h"
 #include "review.h"
+#include "same_words.h"
 
 struct rules {
     const struct assay_log_view *view;
@@ -88,34 +90,47 @@ static enum assay_err is_upheld(const struct rules *rules,
                : err;
 }
 
-/* ASSAY_OK if nothing has ended a verdict or a draft, or taken its place. */
-static enum assay_err is_open(const struct rules *rules,
-                              const struct assay_record *verdict)
+static enum assay_err is_in_force(const struct rules *rules,
+                                  const struct assay_record *verdict)
+{
+    struct assay_id by;
+    const enum assay_err err = is_upheld(rules, verdict);
+
+    return err == ASSAY_OK ? found_unless(assay_overtaken_find(
+                                 rules->view, rules->validity, verdict, &by))
+                           : err;
+}
+
+static enum assay_err is_unsuperseded(const struct rules *rules,
+                                      const struct assay_record *verdict)
 {
     const struct assay_authority *author = NULL;
     bool is_superseded = true;
-    struct assay_id by;
     enum assay_err err = find_author(rules, verdict, &author);
 
     if (err == ASSAY_OK) {
         err = assay_review_is_superseded(rules->view, rules->validity, verdict,
                                          author, NULL, &is_superseded);
     }
-    err = found_if(err, !is_superseded);
-    if (err == ASSAY_OK) {
-        err = is_upheld(rules, verdict);
-    }
-    return err == ASSAY_OK ? found_unless(assay_overtaken_find(
-                                 rules->view, rules->validity, verdict, &by))
-                           : err;
+    return found_if(err, !is_superseded);
 }
 
-static enum assay_err is_last(const struct rules *rules,
+/* ASSAY_OK if nothing has ended a verdict or a draft, or taken its place. */
+static enum assay_err is_open(const struct rules *rules,
                               const struct assay_record *verdict)
+{
+    const enum assay_err err = is_unsuperseded(rules, verdict);
+
+    return err == ASSAY_OK ? is_in_force(rules, verdict) : err;
+}
+
+/* ASSAY_OK if a verdict is published and not retracted. */
+static enum assay_err is_published(const struct rules *rules,
+                                   const struct assay_record *verdict)
 {
     const struct assay_authority *author = NULL;
     size_t count = 0;
-    enum assay_err err = is_open(rules, verdict);
+    enum assay_err err = is_in_force(rules, verdict);
 
     if (err == ASSAY_OK) {
         err = find_author(rules, verdict, &author);
@@ -126,6 +141,14 @@ static enum assay_err is_last(const struct rules *rules,
         err = found_if(err, count >= author->signoffs);
     }
     return err == ASSAY_OK ? was_public(rules, verdict) : err;
+}
+
+static enum assay_err is_last(const struct rules *rules,
+                              const struct assay_record *verdict)
+{
+    const enum assay_err err = is_unsuperseded(rules, verdict);
+
+    return err == ASSAY_OK ? is_published(rules, verdict) : err;
 }
 
 /* A verdict that is put beside another on purpose is no edit. */
@@ -152,13 +175,14 @@ static enum assay_err is_concurrent(const struct rules *rules,
                                     const struct assay_id *earlier)
 {
     const struct assay_authority *author = NULL;
+    const bool are_copies = is_copy(verdict) && is_copy(other);
     struct assay_record shared;
 
     if (assay_id_equal(&other->id, &verdict->id) ||
         !assay_record_names(other, ASSAY_REL_SUPERSEDES, earlier) ||
         assay_record_names(other, ASSAY_REL_SUPERSEDES, &verdict->id) ||
         assay_record_names(verdict, ASSAY_REL_SUPERSEDES, &other->id) ||
-        !(is_edit(verdict) || is_edit(other))) {
+        !(are_copies || is_edit(verdict) || is_edit(other))) {
         return ASSAY_E_NOT_FOUND;
     }
     enum assay_err err = find_author(rules, verdict, &author);
@@ -169,7 +193,7 @@ static enum assay_err is_concurrent(const struct rules *rules,
     if (err == ASSAY_OK) {
         err = rules->view->load(rules->view->context, earlier, &shared);
     }
-    if (err == ASSAY_OK && !(is_copy(verdict) && is_copy(other))) {
+    if (err == ASSAY_OK && !are_copies) {
         err = is_upheld(rules, &shared);
     }
     return err == ASSAY_OK ? is_last(rules, other) : err;
@@ -331,6 +355,124 @@ static enum assay_err add_rivals(const struct rules *rules,
         return add_superseding(rules, own, rivals);
     }
     return err == ASSAY_OK ? add_concurrent(rules, &own->found, rivals) : err;
+}
+
+/* ASSAY_OK if readers have had a verdict, and it is withdrawn. */
+static enum assay_err is_taken_back(const struct rules *rules,
+                                    const struct assay_record *verdict)
+{
+    const struct assay_authority *author = NULL;
+    struct assay_record retraction;
+    struct assay_id by;
+    enum assay_err err = find_author(rules, verdict, &author);
+
+    if (err == ASSAY_OK) {
+        err = assay_retraction_find(rules->view, rules->validity, verdict,
+                                    author, &retraction);
+    }
+    if (err == ASSAY_OK) {
+        err = found_if(was_public(rules, verdict),
+                       !assay_retraction_blacks_out(&retraction));
+    }
+    return err == ASSAY_OK ? found_unless(assay_overtaken_find(
+                                 rules->view, rules->validity, verdict, &by))
+                           : err;
+}
+
+/* None if the words are not here. */
+static struct assay_bytes text_of(const struct assay_record *record)
+{
+    struct assay_claim claim;
+
+    if (record->body.data == NULL ||
+        assay_claim_read_into(record->body, &claim, NULL) != ASSAY_OK) {
+        return ASSAY_BYTES_NONE;
+    }
+    return claim.text;
+}
+
+/* Notes what the team has said on the claim at which own stands. */
+static enum assay_err note_word(const struct rules *rules,
+                                struct own_verdicts *own,
+                                enum assay_later_word *word)
+{
+    enum assay_err err = any_own(rules, own, is_published);
+
+    if (err == ASSAY_OK) {
+        *word = ASSAY_LATER_RATED;
+    } else if (err == ASSAY_E_NOT_FOUND &&
+               (err = any_own(rules, own, is_taken_back)) == ASSAY_OK) {
+        *word = ASSAY_LATER_RETRACTED;
+    }
+    return assay_allow_not_found(err);
+}
+
+enum assay_err assay_versions_later_word(const struct assay_log_view *view,
+                                         struct assay_validity *validity,
+                                         const struct assay_joined *joined,
+                                         size_t index,
+                                         enum assay_later_word *word_out)
+{
+    const struct rules rules = {view, validity};
+    struct own_verdicts own;
+    enum assay_err err = begin_own(&rules, &joined->claims[index].id, &own);
+    const struct assay_bytes text =
+        err == ASSAY_OK ? text_of(&own.claim) : ASSAY_BYTES_NONE;
+    size_t step = 0;
+
+    *word_out = ASSAY_LATER_NOTHING;
+    while (err == ASSAY_OK && *word_out != ASSAY_LATER_RATED &&
+           index < joined->count && joined->claims[index].is_replaced &&
+           step++ < joined->count) {
+        err = view->load(view->context, &joined->claims[index].replaced_by,
+                         &own.claim);
+        index = assay_joining_index(joined, &joined->claims[index].replaced_by);
+        if (err == ASSAY_OK) {
+            err = note_word(&rules, &own, word_out);
+        }
+    }
+    if (step > joined->count || (*word_out == ASSAY_LATER_RETRACTED &&
+                                 assay_same_words(text, text_of(&own.claim)))) {
+        *word_out = ASSAY_LATER_NOTHING;
+    }
+    return assay_allow_not_found(err);
+}
+
+static enum assay_err drop_if_outdated(const struct rules *rules,
+                                       const struct assay_joined *joined,
+                                       struct assay_voice *voice)
+{
+    enum assay_later_word word = ASSAY_LATER_NOTHING;
+    struct own_verdicts own;
+    enum assay_err err =
+        begin_own(rules, &joined->claims[voice->claim_index].id, &own);
+
+    if (err == ASSAY_OK && assay_id_equal(&own.author->team, &voice->team)) {
+        err = assay_versions_later_word(rules->view, rules->validity, joined,
+                                        voice->claim_index, &word);
+    }
+    if (word == ASSAY_LATER_RETRACTED) {
+        voice->part = ASSAY_PART_NONE;
+    }
+    return assay_allow_not_found(err);
+}
+
+enum assay_err assay_versions_drop_outdated(const struct assay_log_view *view,
+                                            struct assay_validity *validity,
+                                            const struct assay_joined *joined,
+                                            struct assay_voice *voices,
+                                            size_t count)
+{
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
+        if (joined->claims[voices[i].claim_index].is_replaced &&
+            voices[i].part != ASSAY_PART_NONE && !voices[i].is_concurrent) {
+            err = drop_if_outdated(&(struct rules){view, validity}, joined,
+                                   &voices[i]);
+        }
+    }
+    return err;
 }
 
 enum assay_err assay_versions_is_last(const struct assay_log_view *view,

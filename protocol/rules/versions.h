@@ -10,7 +10,7 @@
 #ifndef ASSAY_PROTOCOL_RULES_VERSIONS_H
 #define ASSAY_PROTOCOL_RULES_VERSIONS_H
 
-#include "validity.h"
+#include "joint.h"
 
 /* ASSAY_OK if a verdict stands, is published, and is neither retracted nor
  * superseded from any claim; else ASSAY_E_NOT_FOUND. */
@@ -32,6 +32,29 @@ ASSAY_MUST_CHECK
 enum assay_err assay_versions_has_lost(const struct assay_log_view *view,
                                        struct assay_validity *validity,
                                        const struct assay_id *claim);
+
+/* What a claim's team has said on the wordings that replace it in turn. */
+enum assay_later_word {
+    ASSAY_LATER_NOTHING,
+    ASSAY_LATER_RATED,
+    ASSAY_LATER_RETRACTED /* And today's words differ from the claim's. */
+};
+
+ASSAY_MUST_CHECK
+enum assay_err assay_versions_later_word(const struct assay_log_view *view,
+                                         struct assay_validity *validity,
+                                         const struct assay_joined *joined,
+                                         size_t index,
+                                         enum assay_later_word *word_out);
+
+/* Takes the part from each voice that is outdated. Call it before they are
+ * weighed. */
+ASSAY_MUST_CHECK
+enum assay_err assay_versions_drop_outdated(const struct assay_log_view *view,
+                                            struct assay_validity *validity,
+                                            const struct assay_joined *joined,
+                                            struct assay_voice *voices,
+                                            size_t count);
 
 /* More colleagues than edit one check at a time. */
 #define ASSAY_RIVALS_MAX 16

@@ -493,6 +493,11 @@ int search_position_compare(const void *a, const void *b)
                                    : system_array_order(left->tie, right->tie);
 }
 
+static bool is_check_once(const struct search_query *query)
+{
+    return query->is_check_once || !query->with_withdrawn;
+}
+
 /* Only a search for its words or address finds a wording that was replaced. */
 static bool is_old_wording(const struct search_matcher *matcher,
                            const struct store_chain *chain)
@@ -500,7 +505,7 @@ static bool is_old_wording(const struct search_matcher *matcher,
     const struct search_query *query = matcher->filter.query;
 
     return (query->is_joined_once || query->is_corrected ||
-            query->is_check_once) &&
+            is_check_once(query)) &&
            matcher->pattern.wanted_count == 0 && matcher->address[0] == '\0' &&
            (chain->state == STORE_STATE_REPLACED ||
             store_wordings_is_left_behind(chain));
@@ -526,22 +531,20 @@ static struct store_chain *chain_of(struct search_matcher *matcher,
     return search_filter_chain(&matcher->filter, claim);
 }
 
-/* Whether a later wording has the same words. This one then differs in what the
- * desk has put right, such as the speaker, and must not stand beside the
- * rating.
- */
+/* Whether a later wording has the same words or another speaker. A hit of this
+ * one would then pass for a second check, or name the wrong person. */
 static bool is_restated(const struct store_chain *chain)
 {
     const struct store_chain *shown = store_state_leads_to(chain);
 
-    return chain->is_replaced && chain->state != STORE_STATE_REPLACED &&
-           shown != chain && shown->claim.text.len > 0;
+    return chain->is_replaced && shown != chain && shown->claim.text.len > 0 &&
+           (chain->state != STORE_STATE_REPLACED ||
+            !assay_bytes_equal(chain->claim.speaker, shown->claim.speaker));
 }
 
 /* What is found only through such a wording, by its evidence or an address,
  * is a hit of the wording that is shown. */
-static bool lead_on(struct search_matcher *matcher, struct search_hit *hit,
-                    struct search_position position)
+static bool lead_on(struct search_matcher *matcher, struct search_hit *hit)
 {
     const struct store_chain *chain = hit->chain;
     const struct store_row *shown = store_state_leads_to(chain)->item.row;
@@ -550,12 +553,6 @@ static bool lead_on(struct search_matcher *matcher, struct search_hit *hit,
         assay_id_equal(&hit->record, &chain->item.id)) {
         return false;
     }
-    for (size_t i = 0; i < chain->joined_count; i++) {
-        if (store_wordings_have(chain, &chain->joined[i]) &&
-            yields_to(matcher, chain, position, &chain->joined[i])) {
-            return false;
-        }
-    }
     struct search_hit later = {
         .chain = search_filter_chain(&matcher->filter, shown)};
     const bool passes = search_filter_pass(&matcher->filter, &later) != 0;
@@ -563,6 +560,28 @@ static bool lead_on(struct search_matcher *matcher, struct search_hit *hit,
     store_chain_free(hit->chain);
     hit->chain = later.chain;
     return passes;
+}
+
+/* A check has one entry, even where each joined claim has its own. */
+static bool gives_way(struct search_matcher *matcher,
+                      const struct store_chain *chain,
+                      struct search_position position)
+{
+    if (matcher->filter.query->is_joined_once) {
+        return yields_to_joined(matcher, chain, position);
+    }
+    if (store_state_leads_to(chain) == chain ||
+        !(is_check_once(matcher->filter.query) || is_restated(chain))) {
+        return false;
+    }
+    bool does =
+        yields_to(matcher, chain, position, store_state_leads_to(chain));
+
+    for (size_t i = 0; !does && i < chain->joined_count; i++) {
+        does = store_wordings_have(chain, &chain->joined[i]) &&
+               yields_to(matcher, chain, position, &chain->joined[i]);
+    }
+    return does;
 }
 
 struct search_position search_matcher_claim(struct search_matcher *matcher,
@@ -576,13 +595,11 @@ struct search_position search_matcher_claim(struct search_matcher *matcher,
     if (position.tie == 0 || is_old_wording(matcher, hit->chain)) {
         return NO_HIT;
     }
-    if (matcher->filter.query->is_joined_once &&
-        yields_to_joined(matcher, hit->chain, position)) {
+    if (gives_way(matcher, hit->chain, position)) {
         return NO_HIT;
     }
-    return !is_restated(hit->chain) || lead_on(matcher, hit, position)
-               ? position
-               : NO_HIT;
+    return !is_restated(hit->chain) || lead_on(matcher, hit) ? position
+                                                             : NO_HIT;
 }
 
 struct search_position search_matcher_capture(struct search_matcher *matcher,

@@ -75,8 +75,8 @@ struct search_query {
     bool is_corrected;   /* A verdict (of team) was superseded or retracted. */
     bool skips_settled;  /* May leave out what is settled: see unsettled.h. */
     bool is_joined_once; /* Of joined claims, only the first that fits. */
-    bool is_check_once; /* No wording that was replaced, unless it is asked for.
-                         */
+    bool is_check_once;  /* One entry for a check, even with_withdrawn.
+                          */
     bool is_split_once; /* Whole claims stand for their parts; without words. */
     bool with_withdrawn; /* Also retracted, superseded and invalid ones. */
     bool with_erased;  /* Also published claims that were dropped and erased. */

@@ -46,7 +46,7 @@ enum store_version_state {
     STORE_VERSION_SUPERSEDED,
     STORE_VERSION_OVERTAKEN,
     STORE_VERSION_WAITING,
-    STORE_VERSION_OUTDATED, /* The version for today's words is retracted. */
+    STORE_VERSION_OUTDATED, /* The check was taken back elsewhere. */
     STORE_VERSION_CURRENT
 };
 

@@ -2,6 +2,7 @@
 #include "chain_walk.h"
 #include "links.h"
 #include "protocol/rules/holding.h"
+#include "protocol/rules/versions.h"
 #include "summary.h"
 
 /* Entries of a list that the joined claims have together, at most. */
@@ -162,10 +163,19 @@ static enum assay_err join(struct store_chain_walk *walk,
     asker.accepts = accepts;
     asker.context = walk;
     walk->chain->alone = assay_joint_of(alone.voices, alone.voice_count, NULL);
-    const enum assay_err err =
+    enum assay_err err =
         assay_joining_find(&asker, &walk->chain->item.id, joined_out);
 
-    return err == ASSAY_OK ? take_others(walk, joined_out) : err;
+    if (err == ASSAY_OK) {
+        err = take_others(walk, joined_out);
+    }
+    const struct store_weighing all = weighing_of(walk, joined_out);
+
+    return err == ASSAY_OK
+               ? assay_versions_drop_outdated(asker.view, asker.validity,
+                                              joined_out, all.voices,
+                                              all.voice_count)
+               : err;
 }
 
 enum assay_err store_chain_joined(struct store_chain_walk *walk)

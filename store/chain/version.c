@@ -8,8 +8,8 @@
 #include "protocol/rules/endorsement.h"
 #include "protocol/rules/overtaken.h"
 #include "protocol/rules/retraction.h"
-#include "protocol/rules/same_words.h"
 #include "protocol/rules/versions.h"
+#include "stale_copy.h"
 
 /* No store_item is filled here, since that asks this file about its basis. */
 struct question {
@@ -182,21 +182,6 @@ static bool is_superseded(struct question *question,
     return false;
 }
 
-/* None if the words are not here. */
-static struct assay_bytes text_of(struct question *question,
-                                  const struct assay_id *id)
-{
-    struct assay_claim claim;
-    struct store_row row;
-
-    if (!is_ok(question, store_view_by_id(question->view, id, &row)) ||
-        row.record.body.data == NULL ||
-        assay_claim_read_into(row.record.body, &claim, NULL) != ASSAY_OK) {
-        return ASSAY_BYTES_NONE;
-    }
-    return claim.text;
-}
-
 /* False unless the verdict's own team has replaced the claim that it is on. */
 static bool find_wordings(struct question *question,
                           const struct assay_record *verdict,
@@ -225,31 +210,16 @@ static enum store_version_state
 state_by_wordings(struct question *question,
                   const struct store_wordings *wordings)
 {
-    const struct assay_joined *all = &wordings->all;
-    struct store_row later;
-    bool has_retracted = false;
+    static const enum store_version_state states[] = {
+        [ASSAY_LATER_NOTHING] = STORE_VERSION_CURRENT,
+        [ASSAY_LATER_RATED] = STORE_VERSION_SUPERSEDED,
+        [ASSAY_LATER_RETRACTED] = STORE_VERSION_OUTDATED};
+    enum assay_later_word word = ASSAY_LATER_NOTHING;
 
-    for (size_t at = 0; all->claims[at].is_replaced;
-         at = assay_joining_index(all, &all->claims[at].replaced_by)) {
-        uint64_t lsn = 0;
-
-        while (next_verdict(question, &all->claims[at].replaced_by,
-                            ASSAY_REL_ON, &lsn, &later)) {
-            const enum store_version_state state =
-                state_alone(question, &later.record);
-
-            if (state == STORE_VERSION_CURRENT) {
-                return STORE_VERSION_SUPERSEDED;
-            }
-            has_retracted |= state == STORE_VERSION_RETRACTED &&
-                             had_readers(question, &later.record);
-        }
-    }
-    return has_retracted &&
-                   !assay_same_words(text_of(question, &all->claims[0].id),
-                                     text_of(question, &wordings->current))
-               ? STORE_VERSION_OUTDATED
-               : STORE_VERSION_CURRENT;
+    is_ok(question,
+          assay_versions_later_word(question->logs, question->validity,
+                                    &wordings->all, 0, &word));
+    return states[word];
 }
 
 static enum store_version_state state_of(struct question *question,
@@ -258,12 +228,18 @@ static enum store_version_state state_of(struct question *question,
     const enum store_version_state state = state_alone(question, verdict);
     struct store_wordings wordings;
     bool is_concurrent = false;
+    bool is_stale = false;
 
     if (state <= STORE_VERSION_SUPERSEDED) {
         return state;
     }
     if (is_superseded(question, verdict)) {
         return STORE_VERSION_SUPERSEDED;
+    }
+    if (is_ok(question,
+              store_copy_is_stale(question->view, verdict, &is_stale)) &&
+        is_stale) {
+        return STORE_VERSION_OUTDATED;
     }
     if (state != STORE_VERSION_CURRENT ||
         !find_wordings(question, verdict, &wordings)) {

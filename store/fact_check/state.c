@@ -36,6 +36,58 @@ const struct store_chain *store_state_leads_to(const struct store_chain *whole)
     return last;
 }
 
+bool store_state_shows(const struct store_chain *whole,
+                       const struct store_chain *claim,
+                       const struct store_chain_verdict *verdict)
+{
+    const enum assay_standing standing = whole->summary.joint.standing;
+
+    return verdict->part != ASSAY_PART_NONE &&
+           (claim->shares_ratings ||
+            (verdict->item.is_concurrent && claim->current == whole->current &&
+             whole->state == STORE_STATE_RATED && whole->summary.lead == NULL &&
+             standing >= ASSAY_STANDING_CLOSE));
+}
+
+static bool goes_before(const struct store_chain *shown,
+                        const struct store_item *a, const struct store_item *b)
+{
+    const bool is_on_shown =
+        assay_record_is_on(&a->row->record, &shown->item.id);
+
+    if (is_on_shown != assay_record_is_on(&b->row->record, &shown->item.id)) {
+        return is_on_shown;
+    }
+    return assay_id_compare(&a->id, &b->id) < 0;
+}
+
+bool store_state_is_doubled(const struct store_chain *whole,
+                            const struct store_item *verdict)
+{
+    bool is_concurrent = false;
+    bool has_better = false;
+
+    for (size_t at = 0; at <= whole->joined_count; at++) {
+        const struct store_chain *claim = store_chain_at(whole, at);
+
+        for (size_t i = 0;
+             claim->current == whole->current && i < claim->verdict_count;
+             i++) {
+            const struct store_item *other = &claim->verdicts[i].item;
+
+            if (other->is_concurrent &&
+                claim->verdicts[i].part != ASSAY_PART_NONE &&
+                other->rating == verdict->rating &&
+                assay_id_equal(&other->validity.authority->team,
+                               &verdict->validity.authority->team)) {
+                is_concurrent |= assay_id_equal(&other->id, &verdict->id);
+                has_better |= goes_before(whole->shown, other, verdict);
+            }
+        }
+    }
+    return is_concurrent && has_better;
+}
+
 bool store_state_keeps_rating(const struct store_chain *whole,
                               const struct store_chain_verdict *verdict)
 {

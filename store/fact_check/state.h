@@ -21,6 +21,19 @@ bool store_state_is_shown(const struct store_chain *whole);
  * before it that is no draft. It may be the claim itself. */
 const struct store_chain *store_state_leads_to(const struct store_chain *whole);
 
+/* Whether a verdict on a joined claim stands beside the first claim's words: it
+ * has a part and is about them, or it contradicts a concurrent version there.
+ */
+bool store_state_shows(const struct store_chain *whole,
+                       const struct store_chain *claim,
+                       const struct store_chain_verdict *verdict);
+
+/* Whether a concurrent version with the same rating stands for a verdict in a
+ * list of checks: that on the wording which is shown, or else the smallest id.
+ */
+bool store_state_is_doubled(const struct store_chain *whole,
+                            const struct store_item *verdict);
+
 /* Whether a verdict is current on the first claim, and its team has not taken
  * its rating back on a later wording. */
 bool store_state_keeps_rating(const struct store_chain *whole,

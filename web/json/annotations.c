@@ -125,7 +125,8 @@ static void add_verdicts(struct fmt_doc *doc, const struct store_chain *whole,
         for (size_t i = 0; i < chain->verdict_count; i++) {
             const struct store_chain_verdict *verdict = &chain->verdicts[i];
 
-            if (chain->shares_ratings && web_verdict_counts(verdict)) {
+            if (web_verdict_counts(verdict) &&
+                store_state_shows(whole, chain, verdict)) {
                 fmt_doc_add(doc, bodies, verdict_body(doc, &verdict->item));
                 is_reviewed |= verdict->item.review.is_open;
                 is_stale |= verdict->stale_source != NULL;

@@ -511,7 +511,7 @@ static void put_part(struct fmt_stream *out, const char *key,
         const struct store_chain *chain = store_chain_at(part, at);
 
         for (size_t i = 0; i < chain->verdict_count; i++) {
-            if (chain->shares_ratings &&
+            if (store_state_shows(part, chain, &chain->verdicts[i]) &&
                 web_verdict_counts(&chain->verdicts[i])) {
                 put_verdict(out, NULL, &chain->verdicts[i]);
             }

@@ -19,14 +19,6 @@ json_t *web_check_verdict(struct fmt_doc *doc, const struct store_item *item)
     return object;
 }
 
-static bool is_for_shown_words(const struct store_chain *claim,
-                               const struct store_chain_verdict *verdict)
-{
-    return web_verdict_counts(verdict) &&
-           (claim->state != STORE_STATE_REPLACED ||
-            verdict->item.is_concurrent);
-}
-
 static json_t *check_of(struct fmt_doc *doc, const struct store_chain *shown)
 {
     json_t *object = fmt_doc_object(doc);
@@ -43,7 +35,8 @@ static json_t *check_of(struct fmt_doc *doc, const struct store_chain *shown)
         const struct store_chain *claim = store_chain_at(shown, at);
 
         for (size_t i = 0; i < claim->verdict_count; i++) {
-            if (is_for_shown_words(claim, &claim->verdicts[i])) {
+            if (web_verdict_counts(&claim->verdicts[i]) &&
+                store_state_shows(shown, claim, &claim->verdicts[i])) {
                 fmt_doc_add(doc, list,
                             web_check_verdict(doc, &claim->verdicts[i].item));
             }

@@ -60,6 +60,7 @@ static json_t *match_json(struct fmt_doc *doc, struct store_view *view,
 
 static void add_verdicts(struct fmt_doc *doc, json_t *list,
                          struct store_view *view,
+                         const struct store_chain *whole,
                          const struct store_chain *chain)
 {
     for (size_t i = 0;
@@ -67,7 +68,7 @@ static void add_verdicts(struct fmt_doc *doc, json_t *list,
          i++) {
         const struct store_chain_verdict *verdict = &chain->verdicts[i];
 
-        if (verdict->part != ASSAY_PART_NONE) {
+        if (store_state_shows(whole, chain, verdict)) {
             json_t *object = fmt_doc_object(doc);
 
             web_record_put_id(doc, object, "id", view, &verdict->item.id);
@@ -146,9 +147,7 @@ static json_t *claim_json(struct fmt_doc *doc, struct store_view *view,
         fmt_doc_add_text(doc, topics, chain->claim.topics.items[i]);
     }
     for (size_t i = 0; i <= chain->joined_count; i++) {
-        if (store_chain_at(chain, i)->shares_ratings) {
-            add_verdicts(doc, verdicts, view, store_chain_at(chain, i));
-        }
+        add_verdicts(doc, verdicts, view, chain, store_chain_at(chain, i));
         add_checks(doc, checks, store_chain_at(chain, i));
     }
     fmt_doc_put_text(doc, claim, "text", chain->claim.text);
@@ -179,9 +178,7 @@ static json_t *original_json(struct fmt_doc *doc, struct store_view *view,
     json_t *verdicts = fmt_doc_list(doc);
 
     for (size_t i = 0; i <= chain->joined_count; i++) {
-        if (store_chain_at(chain, i)->shares_ratings) {
-            add_verdicts(doc, verdicts, view, store_chain_at(chain, i));
-        }
+        add_verdicts(doc, verdicts, view, chain, store_chain_at(chain, i));
     }
     web_record_put_id(doc, original, "id", view, &chain->item.id);
     fmt_doc_put_text(doc, original, "text", chain->claim.text);

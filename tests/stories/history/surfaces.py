@@ -122,11 +122,12 @@ class Surfaces:
         report = json.loads(self.command(story, "verify --json", "verify", file, "--json").stdout)
         if not report["is_good"]:
             story.fail("verify --json", "refuses the proof", report["faults"])
-        claims = [reading.summary(each) for each in report["claims"]]
-        # An entry for an earlier wording keeps that wording's words and state.
-        seen = next((each for each in claims if each["state"] != "replaced"), {})
-        judge(story, "verify --json",
-              {**seen, "ratings": set().union(*(each["ratings"] for each in claims))})
+        (claim,) = report["claims"]
+        judge(story, "verify --json", reading.summary(claim.get("check", claim)))
+        # The claim's own verdicts were given for its words, but none is taken back.
+        ratings = {each.rating for each in model.shown(story.check)}
+        if reading.summary(claim)["ratings"] - ratings:
+            story.fail("verify --json", "lists a rating that was taken back")
 
     def javascript(self, story, proof):
         print(base64.b64encode(proof).decode(), file=self.verifier.stdin, flush=True)

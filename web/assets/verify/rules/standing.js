@@ -7,7 +7,7 @@ import { named } from "../payload.js";
 import { subjectOf } from "./counting.js";
 import { join, successorsOf } from "./joining.js";
 import { newestCopyOf, wasPublic } from "./publication.js";
-import { isConcurrent } from "./versions.js";
+import { isConcurrent, isRetractedLater } from "./versions.js";
 import { Wordings } from "./wordings.js";
 
 /** @import { SignedRecord } from "../record.js" */
@@ -154,9 +154,11 @@ const hasVoice = (rules, verdict) => rules.isCurrent(verdict) ||
 function lastingOn(rules, joined, claim) {
   /** @param {SignedRecord} verdict */
   const teamOf = (verdict) => rules.authorOf(verdict)?.team;
-  const moved = new Set(successorsOf(joined, claim)
+  const later = successorsOf(joined, claim);
+  const moved = new Set(later
     .flatMap(({ id }) => rules.repliesTo(id, KIND.verdict))
     .filter((each) => hasVoice(rules, each)).map(teamOf));
+  if (isRetractedLater(rules, claim, later)) moved.add(teamOf(claim));
   // Another desk's links must not choose between the desk's verdicts.
   return currentOn(rules, claim).filter((verdict) =>
     (rules.isDesks(verdict) && !rules.isDesks(claim)

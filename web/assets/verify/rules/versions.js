@@ -8,6 +8,7 @@ import { KIND, RELATION } from "../kinds.js";
 import { named } from "../payload.js";
 import { isCopy, isMinor, isWordingOvertaken } from "./overtaken.js";
 import { wasPublic } from "./publication.js";
+import { haveSameWords } from "./same-words.js";
 
 /** @import { SignedRecord } from "../record.js" */
 /** @import { Rules } from "./counting.js" */
@@ -40,9 +41,9 @@ const concurrentWith = (rules, verdict) => named(verdict, RELATION.supersedes)
   .flatMap((shared) => rules.naming(shared.id, KIND.verdict).filter((other) =>
     other !== verdict && follows(other, shared) &&
     !follows(other, verdict) && !follows(verdict, other) &&
-    (isEdit(rules, verdict) || isEdit(rules, other)) &&
     rules.isSameTeam(other, verdict) &&
-    (rules.isUpheld(shared) || (isCopy(verdict) && isCopy(other))) &&
+    ([verdict, other].every(isCopy) || (rules.isUpheld(shared) &&
+      [verdict, other].some((each) => isEdit(rules, each)))) &&
     isLast(rules, other)));
 
 /** @type {(rules: Rules, verdict: SignedRecord) => boolean} */
@@ -62,6 +63,24 @@ function hasLost(rules, claim) {
     !own.some((each) => isLast(rules, each)) &&
     (isWordingOvertaken(rules, claim) || own.some((each) =>
       rules.isOvertaken(each) || concurrentWith(rules, each).length > 0));
+}
+
+/**
+ * Whether the team has retracted its verdict for today's other words.
+ * @param {Rules} rules
+ * @param {SignedRecord} claim
+ * @param {SignedRecord[]} later The wordings that replace it in turn.
+ */
+export function isRetractedLater(rules, claim, later) {
+  const own = later.flatMap(({ id }) => rules.repliesTo(id, KIND.verdict))
+    .filter((each) => rules.isSameTeam(each, claim) && wasPublic(rules, each))
+    .filter((each) => !rules.isOvertaken(each));
+  const [then, now] = [claim, later[later.length - 1] ?? claim]
+    .map((each) => rules.bodyOf(each)?.text);
+
+  return own.some((each) => rules.isWithdrawn(each)) &&
+    !own.some((each) => rules.isUpheld(each) && rules.isPublished(each)) &&
+    !haveSameWords(then, now);
 }
 
 /** Chooses what replaces each of some joined claims. */
