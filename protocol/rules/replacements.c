@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "replacements.h"
 
+#include "../kinds/claim.h"
 #include "retraction.h"
+#include "same_words.h"
 #include "versions.h"
 
 struct choice {
@@ -79,9 +81,10 @@ static const struct assay_id *earlier_of(const struct choice *choice,
     return found;
 }
 
-/* ASSAY_E_NOT_FOUND if a wording was withdrawn: it may have had a name. */
-static enum assay_err may_return(const struct assay_asker *asker,
-                                 const struct assay_id *id)
+/* ASSAY_E_NOT_FOUND if a wording was withdrawn: it may have had a name. Without
+ * allows_blackout, also if it was blacked out. */
+static enum assay_err is_kept(const struct assay_asker *asker,
+                              const struct assay_id *id, bool allows_blackout)
 {
     struct assay_validity_result result = {.authority = NULL};
     struct assay_record retraction;
@@ -96,7 +99,8 @@ static enum assay_err may_return(const struct assay_asker *asker,
     }
     err = assay_retraction_find(asker->view, asker->validity, &claim,
                                 result.authority, &retraction);
-    if (err == ASSAY_OK && !assay_retraction_blacks_out(&retraction)) {
+    if (err == ASSAY_OK &&
+        !(allows_blackout && assay_retraction_blacks_out(&retraction))) {
         return ASSAY_E_NOT_FOUND;
     }
     return assay_allow_not_found(err);
@@ -114,7 +118,7 @@ static enum assay_err set_aside(struct choice *choice,
             : assay_versions_has_lost(asker->view, asker->validity, &claim->id);
 
     if (err == ASSAY_OK) {
-        err = may_return(asker, earlier);
+        err = is_kept(asker, earlier, true);
     }
     if (err == ASSAY_OK) {
         claim->is_set_aside = true;
@@ -201,14 +205,41 @@ choose_rival(const struct choice *choice, const struct assay_rivals *rivals,
     return best;
 }
 
+static bool read_claim(const struct assay_asker *asker,
+                       const struct assay_id *id, struct assay_claim *claim_out)
+{
+    struct assay_record record;
+
+    return asker->view->load(asker->view->context, id, &record) == ASSAY_OK &&
+           record.body.data != NULL &&
+           assay_claim_read_into(record.body, claim_out, NULL) == ASSAY_OK;
+}
+
+/* Whether two wordings differ only in their places or topics. */
+static bool say_same(const struct assay_asker *asker, const struct assay_id *a,
+                     const struct assay_id *b)
+{
+    struct assay_claim first;
+    struct assay_claim second;
+
+    return read_claim(asker, a, &first) && read_claim(asker, b, &second) &&
+           assay_same_words(first.text, second.text) &&
+           assay_bytes_equal(first.speaker, second.speaker) &&
+           assay_bytes_equal(first.said, second.said);
+}
+
 /* Leads a wording on to one where its check has gone on as well. */
 static enum assay_err give_way(const struct choice *choice,
                                struct assay_joined_claim *claim)
 {
     const struct assay_id *id = &claim->id;
     struct assay_rivals rivals;
-    const enum assay_err err = find_rated(choice, &id, &rivals);
+    enum assay_err err = find_rated(choice, &id, &rivals);
 
+    /* What has missed a removal is late, and waits for an editor. */
+    if (err == ASSAY_OK && id != &claim->id) {
+        err = is_kept(choice->asker, id, false);
+    }
     if (err != ASSAY_OK) {
         return assay_allow_not_found(err);
     }
@@ -219,7 +250,8 @@ static enum assay_err give_way(const struct choice *choice,
         choose_rival(choice, &rivals, claim);
 
     if (best == NULL && rated->is_replaced &&
-        may_lead(choice, find(choice, &rated->replaced_by), claim)) {
+        may_lead(choice, find(choice, &rated->replaced_by), claim) &&
+        say_same(choice->asker, id, &claim->id)) {
         best = find(choice, &rated->replaced_by);
     }
     if (best != NULL) {

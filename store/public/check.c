@@ -115,6 +115,19 @@ static enum assay_err copy_out(const struct reading *reading,
     return ASSAY_OK;
 }
 
+/* A published verdict stands for the claim that it is on. */
+static void move_to_claim(struct store_visibility *room, struct assay_id *id)
+{
+    struct store_row row;
+
+    if (store_visibility_is_ok(room, store_view_by_id(room->view, id, &row)) &&
+        row.record.payload.kind == ASSAY_KIND_VERDICT &&
+        assay_record_about(&row.record, ASSAY_REL_ON) != NULL &&
+        store_visibility_is_published(room, &row.record)) {
+        *id = *assay_record_about(&row.record, ASSAY_REL_ON);
+    }
+}
+
 static enum assay_err read_check(struct store_visibility *room,
                                  struct store_view *view, struct assay_id claim,
                                  struct store_public_check **check_out)
@@ -122,6 +135,8 @@ static enum assay_err read_check(struct store_visibility *room,
     struct reading reading = {.check.state = STORE_STATE_NONE};
     struct store_chain *chain = NULL;
     struct store_row row;
+
+    move_to_claim(room, &claim);
     enum assay_err err = current_chain(room, view, &claim, &chain);
 
     if (err == ASSAY_OK) {

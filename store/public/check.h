@@ -53,9 +53,10 @@ struct store_public_check {
     uint64_t notice_s;
 };
 
-/* Reads a check by the id of any of its published wordings. ASSAY_E_NOT_FOUND
- * if the ledger has no such claim; the errors of store_view_begin. The result
- * borrows nothing, and does not follow later changes. */
+/* Reads a check by the id of any of its published wordings or verdicts.
+ * ASSAY_E_NOT_FOUND if the ledger has no such claim; the errors of
+ * store_view_begin. The result borrows nothing, and does not follow later
+ * changes. */
 ASSAY_MUST_CHECK
 enum assay_err store_public_check_read(struct store_ledger *ledger,
                                        const struct assay_id *desk,

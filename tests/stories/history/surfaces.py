@@ -279,9 +279,9 @@ class Surfaces:
         if not self.library:
             return
         found = self.read_library(self.desk, [each for story in self.stories
-                                              for each in story.wordings])
+                                              for each in story.wordings + story.verdicts])
         for story in self.stories:
-            for wording in story.wordings:
+            for wording in story.wordings + story.verdicts:
                 status, words, speaker, rating, headline, _ = found[wording]
                 judge_secrets(story, "library", " ".join(found[wording]))
                 if words or not (story.check.is_down or wording in story.late):

@@ -83,6 +83,17 @@ export function isRetractedLater(rules, claim, later) {
     !haveSameWords(then, now);
 }
 
+/**
+ * Whether two wordings differ only in their places or topics.
+ * @type {(rules: Rules, a: SignedRecord, b: SignedRecord) => boolean}
+ */
+function saySame(rules, a, b) {
+  const [first, second] = [a, b].map((claim) => rules.bodyOf(claim));
+
+  return haveSameWords(first?.text, second?.text) &&
+    first?.speaker === second?.speaker && first?.said === second?.said;
+}
+
 /** Chooses what replaces each of some joined claims. */
 export class Replacements {
   /** @type {Set<SignedRecord>} */
@@ -188,14 +199,17 @@ export class Replacements {
   #giveWay(claim, ends) {
     const rated = this.#ratedUpTo(claim);
 
-    if (!rated) return;
+    // What has missed a removal is late, and waits for an editor.
+    if (!rated || (rated !== claim && !this.rules.isUpheld(rated))) return;
     const hasLast = rated === claim && publicVerdictsOn(this.rules, claim)
       .some((each) => isLast(this.rules, each));
     /** @param {SignedRecord | undefined} other */
     const mayLead = (other) => !!other && !!this.#earlierOf(other) &&
       !this.#leadsTo(other, claim) &&
       (!hasLast || !ends.includes(other) || other.id < claim.id);
-    const next = rated === claim ? undefined : this.joined.get(rated);
+    const next = saySame(this.rules, rated, claim)
+      ? this.joined.get(rated)
+      : undefined;
     const best = [...this.#rivalsOf(rated).sort(byId), next].find(mayLead);
 
     if (best) this.joined.set(claim, best);
