@@ -26,6 +26,7 @@ struct chain_memory {
     size_t sharer_count;
     size_t item_count;
     bool has_witnesses;
+    bool has_versions;
     bool is_plain; /* No list is cut or spared, and nothing was checked. */
     bool is_list_entry;
     bool keeps_past;
@@ -468,6 +469,7 @@ enum assay_err store_chain_walk(struct store_view *view,
     err = take_all(&walk);
     memory->item_count = walk.item_count;
     memory->has_witnesses = options->finds_witnesses;
+    memory->has_versions = !options->is_for_list;
     memory->is_plain = is_plain(options, walk.item_count);
     memory->is_list_entry = is_list_entry(options);
     memory->keeps_past = walk.keeps_past;
@@ -493,7 +495,8 @@ bool store_chain_share(struct store_chain *chain,
     const bool has_parts_alike =
         chain->part_count == 0 || memory->keeps_past == keeps_past(options);
     const bool fits = is_cut_alike && has_parts_alike &&
-                      (memory->has_witnesses || !options->finds_witnesses);
+                      (memory->has_witnesses || !options->finds_witnesses) &&
+                      (memory->has_versions || options->is_for_list);
 
     memory->sharer_count += fits;
     return fits;

@@ -88,7 +88,7 @@ struct store_item {
     bool is_overtaken; /* An edit that missed a correction or a retraction. */
     /* In a chain: it counts beside a version that it had not seen. */
     bool is_concurrent;
-    enum store_version_state version; /* With the option finds_witnesses. */
+    enum store_version_state version; /* In a chain that is not for a list. */
 };
 
 /* Whether a record stands, is not retracted and has its words. False for NULL.
@@ -415,7 +415,7 @@ struct store_chain_options {
     /* The records that lists have. A verdict that is left out does not count,
      * but still supersedes; sign-offs and cited sources always stay. */
     struct store_filter filter;
-    bool finds_witnesses;        /* And two histories, and versions. */
+    bool finds_witnesses;        /* And two histories. */
     const struct assay_id *desk; /* Whose check leads; or NULL. */
     /* The verdicts and links that it picks are listed, but don't count. Zeros
      * pick none. */

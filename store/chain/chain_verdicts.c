@@ -341,7 +341,7 @@ static enum assay_err fill_verdict(struct store_chain_walk *walk,
     if (finding->is_superseded) {
         err = find_superseder(walk, findings, finding, &verdict->superseded_by);
     }
-    if (err == ASSAY_OK && walk->options->finds_witnesses) {
+    if (err == ASSAY_OK && !walk->options->is_for_list) {
         err = store_version_state(walk->view, &verdict->item.row->record,
                                   &verdict->item.version);
     }

@@ -22,8 +22,6 @@ static void check_kept(struct store_release *plan,
         STORE_REFUSAL_REWORDED, record);
     store_release_refuse_if(plan, stage->is_dropped, STORE_REFUSAL_DROPPED,
                             record);
-    store_release_refuse_if(plan, stage->is_overtaken, STORE_REFUSAL_OVERTAKEN,
-                            record);
     store_release_refuse_if(plan, record->body.data == NULL,
                             STORE_REFUSAL_TEXT_MISSING, record);
 }
@@ -127,6 +125,8 @@ enum assay_err store_release_plan(struct store_view *view,
             assay_record_about(&row.record, ASSAY_REL_MINOR_EDIT_OF) != NULL,
             plan);
     }
+    store_release_refuse_if(plan, err == ASSAY_OK && stage.is_overtaken,
+                            STORE_REFUSAL_OVERTAKEN, &row.record);
     for (size_t i = 0; err == ASSAY_OK && i < plan->records.count; i++) {
         err = store_view_by_lsn(view, plan->records.list[i], &row);
         if (err == ASSAY_OK) {

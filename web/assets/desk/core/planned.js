@@ -156,8 +156,9 @@ export class Plan {
   /** Those that nothing has replaced or ended. */
   async openVerdicts() {
     return (await this.ownVerdicts())
-      .filter(({ is_superseded: isOld, record: { state } }) =>
-        !isOld && state.stands && !state.retraction);
+      .filter(({ is_superseded: isOld, version, record: { state } }) =>
+        !isOld && state.stands && !state.retraction &&
+        version?.state !== "overtaken");
   }
 
   /** The desk's links of the check's newest wording. */
