@@ -101,7 +101,7 @@ static const struct {
          "This replaces several published verdicts, so it is not minor."},
     [STORE_REFUSAL_NOT_MINOR] =
         {"not-minor",
-         "A changed rating, speaker or number is never a minor edit."},
+         "A changed rating, speaker, number or denial is never a minor edit."},
     [STORE_REFUSAL_TOO_MANY_MINOR_EDITS] =
         {"too-many-minor-edits",
          "This check can't have a further minor edit before its next update."},

@@ -8,7 +8,9 @@
 #include "../write/statement.h"
 #include "../write/verdict_options.h"
 #include "formats/text/display.h"
+#include "search/similar/changed_sense.h"
 #include "store/acts/edit.h"
+#include "store/acts/merge.h"
 #include "store/acts/sources.h"
 
 #include <string.h>
@@ -284,8 +286,9 @@ static void show_change(const char *name, struct assay_bytes before,
     if (!assay_bytes_equal(before, after)) {
         cli_note("%s, before: %.*s", name, (int)before.len,
                  before.len > 0 ? (const char *)before.data : "");
+        after = after.len > 0 ? after : assay_bytes_of("(none)");
         cli_note("%s, after:  %.*s", name, (int)after.len,
-                 after.len > 0 ? (const char *)after.data : "");
+                 (const char *)after.data);
     }
 }
 
@@ -399,6 +402,44 @@ static enum cli_exit read_claim(const struct cli_statement *statement,
                                &statement->signer.team, text, claim_out);
 }
 
+/* What the edit doesn't change is the newest version's. */
+static bool keeps_old_headline(const struct request *request)
+{
+    const struct store_edited_verdict *verdicts = request->versions.verdicts;
+    const struct assay_verdict *from = &verdicts[STORE_FROM].fields;
+    const struct assay_verdict *wanted = &request->after.verdict;
+    struct assay_verdict next = verdicts[STORE_NEWEST].fields;
+
+    if (wanted->rating != from->rating) {
+        next.rating = wanted->rating;
+    }
+    return assay_bytes_equal(wanted->headline, from->headline) &&
+           (store_verdict_has_old_headline(&next,
+                                           &verdicts[STORE_NEWEST].fields) ||
+            store_verdict_has_old_headline(&next,
+                                           &verdicts[STORE_PUBLIC].fields));
+}
+
+/* A headline says what is true, so it seldom outlasts its rating. */
+static enum cli_exit check_headline(const struct cli_statement *statement,
+                                    const struct request *request)
+{
+    const struct cli_args *args = statement->args;
+    const struct assay_bytes headline =
+        request->versions.verdicts[STORE_NEWEST].fields.headline;
+
+    if (cli_args_has(args, "headline") || !keeps_old_headline(request)) {
+        return CLI_DONE;
+    }
+    cli_note("Warning: the rating changes direction, but the headline stays: "
+             "\"%.*s\". To change it, add --headline TITLE or --clear "
+             "headline.",
+             (int)headline.len, (const char *)headline.data);
+    return cli_confirm_asks(args) && !cli_args_has(args, "dry-run")
+               ? cli_confirm_ask_that("Does the headline still hold")
+               : CLI_DONE;
+}
+
 static enum cli_exit read_request(struct cli_statement *statement)
 {
     struct request *request = statement->request;
@@ -422,6 +463,7 @@ static enum cli_exit read_request(struct cli_statement *statement)
     }
     if (code == CLI_DONE && statement->context->effect.agreed == NULL) {
         warn_of_versions(request);
+        code = check_headline(statement, request);
     }
     return code == CLI_DONE ? show_changes(statement, request) : code;
 }
@@ -435,6 +477,7 @@ static void plan(struct cli_statement *statement, struct store_act *act,
     request->source.source = request->after.source;
     request->edit.wording = &request->after.claim;
     request->edit.verdict = &request->after.verdict;
+    request->edit.changes_sense = search_sense_has_changed;
     store_act_edit(act, &request->edit);
 }
 
@@ -521,9 +564,11 @@ const struct cli_command cli_cmd_edit = {
         "rating. Your team's sign-offs apply. The command prints the id of the "
         "new verdict, or of the new wording or source if there is no "
         "verdict.\n\nIf readers have the check, say whether the edit is "
-        "--minor, an --update or a --correction. A changed rating, speaker or "
-        "number is never minor. Assay knows only numbers that are written in "
-        "digits.\n\nWith --from, only the fields that differ from that version "
+        "--minor, an --update or a --correction. A changed rating, speaker, "
+        "number or denial is never minor. A change of topics alone is minor "
+        "without saying so.\n\nIf the rating changes direction and the "
+        "headline stays, the command warns, and asks on a terminal.\n\nWith "
+        "--from, only the fields that differ from that version "
         "are changed, and the command refuses if a colleague has changed one "
         "of them meanwhile.\n\nAn edit that missed a correction or a "
         "retraction doesn't count, and assay list stale lists it. Give its id "

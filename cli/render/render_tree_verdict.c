@@ -185,6 +185,12 @@ void cli_tree_verdict(struct cli_tree *tree,
     if (verdict->origin != NULL) {
         write_credit(term, verdict->origin);
     }
+    if (verdict->draft != NULL) {
+        cli_put(term, CLI_PLAIN, "Drafted by ");
+        cli_render_member(term, verdict->draft->validity.authority,
+                          verdict->draft->member_name);
+        cli_end(term);
+    }
     write_basis(tree, &verdict->item);
     write_status(tree, verdict);
     cli_stale_words(term, verdict->stale_source, tree->id_chars);

@@ -129,9 +129,14 @@ bool cli_confirm_asks(const struct cli_args *args)
 
 enum cli_exit cli_confirm_ask(void)
 {
+    return cli_confirm_ask_that("Go ahead");
+}
+
+enum cli_exit cli_confirm_ask_that(const char *question)
+{
     char line[64];
 
-    (void)fputs("Go ahead (y/n)? ", stderr);
+    (void)fprintf(stderr, "%s (y/n)? ", question);
     const struct assay_bytes answer =
         assay_ascii_trim(assay_bytes_of(fgets(line, sizeof(line), stdin)));
     if (!assay_ascii_is(answer, "y") && !assay_ascii_is(answer, "yes")) {

@@ -29,12 +29,13 @@ static const char weak_negations[] =
 
 static const char numbers[] =
     " zero one two three four five six seven eight nine ten eleven twelve "
-    "fifteen twenty thirty forty fifty sixty seventy eighty ninety hundred "
+    "thirteen fourteen fifteen sixteen seventeen eighteen nineteen "
+    "twenty thirty forty fifty sixty seventy eighty ninety hundred "
     "thousand million billion trillion hundreds "
     "thousands millions billions half third quarter twice double triple "
     "doubled tripled zwei drei vier funf sechs sieben "
-    "acht neun zehn hundert tausend millionen milliarden deux trois quatre "
-    "cinq "
+    "acht neun zehn zwolf hundert tausend millionen milliarde milliarden "
+    "deux trois quatre cinq milliard "
     "dix mille milliards dos tres cuatro cinco diez mil millones dois milhoes "
     "bilhoes lakh crore "
     "一 二 三 四 五 六 七 八 九 十 百 千 万 亿 ";
@@ -177,7 +178,9 @@ static struct search_token token_of(struct search_stemmers *stemmers,
                              word->folded, word->len);
         take_currency(text, &token);
     } else if (token.kind != SEARCH_DIFFERS_NEGATION) {
-        const struct assay_bytes stem = search_stem(stemmers, language, word);
+        const struct assay_bytes stem =
+            stemmers != NULL ? search_stem(stemmers, language, word)
+                             : assay_bytes_of(word->folded);
 
         token.stem = search_words_mix(0, stem.data, stem.len);
         token.form = search_words_mix(0, word->folded, word->len);

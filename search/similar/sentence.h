@@ -19,7 +19,8 @@ struct search_token {
     struct search_mark mark;
 };
 
-/* Adds a struct search_token for each of the first count_max words. */
+/* Adds a struct search_token for each of the first count_max words. If
+ * stemmers is NULL, each word is its own stem. */
 void search_sentence_read(struct search_stemmers *stemmers,
                           struct assay_bytes lang, struct assay_bytes text,
                           size_t count_max, struct assay_buffer *tokens);

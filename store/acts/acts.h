@@ -54,7 +54,8 @@ enum store_hint {
     STORE_HINT_JOINED_STAYS = 128,   /* The same, on a joined claim. */
     STORE_HINT_NO_SIGNOFF = 256,     /* Only an editor's approval counts. */
     STORE_HINT_MORE_REVIEWS = 512,   /* Other editors' reviews go on. */
-    STORE_HINT_DOWN_ALREADY = 1024
+    STORE_HINT_DOWN_ALREADY = 1024,
+    STORE_HINT_SOURCE_STAYS = 2048 /* A draft that a minor edit doesn't cite. */
 };
 
 struct store_outcome {
@@ -187,11 +188,23 @@ void store_act_edit_source(struct store_act *act,
                            const struct store_source_edit *edit);
 
 enum store_edit_cause {
-    STORE_EDIT_UNSTATED, /* For a draft; or as the waiting edit says. */
+    /* For a draft; or as the waiting edit says; or minor, if only topics change
+     * and places are added. */
+    STORE_EDIT_UNSTATED,
     STORE_EDIT_MINOR,
     STORE_EDIT_UPDATE,
     STORE_EDIT_CORRECTION
 };
+
+/* Two versions of a text. lang may be none. */
+struct store_edited_text {
+    struct assay_bytes now;
+    struct assay_bytes then;
+    struct assay_bytes lang;
+};
+
+/* Whether they differ in a denial, or in a number that is written in words. */
+typedef bool store_sense_fn(const struct store_edited_text *text);
 
 /* A change to a check. It names the versions that the member began from, and
  * says what they should be; NULL leaves a part alone. Only the fields that
@@ -208,6 +221,8 @@ struct store_edit {
     struct assay_bytes note; /* For readers of an update or correction. */
     bool resends;  /* A verdict that waits is signed again, even unchanged. */
     bool restores; /* A retracted from_verdict comes back, with the changes. */
+    /* Such a change is not minor. With NULL, only digits are compared. */
+    store_sense_fn *changes_sense;
 };
 
 /* Signs all that follows from an edit, so that it goes out in one publication.

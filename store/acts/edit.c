@@ -205,16 +205,51 @@ static bool is_of_check(const struct store_editing *editing,
                           STORE_REFUSAL_OTHER_CHECK, id);
 }
 
+/* Readers never get the draft, so only the writer can tell that the change is
+ * minor. wording and verdict are the newest versions before the merge. */
+static void name_drafter(struct store_editing *editing,
+                         const struct assay_claim *wording,
+                         const struct assay_verdict *verdict)
+{
+    const struct store_edited_verdict *newest =
+        &editing->verdicts[STORE_NEWEST];
+    const struct assay_id *draft =
+        newest->is_colleagues_draft ? &newest->id : NULL;
+
+    if (assay_id_equal(&newest->id, &editing->verdicts[STORE_PUBLIC].id)) {
+        return;
+    }
+    for (size_t i = 0; i < newest->named.about_count; i++) {
+        if (newest->named.about[i].relation == ASSAY_REL_EDIT_OF) {
+            draft = &newest->named.about[i].id;
+        }
+    }
+    if (draft != NULL &&
+        store_edit_claim_obstacle(editing->edit,
+                                  &editing->claims[STORE_NEWEST].fields,
+                                  wording) == NULL &&
+        store_edit_verdict_obstacle(editing->edit, &newest->fields, verdict) ==
+            NULL) {
+        store_act_name(editing->act, &editing->draft, ASSAY_REL_SUPERSEDES,
+                       draft);
+        store_act_name(editing->act, &editing->draft, ASSAY_REL_EDIT_OF, draft);
+    }
+}
+
 static void decide(struct store_editing *editing,
                    struct store_edit_decision *decision)
 {
     const struct store_edit *edit = editing->edit;
+    const struct assay_claim wording = editing->claims[STORE_NEWEST].fields;
+    const struct assay_verdict verdict = editing->verdicts[STORE_NEWEST].fields;
 
     store_editing_take_cause(editing, decision);
     decision->has_new_wording = merge_claim(editing);
     decision->has_new_fields = merge_verdict(editing);
+    store_editing_imply_cause(editing, decision);
     store_editing_check_named(editing, &edit->claim, edit->from_verdict);
-    store_editing_check_named_sources(editing);
+    store_editing_check_named_sources(editing,
+                                      decision->cause == STORE_EDIT_MINOR);
     for (size_t i = 0; i < edit->source_count; i++) {
         if (is_of_check(editing, &edit->sources[i].from) &&
             store_act_draft_source(editing->act, &edit->sources[i])) {
@@ -224,6 +259,9 @@ static void decide(struct store_editing *editing,
     }
     store_editing_cite(editing, decision->cause == STORE_EDIT_MINOR);
     store_editing_settle_cause(editing, decision);
+    if (decision->cause != STORE_EDIT_MINOR) {
+        name_drafter(editing, &wording, &verdict);
+    }
 }
 
 /* Returns whether there is anything to publish. */

@@ -16,7 +16,8 @@
  *
  * edit_versions.c reads, edit_drafts.c says which drafts may go along,
  * edit_evidence.c finds what the verdict cites, edit_cause.c judges the cause,
- * and edit.c merges and signs. edit_again.c makes an edit of an overtaken one.
+ * edit_minor.c says what is minor, and edit.c merges and signs. edit_again.c
+ * makes an edit of an overtaken one.
  */
 #ifndef ASSAY_STORE_ACTS_EDIT_H
 #define ASSAY_STORE_ACTS_EDIT_H
@@ -61,6 +62,7 @@ struct store_editing {
 struct store_edit_decision {
     enum store_edit_cause cause;
     struct assay_bytes note;
+    bool is_implied; /* It is minor, although the member has not said so. */
     bool has_new_wording;
     bool has_new_fields; /* Of the verdict. */
     bool has_new_sources;
@@ -108,7 +110,8 @@ void store_editing_check_named(const struct store_editing *editing,
                                const struct assay_id *verdict);
 
 /* The same for sources. It comes before their next versions are written. */
-void store_editing_check_named_sources(const struct store_editing *editing);
+void store_editing_check_named_sources(const struct store_editing *editing,
+                                       bool is_minor);
 
 void store_editing_clear(struct store_editing *editing);
 
@@ -130,6 +133,11 @@ void store_editing_check_minor_evidence(const struct store_editing *editing);
 void store_editing_take_cause(const struct store_editing *editing,
                               struct store_edit_decision *decision);
 
+/* An edit without a cause is minor if it only sorts the claim under other
+ * topics, or adds places. It comes after the merge. */
+void store_editing_imply_cause(const struct store_editing *editing,
+                               struct store_edit_decision *decision);
+
 /* Readers are told nothing about what they never had. A desk may correct its
  * verdict by the note alone. */
 void store_editing_settle_cause(const struct store_editing *editing,
@@ -138,5 +146,30 @@ void store_editing_settle_cause(const struct store_editing *editing,
 /* Readers would take the verdict for an unexplained change if they ignored its
  * mark, as after a rewording that left the verdict behind. */
 void store_editing_check_mark(struct store_act *act, const struct assay_id *id);
+
+/* Each gives the name of a field whose change is more than minor; or NULL. */
+const char *store_edit_claim_obstacle(const struct store_edit *edit,
+                                      const struct assay_claim *now,
+                                      const struct assay_claim *then);
+const char *store_edit_verdict_obstacle(const struct store_edit *edit,
+                                        const struct assay_verdict *now,
+                                        const struct assay_verdict *then);
+const char *store_edit_source_obstacle(const struct store_editing *editing,
+                                       const struct assay_source *now,
+                                       const struct assay_source *then);
+
+/* Whether two wordings differ, but only in their topics and by added places. */
+bool store_edit_adds_only_details(const struct assay_claim *now,
+                                  const struct assay_claim *then);
+
+/* False once a published verdict has had too many minor edits in a row. */
+bool store_act_has_room_for_minor(struct store_act *act,
+                                  struct assay_id verdict);
+
+/* For an import: signs a judgement as a minor edit of the verdict that readers
+ * have, and publishes nothing. Its verdict's change is not read. */
+void store_act_judge_minor(struct store_act *act,
+                           const struct store_judgement *judgement,
+                           const struct assay_id *published);
 
 #endif

@@ -7,10 +7,6 @@
 #include "merge.h"
 #include "protocol/rules/minor_edit.h"
 
-/* So many versions fit on a check's page, however they are spread over its
- * wordings. The first of them has the note and the objections. */
-#define MINOR_EDITS_MAX 30
-
 static bool changes_wording(const struct store_editing *editing)
 {
     const struct store_edited_claim *published = &editing->claims[STORE_PUBLIC];
@@ -37,20 +33,6 @@ static bool changes_verdict(const struct store_editing *editing)
            store_editing_cites_more(editing, STORE_PUBLIC);
 }
 
-static size_t count_minor_edits(struct store_act *act, struct assay_id verdict)
-{
-    struct store_target version;
-    size_t count = 0;
-
-    while (count < MINOR_EDITS_MAX &&
-           store_act_find(act, &verdict, 0, &version) &&
-           version.item.publication.is_moved) {
-        verdict = version.item.publication.moved_from;
-        count++;
-    }
-    return count;
-}
-
 static void check_minor(const struct store_editing *editing)
 {
     const struct store_edited_claim *claims = editing->claims;
@@ -60,22 +42,23 @@ static void check_minor(const struct store_editing *editing)
     (void)store_act_need(editing->act, editing->public_count <= 1,
                          STORE_REFUSAL_REPLACES_SEVERAL, NULL);
     if (claims[STORE_PUBLIC].is_there) {
-        field = assay_minor_claim_obstacle(&claims[STORE_NEWEST].fields,
-                                           &claims[STORE_PUBLIC].fields);
+        field = store_edit_claim_obstacle(editing->edit,
+                                          &claims[STORE_NEWEST].fields,
+                                          &claims[STORE_PUBLIC].fields);
     }
     if (field == NULL && verdicts[STORE_PUBLIC].is_there) {
-        field = assay_minor_verdict_obstacle(&verdicts[STORE_NEWEST].fields,
-                                             &verdicts[STORE_PUBLIC].fields);
+        field = store_edit_verdict_obstacle(editing->edit,
+                                            &verdicts[STORE_NEWEST].fields,
+                                            &verdicts[STORE_PUBLIC].fields);
         store_editing_check_minor_evidence(editing);
     }
     (void)store_act_need_field(editing->act, field == NULL,
                                STORE_REFUSAL_NOT_MINOR, field);
-    (void)store_act_need(
-        editing->act,
-        !verdicts[STORE_PUBLIC].is_there ||
-            count_minor_edits(editing->act, verdicts[STORE_PUBLIC].id) <
-                MINOR_EDITS_MAX,
-        STORE_REFUSAL_TOO_MANY_MINOR_EDITS, NULL);
+    (void)store_act_need(editing->act,
+                         !verdicts[STORE_PUBLIC].is_there ||
+                             store_act_has_room_for_minor(
+                                 editing->act, verdicts[STORE_PUBLIC].id),
+                         STORE_REFUSAL_TOO_MANY_MINOR_EDITS, NULL);
 }
 
 /* A new headline and new reasons may take the place of those that are kept from
@@ -120,6 +103,25 @@ void store_editing_take_cause(const struct store_editing *editing,
     }
 }
 
+void store_editing_imply_cause(const struct store_editing *editing,
+                               struct store_edit_decision *decision)
+{
+    const struct store_edited_claim *claims = editing->claims;
+    const struct store_edited_verdict *verdicts = editing->verdicts;
+
+    decision->is_implied =
+        decision->cause == STORE_EDIT_UNSTATED &&
+        claims[STORE_PUBLIC].is_there &&
+        store_edit_adds_only_details(&claims[STORE_NEWEST].fields,
+                                     &claims[STORE_PUBLIC].fields) &&
+        !(verdicts[STORE_PUBLIC].is_there &&
+          store_verdicts_differ(&verdicts[STORE_PUBLIC].fields,
+                                &verdicts[STORE_NEWEST].fields));
+    if (decision->is_implied) {
+        decision->cause = STORE_EDIT_MINOR;
+    }
+}
+
 void store_editing_settle_cause(const struct store_editing *editing,
                                 struct store_edit_decision *decision)
 {
@@ -128,6 +130,10 @@ void store_editing_settle_cause(const struct store_editing *editing,
         changes_wording(editing) || changes_verdict(editing) ||
         (decision->has_new_sources && editing->verdicts[STORE_PUBLIC].is_there);
 
+    if (decision->is_implied &&
+        (decision->has_new_sources || changes_verdict(editing))) {
+        decision->cause = STORE_EDIT_UNSTATED;
+    }
     check_covered(editing, decision);
     if (!is_noticed && !editing->verdicts[STORE_PUBLIC].is_there) {
         act->outcome.hints |=

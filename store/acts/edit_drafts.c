@@ -6,7 +6,6 @@
 
 #include "../publish/bundle.h"
 #include "../publish/edited.h"
-#include "../refs.h"
 #include "sources.h"
 #include "system/array.h"
 
@@ -69,29 +68,29 @@ static bool is_of_waiting_edit(const struct store_editing *editing,
 }
 
 static void check_added_source(const struct store_editing *editing,
-                               const struct assay_id *id)
+                               const struct assay_id *id, bool is_minor)
 {
     struct store_act *act = editing->act;
-    struct store_view *view = store_act_view(act);
     struct store_target source;
-    uint64_t citing = 0;
 
-    if (names_source(editing->edit, id)) {
+    if (names_source(editing->edit, id) ||
+        !store_act_find(act, id, 0, &source) ||
+        is_of_waiting_edit(editing, &source.row.record)) {
         return;
     }
-    if (store_act_found(
-            act, store_refs_step(view, id, ASSAY_KIND_VERDICT, &citing)) &&
-        store_edited_is_discarded(view, id)) {
-        check_unnamed(editing, id);
-    } else if (store_act_find(act, id, 0, &source) &&
-               !is_of_waiting_edit(editing, &source.row.record)) {
-        (void)store_act_need(act, store_act_is_own_work(act, &source.item),
-                             STORE_REFUSAL_COLLEAGUES_DRAFT, id);
+    const bool is_own = store_act_is_own_work(act, &source.item);
+
+    if (is_minor && store_edited_published(store_act_view(act),
+                                           &source.row.record) == NULL) {
+        act->outcome.hints |= is_own ? STORE_HINT_SOURCE_STAYS : 0;
+    } else {
+        (void)store_act_need(act, is_own, STORE_REFUSAL_COLLEAGUES_DRAFT, id);
     }
 }
 
-/* A new source goes out with the next verdict, cited or not. */
-static void check_added_sources(const struct store_editing *editing)
+/* A new source goes out with an update or a correction, cited or not. */
+static void check_added_sources(const struct store_editing *editing,
+                                bool is_minor)
 {
     struct store_act *act = editing->act;
     struct store_view *view = store_act_view(act);
@@ -109,7 +108,7 @@ static void check_added_sources(const struct store_editing *editing)
     for (size_t i = 0; i < drafts.count; i++) {
         if (store_act_ok(act, store_view_by_lsn(view, drafts.list[i], &row)) &&
             row.record.payload.kind == ASSAY_KIND_SOURCE) {
-            check_added_source(editing, &row.record.id);
+            check_added_source(editing, &row.record.id, is_minor);
         }
     }
     store_lsn_set_clear(&drafts);
@@ -155,7 +154,8 @@ void store_editing_check_named(const struct store_editing *editing,
     }
 }
 
-void store_editing_check_named_sources(const struct store_editing *editing)
+void store_editing_check_named_sources(const struct store_editing *editing,
+                                       bool is_minor)
 {
     const struct store_draft *newest = &editing->verdicts[STORE_NEWEST].named;
     const struct store_edit *edit = editing->edit;
@@ -176,6 +176,6 @@ void store_editing_check_named_sources(const struct store_editing *editing)
         check_source(editing, &edit->sources[i].from);
     }
     if (editing->verdicts[STORE_PUBLIC].is_there) {
-        check_added_sources(editing);
+        check_added_sources(editing, is_minor);
     }
 }

@@ -4,7 +4,6 @@
 #include "edit.h"
 
 #include "judge.h"
-#include "protocol/rules/minor_edit.h"
 #include "sources.h"
 
 static const struct assay_id *basis_of(const struct store_draft *named)
@@ -110,6 +109,22 @@ static bool read_source(struct store_act *act, const struct assay_id *id,
            assay_source_read(row.record.body, source_out, NULL) == ASSAY_OK;
 }
 
+static void check_minor_source(const struct store_editing *editing,
+                               const struct assay_id *published)
+{
+    struct store_act *act = editing->act;
+    const struct assay_id newest = store_act_newest_source(act, published);
+    struct assay_source then;
+    struct assay_source now;
+
+    if (read_source(act, published, &then) && read_source(act, &newest, &now)) {
+        const char *field = store_edit_source_obstacle(editing, &now, &then);
+
+        (void)store_act_need_field(act, field == NULL, STORE_REFUSAL_NOT_MINOR,
+                                   field);
+    }
+}
+
 void store_editing_cite(struct store_editing *editing, bool is_minor)
 {
     struct store_act *act = editing->act;
@@ -163,25 +178,22 @@ void store_editing_check_minor_evidence(const struct store_editing *editing)
     const struct store_draft *published =
         &editing->verdicts[STORE_PUBLIC].named;
     struct store_act *act = editing->act;
-    struct assay_source then;
-    struct assay_source now;
+    const struct store_edit *edit = editing->edit;
 
     (void)store_act_need_field(
         act, is_same(basis_of(&editing->draft), basis_of(published)),
         STORE_REFUSAL_NOT_MINOR, "basis");
     for (size_t i = 0; i < published->about_count; i++) {
-        if (published->about[i].relation != ASSAY_REL_CITES) {
-            continue;
+        if (published->about[i].relation == ASSAY_REL_CITES) {
+            check_minor_source(editing, &published->about[i].id);
         }
-        const struct assay_id id =
-            store_act_newest_source(act, &published->about[i].id);
+    }
+    for (size_t i = 0; i < edit->source_count; i++) {
+        struct store_target source;
 
-        if (read_source(act, &published->about[i].id, &then) &&
-            read_source(act, &id, &now)) {
-            const char *field = assay_minor_source_obstacle(&now, &then);
-
-            (void)store_act_need_field(act, field == NULL,
-                                       STORE_REFUSAL_NOT_MINOR, field);
+        if (store_act_find(act, &edit->sources[i].from, 0, &source) &&
+            !source.item.is_waiting && store_item_is_live(&source.item)) {
+            check_minor_source(editing, &edit->sources[i].from);
         }
     }
 }

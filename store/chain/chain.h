@@ -266,6 +266,9 @@ struct store_chain_verdict {
     /* Its publication's origin, if that is another verdict; else NULL. Only the
      * item, the sign-offs and the endorsements are filled. */
     const struct store_chain_verdict *origin;
+    /* The colleague's draft of which the version that has the credit is a minor
+     * change; or NULL. Only its id and its author are for readers. */
+    const struct store_item *draft;
 };
 
 /* The version whose author and approvers have the credit for a verdict. */

@@ -296,6 +296,41 @@ static enum assay_err fill_origin(struct store_chain_walk *walk,
     return fill_endorsements(walk, &seen.endorsers, origin);
 }
 
+/* RECORDS 12.9: "A verdict was drafted by the signer of the first record that
+ * its origin names with edit-of, if the origin also names it with supersedes,
+ * and it is a standing verdict of the same team by another person." */
+static enum assay_err fill_draft(struct store_chain_walk *walk,
+                                 struct store_chain_verdict *verdict)
+{
+    const struct store_item *origin = &store_chain_credit(verdict)->item;
+    const struct assay_id *id =
+        assay_record_about(&origin->row->record, ASSAY_REL_EDIT_OF);
+
+    if (id == NULL || origin->is_waiting ||
+        origin->validity.authority == NULL ||
+        !assay_record_names(&origin->row->record, ASSAY_REL_SUPERSEDES, id)) {
+        return ASSAY_OK;
+    }
+    struct store_item *draft =
+        system_arena_alloc_array(walk->arena, 1, sizeof(*draft));
+    enum assay_err err = draft != NULL
+                             ? store_view_by_id(walk->view, id, &walk->row)
+                             : ASSAY_E_NOMEM;
+
+    if (err == ASSAY_OK) {
+        err = store_chain_keep(walk, &walk->row, draft);
+    }
+    if (err == ASSAY_OK && draft->validity.state == ASSAY_STANDS &&
+        draft->row->record.payload.kind == ASSAY_KIND_VERDICT &&
+        assay_id_equal(&draft->validity.authority->team,
+                       &origin->validity.authority->team) &&
+        !assay_validity_same_person(draft->validity.authority,
+                                    origin->validity.authority)) {
+        verdict->draft = draft;
+    }
+    return assay_allow_not_found(err);
+}
+
 static enum assay_err fill_parts(struct store_chain_walk *walk,
                                  const struct store_chain_seen *seen,
                                  struct store_chain_verdict *verdict)
@@ -312,7 +347,7 @@ static enum assay_err fill_parts(struct store_chain_walk *walk,
     if (err == ASSAY_OK && store_item_has_origin(&verdict->item)) {
         err = fill_origin(walk, verdict);
     }
-    return err;
+    return err == ASSAY_OK ? fill_draft(walk, verdict) : err;
 }
 
 static enum assay_err fill_verdict(struct store_chain_walk *walk,

@@ -5,6 +5,7 @@
 #include "../log.h"
 #include "../public/cover.h"
 #include "../refs.h"
+#include "new_sources.h"
 #include "protocol/rules/minor_edit.h"
 
 struct checking {
@@ -130,25 +131,66 @@ static bool is_published(struct store_view *view, const struct assay_id *id)
            !item.is_waiting;
 }
 
-bool store_edited_is_left_over(struct store_view *view,
-                               const struct assay_record *source,
-                               const struct assay_record *verdict)
+const struct assay_id *store_edited_published(struct store_view *view,
+                                              const struct assay_record *source)
 {
     for (size_t i = 0; i < source->payload.about_count; i++) {
         const struct assay_about *about = &source->payload.about[i];
 
         if (about->relation == ASSAY_REL_EDIT_OF &&
             is_published(view, &about->id)) {
-            const bool is_passed_over =
-                verdict != NULL &&
-                assay_record_names(verdict, ASSAY_REL_CITES, &about->id);
-
-            return !is_published(view, &source->id) &&
-                   (is_passed_over ||
-                    store_edited_is_discarded(view, &source->id));
+            return &about->id;
         }
     }
-    return false;
+    return NULL;
+}
+
+/* Whether a source's version was signed in one step with a verdict, or with a
+ * draft that it replaces. */
+static bool came_with(struct store_view *view,
+                      const struct assay_record *source,
+                      const struct assay_record *verdict)
+{
+    struct store_row own;
+
+    return verdict != NULL &&
+           assay_record_about(source, ASSAY_REL_EDIT_OF) != NULL &&
+           find_own_verdict(view, &source->id, &own) &&
+           (assay_id_equal(&own.record.id, &verdict->id) ||
+            assay_record_names(verdict, ASSAY_REL_SUPERSEDES, &own.record.id));
+}
+
+/* Whether a minor edit was signed, and perhaps read, before a source was. */
+static bool came_after(struct store_view *view,
+                       const struct assay_record *source,
+                       const struct assay_record *verdict)
+{
+    struct store_row of_source;
+    struct store_row of_verdict;
+
+    return assay_record_about(verdict, ASSAY_REL_MINOR_EDIT_OF) != NULL &&
+           store_view_by_id(view, &source->id, &of_source) == ASSAY_OK &&
+           store_view_by_id(view, &verdict->id, &of_verdict) == ASSAY_OK &&
+           of_source.lsn > of_verdict.lsn;
+}
+
+bool store_edited_is_left_over(struct store_view *view,
+                               const struct assay_record *source,
+                               const struct assay_record *verdict)
+{
+    const struct assay_id *published = store_edited_published(view, source);
+
+    if (published == NULL) {
+        return store_new_source_stays(view, &source->id, verdict) &&
+               !came_with(view, source, verdict);
+    }
+    const bool is_passed_over =
+        verdict != NULL &&
+        (assay_record_names(verdict, ASSAY_REL_CITES, published) ||
+         came_after(view, source, verdict));
+
+    return !is_published(view, &source->id) &&
+           (is_passed_over || store_edited_is_discarded(view, &source->id));
 }
 
 enum assay_err store_edited_check(struct store_view *view,

@@ -20,9 +20,14 @@ bool store_edited_is_covered_alone(struct store_visibility *room,
 bool store_edited_is_discarded(struct store_view *view,
                                const struct assay_id *draft);
 
-/* Whether a draft version of a published source goes out only if a member names
- * it: its edit was discarded, or the verdict that goes out, which may be NULL,
- * cites the published version. */
+/* The published source of which this one is a version; or NULL. */
+const struct assay_id *
+store_edited_published(struct store_view *view,
+                       const struct assay_record *source);
+
+/* Whether a draft source goes out only if a member names it: its edit was
+ * discarded, or it is no part of the verdict that goes out, which may be NULL.
+ */
 bool store_edited_is_left_over(struct store_view *view,
                                const struct assay_record *source,
                                const struct assay_record *verdict);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "plan_request.h"
 
+#include "search/similar/changed_sense.h"
 #include "system/arena.h"
 #include "workflow/import/erasure_marks.h"
 
@@ -241,7 +242,8 @@ static void edit(const struct reader *reader)
         .source_count = count,
         .cause = (enum store_edit_cause)read_choice(reader, "cause", causes),
         .note = reader->text,
-        .resends = is_true(reader, "resends")};
+        .resends = is_true(reader, "resends"),
+        .changes_sense = search_sense_has_changed};
 
     for (size_t i = 0; sources != NULL && i < count; i++) {
         (void)read_source(reader, json_array_get(list, i), &sources[i]);

@@ -54,5 +54,7 @@ web_effect_checks(struct web_comparison *comparison);
 ASSAY_MUST_CHECK enum assay_err
 web_effect_stays(struct web_comparison *comparison,
                  const struct store_parts *parts);
+ASSAY_MUST_CHECK enum assay_err
+web_effect_old_headlines(struct web_comparison *comparison);
 
 #endif

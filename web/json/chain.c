@@ -361,6 +361,19 @@ static void put_credit(struct fmt_stream *out, const char *key,
     fmt_stream_end(out);
 }
 
+static void put_draft(struct fmt_stream *out, const struct store_item *draft)
+{
+    if (draft == NULL) {
+        fmt_stream_null(out, "drafted_by");
+        return;
+    }
+    fmt_stream_object(out, "drafted_by");
+    fmt_stream_word(out, "role",
+                    assay_role_name(draft->validity.authority->role));
+    fmt_stream_text(out, "name", draft->member_name);
+    fmt_stream_end(out);
+}
+
 static void put_verdict(struct fmt_stream *out, const char *key,
                         const struct store_chain_verdict *verdict)
 {
@@ -371,6 +384,7 @@ static void put_verdict(struct fmt_stream *out, const char *key,
     web_record_stream_version(out, &verdict->item);
     put_earlier(out, &verdict->item.publication);
     put_credit(out, "credit", verdict->origin);
+    put_draft(out, verdict->draft);
     fmt_stream_word(out, "joint_part", assay_part_name(verdict->part));
     put_doubt(out, "stale_source", verdict->stale_source);
     fmt_stream_ids(out, "cites", ASSAY_ID_SOURCE, id_at, verdict->cites,

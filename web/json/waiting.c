@@ -10,6 +10,8 @@
 #include "store/lists.h"
 #include "store/log.h"
 #include "store/publish/bundle.h"
+#include "store/publish/edited.h"
+#include "store/publish/new_sources.h"
 #include "store/refs.h"
 #include "store/rows.h"
 #include "store/view_rules.h"
@@ -187,6 +189,35 @@ static bool waits_for_end(struct store_view *view,
             is_draft(view, assay_record_about(record, ASSAY_REL_ON)));
 }
 
+static bool is_discarded_source(struct store_view *view,
+                                const struct assay_record *record)
+{
+    return record->payload.kind == ASSAY_KIND_SOURCE &&
+           store_edited_published(view, record) == NULL &&
+           store_new_source_is_discarded(view, &record->id);
+}
+
+/* Whether a saved page, or the page that it is a part of, is quoted only by
+ * sources of discarded edits. */
+static bool is_discarded_file(struct store_view *view,
+                              const struct assay_record *capture)
+{
+    const struct assay_id *page =
+        assay_record_about(capture, ASSAY_REL_BELONGS_TO);
+    struct store_row source;
+    uint64_t lsn = 0;
+    bool is_discarded = false;
+
+    while (store_refs_next(view, page != NULL ? page : &capture->id,
+                           ASSAY_KIND_SOURCE, &lsn, &source) == ASSAY_OK) {
+        is_discarded = is_discarded_source(view, &source.record);
+        if (!is_discarded) {
+            break;
+        }
+    }
+    return is_discarded;
+}
+
 /* Whether a record may still go out: nothing does that is on a dropped draft.
  * What is on a reworded one is still somebody's work. */
 static bool is_alive(struct store_view *view, const struct store_row *row)
@@ -197,13 +228,15 @@ static bool is_alive(struct store_view *view, const struct store_row *row)
     struct store_row target;
 
     if (row->record.payload.kind == ASSAY_KIND_CAPTURE) {
-        return !has_edited_copy(view, &row->record.id);
+        return !has_edited_copy(view, &row->record.id) &&
+               !is_discarded_file(view, &row->record);
     }
     if (row->record.payload.kind == ASSAY_KIND_SCHEDULE) {
         return store_schedule_of(view, row, &schedule) != ASSAY_OK ||
                schedule.state != STORE_SCHEDULE_OVER;
     }
-    if (waits_for_end(view, &row->record)) {
+    if (waits_for_end(view, &row->record) ||
+        is_discarded_source(view, &row->record)) {
         return false;
     }
     /* A link to or from a draft's old wording never goes out by itself. */

@@ -36,6 +36,18 @@ static void write_approvals(struct web_page *page,
     WEB_HTML(&page->html, "{}", web_string(named_count > 0 ? ")" : ""));
 }
 
+static void write_drafter(struct web_page *page, const struct store_item *draft)
+{
+    if (draft == NULL) {
+        return;
+    }
+    WEB_HTML(&page->html, " · {}",
+             draft->member_name.len > 0
+                 ? WEB_SAY("verdict.drafted-name", web_name(draft->member_name))
+                 : web_word("verdict.drafted",
+                            assay_role_name(draft->validity.authority->role)));
+}
+
 static void write_byline(struct web_page *page,
                          const struct store_chain_verdict *verdict)
 {
@@ -54,6 +66,7 @@ static void write_byline(struct web_page *page,
                  ? WEB_SAY("verdict.by-name", web_name(author->member_name))
                  : web_word("verdict.by",
                             assay_role_name(author->validity.authority->role)));
+    write_drafter(page, verdict->draft);
     write_approvals(page, credit);
     if (verdict->verdict.published.len > 0) {
         const struct store_item *dated =

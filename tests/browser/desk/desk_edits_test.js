@@ -9,7 +9,8 @@ import {
   acceptInvitation, approve, compareCodes, create, current, rate, reasonsOf, setRule,
   site, startCheck, startDesk, step, takeIn,
 } from "./world.js";
-import { launch, screenshot } from "../harness.js";
+import { launch, newPage, screenshot } from "../harness.js";
+import { checkAt } from "../verify/story.js";
 
 const FIRST = "An hour of work.";
 const browser = await launch();
@@ -152,20 +153,59 @@ await step("an edit of claim, source and verdict waits for an editor, and goes o
   }
 });
 
-await step("the form warns of a source that a discarded edit has left", async () => {
+async function addInterview(who, name) {
+  await who.press("talk.open");
+  await who.fill({ "talk.who": name, "talk.words": "We flushed the taps." });
+  await who.press("source.context");
+  await who.confirm("talk");
+  await who.reads(name);
+}
+
+await step("the sources of a discarded edit go with it, whether it was sent or not", async () => {
   await ben.open(`judge=${claim}`);
-  await ben.fill({ "source.url": `${site}timetable` });
-  await ben.press("source.supports");
-  await ben.control("edit-source.open").nth(1).waitFor();
+  await addInterview(ben, "Kim Sent");
   await ben.press("judge.cause.error");
   await ben.fill({ "judge.what": "A source was missing." });
   await ben.press("judge.send", "draft.remove");
   await ben.confirm("discard");
+  await ben.press("check.correct");
+  await addInterview(ben, "Kim Unsent");
+  await ben.fill({ "judge.reasons": "An engineer has doubts." });
+  await leave(ben);
+  await ann.open(`claim=${claim}`);
+  await ann.reads("Kim Unsent");
+  assert.equal(await ann.control("publish.open").count(), 0);
+  await ben.press("begun.do");
+  await ben.sees("begun.sources");
+  await look(ben, "discarded");
+  await ben.confirm("begun");
   await ben.press("check.correct", "judge.cause.minor");
+  await ben.fill({ "judge.reasons": `${FIRST} And no more.` });
+  await ben.press("judge.send");
+  await ben.sees("error.not-minor");
   await ben.fill({ "judge.reasons": `${FIRST} And more!` });
   await ben.press("judge.send");
-  await ben.sees("error.discarded-draft");
-  await look(ben, "discarded");
+  await ben.sees("check.waiting");
+  await approve(ann, claim);
+  assert.match(await publicPage(), /And more!/);
+  assert.doesNotMatch(await publicPage(), /Kim/);
+  await ann.open(`claim=${claim}`);
+  await ann.sees("share");
+  assert.equal(await ann.page.getByText(/Kim (Sent|Unsent)/).count(), 0);
+});
+
+await step("a new place needs no cause", async () => {
+  await ben.open(`judge=${claim}`);
+  await ben.press("place.add");
+  await ben.fill({ "place.add.url": "https://forum.example/pier" });
+  await ben.press("place.add.more");
+  await ben.front.getByLabel(ben.t("source.unsaved")).check();
+  await ben.confirm("place.add");
+  await ben.reads(/forum\.example/);
+  await ben.press("judge.send");
+  await ben.sees("judge.cause.minor.waits");
+  await approve(ann, claim);
+  assert.match(await publicPage(), /forum\.example/);
 });
 
 await step("an editor takes the check down, and shows it again", async () => {
@@ -266,6 +306,42 @@ await step("a typing error is mended on a phone in four clicks, with the rating 
   assert.match(await publicPage(), /<title>False – Claim: The Ferry/);
   assert.deepEqual([...titles].filter((title) => !title.startsWith("False – ")), []);
   assert.doesNotMatch(await (await fetch(`${harbor.node.url}corrections/`)).text(), /ferry is free/i);
+});
+
+await step("readers learn who drafted what an editor has mended, and can verify that", async () => {
+  await takeIn(ben, "The quay is sinking.");
+  claim = await startCheck(ben);
+  await rate(ben, "false");
+  await ben.fill({ "judge.headline": "It stands firm", "judge.reasons": "Divers mesured it." });
+  await ben.press("judge.send");
+  await ben.sees("check.waiting");
+  await ann.open(`claim=${claim}`);
+  await ann.press("approve.edit");
+  await ann.fill({ "judge.reasons": "Divers measured it." });
+  await ann.press("approve.last");
+  await ann.confirm("publish");
+  const reader = await newPage(browser);
+  assert.equal(await checkAt(reader, `${harbor.node.url}claim/${claim}/`), "passed");
+  assert.match(await reader.innerText("main"), /by an editor · drafted by a fact-checker/);
+  assert.doesNotMatch(await reader.content(), /Ben Ito|mesured/);
+  await reader.close();
+});
+
+await step("author and approver are asked about the headline of a reversed rating", async () => {
+  await ben.sees("share");
+  await ben.press("check.correct");
+  await rate(ben, "true");
+  await ben.press("judge.cause.error");
+  await ben.fill({ "judge.what": "We misread the gauge." });
+  await ben.press("judge.send");
+  await ben.sees("error.old-headline");
+  await ben.press("judge.send");
+  await ben.sees("check.waiting");
+  await ann.open(`claim=${claim}`);
+  await ann.sees("judge.old-headline");
+  await ann.press("approve.last");
+  await ann.reads(/the headline stays: .*It stands firm/);
+  await ann.confirm("publish");
 });
 
 await step("an editor's form takes in what the author has sent, and shows a conflict", async () => {

@@ -303,8 +303,8 @@ def a_source_that_was_added_for_a_discarded_edit_has_to_be_named(folder, _):
     desk.by("harbor", *update, code=3)
     says(desk, "colleague")
     desk.by("ben", "retract", desk.by("ben", "edit", claim, "--cite", added, "--update=So."), "--reason=No.")
-    desk.by("harbor", *update, code=3)
-    says(desk, "left from a discarded edit")
+    desk.by("harbor", *update)
+    check("Numbat" not in page(desk, f"claim/{claim}/index.html"), "the discarded source is out")
     desk.by("harbor", *update, "--cite", added)
     check("Numbat" in page(desk, f"claim/{claim}/index.html"), "the named source is missing")
 

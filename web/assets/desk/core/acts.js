@@ -42,12 +42,16 @@ export async function claim(member, typed) {
   return idOf(member, request, { record });
 }
 
-/** @type {(member: Member, typed: drafts.Source) => Promise<string>} */
+/**
+ * @param {Member} member
+ * @param {drafts.Source & {waits?: boolean}} typed
+ */
 export async function source(member, typed) {
   const record = drafts.source(typed);
-  const request = { id: typed.claim, source: encoded(record.body) };
+  const { claim: id, waits } = typed;
+  const request = { id, source: encoded(record.body), waits };
 
-  return idOf(member, { act: "source", ...request }, { record });
+  return idOf(member, { act: "source", ...request }, { record, waits });
 }
 
 /**

@@ -25,6 +25,7 @@ import { endsOf, isLive, ownParts, sameBranch } from "./wordings.js";
 const { on, capture, cites, supersedes, restsOn, editOf, minorEditOf, saw } =
   RELATION;
 const [RATING, LABEL, PUBLISHED] = [1, 2, 6];
+const [TOPICS, PLACES] = [5, 6];
 // A verdict has no room to name many more that wait.
 const OPEN_MAX = 16;
 export const CHANGE = 7;
@@ -107,6 +108,38 @@ const isRating = (verdict) =>
 const isRated = async (plan) => (await openOnBranch(plan)).some(isRating);
 
 /**
+ * Whether a wording or verdict says what the one that it mends says, but for
+ * the claim's topics and places.
+ * @type {(plan: Plan, record: SignedRecord) => Promise<boolean>}
+ */
+async function addsOnlyDetails(plan, record) {
+  const [old] = await plan.named(record, minorEditOf);
+  /** @type {(a: SignedRecord, b: SignedRecord, free: Fields) => boolean} */
+  const areEqualBut = (a, b, free) =>
+    isEqual({ ...fieldsOf(a), ...free }, { ...fieldsOf(b), ...free });
+  const details = { [TOPICS]: undefined, [PLACES]: undefined };
+
+  if (record.kind === KIND.claim) return areEqualBut(record, old, details);
+  const [[now], [then]] =
+    await Promise.all([record, old].map((it) => plan.named(it, on)));
+
+  return areEqualBut(record, old, { [CHANGE]: undefined }) &&
+    areEqualBut(now, then, details);
+}
+
+/**
+ * The draft whose author gets the credit is one that the edit replaces.
+ * @type {(plan: Plan, verdict: SignedRecord) => void}
+ */
+function checkDrafter(plan, verdict) {
+  const drafts = named(verdict, editOf);
+
+  expect(drafts.length <= (plan.wish.verdict?.isEdit ? 1 : 0));
+  expect(drafts.every((id) =>
+    named(verdict, supersedes).includes(id) && plan.waits(id)));
+}
+
+/**
  * A minor edit names the version that readers have.
  * @type {(plan: Plan, record: SignedRecord, old: SignedRecord[]) =>
  *   Promise<void>}
@@ -129,7 +162,9 @@ async function checkMinorMark(plan, record, old) {
     plan.own(waiting).some((it) => named(it, minorEditOf).length > 0);
 
   expect(isEdit && published.some(({ id }) => id === `${mended}`));
-  expect(cause ? cause === "minor" : wasMinor);
+  expect(cause
+    ? cause === "minor"
+    : wasMinor || await addsOnlyDetails(plan, record));
 }
 
 /** @type {Check} */
@@ -396,8 +431,10 @@ export async function checkVerdict(plan, verdict) {
   const newest = from ? await newestVerdicts(plan, from) : [];
   const settled = await filledKeys(plan, planned, old);
 
-  expect(hasOnly(verdict, on, cites, supersedes, restsOn, minorEditOf, saw));
+  expect(hasOnly(
+    verdict, on, cites, supersedes, restsOn, minorEditOf, saw, editOf));
   expect(named(verdict, saw).every((id) => old.some((it) => it.id === id)));
+  checkDrafter(plan, verdict);
   if (!plan.has(claim)) {
     const [wording] = isEdit ? await newestWording(plan) : [];
 

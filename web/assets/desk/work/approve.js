@@ -6,7 +6,7 @@ import { button, hotkey, link, primary } from "../page/controls.js";
 import { eitherOf, t, when } from "../page/words.js";
 import { changeApprovalRule } from "../people/approval-rule.js";
 import { editedSources } from "./check.js";
-import { sharedDraft } from "./draft.js";
+import { begunSources, sharedDraft } from "./draft.js";
 import { formValues } from "./form-values.js";
 import { sendBackButton } from "./inside.js";
 import { askToPublish, askWithPage } from "./publish.js";
@@ -139,13 +139,15 @@ function approvalControls(session, check, entry) {
 }
 
 /**
- * Whether a wording or a source's version has to go out with a verdict, which
- * says what kind of edit this is.
+ * Whether a wording or a source has to go out with a verdict, which says what
+ * kind of edit this is.
  * @type {(check: Check, entry: Json) => boolean}
  */
 const isHalfAnEdit = (check, { id, is_rewording: isRewording }) =>
   check.published.length > 0 &&
-  (isRewording || editedSources(check).some(([, it]) => it.record.id === id));
+  (isRewording ||
+    [...editedSources(check).map(([, it]) => it), ...begunSources(check)]
+      .some((it) => it.record.id === id));
 
 /** @type {(session: Session, check: Check, entry: Json) => unknown} */
 function controlsFor(session, check, entry) {

@@ -7,6 +7,7 @@ import { recordOf } from "../core/evidence.js";
 import { hex } from "../core/input.js";
 import { isLive, takenOver } from "../core/wordings.js";
 import { dropUnsent } from "../page/local.js";
+import { isDiscarded, isNewSource } from "./new-sources.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {Awaited<ReturnType<typeof loadCheck>>} Check */
@@ -62,6 +63,7 @@ export async function loadCheck({ desk, overview }, wording) {
     .filter(isLive);
   const sources = versions
     .filter((old) => !versions.some((next) => isVersionOf(next, old)))
+    .filter((it) => !isNewSource(it, versions) || !isDiscarded(it, ours))
     .sort((a, b) => a.record.lsn - b.record.lsn);
   const reached = all.flatMap((e) => [...e.sources, ...e.traced_sources ?? []]);
   for (const trace of reached.flatMap(({ traces = [] }) => traces)) {
@@ -97,6 +99,8 @@ export async function loadCheck({ desk, overview }, wording) {
   return {
     ...{ id, chain, waiting, sources, reached, isOurs },
     ...{ ours, published, carried },
+    /** @type {string} */
+    myKey: overview.me.key,
     /** @type {Json[]} The claim in all its wordings. */
     wordings: own.map(({ claim }) => claim),
     drafts: ours.filter((v) => waiting.some((w) => w.id === v.record.id)),

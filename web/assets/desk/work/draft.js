@@ -58,6 +58,31 @@ export const hasBegunDraft = (check) =>
   Boolean(sharedDraft(check)?.value.values?.rationale) ||
   unsentDrafts(check).some(({ base }) => base === baseOf(check));
 
+/** @type {(check: Check) => string[]} The keys that have typed in the draft. */
+function writersOf(check) {
+  const note = sharedDraft(check);
+
+  return note?.value.values?.rationale === undefined
+    ? []
+    : [...new Set([...note.value.writers ?? [], note.key])];
+}
+
+/**
+ * The sources that those who have typed since the last verdict have added or
+ * changed, and that no sent edit cites.
+ * @param {Check} check
+ */
+export function begunSources(check) {
+  const keys = writersOf(check);
+
+  if (unsentDrafts(check).some(({ base }) => base === baseOf(check))) {
+    keys.push(check.myKey);
+  }
+  return check.sources.filter(({ record }) =>
+    record.state.is_waiting && keys.includes(record.key) &&
+    !check.drafts.some(({ cites }) => cites.includes(record.id)));
+}
+
 /**
  * Empties the form that opens next. What was shared stays an earlier version.
  * @type {(desk: import("../session.js").Desk, check: Check) => Promise<void>}
@@ -204,7 +229,8 @@ export class Draft {
       const values = at ? own : await this.overNewest(own);
       if (differing(values, own).length === 0) this.known.add(version);
       const draft = { base: baseOf(data), version, values, typedAt, at };
-      await this.desk.note("draft", data.id, { ...draft, wording: data.id });
+      await this.desk.note("draft", data.id,
+        { ...draft, wording: data.id, writers: writersOf(data) });
       this.sharedAt = Date.now();
       if (differing(own, this.values).length > 0) return;
       this.touched.clear();

@@ -24,7 +24,7 @@ import { causeFields } from "./edit-cause.js";
 import {
   borrowedSources, citesOf, claimEditOf, editOf, hasReaders, isReworded,
 } from "./edit-request.js";
-import { claimFields } from "./form-values.js";
+import { claimFields, keepsHeadline } from "./form-values.js";
 import { askToPublish, publishMinorEdit, showPage } from "./publish.js";
 import { reasonsField } from "./reasons.js";
 import { versionsButton } from "./versions.js";
@@ -103,10 +103,12 @@ function fields(team, live) {
 }
 
 /** @type {(check: Check, values: Json) => void} */
-function warnOfLeftovers({ published: [last] }, values) {
-  const { headline, rating, rationale, lang } = values;
-  if (headline && last?.headline === headline && last.rating !== rating) {
-    warnOnce("old-headline", "headline", headline);
+function warnOfLeftovers(check, values) {
+  const { headline, rationale, lang } = values;
+  const earlier = [check.published[0], newestVerdict(check)];
+
+  if (earlier.some((it) => keepsHeadline(it, values))) {
+    warnOnce("old-headline", "headline", `${values.rating} ${headline}`);
   }
   warnOfLanguage(rationale, lang);
 }

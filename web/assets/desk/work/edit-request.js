@@ -6,6 +6,7 @@ import { problem } from "../page/words.js";
 import { citedBy, publicWording } from "./check.js";
 import { newestVerdict } from "./edit-base.js";
 import { checkSaid } from "./form-values.js";
+import { isNewSource } from "./new-sources.js";
 import { roomFor } from "./reasons.js";
 
 /** @import { Edit } from "../core/editing.js" */
@@ -59,13 +60,16 @@ export const borrowedSources = (check, basis) =>
 
 /**
  * A verdict cites all the desk's sources. A minor edit leaves out those that
- * readers have had beside the verdict so far.
+ * readers have had beside the verdict so far, and those that a colleague has
+ * added for something else.
  * @type {(check: Check, base: EditBase, values: Json) => string[]}
  */
 export function citesOf(check, base, values) {
   const isSlight = check.published.length > 0 && !isExplained(values);
-  const own = check.sources
-    .filter(({ record }) => !isSlight || record.state.is_waiting);
+  /** @param {Json} it */
+  const isOfEdit = (it) => it.record.state.is_waiting &&
+    (it.record.key === check.myKey || !isNewSource(it, check.allSources));
+  const own = check.sources.filter((it) => !isSlight || isOfEdit(it));
   const dropped = base.changed(values).includes("basis")
     ? borrowedSources(check, base.values.basis).map(({ record }) => record.id)
     : [];

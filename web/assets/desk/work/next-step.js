@@ -3,17 +3,15 @@
 // The bar of a check's page: where the check stands, and what this member can
 // do next. Every state has a way on, or names who has to act.
 import { isLive } from "../core/wordings.js";
-import {
-  button, hotkey, link, primary, quietButton,
-} from "../page/controls.js";
-import { ask } from "../page/dialog.js";
+import { button, hotkey, link, primary } from "../page/controls.js";
 import { acts, h } from "../page/dom.js";
 import { t } from "../page/words.js";
 import { share } from "../show/share.js";
 import { leadingEntry, waitingStep } from "./approve.js";
 import { carryOnStep } from "./carry-on.js";
 import { publicId } from "./check.js";
-import { discardDraft, hasBegunDraft } from "./draft.js";
+import { discardEditButton } from "./discard-edit.js";
+import { hasBegunDraft } from "./draft.js";
 import { partsStep } from "./parts.js";
 import { showAgainButton, wholeTakedown } from "./takedown.js";
 
@@ -36,11 +34,10 @@ function publishedStep(session, check) {
   }
   const open = () => share(session, publicId(check), verdict);
   if (hasBegunDraft(check)) {
-    const send = () => discardDraft(session.desk, check);
     const controls = [
       link("begun.continue", `#judge=${check.id}`, primary("e")),
       button("share", open, hotkey("u")),
-      quietButton("begun.do", () => ask("begun", { send })),
+      discardEditButton(session, check),
     ];
     return { state: t("step.begun"), controls };
   }

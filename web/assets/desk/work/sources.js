@@ -25,16 +25,23 @@ import { removeButton } from "./withdraw.js";
 /** @typedef {import("../session.js").Session} Session */
 /** @typedef {import("./check.js").Check} Check */
 
-/** @type {(desk: Desk, claim: string) => Promise<boolean>} */
-function addInterview(desk, claim) {
+/**
+ * A source of an edit waits for it, also in a desk that keeps no drafts.
+ * @param {Check} check
+ */
+const placement = ({ id, published }) =>
+  ({ claim: id, waits: published.length > 0 });
+
+/** @type {(desk: Desk, check: Check) => Promise<boolean>} */
+function addInterview(desk, check) {
   /** @param {Json} values */
   async function send({ stance, note, ...values }) {
     const place = await interviewPlace(desk, values);
-    await desk.source({ claim, stance, place, note });
+    await desk.source({ ...placement(check), stance, place, note });
   }
   return ask(
     "talk",
-    { send, values: { how: "phone" }, keep: `${claim}/interview` },
+    { send, values: { how: "phone" }, keep: `${check.id}/interview` },
     interviewFields(true),
     textarea("note", "source.note", { rows: 2 }),
     choice("stance", "edit-source.stance", worded("source", STANCES)),
@@ -68,7 +75,8 @@ export function sourceForm(desk, live) {
       // A saved copy has got the title already, unless an archive had its own.
       const isArchive = file && await isWebArchive(file, file.name);
       const title = place.capture && !isArchive ? undefined : values.title;
-      await desk.source({ claim: live.data.id, stance, place, title, note });
+      await desk.source(
+        { ...placement(live.data), stance, place, title, note });
     } catch (/** @type {any} */ error) {
       if (error.code === "capture-failed") more.setAttribute("open", "");
       throw error;
@@ -92,7 +100,7 @@ export function sourceForm(desk, live) {
     input("url", "source.url", address),
     more,
     stanceButtons(),
-    acts(quietButton("talk.open", () => addInterview(desk, live.data.id))),
+    acts(quietButton("talk.open", () => addInterview(desk, live.data))),
   );
   return acceptFiles(box);
 }

@@ -14,8 +14,9 @@ import {
 } from "./approve.js";
 import { bothVersions } from "./both-versions.js";
 import { citedBy, editedSources, replacedBy, wordingOf } from "./check.js";
-import { sharedDraft } from "./draft.js";
-import { callsItselfMinor } from "./form-values.js";
+import { begunSources, sharedDraft } from "./draft.js";
+import { callsItselfMinor, keepsHeadline } from "./form-values.js";
+import { isDiscarded, isNewSource } from "./new-sources.js";
 import { credits } from "./verdicts.js";
 import { mayWithdraw, withdraw } from "./withdraw.js";
 
@@ -64,14 +65,18 @@ export function waitingVerdictView({ desk }, check, verdict) {
   const before = (isMinor && check.published[0]) || lastVersion(check, verdict);
   const borrowed = citedBy(check, verdict).filter((s) => !check.isOurs(s));
   const claim = wordingOf(check, verdict) ?? check.chain.claim;
-  // All of the desk's sources go out with a verdict, cited or not.
+  // Only a minor edit leaves out the new sources that it doesn't cite.
+  const own = check.sources.filter((it) => !isMinor ||
+    !isNewSource(it, check.allSources) || verdict.cites.includes(it.record.id));
   return verdictView(
     verdict,
     [...credits(check, verdict), when(verdict.record.time)],
-    withCopies(desk, [...check.sources, ...borrowed]),
+    withCopies(desk, [...own, ...borrowed]),
     check.carried.length > 0 && h("p", "notice", t("carry-on.waiting")),
     alsoGoesOut(check, verdict),
     isMinor && h("p", "notice", t("judge.cause.minor.waits")),
+    [before, check.published[0]].some((it) => keepsHeadline(it, verdict)) &&
+      h("p", "notice", t("judge.old-headline")),
     bothVersions(check, before, claim, verdict),
     claim === check.chain.claim && rewordingNotes(check),
   );
@@ -132,11 +137,19 @@ function partsOfEdit(check, entry) {
   const { record: wording } = check.chain.claim;
   const isEdit = entry.kind === "verdict" && check.published.length > 0;
 
-  if (entry.is_rewording) return draftLinks(check);
+  if (entry.is_rewording) {
+    const begun = check.published.length > 0 ? begunSources(check) : [];
+
+    return [...draftLinks(check), ...begun.map(({ record }) => record)];
+  }
   if (!isEdit) return [];
   return [
     ...wording.state.is_waiting ? [wording, ...draftLinks(check)] : [],
     ...editedSources(check).map(([, { record }]) => record),
+    ...check.sources
+      .filter((it) => isNewSource(it, check.allSources))
+      .filter((it) => isDiscarded(it, check.ours, entry.id))
+      .map(({ record }) => record),
   ];
 }
 

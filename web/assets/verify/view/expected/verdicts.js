@@ -47,6 +47,24 @@ function approvals(page, verdict) {
   ]);
 }
 
+/** @type {(page: Page, origin: SignedRecord) => string | false} */
+function drafter(page, origin) {
+  const { rules, say } = page;
+  const [draft] = page.held(named(origin, RELATION.editOf).slice(0, 1));
+  const author = draft?.kind === KIND.verdict &&
+    rules.stateOf(draft) === "stands" && rules.isSameTeam(draft, origin) &&
+    named(origin, RELATION.supersedes).includes(draft.id) &&
+    rules.authorOf(draft);
+
+  if (!author || author.person === rules.authorOf(origin)?.person) return false;
+  const name = signerOf(page, draft);
+  const role = author.role === "archivist" ? "" : `.${author.role}`;
+
+  return name
+    ? say("verdict.drafted-name", { name })
+    : say(`verdict.drafted${role}`);
+}
+
 /** @type {(page: Page, verdict: SignedRecord) => string} */
 function byline(page, verdict) {
   const { rules, say } = page;
@@ -64,6 +82,7 @@ function byline(page, verdict) {
     name
       ? say("verdict.by-name", { name })
       : say(role === "archivist" ? "verdict.by" : `verdict.by.${role}`),
+    drafter(page, credited),
     approvals(page, credited),
     published && say("verdict.signed", { date: day }),
   ], " · ");

@@ -1,0 +1,187 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "new_sources.h"
+
+#include "../desk/stage.h"
+#include "../fact_check/wordings.h"
+#include "../refs.h"
+
+/* A record with its state. Don't copy it. */
+struct part {
+    struct store_row row;
+    struct store_item item;
+};
+
+/* What has become of the edits that a source belongs to. */
+struct owners {
+    size_t count;
+    size_t discarded_count;
+    bool has_rival; /* One waits, and is not the record that goes out. */
+};
+
+static bool find_draft(struct store_view *view, const struct assay_id *id,
+                       struct part *part_out)
+{
+    return store_item_find(view, id, &part_out->row, &part_out->item) ==
+               ASSAY_OK &&
+           part_out->item.is_waiting &&
+           part_out->item.validity.state == ASSAY_STANDS;
+}
+
+/* Whether a record is a verdict that replaces one which readers have had. */
+static bool is_edit(struct store_view *view, const struct assay_record *record)
+{
+    struct part old;
+
+    for (size_t i = 0; record->payload.kind == ASSAY_KIND_VERDICT &&
+                       i < record->payload.about_count;
+         i++) {
+        const struct assay_about *about = &record->payload.about[i];
+
+        if (about->relation == ASSAY_REL_SUPERSEDES &&
+            store_item_find(view, &about->id, &old.row, &old.item) ==
+                ASSAY_OK &&
+            !old.item.is_waiting) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_minor(const struct assay_record *verdict)
+{
+    return assay_record_about(verdict, ASSAY_REL_MINOR_EDIT_OF) != NULL;
+}
+
+static bool have_one_author(const struct part *a, const struct part *b)
+{
+    return assay_validity_same_person(a->item.validity.authority,
+                                      b->item.validity.authority);
+}
+
+static void add_owner(struct store_view *view, const struct part *edit,
+                      const struct assay_id *subject, struct owners *owners)
+{
+    struct store_stage stage;
+
+    owners->count++;
+    owners->discarded_count += store_item_is_withdrawn(&edit->item);
+    owners->has_rival |= subject != NULL &&
+                         !assay_id_equal(&edit->item.id, subject) &&
+                         store_stage_of(view, &edit->row, &stage) == ASSAY_OK &&
+                         !stage.is_dropped;
+}
+
+/* Moves to the team's next edit that names an id, and was never published. */
+static bool next_edit(struct store_view *view, const struct part *source,
+                      const struct assay_id *id, uint64_t *cursor,
+                      struct part *edit_out)
+{
+    while (store_refs_next(view, id, ASSAY_KIND_VERDICT, cursor,
+                           &edit_out->row) == ASSAY_OK) {
+        if (store_item_fill(view, &edit_out->row, false, &edit_out->item) ==
+                ASSAY_OK &&
+            edit_out->item.is_waiting &&
+            edit_out->item.validity.state == ASSAY_STANDS &&
+            assay_id_equal(&edit_out->item.validity.authority->team,
+                           &source->item.validity.authority->team) &&
+            is_edit(view, &edit_out->row.record)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Finds the author's first update or correction after the source. */
+static bool find_following(struct store_view *view, const struct part *source,
+                           struct part *edit_out)
+{
+    const struct assay_id *claim =
+        assay_record_about(&source->row.record, ASSAY_REL_ON);
+    struct store_wordings wordings;
+    struct assay_id first;
+    uint64_t first_lsn = UINT64_MAX;
+
+    if (claim == NULL || store_wordings_find(view, claim, STORE_FOR_DESK,
+                                             &wordings) != ASSAY_OK) {
+        return false;
+    }
+    for (size_t i = 0; i < wordings.all.count; i++) {
+        uint64_t cursor = source->row.lsn;
+
+        while (next_edit(view, source, &wordings.all.claims[i].id, &cursor,
+                         edit_out)) {
+            if (cursor < first_lsn && have_one_author(source, edit_out) &&
+                !is_minor(&edit_out->row.record)) {
+                first = edit_out->item.id;
+                first_lsn = cursor;
+            }
+        }
+    }
+    return first_lsn != UINT64_MAX && find_draft(view, &first, edit_out);
+}
+
+static struct owners owners_of(struct store_view *view,
+                               const struct part *source,
+                               const struct assay_id *subject)
+{
+    struct owners owners = {.count = 0};
+    struct part edit;
+    uint64_t cursor = 0;
+
+    while (next_edit(view, source, &source->item.id, &cursor, &edit)) {
+        add_owner(view, &edit, subject, &owners);
+    }
+    if (find_following(view, source, &edit)) {
+        add_owner(view, &edit, subject, &owners);
+    }
+    return owners;
+}
+
+static bool is_discarded(struct owners owners)
+{
+    return owners.count > 0 && owners.discarded_count == owners.count;
+}
+
+/* Whether the author of an update or correction had the source, or whoever has
+ * added it since has written or approved the verdict. */
+static bool is_known_to(struct store_view *view, const struct part *source,
+                        const struct part *verdict)
+{
+    struct store_approvals approvals;
+
+    return source->row.lsn < verdict->row.lsn ||
+           have_one_author(source, verdict) ||
+           (store_stage_approvals(view, &verdict->item.id,
+                                  verdict->item.validity.authority,
+                                  &approvals) == ASSAY_OK &&
+            store_approvals_have(&approvals, source->item.validity.authority));
+}
+
+bool store_new_source_is_discarded(struct store_view *view,
+                                   const struct assay_id *source)
+{
+    struct part draft;
+
+    return find_draft(view, source, &draft) &&
+           is_discarded(owners_of(view, &draft, NULL));
+}
+
+bool store_new_source_stays(struct store_view *view,
+                            const struct assay_id *source,
+                            const struct assay_record *subject)
+{
+    struct part draft;
+    struct part verdict;
+
+    if (!find_draft(view, source, &draft)) {
+        return false;
+    }
+    if (subject == NULL || !is_edit(view, subject) ||
+        !find_draft(view, &subject->id, &verdict)) {
+        return is_discarded(owners_of(view, &draft, NULL));
+    }
+    const struct owners owners = owners_of(view, &draft, &subject->id);
+
+    return is_minor(subject) || is_discarded(owners) || owners.has_rival ||
+           !is_known_to(view, &draft, &verdict);
+}
