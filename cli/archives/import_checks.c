@@ -286,6 +286,8 @@ static enum cli_exit tell(struct cli_import *import,
         code = cli_summary_json(import);
     } else if (is_loud) {
         cli_summary_print(import, cli_args_has(args, "dry-run"));
+    } else {
+        cli_summary_left_out(import);
     }
     if (is_loud && import->is_written) {
         cli_earlier_show(import->context, import->job, import->before_lsn);

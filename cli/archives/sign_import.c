@@ -4,9 +4,12 @@
 #include "../terminal/progress.h"
 #include "formats/url/archives.h"
 #include "protocol/rules/article.h"
+#include "store/acts/edit.h"
+#include "store/acts/wordings.h"
 #include "store/desk/stage.h"
 #include "system/array.h"
 #include "workflow/import/cells.h"
+#include "workflow/import/hand_edits.h"
 #include "workflow/import/identity.h"
 #include "workflow/import/known_checks.h"
 #include "workflow/import/reasons.h"
@@ -36,6 +39,9 @@ struct signing {
     const struct assay_claim *old_claim; /* Until the next write; or NULL. */
     bool is_old_claim_shared;
     bool supersedes;
+    bool has_minor_wording;
+    bool is_minor;
+    struct assay_id mended; /* The verdict that readers have. */
     /* What a verdict rests on. */
     struct assay_id cites[CITES_MAX];
     size_t cite_count;
@@ -69,6 +75,21 @@ static void mark(const struct signing *signing, const struct assay_id *key,
     cli_batch_mark(signing->writer, key, &value);
 }
 
+static void mark_bases(const struct signing *signing,
+                       const struct assay_id *verdict)
+{
+    const struct import_entry *entry = signing->entry;
+    const struct import_hand_edits *edits =
+        entry->known != NULL ? entry->hand_edits : NULL;
+
+    for (size_t i = 0; edits != NULL && i < edits->base_count; i++) {
+        const struct assay_id key =
+            import_identity_of_base(verdict, edits->bases[i].field);
+
+        mark(signing, &key, &edits->bases[i].version);
+    }
+}
+
 static const struct import_loss *losses_of(const struct import_entry *entry)
 {
     return entry->difference != NULL ? entry->difference->losses : NULL;
@@ -88,6 +109,29 @@ static bool is_outdated(const struct signing *signing, struct store_view *view,
            workflow_article_in(view, source).has_copy;
 }
 
+/* New topics or places are no correction. A minor edit of one that waits names
+ * what that one names. */
+static void find_minor(struct signing *signing)
+{
+    const struct workflow_check *held = &signing->job->held;
+    const struct import_entry *entry = signing->entry;
+    const struct assay_id *mended =
+        held->item.is_waiting
+            ? assay_record_about(&held->row.record, ASSAY_REL_MINOR_EDIT_OF)
+            : &held->row.record.id;
+
+    if (mended == NULL) {
+        return;
+    }
+    signing->mended = *mended;
+    signing->has_minor_wording =
+        import_entry_has_minor_wording(entry) &&
+        (held->check.is_verdict || !signing->is_old_claim_shared);
+    signing->is_minor =
+        import_entry_is_minor(entry) &&
+        store_act_has_room_for_minor(&signing->writer->act, *mended);
+}
+
 static void inherit(struct signing *signing, struct store_view *view)
 {
     const struct workflow_check *held = &signing->job->held;
@@ -100,6 +144,7 @@ static void inherit(struct signing *signing, struct store_view *view)
     signing->old = held->row.record.id;
     signing->old_claim = signing->entry->is_unrelated ? NULL : &held->claim;
     signing->is_old_claim_shared = slot != NULL && slot->use_count > 1;
+    find_minor(signing);
     if (!held->check.is_verdict) {
         return;
     }
@@ -113,7 +158,7 @@ static void inherit(struct signing *signing, struct store_view *view)
         if (is_basis && !is_outdated(signing, view, &about->id) &&
             cli_batch_ok(signing->writer,
                          store_stage_find(view, &about->id, &row, &stage)) &&
-            (!stage.is_dropped ||
+            (!stage.is_dropped || signing->is_minor ||
              import_entry_is(signing->entry, IMPORT_DIFFERENCE_MOVED))) {
             name(signing, about->relation, &about->id);
         }
@@ -163,7 +208,17 @@ static struct assay_id sign_claim(const struct signing *signing)
         claim.topics.items[claim.topics.count++] = check->topics.items[i];
     }
     add_places(signing, &claim);
-    store_act_claim(&writer->act, &claim);
+    if (signing->has_minor_wording && signing->old_claim != NULL) {
+        claim.text = signing->old_claim->text;
+        claim.speaker = signing->old_claim->speaker;
+        claim.said = signing->old_claim->said;
+        writer->act.outcome.id = store_act_put_wording(
+            &writer->act,
+            &(struct store_rewording){signing->entry->claim, &claim,
+                                      ASSAY_BYTES_NONE, true});
+    } else {
+        store_act_claim(&writer->act, &claim);
+    }
     return cli_batch_planned(writer);
 }
 
@@ -178,7 +233,8 @@ static void find_claim(struct signing *signing)
     if (slot == NULL) {
         return;
     }
-    signing->is_claim_fresh = slot->use_count == 0 ||
+    signing->is_claim_fresh = signing->has_minor_wording ||
+                              slot->use_count == 0 ||
                               slot->use_count >= SHARERS_MAX ||
                               (slot->has_verdict && entry->check.is_verdict);
     if (signing->is_claim_fresh) {
@@ -189,7 +245,7 @@ static void find_claim(struct signing *signing)
     slot->use_count++;
     slot->has_verdict |= entry->check.is_verdict;
     signing->claim = slot->claim;
-    if (entry->known != NULL &&
+    if (entry->known != NULL && !signing->has_minor_wording &&
         (entry->known->is_verdict || !signing->is_old_claim_shared)) {
         store_act_link(&writer->act, &signing->claim, ASSAY_REL_REPLACES,
                        &entry->claim, ASSAY_BYTES_NONE);
@@ -280,9 +336,8 @@ static void add_article(struct signing *signing,
     name(signing, ASSAY_REL_CITES, &id);
 }
 
-/* Readers take it for a move only if all but the address is the same. The texts
- * are valid until the next write. */
-static struct assay_verdict moved_verdict(const struct signing *signing)
+/* The texts are valid until the next write. */
+static struct assay_verdict old_verdict(const struct signing *signing)
 {
     struct cli_batch_signer *writer = signing->writer;
     struct assay_verdict verdict = {.rating = 0};
@@ -294,6 +349,14 @@ static struct assay_verdict moved_verdict(const struct signing *signing)
         (void)cli_batch_ok(writer,
                            assay_verdict_read(row.record.body, &verdict, NULL));
     }
+    return verdict;
+}
+
+/* Readers take it for a move only if all but the address is the same. */
+static struct assay_verdict moved_verdict(const struct signing *signing)
+{
+    struct assay_verdict verdict = old_verdict(signing);
+
     verdict.review_url = signing->entry->check.texts[FMT_CHECK_URL];
     return verdict;
 }
@@ -319,7 +382,8 @@ static struct assay_id sign_verdict(const struct signing *signing)
 {
     struct cli_batch_signer *writer = signing->writer;
     const struct store_ids old = {&signing->old, signing->supersedes ? 1 : 0};
-    const size_t room = CITES_MAX - old.count - (signing->has_basis ? 1 : 0);
+    const size_t room = CITES_MAX - old.count - (signing->has_basis ? 1 : 0) -
+                        (signing->is_minor ? 2 : 0);
     const size_t cite_count =
         signing->cite_count < room ? signing->cite_count : room;
     struct store_judgement judgement = {
@@ -335,7 +399,12 @@ static struct assay_id sign_verdict(const struct signing *signing)
     if (judgement.verdict.label.data == NULL) {
         judgement.verdict.label = assay_bytes_of("");
     }
-    store_act_judge(&writer->act, &judgement);
+    if (signing->is_minor) {
+        judgement.verdict = old_verdict(signing);
+        store_act_judge_minor(&writer->act, &judgement, &signing->mended);
+    } else {
+        store_act_judge(&writer->act, &judgement);
+    }
     return cli_batch_planned(writer);
 }
 
@@ -428,6 +497,7 @@ static void write_entry(struct import_job *job, struct cli_batch_signer *writer,
     const struct assay_id id = entry->check.is_verdict ? sign_verdict(&signing)
                                                        : sign_report(&signing);
     mark(&signing, &entry->keys[IMPORT_KEY_CHECK], &id);
+    mark_bases(&signing, &id);
     /* A source can't be superseded. */
     if (entry->known != NULL && !entry->known->is_verdict) {
         retract(writer, &signing.old,

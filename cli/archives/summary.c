@@ -210,7 +210,7 @@ static void put_remarks(struct printer *printer)
 
         if (entry->remark != NULL &&
             entry->status != IMPORT_ROW_STATUS_REFUSED &&
-            ++count <= REMARKS_MAX) {
+            (++count <= REMARKS_MAX || import_entry_is_left_out(entry))) {
             cli_putf(term, CLI_WARN,
                      "Note on %s: ", fmt_table_place(&job->table, entry->row));
             cli_put_text(term, CLI_PLAIN, assay_bytes_of(entry->remark),
@@ -380,6 +380,20 @@ void cli_summary_files(const struct cli_import *import)
     }
     if (count > FILES_MAX) {
         cli_note("Left out in all: %zu. --json lists them.", count);
+    }
+}
+
+void cli_summary_left_out(const struct cli_import *import)
+{
+    struct import_job *job = import->job;
+
+    for (size_t i = 0; i < job->table.row_count; i++) {
+        const struct import_entry *entry = &job->entries[i];
+
+        if (import_entry_is_left_out(entry)) {
+            cli_note("A change in %s is left out. %s",
+                     fmt_table_place(&job->table, entry->row), entry->remark);
+        }
     }
 }
 

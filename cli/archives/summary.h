@@ -20,4 +20,7 @@ bool cli_summary_refusals(const struct cli_import *import);
 /* All of it, with every row's remark. */
 enum cli_exit cli_summary_json(const struct cli_import *import);
 
+/* Names the changes that are left out, for an import that prints no summary. */
+void cli_summary_left_out(const struct cli_import *import);
+
 #endif

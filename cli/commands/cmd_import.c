@@ -224,8 +224,7 @@ static const struct cli_option options[] = {
      false},
     {"force", NULL, "also import what was withdrawn or corrected here", false,
      false},
-    {"quiet", NULL, "print only refusals, questions and errors, for cron",
-     false, false},
+    {"quiet", NULL, "print only what needs attention, for cron", false, false},
     {"yes", NULL, "don't ask on a terminal", false, false},
     {0},
 };

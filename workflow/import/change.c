@@ -132,6 +132,20 @@ static unsigned other_contents(struct import_job *job,
     return contents;
 }
 
+static bool has_other_words(struct import_job *job,
+                            const struct import_entry *entry, unsigned contents)
+{
+    const struct fmt_check *check = &entry->check;
+    const struct assay_bytes *held = job->held.check.texts;
+
+    return (contents & (IMPORT_CONTENT_SPEAKER | IMPORT_CONTENT_SAID)) != 0 ||
+           differs(job, check, FMT_CHECK_CLAIM) ||
+           (entry->has_no_speaker && held[FMT_CHECK_SPEAKER].len > 0) ||
+           (import_entry_has_edited(entry, FMT_FIELD_SAID) &&
+            !assay_bytes_equal(check->texts[FMT_CHECK_SAID],
+                               held[FMT_CHECK_SAID]));
+}
+
 struct import_change import_change_of(struct import_job *job,
                                       struct store_view *view,
                                       const struct import_entry *entry,
@@ -167,6 +181,7 @@ struct import_change import_change_of(struct import_job *job,
         import_change_has_more(&check->appearances, &held->appearances, true);
     change.of_claim |= is_strict && (change.adds_detail ||
                                      differs(job, check, FMT_CHECK_CLAIM_LANG));
+    change.of_words = has_other_words(job, entry, change.contents);
     change.of_layout = import_reasons_have_new_layout(job, entry);
     change.of_finding =
         is_finding_replaced || (job->is_forced && change.of_layout) ||

@@ -21,6 +21,7 @@ struct import_change {
     bool of_claim;    /* Its wording, speaker or date is another. */
     bool adds_detail; /* The row has more of the claim, and nothing else. */
     bool of_speaker;
+    bool of_words; /* More of the claim differs than its topics and places. */
     unsigned contents; /* Those that differ, or that only the row has. */
     bool of_finding;
     bool of_layout; /* Of the reasons. Alone, it counts only with force. */

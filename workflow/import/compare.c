@@ -1,11 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "compare.h"
 
+#include "hand_edits.h"
 #include "known_checks.h"
 #include "protocol/rules/same_words.h"
 #include "reasons.h"
 #include "rewrites.h"
 #include "store/fact_check/verdicts.h"
+
+#define CONFLICT                                                               \
+    "The row has changed, but still has a rating, headline, rationale, "       \
+    "speaker or date that was corrected here. Update or empty that cell. To "  \
+    "undo the correction, use --force."
 
 enum age {
     AGE_NEW,
@@ -73,15 +79,34 @@ static enum age age_of(struct import_job *job, struct store_view *view,
 static bool stop_old_row(struct import_entry *entry, enum age age)
 {
     if (age == AGE_MIXED && entry->difference == NULL) {
-        import_entry_refuse(
-            entry,
-            "The row has changed, but still has a rating, speaker, date or "
-            "rationale that was corrected here. Update or empty that cell. To "
-            "undo the correction, use --force.");
+        import_entry_refuse(entry, CONFLICT);
     } else if (age != AGE_NEW) {
         import_compare_keep_out(entry);
     }
     return age != AGE_NEW;
+}
+
+/* Returns whether the row was stopped. */
+static bool stop_at_obstacle(struct import_entry *entry)
+{
+    const enum import_obstacle obstacle = entry->hand_edits != NULL
+                                              ? entry->hand_edits->obstacle
+                                              : IMPORT_OBSTACLE_NONE;
+
+    if (obstacle == IMPORT_OBSTACLE_REPLACED) {
+        import_compare_keep_out(entry);
+    } else if (obstacle == IMPORT_OBSTACLE_WAITING) {
+        import_entry_refuse(entry,
+                            "The row has changed, but an edit of its check "
+                            "waits. Publish or discard that edit, and import "
+                            "the row again. See: assay list waiting");
+    } else if (obstacle == IMPORT_OBSTACLE_RIVALS) {
+        import_entry_refuse(entry,
+                            "The row has changed, but its check has two "
+                            "current versions. Settle that with assay edit, "
+                            "and import the row again.");
+    }
+    return obstacle != IMPORT_OBSTACLE_NONE;
 }
 
 static const char *what_force_adds(const struct import_change *change)
@@ -97,6 +122,36 @@ static const char *what_force_adds(const struct import_change *change)
     return NULL;
 }
 
+/* For a row that has nothing to sign. */
+static void decide_unchanged(struct import_entry *entry,
+                             const struct import_change *change)
+{
+    const struct import_hand_edits *edits = entry->hand_edits;
+    const char *remark = what_force_adds(change);
+
+    if (edits != NULL && edits->has_conflict) {
+        import_entry_refuse(entry, CONFLICT);
+    } else if (remark == NULL && edits != NULL && edits->has_old_cell) {
+        import_compare_keep_out(entry);
+        entry->is_old = true;
+    } else {
+        import_entry_decide(entry, IMPORT_ROW_STATUS_HERE, remark);
+        entry->has_left_out = remark != NULL;
+    }
+}
+
+static void note_conflict(struct import_job *job, struct import_entry *entry)
+{
+    if (entry->hand_edits != NULL && entry->hand_edits->has_conflict) {
+        import_entry_add_remark(
+            job, entry,
+            "Its rating, headline and rationale are left out, since one of "
+            "them was corrected here. Update or empty that cell. To undo the "
+            "correction, use --force.");
+        entry->has_left_out = true;
+    }
+}
+
 /* Whether the row has the corrected text, and the verdict only the old one. */
 static bool rates_new_text(const struct import_job *job,
                            struct store_view *view,
@@ -109,6 +164,7 @@ static bool rates_new_text(const struct import_job *job,
     struct store_row row;
 
     return held->check.is_verdict && entry->check.is_verdict &&
+           (entry->hand_edits == NULL || !entry->hand_edits->has_old_claim) &&
            assay_bytes_equal(entry->check.texts[FMT_CHECK_CLAIM],
                              held->claim.text) &&
            store_view_by_id(view, on, &row) == ASSAY_OK &&
@@ -125,6 +181,14 @@ void import_compare_keep_out(struct import_entry *entry)
         "were blacked out, add --force.");
 }
 
+bool import_compare_is_replaced(struct import_job *job, struct store_view *view,
+                                const struct import_entry *entry)
+{
+    const struct import_change none = {.contents = 0};
+
+    return age_of(job, view, entry, &none) == AGE_REPLACED;
+}
+
 void import_compare_replace(struct import_job *job, struct import_entry *entry,
                             const struct import_known *known,
                             struct import_change change)
@@ -133,6 +197,8 @@ void import_compare_replace(struct import_job *job, struct import_entry *entry,
     entry->known = known;
     entry->claim = job->held.claim_id;
     entry->keeps_claim = !change.of_claim && !change.adds_detail;
+    entry->keeps_words = !change.of_words;
+    entry->keeps_finding = !change.of_finding;
     entry->has_other_speaker = change.of_speaker;
     entry->rewrites = change.replaces && !job->held.item.is_waiting;
     import_rewrites_keep_earlier(job, entry);
@@ -150,8 +216,7 @@ void import_compare(struct import_job *job, struct store_view *view,
     const bool is_same = !change.of_claim && !change.of_finding;
 
     if (is_same && !is_unrated) {
-        import_entry_decide(entry, IMPORT_ROW_STATUS_HERE,
-                            what_force_adds(&change));
+        decide_unchanged(entry, &change);
     } else if (is_same && job->held.item.review.is_open) {
         import_entry_decide(
             entry, IMPORT_ROW_STATUS_KEPT_OUT,
@@ -162,8 +227,9 @@ void import_compare(struct import_job *job, struct store_view *view,
             entry, IMPORT_ROW_STATUS_KEPT_OUT,
             "The check differs from your desk's verdict here. To change "
             "the verdict, add --own.");
-    } else if (!is_strict &&
-               stop_old_row(entry, age_of(job, view, entry, &change))) {
+    } else if (stop_at_obstacle(entry) ||
+               (!is_strict &&
+                stop_old_row(entry, age_of(job, view, entry, &change)))) {
         return;
     } else if (is_stale && !job->is_forced) {
         import_entry_refuse(
@@ -173,6 +239,7 @@ void import_compare(struct import_job *job, struct store_view *view,
         return;
     } else if (import_known_read(job, view, known)) {
         import_compare_replace(job, entry, known, change);
+        note_conflict(job, entry);
     }
     import_change_merge(job, entry);
 }

@@ -11,6 +11,11 @@
 /* For a version that was withdrawn, erased or corrected here. */
 void import_compare_keep_out(struct import_entry *entry);
 
+/* Whether the row is a version that was replaced or withdrawn. job->held may be
+ * another check afterwards. */
+bool import_compare_is_replaced(struct import_job *job, struct store_view *view,
+                                const struct import_entry *entry);
+
 /* Makes the row the check's next version. */
 void import_compare_replace(struct import_job *job, struct import_entry *entry,
                             const struct import_known *known,

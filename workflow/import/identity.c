@@ -302,6 +302,17 @@ void import_identity_of_entry(const struct import_entry *entry,
     assay_hasher_end(&hasher, hash_out);
 }
 
+struct assay_id import_identity_of_base(const struct assay_id *verdict,
+                                        unsigned field)
+{
+    struct assay_hasher hasher;
+
+    begin(&hasher, "base");
+    add_id(&hasher, verdict);
+    add_byte(&hasher, (int)field);
+    return end(&hasher);
+}
+
 struct assay_id import_identity_of_source(const struct assay_id *claim,
                                           struct assay_bytes url,
                                           enum import_key_form form)

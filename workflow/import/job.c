@@ -77,6 +77,34 @@ bool import_entry_is_written(const struct import_entry *entry)
            entry->status == IMPORT_ROW_STATUS_CHANGED;
 }
 
+bool import_entry_is_left_out(const struct import_entry *entry)
+{
+    if (entry->difference != NULL || entry->remark == NULL) {
+        return false;
+    }
+    return entry->status == IMPORT_ROW_STATUS_KEPT_OUT
+               ? !entry->is_old
+               : entry->has_left_out &&
+                     entry->status != IMPORT_ROW_STATUS_REFUSED;
+}
+
+bool import_entry_has_minor_wording(const struct import_entry *entry)
+{
+    return entry->known != NULL && entry->known->is_live &&
+           entry->keeps_words && !entry->keeps_claim &&
+           (entry->difference == NULL || entry->difference->losses == NULL);
+}
+
+bool import_entry_is_minor(const struct import_entry *entry)
+{
+    const struct import_difference *difference = entry->difference;
+
+    return import_entry_has_minor_wording(entry) && entry->keeps_finding &&
+           entry->known->is_verdict && !entry->known->is_reworded &&
+           (difference == NULL ||
+            difference->note.len + difference->earlier_url.len == 0);
+}
+
 bool import_entry_is(const struct import_entry *entry,
                      enum import_difference_kind kind)
 {

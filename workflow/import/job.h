@@ -52,7 +52,8 @@ enum import_key {
 struct import_known {
     uint64_t lsn;
     struct import_known *next[IMPORT_KEY_COUNT];
-    bool is_live;     /* Neither withdrawn nor replaced. */
+    struct import_known *reworded; /* The same under that wording; or NULL. */
+    bool is_live;                  /* Neither withdrawn nor replaced. */
     bool is_reworded; /* It is known by the claim's newer wording. */
     bool is_ours;
     bool is_verdict;
@@ -139,11 +140,16 @@ struct import_entry {
     enum import_row_status status;
     const char *remark; /* Why it is refused, or what was left out of it. */
     struct import_difference *difference; /* NULL for a row of a file. */
+    bool is_old; /* It is kept out, but has not changed since its import. */
+    bool has_left_out; /* Its remark names a change that is not signed. */
+    struct import_hand_edits *hand_edits; /* Or NULL. */
     /* For a changed check: */
     const struct import_known *known;
     struct assay_id claim; /* The known check's. */
     struct import_earlier *earlier;
     bool keeps_claim;
+    bool keeps_words; /* Its claim differs at most in topics and places. */
+    bool keeps_finding;
     bool is_unrelated; /* Its words have little to do with the known ones. */
     bool is_wording_asked;
     bool has_other_speaker;
@@ -161,6 +167,7 @@ enum import_removal {
 struct import_slot {
     struct assay_id_entry entry;
     struct import_known *known;
+    struct import_known *replaced; /* By their address or wording. */
     struct import_entry *row;
     /* For the key of a whole claim, which several desks' checks can share: */
     struct assay_id claim;
@@ -225,6 +232,15 @@ struct import_slot *import_job_slot(struct import_job *job,
 
 /* Whether an entry gets records. */
 bool import_entry_is_written(const struct import_entry *entry);
+
+/* Whether a file's row has a change that is neither signed nor refused, and
+ * waits for no answer. */
+bool import_entry_is_left_out(const struct import_entry *entry);
+
+/* Whether the row's claim, or its claim and verdict, are signed as a minor edit
+ * of the known check. */
+bool import_entry_has_minor_wording(const struct import_entry *entry);
+bool import_entry_is_minor(const struct import_entry *entry);
 
 /* False for a row of a file. */
 bool import_entry_is(const struct import_entry *entry,

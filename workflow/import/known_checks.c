@@ -7,6 +7,7 @@
 #include "removed_checks.h"
 #include "signed_pages.h"
 #include "store/desk/stage.h"
+#include "store/fact_check/verdicts.h"
 #include "store/lists.h"
 #include "store/refs.h"
 #include "store/teams/counted.h"
@@ -55,7 +56,22 @@ static void offer_claim(struct import_job *job)
     }
 }
 
-static void add_held(struct import_job *job, bool is_ours, bool is_reworded)
+/* A row may still have the address or wording that was edited here. */
+static void add_replaced(struct import_job *job, struct import_known *known,
+                         const struct assay_id keys[IMPORT_KEY_COUNT])
+{
+    for (size_t i = IMPORT_KEY_ADDRESS; i < IMPORT_KEY_COUNT; i++) {
+        struct import_slot *slot = import_job_slot(job, &keys[i]);
+
+        if (slot != NULL) {
+            known->next[i] = slot->replaced;
+            slot->replaced = known;
+        }
+    }
+}
+
+static struct import_known *add_held(struct import_job *job, bool is_ours,
+                                     bool is_reworded)
 {
     const struct workflow_check *held = &job->held;
     struct import_known *known =
@@ -63,7 +79,7 @@ static void add_held(struct import_job *job, bool is_ours, bool is_reworded)
     struct assay_id keys[IMPORT_KEY_COUNT];
 
     if (known == NULL) {
-        return;
+        return NULL;
     }
     import_identity_keys(job, &held->check, keys);
     *known = (struct import_known){.lsn = held->row.lsn,
@@ -77,6 +93,9 @@ static void add_held(struct import_job *job, bool is_ours, bool is_reworded)
     }
     if (job->is_site && is_ours && known->is_verdict && !held->has_newer) {
         import_pages_add(job, known, &keys[IMPORT_KEY_WORDING]);
+    }
+    if (is_ours && held->has_newer && !is_reworded && !job->is_site) {
+        add_replaced(job, known, keys);
     }
     const bool may_change = is_ours && known->is_live;
     for (size_t i = 0; i < (may_change && !is_reworded ? IMPORT_KEY_COUNT : 1);
@@ -92,20 +111,21 @@ static void add_held(struct import_job *job, bool is_ours, bool is_reworded)
         !is_reworded) {
         offer_claim(job);
     }
+    return known;
 }
 
 /* An export has the current wording of a claim, and the desk's sheet the old.
  */
 static void add_reworded(struct import_job *job, struct store_view *view,
-                         bool is_ours)
+                         struct import_known *known)
 {
     const struct assay_id signed_id = job->held.claim_id;
     struct store_wordings wordings;
 
-    if (workflow_check_is_current(&job->held) &&
+    if (known != NULL && workflow_check_is_current(&job->held) &&
         has_found(job, workflow_check_reword(view, &job->held, &wordings)) &&
         !assay_id_equal(&wordings.current, &signed_id)) {
-        add_held(job, is_ours, true);
+        known->reworded = add_held(job, known->is_ours, true);
     }
 }
 
@@ -124,8 +144,7 @@ static void find_of_team(struct import_job *job, struct store_view *view,
                                held->check.texts[FMT_CHECK_URL].len > 0;
 
         if (is_ours ? !is_undone : is_signed) {
-            add_held(job, is_ours, false);
-            add_reworded(job, view, is_ours);
+            add_reworded(job, view, add_held(job, is_ours, false));
         } else if (is_ours) {
             (void)import_removed_note(job, NULL);
             if (job->is_site && held->check.is_verdict) {
@@ -219,6 +238,15 @@ struct import_known *import_known_first(const struct import_job *job,
     return slot != NULL ? slot->known : NULL;
 }
 
+struct import_known *import_known_first_replaced(const struct import_job *job,
+                                                 const struct assay_id *key)
+{
+    const struct import_slot *slot =
+        (struct import_slot *)assay_id_table_find(job->slots, key);
+
+    return slot != NULL ? slot->replaced : NULL;
+}
+
 bool import_known_read(struct import_job *job, struct store_view *view,
                        const struct import_known *known)
 {
@@ -235,11 +263,88 @@ bool import_known_read(struct import_job *job, struct store_view *view,
     return job->table.err == ASSAY_OK;
 }
 
+bool import_known_step_back(struct import_job *job, struct store_view *view,
+                            struct workflow_check *version, bool is_reworded)
+{
+    const struct assay_payload *payload = &version->row.record.payload;
+    struct store_row row;
+    uint64_t last_lsn = is_reworded ? version->row.lsn : 0;
+
+    for (size_t i = 0; !is_reworded && i < payload->about_count; i++) {
+        if (payload->about[i].relation == ASSAY_REL_SUPERSEDES &&
+            has_found(job,
+                      store_view_by_id(view, &payload->about[i].id, &row)) &&
+            row.record.body.data != NULL && row.lsn > last_lsn) {
+            last_lsn = row.lsn;
+        }
+    }
+    return last_lsn != 0 &&
+           has_found(job, store_view_by_lsn(view, last_lsn, &version->row)) &&
+           has_found(job, workflow_check_read(view, version));
+}
+
+struct import_known *import_known_newest(struct import_job *job,
+                                         struct store_view *view,
+                                         const struct import_known *replaced)
+{
+    struct workflow_check *held = &job->held;
+    struct assay_id keys[IMPORT_KEY_COUNT];
+    struct store_row next;
+    bool is_read = import_known_read(job, view, replaced);
+
+    for (size_t i = 0; is_read && held->has_newer && i < IMPORT_VERSIONS_MAX;
+         i++) {
+        uint64_t cursor = 0;
+        uint64_t last_lsn = 0;
+
+        while (has_found(
+            job, store_verdicts_newer(view, &held->item, &cursor, &next))) {
+            last_lsn = next.lsn;
+        }
+        is_read =
+            has_found(job, store_view_by_lsn(view, last_lsn, &held->row)) &&
+            has_found(job, workflow_check_read(view, held));
+    }
+    if (!is_read) {
+        return NULL;
+    }
+    import_identity_keys(job, &held->check, keys);
+    struct import_known *known =
+        import_known_first(job, &keys[IMPORT_KEY_CHECK]);
+
+    while (known != NULL &&
+           (known->lsn != held->row.lsn || known->is_reworded)) {
+        known = known->next[IMPORT_KEY_CHECK];
+    }
+    return known != NULL && known->is_live ? known : NULL;
+}
+
 static bool is_marked(struct import_job *job, struct store_view *view,
+                      const struct workflow_check *version,
                       struct store_mark_value *mark_out)
 {
-    return find_mark(job, view, &job->held.check, mark_out) &&
-           assay_id_equal(&mark_out->record, &job->held.row.record.id);
+    return find_mark(job, view, &version->check, mark_out) &&
+           assay_id_equal(&mark_out->record, &version->row.record.id);
+}
+
+/* Finds the mark of the last imported version before job->held. */
+static bool find_earlier_mark(struct import_job *job, struct store_view *view,
+                              struct store_mark_value *mark_out)
+{
+    const struct workflow_check *held = &job->held;
+    const bool is_reworded =
+        !assay_record_is_on(&held->row.record, &held->claim_id);
+    struct workflow_check version = {.row = held->row};
+
+    for (size_t i = 0;
+         i < IMPORT_VERSIONS_MAX &&
+         import_known_step_back(job, view, &version, is_reworded && i == 0);
+         i++) {
+        if (is_marked(job, view, &version, mark_out)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool import_known_is_last_import(struct import_job *job,
@@ -247,17 +352,19 @@ bool import_known_is_last_import(struct import_job *job,
 {
     struct store_mark_value mark;
 
-    return is_marked(job, view, &mark);
+    return is_marked(job, view, &job->held, &mark);
 }
 
 bool import_known_is_from_file(struct import_job *job, struct store_view *view,
                                const struct import_entry *entry)
 {
     struct store_mark_value mark;
+    const bool has_mark =
+        is_marked(job, view, &job->held, &mark) ||
+        (entry->difference == NULL && find_earlier_mark(job, view, &mark));
 
-    return is_marked(job, view, &mark) &&
-           memcmp(mark.origin, job->inputs[entry->row->file].origin,
-                  sizeof(mark.origin)) == 0;
+    return has_mark && memcmp(mark.origin, job->inputs[entry->row->file].origin,
+                              sizeof(mark.origin)) == 0;
 }
 
 bool import_known_is_erased(struct import_job *job, struct store_view *view,

@@ -9,6 +9,9 @@
 
 #include "job.h"
 
+/* The versions of one check that are read. */
+#define IMPORT_VERSIONS_MAX 256
+
 /* Puts the known checks into the job's slots. */
 void import_known_find(struct import_job *job, struct store_view *view);
 
@@ -16,15 +19,30 @@ void import_known_find(struct import_job *job, struct store_view *view);
 struct import_known *import_known_first(const struct import_job *job,
                                         const struct assay_id *key);
 
+/* The same for the team's replaced verdicts, by an address or a wording. */
+struct import_known *import_known_first_replaced(const struct import_job *job,
+                                                 const struct assay_id *key);
+
 /* Reads one into job->held; false after an error. */
 bool import_known_read(struct import_job *job, struct store_view *view,
                        const struct import_known *known);
+
+/* Reads the version before one; false if there is none. With is_reworded, that
+ * is the same verdict, with the wording that it was signed for. */
+bool import_known_step_back(struct import_job *job, struct store_view *view,
+                            struct workflow_check *version, bool is_reworded);
+
+/* The live version that has come of a replaced one; or NULL. */
+struct import_known *import_known_newest(struct import_job *job,
+                                         struct store_view *view,
+                                         const struct import_known *replaced);
 
 /* Whether job->held is the last version of its check that an import wrote. */
 bool import_known_is_last_import(struct import_job *job,
                                  struct store_view *view);
 
-/* Whether the check in job->held came from the file that has the row. */
+/* Whether the check in job->held was last imported from the file that has the
+ * row. It may have been edited since. */
 bool import_known_is_from_file(struct import_job *job, struct store_view *view,
                                const struct import_entry *entry);
 

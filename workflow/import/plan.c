@@ -8,6 +8,8 @@
 #include "differences.h"
 #include "duplicate_rows.h"
 #include "entries.h"
+#include "erased_rows.h"
+#include "hand_edits.h"
 #include "identity.h"
 #include "known_checks.h"
 #include "pairing.h"
@@ -27,15 +29,55 @@ static bool is_matched_by_page(const struct import_entry *entry)
     return entry->difference != NULL && entry->check.is_verdict;
 }
 
+/* The known check is in job->held. */
+static void compare_held(struct import_job *job, struct store_view *view,
+                         struct import_entry *entry,
+                         const struct import_known *known)
+{
+    if (job->table.err == ASSAY_OK) {
+        import_compare(job, view, entry, known,
+                       job->is_forced ||
+                           import_known_is_from_file(job, view, entry));
+    }
+}
+
 static void compare(struct import_job *job, struct store_view *view,
                     struct import_entry *entry,
                     const struct import_known *known)
 {
     if (import_known_read(job, view, known)) {
-        import_compare(job, view, entry, known,
-                       job->is_forced ||
-                           import_known_is_from_file(job, view, entry));
+        compare_held(job, view, entry, known);
     }
+}
+
+/* A claim that was reworded here has left its verdict on the old wording. That
+ * is no news in a row, but a row's news belongs on the new wording. */
+static const struct import_known *
+in_current_wording(struct import_job *job, struct store_view *view,
+                   const struct import_entry *entry,
+                   const struct import_known *known)
+{
+    if (known->reworded == NULL || entry->difference != NULL ||
+        !known->is_verdict || !import_known_read(job, view, known)) {
+        return known;
+    }
+    const struct import_change change = import_change_of(
+        job, view, entry,
+        job->is_forced || import_known_is_from_file(job, view, entry));
+
+    return change.of_claim || change.of_finding ? known->reworded : known;
+}
+
+/* Gives the version that the row is compared with, and reads it. */
+static const struct import_known *
+keep_hand_edits(struct import_job *job, struct store_view *view,
+                struct import_entry *entry, const struct import_known *known)
+{
+    known = in_current_wording(job, view, entry, known);
+    if (import_known_read(job, view, known)) {
+        import_hand_edits_keep(job, view, entry, known);
+    }
+    return known;
 }
 
 /* A refused row, too, keeps its check from being taken for another row's. */
@@ -65,11 +107,12 @@ static void match_exactly(struct import_job *job, struct store_view *view,
         }
     } else if (!job->is_forced && import_known_is_erased(job, view, entry)) {
         import_compare_keep_out(entry);
+        entry->is_old = import_erased_row_is_old(job, view, entry);
     } else if (is_signed && !entry->check.is_verdict) {
         import_entry_decide(entry, IMPORT_ROW_STATUS_HERE, NULL);
     } else if (ours != NULL &&
                !(is_matched_by_page(entry) && ours->is_verdict)) {
-        compare(job, view, entry, ours);
+        compare_held(job, view, entry, keep_hand_edits(job, view, entry, ours));
     }
 }
 
@@ -128,6 +171,59 @@ static struct import_known *find_edited(struct import_job *job,
     return found;
 }
 
+/* The current version of a check that once had the row's address and claim. */
+static struct import_known *find_newest(struct import_job *job,
+                                        struct store_view *view,
+                                        const struct import_entry *entry)
+{
+    const struct import_known *old =
+        import_known_first(job, &entry->keys[IMPORT_KEY_CHECK]);
+
+    for (; old != NULL && entry->check.is_verdict;
+         old = old->next[IMPORT_KEY_CHECK]) {
+        struct import_known *newest =
+            old->is_ours && old->is_verdict && !old->is_live
+                ? import_known_newest(job, view, old)
+                : NULL;
+
+        if (newest != NULL) {
+            return newest->is_matched ? NULL : newest;
+        }
+    }
+    return NULL;
+}
+
+/* The same where the file has changed one of the two, and a person the other.
+ */
+static struct import_known *find_edited_twice(struct import_job *job,
+                                              struct store_view *view,
+                                              const struct import_entry *entry,
+                                              enum import_key shared)
+{
+    const struct import_known *old =
+        import_known_first_replaced(job, &entry->keys[shared]);
+    struct import_known *found = NULL;
+
+    for (size_t i = 0; old != NULL && i < CANDIDATES_MAX;
+         i++, old = old->next[shared]) {
+        if (!import_known_read(job, view, old) ||
+            !import_known_is_from_file(job, view, entry) ||
+            !is_edit(job, &entry->check, shared, true)) {
+            continue;
+        }
+        struct import_known *newest = import_known_newest(job, view, old);
+
+        if (newest == NULL || newest->is_matched || newest == found) {
+            continue;
+        }
+        if (found != NULL) {
+            return NULL;
+        }
+        found = newest;
+    }
+    return found;
+}
+
 static void match_edited(struct import_job *job, struct store_view *view,
                          struct import_entry *entry)
 {
@@ -137,16 +233,24 @@ static void match_edited(struct import_job *job, struct store_view *view,
         import_article_is_blank(entry) || is_matched_by_page(entry)) {
         return;
     }
-    if (entry->check.texts[FMT_CHECK_URL].len > 0) {
+    known = find_newest(job, view, entry);
+    const bool is_sure = known != NULL;
+
+    if (known == NULL && entry->check.texts[FMT_CHECK_URL].len > 0) {
         known = find_edited(job, view, entry, IMPORT_KEY_ADDRESS);
     }
     if (known == NULL) {
         known = find_edited(job, view, entry, IMPORT_KEY_WORDING);
     }
+    for (enum import_key shared = IMPORT_KEY_ADDRESS;
+         known == NULL && entry->check.is_verdict && shared < IMPORT_KEY_COUNT;
+         shared++) {
+        known = find_edited_twice(job, view, entry, shared);
+    }
     if (known != NULL) {
         known->is_matched = true;
-        entry->known = known;
-        if (known->removal == IMPORT_COVERED) {
+        entry->known = keep_hand_edits(job, view, entry, known);
+        if (!is_sure && known->removal == IMPORT_COVERED) {
             import_removed_keep_out(job, entry);
         }
     }
@@ -167,6 +271,7 @@ static void decide(struct import_job *job, struct store_view *view,
                earlier->is_ours && !job->is_forced &&
                !import_pages_has_moved(job, entry, earlier)) {
         import_compare_keep_out(entry);
+        entry->is_old = import_compare_is_replaced(job, view, entry);
     }
     if (import_entry_is_written(entry)) {
         import_removed_keep_out(job, entry);
@@ -191,8 +296,9 @@ static void finish(struct import_job *job, struct store_view *view,
     import_withdrawals_check_role(job, view, entry);
     if (import_entry_is_written(entry) && entry->known != NULL && !withdraws &&
         import_known_read(job, view, entry->known)) {
-        job->corrects_public |=
-            entry->known->is_verdict && !job->held.item.is_waiting;
+        job->corrects_public |= entry->known->is_verdict &&
+                                !job->held.item.is_waiting &&
+                                !import_entry_is_minor(entry);
     }
     job->counts[entry->status]++;
     job->verdict_count +=

@@ -8,6 +8,8 @@ assay_script_test(NAME archives_doubts COMMAND "${ASSAY_PYTHON3}" -B doubts.py
   LABELS extra)
 assay_script_test(NAME archives_forms COMMAND "${ASSAY_PYTHON3}" -B forms.py
   LABELS asan)
+assay_script_test(NAME archives_hand_edits
+  COMMAND "${ASSAY_PYTHON3}" -B hand_edits.py)
 assay_script_test(NAME archives_out COMMAND "${ASSAY_PYTHON3}" -B out.py
   LABELS extra)
 assay_script_test(NAME archives_real

@@ -406,12 +406,12 @@ def a_mended_cell_undoes_no_correction(folder, _):
         desk.run("import", desk.write("a.csv", f"{row}\n"), "--own")
         claim = re.search(r"claim1\w+", desk.run("search", "free"))[0]
         desk.run("edit", claim, change, "--correction=We erred.")
+        corrected = rows(desk)[0]
         for name in "a.csv", "b.csv":
-            corrected = rows(desk)
-            desk.run("import", desk.write(name, f"{row}{URL}2\n"), "--own", "--quiet",
-                     "--refused", desk.folder / "refused.csv", code=(3, 5))
-            says(desk, "was corrected here")
-            check(rows(desk) == corrected, (change, name, rows(desk)))
+            desk.run("import", desk.write(name, f"{row}{URL}2\n"), "--own", "--quiet")
+            [now] = rows(desk)
+            check(f"{URL}2" in now["sources"] and all(now[cell] == corrected[cell] for cell in (
+                "assay-rating", "speaker", "said", "rationale")), (change, name, now))
             rating = "True" if number == 0 else "False"
             desk.run("import", "--own", desk.write(
                 "c.csv", f"claim,rating,url,sources\nIt is free.,{rating},{URL}1,{URL}3\n"))
