@@ -205,21 +205,21 @@ static bool note_bases(struct walk *walk)
 }
 
 /* Returns whether the check has changed since any base. */
-static bool walk_back(struct walk *walk, const struct import_known *known)
+static bool walk_back(struct walk *walk)
 {
     struct import_job *job = walk->job;
-    size_t count = 0;
-    bool has_more = known->is_reworded || note_bases(walk);
+    struct import_versions versions = import_known_versions(job);
+    bool has_more = versions.is_reworded || note_bases(walk);
+    bool has_earlier = false;
 
-    while (has_more && count < IMPORT_VERSIONS_MAX &&
-           import_known_step_back(job, walk->view, &job->held,
-                                  known->is_reworded && count == 0)) {
-        count++;
+    while (has_more &&
+           import_known_step_back(job, walk->view, &versions, &job->held)) {
+        has_earlier = true;
         note_earlier(walk);
         has_more = note_bases(walk);
+        walk->has_rivals = has_rival_successors(walk);
     }
-    walk->has_rivals = count > 0 && has_rival_successors(walk);
-    return count > 0;
+    return has_earlier;
 }
 
 /* compare.h takes the held reasons for a row that has none. */
@@ -350,7 +350,7 @@ void import_hand_edits_keep(struct import_job *job, struct store_view *view,
                         .entry = entry,
                         .is_strict =
                             import_known_is_from_file(job, view, entry)};
-    const bool is_edited = walk_back(&walk, known);
+    const bool is_edited = walk_back(&walk);
     const bool is_replaced = is_edited && !walk.is_strict &&
                              import_compare_is_replaced(job, view, entry);
     struct import_hand_edits *edits =

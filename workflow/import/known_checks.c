@@ -13,6 +13,9 @@
 #include "store/teams/counted.h"
 #include "store/teams/trust.h"
 
+/* The versions of one check that are read. */
+#define VERSIONS_MAX 256
+
 /* Whether a look-up has found something. Finding nothing is not an error. */
 static bool has_found(struct import_job *job, enum assay_err err)
 {
@@ -263,23 +266,58 @@ bool import_known_read(struct import_job *job, struct store_view *view,
     return job->table.err == ASSAY_OK;
 }
 
-bool import_known_step_back(struct import_job *job, struct store_view *view,
-                            struct workflow_check *version, bool is_reworded)
+struct import_versions import_known_versions(const struct import_job *job)
 {
-    const struct assay_payload *payload = &version->row.record.payload;
-    struct store_row row;
-    uint64_t last_lsn = is_reworded ? version->row.lsn : 0;
+    const struct workflow_check *held = &job->held;
 
-    for (size_t i = 0; !is_reworded && i < payload->about_count; i++) {
-        if (payload->about[i].relation == ASSAY_REL_SUPERSEDES &&
+    return (struct import_versions){
+        .current = held->row,
+        .before_lsn = UINT64_MAX,
+        .is_reworded = !assay_record_is_on(&held->row.record, &held->claim_id)};
+}
+
+/* The last readable verdict before an LSN that one supersedes; 0 for none. */
+static uint64_t last_superseded(struct import_job *job, struct store_view *view,
+                                const struct assay_payload *verdict,
+                                uint64_t before_lsn)
+{
+    struct store_row row;
+    uint64_t last_lsn = 0;
+
+    for (size_t i = 0; i < verdict->about_count; i++) {
+        if (verdict->about[i].relation == ASSAY_REL_SUPERSEDES &&
             has_found(job,
-                      store_view_by_id(view, &payload->about[i].id, &row)) &&
-            row.record.body.data != NULL && row.lsn > last_lsn) {
+                      store_view_by_id(view, &verdict->about[i].id, &row)) &&
+            row.record.body.data != NULL && row.lsn > last_lsn &&
+            row.lsn < before_lsn) {
             last_lsn = row.lsn;
         }
     }
-    return last_lsn != 0 &&
-           has_found(job, store_view_by_lsn(view, last_lsn, &version->row)) &&
+    return last_lsn;
+}
+
+/* A verdict names its ancestors on all branches, as far as it has room. The
+ * oldest of these leads on to the rest. */
+bool import_known_step_back(struct import_job *job, struct store_view *view,
+                            struct import_versions *versions,
+                            struct workflow_check *version)
+{
+    uint64_t lsn = versions->current.lsn;
+
+    if (versions->count > 0 || !versions->is_reworded) {
+        const uint64_t of_current = last_superseded(
+            job, view, &versions->current.record.payload, versions->before_lsn);
+        const uint64_t of_last = last_superseded(
+            job, view, &version->row.record.payload, versions->before_lsn);
+
+        lsn = of_current > of_last ? of_current : of_last;
+        versions->before_lsn = lsn;
+    }
+    if (lsn == 0 || versions->count == VERSIONS_MAX) {
+        return false;
+    }
+    versions->count++;
+    return has_found(job, store_view_by_lsn(view, lsn, &version->row)) &&
            has_found(job, workflow_check_read(view, version));
 }
 
@@ -292,8 +330,7 @@ struct import_known *import_known_newest(struct import_job *job,
     struct store_row next;
     bool is_read = import_known_read(job, view, replaced);
 
-    for (size_t i = 0; is_read && held->has_newer && i < IMPORT_VERSIONS_MAX;
-         i++) {
+    for (size_t i = 0; is_read && held->has_newer && i < VERSIONS_MAX; i++) {
         uint64_t cursor = 0;
         uint64_t last_lsn = 0;
 
@@ -331,15 +368,10 @@ static bool is_marked(struct import_job *job, struct store_view *view,
 static bool find_earlier_mark(struct import_job *job, struct store_view *view,
                               struct store_mark_value *mark_out)
 {
-    const struct workflow_check *held = &job->held;
-    const bool is_reworded =
-        !assay_record_is_on(&held->row.record, &held->claim_id);
-    struct workflow_check version = {.row = held->row};
+    struct import_versions versions = import_known_versions(job);
+    struct workflow_check version = {.row = job->held.row};
 
-    for (size_t i = 0;
-         i < IMPORT_VERSIONS_MAX &&
-         import_known_step_back(job, view, &version, is_reworded && i == 0);
-         i++) {
+    while (import_known_step_back(job, view, &versions, &version)) {
         if (is_marked(job, view, &version, mark_out)) {
             return true;
         }

@@ -9,9 +9,6 @@
 
 #include "job.h"
 
-/* The versions of one check that are read. */
-#define IMPORT_VERSIONS_MAX 256
-
 /* Puts the known checks into the job's slots. */
 void import_known_find(struct import_job *job, struct store_view *view);
 
@@ -27,10 +24,22 @@ struct import_known *import_known_first_replaced(const struct import_job *job,
 bool import_known_read(struct import_job *job, struct store_view *view,
                        const struct import_known *known);
 
-/* Reads the version before one; false if there is none. With is_reworded, that
- * is the same verdict, with the wording that it was signed for. */
+/* A walk through the versions before a check's current one. */
+struct import_versions {
+    struct store_row current;
+    uint64_t before_lsn;
+    size_t count;
+    bool is_reworded; /* It begins with the wording that was signed for. */
+};
+
+/* Begins with the check in job->held. */
+struct import_versions import_known_versions(const struct import_job *job);
+
+/* Reads the next of them, the newest first; false at the end. version has the
+ * last one that was read. */
 bool import_known_step_back(struct import_job *job, struct store_view *view,
-                            struct workflow_check *version, bool is_reworded);
+                            struct import_versions *versions,
+                            struct workflow_check *version);
 
 /* The live version that has come of a replaced one; or NULL. */
 struct import_known *import_known_newest(struct import_job *job,

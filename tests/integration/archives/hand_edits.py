@@ -167,6 +167,19 @@ def a_row_does_not_choose_between_two_corrections(folder, _):
           "no refusal")
 
 
+def an_edit_that_settles_a_row_and_a_correction_stays(folder, _):
+    desk, claim = imported(folder)
+    desk.add_member("ben", "editor", "--signoffs=0")
+    laptop = desk.copy("laptop")
+    row = {**FIRST, **FIELDS["finding"][2]}
+    imports(desk, row, changed=1)
+    theirs = laptop.by("ben", "edit", claim, "--rating=misleading", "--correction=Two.")
+    desk.run("import", laptop.export())
+    desk.by("desk", "edit", claim, "--from", theirs, "--correction=Ben was right.")
+    same(quietly(desk, row), "")
+    has(desk, {**FIRST, "rating": "Misleading"})
+
+
 def a_new_topic_or_place_is_no_correction(folder, _):
     desk, _ = imported(folder, cells={**FIRST, "published": ""})
     first = newest(desk, "verdict")
@@ -205,6 +218,7 @@ if __name__ == "__main__":
         an_older_version_from_another_file_is_reported,
         a_waiting_edit_is_not_published_by_a_row,
         a_row_does_not_choose_between_two_corrections,
+        an_edit_that_settles_a_row_and_a_correction_stays,
         a_new_topic_or_place_is_no_correction,
         two_waiting_imports_of_topics_are_one_minor_edit,
     ])
