@@ -153,61 +153,6 @@ await step("an edit of claim, source and verdict waits for an editor, and goes o
   }
 });
 
-async function addInterview(who, name) {
-  await who.press("talk.open");
-  await who.fill({ "talk.who": name, "talk.words": "We flushed the taps." });
-  await who.press("source.context");
-  await who.confirm("talk");
-  await who.reads(name);
-}
-
-await step("the sources of a discarded edit go with it, whether it was sent or not", async () => {
-  await ben.open(`judge=${claim}`);
-  await addInterview(ben, "Kim Sent");
-  await ben.press("judge.cause.error");
-  await ben.fill({ "judge.what": "A source was missing." });
-  await ben.press("judge.send", "draft.remove");
-  await ben.confirm("discard");
-  await ben.press("check.correct");
-  await addInterview(ben, "Kim Unsent");
-  await ben.fill({ "judge.reasons": "An engineer has doubts." });
-  await leave(ben);
-  await ann.open(`claim=${claim}`);
-  await ann.reads("Kim Unsent");
-  assert.equal(await ann.control("publish.open").count(), 0);
-  await ben.press("begun.do");
-  await ben.sees("begun.sources");
-  await look(ben, "discarded");
-  await ben.confirm("begun");
-  await ben.press("check.correct", "judge.cause.minor");
-  await ben.fill({ "judge.reasons": `${FIRST} And no more.` });
-  await ben.press("judge.send");
-  await ben.sees("error.not-minor");
-  await ben.fill({ "judge.reasons": `${FIRST} And more!` });
-  await ben.press("judge.send");
-  await ben.sees("check.waiting");
-  await approve(ann, claim);
-  assert.match(await publicPage(), /And more!/);
-  assert.doesNotMatch(await publicPage(), /Kim/);
-  await ann.open(`claim=${claim}`);
-  await ann.sees("share");
-  assert.equal(await ann.page.getByText(/Kim (Sent|Unsent)/).count(), 0);
-});
-
-await step("a new place needs no cause", async () => {
-  await ben.open(`judge=${claim}`);
-  await ben.press("place.add");
-  await ben.fill({ "place.add.url": "https://forum.example/pier" });
-  await ben.press("place.add.more");
-  await ben.front.getByLabel(ben.t("source.unsaved")).check();
-  await ben.confirm("place.add");
-  await ben.reads(/forum\.example/);
-  await ben.press("judge.send");
-  await ben.sees("judge.cause.minor.waits");
-  await approve(ann, claim);
-  assert.match(await publicPage(), /forum\.example/);
-});
-
 await step("an editor takes the check down, and shows it again", async () => {
   await ann.open(`claim=${claim}`);
   await ann.press("takedown.do");
@@ -279,6 +224,61 @@ await step("a checker's minor edit needs approval, and keeps the verdict with it
   assert.deepEqual([kept.review_url, kept.minor_edit_of], [`${site}ferry`, first.record.id]);
   assert.match(await publicPage(), /<title>False – Claim: The ferry/);
   assert.doesNotMatch(await publicPage(), /changed its verdict/);
+});
+
+async function addInterview(who, name) {
+  await who.press("talk.open");
+  await who.fill({ "talk.who": name, "talk.words": "We flushed the taps." });
+  await who.press("source.context");
+  await who.confirm("talk");
+  await who.reads(name);
+}
+
+await step("the sources of a discarded edit go with it, whether it was sent or not", async () => {
+  await ben.open(`judge=${claim}`);
+  await addInterview(ben, "Kim Sent");
+  await ben.press("judge.cause.error");
+  await ben.fill({ "judge.what": "A source was missing." });
+  await ben.press("judge.send", "draft.remove");
+  await ben.confirm("discard");
+  await ben.press("check.correct");
+  await addInterview(ben, "Kim Unsent");
+  await ben.fill({ "judge.reasons": "An engineer has doubts." });
+  await leave(ben);
+  await ann.open(`claim=${claim}`);
+  await ann.reads("Kim Unsent");
+  assert.equal(await ann.control("publish.open").count(), 0);
+  await ben.press("begun.do");
+  await ben.sees("begun.sources");
+  await look(ben, "discarded");
+  await ben.confirm("begun");
+  await ben.press("check.correct", "judge.cause.minor");
+  await ben.fill({ "judge.reasons": `${FIRST} And no more.` });
+  await ben.press("judge.send");
+  await ben.sees("error.not-minor");
+  await ben.fill({ "judge.reasons": `${FIRST} And more!` });
+  await ben.press("judge.send");
+  await ben.sees("check.waiting");
+  await approve(ann, claim);
+  assert.match(await publicPage(), /And more!/);
+  assert.doesNotMatch(await publicPage(), /Kim/);
+  await ann.open(`claim=${claim}`);
+  await ann.sees("share");
+  assert.equal(await ann.page.getByText(/Kim (Sent|Unsent)/).count(), 0);
+});
+
+await step("a new place needs no cause", async () => {
+  await ben.open(`judge=${claim}`);
+  await ben.press("place.add");
+  await ben.fill({ "place.add.url": "https://forum.example/pier" });
+  await ben.press("place.add.more");
+  await ben.front.getByLabel(ben.t("source.unsaved")).check();
+  await ben.confirm("place.add");
+  await ben.reads(/forum\.example/);
+  await ben.press("judge.send");
+  await ben.sees("judge.cause.minor.waits");
+  await approve(ann, claim);
+  assert.match(await publicPage(), /forum\.example/);
 });
 
 await step("a typing error is mended on a phone in four clicks, with the rating always there", async () => {

@@ -34,7 +34,7 @@ export const callsItselfMinor = ({ record }) =>
 
 /** @type {(old: Json | undefined, next: Json) => boolean} */
 export const keepsHeadline = (old, { headline, rating }) =>
-  Boolean(headline) && old?.headline === headline && old.rating !== rating;
+  Boolean(headline) && old?.headline === headline && old?.rating !== rating;
 
 /** @param {Json} verdict Of a chain. */
 export const formValues = (verdict = {}) => ({
