@@ -159,6 +159,9 @@ static void list(struct web_comparison *comparison, const char *name,
                          strcmp(name, "stays") == 0 ? "reason" : "change",
                          word);
         web_record_put_whole(&comparison->doc, entry, view, item);
+        /* It may be a new record, whose id is not known before it is signed. */
+        fmt_doc_put_id(&comparison->doc, entry, "current_version",
+                       ASSAY_ID_VERDICT, NULL);
     }
 }
 
