@@ -21,6 +21,7 @@ const REFUSED = ["node-lies", "changed"];
 export const OMISSIONS = [
   "drops the desk's word", "drops releases of evidence or a link", "drops supersedes of an ancestor",
   "drops despite", "drops saw", "drops stillReplaces", "drops cancels that another record has",
+  "drops editOf of a drafter",
 ];
 const EVIL = "https://evil.example/";
 const map = (object) => new Map(Object.entries(object).map(([key, it]) => [Number(key), it]));
@@ -115,6 +116,7 @@ function decoysFor(history, act, planned) {
       const isBehind = about.some(([by, it]) =>
         by === relation && recordOf(it) && named(recordOf(it), by).includes(id));
       if (relation === RELATION.releases && !isPart) return " of evidence or a link";
+      if (relation === RELATION.editOf && isPart) return " of a drafter";
       const cancelling = planned.filter((it) => named(it, RELATION.cancels).includes(id));
       if (relation === RELATION.cancels && cancelling.length > 1) return " that another record has";
       return relation === RELATION.supersedes && isBehind ? " of an ancestor" : "";
