@@ -143,16 +143,20 @@ static void write_content(struct web_html *xml, const struct store_chain *whole,
         "<content type='xhtml'><div xmlns='http://www.w3.org/1999/xhtml'>\n");
     if (notice->kind != STORE_EVENT_NONE) {
         WEB_HTML(xml, "<p dir='auto'><strong>");
-        web_event_words(xml, notice);
+        web_event_words(xml, whole, notice);
         WEB_HTML(xml, "</strong> {}</p>\n",
                  web_excerpt(notice->text, RATIONALE_LEN_MAX));
     }
     while (count < VERDICTS_MAX && web_verdict_next(&walk)) {
         if (walk.chain->state != STORE_STATE_REPLACED &&
-            web_verdict_counts(walk.verdict)) {
+            web_verdict_counts(walk.verdict) &&
+            !web_verdict_is_unsettled(&walk)) {
             write_verdict(xml, walk.verdict);
             count++;
         }
+    }
+    if (web_verdicts_have_unsettled(whole)) {
+        WEB_HTML(xml, "<p>{claim.unsettled}</p>\n");
     }
     write_parts(xml, whole);
     WEB_HTML(xml, "</div></content>\n");

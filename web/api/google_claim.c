@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "google_claim.h"
 
+#include "../html/verdict_walk.h"
 #include "../json/chain.h"
 #include "formats/text/display.h"
 #include "formats/url/split.h"
@@ -139,13 +140,17 @@ static void add_reported(struct reviews *reviews,
 }
 
 static enum assay_err add_all(struct reviews *reviews,
+                              const struct store_chain *whole,
                               const struct store_chain *chain)
 {
     enum assay_err err = ASSAY_OK;
 
     for (size_t i = 0; err == ASSAY_OK && i < chain->verdict_count; i++) {
-        if (web_verdict_counts(&chain->verdicts[i])) {
-            err = add_verdict(reviews, &chain->verdicts[i]);
+        const struct web_verdict_walk at = {
+            .whole = whole, .chain = chain, .verdict = &chain->verdicts[i]};
+
+        if (web_verdict_counts(at.verdict) && !web_verdict_is_unsettled(&at)) {
+            err = add_verdict(reviews, at.verdict);
         }
     }
     for (size_t i = 0; i < chain->source_count; i++) {
@@ -167,7 +172,7 @@ enum assay_err web_google_claim(struct web_call *call,
     *claim_out = NULL;
     for (size_t i = 0; err == ASSAY_OK && i <= whole->joined_count; i++) {
         if (store_chain_at(whole, i)->shares_ratings) {
-            err = add_all(&reviews, store_chain_at(whole, i));
+            err = add_all(&reviews, whole, store_chain_at(whole, i));
         }
     }
     if (err != ASSAY_OK || json_array_size(reviews.list) == 0) {

@@ -205,8 +205,7 @@ web_finding_verdict(const struct store_chain *chain)
                                     .first = chain->summary.lead};
 
     if (store_state_is_lost(chain) ||
-        (walk.first == NULL &&
-         chain->summary.joint.standing == ASSAY_STANDING_CONTESTED)) {
+        (walk.first == NULL && web_finding_is_disputed(chain))) {
         return NULL;
     }
     return web_verdict_next_current(&walk) ? walk.verdict : NULL;
@@ -221,6 +220,12 @@ web_finding_headline(const struct store_chain *chain)
                    chain->state == STORE_STATE_RATED
                ? of
                : NULL;
+}
+
+bool web_finding_is_disputed(const struct store_chain *chain)
+{
+    return chain->summary.joint.standing == ASSAY_STANDING_CONTESTED ||
+           web_verdicts_have_unsettled(chain);
 }
 
 struct web_value web_finding_dispute(const struct store_chain *chain)
@@ -281,7 +286,7 @@ void web_finding_news(struct web_html *html, const struct store_chain *chain)
     write_title(html, chain, chain->shown);
     if (notice.kind != STORE_EVENT_NONE) {
         WEB_HTML(html, " – ");
-        web_event_words(html, &notice);
+        web_event_words(html, chain, &notice);
     }
 }
 
@@ -290,10 +295,15 @@ struct web_value web_event_day(const struct store_event *event)
     return event->date.len > 0 ? web_date(event->date) : web_day(event->time_s);
 }
 
-void web_event_words(struct web_html *html, const struct store_event *event)
+void web_event_words(struct web_html *html, const struct store_chain *whole,
+                     const struct store_event *event)
 {
     if (event->kind == STORE_EVENT_REVIEW) {
         WEB_HTML(html, "{}", WEB_SAY("verdict.review", web_event_day(event)));
+    } else if (event->kind == STORE_EVENT_RETRACTED &&
+               whole->state == STORE_STATE_RATED) {
+        /* It stands beside a rating, and must not seem to be about that. */
+        WEB_HTML(html, "{change.other-retracted}, {}", web_event_day(event));
     } else {
         WEB_HTML(html, "{}, {}",
                  web_word("change", store_event_name(event->kind)),

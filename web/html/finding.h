@@ -65,7 +65,10 @@ web_finding_verdict(const struct store_chain *chain);
 const struct store_chain_verdict *
 web_finding_headline(const struct store_chain *chain);
 
-/* A sentence that stands for the reasons of a contested claim. */
+/* Whether the claim is contested, or a desk has two versions that differ. */
+bool web_finding_is_disputed(const struct store_chain *chain);
+
+/* A sentence that stands for the reasons of such a claim. */
 struct web_value web_finding_dispute(const struct store_chain *chain);
 
 /* The badge of one rating, in a desk's own word if there is one. */
@@ -83,7 +86,9 @@ void web_finding_news(struct web_html *html, const struct store_chain *chain);
 /* The day of an event, in words. */
 struct web_value web_event_day(const struct store_event *event);
 
-/* Writes a change with its day: "Corrected (our error), 3 May 2025". */
-void web_event_words(struct web_html *html, const struct store_event *event);
+/* Writes a change of a check with its day: "Corrected (our error), 3 May 2025".
+ */
+void web_event_words(struct web_html *html, const struct store_chain *whole,
+                     const struct store_event *event);
 
 #endif

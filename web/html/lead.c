@@ -119,8 +119,12 @@ struct web_others web_lead_others(const struct store_chain *whole,
     struct web_verdict_walk walk = {.whole = whole};
 
     while (web_verdict_next_current(&walk)) {
-        if (lead == NULL ||
-            !assay_id_equal(team_of(lead), team_of(walk.verdict))) {
+        /* Beside a lead, a desk's dissent shows even in one of two versions. */
+        const bool is_named =
+            lead == NULL ? !web_verdict_is_unsettled(&walk)
+                         : !web_verdicts_share_team(lead, walk.verdict);
+
+        if (is_named) {
             insert(&others, lead, walk.verdict);
         }
     }

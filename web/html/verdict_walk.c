@@ -61,6 +61,55 @@ bool web_verdict_next_current(struct web_verdict_walk *walk)
     return false;
 }
 
+static bool counts_concurrently(const struct store_chain_verdict *verdict)
+{
+    return verdict->item.is_concurrent && web_verdict_counts(verdict);
+}
+
+bool web_verdict_next_concurrent(struct web_verdict_walk *walk,
+                                 const struct web_verdict_walk *of)
+{
+    while (counts_concurrently(of->verdict) && web_verdict_next(walk)) {
+        if (counts_concurrently(walk->verdict) &&
+            web_verdicts_share_team(walk->verdict, of->verdict) &&
+            walk->chain->current == of->chain->current) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool web_verdict_is_unsettled(const struct web_verdict_walk *of)
+{
+    struct web_verdict_walk other = {.whole = of->whole};
+
+    while (web_verdict_next_concurrent(&other, of)) {
+        if (other.verdict->item.rating != of->verdict->item.rating) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool web_verdicts_have_unsettled(const struct store_chain *whole)
+{
+    struct web_verdict_walk walk = {.whole = whole};
+
+    while (web_verdict_next_current(&walk)) {
+        if (web_verdict_is_unsettled(&walk)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool web_verdicts_share_team(const struct store_chain_verdict *a,
+                             const struct store_chain_verdict *b)
+{
+    return assay_id_equal(&a->item.validity.authority->team,
+                          &b->item.validity.authority->team);
+}
+
 size_t web_verdict_teams(const struct store_chain *chain, size_t max,
                          const struct store_chain_verdict **verdicts_out)
 {

@@ -24,6 +24,22 @@ struct web_verdict_walk {
 bool web_verdict_next(struct web_verdict_walk *walk);
 bool web_verdict_next_current(struct web_verdict_walk *walk);
 
+/* Steps to the next version that counts beside a concurrent one, or is that
+ * one. There is none for any other verdict. */
+bool web_verdict_next_concurrent(struct web_verdict_walk *walk,
+                                 const struct web_verdict_walk *of);
+
+/* Whether a concurrent version has another rating. Neither is then the finding
+ * of their desk (RECORDS 12.13). */
+bool web_verdict_is_unsettled(const struct web_verdict_walk *of);
+
+/* Whether that is so for any verdict beside the claim's words. */
+bool web_verdicts_have_unsettled(const struct store_chain *whole);
+
+/* Both verdicts must stand. */
+bool web_verdicts_share_team(const struct store_chain_verdict *a,
+                             const struct store_chain_verdict *b);
+
 /* Writes the first current verdict of each team, max at most; returns how many.
  */
 size_t web_verdict_teams(const struct store_chain *chain, size_t max,

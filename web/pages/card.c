@@ -42,14 +42,15 @@ static void write_verdict(struct web_page *page,
 }
 
 /* What the lines of the verdicts don't tell. */
-static void write_change(struct web_html *html, const struct store_event *event)
+static void write_change(struct web_html *html, const struct store_chain *chain,
+                         const struct store_event *event)
 {
     if (event->kind == STORE_EVENT_REWORDED ||
         event->kind == STORE_EVENT_WITHDRAWN ||
         event->kind == STORE_EVENT_BLACKED_OUT ||
         event->kind == STORE_EVENT_RETRACTED) {
         WEB_HTML(html, "<li><small><b>");
-        web_event_words(html, event);
+        web_event_words(html, chain, event);
         WEB_HTML(html, "</b></small></li>\n");
     }
 }
@@ -65,7 +66,7 @@ static void write_check(struct web_page *page, const struct store_chain *chain)
     web_part_title(page, chain, CLAIM_LEN_MAX);
     WEB_HTML(html, "</h1>\n<ul>");
     while (web_verdict_next_current(&walk)) {
-        if (count++ < DESKS_MAX) {
+        if (!web_verdict_is_unsettled(&walk) && count++ < DESKS_MAX) {
             write_verdict(page, &walk);
         }
     }
@@ -73,7 +74,10 @@ static void write_check(struct web_page *page, const struct store_chain *chain)
         WEB_HTML(html, "<li>{}</li>",
                  WEB_SAY("more.left", web_count(count - DESKS_MAX)));
     }
-    write_change(html, &last);
+    if (web_verdicts_have_unsettled(chain)) {
+        WEB_HTML(html, "<li>{claim.unsettled}</li>");
+    }
+    write_change(html, chain, &last);
     WEB_HTML(html,
              "</ul><a href='{~}claim/{}/' target='_blank'>{card.more}</a>",
              web_item_address(&chain->item));

@@ -4,6 +4,7 @@
 #include "../html/finding.h"
 #include "../html/verdict_walk.h"
 #include "../room/domain.h"
+#include "changes.h"
 #include "claim_header.h"
 #include "formats/input/reasons.h"
 #include "formats/text/display.h"
@@ -21,6 +22,7 @@
 #include "tools.h"
 #include "verdicts.h"
 #include "witnesses.h"
+#include "wordings.h"
 
 #define DESCRIPTION_LEN_MAX 280
 #define CONFIRMED_MAX 100
@@ -46,7 +48,7 @@ static void begin(struct web_page *page, const struct store_chain *chain)
         fmt_reasons_summary(&verdict->verdict, &summary);
         head.description =
             web_excerpt(assay_buffer_bytes(&summary), DESCRIPTION_LEN_MAX);
-    } else if (chain->summary.joint.standing == ASSAY_STANDING_CONTESTED) {
+    } else if (web_finding_is_disputed(chain)) {
         head.description = web_finding_dispute(chain);
     }
     json_t *review = head.is_unlisted ? NULL : web_review_of(page, chain);
@@ -104,6 +106,7 @@ static void write_correction(struct web_page *page,
 /* A minor edit doesn't remove the note of the rewording before it. A chain has
  * only the links of its own wording. */
 static void write_earlier_notes(struct web_page *page,
+                                const struct store_chain *whole,
                                 const struct store_item *wording)
 {
     struct store_view *view = page->visit->view;
@@ -122,7 +125,7 @@ static void write_earlier_notes(struct web_page *page,
                            &wording->validity.authority->team) &&
             assay_note_read(ASSAY_KIND_LINK, row.record.body, &note, NULL) ==
                 ASSAY_OK) {
-            web_part_prose(page, note.text);
+            web_changes_write_note(page, whole, note.text);
         }
     }
 }
@@ -159,14 +162,14 @@ static void write_rewording(struct web_page *page,
                  "<a href='#related'>{claim.first-wording}</a>",
                  web_day(reworded->item.publication.time_s));
         if (reworded != chain) {
-            write_earlier_notes(page, &reworded->item);
+            write_earlier_notes(page, chain, &reworded->item);
         }
     } else {
         return;
     }
     for (size_t i = 0; i < chain->link_count; i++) {
         if (rewords(chain, &chain->links[i])) {
-            web_part_prose(page, chain->links[i].note);
+            web_changes_write_note(page, chain, chain->links[i].note);
         }
     }
     WEB_HTML(html, "</div>\n");
@@ -242,6 +245,7 @@ static void write_evidence(struct web_page *page,
     web_places_write(page, chain);
     web_verdicts_write_past(page, chain);
     WEB_HTML(&page->html, "<section id='related'>");
+    web_wordings_write(page, chain);
     web_related_write(page, chain);
     web_thread_links(page, chain);
     WEB_HTML(&page->html, "</section>\n");

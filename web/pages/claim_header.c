@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "claim_header.h"
 
+#include "../html/verdict_walk.h"
+#include "basis.h"
+#include "changes.h"
 #include "parts.h"
 
 /* A longer claim is set in smaller type. */
@@ -61,13 +64,11 @@ static void write_outside(struct web_page *page,
                           const struct store_chain *chain)
 {
     const size_t count = web_lead_count_outside(page->visit, chain);
+    const struct store_chain_verdict *first = NULL;
 
-    if (count == 1) {
-        const struct web_others others = web_lead_others(chain, NULL);
-
+    if (count == 1 && web_verdict_teams(chain, 1, &first) == 1) {
         WEB_HTML(&page->html, "<p class='said'><b>{}</b></p>\n",
-                 WEB_SAY("desk.another",
-                         web_item_desk(page, &others.list[0]->item)));
+                 WEB_SAY("desk.another", web_item_desk(page, &first->item)));
     } else if (count > 1) {
         WEB_HTML(&page->html, "<p class='said'><b>{desk.others}</b></p>\n");
     }
@@ -141,6 +142,7 @@ void web_claim_header_write(struct web_page *page,
 
     begin(page, lead);
     write_topics(page, &chain->claim.topics);
+    web_changes_write_at_top(page, chain);
     if (lead != NULL) {
         write_lead(page, lead);
     } else {
@@ -153,5 +155,6 @@ void web_claim_header_write(struct web_page *page,
     WEB_HTML(html, "</h1>\n");
     write_facts(html, chain);
     write_others(page, chain, lead);
+    web_basis_write_in_header(page, chain);
     WEB_HTML(html, "</header>\n");
 }

@@ -4,6 +4,7 @@
 #include "../html/finding.h"
 #include "../html/verdict_walk.h"
 #include "../room/search.h"
+#include "basis.h"
 #include "evidence.h"
 #include "formats/input/reasons.h"
 #include "parts.h"
@@ -138,7 +139,7 @@ static void write_teaser(struct web_page *page, const struct store_chain *chain)
         WEB_HTML(html, "<p dir='auto' lang='{}'>{}</p>",
                  web_text(of->verdict.lang),
                  web_excerpt(assay_buffer_bytes(&words), TEASER_LEN_MAX));
-    } else if (chain->summary.joint.standing == ASSAY_STANDING_CONTESTED) {
+    } else if (web_finding_is_disputed(chain)) {
         WEB_HTML(html, "<p>{}</p>", web_finding_dispute(chain));
     }
     assay_buffer_clear_for(&words, html->out);
@@ -192,7 +193,7 @@ static void write_facts(struct web_page *page, const struct search_hit *hit)
              web_day(store_date_in_list(hit->chain, hit->published_s)));
     if (notice.kind != STORE_EVENT_NONE) {
         WEB_HTML(html, " · <b>");
-        web_event_words(html, &notice);
+        web_event_words(html, hit->chain, &notice);
         WEB_HTML(html, "</b>");
     }
     if (hit->chain->claim.speaker.len > 0) {
@@ -230,6 +231,7 @@ static void write_hit(struct web_page *page, const struct search_hit *hit,
     if (!write_link(page, hit, form) && form == WEB_HIT_LEAD) {
         write_teaser(page, hit->chain);
     }
+    web_basis_write_in_list(page, hit->chain);
     if (form != WEB_HIT_BRIEF && hit->has_parts) {
         write_parts(page, hit->chain);
     }
@@ -261,6 +263,20 @@ static void write_weak(struct web_page *page, const struct search_hits *hits)
     WEB_HTML(&page->html, "</ul></details>\n");
 }
 
+/* The hit that stands first, in large type; the count if none does. A borrowed
+ * verdict whose basis has changed would promote the claim without a rating. */
+static size_t find_lead(const struct search_hits *hits)
+{
+    size_t at = 0;
+
+    while (at < hits->count &&
+           (hits->list[at].closeness == SEARCH_WEAK ||
+            hits->list[at].chain->state == STORE_STATE_BASIS_CHANGED)) {
+        at++;
+    }
+    return at;
+}
+
 struct search_hits *web_hits_find(struct web_page *page,
                                   const struct search_query *query)
 {
@@ -278,13 +294,18 @@ void web_hits_write(struct web_page *page, const struct search_hits *hits,
                     enum web_hit_form first)
 {
     enum web_hit_form others = first == WEB_HIT_LEAD ? WEB_HIT_FULL : first;
+    const size_t lead = first == WEB_HIT_LEAD ? find_lead(hits) : hits->count;
+
     if (hits->is_behind && first != WEB_HIT_BRIEF) {
         WEB_HTML(&page->html, "<p class='notice'>{search.behind}</p>");
     }
     WEB_HTML(&page->html, "<ul class='claims'>\n");
+    if (lead < hits->count) {
+        write_hit(page, &hits->list[lead], first);
+    }
     for (size_t i = 0; i < hits->count; i++) {
-        if (hits->list[i].closeness != SEARCH_WEAK) {
-            write_hit(page, &hits->list[i], i == 0 ? first : others);
+        if (i != lead && hits->list[i].closeness != SEARCH_WEAK) {
+            write_hit(page, &hits->list[i], others);
         }
     }
     WEB_HTML(&page->html, "</ul>\n");

@@ -44,7 +44,7 @@ static struct search_query query_of(const struct list *list,
         .standings = list->standings,
         .is_corrected = list->is_corrected,
         .with_erased = list->is_corrected,
-        /* In static files, a page is written only if a list leads to it. */
+        /* In static files, a page is written only if a link leads to it. */
         .with_withdrawn = list->standings == 0,
         .is_joined_once = list->standings != 0,
         .is_check_once = true,

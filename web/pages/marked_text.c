@@ -72,6 +72,7 @@ void web_margin_check(struct web_page *page,
     const size_t count = web_verdict_teams(chain, DESKS_MAX, verdicts);
     const struct store_event notice = store_history_notice(chain, NULL);
     const struct store_chain_verdict *leading = web_finding_headline(chain);
+    const bool has_unsettled = web_verdicts_have_unsettled(chain);
     const enum store_state state = chain->state;
     const char *name =
         state != STORE_STATE_NONE ? search_degree_name(mark->degree) : "listed";
@@ -86,22 +87,24 @@ void web_margin_check(struct web_page *page,
     write_source(html, mark);
     for (size_t i = 0; i < count; i++) {
         const struct store_item *item = &verdicts[i]->item;
+        const bool is_settled = !item->is_concurrent || !has_unsettled;
 
         WEB_HTML(html, "<small>{} ", web_item_desk(page, item));
-        if (count > 1) {
+        if (count > 1 && is_settled) {
             web_rating_badge(html, item->rating, item->word);
         }
         if (verdicts[i]->stale_source != NULL) {
             WEB_HTML(html, " <b>{thread.stale}</b>");
         }
         WEB_HTML(html, "</small>");
-        if (state == STORE_STATE_RATED && verdicts[i] != leading) {
+        if (state == STORE_STATE_RATED && verdicts[i] != leading &&
+            is_settled) {
             write_why(html, &verdicts[i]->verdict);
         }
     }
     if (notice.kind != STORE_EVENT_NONE) {
         WEB_HTML(html, "<small><b>");
-        web_event_words(html, &notice);
+        web_event_words(html, chain, &notice);
         WEB_HTML(html, "</b></small>");
     }
     WEB_HTML(html, "</li>\n");

@@ -2,6 +2,7 @@
 #include "related.h"
 
 #include "parts.h"
+#include "wordings.h"
 
 #define TEXT_LEN_MAX 300
 /* Each linked claim costs a chain. Later ones are listed without their words.
@@ -69,20 +70,6 @@ static void write_link(struct web_page *page,
     store_chain_free(other);
 }
 
-/* A static site has only the pages that a link leads to. */
-static void write_old_addresses(struct web_page *page,
-                                const struct store_chain *whole)
-{
-    for (size_t i = 0; i < whole->joined_count; i++) {
-        const struct store_item *item = &whole->joined[i].item;
-
-        if (item->is_blacked_out && !item->is_waiting) {
-            WEB_HTML(&page->html, "<a hidden href='{~}claim/{}/'></a>",
-                     web_item_address(item));
-        }
-    }
-}
-
 void web_related_write(struct web_page *page, const struct store_chain *whole)
 {
     struct web_section section =
@@ -91,6 +78,7 @@ void web_related_write(struct web_page *page, const struct store_chain *whole)
     for (size_t i = 0; i < whole->joined_count; i++) {
         if (!whole->joined[i].item.is_waiting &&
             !whole->joined[i].item.is_blacked_out &&
+            !web_wording_is_past(whole, &whole->joined[i]) &&
             !is_correction(&whole->joined[i])) {
             write_joined(page, whole, &whole->joined[i]);
         }
@@ -105,7 +93,6 @@ void web_related_write(struct web_page *page, const struct store_chain *whole)
         }
     }
     web_section_end(page, &section);
-    write_old_addresses(page, whole);
     if (whole->has_too_many_joined) {
         WEB_HTML(&page->html, "<p class='small'>{claim.too-many}</p>");
     }

@@ -29,7 +29,8 @@ find_own(struct web_page *page, const struct store_chain *chain)
                              &verdict->item.validity.authority->team)) {
             continue;
         }
-        if (own != NULL && own->verdict.rating != verdict->verdict.rating) {
+        if (web_verdict_is_unsettled(&walk) ||
+            (own != NULL && own->verdict.rating != verdict->verdict.rating)) {
             return NULL;
         }
         if (own == NULL && store_wordings_have(chain, walk.chain)) {

@@ -4,14 +4,15 @@
 #include "../html/finding.h"
 #include "../html/verdict_walk.h"
 #include "../json/chain.h"
+#include "changes.h"
 #include "citations.h"
 #include "formats/url/split.h"
 #include "objections.h"
 #include "parts.h"
 #include "protocol/reading/ascii.h"
-#include "protocol/rules/same_words.h"
 #include "reasons.h"
 #include "related.h"
+#include "versions.h"
 #include "witnesses.h"
 
 #define WORDING_LEN_MAX 240
@@ -90,17 +91,20 @@ static void write_notice(struct web_page *page, struct web_value heading,
 
 /* Why a verdict does not count, or may soon change. */
 static void write_state(struct web_page *page,
-                        const struct store_chain_verdict *verdict)
+                        const struct store_chain_verdict *verdict,
+                        const struct store_chain_verdict *next)
 {
     const struct store_item *item = &verdict->item;
     if (item->is_retracted) {
         write_notice(page,
                      WEB_SAY("verdict.retracted", web_day(item->retracted_s)),
                      item->retract_reason);
-    } else if (verdict->is_superseded) {
+    } else if (next != NULL || verdict->is_superseded) {
         WEB_HTML(&page->html,
                  "<p class='small'><a href='#{}'>{verdict.replaced}</a></p>",
-                 web_id(ASSAY_ID_VERDICT, &verdict->superseded_by));
+                 web_id(ASSAY_ID_VERDICT, next != NULL
+                                              ? &next->item.id
+                                              : &verdict->superseded_by));
     } else if (item->review.is_open) {
         write_notice(page,
                      WEB_SAY("verdict.review", web_day(item->review.time_s)),
@@ -112,24 +116,48 @@ static void write_state(struct web_page *page,
     }
 }
 
-static void write_origin(struct web_page *page,
-                         const struct web_verdict_walk *walk)
+static void write_basis(struct web_page *page, const struct store_item *item)
 {
-    const struct store_item *item = &walk->verdict->item;
-    const struct assay_claim *claim = &walk->chain->claim;
     if (item->basis.state != ASSAY_BASIS_NONE) {
         WEB_HTML(
             &page->html, "<p class='small'>{}</p>",
             WEB_SAY(item->basis.is_repeat ? "verdict.repeats" : "verdict.rests",
                     web_desk_name(page, item->basis_team_name)));
     }
-    if (claim->text.len > 0 &&
-        !assay_same_words(claim->text, walk->whole->claim.text)) {
+}
+
+static struct web_difference difference_of(const struct web_verdict_walk *walk,
+                                           const struct web_verdict_walk *next)
+{
+    const struct assay_claim *claim = &walk->chain->claim;
+
+    if (next->verdict != NULL) {
+        return web_version_compare(claim, &next->chain->claim);
+    }
+    if (web_version_count_concurrent(walk) > 0) {
+        return web_version_compare_concurrent(walk);
+    }
+    return (struct web_difference){
+        .of_text = web_version_compare(claim, &walk->whole->claim).of_text};
+}
+
+/* For which words and speaker a verdict was given, where that is in doubt. */
+static void write_statement(struct web_page *page,
+                            const struct web_verdict_walk *walk,
+                            const struct web_verdict_walk *next)
+{
+    const struct assay_claim *claim = &walk->chain->claim;
+    const struct web_difference difference = difference_of(walk, next);
+
+    if (difference.of_text) {
         WEB_HTML(&page->html,
                  "<p class='small'>{verdict.wording} <a href='{~}claim/{}/'>"
                  "<bdi lang='{}'>{}</bdi></a></p>",
                  web_item_address(&walk->chain->item), web_text(claim->lang),
                  web_excerpt(claim->text, WORDING_LEN_MAX));
+    }
+    if (difference.of_speaker) {
+        web_version_write_speaker(page, claim);
     }
 }
 
@@ -152,42 +180,91 @@ static void write_endorsements(struct web_page *page,
     web_part_more(page, walk->chain, &replies->more);
 }
 
-static void write_change(struct web_page *page,
-                         const struct web_verdict_walk *walk)
-{
-    const struct store_event change =
-        store_history_of(walk->whole, walk->verdict);
-    if (change.kind != STORE_EVENT_PUBLISHED) {
-        WEB_HTML(&page->html, "<div class='notice'><b>{}</b> <small>{}</small>",
-                 web_word("change", store_event_name(change.kind)),
-                 web_event_day(&change));
-        web_part_prose(page, change.text);
-        WEB_HTML(&page->html, "</div>\n");
-    }
-}
-
-static void write_reasons(struct web_page *page,
-                          const struct web_verdict_walk *walk)
+/* Only the headline of a verdict that counts looks like one. That of the
+ * leading verdict is at the top of the page. */
+static void write_headline(struct web_page *page,
+                           const struct web_verdict_walk *walk)
 {
     const struct assay_verdict *verdict = &walk->verdict->verdict;
 
-    /* The leading verdict's headline is at the top of the page. */
-    if (verdict->headline.len > 0 && walk->verdict != walk->first) {
+    if (verdict->headline.len == 0 || walk->verdict == walk->first) {
+        return;
+    }
+    if (web_verdict_counts(walk->verdict)) {
         WEB_HTML(&page->html,
                  "<h4 class='headline' dir='auto' lang='{}'>{}</h4>\n",
                  web_text(verdict->lang), web_text(verdict->headline));
+    } else {
+        WEB_HTML(&page->html,
+                 "<p class='small'>{versions.headline} "
+                 "<bdi lang='{}'>{}</bdi></p>\n",
+                 web_text(verdict->lang), web_text(verdict->headline));
     }
-    web_reasons_write(page, walk->whole, walk->verdict);
-    if (verdict->review_url.len > 0) {
+}
+
+/* Whether a names no record with a relation that b doesn't. */
+static bool names_no_more(const struct assay_record *a,
+                          const struct assay_record *b,
+                          enum assay_relation relation)
+{
+    for (size_t i = 0; i < a->payload.about_count; i++) {
+        const struct assay_about *about = &a->payload.about[i];
+
+        if (about->relation == relation &&
+            !assay_record_names(b, relation, &about->id)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* True also without a next version. */
+static bool names_others(const struct store_chain_verdict *verdict,
+                         const struct store_chain_verdict *next,
+                         enum assay_relation relation)
+{
+    const struct assay_record *own = &verdict->item.row->record;
+
+    return next == NULL ||
+           !names_no_more(own, &next->item.row->record, relation) ||
+           !names_no_more(&next->item.row->record, own, relation);
+}
+
+/* An earlier version leaves out what the next one has kept. */
+static void write_reasons(struct web_page *page,
+                          const struct web_verdict_walk *walk,
+                          const struct web_verdict_walk *after)
+{
+    const struct assay_verdict *verdict = &walk->verdict->verdict;
+    const struct store_chain_verdict *next =
+        after->verdict != NULL && after->verdict->item.body == STORE_BODY_HELD
+            ? after->verdict
+            : NULL;
+
+    if (next == NULL ||
+        !assay_bytes_equal(verdict->headline, next->verdict.headline)) {
+        write_headline(page, walk);
+    }
+    if (next == NULL ||
+        !assay_bytes_equal(verdict->rationale, next->verdict.rationale)) {
+        web_reasons_write(page, walk->whole, walk->verdict);
+    }
+    if (verdict->review_url.len > 0 &&
+        (next == NULL ||
+         !assay_bytes_equal(verdict->review_url, next->verdict.review_url))) {
         WEB_HTML(&page->html, "<p class='small'><a href='{}'>{}</a></p>",
                  web_url(verdict->review_url),
                  WEB_SAY("verdict.article",
                          web_text(fmt_url_site(verdict->review_url))));
     }
-    write_origin(page, walk);
+    if (names_others(walk->verdict, next, ASSAY_REL_RESTS_ON)) {
+        write_basis(page, &walk->verdict->item);
+    }
+    write_statement(page, walk, after);
     write_endorsements(page, walk);
     /* The tree of sources says what the current verdicts cite. */
-    if (!web_verdict_counts(walk->verdict)) {
+    if (!web_verdict_counts(walk->verdict) &&
+        names_others(walk->verdict, next, ASSAY_REL_CITES)) {
         web_citations_write(page, walk->whole, &walk->verdict->item);
     }
 }
@@ -246,39 +323,54 @@ static void write_moved(struct web_page *page,
 /* Readers can compare the two versions. Objections stand at the newer one. */
 static void write_mended(struct web_page *page,
                          const struct web_verdict_walk *walk,
+                         const struct web_verdict_walk *next,
                          const struct store_chain_verdict *later)
 {
     WEB_HTML(&page->html,
              "<p class='small'><a href='#{}'>{verdict.mended}</a></p>",
              web_item_address(&later->item));
     if (walk->verdict->item.body == STORE_BODY_HELD) {
-        write_reasons(page, walk);
+        write_reasons(page, walk, next);
     } else {
         WEB_HTML(&page->html, "<p><i>{text.gone}</i></p>");
     }
 }
 
 static void write_contents(struct web_page *page,
-                           const struct web_verdict_walk *walk)
+                           const struct web_verdict_walk *walk,
+                           const struct web_verdict_walk *next)
 {
     const struct store_chain_source *stale = walk->verdict->stale_source;
 
-    write_state(page, walk->verdict);
+    write_state(page, walk->verdict, next->verdict);
     if (stale != NULL) {
         WEB_HTML(&page->html, "<p class='notice'><b>{}</b></p>\n",
                  web_word("stale", store_doubt_name(stale->doubt)));
     }
-    if (walk->chain->is_outdated &&
-        walk->chain->state == STORE_STATE_REPLACED) {
+    if (web_version_count_concurrent(walk) > 0) {
+        WEB_HTML(&page->html, "<p class='small'>{versions.concurrent}</p>");
+    } else if (next->verdict == NULL && walk->chain->is_outdated &&
+               walk->chain->state == STORE_STATE_REPLACED) {
         write_notice(page, web_word("verdict.earlier", NULL), ASSAY_BYTES_NONE);
     }
     if (walk->verdict->item.body == STORE_BODY_HELD) {
-        write_change(page, walk);
-        write_reasons(page, walk);
+        web_changes_write_in_verdict(page, walk->whole, walk->verdict);
+        write_reasons(page, walk, next);
     } else {
         WEB_HTML(&page->html, "<p><i>{text.gone}</i></p>");
     }
     write_objections(page, walk);
+}
+
+static bool is_struck(const struct web_verdict_walk *walk,
+                      const struct store_chain_verdict *next)
+{
+    const struct store_item *item = &walk->verdict->item;
+
+    return item->is_retracted ||
+           store_history_is_changed(walk->whole, walk->verdict) ||
+           (next != NULL && next->item.rating != 0 &&
+            next->item.rating != item->rating);
 }
 
 static void write_verdict(struct web_page *page,
@@ -289,14 +381,12 @@ static void write_verdict(struct web_page *page,
     struct web_value id = web_item_address(&verdict->item);
     const struct store_chain_verdict *later =
         store_history_moved_to(walk->whole, verdict);
+    const struct web_verdict_walk next = web_version_next(walk);
     bool has_words = verdict->item.body == STORE_BODY_HELD;
     WEB_HTML(html, "<article id='{}' data-record='{}'", id, id);
     if (!web_verdict_counts(verdict)) {
         WEB_HTML(html, " class='past{}'",
-                 web_string(store_history_is_changed(walk->whole, verdict) ||
-                                    verdict->item.is_retracted
-                                ? " struck"
-                                : ""));
+                 web_string(is_struck(walk, next.verdict) ? " struck" : ""));
     }
     WEB_HTML(html, "><h3>");
     web_part_desk(page, &verdict->item);
@@ -309,11 +399,11 @@ static void write_verdict(struct web_page *page,
     web_witnesses_write(page, &verdict->item);
     web_histories_write(page, verdict);
     if (later != NULL && later->item.publication.is_minor_edit) {
-        write_mended(page, walk, later);
+        write_mended(page, walk, &next, later);
     } else if (later != NULL) {
         write_moved(page, walk, later);
     } else {
-        write_contents(page, walk);
+        write_contents(page, walk, &next);
     }
     WEB_HTML(html, "</article>\n");
 }
@@ -347,6 +437,22 @@ static void write_reported_checks(struct web_page *page,
             }
         }
     }
+}
+
+static void write_earlier(struct web_page *page,
+                          const struct store_chain *whole)
+{
+    struct web_verdict_walk walk = {.whole = whole};
+
+    WEB_HTML(&page->html, "<details><summary>{versions.verdicts}</summary>"
+                          "<p class='small'>{versions.differences}</p>\n");
+    while (web_verdict_next(&walk)) {
+        if (!web_verdict_counts(walk.verdict) &&
+            web_version_is_earlier(&walk)) {
+            write_verdict(page, &walk);
+        }
+    }
+    WEB_HTML(&page->html, "</details>\n");
 }
 
 void web_verdicts_write(struct web_page *page, const struct store_chain *whole)
@@ -386,10 +492,20 @@ void web_verdicts_write_past(struct web_page *page,
 {
     struct web_verdict_walk walk = {.whole = whole};
     struct web_section section = web_section_begin(page, "claim.past", NULL);
+    bool has_earlier = false;
+
     while (web_verdict_next(&walk)) {
-        if (!web_verdict_counts(walk.verdict)) {
+        if (web_verdict_counts(walk.verdict)) {
+            continue;
+        }
+        if (web_version_is_earlier(&walk)) {
+            has_earlier = true;
+        } else {
             write_verdict(page, &walk);
         }
+    }
+    if (has_earlier) {
+        write_earlier(page, whole);
     }
     web_section_end(page, &section);
 }

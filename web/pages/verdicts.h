@@ -10,7 +10,8 @@
 /* The section "What desks found": the verdicts that count, side by side. */
 void web_verdicts_write(struct web_page *page, const struct store_chain *whole);
 
-/* The section of verdicts that were replaced or retracted, or don't count. */
+/* The section of verdicts that were replaced or retracted, or don't count.
+ * Earlier versions are folded. */
 void web_verdicts_write_past(struct web_page *page,
                              const struct store_chain *whole);
 

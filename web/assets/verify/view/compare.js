@@ -65,7 +65,9 @@ function showsErased(rules, main) {
   /** @param {SignedRecord} record */
   const wordsAt = (record) => {
     const part = `[data-record="${idOf(record)}"]`;
-    const own = record.kind === KIND.verdict ? `${part} > .prose` : part;
+    const own = record.kind === KIND.verdict
+      ? `${part} > :is(.prose, h3:has(.finding))`
+      : part;
     return record.id === rules.proof.claim ? "h1 .claim" : own;
   };
   return [...rules.proof.records.values()].some((record) => {
@@ -135,23 +137,29 @@ export function comparer(proof, quotes, setting) {
     const { desk, lead } = main.querySelector("header")?.dataset ?? {};
     const positions = positionsOf(shown);
     /** @param {number} count */
-    function compare(count, ignoresMoves = false) {
+    function compare(count, isFlat = false, ignoresMoves = false) {
       const choices =
-        JSON.stringify({ count, ignoresMoves, desk, lead, positions });
+        JSON.stringify({ count, isFlat, ignoresMoves, desk, lead, positions });
       return allowForCuts(match(expected(choices), shown), isLater);
     }
     const differences = compare(0);
     if (!fails(differences)) {
       return differences;
     }
-    // An older room shows a new address and every edit as a change.
-    if (!fails(compare(0, true))) {
-      return hasInheritedReply(rules) ? [gap("older")] : compare(0, true);
+    // An older room folds no version, and has no correction at the top.
+    const mayBeFlat = !main.querySelector("details article");
+    if (mayBeFlat && !fails(compare(0, true))) {
+      return compare(0, true);
+    }
+    // A still older one shows a new address and every edit as a change.
+    if (mayBeFlat && !fails(compare(0, true, true))) {
+      return hasInheritedReply(rules) ? [gap("older")] : compare(0, true, true);
     }
     if (showsErased(rules, main)) {
       return [gap("erased")];
     }
-    const isOlder = earlierStates(rules).some((n) => !fails(compare(n)));
+    const isOlder = earlierStates(rules).some((n) =>
+      !fails(compare(n)) || (mayBeFlat && !fails(compare(n, true))));
     return isOlder ? [gap("older")] : differences;
   };
 }

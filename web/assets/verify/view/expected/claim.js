@@ -12,12 +12,15 @@ import {
 } from "../../rules/publication.js";
 import { jointOf } from "../../rules/standing.js";
 import { marked, tidy } from "../shown.js";
+import { partnersFinding } from "./basis.js";
+import { changeOf, changesAtTop } from "./changes.js";
 import { othersBeside, outsideCount, possibleLeads } from "./lead.js";
 import { objections } from "./objections.js";
 import { join, link, optional, required, signed } from "./page.js";
 import { places } from "./places.js";
 import { sources } from "./sources.js";
 import { currentVerdicts, pastVerdicts, reportedChecks } from "./verdicts.js";
+import { isUnsettled } from "./versions.js";
 
 /** @import { SignedRecord } from "../../record.js" */
 /** @import { Item, Page } from "./page.js" */
@@ -43,14 +46,16 @@ function fileNotice(page) {
  * @type {(page: Page, isReplaced: boolean, claim?: SignedRecord) => string[]}
  */
 function rewordingNotes(page, isReplaced, claim = page.claim) {
-  const { rules } = page;
+  const { rules, lead } = page;
+  const told = lead && !page.isFlat && changeOf(page, lead)?.note;
   return rules.naming(claim.id, KIND.link).flatMap((each) => {
     const [old] = page.held(named(each, RELATION.replaces));
     const [better] = page.held(named(each, RELATION.on));
     const [own, other] = isReplaced ? [old, better] : [better, old];
     const rewords = own === claim && other && !rules.isWaiting(other) &&
       page.speaks(each) && rules.isSameTeam(each, old);
-    return rewords ? signed(rules.bodyOf(each)?.note) : [];
+    const note = rules.bodyOf(each)?.note;
+    return rewords && note !== told ? signed(note) : [];
   });
 }
 
@@ -101,7 +106,7 @@ function rewording(page) {
   }
   const first = [...rules.proof.records.values()].find((each) =>
     currentOf(each) === claim && !rules.isWaiting(each) &&
-    rules.isSameTeam(each, claim));
+    !page.joint.setAside.has(each) && rules.isSameTeam(each, claim));
   const reworded = unmended(rules, claim);
   const day = page.day(publicTimeOf(rules, reworded));
   return first && !isSameButForBlackouts(rules, first, reworded)
@@ -204,7 +209,9 @@ function outsideLine(page) {
 /** @type {(page: Page) => Item[]} */
 function otherDesks(page) {
   const { rules, say, joint } = page;
-  const others = othersBeside(rules, joint, page.lead).map((other) => {
+  const beside = othersBeside(rules, joint, page.lead)
+    .filter(({ verdict }) => page.lead || !isUnsettled(page, verdict));
+  const others = beside.map((other) => {
     const { verdict, agreement } = other;
     const words = say(`desk.${agreement}`, { name: page.deskName(verdict) });
     const line = `${link(`#${idOf(verdict)}`, words)} ${page.badge(verdict)}`;
@@ -237,6 +244,7 @@ function header(page) {
   return [
     required([search, signed].map((write) =>
       join([say("card.title"), ...topics.map(write)]))),
+    ...changesAtTop(page),
     ...(page.lead ? leadLines(page, page.lead) : [outsideLine(page)]),
     { ...required(headlines), code: "headline" },
     join([
@@ -246,6 +254,7 @@ function header(page) {
       link("#check", say("check.short")),
     ]),
     ...otherDesks(page),
+    partnersFinding(page),
   ];
 }
 
@@ -289,7 +298,7 @@ export function expectedOn(page) {
     claimParts(page),
     ...objections(page, page.claim, page.say("claim.objections")),
     ...places(page),
-    pastVerdicts(page),
+    ...pastVerdicts(page),
     ...outside.map((name) => optional(marked(`outside ${name}`))),
   ];
 }

@@ -15,7 +15,7 @@ import { basisOf, desksVerdicts } from "../../rules/standing.js";
 const AGREEMENTS = ["disagrees", "is-basis", "rates", "agrees"];
 
 /** @type {(rules: Rules, joint: Joint) => SignedRecord[]} */
-function onTodaysText(rules, joint) {
+export function onTodaysText(rules, joint) {
   const { claims: [claim], verdicts, outdated } = joint;
   const isLost = joint.own && desksVerdicts(rules, joint).length === 0;
   if (outdated.has(claim.id) || joint.wordings.isWithdrawn(claim) || isLost) {

@@ -3,7 +3,7 @@
 // The form in which this folder says what a claim's page must show, and what
 // its files share. They follow the files of web/pages/.
 import { toUtf8 } from "../../bytes.js";
-import { headlineOf } from "../../headline.js";
+import { headlineOf, publishedVerdicts } from "../../headline.js";
 import { formatId, idOf } from "../../id.js";
 import { profileOf, wordOf } from "../../rules/names.js";
 import { jointOf } from "../../rules/standing.js";
@@ -48,6 +48,8 @@ import { possibleLeads } from "./lead.js";
  * @property {Witnessed[]} witnessed
  * @property {string} [desk] The id of the team whose site the page says it is.
  * @property {string} [lead] The id of the verdict with which it leads.
+ * @property {boolean} [isFlat] It is of a release before 0.5.0, which prints
+ *   each version in full, with its own notice.
  * @property {Position[]} positions Of its verdicts and sources, in their order.
  */
 
@@ -108,6 +110,13 @@ export class Page {
     this.say = setting.say;
     this.claim = /** @type {SignedRecord} */ (records.get(claim));
     this.joint = jointOf(rules, this.claim);
+    this.isFlat = !!setting.isFlat;
+    const verdicts = new Map(publishedVerdicts(rules, this.joint.claims)
+      .filter((verdict) => !rules.isBlackedOut(verdict))
+      .map((verdict) => [idOf(verdict), verdict]));
+    /** The verdicts that the page has, in its order. */
+    this.verdicts = [...new Set(setting.positions
+      .flatMap(({ id }) => verdicts.get(id) ?? []))];
     this.lead = possibleLeads(rules, this.joint, setting.desk)
       .find((verdict) => idOf(verdict) === setting.lead);
     this.findings =

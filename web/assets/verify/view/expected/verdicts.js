@@ -7,22 +7,23 @@ import {
 import { idOf } from "../../id.js";
 import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
-import { wasGone } from "../../rules/article.js";
 import { subjectOf } from "../../rules/counting.js";
 import { memberName, wordOf } from "../../rules/names.js";
 import { surveyParts } from "../../rules/parts.js";
 import {
-  firstKept, hasOnlyMoved, isMinorEdit, movedTo, originOf, publicTimeOf,
+  hasOnlyMoved, isMinorEdit, movedTo, originOf, publicTimeOf,
 } from "../../rules/publication.js";
-import { haveSameWords } from "../../rules/same-words.js";
 import { basisOf } from "../../rules/standing.js";
+import { FOLD, FOLD_END } from "../shown.js";
+import { changeInVerdict } from "./changes.js";
 import { citations } from "./citations.js";
 import { objections } from "./objections.js";
 import { staleNotice } from "./origins.js";
-import {
-  excerpt, join, link, optional, required, signed, siteOf,
-} from "./page.js";
+import { excerpt, join, link, required, signed, siteOf } from "./page.js";
 import { reasons } from "./reasons.js";
+import {
+  claimOf, compare, concurrentVersions, isEarlier, nextVersion, speakerLine,
+} from "./versions.js";
 import { histories, witnesses } from "./witnesses.js";
 
 /** @import { SignedRecord } from "../../record.js" */
@@ -97,7 +98,7 @@ function state(page, verdict) {
     signed(rules.bodyOf(record)?.reason),
   ];
   const retraction = rules.retractionOf(verdict);
-  const newer = rules.supersederOf(verdict);
+  const newer = nextVersion(page, verdict) ?? rules.supersederOf(verdict);
   const review = rules.reviewOf(verdict);
   if (retraction) {
     return notice("verdict.retracted", retraction);
@@ -114,63 +115,32 @@ function state(page, verdict) {
   return [!rules.isAccepted(verdict) && say("verdict.outside")];
 }
 
-/**
- * The same verdict, signed again for another wording or for an article that is
- * back, is no change.
- * @type {(page: Page, verdict: SignedRecord, older: SignedRecord[]) => boolean}
- */
-function changesFinding({ rules }, verdict, older) {
-  /** @param {SignedRecord} record */
-  function findingOf(record) {
-    const { rating, label, headline, rationale } = rules.bodyOf(record) ?? {};
-    return JSON.stringify([rating, label, headline, rationale]);
-  }
-  const ancestors = older.flatMap((each) => named(each, RELATION.supersedes));
-  return older.filter(({ id }) => !ancestors.includes(id)).some((each) =>
-    (subjectOf(each) === subjectOf(verdict) && !wasGone(rules, each)) ||
-    findingOf(each) !== findingOf(verdict));
-}
-
-/** @type {Lines} */
-function change(page, latest) {
-  const { rules, say } = page;
-  const verdict = firstKept(rules, latest);
-  const { cause, what } = rules.bodyOf(verdict)?.change ?? {};
-  const ids = named(verdict, RELATION.supersedes);
-  const words = say(`change.${cause ?? "changed"}`);
-  const line = `${words} ${page.day(publicTimeOf(rules, verdict))}`;
-  if (ids.length === 0) {
-    return [];
-  }
-  if (cause) {
-    return [line, signed(what)];
-  }
-  const older = page.held(ids).filter((each) =>
-    each.kind === KIND.verdict && rules.isPublished(each) &&
-    !rules.isWaiting(each) &&
-    originOf(rules, each) !== originOf(rules, verdict) &&
-    page.joint.claims.some(({ id }) => id === subjectOf(each)));
-  const shown = older.filter((each) => mustBeShown(rules, each));
-  return changesFinding(page, verdict, shown)
-    ? [line]
-    : [older.length > 0 && optional(line)];
-}
-
-/** @type {Lines} */
-function origin(page, verdict) {
+/** @type {(page: Page, verdict: SignedRecord) => Item} */
+function basis(page, verdict) {
   const { rules, say } = page;
   const { record, isRepeat } = basisOf(rules, verdict) ?? {};
   const isNamed = record && mustBeShown(rules, record);
   const names = [page.deskName(record), ...(isNamed ? [] : [page.deskName()])];
   const key = isRepeat ? "verdict.repeats" : "verdict.rests";
-  const [claim] = page.held(named(verdict, RELATION.on));
-  const text = rules.bodyOf(claim)?.text;
+  return isRepeat !== undefined &&
+    required(names.map((name) => say(key, { name })));
+}
+
+/** @type {Lines} */
+function statement(page, verdict) {
+  const claim = claimOf(page, verdict);
+  const next = nextVersion(page, verdict);
+  const versions = next ? [next] : concurrentVersions(page, verdict);
+  const others = versions.map((each) => claimOf(page, each));
+  const { ofText, ofSpeaker } =
+    compare(page, claim, next ? others : [page.claim, ...others]);
+  const text = page.rules.bodyOf(claim)?.text;
   return [
-    isRepeat !== undefined && required(names.map((name) => say(key, { name }))),
-    text && !haveSameWords(text, rules.bodyOf(page.claim)?.text) && join([
-      say("verdict.wording"),
+    ofText && join([
+      page.say("verdict.wording"),
       page.claimLink(claim, excerpt(text, WORDING_MAX)),
     ]),
+    ofSpeaker && versions.length > 0 && speakerLine(page, claim),
   ];
 }
 
@@ -190,17 +160,39 @@ function endorsements(page, verdict) {
   return { parts };
 }
 
-/** @type {Lines} */
+/** @type {(page: Page, verdict: SignedRecord) => Item} */
+function headline(page, verdict) {
+  const text = signed(page.rules.bodyOf(verdict)?.headline);
+  const isPast = !page.isFlat && !page.joint.verdicts.includes(verdict);
+  return verdict !== page.lead && text &&
+    join([isPast && page.say("versions.headline"), text]);
+}
+
+/**
+ * An earlier version leaves out what the next one has kept.
+ * @type {Lines}
+ */
 function contents(page, verdict) {
-  const { url, headline, ...body } = page.rules.bodyOf(verdict) ?? {};
+  const body = page.rules.bodyOf(verdict) ?? {};
+  const next = nextVersion(page, verdict);
+  const kept = next && page.rules.bodyOf(next);
+  /** @param {string} field */
+  const differs = (field) => !kept || kept[field] !== body[field];
+  /** @param {number} relation */
+  const namesOthers = (relation) => !kept || new Set([verdict, next]
+    .map((each) => [...new Set(named(each, relation))].sort().join())).size > 1;
+  const { url } = body;
   return [
-    verdict !== page.lead && signed(headline),
-    ...reasons(page, body),
-    url && link(url, page.say("verdict.article", { text: siteOf(url) })),
-    ...origin(page, verdict),
+    differs("headline") && headline(page, verdict),
+    ...(differs("rationale") ? reasons(page, body) : []),
+    url && differs("url") &&
+      link(url, page.say("verdict.article", { text: siteOf(url) })),
+    namesOthers(RELATION.restsOn) && basis(page, verdict),
+    ...statement(page, verdict),
     endorsements(page, verdict),
     ...page.more(),
-    !page.joint.verdicts.includes(verdict) && citations(page, verdict),
+    !page.joint.verdicts.includes(verdict) && namesOthers(RELATION.cites) &&
+      citations(page, verdict),
   ];
 }
 
@@ -230,8 +222,11 @@ function belowByline(page, verdict) {
   return [
     ...state(page, verdict),
     staleNotice(page, verdict),
-    isOnEarlier(page, verdict) && say("verdict.earlier"),
-    ...(rating ? change(page, verdict) : []),
+    concurrentVersions(page, verdict).length > 0
+      ? say("versions.concurrent")
+      : isOnEarlier(page, verdict) && !nextVersion(page, verdict) &&
+        say("verdict.earlier"),
+    ...(rating ? changeInVerdict(page, verdict) : []),
     ...texts,
     ...objections(page, verdict),
   ];
@@ -241,7 +236,10 @@ function belowByline(page, verdict) {
 function partOf(page, verdict) {
   const { rules } = page;
   const rating = rules.bodyOf(verdict)?.rating;
+  const next = nextVersion(page, verdict);
+  const nextRating = next && rules.bodyOf(next)?.rating;
   const isOver = rules.isRetracted(verdict) ||
+    (!!nextRating && nextRating !== rating) ||
     (rules.isSuperseded(verdict) && !hasOnlyMoved(rules, verdict));
   const isPast = !page.joint.verdicts.includes(verdict);
   return {
@@ -288,14 +286,25 @@ export const currentVerdicts = (page) => [
   ...page.more(page.joint.claims.length),
 ];
 
-/** @type {(page: Page) => List} */
-export const pastVerdicts = (page) => ({
-  heading: page.say("claim.past"),
-  parts: publishedVerdicts(page.rules, page.joint.claims)
-    .filter((verdict) => !page.joint.verdicts.includes(verdict))
-    .filter((verdict) => !page.rules.isBlackedOut(verdict))
-    .map((verdict) => partOf(page, verdict)),
-});
+/** @type {(page: Page) => Item[]} */
+export function pastVerdicts(page) {
+  const { rules, joint, say } = page;
+  const past = publishedVerdicts(rules, joint.claims).filter((verdict) =>
+    !joint.verdicts.includes(verdict) && !rules.isBlackedOut(verdict));
+  const shown = past.filter((verdict) => page.verdicts.includes(verdict));
+  const folded = shown.filter((verdict) => isEarlier(page, verdict));
+  /** @param {SignedRecord[]} list */
+  const listOf = (list) => ({ parts: list.map((it) => partOf(page, it)) });
+  const fold = [
+    FOLD, say("versions.verdicts"), say("versions.differences"), listOf(folded),
+    FOLD_END,
+  ];
+  return [
+    shown.length > 0 && say("claim.past"),
+    listOf(past.filter((verdict) => !folded.includes(verdict))),
+    ...(folded.length > 0 ? fold : []),
+  ];
+}
 
 /** @type {(page: Page) => List} */
 export function reportedChecks(page) {

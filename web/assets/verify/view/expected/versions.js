@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// How the versions of a check on its page relate to each other, as in
+// web/pages/versions.c. Only those that the page has are compared: a proof also
+// has versions that its room hides, and a missing one fails by itself.
+import { byId } from "../../collections.js";
+import { RELATION } from "../../kinds.js";
+import { named } from "../../payload.js";
+import { haveSameWords } from "../../rules/same-words.js";
+import { isConcurrent } from "../../rules/versions.js";
+import { join, signed } from "./page.js";
+
+/** @import { SignedRecord } from "../../record.js" */
+/** @import { Page } from "./page.js" */
+/** @typedef {{ofText: boolean, ofSpeaker: boolean}} Difference */
+
+/** @param {SignedRecord} verdict */
+const supersededBy = (verdict) => named(verdict, RELATION.supersedes);
+
+/** @type {(page: Page, verdict: SignedRecord) => SignedRecord} */
+export const claimOf = (page, verdict) =>
+  page.held(named(verdict, RELATION.on))[0];
+
+/** @type {(page: Page, verdict: SignedRecord) => SignedRecord | undefined} */
+export function nextVersion(page, verdict) {
+  const { rules, joint } = page;
+  if (page.isFlat || joint.verdicts.includes(verdict)) {
+    return undefined;
+  }
+  return page.verdicts
+    .filter((later) => supersededBy(later).includes(verdict.id) &&
+      rules.isSameTeam(later, verdict) &&
+      (!rules.isRetracted(later) || rules.isRetracted(verdict)))
+    .sort((a, b) => a.time - b.time ||
+      supersededBy(a).length - supersededBy(b).length || byId(a, b))
+    .at(0);
+}
+
+/**
+ * Whether a verdict that doesn't count has given way to another of its desk.
+ * @type {(page: Page, verdict: SignedRecord) => boolean}
+ */
+export function isEarlier(page, verdict) {
+  const { rules, joint } = page;
+  const hasStandIn = () => page.verdicts.some((each) =>
+    joint.verdicts.includes(each) && rules.isSameTeam(each, verdict));
+  return !page.isFlat && (rules.isSuperseded(verdict) ||
+    !!nextVersion(page, verdict) ||
+    (rules.isRetracted(verdict) && hasStandIn()));
+}
+
+/**
+ * The versions that count side by side, this one included; none if it is alone.
+ * @type {(page: Page, verdict: SignedRecord) => SignedRecord[]}
+ */
+export function concurrentVersions(page, verdict) {
+  const { rules, joint } = page;
+  /** @param {SignedRecord} each */
+  const counts = (each) =>
+    joint.verdicts.includes(each) && isConcurrent(rules, each);
+  /** @param {SignedRecord} each */
+  const checkOf = (each) => joint.wordings.currentOf(claimOf(page, each));
+  const all = !page.isFlat && counts(verdict)
+    ? page.verdicts.filter((each) => counts(each) &&
+      rules.isSameTeam(each, verdict) && checkOf(each) === checkOf(verdict))
+    : [];
+  return all.length > 1 ? all : [];
+}
+
+/**
+ * Whether a concurrent version has another rating.
+ * @type {(page: Page, verdict: SignedRecord) => boolean}
+ */
+export const isUnsettled = (page, verdict) => concurrentVersions(page, verdict)
+  .some((each) =>
+    page.rules.bodyOf(each)?.rating !== page.rules.bodyOf(verdict)?.rating);
+
+/**
+ * How a statement differs from any of some others.
+ * @type {(page: Page, claim: SignedRecord, others: SignedRecord[]) =>
+ *   Difference}
+ */
+export function compare({ rules }, claim, others) {
+  const { text, speaker, said } = rules.bodyOf(claim) ?? {};
+  const bodies = text ? others.map((each) => rules.bodyOf(each) ?? {}) : [];
+  return {
+    ofText: bodies.some((it) => !haveSameWords(text, it.text)),
+    ofSpeaker: bodies.some((it) => it.speaker !== speaker || it.said !== said),
+  };
+}
+
+/** @type {(page: Page, claim: SignedRecord) => string} */
+export function speakerLine(page, claim) {
+  const { speaker, said } = page.rules.bodyOf(claim) ?? {};
+  return join([
+    speaker
+      ? `${page.say("claim.said-by")} ${signed(speaker)}`
+      : page.say("claim.no-speaker"),
+    said && page.date(said),
+  ], " · ");
+}

@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "versions.h"
+
+#include "../json/chain.h"
+#include "protocol/rules/same_words.h"
+
+static size_t count_superseded(const struct assay_payload *payload)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < payload->about_count; i++) {
+        count += payload->about[i].relation == ASSAY_REL_SUPERSEDES;
+    }
+    return count;
+}
+
+/* A version names those before it, which orders the edits of one second. */
+static bool comes_before(const struct store_item *a, const struct store_item *b)
+{
+    const struct assay_payload *first = &a->row->record.payload;
+    const struct assay_payload *second = &b->row->record.payload;
+
+    if (first->time_s != second->time_s) {
+        return first->time_s < second->time_s;
+    }
+    if (count_superseded(first) != count_superseded(second)) {
+        return count_superseded(first) < count_superseded(second);
+    }
+    return assay_id_compare(&a->id, &b->id) < 0;
+}
+
+static bool follows(const struct store_chain_verdict *later,
+                    const struct store_chain_verdict *earlier)
+{
+    return assay_record_names(&later->item.row->record, ASSAY_REL_SUPERSEDES,
+                              &earlier->item.id) &&
+           web_verdicts_share_team(later, earlier) &&
+           (!later->item.is_retracted || earlier->item.is_retracted);
+}
+
+struct web_verdict_walk web_version_next(const struct web_verdict_walk *walk)
+{
+    struct web_verdict_walk other = {.whole = walk->whole};
+    struct web_verdict_walk next = other;
+
+    while (!web_verdict_counts(walk->verdict) && web_verdict_next(&other)) {
+        if (follows(other.verdict, walk->verdict) &&
+            (next.verdict == NULL ||
+             comes_before(&other.verdict->item, &next.verdict->item))) {
+            next = other;
+        }
+    }
+    return next;
+}
+
+bool web_version_is_earlier(const struct web_verdict_walk *walk)
+{
+    const struct store_chain_verdict *verdict = walk->verdict;
+    struct web_verdict_walk other = {.whole = walk->whole};
+
+    while (verdict->item.is_retracted && web_verdict_next(&other)) {
+        if (web_verdict_counts(other.verdict) &&
+            web_verdicts_share_team(other.verdict, verdict)) {
+            return true;
+        }
+    }
+    return verdict->is_superseded || web_version_next(walk).verdict != NULL;
+}
+
+size_t web_version_count_concurrent(const struct web_verdict_walk *walk)
+{
+    struct web_verdict_walk other = {.whole = walk->whole};
+    size_t count = 0;
+
+    while (web_verdict_next_concurrent(&other, walk)) {
+        count++;
+    }
+    return count > 1 ? count : 0;
+}
+
+struct web_difference web_version_compare(const struct assay_claim *claim,
+                                          const struct assay_claim *other)
+{
+    if (claim->text.len == 0) {
+        return (struct web_difference){false, false};
+    }
+    return (struct web_difference){
+        .of_text = !assay_same_words(claim->text, other->text),
+        .of_speaker = !assay_bytes_equal(claim->speaker, other->speaker) ||
+                      !assay_bytes_equal(claim->said, other->said)};
+}
+
+struct web_difference
+web_version_compare_concurrent(const struct web_verdict_walk *walk)
+{
+    const struct assay_claim *claim = &walk->chain->claim;
+    struct web_verdict_walk other = {.whole = walk->whole};
+    struct web_difference all = web_version_compare(claim, &walk->whole->claim);
+
+    while (web_verdict_next_concurrent(&other, walk)) {
+        const struct web_difference one =
+            web_version_compare(claim, &other.chain->claim);
+
+        all.of_text |= one.of_text;
+        all.of_speaker |= one.of_speaker;
+    }
+    return all;
+}
+
+void web_version_write_speaker(struct web_page *page,
+                               const struct assay_claim *claim)
+{
+    struct web_html *html = &page->html;
+
+    WEB_HTML(html, "<p class='small'>");
+    if (claim->speaker.len > 0) {
+        WEB_HTML(html, "{claim.said-by} {}", web_name(claim->speaker));
+    } else {
+        WEB_HTML(html, "{claim.no-speaker}");
+    }
+    if (claim->said.len > 0) {
+        WEB_HTML(html, " · {}", web_date(claim->said));
+    }
+    WEB_HTML(html, "</p>");
+}

@@ -1,0 +1,162 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "wordings.h"
+
+#include "../json/chain.h"
+#include "parts.h"
+#include "store/fact_check/wordings.h"
+#include "versions.h"
+
+/* The words of a concurrent version stand with that version. */
+static bool has_concurrent_version(const struct store_chain *wording)
+{
+    for (size_t i = 0; i < wording->verdict_count; i++) {
+        if (wording->verdicts[i].item.is_concurrent &&
+            web_verdict_counts(&wording->verdicts[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_earlier(const struct store_chain *whole,
+                       const struct store_chain *joined)
+{
+    return web_wording_is_past(whole, joined) && !joined->is_set_aside &&
+           !joined->item.is_waiting && !joined->item.is_blacked_out &&
+           !has_concurrent_version(joined);
+}
+
+/* The next wording that the page has. */
+static const struct store_chain *next_of(const struct store_chain *whole,
+                                         const struct store_chain *wording)
+{
+    const struct store_chain *next = wording;
+
+    while (next != wording->current && next != whole) {
+        next = next->next;
+        if (is_earlier(whole, next) && next->claim.text.len > 0) {
+            return next;
+        }
+    }
+    return whole;
+}
+
+static void write_wording(struct web_page *page,
+                          const struct store_chain *whole,
+                          const struct store_chain *wording)
+{
+    const struct assay_claim *claim = &wording->claim;
+    const struct web_difference difference =
+        web_version_compare(claim, &next_of(whole, wording)->claim);
+    struct web_html *html = &page->html;
+
+    if (claim->text.len > 0 && !difference.of_text && !difference.of_speaker) {
+        return;
+    }
+    WEB_HTML(html, "<li><small>{link.to.replaces} · {} · {}</small>",
+             web_item_desk(page, &wording->item),
+             web_day(wording->item.publication.time_s));
+    if (claim->text.len == 0) {
+        WEB_HTML(html, "<p><i>{text.gone}</i></p>");
+    } else if (difference.of_text) {
+        WEB_HTML(html, "<p class='prose' dir='auto' lang='{}'>{}</p>",
+                 web_text(claim->lang), web_text(claim->text));
+    }
+    if (difference.of_speaker) {
+        web_version_write_speaker(page, claim);
+    }
+    WEB_HTML(html, "</li>\n");
+}
+
+static void write_fold(struct web_page *page, const struct store_chain *whole)
+{
+    struct web_html *html = &page->html;
+    const size_t begin_len = html->out->len;
+
+    WEB_HTML(html, "<details class='wordings'>"
+                   "<summary>{versions.wordings}</summary><ul class='rows'>");
+    const size_t empty_len = html->out->len;
+
+    for (size_t i = 0; i < whole->joined_count; i++) {
+        if (is_earlier(whole, &whole->joined[i])) {
+            write_wording(page, whole, &whole->joined[i]);
+        }
+    }
+    if (html->out->len > empty_len) {
+        WEB_HTML(html, "</ul></details>\n");
+        return;
+    }
+    html->out->len = begin_len;
+    /* The notice of the rewording leads here. */
+    if (whole->current == whole && store_wordings_have_changed(whole)) {
+        WEB_HTML(html, "<p class='small wordings'>{versions.same}</p>\n");
+    }
+}
+
+static void write_address(struct web_page *page, const struct assay_id *claim)
+{
+    WEB_HTML(&page->html, "<a hidden href='{~}claim/{}/'></a>",
+             web_id(ASSAY_ID_CLAIM, claim));
+}
+
+/* The desk may have carried its verdict on from a claim that is not joined. */
+static void write_claims_behind(struct web_page *page,
+                                const struct store_chain *whole,
+                                const struct assay_payload *verdict)
+{
+    struct store_view *view = page->visit->view;
+    struct store_row row;
+
+    for (size_t i = 0; i < verdict->about_count; i++) {
+        if (verdict->about[i].relation != ASSAY_REL_SUPERSEDES ||
+            !web_page_is_ok(
+                page, store_view_by_id(view, &verdict->about[i].id, &row))) {
+            continue;
+        }
+        const struct assay_id *on =
+            assay_record_about(&row.record, ASSAY_REL_ON);
+        struct store_row claim;
+
+        if (on != NULL && !store_chain_has(whole, on) &&
+            web_page_is_ok(page, store_view_by_id(view, on, &claim)) &&
+            web_visit_shows(page->visit, &claim)) {
+            write_address(page, on);
+        }
+    }
+}
+
+/* A static site has only the pages that a link leads to. */
+static void write_old_addresses(struct web_page *page,
+                                const struct store_chain *whole)
+{
+    struct web_verdict_walk walk = {.whole = whole};
+
+    for (size_t i = 0; i < whole->joined_count; i++) {
+        const struct store_chain *joined = &whole->joined[i];
+
+        if (!joined->item.is_waiting &&
+            (joined->is_replaced || joined->item.is_blacked_out)) {
+            write_address(page, &joined->item.id);
+        }
+    }
+    while (page->room->is_static && web_verdict_next(&walk)) {
+        if (!walk.verdict->is_superseded) {
+            write_claims_behind(page, whole,
+                                &walk.verdict->item.row->record.payload);
+        }
+    }
+}
+
+bool web_wording_is_past(const struct store_chain *whole,
+                         const struct store_chain *joined)
+{
+    return joined->is_set_aside ||
+           (joined->is_replaced && joined->shown == whole->shown &&
+            joined->shown != joined);
+}
+
+void web_wordings_write(struct web_page *page, const struct store_chain *whole)
+{
+    write_fold(page, whole);
+    write_old_addresses(page, whole);
+}
