@@ -23,7 +23,8 @@ static bool is_earlier(const struct store_chain *whole,
 {
     return web_wording_is_past(whole, joined) && !joined->is_set_aside &&
            !joined->item.is_waiting && !joined->item.is_blacked_out &&
-           !has_concurrent_version(joined);
+           (!has_concurrent_version(joined) ||
+            joined == store_wordings_first(whole, joined));
 }
 
 /* The next wording that the page has. */
@@ -68,6 +69,19 @@ static void write_wording(struct web_page *page,
     WEB_HTML(html, "</li>\n");
 }
 
+/* Whether the page tells of a rewording that changed no part of the statement.
+ */
+static bool has_kept_statement(const struct store_chain *whole)
+{
+    const struct assay_claim *first =
+        &store_wordings_first(whole, whole)->claim;
+    const struct web_difference difference =
+        web_version_compare(first, &whole->claim);
+
+    return whole->current == whole && store_wordings_have_changed(whole) &&
+           first->text.len > 0 && !difference.of_text && !difference.of_speaker;
+}
+
 static void write_fold(struct web_page *page, const struct store_chain *whole)
 {
     struct web_html *html = &page->html;
@@ -88,7 +102,7 @@ static void write_fold(struct web_page *page, const struct store_chain *whole)
     }
     html->out->len = begin_len;
     /* The notice of the rewording leads here. */
-    if (whole->current == whole && store_wordings_have_changed(whole)) {
+    if (has_kept_statement(whole)) {
         WEB_HTML(html, "<p class='small wordings'>{versions.same}</p>\n");
     }
 }

@@ -15,7 +15,7 @@ const TYPES = {
 };
 
 /** Serves a static site as a plain web server would. */
-const serveFolder = (folder) => serve((request, response) => {
+export const serveFolder = (folder) => serve((request, response) => {
   const path = join(folder, request.url.replace(/\/$/, "/index.html"));
   const type = TYPES[path.split(".").at(-1)] ?? "application/octet-stream";
   fs.readFile(path, (error, bytes) =>
