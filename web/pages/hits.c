@@ -10,6 +10,7 @@
 #include "parts.h"
 #include "places.h"
 #include "store/fact_check/date.h"
+#include "store/fact_check/wordings.h"
 
 #define BRIEF_COUNT 3
 #define BRIEF_LEN_MAX 160
@@ -263,6 +264,23 @@ static void write_weak(struct web_page *page, const struct search_hits *hits)
     WEB_HTML(&page->html, "</ul></details>\n");
 }
 
+static bool is_old_address(const struct web_page *page,
+                           const struct store_chain *chain)
+{
+    return page->room->is_static && (chain->state == STORE_STATE_REPLACED ||
+                                     store_wordings_is_left_behind(chain));
+}
+
+static void write_old_addresses(struct web_page *page,
+                                const struct search_hits *hits)
+{
+    for (size_t i = 0; i < hits->count; i++) {
+        if (is_old_address(page, hits->list[i].chain)) {
+            web_part_hidden_link(page, &hits->list[i].chain->item);
+        }
+    }
+}
+
 /* The hit that stands first, in large type; the count if none does. A borrowed
  * verdict whose basis has changed would promote the claim without a rating. */
 static size_t find_lead(const struct search_hits *hits)
@@ -304,11 +322,13 @@ void web_hits_write(struct web_page *page, const struct search_hits *hits,
         write_hit(page, &hits->list[lead], first);
     }
     for (size_t i = 0; i < hits->count; i++) {
-        if (i != lead && hits->list[i].closeness != SEARCH_WEAK) {
+        if (i != lead && hits->list[i].closeness != SEARCH_WEAK &&
+            !is_old_address(page, hits->list[i].chain)) {
             write_hit(page, &hits->list[i], others);
         }
     }
     WEB_HTML(&page->html, "</ul>\n");
+    write_old_addresses(page, hits);
     write_weak(page, hits);
 }
 

@@ -116,6 +116,8 @@ bool web_list_page(struct web_page *page, const struct assay_id *team,
     query.after = after;
     if (page->room->is_static) {
         query.limit = STATIC_COUNT_MAX;
+        /* Old addresses need files, even if no entry leads to their check. */
+        query.is_check_once = false;
     }
     web_page_begin(page, &head);
     WEB_HTML(&page->html, "<div class='narrow'>");

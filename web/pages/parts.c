@@ -156,6 +156,12 @@ void web_part_check(struct web_page *page, const struct store_chain *chain,
     WEB_HTML(&page->html, "</a>");
 }
 
+void web_part_hidden_link(struct web_page *page, const struct store_item *claim)
+{
+    WEB_HTML(&page->html, "<a hidden href='{~}claim/{}/'></a>",
+             web_item_address(claim));
+}
+
 void web_part_joined_headline(struct web_page *page,
                               const struct store_chain *whole,
                               const struct store_chain *chain, size_t len_max)

@@ -53,6 +53,10 @@ bool web_part_what_is_true(struct web_page *page,
 void web_part_check(struct web_page *page, const struct store_chain *chain,
                     size_t len_max);
 
+/* A static site has only the pages that a link leads to. */
+void web_part_hidden_link(struct web_page *page,
+                          const struct store_item *claim);
+
 /* The pieces of a headline behind its badge, for a claim with marked words. */
 void web_part_claim_begin(struct web_html *html,
                           const struct assay_claim *claim);

@@ -107,56 +107,15 @@ static void write_fold(struct web_page *page, const struct store_chain *whole)
     }
 }
 
-static void write_address(struct web_page *page, const struct assay_id *claim)
-{
-    WEB_HTML(&page->html, "<a hidden href='{~}claim/{}/'></a>",
-             web_id(ASSAY_ID_CLAIM, claim));
-}
-
-/* The desk may have carried its verdict on from a claim that is not joined. */
-static void write_claims_behind(struct web_page *page,
-                                const struct store_chain *whole,
-                                const struct assay_payload *verdict)
-{
-    struct store_view *view = page->visit->view;
-    struct store_row row;
-
-    for (size_t i = 0; i < verdict->about_count; i++) {
-        if (verdict->about[i].relation != ASSAY_REL_SUPERSEDES ||
-            !web_page_is_ok(
-                page, store_view_by_id(view, &verdict->about[i].id, &row))) {
-            continue;
-        }
-        const struct assay_id *on =
-            assay_record_about(&row.record, ASSAY_REL_ON);
-        struct store_row claim;
-
-        if (on != NULL && !store_chain_has(whole, on) &&
-            web_page_is_ok(page, store_view_by_id(view, on, &claim)) &&
-            web_visit_shows(page->visit, &claim)) {
-            write_address(page, on);
-        }
-    }
-}
-
-/* A static site has only the pages that a link leads to. */
 static void write_old_addresses(struct web_page *page,
                                 const struct store_chain *whole)
 {
-    struct web_verdict_walk walk = {.whole = whole};
-
     for (size_t i = 0; i < whole->joined_count; i++) {
         const struct store_chain *joined = &whole->joined[i];
 
         if (!joined->item.is_waiting &&
             (joined->is_replaced || joined->item.is_blacked_out)) {
-            write_address(page, &joined->item.id);
-        }
-    }
-    while (page->room->is_static && web_verdict_next(&walk)) {
-        if (!walk.verdict->is_superseded) {
-            write_claims_behind(page, whole,
-                                &walk.verdict->item.row->record.payload);
+            web_part_hidden_link(page, &joined->item);
         }
     }
 }

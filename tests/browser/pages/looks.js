@@ -84,7 +84,7 @@ export async function checkLooks(page, room) {
     const color = await page.evaluate("getComputedStyle(document.body).color");
     assert.equal(color, "rgb(27, 26, 23)");
     assert.equal(await page.locator(":is(button, summary):visible").count(), 0);
-    assert.equal(await page.locator("article:visible").count(), 4);
+    assert.equal(await page.locator("article:visible").count(), 3, "the earlier version is folded");
   });
   await page.emulateMedia({ media: "screen", colorScheme: "light" });
   await check("a keyboard is enough", () => useKeyboard(page, room));

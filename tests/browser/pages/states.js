@@ -42,7 +42,7 @@ async function checkVerdicts(browserPage, { url, ledger, as }) {
   let better;
   await check("a reworded claim leads to its new wording", async () => {
     better = as("Harbor")("claim", "correct", claim, "--text=Night fares rose by half.");
-    await says(page, /^ Reworded, not rated again – Claim: Night fares.*Related claims.*Fares rose/);
+    await says(page, /^ Reworded, not rated again – Claim: Night fares.*Earlier versions of the claim.*Fares rose/);
   });
   await check("erased words are gone, and the page says so", async () => {
     as("Harbor")("retract", first, "--erase", "--reason=Legal advice.");

@@ -72,8 +72,8 @@ correct(kim, "alike", "Better reasons.", "--rationale=Engineers looked, too.");
 const mistake = ann("verdict", "add", ids.doubled, "--rating=true", "--rationale=Wrong pier.",
   "--correction=It sinks.", "--publish");
 ann("retract", mistake, "--reason=That was about another pier.");
-mend(ann, "erased", textOfClaim("erased"));
-ann("erase", verdicts.erased, "--reason=It had a name.", "--yes");
+const erased = ann("claim", "correct", ids.erased, textOfClaim("erased"), "--publish");
+ann("erase", erased, "--reason=It had a name.", "--yes");
 pass(laptop, harbor);
 
 for (const name of ["borrowed", "distant", "hidden"]) publish(name, val);
@@ -210,6 +210,8 @@ await check("every address passes the verifier, also on a static site", async ()
   harbor.run("site", folder);
   const site = await serveFolder(folder);
   assert.equal(wordings.length, Object.keys(ids).length + 8);
+  const list = fs.readFileSync(join(folder, "list/index.html"), "utf8");
+  assert.equal(list.split("The mended pier is sink").length, 2, "one entry");
   for (const id of wordings) {
     for (const file of [`claim/${id}/index.html`, `card/${id}/index.html`,
       `api/v1/claims/${id}/proof`, `api/v1/claims/${id}/chain.json`]) {
