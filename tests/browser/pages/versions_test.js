@@ -195,7 +195,7 @@ await check("a partner's new finding stands beside a borrowed verdict", async ()
     ["distant", /now rates it Mostly false On this wording: The distant pier is sinkng\. Why: One distant/],
     ["hidden", /^(?!.*(now rates|Mostly false|has sunk))/],
   ]) {
-    await reader.goto(`${node.url}checks/`);
+    await reader.goto(`${node.url}list/`);
     const row = await textOf(`.claims > li:has(a[href*=${ids[name]}])`);
     assert.match(row, /^Rests on a check that has changed/);
     assert.match(row, expected);
