@@ -55,7 +55,11 @@ def judge_entries(story, surface, entries, is_whole=True):
     """A whole list has each rated check. An export may have both concurrent verdicts."""
     findings = model.shown(story.check)
     is_of_verdicts = all("one_rating" in each for each in entries)
-    if len(entries) > (max(len(findings), 1) if is_of_verdicts else 1):
+    if surface.startswith("claims:search") and len({each.rating for each in findings}) > 1:
+        # Its clients show one review for each desk.
+        if entries:
+            story.fail(surface, "one of two ratings leads", entries)
+    elif len(entries) > (max(len(findings), 1) if is_of_verdicts else 1):
         story.fail(surface, "several entries", [each["words"] for each in entries])
         entries = [each for each in entries
                    if each.get("rating") or each.get("ratings") or each.get("one_rating")]
