@@ -4,19 +4,16 @@
 #include <stdlib.h>
 
 #include "../render/chain_words.h"
-#include "../render/post_notes.h"
 #include "../render/render_tree.h"
 #include "../render/witness_words.h"
 #include "passages.h"
 #include "proof_chain.h"
+#include "proof_lines.h"
 #include "proof_roots.h"
 #include "protocol/kind_row.h"
-#include "protocol/kinds/capture.h"
 #include "protocol/kinds/claim.h"
-#include "protocol/kinds/source.h"
 #include "protocol/kinds/team.h"
 #include "protocol/proof/wordings.h"
-#include "protocol/rules/decisions.h"
 #include "protocol/rules/endorsement.h"
 #include "protocol/rules/histories.h"
 #include "protocol/rules/overtaken.h"
@@ -24,238 +21,7 @@
 #include "store/fact_check/state.h"
 #include "verify_proof.h"
 
-/* What is being told. */
-struct telling {
-    struct cli_term *term;
-    const struct assay_proof *proof;
-    const struct assay_passages *passages;
-    const struct assay_log_view *view;
-    struct assay_joined joined;
-    struct assay_proof_verdict *verdicts; /* Of the claim at hand. */
-    size_t verdict_count;
-    struct assay_standing_result standing;
-    const struct store_chain *summary; /* Of the first claim; may be NULL. */
-};
-
-/* "Harbor Desk", or its id where the proof does not name it. */
-static void put_team(struct cli_term *term, enum cli_style style,
-                     const struct assay_proof_item *item)
-{
-    if (item->team_name.data != NULL) {
-        cli_put_text(term, style, item->team_name, CLI_LINE);
-    } else if (item->validity.authority != NULL) {
-        cli_put_id(term, style, ASSAY_ID_TEAM,
-                   item->validity.authority->team.hash, 0);
-    } else {
-        cli_put(term, style, "an unknown team");
-    }
-}
-
-/* Who signed, for whom, and when by the author's clock. */
-static void write_signer(struct cli_term *term,
-                         const struct assay_proof_item *item)
-{
-    const struct assay_authority *authority = item->validity.authority;
-
-    cli_put(term, CLI_GOOD, "\u2713 ");
-    cli_put(term, CLI_PLAIN, "signed for ");
-    put_team(term, CLI_PLAIN, item);
-    if (authority != NULL && authority->is_root) {
-        cli_put(term, CLI_PLAIN, " with its root key");
-    } else if (authority != NULL && item->member_name.data == NULL) {
-        cli_putf(term, CLI_PLAIN, " by %s %s",
-                 authority->role == ASSAY_ROLE_CHECKER ? "a" : "an",
-                 assay_role_name(authority->role));
-    } else if (authority != NULL) {
-        cli_put(term, CLI_PLAIN, " by ");
-        cli_put_text(term, CLI_PLAIN, item->member_name, CLI_LINE);
-        cli_putf(term, CLI_PLAIN, ", %s", assay_role_name(authority->role));
-    }
-    cli_dot(term);
-    cli_put_time(term, CLI_PLAIN, item->record->payload.time_s);
-    cli_end(term);
-}
-
-/* Why a record does not count, if it does not. */
-static void write_trouble(struct cli_term *term,
-                          const struct assay_proof_item *item)
-{
-    const char *why = NULL;
-
-    if (item->validity.state != ASSAY_STANDS) {
-        why = assay_validity_phrase(item->validity.state);
-    } else if (item->is_retracted) {
-        why = item->is_blacked_out ? "its desk has blacked out words"
-                                   : "retracted";
-    } else if (item->is_malformed) {
-        why = "its text breaks a rule of the format";
-    } else if (item->record->body.data == NULL) {
-        why = "its text is not in this file";
-    }
-    if (why != NULL) {
-        cli_put(term, CLI_BAD, "\u2717 ");
-        cli_putf(term, CLI_PLAIN, "does not count: %s", why);
-        cli_end(term);
-    }
-}
-
-static void write_takedown(const struct telling *telling,
-                           const struct assay_id *id)
-{
-    struct assay_decision takedown = {.kind = ASSAY_KIND_TAKEDOWN, .on = *id};
-    struct assay_proof_item item;
-
-    if (assay_decision_next(telling->view, assay_proof_validity(telling->proof),
-                            &takedown) == ASSAY_OK &&
-        assay_proof_judge(telling->proof, &takedown.record, &item) ==
-            ASSAY_OK) {
-        cli_put(telling->term, CLI_WARN, "! ");
-        cli_put(telling->term, CLI_PLAIN, "taken down by ");
-        put_team(telling->term, CLI_PLAIN, &item);
-        cli_end(telling->term);
-    }
-}
-
-static bool can_read(const struct assay_proof_item *item)
-{
-    return item->record->body.data != NULL && !item->is_malformed;
-}
-
-static void put_says(struct cli_term *term, const char *label,
-                     struct assay_bytes text)
-{
-    if (text.data != NULL) {
-        cli_put(term, CLI_DIM, label);
-        cli_put_text(term, CLI_PLAIN, text, CLI_PROSE);
-        cli_end(term);
-    }
-}
-
-/* Where something stands: the page's title and address, and the words. */
-static void write_place(struct telling *telling,
-                        const struct assay_place *place,
-                        const struct assay_id *quoting, size_t index)
-{
-    struct cli_term *term = telling->term;
-    struct assay_capture capture = {.size = 0};
-    struct assay_record record;
-    struct assay_bytes url = place->url;
-
-    if (place->has_capture &&
-        telling->view->load(telling->view->context, &place->capture, &record) ==
-            ASSAY_OK &&
-        record.body.data != NULL &&
-        assay_capture_read(record.body, &capture, NULL) == ASSAY_OK) {
-        put_says(term, "Page: ", capture.title);
-        url = url.data == NULL ? capture.url : url;
-    }
-    put_says(term, "Address: ", url);
-    (void)cli_post_notes_line(term, "The post", &capture, url);
-    cli_place_details(term, place);
-    cli_passage_write(term, place,
-                      assay_passages_find(telling->passages, quoting, index));
-}
-
-static enum assay_err write_source(struct telling *telling,
-                                   const struct assay_record *record)
-{
-    struct cli_term *term = telling->term;
-    struct assay_proof_item item;
-    struct assay_source source;
-    enum assay_err err = assay_proof_judge(telling->proof, record, &item);
-
-    if (err != ASSAY_OK) {
-        return err;
-    }
-    if (can_read(&item) &&
-        assay_source_read(record->body, &source, NULL) == ASSAY_OK) {
-        cli_putf(term, CLI_BOLD, "a source that %s",
-                 source.stance == ASSAY_STANCE_CONTEXT ? "gives context"
-                 : source.stance == ASSAY_STANCE_REFUTES
-                     ? "refutes the claim"
-                     : "supports the claim");
-        cli_end(term);
-        cli_check_words(term, &source.check);
-        put_says(term, "Title: ", source.title);
-        write_place(telling, &source.place, &record->id, 0);
-        put_says(term, "Note: ", source.note);
-    } else {
-        cli_put(term, CLI_WARN, "a source");
-        cli_end(term);
-    }
-    write_trouble(term, &item);
-    return ASSAY_OK;
-}
-
-/* Anybody can sign a trace or a link, so the reader must know who did. */
-static void write_linker(const struct telling *telling,
-                         const struct assay_record *link)
-{
-    struct assay_proof_item item;
-
-    if (link != NULL &&
-        assay_proof_judge(telling->proof, link, &item) == ASSAY_OK) {
-        cli_put(telling->term, CLI_DIM, "Linked by: ");
-        put_team(telling->term, CLI_PLAIN, &item);
-        cli_end(telling->term);
-    }
-}
-
-/* Writes a source with all that it rests on. An origin that an earlier
- * source of the verdict has, too, is marked. */
-static enum assay_err write_traced(struct telling *telling,
-                                   const struct assay_record *record,
-                                   struct cli_proof_roots *reached)
-{
-    struct cli_term *term = telling->term;
-    struct cli_proof_roots bases = {.count = 0};
-    enum assay_err err = write_source(telling, record);
-
-    cli_proof_bases(telling->proof, record, &bases);
-    for (size_t i = 1; err == ASSAY_OK && i < bases.count; i++) {
-        cli_node_begin(term, i + 1 == bases.count);
-        cli_put(term, CLI_PLAIN, "rests on ");
-        err = write_source(telling, bases.list[i]);
-        write_linker(telling, bases.by[i]);
-        if (cli_proof_roots_have(reached, bases.list[i])) {
-            cli_put(term, CLI_WARN, "! ");
-            cli_put(term, CLI_PLAIN, "a source above has the same origin");
-            cli_end(term);
-        }
-        cli_node_end(term);
-    }
-    cli_proof_bases(telling->proof, record, reached);
-    return err;
-}
-
-/* The sources that a verdict cites, as far as the proof has them. */
-static enum assay_err write_cites(struct telling *telling,
-                                  const struct assay_payload *payload)
-{
-    const struct assay_record *sources[ASSAY_LIST_MAX];
-    struct cli_proof_roots reached = {.count = 0};
-    size_t count = 0;
-    enum assay_err err = ASSAY_OK;
-
-    for (size_t i = 0; i < payload->about_count; i++) {
-        const struct assay_record *source =
-            payload->about[i].relation == ASSAY_REL_CITES
-                ? assay_proof_find(telling->proof, &payload->about[i].id)
-                : NULL;
-
-        if (source != NULL && source->payload.kind == ASSAY_KIND_SOURCE) {
-            sources[count++] = source;
-        }
-    }
-    for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
-        cli_node_begin(telling->term, i + 1 == count);
-        err = write_traced(telling, sources[i], &reached);
-        cli_node_end(telling->term);
-    }
-    return err;
-}
-
-static bool is_replaced_elsewhere(const struct telling *telling,
+static bool is_replaced_elsewhere(const struct cli_telling *telling,
                                   const struct assay_proof_verdict *verdict)
 {
     bool is_superseded = false;
@@ -269,7 +35,7 @@ static bool is_replaced_elsewhere(const struct telling *telling,
 }
 
 /* What keeps a good verdict from counting now. */
-static void write_status(const struct telling *telling,
+static void write_status(const struct cli_telling *telling,
                          const struct assay_proof_verdict *verdict)
 {
     struct cli_term *term = telling->term;
@@ -305,7 +71,7 @@ static void write_status(const struct telling *telling,
     }
 }
 
-static void write_stale(const struct telling *telling,
+static void write_stale(const struct cli_telling *telling,
                         const struct assay_record *verdict)
 {
     const enum cli_proof_doubt doubt =
@@ -327,7 +93,7 @@ static bool was_published(const struct assay_proof_verdict *verdict)
     return verdict->finding.stands && verdict->finding.is_published;
 }
 
-static void write_histories(const struct telling *telling,
+static void write_histories(const struct cli_telling *telling,
                             const struct assay_proof_verdict *verdict)
 {
     bool differ = false;
@@ -344,7 +110,7 @@ static void write_histories(const struct telling *telling,
     }
 }
 
-static enum assay_err write_credit(struct telling *telling,
+static enum assay_err write_credit(struct cli_telling *telling,
                                    const struct assay_id *origin)
 {
     const struct assay_proof *proof = telling->proof;
@@ -373,7 +139,7 @@ static enum assay_err write_credit(struct telling *telling,
 
 /* The date and the credit, unless they are those of the signature. */
 static enum assay_err
-write_publication(struct telling *telling,
+write_publication(struct cli_telling *telling,
                   const struct assay_proof_verdict *verdict)
 {
     const struct assay_id *id = &verdict->finding.id;
@@ -385,7 +151,7 @@ write_publication(struct telling *telling,
     if (err != ASSAY_OK) {
         return err;
     }
-    put_says(telling->term, "Published: ", verdict->verdict.published);
+    cli_tell_says(telling->term, "Published: ", verdict->verdict.published);
     if (verdict->verdict.published.len == 0 &&
         !assay_id_equal(&publication.by, id)) {
         cli_put(telling->term, CLI_PLAIN, "Published: ");
@@ -397,7 +163,7 @@ write_publication(struct telling *telling,
                : write_credit(telling, &publication.origin);
 }
 
-static enum assay_err write_verdict(struct telling *telling,
+static enum assay_err write_verdict(struct cli_telling *telling,
                                     const struct assay_proof_verdict *verdict,
                                     bool is_last)
 {
@@ -412,31 +178,31 @@ static enum assay_err write_verdict(struct telling *telling,
     }
     cli_review_mark(term, &verdict->item.review);
     cli_dot(term);
-    put_team(term, CLI_BOLD, &verdict->item);
+    cli_tell_team(term, CLI_BOLD, &verdict->item);
     cli_end(term);
-    put_says(term, cli_change_label(&verdict->verdict.change),
-             verdict->verdict.change.what);
-    put_says(term, "Headline: ", verdict->verdict.headline);
-    put_says(term, "Why: ", verdict->verdict.rationale);
-    put_says(term, "Review: ", verdict->verdict.review_url);
+    cli_tell_says(term, cli_change_label(&verdict->verdict.change),
+                  verdict->verdict.change.what);
+    cli_tell_says(term, "Headline: ", verdict->verdict.headline);
+    cli_tell_says(term, "Why: ", verdict->verdict.rationale);
+    cli_tell_says(term, "Review: ", verdict->verdict.review_url);
     err = write_publication(telling, verdict);
     write_status(telling, verdict);
     if (verdict->finding.is_current) {
         write_stale(telling, verdict->item.record);
     }
-    write_takedown(telling, &verdict->finding.id);
-    write_trouble(term, &verdict->item);
-    write_signer(term, &verdict->item);
+    cli_tell_takedown(telling, &verdict->finding.id);
+    cli_tell_trouble(term, &verdict->item);
+    cli_tell_signer(term, &verdict->item);
     write_histories(telling, verdict);
     if (err == ASSAY_OK) {
-        err = write_cites(telling, &verdict->item.record->payload);
+        err = cli_tell_cites(telling, &verdict->item.record->payload);
     }
     cli_node_end(term);
     return err;
 }
 
 /* A challenge to the claim or to something that bears on it. */
-static enum assay_err write_objection(struct telling *telling,
+static enum assay_err write_objection(struct cli_telling *telling,
                                       const struct assay_record *record,
                                       bool is_last)
 {
@@ -454,18 +220,19 @@ static enum assay_err write_objection(struct telling *telling,
                 ? "Review requested"
                 : "An objection");
     cli_put(term, CLI_PLAIN, " by ");
-    put_team(term, CLI_BOLD, &item);
+    cli_tell_team(term, CLI_BOLD, &item);
     cli_end(term);
-    if (can_read(&item) && assay_note_read(record->payload.kind, record->body,
-                                           &reason, NULL) == ASSAY_OK) {
-        put_says(term, "Why: ", reason.text);
+    if (cli_tell_can_read(&item) &&
+        assay_note_read(record->payload.kind, record->body, &reason, NULL) ==
+            ASSAY_OK) {
+        cli_tell_says(term, "Why: ", reason.text);
     }
-    write_trouble(term, &item);
+    cli_tell_trouble(term, &item);
     cli_node_end(term);
     return ASSAY_OK;
 }
 
-static enum assay_err write_objections(struct telling *telling)
+static enum assay_err write_objections(struct cli_telling *telling)
 {
     size_t count = assay_proof_record_count(telling->proof);
     const struct assay_record *last = NULL;
@@ -494,7 +261,7 @@ static enum assay_err write_objections(struct telling *telling)
                : err;
 }
 
-static bool is_uncited_source(const struct telling *telling,
+static bool is_uncited_source(const struct cli_telling *telling,
                               const struct assay_record *record,
                               const struct assay_id *claim)
 {
@@ -511,7 +278,7 @@ static bool is_uncited_source(const struct telling *telling,
     return true;
 }
 
-static enum assay_err write_other_sources(struct telling *telling,
+static enum assay_err write_other_sources(struct cli_telling *telling,
                                           const struct assay_id *claim)
 {
     const struct assay_proof *proof = telling->proof;
@@ -533,7 +300,7 @@ static enum assay_err write_other_sources(struct telling *telling,
             struct cli_proof_roots reached = {.count = 0};
 
             cli_node_begin(telling->term, --left == 0);
-            err = write_traced(telling, record, &reached);
+            err = cli_tell_traced(telling, record, &reached);
             cli_node_end(telling->term);
         }
     }
@@ -551,7 +318,7 @@ static bool is_withdrawn(const struct assay_proof *proof,
            item.is_retracted && !item.is_blacked_out;
 }
 
-static enum assay_err write_claim(struct telling *telling,
+static enum assay_err write_claim(struct cli_telling *telling,
                                   const struct assay_joined_claim *joined)
 {
     struct cli_term *term = telling->term;
@@ -564,19 +331,19 @@ static enum assay_err write_claim(struct telling *telling,
     if (claim != NULL) {
         err = assay_proof_judge(telling->proof, record, &item);
     }
-    if (err == ASSAY_OK && can_read(&item) &&
+    if (err == ASSAY_OK && cli_tell_can_read(&item) &&
         assay_claim_read(record->body, claim, NULL) == ASSAY_OK) {
         cli_put_text(term, CLI_BOLD, claim->text, CLI_PROSE);
         cli_end(term);
-        put_says(term, "Said by: ", claim->speaker);
+        cli_tell_says(term, "Said by: ", claim->speaker);
         for (size_t i = 0; i < claim->place_count; i++) {
-            write_place(telling, &claim->places[i], &record->id, i);
+            cli_tell_place(telling, &claim->places[i], &record->id, i);
         }
     }
     if (err == ASSAY_OK) {
-        write_trouble(term, &item);
-        write_signer(term, &item);
-        write_takedown(telling, &joined->id);
+        cli_tell_trouble(term, &item);
+        cli_tell_signer(term, &item);
+        cli_tell_takedown(telling, &joined->id);
     }
     if (joined->is_replaced) {
         cli_put(term, CLI_WARN, "! ");
@@ -611,7 +378,7 @@ static void write_summary(struct cli_term *term,
     }
 }
 
-static enum assay_err take_verdicts(struct telling *telling, size_t index)
+static enum assay_err take_verdicts(struct cli_telling *telling, size_t index)
 {
     free(telling->verdicts);
     telling->verdicts = NULL;
@@ -621,7 +388,7 @@ static enum assay_err take_verdicts(struct telling *telling, size_t index)
 }
 
 /* Whether a verdict is told right under the first claim's words. */
-static bool is_finding(const struct telling *telling, size_t index,
+static bool is_finding(const struct cli_telling *telling, size_t index,
                        const struct assay_proof_verdict *verdict)
 {
     const struct store_chain *whole = telling->summary;
@@ -637,7 +404,7 @@ static bool is_finding(const struct telling *telling, size_t index,
 }
 
 /* Counts the findings, or with a count left, writes them. */
-static enum assay_err visit_findings(struct telling *telling, size_t *count,
+static enum assay_err visit_findings(struct cli_telling *telling, size_t *count,
                                      size_t left)
 {
     enum assay_err err = ASSAY_OK;
@@ -655,7 +422,7 @@ static enum assay_err visit_findings(struct telling *telling, size_t *count,
     return err;
 }
 
-static enum assay_err write_findings(struct telling *telling)
+static enum assay_err write_findings(struct cli_telling *telling)
 {
     size_t count = 0;
     size_t written_count = 0;
@@ -669,7 +436,7 @@ static enum assay_err write_findings(struct telling *telling)
 }
 
 /* The other verdicts of a claim: those that are current on it, or the rest. */
-static enum assay_err write_verdicts(struct telling *telling, size_t index,
+static enum assay_err write_verdicts(struct cli_telling *telling, size_t index,
                                      bool is_current)
 {
     const struct assay_proof_verdict *last = NULL;
@@ -695,7 +462,7 @@ static enum assay_err write_verdicts(struct telling *telling, size_t index,
                                            : err;
 }
 
-static enum assay_err write_evidence(struct telling *telling, size_t index)
+static enum assay_err write_evidence(struct cli_telling *telling, size_t index)
 {
     const struct store_chain *whole = telling->summary;
 
@@ -730,7 +497,7 @@ static enum assay_err write_evidence(struct telling *telling, size_t index)
 }
 
 /* Writes the claim at hand, and those joined to it. */
-static enum assay_err write_check(struct telling *telling)
+static enum assay_err write_check(struct cli_telling *telling)
 {
     const struct assay_id *claim = &telling->joined.claims[0].id;
     struct system_arena arena;
@@ -756,7 +523,7 @@ static enum assay_err write_check(struct telling *telling)
     return err;
 }
 
-static enum assay_err write_part(struct telling *telling,
+static enum assay_err write_part(struct cli_telling *telling,
                                  const struct cli_proof_roots *parts,
                                  size_t index)
 {
@@ -767,7 +534,7 @@ static enum assay_err write_part(struct telling *telling,
     cli_putf(telling->term, CLI_BOLD, "Part %zu of %zu", index + 1,
              parts->count);
     cli_end(telling->term);
-    write_linker(telling, parts->by[index]);
+    cli_tell_linker(telling, parts->by[index]);
     return err == ASSAY_OK ? write_check(telling) : err;
 }
 
@@ -789,7 +556,7 @@ enum assay_err cli_proof_tell(struct cli_term *term,
                               const struct assay_proof *proof,
                               const struct assay_passages *passages)
 {
-    struct telling telling = {
+    struct cli_telling telling = {
         .term = term,
         .proof = proof,
         .passages = passages,

@@ -391,12 +391,19 @@ static struct assay_bytes text_of(const struct assay_record *record)
     return claim.text;
 }
 
+/* A black-out's copy says nothing new, and may itself be stale. */
+static enum assay_err rates_anew(const struct rules *rules,
+                                 const struct assay_record *verdict)
+{
+    return is_copy(verdict) ? ASSAY_E_NOT_FOUND : is_published(rules, verdict);
+}
+
 /* Notes what the team has said on the claim at which own stands. */
 static enum assay_err note_word(const struct rules *rules,
                                 struct own_verdicts *own,
                                 enum assay_later_word *word)
 {
-    enum assay_err err = any_own(rules, own, is_published);
+    enum assay_err err = any_own(rules, own, rates_anew);
 
     if (err == ASSAY_OK) {
         *word = ASSAY_LATER_RATED;

@@ -106,8 +106,8 @@ struct store_act {
     uint64_t now_s;
     uint64_t schedule_lsn; /* The records from here on wait for at_s. */
     struct assay_bytes edit_reason; /* For withdrawing an edited source. */
-    bool will_publish; /* The caller publishes later in this batch. */
-    bool omits_saw;    /* For a desk app of a release that refuses this mark. */
+    bool will_publish;   /* The caller publishes later in this batch. */
+    bool is_for_old_app; /* It refuses marks that came after its release. */
 };
 
 /* Begins an act under a grant, and takes the batch. secret is borrowed; NULL

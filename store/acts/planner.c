@@ -261,7 +261,7 @@ struct assay_id store_act_put(struct store_act *act, struct store_draft *draft)
         .may_replace = act->by.signoffs > 0 || act->will_publish ||
                        store_act_is_publishing(act),
         .needs_editor = !assay_holding_may_release(&act->by),
-        .omits_saw = act->omits_saw};
+        .omits_saw = act->is_for_old_app};
     struct store_outcome *outcome = &act->outcome;
     const bool is_private =
         store_draft_names(draft, ASSAY_REL_HELD_FOR, &act->by.team);

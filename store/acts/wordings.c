@@ -3,6 +3,7 @@
 
 #include "../fact_check/wordings.h"
 #include "../publish/reach.h"
+#include "edit.h"
 #include "merge.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/same_words.h"
@@ -101,12 +102,14 @@ static void hint_at_verdict(struct store_act *act,
     }
 }
 
-static void check_rewording(struct store_act *act, const struct assay_id *claim,
+/* Returns whether the new wording only changes topics or adds places. */
+static bool check_rewording(struct store_act *act, const struct assay_id *claim,
                             const struct assay_claim *wording)
 {
     const struct store_chain_options options = {
         .page_max = 1, .own_teams = &act->by.team, .own_team_count = 1};
     struct store_chain *old = NULL;
+    bool is_detail = false;
 
     if (store_act_has(act, claim, ASSAY_KIND_CLAIM) &&
         store_act_ok(act, store_chain_walk(store_act_view(act), NULL, claim,
@@ -119,8 +122,11 @@ static void check_rewording(struct store_act *act, const struct assay_id *claim,
         (void)store_act_need(act, store_claims_differ(&old->claim, wording),
                              STORE_REFUSAL_UNCHANGED, claim);
         hint_at_verdict(act, old, wording->text);
+        is_detail = !old->item.is_waiting &&
+                    store_edit_adds_only_details(wording, &old->claim);
     }
     store_chain_free(old);
+    return is_detail;
 }
 
 /* A retraction is final. A text that is erased can be given anew, and so can a
@@ -186,9 +192,11 @@ void store_act_reword(struct store_act *act, const struct assay_id *claim,
                       const struct assay_claim *wording,
                       struct assay_bytes note)
 {
-    check_rewording(act, claim, wording);
+    const bool is_minor = check_rewording(act, claim, wording) &&
+                          note.len == 0 && !act->is_for_old_app;
+
     act->outcome.id = store_act_put_wording(
-        act, &(struct store_rewording){*claim, wording, note, false});
+        act, &(struct store_rewording){*claim, wording, note, is_minor});
     store_act_publish_new(act, &act->outcome.id);
     act->outcome.subject = *claim;
 }

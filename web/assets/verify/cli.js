@@ -86,7 +86,8 @@ function* describe({ ok, problems, chain }) {
   if (ok && chain) {
     const claim = chain.records.find(({ id }) => id === chain.check.claim);
     const counts = claim?.state === "stands" &&
-      (!claim.isRetracted || claim.isBlackedOut) && !chain.check.headline.isWithdrawn;
+      (!claim.isRetracted || claim.isBlackedOut) &&
+      !chain.check.headline.isWithdrawn;
     if (chain.check.claim !== chain.claim) {
       yield "Its desk has reworded this claim since. It now reads as follows.";
     }

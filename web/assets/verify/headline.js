@@ -73,7 +73,8 @@ const mayBeReworded = (rules, claim) =>
 
 /** @type {(rules: Rules, past: SignedRecord[]) => string[]} */
 function lossesOf(rules, past) {
-  if (past.some((each) => !rules.isBlackedOut(each) && !rules.isOvertaken(each) &&
+  if (past.some((each) => !rules.isBlackedOut(each) &&
+      !rules.isOvertaken(each) &&
     (rules.isRetracted(each) || !rules.isPublished(each)))) {
     return ["retracted"];
   }

@@ -231,7 +231,7 @@ export function isWeighed(rules, { verdicts, outdated, wordings }, verdict) {
 export function desksVerdicts(rules, joint) {
   const { claims, verdicts, outdated, own } = joint;
 
-  return verdicts.filter((verdict) =>
-    rules.isDesks(verdict) && (own?.includes(subjectOf(verdict) ?? "") ?? true) &&
+  return verdicts.filter((verdict) => rules.isDesks(verdict) &&
+    (own?.includes(subjectOf(verdict) ?? "") ?? true) &&
     isWeighed(rules, joint, verdict) && !outdated.has(claims[0].id));
 }

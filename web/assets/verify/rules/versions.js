@@ -79,7 +79,8 @@ export function isRetractedLater(rules, claim, later) {
     .map((each) => rules.bodyOf(each)?.text);
 
   return own.some((each) => rules.isWithdrawn(each)) &&
-    !own.some((each) => rules.isUpheld(each) && rules.isPublished(each)) &&
+    !own.some((each) =>
+      !isCopy(each) && rules.isUpheld(each) && rules.isPublished(each)) &&
     !haveSameWords(then, now);
 }
 
@@ -111,7 +112,8 @@ export class Replacements {
     this.joined = new Map([...claims].map((claim) => [claim, undefined]));
     this.#followLinks();
     while (this.#setAsideNext()) this.#followLinks();
-    if (links.some((it) => it.isWording && it.to !== this.joined.get(it.from))) {
+    if (links.some(({ from, to, isWording }) =>
+      isWording && to !== this.joined.get(from))) {
       this.#joinRivals();
     }
   }
