@@ -53,7 +53,7 @@ def page(markup):
 
 
 def short_chain(text):
-    found = re.findall(rf"(?im)^({RATING})(?: \(.*?\))* · Harbor.*\n(?:  (.*))?", text)
+    found = re.findall(rf"(?im)^({RATING})(?: [(\[].*?[)\]])* · Harbor.*\n(?:  (.*))?", text)
     seen = {"words": first(r"Claim: (.*?\.)\n", text), "speaker": first(r"Said by (.*?) ·", text),
             "ratings": {rating_of(label) for label, _ in found}}
     if seen["words"]:

@@ -161,10 +161,11 @@ async function checkMinorMark(plan, record, old) {
   const wasMinor =
     plan.own(waiting).some((it) => named(it, minorEditOf).length > 0);
 
-  expect(isEdit && published.some(({ id }) => id === `${mended}`));
+  expect(isEdit || record.kind === KIND.claim);
+  expect(published.some(({ id }) => id === `${mended}`));
   expect(cause
     ? cause === "minor"
-    : wasMinor || await addsOnlyDetails(plan, record));
+    : (isEdit && wasMinor) || await addsOnlyDetails(plan, record));
 }
 
 /** @type {Check} */
