@@ -116,7 +116,11 @@ enum assay_err store_release_plan(struct store_view *view,
     if (err == ASSAY_OK) {
         err = store_bundle_gather(view, &by->team, &row.record, &plan->records);
     }
-    if (err == ASSAY_OK) {
+    /* Its wording is set aside, which must not pass for the cause. */
+    const bool is_overtaken =
+        err == ASSAY_OK && stage.is_overtaken && !stage.is_dropped;
+
+    if (err == ASSAY_OK && !is_overtaken) {
         err = check_subject(view, by, &row.record, &stage, plan);
     }
     if (err == ASSAY_OK) {
@@ -125,8 +129,8 @@ enum assay_err store_release_plan(struct store_view *view,
             assay_record_about(&row.record, ASSAY_REL_MINOR_EDIT_OF) != NULL,
             plan);
     }
-    store_release_refuse_if(plan, err == ASSAY_OK && stage.is_overtaken,
-                            STORE_REFUSAL_OVERTAKEN, &row.record);
+    store_release_refuse_if(plan, is_overtaken, STORE_REFUSAL_OVERTAKEN,
+                            &row.record);
     for (size_t i = 0; err == ASSAY_OK && i < plan->records.count; i++) {
         err = store_view_by_lsn(view, plan->records.list[i], &row);
         if (err == ASSAY_OK) {
