@@ -20,6 +20,7 @@ enum store_question {
     STORE_QUESTION_COUNTED_TEAMS,
     STORE_QUESTION_ROOM_ORIGINS,
     STORE_QUESTION_REMOVALS,
+    STORE_QUESTION_LOST_FILES,
     STORE_QUESTION_NAMES, /* Only the key: that of names or masked_names. */
     STORE_QUESTION_COUNT
 };

@@ -2,6 +2,7 @@
 #include "second_opinion.h"
 
 #include "../rules/decisions.h"
+#include "../rules/edits.h"
 #include "../rules/endorsement.h"
 #include "../rules/overtaken.h"
 #include "../rules/publication.h"
@@ -143,6 +144,47 @@ static bool has_takedown(const struct assay_proof *proof,
     return false;
 }
 
+/* Whether a takedown is on a version of which a record is an edit, and passes
+ * on to it. */
+static bool passes_to(const struct assay_proof *proof,
+                      const struct assay_record *takedown,
+                      const struct assay_record *record)
+{
+    const struct assay_log_view *view = assay_proof_view(proof);
+    struct assay_validity *validity = assay_proof_validity(proof);
+    struct assay_edits edits;
+
+    return assay_edits_fit(record->payload.kind) &&
+           assay_edits_find(view, validity, record, &edits) == ASSAY_OK &&
+           assay_edits_passes(view, validity, &edits, takedown) == ASSAY_OK;
+}
+
+static bool is_down_as_edit(const struct assay_proof *proof,
+                            const struct assay_proof_item *item)
+{
+    const struct assay_log_view *view = assay_proof_view(proof);
+    struct assay_validity *validity = assay_proof_validity(proof);
+    struct assay_edits edits;
+
+    if (assay_edits_find(view, validity, item->record, &edits) != ASSAY_OK) {
+        return false;
+    }
+    for (size_t i = 1; i < edits.count; i++) {
+        struct assay_decision takedown = {.kind = ASSAY_KIND_TAKEDOWN,
+                                          .on = edits.versions[i].id};
+
+        while (assay_decision_next(view, validity, &takedown) == ASSAY_OK) {
+            if (assay_id_equal(&takedown.by->team,
+                               &item->validity.authority->team) &&
+                assay_edits_passes(view, validity, &edits, &takedown.record) ==
+                    ASSAY_OK) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 /* Whether a record's own team has taken it down, or the claim that it is on.
  * Another team's takedown is worth no more than the room's word. */
 static bool is_taken_down(const struct pair *pair,
@@ -162,7 +204,8 @@ static bool is_taken_down(const struct pair *pair,
             return true;
         }
     }
-    return has_takedown(pair->merged, &record->id, item.validity.authority);
+    return has_takedown(pair->merged, &record->id, item.validity.authority) ||
+           is_down_as_edit(pair->merged, &item);
 }
 
 /* A link, or its new claim. */
@@ -266,7 +309,9 @@ static bool takes_down(const struct pair *pair,
     for (size_t i = 0; i < assay_proof_record_count(pair->first); i++) {
         const struct assay_record *record = assay_proof_record(pair->first, i);
 
-        if (record->body.data != NULL && is_covered(&wordings, record) &&
+        if (record->body.data != NULL &&
+            (is_covered(&wordings, record) ||
+             passes_to(pair->merged, takedown->record, record)) &&
             find_item(pair->merged, &record->id, &shown) &&
             is_same_team(takedown, &shown)) {
             return true;

@@ -5,8 +5,16 @@
 #include "../fact_check/parts.h"
 #include "../fact_check/wordings.h"
 #include "../public/cover.h"
+#include "system/array.h"
 
 #define SHOWN_AGAIN "Shown again."
+
+struct undoing {
+    struct assay_id on;
+    struct store_lineage wordings;
+    struct store_lineage edits;
+    struct assay_buffer undone; /* Ids of takedowns. */
+};
 
 static bool is_editor(struct store_act *act)
 {
@@ -19,22 +27,63 @@ static bool is_taken_down(struct store_act *act, const struct assay_id *id)
     return store_cover_of(store_act_view(act), &act->by.team, id).is_taken_down;
 }
 
+static bool has_id(const struct assay_buffer *ids, const struct assay_id *id)
+{
+    return system_array_has_id(system_array_items(ids),
+                               ids->len / ASSAY_ID_SIZE, id);
+}
+
 static bool move_to_mended(struct store_act *act, struct assay_id *id)
 {
     return store_act_found(act,
                            store_parts_move_to_mended(store_act_view(act), id));
 }
 
+/* main_takedown is the takedown with which this one is signed; or NULL. */
 static struct assay_id put_takedown(struct store_act *act,
-                                    const struct assay_id *on)
+                                    const struct assay_id *on,
+                                    const struct assay_id *main_takedown)
 {
     struct store_draft takedown = store_draft_on(ASSAY_KIND_TAKEDOWN, on);
 
+    if (main_takedown != NULL) {
+        store_act_name(act, &takedown, ASSAY_REL_BELONGS_TO, main_takedown);
+    }
     return store_act_put_note(act, &takedown, ASSAY_BYTES_NONE);
 }
 
+/* Readers get nearly the same words from each version. Rooms before 0.5.0 pass
+ * no takedown on to edits, so the later versions get their own, too. */
+static void put_for_versions(struct store_act *act, struct assay_id on,
+                             const struct assay_id *main_takedown)
+{
+    struct assay_buffer done = {0};
+    struct store_lineage edits;
+    struct store_target edit;
+
+    SYSTEM_ARRAY_ADD(&done, on);
+    while (move_to_mended(act, &on)) {
+        (void)put_takedown(act, &on, main_takedown);
+        SYSTEM_ARRAY_ADD(&done, on);
+    }
+    (void)store_act_ok(act, assay_buffer_err(&done));
+    (void)store_act_ok(
+        act, store_takedown_list_edits(store_act_view(act), &on, NULL, &edits));
+    for (size_t i = 1; i < edits.count; i++) {
+        const struct assay_id *id = &edits.entries[i].id;
+
+        if (!has_id(&done, id) && store_act_find(act, id, 0, &edit) &&
+            !edit.item.is_waiting && !edit.item.is_blacked_out) {
+            (void)put_takedown(act, id, main_takedown);
+        }
+    }
+    store_lineage_clear(&edits);
+    assay_buffer_clear(&done);
+}
+
 /* Whether a takedown was signed along with one of a record, for a version that
- * this has mended. It then follows that one in the log. */
+ * this has mended. Releases before 0.5.0 show that only by the order in the
+ * log. */
 static bool went_along(struct store_act *act,
                        const struct store_takedown *takedown,
                        const struct assay_id *id)
@@ -54,6 +103,62 @@ static bool went_along(struct store_act *act,
                row.record.payload.kind == ASSAY_KIND_TAKEDOWN;
     }
     return fits && assay_record_is_on(&row.record, id);
+}
+
+static bool is_own_main(const struct store_act *act,
+                        const struct store_takedown *takedown)
+{
+    return assay_id_equal(&takedown->team, &act->by.team) &&
+           assay_id_equal(&takedown->main, &takedown->id);
+}
+
+/* An edit stands for the nearest version that an editor has named. */
+static void move_to_named(struct store_act *act, struct assay_id *id)
+{
+    struct store_takedown_search search = {.index = 0};
+    struct store_row row;
+
+    while (store_act_found(
+        act, store_takedown_next(store_act_view(act), id, &search.takedown))) {
+        if (is_own_main(act, &search.takedown)) {
+            return;
+        }
+    }
+    if (!store_act_found(act,
+                         store_view_by_id(store_act_view(act), id, &row))) {
+        return;
+    }
+    while (store_act_found(act,
+                           store_takedown_next_earlier(store_act_view(act),
+                                                       &row.record, &search))) {
+        if (is_own_main(act, &search.takedown)) {
+            *id = search.takedown.on;
+            return;
+        }
+    }
+}
+
+/* The takedown of an earlier version stays, but ends at this one. That of a
+ * later version stays whole. */
+static bool is_undone(struct store_act *act, const struct undoing *undoing,
+                      const struct store_takedown *takedown)
+{
+    struct store_row row;
+
+    if (store_lineage_has(&undoing->wordings, &takedown->on) ||
+        has_id(&undoing->undone, &takedown->main) ||
+        went_along(act, takedown, &undoing->on)) {
+        return true;
+    }
+    if (!store_lineage_has(&undoing->edits, &takedown->on) ||
+        !store_act_found(act, store_view_by_id(store_act_view(act),
+                                               &takedown->main, &row))) {
+        return false;
+    }
+    const struct assay_id *named =
+        assay_record_about(&row.record, ASSAY_REL_ON);
+
+    return named != NULL && !store_lineage_has(&undoing->edits, named);
 }
 
 void store_act_take_down(struct store_act *act, const struct assay_id *id)
@@ -78,32 +183,34 @@ void store_act_take_down(struct store_act *act, const struct assay_id *id)
     if (act->err == ASSAY_OK && is_taken_down(act, &on)) {
         act->outcome.hints |= STORE_HINT_DOWN_ALREADY;
     }
-    act->outcome.id = put_takedown(act, &on);
-    while (move_to_mended(act, &on)) {
-        (void)put_takedown(act, &on);
-    }
+    const struct assay_id takedown = put_takedown(act, &on, NULL);
+
+    put_for_versions(act, on, &takedown);
+    act->outcome.id = takedown;
 }
 
 void store_act_show_again(struct store_act *act, const struct assay_id *id)
 {
     struct store_takedown takedown = {0};
-    struct store_lineage lineage = {NULL, 0};
-    struct assay_id on = *id;
-    size_t count = 0;
+    struct undoing undoing = {.on = *id};
 
     if (!is_editor(act)) {
         return;
     }
-    (void)store_act_found(act,
-                          store_wordings_public(store_act_view(act), id, &on));
-    (void)store_act_ok(act, store_lineage_find(store_act_view(act), &on,
-                                               STORE_ALL_WORDINGS, &lineage));
+    (void)store_act_found(
+        act, store_wordings_public(store_act_view(act), id, &undoing.on));
+    move_to_named(act, &undoing.on);
+    (void)store_act_ok(act, store_lineage_find(store_act_view(act), &undoing.on,
+                                               STORE_ALL_WORDINGS,
+                                               &undoing.wordings));
+    (void)store_act_ok(act, store_takedown_list_edits(store_act_view(act),
+                                                      &undoing.on, NULL,
+                                                      &undoing.edits));
     while (store_act_found(
         act, store_takedown_next(store_act_view(act), NULL, &takedown))) {
         if (!assay_id_equal(&takedown.team, &act->by.team) ||
-            (!store_lineage_has(&lineage, &takedown.on) &&
-             !assay_id_equal(&takedown.id, id) &&
-             !went_along(act, &takedown, &on))) {
+            (!assay_id_equal(&takedown.id, id) &&
+             !is_undone(act, &undoing, &takedown))) {
             continue;
         }
         struct store_draft retraction =
@@ -111,10 +218,15 @@ void store_act_show_again(struct store_act *act, const struct assay_id *id)
         const struct assay_id written =
             store_act_put_note(act, &retraction, assay_bytes_of(SHOWN_AGAIN));
 
-        if (count++ == 0) {
+        if (undoing.undone.len == 0) {
             act->outcome.id = written;
         }
+        SYSTEM_ARRAY_ADD(&undoing.undone, takedown.id);
     }
-    store_lineage_clear(&lineage);
-    (void)store_act_need(act, count > 0, STORE_REFUSAL_NOT_TAKEN_DOWN, id);
+    (void)store_act_ok(act, assay_buffer_err(&undoing.undone));
+    (void)store_act_need(act, undoing.undone.len > 0,
+                         STORE_REFUSAL_NOT_TAKEN_DOWN, id);
+    store_lineage_clear(&undoing.wordings);
+    store_lineage_clear(&undoing.edits);
+    assay_buffer_clear(&undoing.undone);
 }

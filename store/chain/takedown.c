@@ -3,10 +3,10 @@
 
 #include "../lists.h"
 #include "../refs.h"
-#include "lineage.h"
 #include "protocol/record/grant.h"
 #include "protocol/rules/decisions.h"
 #include "protocol/rules/retraction.h"
+#include "system/array.h"
 
 static const struct store_list_query all = {.list = STORE_LIST_KIND,
                                             .kind = ASSAY_KIND_TAKEDOWN};
@@ -95,9 +95,13 @@ enum assay_err store_takedown_next(struct store_view *view,
         }
         err = find_author(view, &row.record, &by);
         if (err == ASSAY_OK) {
-            *takedown =
-                (struct store_takedown){row.lsn, row.record.id, *subject,
-                                        by->team, row.record.payload.time_s};
+            *takedown = (struct store_takedown){
+                row.lsn,
+                row.record.id,
+                *subject,
+                by->team,
+                row.record.payload.time_s,
+                *assay_edits_main_takedown(&row.record)};
         }
         if (err != ASSAY_E_NOT_FOUND) {
             return err;
@@ -105,16 +109,123 @@ enum assay_err store_takedown_next(struct store_view *view,
     }
 }
 
-static enum assay_err find_by_team(struct store_view *view,
-                                   const struct assay_id *on,
-                                   const struct assay_id *team)
+enum assay_err store_takedown_by_team(struct store_view *view,
+                                      const struct assay_id *on,
+                                      const struct assay_id *team,
+                                      struct store_takedown *takedown_out)
 {
-    struct store_takedown takedown = {0};
     enum assay_err err;
 
+    takedown_out->lsn = 0;
     do {
-        err = store_takedown_next(view, on, &takedown);
-    } while (err == ASSAY_OK && !assay_id_equal(&takedown.team, team));
+        err = store_takedown_next(view, on, takedown_out);
+    } while (err == ASSAY_OK && !assay_id_equal(&takedown_out->team, team));
+    return err;
+}
+
+enum assay_err store_takedown_next_earlier(struct store_view *view,
+                                           const struct assay_record *record,
+                                           struct store_takedown_search *search)
+{
+    const struct assay_log_view *logs = store_view_logs(view);
+    struct assay_validity *validity = NULL;
+    struct store_row row;
+    enum assay_err err = store_view_validity(view, &validity);
+
+    if (err == ASSAY_OK && search->index == 0) {
+        search->index = 1;
+        search->takedown.lsn = 0;
+        err = assay_edits_find(logs, validity, record, &search->edits);
+    }
+    while (err == ASSAY_OK && search->index < search->edits.count) {
+        err = store_takedown_next(
+            view, &search->edits.versions[search->index].id, &search->takedown);
+        if (err == ASSAY_E_NOT_FOUND) {
+            search->index++;
+            search->takedown.lsn = 0;
+        } else if (err == ASSAY_OK) {
+            err = store_view_by_lsn(view, search->takedown.lsn, &row);
+        }
+        if (err == ASSAY_OK) {
+            err =
+                assay_edits_passes(logs, validity, &search->edits, &row.record);
+        }
+        if (err != ASSAY_E_NOT_FOUND) {
+            return err;
+        }
+        err = ASSAY_OK;
+    }
+    return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
+}
+
+/* takedown may be NULL. */
+static enum assay_err add_edits(struct store_view *view,
+                                const struct assay_record *takedown,
+                                size_t index, struct store_lineage *edits)
+{
+    struct assay_validity *validity = NULL;
+    struct store_row version;
+    struct store_row edit;
+    uint64_t lsn = 0;
+    enum assay_err err = store_view_validity(view, &validity);
+
+    if (err == ASSAY_OK) {
+        err = store_view_by_id(view, &edits->entries[index].id, &version);
+    }
+    while (err == ASSAY_OK && assay_edits_fit(version.record.payload.kind) &&
+           (err = store_refs_next(view, &version.record.id,
+                                  version.record.payload.kind, &lsn, &edit)) ==
+               ASSAY_OK) {
+        const struct store_lineage_entry entry = {edit.record.id, index, 0};
+
+        if (!assay_edits_follows(validity, &edit.record, &version.record) ||
+            store_lineage_has(edits, &entry.id)) {
+            continue;
+        }
+        err = takedown == NULL
+                  ? ASSAY_E_NOT_FOUND
+                  : assay_edits_shown_despite(store_view_logs(view), validity,
+                                              &entry.id, takedown);
+        if (err == ASSAY_E_NOT_FOUND) {
+            err = SYSTEM_ARRAY_PUSH(edits->entries, edits->count, &entry);
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
+enum assay_err store_takedown_list_edits(struct store_view *view,
+                                         const struct assay_id *id,
+                                         const struct assay_id *takedown,
+                                         struct store_lineage *edits_out)
+{
+    const struct store_lineage_entry first = {.id = *id};
+    struct store_row row;
+
+    *edits_out = (struct store_lineage){NULL, 0};
+    enum assay_err err =
+        SYSTEM_ARRAY_PUSH(edits_out->entries, edits_out->count, &first);
+
+    if (err == ASSAY_OK && takedown != NULL) {
+        err = store_view_by_id(view, takedown, &row);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < edits_out->count; i++) {
+        err = add_edits(view, takedown != NULL ? &row.record : NULL, i,
+                        edits_out);
+    }
+    return err;
+}
+
+static enum assay_err find_earlier_by_team(struct store_view *view,
+                                           const struct assay_record *record,
+                                           const struct assay_id *team)
+{
+    struct store_takedown_search search;
+    enum assay_err err;
+
+    search.index = 0;
+    do {
+        err = store_takedown_next_earlier(view, record, &search);
+    } while (err == ASSAY_OK && !assay_id_equal(&search.takedown.team, team));
     return err;
 }
 
@@ -124,15 +235,21 @@ enum assay_err store_takedown_of_verdict(struct store_view *view,
 {
     const struct assay_id *claim = assay_record_about(verdict, ASSAY_REL_ON);
     struct store_lineage wordings = {NULL, 0};
-    enum assay_err err = find_by_team(view, &verdict->id, team);
+    struct store_takedown takedown;
+    enum assay_err err =
+        store_takedown_by_team(view, &verdict->id, team, &takedown);
 
+    if (err == ASSAY_E_NOT_FOUND) {
+        err = find_earlier_by_team(view, verdict, team);
+    }
     if (err != ASSAY_E_NOT_FOUND || claim == NULL) {
         return err;
     }
     err = store_lineage_find(view, claim, STORE_ALL_WORDINGS, &wordings);
     err = err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
     for (size_t i = 0; err == ASSAY_E_NOT_FOUND && i < wordings.count; i++) {
-        err = find_by_team(view, &wordings.entries[i].id, team);
+        err = store_takedown_by_team(view, &wordings.entries[i].id, team,
+                                     &takedown);
     }
     store_lineage_clear(&wordings);
     return err;

@@ -7,7 +7,8 @@
 #ifndef ASSAY_STORE_CHAIN_TAKEDOWN_H
 #define ASSAY_STORE_CHAIN_TAKEDOWN_H
 
-#include "../view.h"
+#include "lineage.h"
+#include "protocol/rules/edits.h"
 
 struct store_takedown {
     uint64_t lsn;
@@ -15,6 +16,7 @@ struct store_takedown {
     struct assay_id on;
     struct assay_id team;
     uint64_t time_s;
+    struct assay_id main; /* The takedown with which it was signed; or id. */
 };
 
 /* Moves to the next takedown in force, of any team, on that very record; with
@@ -24,8 +26,38 @@ enum assay_err store_takedown_next(struct store_view *view,
                                    const struct assay_id *on,
                                    struct store_takedown *takedown);
 
-/* ASSAY_OK if a team has taken down its verdict, or a wording of that verdict's
- * claim; else ASSAY_E_NOT_FOUND. */
+/* Finds the first of them that a team has signed. ASSAY_E_NOT_FOUND. */
+ASSAY_MUST_CHECK
+enum assay_err store_takedown_by_team(struct store_view *view,
+                                      const struct assay_id *on,
+                                      const struct assay_id *team,
+                                      struct store_takedown *takedown_out);
+
+/* A place among the takedowns of a record's earlier versions. */
+struct store_takedown_search {
+    struct assay_edits edits;
+    size_t index; /* Set it to 0 to begin. */
+    struct store_takedown takedown;
+};
+
+/* Moves to the next takedown in force, of any team, that passes to a record
+ * from an earlier version; the nearest first. ASSAY_E_NOT_FOUND at the end. */
+ASSAY_MUST_CHECK
+enum assay_err
+store_takedown_next_earlier(struct store_view *view,
+                            const struct assay_record *record,
+                            struct store_takedown_search *search);
+
+/* Lists a record with its later edits and copies. With a takedown, it lists
+ * only those to which that passes. Clear the list in any case. */
+ASSAY_MUST_CHECK
+enum assay_err store_takedown_list_edits(struct store_view *view,
+                                         const struct assay_id *id,
+                                         const struct assay_id *takedown,
+                                         struct store_lineage *edits_out);
+
+/* ASSAY_OK if a team has taken down its verdict, a version of which that is an
+ * edit, or a wording of its claim; else ASSAY_E_NOT_FOUND. */
 ASSAY_MUST_CHECK
 enum assay_err store_takedown_of_verdict(struct store_view *view,
                                          const struct assay_record *verdict,

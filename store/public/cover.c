@@ -33,6 +33,7 @@ struct question {
     struct assay_id team;  /* Of the record in question. */
     bool has_met_takedown; /* Also one that spares this team. */
     struct store_cover cover;
+    struct store_cover as_edit; /* Takedowns of earlier versions. */
 };
 
 static bool is_ok(struct question *question, enum assay_err err)
@@ -80,21 +81,40 @@ static bool is_older(const struct store_takedown *a,
     return assay_id_compare(&a->id, &b->id) < 0;
 }
 
+static void heed(struct question *question,
+                 const struct store_takedown *takedown,
+                 struct store_cover *cover)
+{
+    question->has_met_takedown = true;
+    if (applies(question, &takedown->team) &&
+        (!cover->is_taken_down || is_older(takedown, &cover->takedown))) {
+        cover->is_taken_down = true;
+        cover->takedown = *takedown;
+    }
+}
+
 static void look_for_takedowns(struct question *question,
                                const struct assay_id *id)
 {
-    struct store_cover *cover = &question->cover;
     struct store_takedown takedown = {0};
 
     while (question->visibility->has_takedowns &&
            is_ok(question, store_takedown_next(question->visibility->view, id,
                                                &takedown))) {
-        question->has_met_takedown = true;
-        if (applies(question, &takedown.team) &&
-            (!cover->is_taken_down || is_older(&takedown, &cover->takedown))) {
-            cover->is_taken_down = true;
-            cover->takedown = takedown;
-        }
+        heed(question, &takedown, &question->cover);
+    }
+}
+
+static void look_at_earlier_versions(struct question *question,
+                                     const struct assay_record *record)
+{
+    struct store_takedown_search search;
+
+    search.index = 0;
+    while (question->visibility->has_takedowns &&
+           is_ok(question, store_takedown_next_earlier(
+                               question->visibility->view, record, &search))) {
+        heed(question, &search.takedown, &question->as_edit);
     }
 }
 
@@ -529,6 +549,7 @@ static void look_at(struct question *question,
     }
     look_for_staleness(question, record);
     look_at_originals(question, record);
+    look_at_earlier_versions(question, record);
     look_at_basis(question, record);
     note_lateness(&question->cover,
                   store_late_find(question->visibility, record));
@@ -604,6 +625,12 @@ bool store_cover_find(struct store_visibility *visibility,
         !is_known_uncovered(visibility, &record->id)) {
         (void)find_team(visibility, record, &question.team);
         walk(&question, record);
+        if (question.as_edit.is_taken_down && !question.cover.is_taken_down) {
+            question.cover.is_down_only_as_edit =
+                !store_cover_is_any(question.cover);
+            question.cover.is_taken_down = true;
+            question.cover.takedown = question.as_edit.takedown;
+        }
         if (!question.has_met_takedown && !question.cover.is_hidden &&
             !question.cover.is_late) {
             note_uncovered(visibility, &record->id);
@@ -666,16 +693,16 @@ bool store_cover_is_hidden_apart(struct store_visibility *visibility,
                                store_visibility_reason(visibility, id)));
 }
 
-bool store_cover_reaches_twin(struct store_visibility *visibility,
-                              const struct assay_record *capture,
-                              const struct assay_id *twin)
+bool store_cover_is_decided(struct store_visibility *visibility,
+                            const struct assay_record *record,
+                            const struct assay_id *id)
 {
     struct question question = {.visibility = visibility};
 
     if (store_cover_is_possible(visibility)) {
-        (void)find_team(visibility, capture, &question.team);
-        look_for_hiding(&question, twin);
-        look_for_takedowns(&question, twin);
+        (void)find_team(visibility, record, &question.team);
+        look_for_hiding(&question, id);
+        look_for_takedowns(&question, id);
     }
     return question.cover.is_taken_down || question.cover.is_hidden;
 }

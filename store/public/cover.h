@@ -13,8 +13,11 @@
 struct store_cover {
     bool is_taken_down;
     struct store_takedown takedown; /* Of several, the oldest. */
-    bool is_hidden;                 /* By an operator, without a signature. */
-    struct assay_id hidden;         /* The record or team that was named. */
+    /* Nothing covers it but the takedown of a version of which it is an edit.
+       Releases before 0.5.0 show it. */
+    bool is_down_only_as_edit;
+    bool is_hidden;         /* By an operator, without a signature. */
+    struct assay_id hidden; /* The record or team that was named. */
     uint64_t hidden_s;
     bool is_stale_copy; /* Hidden by the rule of ../chain/stale_copy.h. */
     bool is_borrowed;   /* Hidden by the rule of borrowed_words.h. */
@@ -55,10 +58,10 @@ bool store_cover_is_hidden_apart(struct store_visibility *visibility,
                                  const struct assay_id *version,
                                  const struct assay_id *id);
 
-/* Whether a capture goes with another one of the same bytes. */
-bool store_cover_reaches_twin(struct store_visibility *visibility,
-                              const struct assay_record *capture,
-                              const struct assay_id *twin);
+/* Whether a decision on that very id would cover a record. */
+bool store_cover_is_decided(struct store_visibility *visibility,
+                            const struct assay_record *record,
+                            const struct assay_id *id);
 
 /* False only if nothing is covered in this room. */
 bool store_cover_is_possible(struct store_visibility *visibility);

@@ -2,12 +2,10 @@
 #include "visibility.h"
 
 #include "../desk/gate.h"
-#include "../lists.h"
 #include "../refs.h"
-#include "../teams/mirrored.h"
 #include "cover.h"
+#include "file_cover.h"
 #include "protocol/kind_row.h"
-#include "protocol/kinds/capture.h"
 #include "protocol/rules/endorsement.h"
 #include "protocol/rules/names.h"
 #include "protocol/rules/retraction.h"
@@ -190,34 +188,6 @@ static bool shows_statement(struct store_visibility *visibility,
            is_public(visibility, record);
 }
 
-/* Whether another capture of the same bytes is hidden. */
-static bool has_hidden_twin(struct store_visibility *visibility,
-                            const struct assay_record *capture)
-{
-    struct store_list_query query = {.list = STORE_LIST_SHA256};
-    struct assay_capture body;
-    struct store_row row;
-    uint64_t lsn = 0;
-
-    if (!store_cover_is_possible(visibility) ||
-        !store_visibility_is_ok(
-            visibility,
-            store_view_by_id(visibility->view, &capture->id, &row)) ||
-        row.record.body.data == NULL ||
-        assay_capture_read(row.record.body, &body, NULL) != ASSAY_OK) {
-        return false;
-    }
-    memcpy(query.id.hash, body.sha256, ASSAY_HASH_SIZE);
-    while (store_visibility_is_ok(
-        visibility, store_list_next(visibility->view, &query, &lsn, &row))) {
-        if (store_cover_reaches_twin(visibility, capture, &row.record.id)) {
-            return true;
-        }
-    }
-    return store_visibility_is_ok(
-        visibility, store_mirrored_hides_page(visibility->view, body.sha256));
-}
-
 static bool is_quoted(struct store_visibility *visibility,
                       const struct assay_id *capture)
 {
@@ -239,18 +209,6 @@ static bool is_quoted_post(struct store_visibility *visibility,
            is_quoted(visibility, &capture->id);
 }
 
-static bool is_in_hidden_thread(struct store_visibility *visibility,
-                                const struct assay_record *capture)
-{
-    const struct assay_id *id = assay_record_about(capture, ASSAY_REL_POST_OF);
-    struct store_row thread;
-
-    return id != NULL &&
-           store_visibility_is_ok(
-               visibility, store_view_by_id(visibility->view, id, &thread)) &&
-           store_cover_reaches_twin(visibility, capture, id);
-}
-
 /* A saved page comes and goes with the claims and sources that use it or its
  * posts. */
 static bool shows_page(struct store_visibility *visibility,
@@ -259,8 +217,7 @@ static bool shows_page(struct store_visibility *visibility,
     const struct assay_id *id = &capture->id;
 
     if (!is_public(visibility, capture) ||
-        has_hidden_twin(visibility, capture) ||
-        is_in_hidden_thread(visibility, capture)) {
+        store_file_is_covered(visibility, capture)) {
         return false;
     }
     if (is_quoted(visibility, id) ||

@@ -77,6 +77,11 @@ static enum assay_err add_takedown(const struct listing *listing)
     enum assay_err err = store_lineage_find(
         listing->view, &listing->takedown.on, STORE_ALL_WORDINGS, &lineage);
 
+    if (err == ASSAY_OK && lineage.count == 1) {
+        store_lineage_clear(&lineage);
+        err = store_takedown_list_edits(listing->view, &listing->takedown.on,
+                                        &listing->takedown.id, &lineage);
+    }
     for (size_t i = 0; err == ASSAY_OK && i < lineage.count; i++) {
         err = add_wording(listing, &lineage.entries[i].id);
     }

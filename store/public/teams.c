@@ -17,6 +17,7 @@ void store_visibility_clear(struct store_visibility *visibility)
     store_teams_clear(&visibility->own);
     store_teams_clear(&visibility->chosen);
     assay_buffer_clear(&visibility->counted);
+    assay_buffer_clear(&visibility->lost_files);
     store_lineage_clear(&visibility->untouched);
     store_visibility_forget(&visibility->uncovered);
     store_visibility_forget(&visibility->judged);

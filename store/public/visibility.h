@@ -44,6 +44,8 @@ struct store_visibility {
     struct assay_id_entry *uncovered; /* Each entry is malloc'ed. */
     struct store_lineage untouched;   /* Wordings without any decision. */
     struct assay_id_entry *judged;    /* late.c's; each entry is malloc'ed. */
+    bool knows_lost_files;            /* These two are file_cover.c's. */
+    struct assay_buffer lost_files;
     struct assay_id last_teams[STORE_LAST_TEAMS_MAX]; /* Those asked about, */
     unsigned last_shows[STORE_LAST_TEAMS_MAX];        /* and the answers. */
     struct store_teams own;

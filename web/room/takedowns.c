@@ -8,7 +8,7 @@
 #include "store/refs.h"
 #include "system/array.h"
 
-/* Adds the other wordings that a decision about a record covers, or did. */
+/* Adds the wordings and edits that a decision about a record covers, or did. */
 static enum assay_err add_wordings(struct web_takedowns *takedowns,
                                    struct assay_id id)
 {
@@ -21,6 +21,10 @@ static enum assay_err add_wordings(struct web_takedowns *takedowns,
     if (err == ASSAY_OK) {
         err = store_lineage_find(visibility->view, &id, STORE_ALL_WORDINGS,
                                  &lineage);
+    }
+    if (err == ASSAY_OK && lineage.count == 1 && signed_count > 0) {
+        store_lineage_clear(&lineage);
+        err = store_takedown_list_edits(visibility->view, &id, NULL, &lineage);
     }
     for (size_t i = 1; i < lineage.count; i++) {
         if (signed_count > 0 ||

@@ -9,6 +9,7 @@
 #include "store/fact_check/wordings.h"
 #include "store/lists.h"
 #include "store/public/cover.h"
+#include "store/public/file_cover.h"
 #include "store/public/removal.h"
 #include "store/refs.h"
 #include "system/array.h"
@@ -63,7 +64,9 @@ static bool is_covered(struct gathering *gathering,
         return !gathering->is_check_covered &&
                store_cover_find(&gathering->room, record, NULL);
     }
-    return store_cover_reaches_twin(&gathering->room, record, &record->id);
+    return store_cover_is_decided(&gathering->room, record, &record->id) ||
+           (record->payload.kind == ASSAY_KIND_CAPTURE &&
+            store_file_is_covered(&gathering->room, record));
 }
 
 /* A neighbour's drafts are none of this desk's business. */

@@ -24,7 +24,7 @@ struct blackout_part {
     bool is_signers;
     bool is_draft;
     bool is_live;        /* It counts, or may once it is published. */
-    bool is_covered;     /* Hidden or taken down by itself. */
+    bool is_covered;     /* Hidden or taken down, but not with its check. */
     bool is_blacked_out; /* Earlier. */
     bool has_words;
     struct assay_id origin; /* Of a claim, source or verdict. */

@@ -7,8 +7,10 @@
 #include "store/chain/chain.h"
 #include "store/fact_check/verdicts.h"
 #include "store/fact_check/wordings.h"
+#include "store/public/file_cover.h"
 #include "store/public/removal.h"
 #include "store/view_rules.h"
+#include "system/array.h"
 
 #define REASON "Words were blacked out."
 #define REPLACED "A later verdict has replaced it."
@@ -274,6 +276,46 @@ static void find_moves(struct blackout *blackout, struct store_view *view)
     }
 }
 
+/* A ledger that gets a capture only after its erasure can't tell which others
+ * had the same bytes. So each gets a takedown of its own. */
+static void keep_taken_down(struct blackout *blackout,
+                            struct store_batch *batch,
+                            const struct blackout_part *file)
+{
+    struct assay_buffer twins = {0};
+    struct assay_id takedown;
+
+    if (blackout_is_ok(
+            blackout, store_file_list_taken_along(store_batch_view(batch),
+                                                  &blackout->by.team, &file->id,
+                                                  &takedown, &twins))) {
+        const struct assay_id *ids = system_array_items(&twins);
+
+        for (size_t i = 0;
+             blackout->err == ASSAY_OK && i < twins.len / sizeof(*ids); i++) {
+            struct store_draft record =
+                reply(blackout, ASSAY_KIND_TAKEDOWN, ids[i], false);
+
+            add_about(blackout, &record, ASSAY_REL_BELONGS_TO, takedown);
+            sign_text(blackout, &record, ASSAY_BYTES_NONE);
+        }
+    }
+    assay_buffer_clear(&twins);
+}
+
+static void keep_all_taken_down(struct blackout *blackout,
+                                struct store_batch *batch)
+{
+    for (size_t i = 0; i < blackout->part_count; i++) {
+        const struct blackout_part *part = &blackout->parts[i];
+
+        if (part->kind == ASSAY_KIND_CAPTURE && part->is_erased &&
+            part->is_covered && blackout->by.role == ASSAY_ROLE_EDITOR) {
+            keep_taken_down(blackout, batch, part);
+        }
+    }
+}
+
 static void copy_all(struct blackout *blackout, struct store_batch *batch,
                      bool are_notes)
 {
@@ -318,6 +360,7 @@ enum assay_err blackout_write(struct blackout *blackout,
                               struct store_batch *batch)
 {
     find_moves(blackout, store_batch_view(batch));
+    keep_all_taken_down(blackout, batch);
     copy_all(blackout, batch, false);
     erase_all(blackout, batch, false);
     erase_all(blackout, batch, true);

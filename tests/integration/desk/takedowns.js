@@ -264,6 +264,23 @@ await check("a source goes with its earlier version", async () => {
   }
 });
 
+await check("a verdict goes with its later minor edit, and comes back with it", async () => {
+  const claim = await ann.claim({ text: "The mended ferry is free." });
+  const { id: from } = await ann.verdict(
+    { claim, rating: "false", rationale: "zzmended", publish: true });
+  await ann.chain(claim);
+  await ann.edit(
+    { claim, from, verdict: { rationale: "zzmended!" }, cause: "minor", publish: true });
+  const { id } = (await ann.chain(claim)).verdicts.find(({ record }) => record.id !== from).record;
+  const isPublic = async () =>
+    (await text(`api/v1/claims/${claim}/chain.json`)).includes("zzmended!");
+  await until("the edit", isPublic);
+  await ann.takeDown(from, "A name.");
+  await until("the takedown", async () => !await isPublic());
+  await ann.showAgain(id);
+  await until("the edit again", isPublic);
+});
+
 await check("an article's markup has no reason of a verdict that is taken down", async () => {
   const claim = await ann.claim({ text: "The marked ferry is free." });
   const rate = async (rating) =>

@@ -24,6 +24,10 @@ assay_released_test(NAME publishing_own_node
   COMMAND "${ASSAY_PYTHON3}" -B own_node.py)
 assay_script_test(NAME publishing_blackout
   COMMAND "${ASSAY_PYTHON3}" -B blackout.py LABELS extra)
+assay_script_test(NAME publishing_takedowns
+  COMMAND "${ASSAY_PYTHON3}" -B takedowns.py)
+assay_released_story(NAME publishing_takedowns_released OLDEST 88bb042
+  COMMAND "${ASSAY_PYTHON3}" -B takedowns.py)
 assay_script_test(NAME publishing_origins
   COMMAND "${ASSAY_PYTHON3}" -B origins.py)
 assay_script_test(NAME publishing_stale

@@ -212,6 +212,24 @@ await check("a signed takedown is told, and one that is ignored is exposed", asy
   assert.equal((await takedownAt(harbor, textOf("claim", draft))).status, 404);
 });
 
+await check("a takedown passes to a minor edit, until that is shown again", async () => {
+  const on = sign("claim", { 1: "Tim broke the fence." });
+  const first = sign("verdict", FALSE, { on });
+  const edit = sign("verdict", FALSE, { on, supersedes: first, minorEditOf: first });
+  const claim = textOf("claim", on);
+  const isEdit = (item) => isRecord(item) && idOf(parseRecord(...item)) === textOf("verdict", edit);
+  const whole = itemsOf(await proofAt(harbor, claim)).find(isEdit);
+  sign("takedown", {}, { on: first });
+  await shows(claim, "Verdict taken down");
+  const proof = await proofAt(harbor, claim);
+  assert.equal(await opinionOn(claim, proof), "signed");
+  const lying = edited(proof, (items) => items.map((item) => (isEdit(item) ? whole : item)));
+  assert.match(await opinionOn(claim, lying), /takedown/);
+  sign("retract", { 1: "Shown again." }, { on: sign("takedown", {}, { on: edit }) });
+  await shows(claim, "False");
+  assert.doesNotMatch(await opinionOn(claim, await proofAt(harbor, claim)), /takedown/);
+});
+
 await check("black-outs keep the date, the feed's id and what others said", async () => {
   let on = sign("claim", { 1: "Tim Lee broke the dam." });
   let verdict = sign("verdict", FALSE, { on });

@@ -11,7 +11,9 @@ import { profileOf } from "./rules/names.js";
 import {
   atNewestAddress, movedFrom, originalOf, wasPublic,
 } from "./rules/publication.js";
-import { isInForce, isTakenDown, wordingsOf } from "./rules/takedowns.js";
+import {
+  isInForce, isTakenDown, passesTo, wordingsOf,
+} from "./rules/takedowns.js";
 
 /** @import { SignedRecord } from "./record.js" */
 /** @import { Rules } from "./rules/counting.js" */
@@ -76,19 +78,16 @@ function reviews({ first, all }, mark) {
 }
 
 /** @type {(wordings: Set<string>, record: SignedRecord) => boolean} */
-function isCovered(wordings, record) {
-  if (wordings.has(record.id)) {
-    return !isAuthorityKind(record.kind);
-  }
-  return (record.kind === KIND.verdict || record.kind === KIND.source) &&
-    wordings.has(subjectOf(record) ?? "");
-}
+const isCovered = (wordings, record) => wordings.has(record.id) ||
+  ((record.kind === KIND.verdict || record.kind === KIND.source) &&
+    wordings.has(subjectOf(record) ?? ""));
 
 /** @type {(pair: Pair, takedown: SignedRecord) => boolean} */
 function takesDown({ first, all }, takedown) {
   const wordings = wordingsOf(all, subjectOf(takedown));
   return isInForce(all, takedown) && [...first.proof.records.values()]
-    .filter((shown) => shown.body && isCovered(wordings, shown))
+    .filter((shown) => shown.body && !isAuthorityKind(shown.kind) &&
+      (isCovered(wordings, shown) || passesTo(all, takedown, shown)))
     .some((shown) => all.isSameTeam(takedown, shown));
 }
 

@@ -36,7 +36,8 @@ async function prepare({ call }, { files = [], ...what }, how) {
 }
 
 /**
- * Only copies, and the retractions that the member has seen.
+ * Only copies, the retractions that the member has seen, and takedowns that
+ * keep an earlier one in effect.
  * @type {(effect: Json) => Prepared["allows"]}
  */
 const guard = ({ records, has_more }) => (kind, record) => {
@@ -44,6 +45,7 @@ const guard = ({ records, has_more }) => (kind, record) => {
   const wasShown = (id) =>
     has_more || records.some((/** @type {Json} */ it) => hex(it.id) === id);
   if (kind === "retract") return named(record, RELATION.on).every(wasShown);
+  if (kind === "takedown") return named(record, RELATION.belongsTo).length > 0;
   if (INSIDE.includes(kind)) return named(record, RELATION.heldFor).length > 0;
   return COPIED.includes(kind) && named(record, RELATION.editedFrom).length > 0;
 };

@@ -164,8 +164,11 @@ async function checkRetraction(plan, retraction) {
 
   expect(hasOnly(retraction, on));
   if (plan.wish.takes === "again") {
+    const undone = plan.records.flatMap((record) => named(record, on));
+
     expect(says(retraction, SHOWN_AGAIN) && old.kind === KIND.takedown);
     expect([old.id, ...named(old, on)].includes(plan.id) ||
+      named(old, RELATION.belongsTo).some((id) => undone.includes(id)) ||
       (await plan.chain()).takedowns.some(
         (/** @type {{id: string}} */ { id }) => hex(id) === old.id));
     return;
@@ -182,10 +185,14 @@ async function checkRetraction(plan, retraction) {
 /** @type {Check} */
 async function checkTakedown(plan, takedown) {
   const [id] = named(takedown, on);
+  const versions = await plan.mended();
 
-  expect(plan.wish.takes === "down" && hasOnly(takedown, on));
-  expect(says(takedown, undefined));
-  expect((await plan.mended()).has(id) || (await plan.wordings()).has(id));
+  expect(plan.wish.takes === "down" && says(takedown, undefined));
+  expect(hasOnly(takedown, on, RELATION.belongsTo));
+  expect(named(takedown, RELATION.belongsTo)
+    .every((main) => main === plan.records[0].id));
+  expect([...await plan.mended(id)].some((it) => versions.has(it)) ||
+    (await plan.wordings()).has(id));
 }
 
 /** @type {Record<string, Check | undefined>} */

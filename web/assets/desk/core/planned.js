@@ -122,19 +122,20 @@ export class Plan {
     return wordingsOf(hex(claim.record.id), rewordings);
   }
 
-  /** The act's record, and the versions that it has mended. */
-  async mended() {
+  /** A record, by default the act's, and the versions that it has mended. */
+  async mended(first = this.id) {
     const { minorEditOf, editedFrom, editOf } = RELATION;
-    const ids = new Set([this.id]);
+    const ids = new Set([first]);
 
     // The set grows while it is read.
     for (const id of ids) {
       const [record] = await this.find([id]);
-      const earlier = [minorEditOf, editedFrom]
-        .flatMap((relation) => named(record, relation));
+      const edit = record.kind === KIND.source ? editOf : minorEditOf;
 
-      if (record.kind === KIND.verdict) earlier.forEach((it) => ids.add(it));
-      named(record, editOf).forEach((it) => ids.add(it));
+      if (record.kind === KIND.source || record.kind === KIND.verdict) {
+        [edit, editedFrom].flatMap((relation) => named(record, relation))
+          .forEach((it) => ids.add(it));
+      }
     }
     return ids;
   }
