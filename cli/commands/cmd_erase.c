@@ -1,20 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../erasing.h"
 #include "../report.h"
-#include "../write/statement.h"
-#include "../write/targets.h"
-
 #include "../write/covers.h"
-#include "../write/orders.h"
+#include "../write/statement.h"
 #include "protocol/rules/holding.h"
+#include "store/acts/orders.h"
 #include "store/captures/captures.h"
-#include "store/fact_check/parts.h"
-#include "store/handle.h"
-#include "store/write/erase_aside.h"
-#include "store/write/erase_list.h"
+#include "store/erased.h"
+#include "system/array.h"
 #include "workflow/import/erasure_marks.h"
-
-#include <stdlib.h>
 
 static const struct cli_option options[] = {
     {"reason", "TEXT",
@@ -26,81 +20,39 @@ static const struct cli_option options[] = {
     CLI_EFFECT_OPTIONS,
     {NULL, NULL, NULL, false, false}};
 
-static bool applies(const void *args, struct store_view *view,
-                    const struct store_item *item)
+static enum cli_exit report(struct cli_context *context, enum assay_err err)
 {
-    const bool is_erased =
-        item->body == STORE_BODY_ERASED && !item->erasure.has_by;
-
-    if (cli_args_has(args, "undo")) {
-        return is_erased;
+    if (err != ASSAY_E_LIMIT) {
+        return cli_context_err(context, err);
     }
-    return !is_erased ||
-           store_erase_aside_has(store_view_ledger(view), &item->id);
+    cli_report("more than %d records belong to this one. Nothing was "
+               "changed. Begin with its verdicts, one at a time.",
+               STORE_BATCH_RECORDS_MAX);
+    return CLI_REFUSED;
 }
 
-static bool is_same_order(struct store_view *view, const struct assay_id *a,
-                          const struct assay_id *b)
+/* Nobody is asked for a reason if there is nothing to do. */
+static enum cli_exit find_record(struct cli_context *context, const char *text,
+                                 struct store_order_request *order)
 {
-    struct store_erased of_a;
-    struct store_erased of_b;
-
-    return store_erased_get(view, a, &of_a) == ASSAY_OK &&
-           store_erased_get(view, b, &of_b) == ASSAY_OK &&
-           of_a.order == of_b.order && of_a.at_s == of_b.at_s &&
-           assay_bytes_equal(of_a.reason, of_b.reason);
-}
-
-static void drop_target(struct cli_targets *targets, const struct assay_id *id)
-{
-    size_t kept = 0;
-
-    for (size_t i = 0; i < targets->count; i++) {
-        if (!assay_id_equal(&targets->ids[i], id)) {
-            targets->ids[kept++] = targets->ids[i];
-        }
-    }
-    targets->count = kept;
-}
-
-/* An earlier version that was erased by itself needs an undo of its own. */
-static enum assay_err keep_separate_orders(struct store_view *view,
-                                           struct cli_targets *targets)
-{
-    struct assay_id version = targets->named;
-    enum assay_err err = ASSAY_OK;
-
-    while ((err = store_parts_move_to_mended(view, &version)) == ASSAY_OK) {
-        if (!is_same_order(view, &targets->named, &version)) {
-            drop_target(targets, &version);
-        }
-    }
-    return assay_allow_not_found(err);
-}
-
-static enum cli_exit find_targets(struct cli_context *context,
-                                  const struct cli_args *args,
-                                  struct cli_targets *targets)
-{
-    const char *text = cli_args_positional(args, 0);
+    struct assay_buffer ids = {0};
     struct store_view *view = NULL;
     enum cli_exit code = cli_builder_view(context, &view);
 
     if (code == CLI_DONE) {
-        code = cli_context_record(view, text, 0, &targets->named);
+        code = cli_context_record(view, text, 0, &order->id);
     }
     if (code == CLI_DONE) {
-        code =
-            cli_targets_find(context, targets, view, cli_args_has(args, "all"));
+        code = report(context, store_order_list_erased(view, order, &ids));
     }
-    if (code == CLI_DONE && cli_args_has(args, "undo")) {
-        code = cli_context_err(context, keep_separate_orders(view, targets));
-    }
+    const bool has_any = ids.len > 0;
+
     store_view_end(view);
-    if (code != CLI_DONE || targets->count > 0) {
+    assay_buffer_clear(&ids);
+    if (code != CLI_DONE || has_any) {
         return code;
     }
-    if (cli_args_has(args, "undo")) {
+    if (order->is_undo) {
         cli_report("%s was not erased with assay erase, so there is nothing to "
                    "undo. See: assay erasures list",
                    text);
@@ -110,80 +62,27 @@ static enum cli_exit find_targets(struct cli_context *context,
     return CLI_NO;
 }
 
-static enum assay_err erase(struct store_batch *batch,
-                            const struct assay_id *id,
-                            enum store_order_reach reach,
-                            struct assay_bytes reason)
-{
-    struct assay_buffer stored = {0};
-    enum assay_err err =
-        cli_order_reason(store_batch_view(batch), id, reach, reason, &stored);
-
-    if (err == ASSAY_OK) {
-        err = import_marks_leave(batch, id);
-    }
-    if (err == ASSAY_OK) {
-        err = store_batch_erase(batch, id, NULL, assay_buffer_bytes(&stored));
-    }
-    assay_buffer_clear(&stored);
-    return err;
-}
-
-/* A claim that was erased alone keeps its order, which has to reach further. */
-static enum assay_err widen_order(struct store_batch *batch,
-                                  const struct assay_id *id)
-{
-    struct store_view *view = store_batch_view(batch);
-    struct assay_buffer stored = {0};
-    struct store_erased order;
-    enum assay_err err = store_erased_get(view, id, &order);
-
-    if (err != ASSAY_OK || order.order != STORE_ORDER_ERASE) {
-        return err;
-    }
-    const struct store_order_terms terms = store_order_terms_read(order.reason);
-
-    if (terms.reach == STORE_ORDER_WORDINGS) {
-        err = cli_order_reason(view, id, STORE_ORDER_RECORDS, terms.reason,
-                               &stored);
-        order.reason = assay_buffer_bytes(&stored);
-        order.at_s++;
-        err = err == ASSAY_OK ? store_erase_list_take(batch, &order) : err;
-    }
-    assay_buffer_clear(&stored);
-    return err;
-}
-
 static enum cli_exit change(struct cli_context *context,
-                            const struct cli_targets *targets,
-                            const struct cli_args *args,
-                            struct assay_bytes reason)
+                            const struct store_order_request *order,
+                            struct assay_buffer *ids)
 {
-    const bool is_undo = cli_args_has(args, "undo");
-    const enum store_order_reach reach =
-        cli_args_has(args, "all") ? STORE_ORDER_RECORDS : STORE_ORDER_WORDINGS;
     struct store_batch *batch = NULL;
-    enum assay_err err = ASSAY_OK;
     enum cli_exit code = cli_context_batch(context, &batch);
 
-    if (code != CLI_DONE) {
-        return code;
+    context->effect.subject = order->id;
+    context->effect.has_subject = true;
+    if (code == CLI_DONE) {
+        code = report(context,
+                      store_order_erase(batch, order, &import_eraser, ids));
     }
-    for (size_t i = 0; i < targets->count && err == ASSAY_OK; i++) {
-        err = is_undo ? store_erase_list_lift(batch, &targets->ids[i], reason)
-                      : erase(batch, &targets->ids[i], reach, reason);
-        err = err == ASSAY_E_EXISTS ? ASSAY_OK : err; /* Done meanwhile. */
-    }
-    if (err == ASSAY_OK && !is_undo && reach == STORE_ORDER_RECORDS) {
-        err = widen_order(batch, &targets->named);
-    }
-    return cli_context_batch_end(context, batch, cli_context_err(context, err));
+    return cli_context_batch_end(context, batch, code);
 }
 
 /* Bytes go with the body once that is durable, where they can. */
 static void tell_of_bytes(struct cli_context *context,
-                          const struct cli_targets *targets)
+                          const struct assay_buffer *erased)
 {
+    const struct assay_id *ids = system_array_items(erased);
     struct store_view *view = NULL;
     struct store_erased entry;
     bool is_left = false;
@@ -191,10 +90,10 @@ static void tell_of_bytes(struct cli_context *context,
     if (cli_context_view(context, STORE_NOW, &view) != CLI_DONE) {
         return;
     }
-    for (size_t i = 0; i < targets->count && !is_left; i++) {
-        is_left =
-            store_erased_get(view, &targets->ids[i], &entry) == ASSAY_OK &&
-            entry.has_page && store_captures_has(context->ledger, entry.page);
+    for (size_t i = 0; i < erased->len / sizeof(*ids) && !is_left; i++) {
+        is_left = store_erased_get(view, &ids[i], &entry) == ASSAY_OK &&
+                  entry.has_page &&
+                  store_captures_has(context->ledger, entry.page);
     }
     store_view_end(view);
     if (is_left) {
@@ -227,18 +126,19 @@ static void tell_of_nodes(struct cli_context *context,
     store_view_end(view);
 }
 
-static void tell(struct cli_context *context, const struct cli_targets *targets,
-                 bool is_undo)
+static void tell(struct cli_context *context,
+                 const struct store_order_request *order,
+                 const struct assay_buffer *erased)
 {
-    if (is_undo) {
+    if (order->is_undo) {
         cli_note("The text can come back now, from a file or a node that has "
                  "it, unless a retraction erases it. If this ledger still had "
                  "a hidden copy, the text is restored already.");
         return;
     }
-    tell_of_bytes(context, targets);
-    if (!cli_cover_warn_if_local(context, &targets->named)) {
-        tell_of_nodes(context, &targets->named);
+    tell_of_bytes(context, erased);
+    if (!cli_cover_warn_if_local(context, &order->id)) {
+        tell_of_nodes(context, &order->id);
     }
     cli_erasing_warn(context);
 }
@@ -247,30 +147,31 @@ static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     const bool is_undo = cli_args_has(args, "undo");
-    struct cli_targets targets = {.applies = applies, .context = args};
+    struct store_order_request order = {.takes_all = cli_args_has(args, "all"),
+                                        .is_undo = is_undo};
+    struct assay_buffer erased = {0};
     struct cli_text reason = {
         .option = "reason",
         .hint = is_undo ? "Say why this text may come back."
                         : "Say why this text must be erased."};
-    enum cli_exit code = find_targets(context, args, &targets);
+    enum cli_exit code =
+        find_record(context, cli_args_positional(args, 0), &order);
 
     if (code == CLI_DONE) {
         code = cli_statement_text(context, args, &reason);
     }
-    if (code == CLI_DONE && !is_undo && !cli_args_has(args, "all")) {
-        code = cli_cover_spare_successors(context, &targets.named);
-    }
     if (code == CLI_DONE) {
-        code = change(context, &targets, args, assay_bytes_of(reason.value));
+        order.reason = assay_bytes_of(reason.value);
+        code = change(context, &order, &erased);
     }
     code = cli_input_text_end(&reason, code);
     if (code == CLI_DONE) {
-        tell(context, &targets, is_undo);
+        tell(context, &order, &erased);
     }
     if ((code == CLI_DONE || code == CLI_NO) && !is_undo) {
-        cli_cover_tell_copy(context, &targets.named);
+        cli_cover_tell_copy(context, &order.id);
     }
-    free(targets.ids);
+    assay_buffer_clear(&erased);
     return code;
 }
 

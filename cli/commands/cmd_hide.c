@@ -1,12 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../report.h"
 #include "../write/covers.h"
-#include "../write/orders.h"
 #include "../write/room_choice.h"
 #include "formats/text/display.h"
-#include "store/chain/lineage.h"
-#include "store/fact_check/parts.h"
-#include "store/fact_check/wordings.h"
+#include "store/acts/orders.h"
 #include "store/lists.h"
 #include "store/public/late_list.h"
 #include "store/refs.h"
@@ -153,189 +150,20 @@ static void tell_what_stays(struct cli_context *context,
     store_visibility_clear(&room);
 }
 
-static enum cli_exit put_order(struct cli_context *context,
-                               const struct assay_id *id,
-                               const struct assay_bytes *reason)
+/* CLI_NO if there was nothing to undo. */
+static enum cli_exit change(struct cli_context *context,
+                            const struct store_order_request *order)
 {
-    struct assay_buffer stored = {0};
-    struct store_view *view = NULL;
-    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
-
-    if (code == CLI_DONE) {
-        code = cli_context_err(
-            context,
-            cli_order_reason(view, id, STORE_ORDER_WORDINGS, *reason, &stored));
-    }
-    store_view_end(view);
-    if (code == CLI_DONE) {
-        const struct assay_bytes value = assay_buffer_bytes(&stored);
-
-        code = cli_choose(context, STORE_CHOICE_HIDDEN, id, &value);
-    }
-    assay_buffer_clear(&stored);
-    return code;
-}
-
-/* A later wording or a late record is hidden without an entry of its own. */
-static enum cli_exit show_again(struct cli_context *context,
-                                const struct assay_id *id)
-{
-    enum cli_exit code = cli_choose(context, STORE_CHOICE_HIDDEN, id, NULL);
-    const struct store_cover cover = cli_cover_of(context, id);
-    struct store_decision shown = {.id = *id, .at_s = context->now_s};
     struct store_batch *batch = NULL;
-    struct store_row row;
+    enum cli_exit code = cli_context_batch(context, &batch);
 
-    if (code != CLI_NO || !cover.is_hidden) {
-        return code;
-    }
-    if (shown.at_s <= cover.hidden_s) {
-        shown.at_s = cover.hidden_s + 1;
-    }
-    code = cli_context_batch(context, &batch);
     if (code == CLI_DONE) {
-        code = cli_context_err(
-            context, store_view_by_id(store_batch_view(batch), id, &row));
-    }
-    if (code == CLI_DONE && row.record.payload.kind != ASSAY_KIND_CLAIM &&
-        !cover.is_late) {
-        code = CLI_NO;
-    }
-    if (code == CLI_DONE) {
-        code = cli_context_err(
-            context, store_choice_take(batch, STORE_CHOICE_HIDDEN, &shown));
+        const enum assay_err err = store_order_hide(batch, order);
+
+        code =
+            err == ASSAY_E_NOT_FOUND ? CLI_NO : cli_context_err(context, err);
     }
     return cli_context_batch_end(context, batch, code);
-}
-
-/* Hiding a claim anew gives the decision a new time. The wordings that it has
- * covered so far need entries of their own first. */
-static enum cli_exit hide_one(struct cli_context *context,
-                              const struct assay_id *id,
-                              const struct assay_bytes *reason)
-{
-    struct store_lineage later = {NULL, 0};
-    struct store_view *view = NULL;
-    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
-
-    if (code == CLI_DONE) {
-        code = cli_context_err(
-            context, store_lineage_find(view, id, STORE_LATER, &later));
-    }
-    store_view_end(view);
-    for (size_t i = later.count; code == CLI_DONE && i > 1; i--) {
-        const struct assay_id *wording = &later.entries[i - 1].id;
-        const struct store_cover cover = cli_cover_of(context, wording);
-
-        if (cover.is_hidden && !cover.is_replaced &&
-            !assay_id_equal(&cover.hidden, wording)) {
-            code = put_order(context, wording, reason);
-        }
-    }
-    store_lineage_clear(&later);
-    if (code == CLI_DONE) {
-        code = cli_cover_spare_successors(context, id);
-    }
-    return code == CLI_DONE ? put_order(context, id, reason) : code;
-}
-
-/* Today's wordings with their drafts, and those that a retraction has cut off.
- */
-static enum assay_err find_wordings(struct store_view *view,
-                                    const struct assay_id *id,
-                                    struct store_lineage *all_out)
-{
-    struct store_wordings wordings;
-    enum assay_err err =
-        store_wordings_find(view, id, STORE_FOR_DESK, &wordings);
-
-    if (err == ASSAY_OK) {
-        err = store_lineage_find(view, id, STORE_ALL_WORDINGS, all_out);
-    }
-    for (size_t i = 0; err == ASSAY_OK && i < wordings.all.count; i++) {
-        const struct store_lineage_entry entry = {
-            .id = wordings.all.claims[i].id};
-
-        if (!store_lineage_has(all_out, &entry.id)) {
-            err = SYSTEM_ARRAY_PUSH(all_out->entries, all_out->count, &entry);
-        }
-    }
-    return err;
-}
-
-/* reason NULL shows them again. CLI_NO if none was hidden. */
-static enum cli_exit choose_wordings(struct cli_context *context,
-                                     const struct assay_id *id,
-                                     const struct assay_bytes *reason)
-{
-    struct store_lineage all = {NULL, 0};
-    struct store_view *view = NULL;
-    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
-    enum cli_exit result = CLI_NO;
-
-    if (code == CLI_DONE) {
-        code = cli_context_err(context, find_wordings(view, id, &all));
-    }
-    store_view_end(view);
-    for (size_t i = 0; code == CLI_DONE && i < all.count; i++) {
-        const struct assay_id *wording = &all.entries[i].id;
-        const enum cli_exit one = reason == NULL
-                                      ? show_again(context, wording)
-                                      : put_order(context, wording, reason);
-
-        result = one == CLI_DONE ? CLI_DONE : result;
-        code = one == CLI_NO ? CLI_DONE : one;
-    }
-    store_lineage_clear(&all);
-    return code == CLI_DONE ? result : code;
-}
-
-/* The earlier versions that are hidden and shown with a source or a verdict. */
-static enum cli_exit list_mended(struct cli_context *context,
-                                 const struct assay_id *id,
-                                 struct assay_buffer *ids)
-{
-    struct store_visibility room = {.ledger = context->ledger};
-    struct assay_id version = *id;
-    const enum cli_exit code = cli_context_view(context, STORE_NOW, &room.view);
-
-    if (code != CLI_DONE) {
-        return code;
-    }
-    while (store_visibility_is_ok(
-        &room, store_parts_move_to_mended(room.view, &version))) {
-        if (!store_cover_is_hidden_apart(&room, &version, id)) {
-            SYSTEM_ARRAY_ADD(ids, version);
-        }
-    }
-    const enum assay_err err =
-        room.err != ASSAY_OK ? room.err : assay_buffer_err(ids);
-
-    store_view_end(room.view);
-    store_visibility_clear(&room);
-    return cli_context_err(context, err);
-}
-
-/* reason NULL shows them again. CLI_NO if the record was not hidden. */
-static enum cli_exit choose_versions(struct cli_context *context,
-                                     const struct assay_id *id,
-                                     const struct assay_bytes *reason)
-{
-    struct assay_buffer mended = {0};
-    enum cli_exit code = list_mended(context, id, &mended);
-    const struct assay_id *ids = system_array_items(&mended);
-
-    if (code == CLI_DONE) {
-        code = reason == NULL ? show_again(context, id)
-                              : hide_one(context, id, reason);
-    }
-    for (size_t i = 0; code == CLI_DONE && i < mended.len / sizeof(*ids); i++) {
-        code = reason == NULL ? show_again(context, &ids[i])
-                              : put_order(context, &ids[i], reason);
-        code = code == CLI_NO ? CLI_DONE : code;
-    }
-    assay_buffer_clear(&mended);
-    return code;
 }
 
 static enum cli_exit run(struct cli_context *context,
@@ -361,11 +189,8 @@ static enum cli_exit run(struct cli_context *context,
     if (!undoes) {
         look_at_check(context, &id, &versions);
     }
-    if (takes_all) {
-        code = choose_wordings(context, &id, undoes ? NULL : &reason);
-    } else {
-        code = choose_versions(context, &id, undoes ? NULL : &reason);
-    }
+    code = change(context,
+                  &(struct store_order_request){id, reason, takes_all, undoes});
     if (code == CLI_NO) {
         cli_report("%s is not hidden. See: assay room list", text);
     } else if (code == CLI_DONE) {

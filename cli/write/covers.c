@@ -4,14 +4,10 @@
 #include "../report.h"
 #include "formats/text/display.h"
 #include "protocol/rules/publication.h"
-#include "store/chain/lineage.h"
 #include "store/desk/node_rights.h"
 #include "store/keys/node_key.h"
 #include "store/log.h"
 #include "store/refs.h"
-
-/* How far the clock of an honest signer may be ahead. */
-#define AHEAD_MAX_S 300
 
 static bool find_log(struct store_view *view, const struct assay_id *id,
                      struct store_log *log_out)
@@ -158,30 +154,6 @@ void cli_cover_tell_unseen(struct cli_context *context)
                  "list");
         *publishing = (struct cli_publishing){0};
     }
-}
-
-enum cli_exit cli_cover_spare_successors(struct cli_context *context,
-                                         const struct assay_id *id)
-{
-    const uint64_t until_s = context->now_s + AHEAD_MAX_S;
-    struct store_lineage later = {NULL, 0};
-    struct store_view *view = NULL;
-    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
-
-    if (code == CLI_DONE) {
-        code = cli_context_err(
-            context, store_lineage_find(view, id, STORE_LATER, &later));
-    }
-    for (size_t i = 1; i < later.count; i++) {
-        const uint64_t linked_s = later.entries[i].linked_s;
-
-        if (linked_s >= context->now_s && linked_s < until_s) {
-            context->now_s = linked_s + 1;
-        }
-    }
-    store_lineage_clear(&later);
-    store_view_end(view);
-    return code;
 }
 
 bool cli_cover_warn_if_local(const struct cli_context *context,

@@ -23,11 +23,6 @@ void cli_cover_tell_takedown(const struct cli_context *context,
  * usual note. */
 void cli_cover_tell_unseen(struct cli_context *context);
 
-/* On older nodes, a decision covers the wordings published from its time on.
- * This moves the command's clock past those that have just replaced a claim. */
-enum cli_exit cli_cover_spare_successors(struct cli_context *context,
-                                         const struct assay_id *id);
-
 /* Warns if this is a node of the record's desk that the others don't follow,
  * and returns whether it is. */
 bool cli_cover_warn_if_local(const struct cli_context *context,

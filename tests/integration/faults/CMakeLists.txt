@@ -8,7 +8,7 @@ target_compile_definitions(assay_fail_call PRIVATE _GNU_SOURCE)
 target_compile_options(assay_fail_call PRIVATE -Wall -Wextra -U_FORTIFY_SOURCE)
 target_link_libraries(assay_fail_call PRIVATE ${CMAKE_DL_LIBS})
 
-foreach(name IN ITEMS flips repair static_site surroundings sweep)
+foreach(name IN ITEMS flips orders repair static_site surroundings sweep)
   assay_script_test(NAME faults_${name}
     COMMAND "${ASSAY_PYTHON3}" -B ${name}.py TIMEOUT 600)
   set_property(TEST faults_${name} APPEND PROPERTY ENVIRONMENT

@@ -1,11 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "orders.h"
 
-#include "store/handle.h"
-#include "store/log.h"
-#include "store/public/cover.h"
-#include "store/public/removal.h"
+#include "../handle.h"
+#include "../log.h"
+#include "../public/cover.h"
+#include "../public/removal.h"
+#include "../write/batch_internal.h"
 #include "system/array.h"
+
+/* How far the clock of an honest signer may be ahead. */
+#define AHEAD_MAX_S 300
 
 /* A wording that is late for another removal is not public. */
 static enum assay_err keep_successors(struct store_view *view,
@@ -54,11 +58,11 @@ static enum assay_err keep_records(struct store_view *view,
     return err;
 }
 
-enum assay_err cli_order_reason(struct store_view *view,
-                                const struct assay_id *id,
-                                enum store_order_reach reach,
-                                struct assay_bytes reason,
-                                struct assay_buffer *out)
+enum assay_err store_order_reason(struct store_view *view,
+                                  const struct assay_id *id,
+                                  enum store_order_reach reach,
+                                  struct assay_bytes reason,
+                                  struct assay_buffer *out)
 {
     struct assay_buffer kept = {0};
     struct store_log log;
@@ -85,5 +89,24 @@ enum assay_err cli_order_reason(struct store_view *view,
         err = assay_buffer_err(out);
     }
     assay_buffer_clear(&kept);
+    return err;
+}
+
+enum assay_err store_order_spare_successors(struct store_batch *batch,
+                                            const struct assay_id *id)
+{
+    const uint64_t until_s = batch->now_s + AHEAD_MAX_S;
+    struct store_lineage later;
+    const enum assay_err err =
+        store_lineage_find(store_batch_view(batch), id, STORE_LATER, &later);
+
+    for (size_t i = 1; i < later.count; i++) {
+        const uint64_t linked_s = later.entries[i].linked_s;
+
+        if (linked_s >= batch->now_s && linked_s < until_s) {
+            batch->now_s = linked_s + 1;
+        }
+    }
+    store_lineage_clear(&later);
     return err;
 }

@@ -1,0 +1,186 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Hides a record from the ledger's rooms, and shows it again. */
+#include "orders.h"
+
+#include "../fact_check/parts.h"
+#include "../fact_check/wordings.h"
+#include "../log.h"
+#include "../public/cover.h"
+#include "../write/batch_internal.h"
+#include "system/array.h"
+
+/* What keeps a record out of the room of its own team. */
+static enum assay_err find_cover(struct store_batch *batch,
+                                 const struct assay_id *id,
+                                 struct store_row *row_out,
+                                 struct store_cover *cover_out)
+{
+    struct store_log log;
+    struct store_visibility room =
+        store_cover_visibility(store_batch_view(batch), &log.team);
+    enum assay_err err = store_view_by_id(room.view, id, row_out);
+
+    if (err == ASSAY_OK) {
+        err =
+            store_log_find(room.view, assay_record_log(&row_out->record), &log);
+    }
+    if (err == ASSAY_OK) {
+        (void)store_cover_find(&room, &row_out->record, cover_out);
+        err = room.err;
+    }
+    store_visibility_clear(&room);
+    return err;
+}
+
+static enum assay_err put_order(struct store_batch *batch,
+                                const struct assay_id *id,
+                                struct assay_bytes reason)
+{
+    struct assay_buffer stored = {0};
+    enum assay_err err = store_order_reason(
+        store_batch_view(batch), id, STORE_ORDER_WORDINGS, reason, &stored);
+
+    if (err == ASSAY_OK) {
+        err = store_choice_put(batch, STORE_CHOICE_HIDDEN, id,
+                               assay_buffer_bytes(&stored));
+    }
+    assay_buffer_clear(&stored);
+    return err;
+}
+
+/* A later wording or a late record is hidden without an entry of its own. */
+static enum assay_err show_again(struct store_batch *batch,
+                                 const struct assay_id *id)
+{
+    struct store_decision shown = {.id = *id, .at_s = batch->now_s};
+    struct store_cover cover;
+    struct store_row row;
+    enum assay_err err = store_choice_remove(batch, STORE_CHOICE_HIDDEN, id);
+
+    if (err != ASSAY_E_NOT_FOUND) {
+        return err;
+    }
+    err = find_cover(batch, id, &row, &cover);
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (!cover.is_hidden ||
+        (row.record.payload.kind != ASSAY_KIND_CLAIM && !cover.is_late)) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    if (shown.at_s <= cover.hidden_s) {
+        shown.at_s = cover.hidden_s + 1;
+    }
+    return store_choice_take(batch, STORE_CHOICE_HIDDEN, &shown);
+}
+
+/* Hiding a claim anew gives the decision a new time. The wordings that it has
+ * covered so far need entries of their own first. */
+static enum assay_err keep_later_hidden(struct store_batch *batch,
+                                        const struct store_order_request *order)
+{
+    struct store_lineage later;
+    struct store_cover cover;
+    struct store_row row;
+    enum assay_err err = store_lineage_find(store_batch_view(batch), &order->id,
+                                            STORE_LATER, &later);
+
+    for (size_t i = later.count; err == ASSAY_OK && i > 1; i--) {
+        const struct assay_id *wording = &later.entries[i - 1].id;
+
+        err = find_cover(batch, wording, &row, &cover);
+        if (err == ASSAY_OK && cover.is_hidden && !cover.is_replaced &&
+            !assay_id_equal(&cover.hidden, wording)) {
+            err = put_order(batch, wording, order->reason);
+        }
+    }
+    store_lineage_clear(&later);
+    return err == ASSAY_OK ? store_order_spare_successors(batch, &order->id)
+                           : err;
+}
+
+/* Today's wordings with their drafts, and those that a retraction has cut off.
+ */
+static enum assay_err list_wordings(struct store_view *view,
+                                    const struct assay_id *id,
+                                    struct assay_buffer *ids)
+{
+    struct store_lineage ever = {NULL, 0};
+    struct store_wordings today;
+    enum assay_err err = store_wordings_find(view, id, STORE_FOR_DESK, &today);
+
+    if (err == ASSAY_OK) {
+        err = store_lineage_find(view, id, STORE_ALL_WORDINGS, &ever);
+    }
+    for (size_t i = 1; i < ever.count; i++) {
+        SYSTEM_ARRAY_ADD(ids, ever.entries[i].id);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < today.all.count; i++) {
+        if (!store_lineage_has(&ever, &today.all.claims[i].id)) {
+            SYSTEM_ARRAY_ADD(ids, today.all.claims[i].id);
+        }
+    }
+    store_lineage_clear(&ever);
+    return err;
+}
+
+/* The earlier versions that are hidden and shown with a source or a verdict. */
+static enum assay_err list_mended(struct store_view *view,
+                                  const struct assay_id *id,
+                                  struct assay_buffer *ids)
+{
+    struct store_visibility room = {.ledger = store_view_ledger(view),
+                                    .view = view};
+    struct assay_id version = *id;
+
+    while (store_visibility_is_ok(&room,
+                                  store_parts_move_to_mended(view, &version))) {
+        if (!store_cover_is_hidden_apart(&room, &version, id)) {
+            SYSTEM_ARRAY_ADD(ids, version);
+        }
+    }
+    store_visibility_clear(&room);
+    return room.err;
+}
+
+/* The first id is the one that was named. Without takes_all, the others are
+ * shown again only with that one. */
+static enum assay_err carry_out(struct store_batch *batch,
+                                const struct store_order_request *order,
+                                const struct assay_buffer *list)
+{
+    const struct assay_id *ids = system_array_items(list);
+    bool has_changed = false;
+    enum assay_err err = assay_buffer_err(list);
+
+    for (size_t i = 0; err == ASSAY_OK && i < list->len / sizeof(*ids); i++) {
+        err = order->is_undo ? show_again(batch, &ids[i])
+                             : put_order(batch, &ids[i], order->reason);
+        has_changed |= err == ASSAY_OK;
+        if (order->takes_all || i > 0) {
+            err = assay_allow_not_found(err);
+        }
+    }
+    return err == ASSAY_OK && !has_changed ? ASSAY_E_NOT_FOUND : err;
+}
+
+enum assay_err store_order_hide(struct store_batch *batch,
+                                const struct store_order_request *request)
+{
+    struct store_view *view = store_batch_view(batch);
+    struct assay_buffer ids = {0};
+
+    SYSTEM_ARRAY_ADD(&ids, request->id);
+    enum assay_err err = request->takes_all
+                             ? list_wordings(view, &request->id, &ids)
+                             : list_mended(view, &request->id, &ids);
+
+    if (err == ASSAY_OK && !request->is_undo && !request->takes_all) {
+        err = keep_later_hidden(batch, request);
+    }
+    if (err == ASSAY_OK) {
+        err = carry_out(batch, request, &ids);
+    }
+    assay_buffer_clear(&ids);
+    return err;
+}

@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * orders.h - the planners of an operator's orders to hide and to erase.
+ *
+ * An order is not signed, so it needs no act. Like the other planners, these
+ * write into the caller's batch: an order is stored whole or not at all. Errors
+ * are the batch's and ASSAY_E_NOMEM. Not installed.
+ */
+#ifndef ASSAY_STORE_ACTS_ORDERS_H
+#define ASSAY_STORE_ACTS_ORDERS_H
+
+#include "../order_terms.h"
+#include "../write/batch.h"
+
+struct store_eraser;
+
+struct store_order_request {
+    struct assay_id id;
+    struct assay_bytes reason;
+    bool takes_all; /* Hide all wordings; erase all parts. */
+    bool is_undo;
+};
+
+/* ASSAY_E_NOT_FOUND if there is nothing to undo. (hide.c) */
+ASSAY_MUST_CHECK
+enum assay_err store_order_hide(struct store_batch *batch,
+                                const struct store_order_request *request);
+
+/* Adds to an array the ids of the records that an erasure, or its undoing,
+ * would change. ASSAY_E_LIMIT if they are more than a batch takes. (erase.c) */
+ASSAY_MUST_CHECK
+enum assay_err
+store_order_list_erased(struct store_view *view,
+                        const struct store_order_request *request,
+                        struct assay_buffer *ids);
+
+/* Lists the same records in an empty array, and changes them. (erase.c) */
+ASSAY_MUST_CHECK
+enum assay_err store_order_erase(struct store_batch *batch,
+                                 const struct store_order_request *request,
+                                 const struct store_eraser *eraser,
+                                 struct assay_buffer *ids);
+
+/* What the two planners share: */
+
+/* Adds to out the reason to store with an order on a record. That of a claim
+ * gets terms, which keep what is there now. */
+ASSAY_MUST_CHECK
+enum assay_err store_order_reason(struct store_view *view,
+                                  const struct assay_id *id,
+                                  enum store_order_reach reach,
+                                  struct assay_bytes reason,
+                                  struct assay_buffer *out);
+
+/* On older nodes, an order covers the wordings published from its time on. This
+ * moves the batch's clock past those that have just replaced a claim. */
+ASSAY_MUST_CHECK
+enum assay_err store_order_spare_successors(struct store_batch *batch,
+                                            const struct assay_id *id);
+
+#endif
