@@ -6,7 +6,7 @@
 #include "../write/covers.h"
 #include "../write/statement.h"
 #include "formats/text/display.h"
-#include "store/chain/lineage.h"
+#include "store/chain/wordings.h"
 #include "store/fact_check/wordings.h"
 #include "store/write/erase_aside.h"
 #include "store/write/trial.h"
@@ -78,7 +78,7 @@ static enum assay_err tell_of_earlier(struct store_view *view,
     struct store_lineage earlier;
     char text[ASSAY_ID_TEXT_MAX];
     const enum assay_err err =
-        store_lineage_find(view, claim, STORE_EARLIER, &earlier);
+        store_wordings_list(view, claim, STORE_EVER_EARLIER, &earlier);
 
     for (size_t i = 1; i < earlier.count; i++) {
         if (earlier.entries[i].from_index == 0 &&

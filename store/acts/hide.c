@@ -82,8 +82,8 @@ static enum assay_err keep_later_hidden(struct store_batch *batch,
     struct store_lineage later;
     struct store_cover cover;
     struct store_row row;
-    enum assay_err err = store_lineage_find(store_batch_view(batch), &order->id,
-                                            STORE_LATER, &later);
+    enum assay_err err = store_wordings_list(
+        store_batch_view(batch), &order->id, STORE_EVER_LATER, &later);
 
     for (size_t i = later.count; err == ASSAY_OK && i > 1; i--) {
         const struct assay_id *wording = &later.entries[i - 1].id;
@@ -110,7 +110,7 @@ static enum assay_err list_wordings(struct store_view *view,
     enum assay_err err = store_wordings_find(view, id, STORE_FOR_DESK, &today);
 
     if (err == ASSAY_OK) {
-        err = store_lineage_find(view, id, STORE_ALL_WORDINGS, &ever);
+        err = store_wordings_list(view, id, STORE_EVER_PUBLIC, &ever);
     }
     for (size_t i = 1; i < ever.count; i++) {
         SYSTEM_ARRAY_ADD(ids, ever.entries[i].id);

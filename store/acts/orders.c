@@ -23,7 +23,7 @@ static enum assay_err keep_successors(struct store_view *view,
     struct store_cover cover;
 
     store_visibility_is_ok(
-        &room, store_lineage_find(view, claim, STORE_LATER, &later));
+        &room, store_wordings_list(view, claim, STORE_EVER_LATER, &later));
     for (size_t i = 1; i < later.count && later.entries[i].from_index == 0;
          i++) {
         if (!store_cover_find_id(&room, &later.entries[i].id, &cover) ||
@@ -97,8 +97,8 @@ enum assay_err store_order_spare_successors(struct store_batch *batch,
 {
     const uint64_t until_s = batch->now_s + AHEAD_MAX_S;
     struct store_lineage later;
-    const enum assay_err err =
-        store_lineage_find(store_batch_view(batch), id, STORE_LATER, &later);
+    const enum assay_err err = store_wordings_list(store_batch_view(batch), id,
+                                                   STORE_EVER_LATER, &later);
 
     for (size_t i = 1; i < later.count; i++) {
         const uint64_t linked_s = later.entries[i].linked_s;

@@ -200,9 +200,9 @@ void store_act_show_again(struct store_act *act, const struct assay_id *id)
     (void)store_act_found(
         act, store_wordings_public(store_act_view(act), id, &undoing.on));
     move_to_named(act, &undoing.on);
-    (void)store_act_ok(act, store_lineage_find(store_act_view(act), &undoing.on,
-                                               STORE_ALL_WORDINGS,
-                                               &undoing.wordings));
+    (void)store_act_ok(act, store_wordings_list(store_act_view(act),
+                                                &undoing.on, STORE_EVER_PUBLIC,
+                                                &undoing.wordings));
     (void)store_act_ok(act, store_takedown_list_edits(store_act_view(act),
                                                       &undoing.on, NULL,
                                                       &undoing.edits));

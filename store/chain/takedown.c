@@ -245,7 +245,7 @@ enum assay_err store_takedown_of_verdict(struct store_view *view,
     if (err != ASSAY_E_NOT_FOUND || claim == NULL) {
         return err;
     }
-    err = store_lineage_find(view, claim, STORE_ALL_WORDINGS, &wordings);
+    err = store_wordings_list(view, claim, STORE_EVER_PUBLIC, &wordings);
     err = err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
     for (size_t i = 0; err == ASSAY_E_NOT_FOUND && i < wordings.count; i++) {
         err = store_takedown_by_team(view, &wordings.entries[i].id, team,

@@ -7,8 +7,8 @@
 #ifndef ASSAY_STORE_CHAIN_TAKEDOWN_H
 #define ASSAY_STORE_CHAIN_TAKEDOWN_H
 
-#include "lineage.h"
 #include "protocol/rules/edits.h"
+#include "wordings.h"
 
 struct store_takedown {
     uint64_t lsn;

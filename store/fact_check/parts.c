@@ -2,6 +2,7 @@
 #include "parts.h"
 
 #include "../chain/chain.h"
+#include "../chain/wordings.h"
 #include "../log.h"
 #include "../refs.h"
 #include "protocol/kind_row.h"
@@ -212,38 +213,6 @@ static enum assay_err add_named(const struct gathering *gathering,
     return ASSAY_OK;
 }
 
-static bool was_retracted_before(struct store_view *view,
-                                 const struct store_item *first,
-                                 const struct store_item *second)
-{
-    struct store_row row;
-    uint64_t lsn = 0;
-
-    if (first->is_retracted &&
-        store_view_by_id(view, &first->retracted_by, &row) == ASSAY_OK) {
-        lsn = row.lsn;
-    }
-    return lsn != 0 &&
-           store_view_by_id(view, &second->retracted_by, &row) == ASSAY_OK &&
-           lsn < row.lsn;
-}
-
-/* Wordings still belong together if their link went with one of them: when the
- * check was withdrawn, or by a revocation. A link that was undone joins none.
- */
-static bool holds_together(struct store_view *view,
-                           const struct store_item *link,
-                           const struct store_item *claim,
-                           const struct store_item *other)
-{
-    if (link->validity.state != ASSAY_STANDS) {
-        return other->validity.state != ASSAY_STANDS;
-    }
-    return !link->is_retracted ||
-           (other->is_retracted && (was_retracted_before(view, claim, link) ||
-                                    was_retracted_before(view, other, link)));
-}
-
 static bool is_own(const struct gathering *gathering,
                    const struct assay_record *record)
 {
@@ -254,34 +223,22 @@ static bool is_own(const struct gathering *gathering,
            assay_id_equal(&log.team, &gathering->team);
 }
 
-/* Adds the wordings next to a claim, also those that no longer count. */
 static enum assay_err add_wordings(const struct gathering *gathering,
-                                   struct store_row *claim)
+                                   const struct store_row *claim)
 {
-    struct store_view *view = gathering->view;
-    const struct assay_id *id = &claim->record.id;
-    struct store_item items[3];
-    struct store_row link;
+    struct store_lineage wordings;
     struct store_row row;
-    struct assay_id other;
-    uint64_t cursor = 0;
-    enum assay_err err = store_item_fill(view, claim, false, &items[0]);
+    enum assay_err err = store_wordings_list(gathering->view, &claim->record.id,
+                                             STORE_GOING_ALONG, &wordings);
 
-    while (err == ASSAY_OK &&
-           (err = store_refs_next(view, id, ASSAY_KIND_LINK, &cursor, &link)) ==
-               ASSAY_OK) {
-        if (assay_joining_relation(&link.record, id, &other) ==
-                ASSAY_REL_REPLACES &&
-            is_own(gathering, &link.record) &&
-            store_item_fill(view, &link, false, &items[1]) == ASSAY_OK &&
-            store_item_find(view, &other, &row, &items[2]) == ASSAY_OK &&
-            row.record.payload.kind == ASSAY_KIND_CLAIM &&
-            is_own(gathering, &row.record) &&
-            holds_together(view, &items[1], &items[0], &items[2])) {
+    for (size_t i = 1; err == ASSAY_OK && i < wordings.count; i++) {
+        err = store_view_by_id(gathering->view, &wordings.entries[i].id, &row);
+        if (err == ASSAY_OK) {
             err = add(gathering, &row);
         }
     }
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    store_lineage_clear(&wordings);
+    return err;
 }
 
 static enum assay_err look_at_all(const struct gathering *gathering)

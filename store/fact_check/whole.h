@@ -10,7 +10,7 @@
 
 struct store_whole_query {
     struct assay_id team;       /* Only its links count, */
-    enum store_reader reader;   /* and for the desk also its drafts. */
+    enum store_scope reader;    /* and for the desk also its drafts. */
     struct store_filter filter; /* The links and claims that may be followed. */
 };
 

@@ -9,8 +9,8 @@
  */
 #include "cover.h"
 
-#include "../chain/lineage.h"
 #include "../chain/stale_copy.h"
+#include "../chain/wordings.h"
 #include "../desk/gate.h"
 #include "../erased.h"
 #include "../fact_check/parts.h"
@@ -281,8 +281,8 @@ static void look_at_earlier(struct question *question,
     struct store_lineage earlier;
     struct store_erased erased;
 
-    is_ok(question,
-          store_lineage_find(visibility->view, claim, STORE_EARLIER, &earlier));
+    is_ok(question, store_wordings_list(visibility->view, claim,
+                                        STORE_EVER_EARLIER, &earlier));
     for (size_t i = 1; i < earlier.count && !question->cover.is_hidden; i++) {
         const struct assay_id *id = &earlier.entries[i].id;
         struct assay_id hidden;
@@ -318,8 +318,8 @@ static void look_past_draft(struct question *question,
     struct store_lineage later;
     size_t at = 1;
 
-    is_ok(question, store_lineage_find(question->visibility->view, draft,
-                                       STORE_LATER, &later));
+    is_ok(question, store_wordings_list(question->visibility->view, draft,
+                                        STORE_EVER_LATER, &later));
     while (at < later.count && is_draft(question, &later.entries[at].id)) {
         at++;
     }
@@ -431,8 +431,8 @@ static void look_at_wordings(struct question *question,
         is_known_uncovered(question->visibility, claim)) {
         return;
     }
-    is_ok(question, store_lineage_find(question->visibility->view, claim,
-                                       STORE_ALL_WORDINGS, &all));
+    is_ok(question, store_wordings_list(question->visibility->view, claim,
+                                        STORE_EVER_PUBLIC, &all));
     for (size_t i = 0; i < all.count; i++) {
         look_for_takedowns(question, &all.entries[i].id);
         has_orders |= all.count > 1 && has_order(question, &all.entries[i].id);

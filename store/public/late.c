@@ -168,8 +168,8 @@ static void judge_check(struct store_visibility *visibility,
         return;
     }
     store_visibility_is_ok(visibility,
-                           store_lineage_find(visibility->view, claim,
-                                              STORE_ALL_WORDINGS, &wordings));
+                           store_wordings_list(visibility->view, claim,
+                                               STORE_EVER_PUBLIC, &wordings));
     for (size_t i = 0; i < wordings.count; i++) {
         const struct assay_id *wording = &wordings.entries[i].id;
         struct entry *entry = find_or_add(visibility, wording);

@@ -59,8 +59,8 @@ static void add_check(struct store_visibility *visibility,
     struct store_lineage wordings;
 
     if (store_visibility_is_ok(
-            visibility, store_lineage_find(visibility->view, claim,
-                                           STORE_ALL_WORDINGS, &wordings))) {
+            visibility, store_wordings_list(visibility->view, claim,
+                                            STORE_EVER_PUBLIC, &wordings))) {
         const struct assay_id least = least_wording(&wordings);
 
         SYSTEM_ARRAY_ADD(checks, least);
@@ -140,7 +140,7 @@ void store_late_list_check(struct store_visibility *visibility,
 
     if (store_visibility_is_ok(
             visibility,
-            store_lineage_find(view, claim, STORE_ALL_WORDINGS, &wordings))) {
+            store_wordings_list(view, claim, STORE_EVER_PUBLIC, &wordings))) {
         store_visibility_is_ok(
             visibility, store_removal_gather(view, &wordings, team, &records));
     }
@@ -184,8 +184,8 @@ void store_late_list_files(struct store_visibility *visibility,
     const struct assay_payload *payload = &row.record.payload;
 
     store_visibility_is_ok(visibility,
-                           store_lineage_find(visibility->view, claim,
-                                              STORE_ALL_WORDINGS, &wordings));
+                           store_wordings_list(visibility->view, claim,
+                                               STORE_EVER_PUBLIC, &wordings));
     for (size_t i = 0; i < wordings.count; i++) {
         const bool is_gone =
             store_visibility_is_ok(

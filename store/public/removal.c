@@ -124,7 +124,7 @@ static enum assay_err list_seen(struct store_view *view,
     struct store_lsn_set seen = {0};
     struct store_row row;
     enum assay_err err =
-        store_lineage_find(view, claim, STORE_ALL_WORDINGS, &wordings);
+        store_wordings_list(view, claim, STORE_EVER_PUBLIC, &wordings);
 
     if (err == ASSAY_OK) {
         err = store_removal_gather(view, &wordings, &by->team, &seen);
@@ -199,7 +199,7 @@ static enum assay_err list_removals(struct store_view *view,
     }
     store_lineage_clear(wordings);
     if (err == ASSAY_OK) {
-        err = store_lineage_find(view, claim, STORE_ALL_WORDINGS, wordings);
+        err = store_wordings_list(view, claim, STORE_EVER_PUBLIC, wordings);
     }
     for (size_t i = 0; err == ASSAY_OK && i < wordings->count; i++) {
         struct store_removal removal = {.lsn = 0};

@@ -7,7 +7,7 @@
 #ifndef ASSAY_STORE_PUBLIC_REMOVAL_H
 #define ASSAY_STORE_PUBLIC_REMOVAL_H
 
-#include "../chain/lineage.h"
+#include "../chain/wordings.h"
 #include "../lsn_set.h"
 #include "../write/author.h"
 #include "protocol/buffer.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "stand_ins.h"
 
-#include "../chain/lineage.h"
+#include "../chain/wordings.h"
 #include "../log.h"
 #include "../refs.h"
 #include "protocol/kind_row.h"
@@ -74,8 +74,8 @@ static enum assay_err add_wording(const struct listing *listing,
 static enum assay_err add_takedown(const struct listing *listing)
 {
     struct store_lineage lineage = {NULL, 0};
-    enum assay_err err = store_lineage_find(
-        listing->view, &listing->takedown.on, STORE_ALL_WORDINGS, &lineage);
+    enum assay_err err = store_wordings_list(
+        listing->view, &listing->takedown.on, STORE_EVER_PUBLIC, &lineage);
 
     if (err == ASSAY_OK && lineage.count == 1) {
         store_lineage_clear(&lineage);

@@ -7,7 +7,7 @@
 #ifndef ASSAY_STORE_PUBLIC_VISIBILITY_H
 #define ASSAY_STORE_PUBLIC_VISIBILITY_H
 
-#include "../chain/lineage.h"
+#include "../chain/wordings.h"
 #include "../teams/choices.h"
 #include "../teams/follows.h"
 #include "protocol/buffer.h"

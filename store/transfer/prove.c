@@ -6,7 +6,7 @@
 #include "prove.h"
 
 #include "../chain/basis.h"
-#include "../chain/lineage.h"
+#include "../chain/wordings.h"
 #include "../desk/gate.h"
 #include "../internal.h"
 #include "../log.h"
@@ -399,7 +399,7 @@ static enum assay_err add_taken_down(struct maker *maker,
 {
     struct store_lineage all;
     enum assay_err err =
-        store_lineage_find(maker->view, claim, STORE_ALL_WORDINGS, &all);
+        store_wordings_list(maker->view, claim, STORE_EVER_PUBLIC, &all);
 
     if (err == ASSAY_OK) {
         err = ASSAY_E_NOT_FOUND;

@@ -8,7 +8,7 @@
 #include "protocol/kind_row.h"
 #include "protocol/rules/retraction.h"
 #include "store/chain/answer.h"
-#include "store/chain/lineage.h"
+#include "store/chain/wordings.h"
 #include "store/fact_check/state.h"
 #include "store/fact_check/whole.h"
 #include "store/public/check_chain.h"
@@ -294,7 +294,7 @@ void web_entries_put_takedowns(struct web_desk_call *call,
     struct store_lineage lineage;
     struct store_row row;
     enum assay_err err =
-        store_lineage_find(call->view, claim, STORE_ALL_WORDINGS, &lineage);
+        store_wordings_list(call->view, claim, STORE_EVER_PUBLIC, &lineage);
 
     while (err == ASSAY_OK && (err = store_takedown_next(
                                    call->view, NULL, &takedown)) == ASSAY_OK) {

@@ -8,7 +8,7 @@
 #include "notes.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/publication.h"
-#include "store/chain/lineage.h"
+#include "store/chain/wordings.h"
 #include "store/lists.h"
 #include "store/refs.h"
 
@@ -206,7 +206,7 @@ static bool is_request_open(struct web_desk_call *call,
     bool is_settled = false;
 
     call->doc.has_failed |=
-        store_lineage_find(call->view, claim, STORE_ALL_WORDINGS, &wordings) !=
+        store_wordings_list(call->view, claim, STORE_EVER_PUBLIC, &wordings) !=
         ASSAY_OK;
     for (size_t i = 0; i < wordings.count; i++) {
         const struct assay_id *wording = &wordings.entries[i].id;

@@ -2,7 +2,7 @@
 #include "takedowns.h"
 
 #include "protocol/record/envelope.h"
-#include "store/chain/lineage.h"
+#include "store/chain/wordings.h"
 #include "store/changes/takedowns.h"
 #include "store/public/cover.h"
 #include "store/refs.h"
@@ -19,8 +19,8 @@ static enum assay_err add_wordings(struct web_takedowns *takedowns,
         visibility->view, &id, ASSAY_KIND_TAKEDOWN, 0, 1, &signed_count);
 
     if (err == ASSAY_OK) {
-        err = store_lineage_find(visibility->view, &id, STORE_ALL_WORDINGS,
-                                 &lineage);
+        err = store_wordings_list(visibility->view, &id, STORE_EVER_PUBLIC,
+                                  &lineage);
     }
     if (err == ASSAY_OK && lineage.count == 1 && signed_count > 0) {
         store_lineage_clear(&lineage);

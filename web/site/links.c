@@ -7,7 +7,7 @@
 #include "../room/visit.h"
 #include "paths.h"
 #include "protocol/reading/ascii.h"
-#include "store/chain/lineage.h"
+#include "store/chain/wordings.h"
 #include "store/desk/stale_causes.h"
 #include "store/public/cover.h"
 #include "system/array.h"
@@ -165,7 +165,7 @@ static enum assay_err add_kept_wordings(struct web_links *links,
 {
     struct store_lineage wordings = {NULL, 0};
     const enum assay_err err =
-        store_lineage_find(room->view, id, STORE_ALL_WORDINGS, &wordings);
+        store_wordings_list(room->view, id, STORE_EVER_PUBLIC, &wordings);
 
     for (size_t i = 0; err == ASSAY_OK && i < wordings.count; i++) {
         struct store_row row;

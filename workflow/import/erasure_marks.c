@@ -4,7 +4,7 @@
 #include "identity.h"
 #include "protocol/hash.h"
 #include "protocol/kinds/erased_article.h"
-#include "store/chain/lineage.h"
+#include "store/chain/wordings.h"
 #include "store/desk/gate.h"
 #include "store/log.h"
 #include "store/refs.h"
@@ -200,7 +200,7 @@ static void add_source(struct keys *keys, const struct assay_record *record)
         workflow_check_address(keys->view, &source.place);
 
     is_ok(keys,
-          store_lineage_find(keys->view, claim, STORE_ALL_WORDINGS, &wordings));
+          store_wordings_list(keys->view, claim, STORE_EVER_PUBLIC, &wordings));
     for (size_t i = 0; url.len > 0 && i < wordings.count; i++) {
         const struct assay_id key = import_identity_of_source(
             &wordings.entries[i].id, url, IMPORT_FORM_CURRENT);

@@ -6,7 +6,7 @@
 #include "formats/quote/phrases.h"
 #include "identity.h"
 #include "protocol/kinds/erased_article.h"
-#include "store/chain/lineage.h"
+#include "store/chain/wordings.h"
 #include "store/handle.h"
 #include "store/lists.h"
 #include "store/public/cover.h"
@@ -133,8 +133,8 @@ static bool covers_later_wordings(struct import_job *job)
 {
     struct store_lineage later;
     bool covers = import_job_has_found(
-        job, store_lineage_find(job->room.view, &job->held.claim_id,
-                                STORE_LATER, &later));
+        job, store_wordings_list(job->room.view, &job->held.claim_id,
+                                 STORE_EVER_LATER, &later));
 
     for (size_t i = 1; covers && i < later.count; i++) {
         covers = store_cover_find_id(&job->room, &later.entries[i].id, NULL);

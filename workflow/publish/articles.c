@@ -5,8 +5,8 @@
 #include "formats/url/split.h"
 #include "protocol/kinds/verdict.h"
 #include "protocol/rules/holding.h"
-#include "store/chain/lineage.h"
 #include "store/chain/takedown.h"
+#include "store/chain/wordings.h"
 #include "store/desk/stage.h"
 #include "store/log.h"
 #include "store/refs.h"
@@ -57,8 +57,8 @@ static enum assay_err add_check(struct publish_articles *articles,
                                 const struct assay_id *claim)
 {
     struct store_lineage wordings = {NULL, 0};
-    enum assay_err err = store_lineage_find(articles->view, claim,
-                                            STORE_ALL_WORDINGS, &wordings);
+    enum assay_err err = store_wordings_list(articles->view, claim,
+                                             STORE_EVER_PUBLIC, &wordings);
 
     for (size_t i = 0; err == ASSAY_OK && i < wordings.count; i++) {
         err = add_verdicts_on(articles, &wordings.entries[i].id);
