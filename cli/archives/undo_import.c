@@ -189,7 +189,7 @@ static void add_later(struct cli_batch_signer *writer, const struct part *claim,
 
     (void)cli_batch_ok(writer,
                        store_parts_gather(claim->view, &claim->row.record.id,
-                                          STORE_PARTS_ALL, &parts));
+                                          STORE_TO_WITHDRAW, true, &parts));
     for (size_t i = 0; i < parts.own.count; i++) {
         const uint64_t lsn = parts.own.list[i];
 

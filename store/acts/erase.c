@@ -107,9 +107,8 @@ store_order_list_erased(struct store_view *view,
     struct store_parts parts = {0};
     struct store_item item;
     struct store_row row;
-    enum assay_err err = store_parts_gather(
-        view, &request->id,
-        request->takes_all ? STORE_PARTS_ALL : STORE_PARTS_COPIES, &parts);
+    enum assay_err err = store_parts_gather(view, &request->id, STORE_TO_ERASE,
+                                            request->takes_all, &parts);
 
     if (err == ASSAY_OK && request->is_undo) {
         err = list_separate(view, &request->id, &separate);

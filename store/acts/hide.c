@@ -99,48 +99,62 @@ static enum assay_err keep_later_hidden(struct store_batch *batch,
                            : err;
 }
 
-/* Today's wordings with their drafts, and those that a retraction has cut off.
- */
-static enum assay_err list_wordings(struct store_view *view,
-                                    const struct assay_id *id,
-                                    struct assay_buffer *ids)
+/* Those that a retraction has cut off, and today's with their drafts. */
+static void find_wordings(struct store_walk *walk,
+                          const struct assay_record *claim)
 {
-    struct store_lineage ever = {NULL, 0};
-    struct store_wordings today;
-    enum assay_err err = store_wordings_find(view, id, STORE_FOR_DESK, &today);
+    static const enum store_scope scopes[] = {STORE_EVER_PUBLIC,
+                                              STORE_FOR_DESK};
+    struct store_lineage wordings;
 
-    if (err == ASSAY_OK) {
-        err = store_wordings_list(view, id, STORE_EVER_PUBLIC, &ever);
-    }
-    for (size_t i = 1; i < ever.count; i++) {
-        SYSTEM_ARRAY_ADD(ids, ever.entries[i].id);
-    }
-    for (size_t i = 0; err == ASSAY_OK && i < today.all.count; i++) {
-        if (!store_lineage_has(&ever, &today.all.claims[i].id)) {
-            SYSTEM_ARRAY_ADD(ids, today.all.claims[i].id);
+    for (size_t scope = 0; scope < sizeof(scopes) / sizeof(*scopes); scope++) {
+        store_walk_ok(walk, store_wordings_list(walk->view, &claim->id,
+                                                scopes[scope], &wordings));
+        for (size_t i = 1; i < wordings.count; i++) {
+            store_walk_take_id(walk, &wordings.entries[i].id);
         }
+        store_lineage_clear(&wordings);
     }
-    store_lineage_clear(&ever);
-    return err;
 }
 
-/* The earlier versions that are hidden and shown with a source or a verdict. */
-static enum assay_err list_mended(struct store_view *view,
-                                  const struct assay_id *id,
+static const struct store_walk_rules rules = {
+    .find = {[STORE_BOND_WORDINGS] = find_wordings,
+             [STORE_BOND_EARLIER_EDITS] = store_parts_find_mended}};
+
+/* Lists the records that get an entry; rooms derive the rest from these. An
+ * earlier version that is hidden for a reason of its own keeps that. */
+static enum assay_err list_hidden(struct store_view *view,
+                                  const struct store_order_request *order,
                                   struct assay_buffer *ids)
 {
     struct store_visibility room = {.ledger = store_view_ledger(view),
                                     .view = view};
-    struct assay_id version = *id;
+    struct store_lsn_set found = {0};
+    struct store_walk walk = {.view = view,
+                              .purpose = STORE_TO_HIDE,
+                              .takes_all = order->takes_all,
+                              .rules = &rules,
+                              .found = &found};
+    struct store_row row;
 
-    while (store_visibility_is_ok(&room,
-                                  store_parts_move_to_mended(view, &version))) {
-        if (!store_cover_is_hidden_apart(&room, &version, id)) {
-            SYSTEM_ARRAY_ADD(ids, version);
+    walk.err = store_lsn_set_init(&found, store_view_last_lsn(view));
+    SYSTEM_ARRAY_ADD(ids, order->id);
+    if (store_walk_ok(&walk, store_view_by_id(view, &order->id, &row))) {
+        store_walk_take(&walk, &row);
+        store_walk_step(&walk, &row.record,
+                        STORE_BOND(WORDINGS) | STORE_BOND(EARLIER_EDITS));
+    }
+    for (size_t i = 1; i < found.count; i++) {
+        if (store_walk_ok(&walk,
+                          store_view_by_lsn(view, found.list[i], &row)) &&
+            (order->takes_all ||
+             !store_cover_is_hidden_apart(&room, &row.record.id, &order->id))) {
+            SYSTEM_ARRAY_ADD(ids, row.record.id);
         }
     }
+    store_lsn_set_clear(&found);
     store_visibility_clear(&room);
-    return room.err;
+    return walk.err == ASSAY_OK ? room.err : walk.err;
 }
 
 /* The first id is the one that was named. Without takes_all, the others are
@@ -167,13 +181,8 @@ static enum assay_err carry_out(struct store_batch *batch,
 enum assay_err store_order_hide(struct store_batch *batch,
                                 const struct store_order_request *request)
 {
-    struct store_view *view = store_batch_view(batch);
     struct assay_buffer ids = {0};
-
-    SYSTEM_ARRAY_ADD(&ids, request->id);
-    enum assay_err err = request->takes_all
-                             ? list_wordings(view, &request->id, &ids)
-                             : list_mended(view, &request->id, &ids);
+    enum assay_err err = list_hidden(store_batch_view(batch), request, &ids);
 
     if (err == ASSAY_OK && !request->is_undo && !request->takes_all) {
         err = keep_later_hidden(batch, request);

@@ -52,33 +52,70 @@ static struct assay_id put_takedown(struct store_act *act,
     return store_act_put_note(act, &takedown, ASSAY_BYTES_NONE);
 }
 
-/* Readers get nearly the same words from each version. Rooms before 0.5.0 pass
- * no takedown on to edits, so the later versions get their own, too. */
-static void put_for_versions(struct store_act *act, struct assay_id on,
-                             const struct assay_id *main_takedown)
+/* Rooms before 0.5.0 pass no takedown on to edits, so each gets its own. */
+static void find_edits(struct store_walk *walk, const struct assay_record *from)
 {
-    struct assay_buffer done = {0};
     struct store_lineage edits;
-    struct store_target edit;
+    struct store_item item;
+    struct store_row row;
 
-    SYSTEM_ARRAY_ADD(&done, on);
-    while (move_to_mended(act, &on)) {
-        (void)put_takedown(act, &on, main_takedown);
-        SYSTEM_ARRAY_ADD(&done, on);
-    }
-    (void)store_act_ok(act, assay_buffer_err(&done));
-    (void)store_act_ok(
-        act, store_takedown_list_edits(store_act_view(act), &on, NULL, &edits));
+    store_walk_ok(
+        walk, store_takedown_list_edits(walk->view, &from->id, NULL, &edits));
     for (size_t i = 1; i < edits.count; i++) {
-        const struct assay_id *id = &edits.entries[i].id;
-
-        if (!has_id(&done, id) && store_act_find(act, id, 0, &edit) &&
-            !edit.item.is_waiting && !edit.item.is_blacked_out) {
-            (void)put_takedown(act, id, main_takedown);
+        if (store_walk_ok(walk,
+                          store_item_find(walk->view, &edits.entries[i].id,
+                                          &row, &item)) &&
+            !item.is_waiting && !item.is_blacked_out) {
+            store_walk_take(walk, &row);
         }
     }
     store_lineage_clear(&edits);
-    assay_buffer_clear(&done);
+}
+
+static const struct store_walk_rules rules = {
+    .find = {[STORE_BOND_EARLIER_EDITS] = store_parts_find_mended,
+             [STORE_BOND_LATER_EDITS] = find_edits}};
+
+static void step_from_last(struct store_walk *walk, uint32_t bonds)
+{
+    const struct store_lsn_set *found = walk->found;
+    struct store_row row;
+
+    if (found->count > 0 &&
+        store_walk_ok(walk,
+                      store_view_by_lsn(walk->view,
+                                        found->list[found->count - 1], &row))) {
+        store_walk_step(walk, &row.record, bonds);
+    }
+}
+
+/* Signs for a record, and then for its other versions. */
+static void put_takedowns(struct store_act *act, const struct assay_id *on)
+{
+    struct store_lsn_set versions = {0};
+    struct store_walk walk = {.view = store_act_view(act),
+                              .purpose = STORE_TO_TAKE_DOWN,
+                              .rules = &rules,
+                              .found = &versions};
+    struct assay_id first = {{0}};
+    struct store_row row;
+
+    walk.err = store_lsn_set_init(&versions, store_view_last_lsn(walk.view));
+    store_walk_take_id(&walk, on);
+    step_from_last(&walk, STORE_BOND(EARLIER_EDITS));
+    step_from_last(&walk, STORE_BOND(LATER_EDITS));
+    for (size_t i = 0;
+         store_act_ok(act, walk.err) && i < versions.count &&
+         store_act_ok(act, store_view_by_lsn(store_act_view(act),
+                                             versions.list[i], &row));
+         i++) {
+        const struct assay_id written =
+            put_takedown(act, &row.record.id, i == 0 ? NULL : &first);
+
+        first = i == 0 ? written : first;
+    }
+    act->outcome.id = first;
+    store_lsn_set_clear(&versions);
 }
 
 /* Whether a takedown was signed along with one of a record, for a version that
@@ -183,10 +220,7 @@ void store_act_take_down(struct store_act *act, const struct assay_id *id)
     if (act->err == ASSAY_OK && is_taken_down(act, &on)) {
         act->outcome.hints |= STORE_HINT_DOWN_ALREADY;
     }
-    const struct assay_id takedown = put_takedown(act, &on, NULL);
-
-    put_for_versions(act, on, &takedown);
-    act->outcome.id = takedown;
+    put_takedowns(act, &on);
 }
 
 void store_act_show_again(struct store_act *act, const struct assay_id *id)

@@ -100,15 +100,13 @@ static void list_parts(const struct withdrawing *withdrawing,
     const bool erases = request->eraser != NULL;
     struct store_act *act = withdrawing->act;
     struct store_parts parts = {0};
-    const enum store_parts_reach reach = request->reach == STORE_WITH_PARTS
-                                             ? STORE_PARTS_ALL
-                                             : STORE_PARTS_COPIES;
+    const bool takes_all = request->reach == STORE_WITH_PARTS;
 
     if (request->reach == STORE_ALONE) {
         list_versions(withdrawing, ids);
-    } else if (store_act_ok(act,
-                            store_parts_gather(store_act_view(act),
-                                               &request->id, reach, &parts))) {
+    } else if (store_act_ok(act, store_parts_gather(
+                                     store_act_view(act), &request->id,
+                                     STORE_TO_WITHDRAW, takes_all, &parts))) {
         add_due(withdrawing, &parts.own, erases, ids);
     }
     store_parts_clear(&parts);

@@ -82,7 +82,7 @@ static enum assay_err find_retracted(struct store_view *view,
     const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
 
     return record->payload.kind == ASSAY_KIND_RETRACT && on != NULL
-               ? store_parts_gather(view, on, STORE_PARTS_ALL, parts)
+               ? store_parts_gather(view, on, STORE_TO_WITHDRAW, true, parts)
                : ASSAY_OK;
 }
 

@@ -6,22 +6,7 @@
 #ifndef ASSAY_STORE_FACT_CHECK_PARTS_H
 #define ASSAY_STORE_FACT_CHECK_PARTS_H
 
-#include "../lsn_set.h"
-#include "../view.h"
-
-enum store_parts_reach {
-    /* Other captures of a captured page: its archive, its picture, its
-       original, and the posts and unedited copies of the record itself. Also
-       the versions that store_parts_move_to_mended finds. */
-    STORE_PARTS_COPIES,
-    /* Also a claim's other wordings, a verdict's earlier versions, all replies
-     * and answers, and the sources and captures. A draft takes along nothing
-     * that is published, but captures. */
-    STORE_PARTS_ALL,
-    /* The same, but the captures that a part names count as shared, so that
-       their users are not read. A capture brings no unedited copies. */
-    STORE_PARTS_BUT_FILES
-};
+#include "belonging.h"
 
 /* Begin with zeros, and clear it in any case. */
 struct store_parts {
@@ -31,11 +16,17 @@ struct store_parts {
     struct store_lsn_set others; /* Other teams' replies and material. */
 };
 
-/* ASSAY_E_NOT_FOUND, ASSAY_E_NOMEM and the view's errors. */
+/* The bonds that a black-out follows by itself, from each of its parts. */
+#define STORE_BONDS_AROUND (STORE_BOND(REMARKS) | STORE_BOND(SAME_ADDRESS))
+
+/* For a withdrawal, an erasure or a black-out. A draft takes along nothing that
+ * is published, but captures. In a black-out, the captures that a part names
+ * count as shared, so that their users are not read. ASSAY_E_NOT_FOUND,
+ * ASSAY_E_NOMEM and the view's errors. */
 ASSAY_MUST_CHECK
 enum assay_err store_parts_gather(struct store_view *view,
                                   const struct assay_id *id,
-                                  enum store_parts_reach reach,
+                                  enum store_purpose purpose, bool takes_all,
                                   struct store_parts *parts);
 
 void store_parts_clear(struct store_parts *parts);
@@ -46,6 +37,11 @@ void store_parts_clear(struct store_parts *parts);
 ASSAY_MUST_CHECK
 enum assay_err store_parts_move_to_mended(struct store_view *view,
                                           struct assay_id *id);
+
+/* Adds those versions to what a walk has found, the nearest first. They go with
+ * a record, whoever cites them. */
+void store_parts_find_mended(struct store_walk *walk,
+                             const struct assay_record *from);
 
 /* Whether a record is a converted copy or a still. It stands for its original,
  * so it is withdrawn, erased and hidden with that. False without its body. */

@@ -3,9 +3,10 @@
  * No list of covered records is kept, since each new wording or remark would
  * have to join it. The question goes the other way: from a record to what it is
  * on, and from a claim to its other wordings, looking for a decision at each
- * step. A ledger without decisions skips the walk. In any other, nearly all
- * walks find nothing; the visibility remembers these, so the records of one
- * check share the work.
+ * step. The table in ../fact_check/belonging.h says which steps there are. A
+ * ledger without decisions skips the walk. In any other, nearly all walks find
+ * nothing; the visibility remembers these, so the records of one check share
+ * the work.
  */
 #include "cover.h"
 
@@ -112,6 +113,7 @@ static void look_at_earlier_versions(struct question *question,
 
     search.index = 0;
     while (question->visibility->has_takedowns &&
+           store_belongs(STORE_TO_TAKE_DOWN, STORE_BOND_LATER_EDITS, false) &&
            is_ok(question, store_takedown_next_earlier(
                                question->visibility->view, record, &search))) {
         heed(question, &search.takedown, &question->as_edit);
@@ -135,6 +137,25 @@ static void look_for_hiding(struct question *question,
         set_hidden(&question->cover, id,
                    store_visibility_decided_at(question->visibility, id));
     }
+}
+
+/* Looks for the decisions on a record that pass along a bond. */
+static void look_along(struct question *question, enum store_bond bond,
+                       const struct assay_id *id)
+{
+    if (store_belongs(STORE_TO_HIDE, bond, false)) {
+        look_for_hiding(question, id);
+    }
+    if (store_belongs(STORE_TO_TAKE_DOWN, bond, false)) {
+        look_for_takedowns(question, id);
+    }
+}
+
+/* Whether a bond passes on all that covers a record. */
+static bool passes_all(enum store_bond bond)
+{
+    return store_belongs(STORE_TO_HIDE, bond, false) ||
+           store_belongs(STORE_TO_TAKE_DOWN, bond, false);
 }
 
 static bool is_kept(const struct store_order_terms *terms,
@@ -287,12 +308,14 @@ static void look_at_earlier(struct question *question,
         const struct assay_id *id = &earlier.entries[i].id;
         struct assay_id hidden;
 
-        if (find_hiding(question, id, &hidden)) {
+        if (store_belongs(STORE_TO_HIDE, STORE_BOND_NEW_WORDINGS, false) &&
+            find_hiding(question, id, &hidden)) {
             inherit(question, &earlier, i,
                     store_visibility_decided_at(visibility, &hidden),
                     store_visibility_reason(visibility, &hidden));
         }
-        if (is_ok(question, store_erased_get(visibility->view, id, &erased)) &&
+        if (store_belongs(STORE_TO_ERASE, STORE_BOND_NEW_WORDINGS, false) &&
+            is_ok(question, store_erased_get(visibility->view, id, &erased)) &&
             erased.order == STORE_ORDER_ERASE) {
             inherit(question, &earlier, i, erased.at_s, erased.reason);
         }
@@ -434,7 +457,7 @@ static void look_at_wordings(struct question *question,
     is_ok(question, store_wordings_list(question->visibility->view, claim,
                                         STORE_EVER_PUBLIC, &all));
     for (size_t i = 0; i < all.count; i++) {
-        look_for_takedowns(question, &all.entries[i].id);
+        look_along(question, STORE_BOND_WORDINGS, &all.entries[i].id);
         has_orders |= all.count > 1 && has_order(question, &all.entries[i].id);
     }
     if (has_orders) {
@@ -480,8 +503,7 @@ static void look_at_originals(struct question *question,
         if (record->payload.kind == ASSAY_KIND_CLAIM) {
             continue;
         }
-        look_for_hiding(question, &record->id);
-        look_for_takedowns(question, &record->id);
+        look_along(question, STORE_BOND_COPIES, &record->id);
         if (is_ok(question,
                   store_erased_get(visibility->view, &record->id, &erased)) &&
             erased.order == STORE_ORDER_ERASE && erased.at_s < copied_s) {
@@ -556,7 +578,8 @@ static void look_at(struct question *question,
     for (size_t index = 0; index < record->payload.about_count; index++) {
         const struct assay_about *about = &record->payload.about[index];
 
-        if (assay_relation_is_link(about->relation)) {
+        if (assay_relation_is_link(about->relation) &&
+            passes_all(STORE_BOND_LINKS)) {
             look_for_hiding(question, &about->id);
             look_at_wordings(question, &about->id);
             note_lateness(
@@ -590,17 +613,18 @@ static void walk(struct question *question, const struct assay_record *record)
 
     for (int depth = 0; depth < STORE_REPLY_DEPTH_MAX; depth++) {
         const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
+        const enum store_bond bond = store_bond_of_reply(record->payload.kind);
 
         look_at(question, record);
-        if (on == NULL || is_known_uncovered(question->visibility, on)) {
+        if (on == NULL || !passes_all(bond) ||
+            is_known_uncovered(question->visibility, on)) {
             return;
         }
         const struct assay_id subject = *on;
 
         if (!is_ok(question, store_view_by_id(question->visibility->view,
                                               &subject, &row))) {
-            look_for_hiding(question, &subject);
-            look_for_takedowns(question, &subject);
+            look_along(question, bond, &subject);
             return;
         }
         record = &row.record;
@@ -695,14 +719,13 @@ bool store_cover_is_hidden_apart(struct store_visibility *visibility,
 
 bool store_cover_is_decided(struct store_visibility *visibility,
                             const struct assay_record *record,
-                            const struct assay_id *id)
+                            enum store_bond bond, const struct assay_id *id)
 {
     struct question question = {.visibility = visibility};
 
     if (store_cover_is_possible(visibility)) {
         (void)find_team(visibility, record, &question.team);
-        look_for_hiding(&question, id);
-        look_for_takedowns(&question, id);
+        look_along(&question, bond, id);
     }
     return question.cover.is_taken_down || question.cover.is_hidden;
 }

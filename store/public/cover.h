@@ -7,6 +7,7 @@
 #define ASSAY_STORE_PUBLIC_COVER_H
 
 #include "../chain/takedown.h"
+#include "../fact_check/belonging.h"
 #include "visibility.h"
 
 /* Several can hold at once; undoing one leaves the others. */
@@ -58,10 +59,10 @@ bool store_cover_is_hidden_apart(struct store_visibility *visibility,
                                  const struct assay_id *version,
                                  const struct assay_id *id);
 
-/* Whether a decision on that very id would cover a record. */
+/* Whether a decision on that very id passes along a bond to a record. */
 bool store_cover_is_decided(struct store_visibility *visibility,
                             const struct assay_record *record,
-                            const struct assay_id *id);
+                            enum store_bond bond, const struct assay_id *id);
 
 /* False only if nothing is covered in this room. */
 bool store_cover_is_possible(struct store_visibility *visibility);

@@ -103,7 +103,8 @@ static bool has_covered_twin(struct store_visibility *visibility,
 
     while (store_visibility_is_ok(
         visibility, store_list_next(visibility->view, &query, &lsn, &row))) {
-        if (store_cover_is_decided(visibility, capture, &row.record.id)) {
+        if (store_cover_is_decided(visibility, capture, STORE_BOND_SAME_BYTES,
+                                   &row.record.id)) {
             return true;
         }
     }
@@ -114,7 +115,8 @@ static bool has_covered_twin(struct store_visibility *visibility,
 
     for (size_t i = 0; i < visibility->lost_files.len / sizeof(*lost); i++) {
         if (assay_id_equal(&lost[i].sha256, sha256) &&
-            store_cover_is_decided(visibility, capture, &lost[i].id)) {
+            store_cover_is_decided(visibility, capture, STORE_BOND_SAME_BYTES,
+                                   &lost[i].id)) {
             return true;
         }
     }
@@ -127,12 +129,15 @@ static bool is_named_covered(struct store_visibility *visibility,
                              const struct assay_record *file, uint64_t relation)
 {
     const struct assay_id *id = assay_record_about(file, relation);
+    const enum store_bond bond = relation == ASSAY_REL_POST_OF
+                                     ? STORE_BOND_POSTS
+                                     : STORE_BOND_PAGE_PARTS;
     struct store_row row;
 
     return id != NULL &&
            store_visibility_is_ok(
                visibility, store_view_by_id(visibility->view, id, &row)) &&
-           store_cover_is_decided(visibility, file, id);
+           store_cover_is_decided(visibility, file, bond, id);
 }
 
 /* Moves from a copy to the capture that a black-out has replaced with it. */
@@ -191,6 +196,7 @@ bool store_file_is_covered(struct store_visibility *visibility,
                                    read_held(visibility->view, &file)) &&
             has_covered_twin(visibility, capture, &file.sha256)) ||
            is_named_covered(visibility, capture, ASSAY_REL_POST_OF) ||
+           is_named_covered(visibility, capture, ASSAY_REL_BELONGS_TO) ||
            (assay_record_about(capture, ASSAY_REL_EDITED_FROM) != NULL &&
             was_covered(visibility, capture));
 }

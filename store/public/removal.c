@@ -2,6 +2,7 @@
 #include "removal.h"
 
 #include "../desk/stage.h"
+#include "../fact_check/belonging.h"
 #include "../fact_check/wordings.h"
 #include "../log.h"
 #include "../refs.h"
@@ -61,43 +62,6 @@ static enum assay_err read_removal(struct store_view *view,
     removal->claim = *claim;
     removal->team = result.authority->team;
     return ASSAY_OK;
-}
-
-/* A reply that is on the wrong kind of record is still reached, unless its kind
- * is only for claims. */
-static bool may_be_on(uint64_t kind, const struct assay_record *record)
-{
-    return assay_kind_is_check_reply(kind) &&
-           (record->payload.kind == ASSAY_KIND_CLAIM ||
-            assay_kind_row(kind)->replies_to != UINT64_C(1)
-                                                    << ASSAY_KIND_CLAIM);
-}
-
-static enum assay_err add_replies(struct store_view *view,
-                                  const struct assay_record *record,
-                                  struct store_lsn_set *all)
-{
-    struct store_row row;
-    enum assay_err err = ASSAY_OK;
-
-    for (uint64_t kind = assay_kind_next(0); err == ASSAY_OK && kind != 0;
-         kind = assay_kind_next(kind)) {
-        uint64_t lsn = 0;
-
-        if (!may_be_on(kind, record)) {
-            continue;
-        }
-        while (err == ASSAY_OK) {
-            err = store_refs_next(view, &record->id, kind, &lsn, &row);
-            if (err == ASSAY_OK &&
-                (kind == ASSAY_KIND_LINK ||
-                 assay_record_is_on(&row.record, &record->id))) {
-                err = store_lsn_set_add(all, lsn);
-            }
-        }
-        err = assay_allow_not_found(err);
-    }
-    return err;
 }
 
 /* One entry stays free for the draft mark. */
@@ -290,34 +254,30 @@ enum assay_err store_removal_gather(struct store_view *view,
                                     const struct assay_id *team,
                                     struct store_lsn_set *set_out)
 {
+    static const struct store_walk_rules rules = {.take = NULL};
     const uint64_t last_lsn = store_view_last_lsn(view);
     struct store_lsn_set all = {0};
+    struct store_walk walk = {.view = view,
+                              .purpose = STORE_TO_FIND_LATE,
+                              .rules = &rules,
+                              .found = &all};
     struct store_row row;
-    enum assay_err err = store_lsn_set_init(set_out, last_lsn);
 
-    if (err == ASSAY_OK) {
-        err = store_lsn_set_init(&all, last_lsn);
+    store_walk_ok(&walk, store_lsn_set_init(set_out, last_lsn));
+    store_walk_ok(&walk, store_lsn_set_init(&all, last_lsn));
+    for (size_t i = 0; i < wordings->count; i++) {
+        store_walk_take_id(&walk, &wordings->entries[i].id);
     }
-    for (size_t i = 0; err == ASSAY_OK && i < wordings->count; i++) {
-        err = store_view_by_id(view, &wordings->entries[i].id, &row);
-        err = err == ASSAY_OK ? store_lsn_set_add(&all, row.lsn)
-                              : assay_allow_not_found(err);
-    }
-    /* The set grows while it is read. */
-    for (size_t i = 0; err == ASSAY_OK && i < all.count; i++) {
-        err = store_view_by_lsn(view, all.list[i], &row);
-        if (err == ASSAY_OK) {
-            err = add_replies(view, &row.record, &all);
+    store_walk_on(&walk, STORE_BONDS_ALL);
+    store_lsn_set_sort(&all);
+    for (size_t i = 0; i < all.count; i++) {
+        if (store_walk_ok(&walk, store_view_by_lsn(view, all.list[i], &row)) &&
+            store_walk_ok(&walk, find_own(view, &row.record, team))) {
+            store_walk_ok(&walk, store_lsn_set_add(set_out, row.lsn));
         }
-        if (err == ASSAY_OK) {
-            err = find_own(view, &row.record, team);
-        }
-        err = err == ASSAY_OK ? store_lsn_set_add(set_out, row.lsn)
-                              : assay_allow_not_found(err);
     }
-    store_lsn_set_sort(set_out);
     store_lsn_set_clear(&all);
-    return err;
+    return walk.err;
 }
 
 enum assay_err store_removal_add_tip(struct store_view *view,

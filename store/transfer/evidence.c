@@ -3,6 +3,7 @@
 
 #include "../chain/links.h"
 #include "../chain/picture.h"
+#include "../fact_check/belonging.h"
 #include "../log.h"
 #include "../refs.h"
 #include "protocol/kind_row.h"
@@ -17,11 +18,12 @@
 #define CLAIMS_MAX ((size_t)8 * ASSAY_PARTS_MAX)
 
 struct gathering {
-    struct store_view *view;
     struct store_evidence_choice choice;
-    struct store_lsn_set *evidence;
     bool follows_apart;
     size_t asked_count; /* The first records: claims that bring all sources. */
+    /* The replies of one kind to the record at hand that may be left out: */
+    uint64_t extra_kind;
+    size_t extra_count;
 };
 
 /* RECORDS 12.7: "A proof MUST leave out a supervised record that still waits
@@ -56,25 +58,34 @@ static enum assay_err would_mislead(struct store_view *view,
     return err;
 }
 
-static enum assay_err add_picked(struct gathering *all,
-                                 const struct store_row *row)
+static bool is_picked(struct store_walk *walk, const struct assay_record *from,
+                      struct store_row *to)
 {
+    const struct gathering *all = walk->context;
     bool misleads = false;
-    const enum assay_err err =
-        would_mislead(all->view, &row->record, &misleads);
 
-    if (err != ASSAY_OK || misleads ||
-        !store_filter_picks(all->choice.filter, row)) {
-        return err;
+    (void)from;
+    return store_walk_ok(walk,
+                         would_mislead(walk->view, &to->record, &misleads)) &&
+           !misleads && store_filter_picks(all->choice.filter, to);
+}
+
+static void take_if_picked(struct store_walk *walk, const struct assay_id *id)
+{
+    struct store_row row;
+
+    if (store_walk_ok(walk, store_view_by_id(walk->view, id, &row)) &&
+        is_picked(walk, NULL, &row)) {
+        store_walk_take(walk, &row);
     }
-    return store_lsn_set_add(all->evidence, row->lsn);
 }
 
 /* Whether a record is another team's, and changes nothing of the desk's check.
  */
-static bool may_be_left_out(const struct gathering *all,
+static bool may_be_left_out(const struct store_walk *walk,
                             const struct assay_record *record)
 {
+    const struct gathering *all = walk->context;
     const uint64_t kind = record->payload.kind;
     const bool is_extra =
         kind == ASSAY_KIND_SOURCE ||
@@ -86,7 +97,7 @@ static bool may_be_left_out(const struct gathering *all,
 
     return is_extra && all->choice.desk != NULL &&
            all->choice.others_max != SIZE_MAX &&
-           store_log_find(all->view, assay_record_log(record), &log) ==
+           store_log_find(walk->view, assay_record_log(record), &log) ==
                ASSAY_OK &&
            !assay_id_equal(&log.team, all->choice.desk);
 }
@@ -104,287 +115,209 @@ static bool bears_on(const struct assay_record *record,
                : assay_trace_basis(record) == NULL;
 }
 
-/* Adds the records of one kind that name id. */
-static enum assay_err add_naming(struct gathering *all,
-                                 const struct assay_id *id, uint64_t kind)
+static bool is_wanted_reply(struct store_walk *walk,
+                            const struct assay_record *from,
+                            struct store_row *to)
 {
-    struct store_row row;
-    uint64_t cursor = 0;
-    size_t other_count = 0;
-    enum assay_err err = store_refs_next(all->view, id, kind, &cursor, &row);
+    struct gathering *all = walk->context;
 
-    while (err == ASSAY_OK) {
-        if (bears_on(&row.record, id) &&
-            (!may_be_left_out(all, &row.record) ||
-             other_count++ < all->choice.others_max)) {
-            err = add_picked(all, &row);
-        }
-        if (err == ASSAY_OK) {
-            err = store_refs_next(all->view, id, kind, &cursor, &row);
-        }
+    if (all->extra_kind != to->record.payload.kind) {
+        all->extra_kind = to->record.payload.kind;
+        all->extra_count = 0;
     }
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    return bears_on(&to->record, &from->id) &&
+           (!may_be_left_out(walk, &to->record) ||
+            all->extra_count++ < all->choice.others_max) &&
+           is_picked(walk, from, to);
 }
 
-/* Adds what a record names, where that is held. */
-static enum assay_err add_named(struct gathering *all,
-                                const struct assay_payload *payload)
-{
-    struct store_row row;
-
-    for (size_t index = 0; index < payload->about_count; index++) {
-        if (assay_holding_is_relation(payload->about[index].relation)) {
-            continue;
-        }
-        enum assay_err err =
-            store_view_by_id(all->view, &payload->about[index].id, &row);
-
-        if (err == ASSAY_OK) {
-            err = store_lsn_set_add(all->evidence, row.lsn);
-        }
-        if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
-            return err;
-        }
-    }
-    return ASSAY_OK;
-}
-
-/* Adds the picture that the chain names beside a captured page, and its first
- * screen. */
-static enum assay_err add_picture(struct gathering *all, struct store_row *page)
-{
-    struct store_item item;
-    struct store_row row;
-    struct assay_id picture;
-    struct assay_id screen;
-    enum assay_err err = store_item_fill(all->view, page, false, &item);
-
-    if (err == ASSAY_OK) {
-        err = store_picture_find(all->view, &item, &picture);
-    }
-    if (err == ASSAY_OK) {
-        err = store_view_by_id(all->view, &picture, &row);
-    }
-    if (err == ASSAY_OK) {
-        err = add_picked(all, &row);
-    }
-    if (err == ASSAY_OK) {
-        err = store_picture_find_screen(all->view, &picture, &screen);
-    }
-    if (err == ASSAY_OK) {
-        err = store_view_by_id(all->view, &screen, &row);
-    }
-    if (err == ASSAY_OK) {
-        err = add_picked(all, &row);
-    }
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
-}
-
-/* A post may be only in the service's answers, which belong to its thread. */
-static enum assay_err add_answers(struct gathering *all,
-                                  const struct assay_record *post)
+/* A post may be only in the service's answers. Their WARC file belongs to the
+ * thread, and is signed right after it. */
+static void find_answers(struct store_walk *walk,
+                         const struct assay_record *post)
 {
     const struct assay_id *id = assay_record_about(post, ASSAY_REL_POST_OF);
     struct store_row thread;
     struct store_row row;
-    uint64_t cursor = 0;
+    uint64_t lsn = 0;
 
-    if (id == NULL) {
-        return ASSAY_OK;
-    }
-    enum assay_err err = store_view_by_id(all->view, id, &thread);
-
-    /* A page's WARC file is signed right after it. */
-    if (err == ASSAY_OK) {
-        err = store_refs_next(all->view, id, ASSAY_KIND_CAPTURE, &cursor, &row);
-    }
-    if (err == ASSAY_OK && row.log_lsn == thread.log_lsn &&
+    if (id != NULL &&
+        store_walk_ok(walk, store_view_by_id(walk->view, id, &thread)) &&
+        store_walk_next(walk, id, ASSAY_KIND_CAPTURE, &lsn, &row) &&
+        row.log_lsn == thread.log_lsn &&
         assay_record_names(&row.record, ASSAY_REL_BELONGS_TO, id)) {
-        err = add_picked(all, &row);
+        take_if_picked(walk, &row.record.id);
     }
-    return assay_allow_not_found(err);
 }
 
-/* Adds what supersedes a verdict: others may rest on it from another claim. */
-static enum assay_err add_superseding(struct gathering *all,
-                                      const struct assay_id *verdict)
+/* Also the picture that the chain names beside a page, and its first screen. */
+static void find_page_parts(struct store_walk *walk,
+                            const struct assay_record *page)
 {
+    struct store_view *view = walk->view;
+    struct store_item item;
     struct store_row row;
-    uint64_t cursor = 0;
-    enum assay_err err = ASSAY_OK;
+    struct assay_id picture;
+    struct assay_id screen;
 
-    while (err == ASSAY_OK) {
-        err = store_refs_next(all->view, verdict, ASSAY_KIND_VERDICT, &cursor,
-                              &row);
-        if (err == ASSAY_OK &&
-            assay_record_names(&row.record, ASSAY_REL_SUPERSEDES, verdict)) {
-            err = add_picked(all, &row);
+    if (page->payload.kind != ASSAY_KIND_CAPTURE) {
+        return;
+    }
+    if (store_walk_ok(walk, store_item_find(view, &page->id, &row, &item)) &&
+        store_walk_ok(walk, store_picture_find(view, &item, &picture))) {
+        take_if_picked(walk, &picture);
+        if (store_walk_ok(walk,
+                          store_picture_find_screen(view, &picture, &screen))) {
+            take_if_picked(walk, &screen);
         }
     }
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    find_answers(walk, page);
 }
 
-static bool is_asked(const struct gathering *all, uint64_t lsn)
+static bool is_asked(const struct store_walk *walk, uint64_t lsn)
 {
+    const struct gathering *all = walk->context;
+
     for (size_t at = 0; at < all->asked_count; at++) {
-        if (all->evidence->list[at] == lsn) {
+        if (walk->found->list[at] == lsn) {
             return true;
         }
     }
     return false;
 }
 
-/* Adds what may have taken the place of a retracted source on another claim:
+/* Finds what may have taken the place of a retracted source on another claim:
  * its blacked-out copy, or the same evidence entered again. */
-static enum assay_err add_successors(struct gathering *all,
-                                     const struct assay_record *source)
+static void find_successors(struct store_walk *walk,
+                            const struct assay_record *source)
 {
     const struct assay_id *claim = assay_record_about(source, ASSAY_REL_ON);
     struct assay_source old;
     struct store_row row;
-    uint64_t cursor = 0;
-    enum assay_err err = store_refs_next(all->view, &source->id,
-                                         ASSAY_KIND_RETRACT, &cursor, &row);
+    uint64_t lsn = 0;
 
-    if (err == ASSAY_OK) {
-        /* A malformed source may be on nothing. */
-        err = claim != NULL ? store_view_by_id(all->view, claim, &row)
-                            : ASSAY_E_NOT_FOUND;
+    /* A malformed source may be on nothing. */
+    if (source->payload.kind != ASSAY_KIND_SOURCE || claim == NULL ||
+        !store_walk_next(walk, &source->id, ASSAY_KIND_RETRACT, &lsn, &row) ||
+        !store_walk_ok(walk, store_view_by_id(walk->view, claim, &row)) ||
+        is_asked(walk, row.lsn)) {
+        return;
     }
-    if (err != ASSAY_OK || is_asked(all, row.lsn)) {
-        return assay_allow_not_found(err);
-    }
-    if (source->body.data == NULL ||
-        assay_source_read(source->body, &old, NULL) != ASSAY_OK) {
-        return add_naming(all, &source->id, ASSAY_KIND_SOURCE);
-    }
-    for (cursor = 0; err == ASSAY_OK;) {
-        err =
-            store_refs_next(all->view, claim, ASSAY_KIND_SOURCE, &cursor, &row);
-        if (err == ASSAY_OK &&
-            assay_trace_is_same_evidence(&old, &row.record)) {
-            err = add_picked(all, &row);
+    const bool is_read =
+        source->body.data != NULL &&
+        assay_source_read(source->body, &old, NULL) == ASSAY_OK;
+
+    for (lsn = 0; store_walk_next(walk, is_read ? claim : &source->id,
+                                  ASSAY_KIND_SOURCE, &lsn, &row);) {
+        const bool fits = is_read
+                              ? assay_trace_is_same_evidence(&old, &row.record)
+                              : is_wanted_reply(walk, source, &row);
+
+        if (fits) {
+            take_if_picked(walk, &row.record.id);
         }
     }
-    return assay_allow_not_found(err);
 }
 
 static bool is_followed(void *context, const struct assay_record *link,
                         const struct assay_authority *by)
 {
-    const struct gathering *all = context;
+    const struct store_walk *walk = context;
+    const struct gathering *all = walk->context;
     struct store_row row;
 
     (void)by;
     return (all->follows_apart ||
             assay_record_about(link, ASSAY_REL_APART) == NULL) &&
-           store_view_by_id(all->view, &link->id, &row) == ASSAY_OK &&
+           store_view_by_id(walk->view, &link->id, &row) == ASSAY_OK &&
            store_filter_picks(all->choice.filter, &row);
 }
 
-/* Adds the claims that any reader may see as joined, whichever teams count. */
-static enum assay_err add_joined(struct gathering *all,
-                                 const struct assay_id *claim)
+/* Finds the claims that any reader may see as joined, whichever teams count. */
+static void find_joined(struct store_walk *walk,
+                        const struct assay_record *claim)
 {
-    struct assay_asker asker = {.view = store_view_logs(all->view),
+    struct gathering *all = walk->context;
+    struct assay_asker asker = {.view = store_view_logs(walk->view),
                                 .accepts = is_followed,
                                 .desk = all->choice.desk,
                                 .next_link = store_links_next_record,
-                                .context = all};
+                                .context = walk};
     struct assay_joined joined = {.count = 0};
-    struct store_row row;
-    enum assay_err err = store_view_validity(all->view, &asker.validity);
 
     all->follows_apart = false;
-    if (err == ASSAY_OK) {
-        err = assay_joining_find(&asker, claim, &joined);
-    }
-    if (joined.has_too_many) {
+    if (claim->payload.kind == ASSAY_KIND_CLAIM &&
+        store_walk_ok(walk, store_view_validity(walk->view, &asker.validity)) &&
+        store_walk_ok(walk, assay_joining_find(&asker, &claim->id, &joined)) &&
+        joined.has_too_many) {
         all->follows_apart = true;
-        err = assay_joining_find(&asker, claim, &joined);
+        store_walk_ok(walk, assay_joining_find(&asker, &claim->id, &joined));
     }
-    for (size_t i = 1; err == ASSAY_OK && i < joined.count; i++) {
-        err = store_view_by_id(all->view, &joined.claims[i].id, &row);
-        if (err == ASSAY_OK) {
-            err = store_lsn_set_add(all->evidence, row.lsn);
-        }
+    for (size_t i = 1; i < joined.count; i++) {
+        store_walk_take_id(walk, &joined.claims[i].id);
     }
-    return err;
 }
 
-static enum assay_err add_part(struct gathering *all, struct store_row *link,
-                               const struct assay_id *part)
+static bool counts(struct store_walk *walk, struct store_row *link)
 {
+    const struct gathering *all = walk->context;
     struct store_item item;
-    struct store_row row;
-    enum assay_err err = store_item_fill(all->view, link, false, &item);
 
-    if (err != ASSAY_OK || item.is_waiting || item.is_retracted ||
-        item.validity.state != ASSAY_STANDS ||
-        !store_filter_picks(all->choice.filter, link)) {
-        return err;
-    }
-    err = store_view_by_id(all->view, part, &row);
-    if (err != ASSAY_OK || row.record.payload.kind != ASSAY_KIND_CLAIM ||
-        !store_filter_picks(all->choice.filter, &row)) {
-        return assay_allow_not_found(err);
-    }
-    err = store_lsn_set_add(all->evidence, row.lsn);
-    return err == ASSAY_OK ? add_joined(all, part) : err;
+    return store_walk_ok(walk,
+                         store_item_fill(walk->view, link, false, &item)) &&
+           !item.is_waiting && !item.is_retracted &&
+           item.validity.state == ASSAY_STANDS &&
+           store_filter_picks(all->choice.filter, link);
 }
 
-static enum assay_err add_parts(struct gathering *all, uint64_t lsn)
+static void find_parts(struct store_walk *walk,
+                       const struct assay_record *claim)
 {
-    struct store_row claim;
+    const struct gathering *all = walk->context;
     struct store_row link;
-    uint64_t cursor = 0;
-    enum assay_err err = store_view_by_lsn(all->view, lsn, &claim);
+    struct store_row row;
+    uint64_t lsn = 0;
 
-    while (err == ASSAY_OK && all->evidence->count < CLAIMS_MAX &&
-           (err = store_links_next(all->view, &claim.record.id,
-                                   ASSAY_REL_PART_OF, &cursor, &link)) ==
-               ASSAY_OK) {
+    while (
+        walk->found->count < CLAIMS_MAX &&
+        store_walk_ok(walk, store_links_next(walk->view, &claim->id,
+                                             ASSAY_REL_PART_OF, &lsn, &link))) {
         const struct assay_id *part =
-            assay_trace_part(&link.record, &claim.record.id);
+            assay_trace_part(&link.record, &claim->id);
 
-        if (part != NULL) {
-            err = add_part(all, &link, part);
+        if (part != NULL && counts(walk, &link) &&
+            store_walk_ok(walk, store_view_by_id(walk->view, part, &row)) &&
+            row.record.payload.kind == ASSAY_KIND_CLAIM &&
+            store_filter_picks(all->choice.filter, &row)) {
+            store_walk_take(walk, &row);
+            store_walk_step(walk, &row.record, STORE_BOND(WORDINGS));
         }
     }
-    return assay_allow_not_found(err);
 }
 
-static enum assay_err look_at(struct gathering *all, uint64_t lsn)
-{
-    struct store_row row;
-    uint64_t on = 0;
-    enum assay_err err = store_view_by_lsn(all->view, lsn, &row);
+static const struct store_walk_rules rules = {
+    .only_if = {[STORE_BOND_SOURCES] = is_wanted_reply,
+                [STORE_BOND_VERDICTS] = is_wanted_reply,
+                [STORE_BOND_SIGNOFFS] = is_wanted_reply,
+                [STORE_BOND_LINKS] = is_wanted_reply,
+                [STORE_BOND_OBJECTIONS] = is_wanted_reply,
+                [STORE_BOND_CARRIES] = is_wanted_reply,
+                [STORE_BOND_RETRACTIONS] = is_wanted_reply,
+                [STORE_BOND_NEXT_VERDICTS] = is_picked},
+    .find = {[STORE_BOND_PAGE_PARTS] = find_page_parts,
+             [STORE_BOND_WORDINGS] = find_joined,
+             [STORE_BOND_LATER_EDITS] = find_successors,
+             [STORE_BOND_PARTS] = find_parts}};
 
-    /* The evidence of another claim, unless joined, is not this one's. */
-    if (err == ASSAY_OK &&
-        (row.record.payload.kind != ASSAY_KIND_CLAIM || is_asked(all, lsn))) {
-        on = row.record.payload.kind;
-        err = add_named(all, &row.record.payload);
+/* The evidence of another claim, unless joined, is not this one's. */
+static uint32_t bonds_of(const struct store_walk *walk,
+                         const struct store_row *row)
+{
+    if (row->record.payload.kind == ASSAY_KIND_CLAIM &&
+        !is_asked(walk, row->lsn)) {
+        return STORE_BOND(CARRIES) | STORE_BOND(RETRACTIONS);
     }
-    if (err == ASSAY_OK && on == ASSAY_KIND_CAPTURE) {
-        err = add_picture(all, &row);
-    }
-    if (err == ASSAY_OK && on == ASSAY_KIND_CAPTURE) {
-        err = add_answers(all, &row.record);
-    }
-    if (err == ASSAY_OK && on == ASSAY_KIND_VERDICT) {
-        err = add_superseding(all, &row.record.id);
-    }
-    if (err == ASSAY_OK && on == ASSAY_KIND_SOURCE) {
-        err = add_successors(all, &row.record);
-    }
-    for (uint64_t kind = assay_kind_next(0); err == ASSAY_OK && kind != 0;
-         kind = assay_kind_next(kind)) {
-        if (assay_kind_replies_to(kind, on)) {
-            err = add_naming(all, &row.record.id, kind);
-        }
-    }
-    return err;
+    return ~(STORE_BOND(WORDINGS) | STORE_BOND(PARTS));
 }
 
 enum assay_err store_evidence_gather(struct store_view *view,
@@ -392,24 +325,27 @@ enum assay_err store_evidence_gather(struct store_view *view,
                                      const struct store_evidence_choice *choice,
                                      struct store_lsn_set *evidence)
 {
-    struct gathering all = {view, *choice, evidence, false, 0};
+    struct gathering all = {.choice = *choice};
+    struct store_walk walk = {.view = view,
+                              .purpose = STORE_TO_EXPORT,
+                              .rules = &rules,
+                              .context = &all,
+                              .found = evidence};
     struct store_row row;
-    enum assay_err err = store_view_by_id(view, id, &row);
 
-    if (err == ASSAY_OK) {
-        err = store_lsn_set_add(evidence, row.lsn);
-    }
-    if (err == ASSAY_OK && row.record.payload.kind == ASSAY_KIND_CLAIM) {
-        err = add_joined(&all, id);
-    }
-    for (size_t at = 0; err == ASSAY_OK && at < evidence->count; at++) {
-        err = add_parts(&all, evidence->list[at]);
-    }
+    walk.err = store_view_by_id(view, id, &row);
+    store_walk_take(&walk, &row);
+    store_walk_step(&walk, &row.record, STORE_BOND(WORDINGS));
+    store_walk_on(&walk, STORE_BOND(PARTS));
     all.asked_count = evidence->count;
-    for (size_t at = 0; err == ASSAY_OK && at < evidence->count; at++) {
-        err = look_at(&all, evidence->list[at]);
+    for (size_t at = 0; at < evidence->count; at++) {
+        all.extra_kind = 0;
+        if (store_walk_ok(&walk,
+                          store_view_by_lsn(view, evidence->list[at], &row))) {
+            store_walk_step(&walk, &row.record, bonds_of(&walk, &row));
+        }
     }
-    return err;
+    return walk.err;
 }
 
 enum assay_err store_evidence_byline(struct store_view *view,

@@ -8,6 +8,7 @@ assay_script_test(NAME tidy_cache COMMAND "${ASSAY_PYTHON3}" tidy_cache.py
 assay_script_test(NAME layers COMMAND "${ASSAY_PYTHON3}"
   "${PROJECT_SOURCE_DIR}/tools/check_layers.py" "${PROJECT_BINARY_DIR}")
 assay_script_test(NAME lints COMMAND sh lints.sh LABELS extra gate)
+assay_script_test(NAME belonging COMMAND "${ASSAY_PYTHON3}" belonging.py)
 assay_script_test(NAME log_events COMMAND "${ASSAY_PYTHON3}" log_events.py)
 assay_script_test(NAME purity COMMAND sh purity.sh $<TARGET_FILE:assay_protocol>)
 assay_script_test(NAME page_messages COMMAND "${ASSAY_PYTHON3}" -B messages.py)

@@ -336,9 +336,8 @@ enum assay_err web_desk_parts(struct web_desk_call *call)
                                "You can't withdraw another desk's record.");
     }
     if (err == ASSAY_OK) {
-        err = store_parts_gather(
-            call->view, &row.record.id,
-            takes_all ? STORE_PARTS_ALL : STORE_PARTS_COPIES, &parts);
+        err = store_parts_gather(call->view, &row.record.id, STORE_TO_WITHDRAW,
+                                 takes_all, &parts);
     }
     if (err == ASSAY_OK) {
         err =

@@ -74,7 +74,7 @@ static enum assay_err gather(struct web_comparison *comparison,
     }
     if (err == ASSAY_OK && subject != NULL) {
         err = store_parts_gather(comparison->before.view, subject,
-                                 STORE_PARTS_ALL, parts);
+                                 STORE_TO_WITHDRAW, true, parts);
         err =
             err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err; /* It is in the batch. */
     }

@@ -64,7 +64,8 @@ static bool is_covered(struct gathering *gathering,
         return !gathering->is_check_covered &&
                store_cover_find(&gathering->room, record, NULL);
     }
-    return store_cover_is_decided(&gathering->room, record, &record->id) ||
+    return store_cover_is_decided(&gathering->room, record, STORE_BOND_COPIES,
+                                  &record->id) ||
            (record->payload.kind == ASSAY_KIND_CAPTURE &&
             store_file_is_covered(&gathering->room, record));
 }
@@ -116,33 +117,14 @@ static void add_parts_of(struct gathering *gathering, struct assay_id id)
                                           &parts.shared};
 
     blackout_is_ok(gathering->blackout,
-                   store_parts_gather(gathering->view, &id,
-                                      STORE_PARTS_BUT_FILES, &parts));
+                   store_parts_gather(gathering->view, &id, STORE_TO_BLACK_OUT,
+                                      true, &parts));
     for (size_t set = 0; set < sizeof(sets) / sizeof(sets[0]); set++) {
         for (size_t i = 0; i < sets[set]->count; i++) {
             add(gathering, sets[set]->list[i]);
         }
     }
     store_parts_clear(&parts);
-}
-
-/* Adds what a withdrawal leaves behind, though it has words. */
-static void add_remarks_on(struct gathering *gathering, struct assay_id id)
-{
-    static const uint64_t kinds[] = {ASSAY_KIND_LINK, ASSAY_KIND_CARRY,
-                                     ASSAY_KIND_NOTE, ASSAY_KIND_DRAFT,
-                                     ASSAY_KIND_TAKEDOWN};
-    struct store_row row;
-
-    for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++) {
-        uint64_t lsn = 0;
-
-        while (blackout_is_ok(
-            gathering->blackout,
-            store_refs_next(gathering->view, &id, kinds[i], &lsn, &row))) {
-            add(gathering, lsn);
-        }
-    }
 }
 
 static bool is_whole_page(const struct assay_record *capture)
@@ -154,21 +136,23 @@ static bool is_whole_page(const struct assay_record *capture)
 
 /* The desk may have published a page again only to show that it has changed. No
  * other check would take the words out of that copy. */
-static void add_newer_copies(struct gathering *gathering, uint64_t lsn)
+static void find_newer_copies(struct store_walk *walk,
+                              const struct assay_record *file)
 {
+    struct gathering *gathering = walk->context;
     struct blackout *blackout = gathering->blackout;
     struct store_view *view = gathering->view;
     struct assay_capture about;
     struct store_stage stage;
     struct store_row row;
 
-    if (!blackout_is_ok(blackout, store_view_by_lsn(view, lsn, &row)) ||
-        row.record.body.data == NULL ||
-        !store_files_is_cited(view, &row.record) ||
-        assay_capture_read(row.record.body, &about, NULL) != ASSAY_OK ||
+    if (file->payload.kind != ASSAY_KIND_CAPTURE || file->body.data == NULL ||
+        !store_files_is_cited(view, file) ||
+        assay_capture_read(file->body, &about, NULL) != ASSAY_OK ||
         about.url.len == 0) {
         return;
     }
+    uint64_t lsn = blackout_part_of(blackout, &file->id)->lsn;
     const struct store_list_query query = {.list = STORE_LIST_URL,
                                            .text = about.url};
     /* A thread's posts may all have its address. */
@@ -186,26 +170,38 @@ static void add_newer_copies(struct gathering *gathering, uint64_t lsn)
     }
 }
 
+static void take(struct store_walk *walk, struct store_row *row)
+{
+    add(walk->context, row->lsn);
+}
+
+static const struct store_walk_rules rules = {
+    .take = take, .find = {[STORE_BOND_SAME_ADDRESS] = find_newer_copies}};
+
 /* The list grows. The desk's work on another desk's claim, and a source that
  * others cite, have parts that are not the claim's. A file brings its thread or
  * original, and its posts, archive and picture, whoever uses them. */
 static void add_rest(struct gathering *gathering, size_t first)
 {
     struct blackout *blackout = gathering->blackout;
+    struct store_walk walk = {.view = gathering->view,
+                              .purpose = STORE_TO_BLACK_OUT,
+                              .rules = &rules,
+                              .context = gathering};
+    struct store_row row;
 
     for (size_t i = first;
          blackout->err == ASSAY_OK && i < blackout->part_count; i++) {
         const struct blackout_part part = blackout->parts[i];
 
-        if (part.is_ours && (part.kind == ASSAY_KIND_SOURCE ||
-                             part.kind == ASSAY_KIND_VERDICT)) {
+        if (part.kind == ASSAY_KIND_CAPTURE ||
+            (part.is_ours && (part.kind == ASSAY_KIND_SOURCE ||
+                              part.kind == ASSAY_KIND_VERDICT))) {
             add_parts_of(gathering, part.id);
         }
-        if (part.kind == ASSAY_KIND_CAPTURE) {
-            add_parts_of(gathering, part.id);
-            add_newer_copies(gathering, part.lsn);
-        }
-        add_remarks_on(gathering, part.id);
+        walk.err = store_view_by_lsn(gathering->view, part.lsn, &row);
+        store_walk_step(&walk, &row.record, STORE_BONDS_AROUND);
+        blackout_is_ok(blackout, walk.err);
     }
 }
 

@@ -6,6 +6,8 @@ add_library(assay_test_desks STATIC desk.c desk.h full_check.c full_check.h)
 target_link_libraries(assay_test_desks
   PRIVATE assay_options
   PUBLIC assay_cli assay_folders)
+assay_test(NAME workflow_belonging SOURCES test_belonging.c
+  LIBS assay_test_desks)
 assay_test(NAME workflow_copies SOURCES test_copies.c
   LIBS assay_test_desks)
 assay_test(NAME workflow_export SOURCES test_export.c
