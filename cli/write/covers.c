@@ -112,14 +112,6 @@ void cli_cover_tell_copy(const struct cli_context *context,
     }
 }
 
-static bool is_covered(const struct cli_context *context,
-                       const struct assay_id *id)
-{
-    const struct store_cover cover = cli_cover_of(context, id);
-
-    return cover.is_taken_down || cover.is_hidden || cover.is_late;
-}
-
 /* Whether the ledger's newest record is covered, or publishes one that is. */
 static bool is_newest_covered(const struct cli_context *context)
 {
@@ -135,11 +127,12 @@ static bool is_newest_covered(const struct cli_context *context)
         const struct assay_about *about = &row.record.payload.about[i];
 
         if (about->relation == ASSAY_REL_RELEASES &&
-            is_covered(context, &about->id)) {
+            store_cover_is_any(cli_cover_of(context, &about->id))) {
             return true;
         }
     }
-    return is_found && is_covered(context, &row.record.id);
+    return is_found &&
+           store_cover_is_any(cli_cover_of(context, &row.record.id));
 }
 
 void cli_cover_tell_unseen(struct cli_context *context)

@@ -9,6 +9,7 @@
 #include "protocol/rules/decisions.h"
 #include "protocol/rules/holding.h"
 #include "system/array.h"
+#include "withheld.h"
 
 /* A wording next to another one. */
 struct neighbour {
@@ -60,15 +61,6 @@ static bool is_claim_of(struct walk *walk, const struct assay_id *id,
            assay_id_equal(&its_team, team);
 }
 
-static bool is_public(struct walk *walk, const struct assay_record *record)
-{
-    bool waits = true;
-
-    return is_ok(walk, assay_holding_waits(store_view_logs(walk->view),
-                                           walk->validity, record, &waits)) &&
-           !waits;
-}
-
 /* For today's wordings. The link stands, and is not retracted. */
 static bool counts_today(void *context, const struct assay_record *link,
                          const struct assay_authority *by)
@@ -78,7 +70,8 @@ static bool counts_today(void *context, const struct assay_record *link,
 
     return old != NULL && assay_id_equal(&by->team, &walk->team) &&
            is_claim_of(walk, old, &walk->team) &&
-           (walk->scope == STORE_FOR_DESK || is_public(walk, link));
+           (walk->scope == STORE_FOR_DESK ||
+            store_why_withheld(walk->view, link, STORE_IS_DRAFT) == 0);
 }
 
 static bool is_of_both(struct walk *walk, const struct assay_record *link,
@@ -93,11 +86,9 @@ static bool is_of_both(struct walk *walk, const struct assay_record *link,
 static bool counts_ever(struct walk *walk, const struct assay_record *link,
                         const struct assay_id ends[2])
 {
-    struct assay_validity_result result;
-
-    return is_ok(walk, assay_validity_of(walk->validity, link, &result)) &&
-           result.state == ASSAY_STANDS && is_of_both(walk, link, ends) &&
-           is_public(walk, link);
+    return store_why_withheld(walk->view, link,
+                              STORE_IS_DRAFT | STORE_IS_FALLEN) == 0 &&
+           is_of_both(walk, link, ends);
 }
 
 static bool was_retracted_before(struct store_view *view,
@@ -325,23 +316,19 @@ enum assay_err store_wordings_public(struct store_view *view,
                                      const struct assay_id *claim,
                                      struct assay_id *public_out)
 {
-    struct walk walk = {.view = view};
     struct store_wordings wordings;
-    struct store_row row;
     enum assay_err err =
         store_wordings_find(view, claim, STORE_FOR_DESK, &wordings);
 
-    if (err == ASSAY_OK) {
-        err = store_view_validity(view, &walk.validity);
-    }
     for (size_t i = 0; err == ASSAY_OK && i < wordings.all.count; i++) {
-        err = store_view_by_id(view, &wordings.all.claims[i].id, &row);
-        if (err == ASSAY_OK && is_public(&walk, &row.record)) {
-            err = store_wordings_find(view, &row.record.id, STORE_FOR_PUBLIC,
-                                      &wordings);
+        const struct assay_id id = wordings.all.claims[i].id;
+
+        if (store_is_published(view, &id)) {
+            err = store_wordings_find(view, &id, STORE_FOR_PUBLIC, &wordings);
             *public_out = wordings.current;
             return err;
         }
+        err = store_view_err(view);
     }
     return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
 }
@@ -389,7 +376,7 @@ enum assay_err store_wordings_list(struct store_view *view,
         add_neighbours(&walk, i);
     }
     assay_buffer_clear(&walk.neighbours);
-    return walk.err;
+    return walk.err == ASSAY_OK ? store_view_err(view) : walk.err;
 }
 
 bool store_lineage_has(const struct store_lineage *lineage,

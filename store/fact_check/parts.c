@@ -2,6 +2,7 @@
 #include "parts.h"
 
 #include "../chain/chain.h"
+#include "../chain/withheld.h"
 #include "../chain/wordings.h"
 #include "../log.h"
 #include "protocol/kind_row.h"
@@ -26,7 +27,6 @@ static bool uses(const struct assay_record *user, const struct assay_id *id)
 /* Whether a record that stays, of any team, cites or quotes this one. */
 static bool is_used(struct store_walk *walk, const struct assay_id *id)
 {
-    struct store_item item;
     struct store_row row;
 
     for (uint64_t kind = assay_kind_next(0); kind != 0;
@@ -35,23 +35,13 @@ static bool is_used(struct store_walk *walk, const struct assay_id *id)
 
         while (store_walk_next(walk, id, kind, &lsn, &row)) {
             if (!store_lsn_set_has(walk->found, lsn) && uses(&row.record, id) &&
-                store_walk_ok(
-                    walk, store_item_fill(walk->view, &row, false, &item)) &&
-                !item.is_retracted && item.validity.state == ASSAY_STANDS) {
+                store_why_withheld(walk->view, &row.record,
+                                   STORE_IS_FALLEN | STORE_IS_RETRACTED) == 0) {
                 return true;
             }
         }
     }
     return false;
-}
-
-static bool is_published_part(struct store_view *view, struct store_row row)
-{
-    struct store_item item;
-
-    return row.record.payload.kind != ASSAY_KIND_CAPTURE &&
-           store_item_fill(view, &row, false, &item) == ASSAY_OK &&
-           !item.is_waiting;
 }
 
 static bool is_of_team(struct store_view *view,
@@ -143,7 +133,9 @@ static void take(struct store_walk *walk, struct store_row *row)
         return;
     }
     if (is_of_team(walk->view, &row->record, &gathering->team)) {
-        if (gathering->is_draft && is_published_part(walk->view, *row)) {
+        if (gathering->is_draft &&
+            row->record.payload.kind != ASSAY_KIND_CAPTURE &&
+            store_why_withheld(walk->view, &row->record, STORE_IS_DRAFT) == 0) {
             return;
         }
         set = is_shared(walk, row) ? &parts->shared : &parts->own;
@@ -283,7 +275,8 @@ enum assay_err store_parts_move_to_mended(struct store_view *view,
             store_view_by_id(view, &about->id, &earlier) == ASSAY_OK &&
             earlier.record.payload.kind == row.record.payload.kind &&
             is_of_team(view, &earlier.record, &item.validity.authority->team) &&
-            is_published_part(view, earlier)) {
+            earlier.record.payload.kind != ASSAY_KIND_CAPTURE &&
+            store_is_published(view, &about->id)) {
             *id = about->id;
             return ASSAY_OK;
         }

@@ -42,22 +42,24 @@ static enum assay_err current_chain(struct store_visibility *room,
 }
 
 /* A room may keep the page of a covered claim for another desk's verdict. */
-static enum store_withheld why_withheld(struct store_visibility *room,
+static enum store_withheld first_reason(struct store_visibility *room,
                                         const struct assay_record *claim,
                                         bool has_page)
 {
-    struct store_cover cover;
+    const unsigned reasons = store_visibility_withholds(
+        room, claim, STORE_IS_DRAFT | STORE_IS_COVERED);
 
-    if (!store_visibility_is_published(room, claim)) {
-        return STORE_WITHHELD_DRAFT;
-    }
-    if (!store_cover_find(room, claim, &cover)) {
+    if (reasons == 0) {
         return has_page ? STORE_WITHHELD_NOT : STORE_WITHHELD_OMITTED;
     }
-    if (cover.is_taken_down) {
+    if ((reasons & STORE_IS_DRAFT) != 0) {
+        return STORE_WITHHELD_DRAFT;
+    }
+    if ((reasons & STORE_IS_TAKEN_DOWN) != 0) {
         return STORE_WITHHELD_TAKEN_DOWN;
     }
-    return cover.is_hidden ? STORE_WITHHELD_HIDDEN : STORE_WITHHELD_LATE;
+    return (reasons & STORE_IS_HIDDEN) != 0 ? STORE_WITHHELD_HIDDEN
+                                            : STORE_WITHHELD_LATE;
 }
 
 static void summarize(const struct store_chain *chain, struct reading *reading)
@@ -146,7 +148,7 @@ static enum assay_err read_check(struct store_visibility *room,
         err = ASSAY_E_NOT_FOUND;
     }
     if (err == ASSAY_OK) {
-        reading.check.withheld = why_withheld(room, &row.record, chain != NULL);
+        reading.check.withheld = first_reason(room, &row.record, chain != NULL);
         if (chain != NULL && reading.check.withheld == STORE_WITHHELD_NOT) {
             summarize(chain, &reading);
         }

@@ -30,8 +30,8 @@ static bool has_page(struct store_visibility *room,
 
     return store_visibility_is_ok(room,
                                   store_view_by_id(room->view, claim, &row)) &&
-           store_visibility_is_published(room, &row.record) &&
-           !store_cover_find(room, &row.record, NULL);
+           store_visibility_withholds(room, &row.record,
+                                      STORE_IS_DRAFT | STORE_IS_COVERED) == 0;
 }
 
 static bool is_withheld(void *context, const struct store_row *row)

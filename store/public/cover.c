@@ -12,7 +12,6 @@
 
 #include "../chain/stale_copy.h"
 #include "../chain/wordings.h"
-#include "../desk/gate.h"
 #include "../erased.h"
 #include "../fact_check/parts.h"
 #include "../fact_check/wordings.h"
@@ -196,18 +195,6 @@ static void inherit(struct question *question,
     }
 }
 
-static bool is_private_file(struct question *question,
-                            const struct assay_record *record)
-{
-    bool is_public = false;
-
-    return record->payload.kind == ASSAY_KIND_CAPTURE &&
-           is_ok(question,
-                 store_gate_shows(question->visibility->view, STORE_ANYBODY,
-                                  record, &is_public)) &&
-           !is_public;
-}
-
 /* The record may come without its body, so it is read again. */
 static bool is_unedited_copy(struct question *question,
                              const struct assay_id *id)
@@ -232,7 +219,9 @@ static bool find_original(struct question *question,
            is_ok(question, store_view_by_id(question->visibility->view, id,
                                             original_out)) &&
            original_out->record.payload.kind == copy->payload.kind &&
-           (!is_private_file(question, &original_out->record) ||
+           (copy->payload.kind != ASSAY_KIND_CAPTURE ||
+            store_visibility_is_published(question->visibility,
+                                          &original_out->record) ||
             is_unedited_copy(question, &copy->id)) &&
            find_team(question->visibility, copy, &teams[0]) &&
            find_team(question->visibility, &original_out->record, &teams[1]) &&
@@ -323,15 +312,6 @@ static void look_at_earlier(struct question *question,
     store_lineage_clear(&earlier);
 }
 
-static bool is_draft(struct question *question, const struct assay_id *id)
-{
-    struct store_row row;
-
-    return is_ok(question,
-                 store_view_by_id(question->visibility->view, id, &row)) &&
-           !store_visibility_is_published(question->visibility, &row.record);
-}
-
 /* The sources of a replaced draft go out, but not its link to the wording
  * before it. So it inherits what the wording that was published in its place
  * does. */
@@ -343,7 +323,8 @@ static void look_past_draft(struct question *question,
 
     is_ok(question, store_wordings_list(question->visibility->view, draft,
                                         STORE_EVER_LATER, &later));
-    while (at < later.count && is_draft(question, &later.entries[at].id)) {
+    while (at < later.count &&
+           store_is_draft(question->visibility->view, &later.entries[at].id)) {
         at++;
     }
     if (at < later.count) {
@@ -463,7 +444,7 @@ static void look_at_wordings(struct question *question,
     if (has_orders) {
         look_at_earlier(question, claim);
         look_at_later(question, claim);
-        if (is_draft(question, claim)) {
+        if (store_is_draft(question->visibility->view, claim)) {
             look_past_draft(question, claim);
         }
     } else if (all.count > 1 && !question->has_met_takedown) {

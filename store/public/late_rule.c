@@ -184,20 +184,6 @@ static enum knowledge knowledge_of(const struct judgement *judgement,
     return most;
 }
 
-static bool is_published(const struct judgement *judgement,
-                         const struct assay_record *record)
-{
-    struct assay_validity *validity = NULL;
-    bool waits = true;
-
-    return store_visibility_judge(judgement->visibility, record, &validity)
-                   .state == ASSAY_STANDS &&
-           is_ok(judgement, assay_holding_waits(
-                                store_view_logs(judgement->visibility->view),
-                                validity, record, &waits)) &&
-           !waits;
-}
-
 static void add(const struct judgement *judgement, struct store_lsn_set *set,
                 uint64_t lsn)
 {
@@ -219,7 +205,8 @@ static void sort_record(struct judgement *judgement,
         }
         return;
     }
-    if (!is_published(judgement, record)) {
+    if (store_visibility_withholds(judgement->visibility, record,
+                                   STORE_IS_DRAFT | STORE_IS_FALLEN) != 0) {
         return;
     }
     const enum knowledge knowledge = knowledge_of(judgement, record);

@@ -1,21 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "own_chain.h"
 
-#include "../desk/gate.h"
+#include "../chain/withheld.h"
 #include "../log.h"
 
 /* A link that the view masks joins nothing, as in a room. */
-static bool is_published(void *view, const struct store_row *row)
+static bool is_for_readers(void *view, const struct store_row *row)
 {
     const struct assay_record *record = &row->record;
-    bool shows = false;
 
     if (record->payload.kind == ASSAY_KIND_LINK && record->body.data == NULL &&
         !row->is_erased) {
         return false;
     }
-    return store_gate_shows(view, STORE_ANYBODY, record, &shows) == ASSAY_OK &&
-           shows;
+    return store_why_withheld(view, record, STORE_IS_DRAFT) == 0;
 }
 
 enum assay_err store_own_chain(struct store_view *view,
@@ -34,12 +32,13 @@ enum assay_err store_own_chain(struct store_view *view,
         return err;
     }
     const struct assay_id teams[] = {*desk, log.team};
-    const struct store_chain_options options = {.own_teams = teams,
-                                                .own_team_count = 2,
-                                                .ignores_trust = true,
-                                                .filter = {is_published, view},
-                                                .desk = desk,
-                                                .is_for_list = true};
+    const struct store_chain_options options = {
+        .own_teams = teams,
+        .own_team_count = 2,
+        .ignores_trust = true,
+        .filter = {is_for_readers, view},
+        .desk = desk,
+        .is_for_list = true};
 
     return store_chain_walk(view, NULL, claim, &options, chain_out);
 }

@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "visibility.h"
 
-#include "../desk/gate.h"
 #include "../refs.h"
 #include "cover.h"
 #include "file_cover.h"
 #include "protocol/kind_row.h"
-#include "protocol/rules/endorsement.h"
 #include "protocol/rules/names.h"
-#include "protocol/rules/retraction.h"
 #include "protocol/rules/trace.h"
+
+/* The reasons for which no room shows a record, whoever has chosen its team. */
+#define NOT_PUBLIC (STORE_IS_DRAFT | STORE_IS_UNAPPROVED | STORE_IS_COVERED)
 
 typedef bool (*test_fn)(struct store_visibility *visibility,
                         const struct assay_record *record);
@@ -29,42 +29,27 @@ store_visibility_judge(struct store_visibility *visibility,
     return result;
 }
 
-/* A verdict needs its approvals even if its team does not hold drafts back. */
-static bool is_approved(struct store_visibility *visibility,
-                        const struct assay_record *verdict)
+unsigned store_visibility_withholds(struct store_visibility *visibility,
+                                    const struct assay_record *record,
+                                    unsigned asked)
 {
-    struct assay_validity *validity = NULL;
-    const struct assay_authority *author =
-        store_visibility_judge(visibility, verdict, &validity).authority;
-    size_t count = 0;
+    unsigned reasons = store_why_withheld(visibility->view, record, asked);
+    struct store_cover cover;
 
-    if (author != NULL && author->signoffs > 0) {
-        store_visibility_is_ok(
-            visibility,
-            assay_endorsement_count(store_view_logs(visibility->view), validity,
-                                    &verdict->id, author, &count));
+    if (store_visibility_is_ok(visibility, store_view_err(visibility->view)) &&
+        (asked & STORE_IS_COVERED) != 0 &&
+        store_cover_find(visibility, record, &cover)) {
+        reasons |= cover.is_taken_down ? STORE_IS_TAKEN_DOWN : 0U;
+        reasons |= cover.is_hidden ? STORE_IS_HIDDEN : 0U;
+        reasons |= cover.is_late ? STORE_IS_LATE : 0U;
     }
-    return author != NULL && count >= author->signoffs;
+    return reasons & asked;
 }
 
 bool store_visibility_is_published(struct store_visibility *visibility,
                                    const struct assay_record *record)
 {
-    bool is_out = false;
-
-    store_visibility_is_ok(
-        visibility,
-        store_gate_shows(visibility->view, STORE_ANYBODY, record, &is_out));
-    return is_out;
-}
-
-static bool is_public(struct store_visibility *visibility,
-                      const struct assay_record *record)
-{
-    return store_visibility_is_published(visibility, record) &&
-           !store_cover_find(visibility, record, NULL) &&
-           (record->payload.kind != ASSAY_KIND_VERDICT ||
-            is_approved(visibility, record));
+    return store_visibility_withholds(visibility, record, STORE_IS_DRAFT) == 0;
 }
 
 static bool is_objection(const struct assay_record *record)
@@ -112,26 +97,12 @@ static bool is_named(struct store_visibility *visibility,
     return false;
 }
 
-static bool is_retracted(struct store_visibility *visibility,
-                         const struct assay_record *record)
-{
-    struct assay_validity *validity = NULL;
-    const struct assay_authority *author =
-        store_visibility_judge(visibility, record, &validity).authority;
-    struct assay_record retraction;
-
-    return author == NULL ||
-           store_visibility_is_ok(
-               visibility,
-               assay_retraction_find(store_view_logs(visibility->view),
-                                     validity, record, author, &retraction));
-}
-
 static bool passes_on(struct store_visibility *visibility,
                       const struct assay_record *carry)
 {
-    return is_chosen(visibility, carry) && is_public(visibility, carry) &&
-           !is_retracted(visibility, carry);
+    return is_chosen(visibility, carry) &&
+           store_visibility_withholds(visibility, carry,
+                                      NOT_PUBLIC | STORE_IS_RETRACTED) == 0;
 }
 
 static bool is_wanted(struct store_visibility *visibility,
@@ -146,7 +117,8 @@ static bool brings_along(struct store_visibility *visibility,
                          const struct assay_record *record)
 {
     return assay_record_about(record, ASSAY_REL_APART) == NULL &&
-           is_wanted(visibility, record) && is_public(visibility, record);
+           is_wanted(visibility, record) &&
+           store_visibility_withholds(visibility, record, NOT_PUBLIC) == 0;
 }
 
 static bool is_cited(struct store_visibility *visibility,
@@ -185,7 +157,7 @@ static bool shows_statement(struct store_visibility *visibility,
                             const struct assay_record *record)
 {
     return (is_wanted(visibility, record) || is_needed(visibility, record)) &&
-           is_public(visibility, record);
+           store_visibility_withholds(visibility, record, NOT_PUBLIC) == 0;
 }
 
 static bool is_quoted(struct store_visibility *visibility,
@@ -205,7 +177,8 @@ static bool is_post(struct store_visibility *visibility,
 static bool is_quoted_post(struct store_visibility *visibility,
                            const struct assay_record *capture)
 {
-    return is_post(visibility, capture) && is_public(visibility, capture) &&
+    return is_post(visibility, capture) &&
+           store_visibility_withholds(visibility, capture, NOT_PUBLIC) == 0 &&
            is_quoted(visibility, &capture->id);
 }
 
@@ -216,7 +189,7 @@ static bool shows_page(struct store_visibility *visibility,
 {
     const struct assay_id *id = &capture->id;
 
-    if (!is_public(visibility, capture) ||
+    if (store_visibility_withholds(visibility, capture, NOT_PUBLIC) != 0 ||
         store_file_is_covered(visibility, capture)) {
         return false;
     }
@@ -262,7 +235,8 @@ static bool is_on_withheld(struct store_visibility *visibility,
             return false;
         }
         if (row.record.payload.kind == ASSAY_KIND_VERDICT) {
-            return !is_approved(visibility, &row.record);
+            return store_visibility_withholds(visibility, &row.record,
+                                              STORE_IS_UNAPPROVED) != 0;
         }
         if (row.record.payload.kind == ASSAY_KIND_CAPTURE) {
             return !shows_capture(visibility, &row.record);
@@ -387,7 +361,8 @@ bool store_visibility_may_have_shown(struct store_visibility *visibility,
         store_visibility_judge(visibility, record, &validity).authority;
 
     return shows(visibility, record) ||
-           (author != NULL && is_public(visibility, record) &&
+           (author != NULL &&
+            store_visibility_withholds(visibility, record, NOT_PUBLIC) == 0 &&
             (store_visibility_of_team(visibility, &author->team) != 0 ||
              is_named(visibility, &record->id, ASSAY_KIND_CARRY, is_chosen)));
 }
@@ -395,11 +370,8 @@ bool store_visibility_may_have_shown(struct store_visibility *visibility,
 bool store_visibility_upholds(struct store_visibility *visibility,
                               const struct assay_record *record)
 {
-    struct assay_validity *validity = NULL;
-
-    return store_visibility_judge(visibility, record, &validity).state ==
-               ASSAY_STANDS &&
-           !is_retracted(visibility, record);
+    return store_visibility_withholds(
+               visibility, record, STORE_IS_FALLEN | STORE_IS_RETRACTED) == 0;
 }
 
 bool store_visibility_gives_body(struct store_visibility *visibility,
@@ -410,7 +382,8 @@ bool store_visibility_gives_body(struct store_visibility *visibility,
     case ASSAY_KIND_PROFILE:
     case ASSAY_KIND_MEMBER:
     case ASSAY_KIND_BYLINE:
-        return is_public(visibility, record) &&
+        return store_visibility_withholds(visibility, record, NOT_PUBLIC) ==
+                   0 &&
                is_valid_name(visibility, record) && visibility->err == ASSAY_OK;
     default:
         return shows(visibility, record) && visibility->err == ASSAY_OK;

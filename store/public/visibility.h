@@ -7,6 +7,7 @@
 #ifndef ASSAY_STORE_PUBLIC_VISIBILITY_H
 #define ASSAY_STORE_PUBLIC_VISIBILITY_H
 
+#include "../chain/withheld.h"
 #include "../chain/wordings.h"
 #include "../teams/choices.h"
 #include "../teams/follows.h"
@@ -100,6 +101,11 @@ struct assay_validity_result
 store_visibility_judge(struct store_visibility *visibility,
                        const struct assay_record *record,
                        struct assay_validity **validity_out);
+
+/* As store_why_withheld, with the reasons that depend on the room. */
+unsigned store_visibility_withholds(struct store_visibility *visibility,
+                                    const struct assay_record *record,
+                                    unsigned asked);
 
 /* Whether the room shows a record. A claim that is taken down still stands
  * there, without its body, while the room shows another desk's verdict on it.

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "bundle.h"
 
+#include "../chain/withheld.h"
 #include "../chain/wordings.h"
 #include "../desk/stage.h"
 #include "../fact_check/belonging.h"
@@ -60,8 +61,6 @@ static bool leads_outside(struct store_walk *walk,
                           struct store_row *link)
 {
     const struct assay_payload *payload = &link->record.payload;
-    struct store_stage stage;
-    struct store_row row;
 
     for (size_t i = 0; i < payload->about_count; i++) {
         const struct assay_about *about = &payload->about[i];
@@ -69,7 +68,7 @@ static bool leads_outside(struct store_walk *walk,
         if (!assay_id_equal(&about->id, &claim->id) &&
             about->relation != ASSAY_REL_EDITED_FROM &&
             about->relation != ASSAY_REL_DESPITE &&
-            (!find(walk, &about->id, &row, &stage) || stage.waits)) {
+            !store_is_published(walk->view, &about->id)) {
             return false;
         }
     }

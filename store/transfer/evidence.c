@@ -3,6 +3,7 @@
 
 #include "../chain/links.h"
 #include "../chain/picture.h"
+#include "../chain/withheld.h"
 #include "../fact_check/belonging.h"
 #include "../log.h"
 #include "../refs.h"
@@ -258,18 +259,6 @@ static void find_joined(struct store_walk *walk,
     }
 }
 
-static bool counts(struct store_walk *walk, struct store_row *link)
-{
-    const struct gathering *all = walk->context;
-    struct store_item item;
-
-    return store_walk_ok(walk,
-                         store_item_fill(walk->view, link, false, &item)) &&
-           !item.is_waiting && !item.is_retracted &&
-           item.validity.state == ASSAY_STANDS &&
-           store_filter_picks(all->choice.filter, link);
-}
-
 static void find_parts(struct store_walk *walk,
                        const struct assay_record *claim)
 {
@@ -285,7 +274,11 @@ static void find_parts(struct store_walk *walk,
         const struct assay_id *part =
             assay_trace_part(&link.record, &claim->id);
 
-        if (part != NULL && counts(walk, &link) &&
+        if (part != NULL &&
+            store_why_withheld(walk->view, &link.record,
+                               STORE_IS_DRAFT | STORE_IS_FALLEN |
+                                   STORE_IS_RETRACTED) == 0 &&
+            store_filter_picks(all->choice.filter, &link) &&
             store_walk_ok(walk, store_view_by_id(walk->view, part, &row)) &&
             row.record.payload.kind == ASSAY_KIND_CLAIM &&
             store_filter_picks(all->choice.filter, &row)) {

@@ -5,6 +5,7 @@
 #include "protocol/rules/holding.h"
 #include "protocol/rules/names.h"
 #include "protocol/rules/trace.h"
+#include "store/chain/withheld.h"
 #include "store/desk/imports.h"
 #include "store/desk/unreleased.h"
 #include "store/lists.h"
@@ -165,17 +166,6 @@ static bool is_replaced_draft(struct store_view *view,
            stage.waits && stage.is_replaced;
 }
 
-static bool is_draft(struct store_view *view, const struct assay_id *id)
-{
-    struct store_stage stage;
-    struct store_row row;
-
-    return id != NULL && store_stage_find(view, id, &row, &stage) == ASSAY_OK &&
-           stage.waits;
-}
-
-/* A trace or a part's link needs no decision while one of its ends is a draft.
- */
 static bool waits_for_end(struct store_view *view,
                           const struct assay_record *record)
 {
@@ -185,8 +175,8 @@ static bool waits_for_end(struct store_view *view,
         other = assay_record_about(record, ASSAY_REL_PART_OF);
     }
     return other != NULL &&
-           (is_draft(view, other) ||
-            is_draft(view, assay_record_about(record, ASSAY_REL_ON)));
+           (store_is_draft(view, other) ||
+            store_is_draft(view, assay_record_about(record, ASSAY_REL_ON)));
 }
 
 static bool is_discarded_source(struct store_view *view,

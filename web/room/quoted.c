@@ -13,7 +13,7 @@
 #include "passage.h"
 #include "protocol/date.h"
 #include "protocol/reading/reading.h"
-#include "store/desk/gate.h"
+#include "store/chain/withheld.h"
 #include "store/fact_check/quoting.h"
 #include "store/fact_check/state.h"
 #include "store/public/visibility.h"
@@ -46,18 +46,6 @@ static bool belongs_to_thread(const struct store_place *place)
                                assay_reading_has_text(place->about.media_type));
 }
 
-static bool is_public(struct web_visit *visit, const struct assay_id *capture)
-{
-    struct store_view *view = visit->visibility->view;
-    struct store_row row;
-    bool is_shown = false;
-
-    return store_view_by_id(view, capture, &row) == ASSAY_OK &&
-           store_gate_shows(view, STORE_ANYBODY, &row.record, &is_shown) ==
-               ASSAY_OK &&
-           is_shown;
-}
-
 const struct assay_id *web_quoted_thread(struct web_visit *visit,
                                          const struct store_place *place)
 {
@@ -69,7 +57,8 @@ const struct assay_id *web_quoted_thread(struct web_visit *visit,
         assay_record_about(capture, ASSAY_REL_EDITED_FROM);
 
     /* A blacked-out copy takes the place of a public file. */
-    if (original == NULL || is_public(visit, original) ||
+    if (original == NULL ||
+        store_is_published(visit->visibility->view, original) ||
         assay_record_about(capture, ASSAY_REL_POST_OF) != NULL) {
         return store_quoting_thread(capture);
     }

@@ -14,6 +14,8 @@
 #include "store/refs.h"
 #include "system/array.h"
 
+#define UNPUBLISHED (STORE_IS_DRAFT | STORE_IS_UNAPPROVED)
+
 struct gathering {
     struct blackout *blackout;
     struct store_view *view;
@@ -23,22 +25,6 @@ struct gathering {
     bool is_check_covered;
 };
 
-static bool is_published(struct gathering *gathering,
-                         const struct store_row *verdict)
-{
-    struct store_approvals approvals;
-    struct store_stage stage;
-
-    return blackout_is_ok(gathering->blackout,
-                          store_stage_of(gathering->view, verdict, &stage)) &&
-           !stage.waits && stage.author != NULL &&
-           blackout_is_ok(gathering->blackout,
-                          store_stage_approvals(gathering->view,
-                                                &verdict->record.id,
-                                                stage.author, &approvals)) &&
-           approvals.lacking == 0;
-}
-
 /* A published verdict stands while its correction is a draft. */
 static void weigh_verdict(struct gathering *gathering,
                           const struct store_item *item,
@@ -47,12 +33,15 @@ static void weigh_verdict(struct gathering *gathering,
     struct store_row newer;
     uint64_t cursor = 0;
 
-    part->is_draft = !is_published(gathering, item->row);
+    part->is_draft = store_why_withheld(gathering->view, &item->row->record,
+                                        UNPUBLISHED) != 0;
     while (part->is_live &&
            blackout_is_ok(
                gathering->blackout,
                store_verdicts_newer(gathering->view, item, &cursor, &newer))) {
-        part->is_live = !part->is_draft && !is_published(gathering, &newer);
+        part->is_live = !part->is_draft &&
+                        store_why_withheld(gathering->view, &newer.record,
+                                           UNPUBLISHED) != 0;
     }
 }
 
