@@ -257,7 +257,7 @@ static struct pair write_other(struct writing *w, enum store_bond bond,
     }
 }
 
-static struct pair write_pair(struct writing *w, enum store_bond bond)
+static void begin(struct writing *w)
 {
     struct cli_context *context = desk_context(w->desk);
 
@@ -265,12 +265,22 @@ static struct pair write_pair(struct writing *w, enum store_bond bond)
     assert_int_equal(cli_signer_choose(context, false, &w->signer), CLI_DONE);
     assert_int_equal(cli_signer_unlock(context, &w->signer), CLI_DONE);
     assert_int_equal(cli_context_batch(context, &w->batch), CLI_DONE);
+}
+
+static void end(struct writing *w)
+{
+    assert_int_equal(store_batch_commit(w->batch), ASSAY_OK);
+    cli_signer_clear(&w->signer);
+}
+
+static struct pair write_pair(struct writing *w, enum store_bond bond)
+{
+    begin(w);
     const struct assay_id other = put_published(w, ASSAY_KIND_CLAIM, NOTHING);
     const struct pair pair =
         write_other(w, bond, put(w, ASSAY_KIND_CLAIM, NOTHING), other);
 
-    assert_int_equal(store_batch_commit(w->batch), ASSAY_OK);
-    cli_signer_clear(&w->signer);
+    end(w);
     return pair;
 }
 
@@ -431,11 +441,32 @@ static void decisions_pass_to_new_wordings_as_their_rows_say(void **state)
     }
 }
 
+static void a_cover_tells_that_it_reaches_a_record_only_as_an_edit(void **state)
+{
+    static struct writing w;
+    struct desk *desk = *state;
+
+    w = (struct writing){.desk = desk};
+    const struct pair pair = write_pair(&w, STORE_BOND_LATER_EDITS);
+
+    begin(&w);
+    (void)put_on(&w, ASSAY_KIND_TAKEDOWN, pair.from);
+    end(&w);
+    assert_false(
+        store_cover_of(desk_view(desk), NULL, &pair.from).is_down_only_as_edit);
+    assert_true(
+        store_cover_of(desk_view(desk), NULL, &pair.to).is_down_only_as_edit);
+    DESK_RUN(desk, "hide", named(desk, pair.to).text);
+    assert_false(
+        store_cover_of(desk_view(desk), NULL, &pair.to).is_down_only_as_edit);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         DESK_TEST(each_act_does_what_its_row_says),
         DESK_TEST(decisions_pass_to_new_wordings_as_their_rows_say),
+        DESK_TEST(a_cover_tells_that_it_reaches_a_record_only_as_an_edit),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
