@@ -2,6 +2,7 @@
 #include "edited.h"
 
 #include "../chain/chain.h"
+#include "../chain/withheld.h"
 #include "../log.h"
 #include "../public/cover.h"
 #include "../refs.h"
@@ -122,15 +123,6 @@ bool store_edited_is_discarded(struct store_view *view,
            verdict.is_retracted;
 }
 
-static bool is_published(struct store_view *view, const struct assay_id *id)
-{
-    struct store_item item;
-    struct store_row row;
-
-    return store_item_find(view, id, &row, &item) == ASSAY_OK &&
-           !item.is_waiting;
-}
-
 const struct assay_id *store_edited_published(struct store_view *view,
                                               const struct assay_record *source)
 {
@@ -138,7 +130,7 @@ const struct assay_id *store_edited_published(struct store_view *view,
         const struct assay_about *about = &source->payload.about[i];
 
         if (about->relation == ASSAY_REL_EDIT_OF &&
-            is_published(view, &about->id)) {
+            store_is_published(view, &about->id)) {
             return &about->id;
         }
     }
@@ -189,7 +181,7 @@ bool store_edited_is_left_over(struct store_view *view,
         (assay_record_names(verdict, ASSAY_REL_CITES, published) ||
          came_after(view, source, verdict));
 
-    return !is_published(view, &source->id) &&
+    return !store_is_published(view, &source->id) &&
            (is_passed_over || store_edited_is_discarded(view, &source->id));
 }
 
