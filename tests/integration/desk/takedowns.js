@@ -281,6 +281,26 @@ await check("a verdict goes with its later minor edit, and comes back with it", 
   await until("the edit again", isPublic);
 });
 
+await check("a black-out keeps a file down with its twin, until that is shown again", async () => {
+  const type = "text/plain; charset=utf-8";
+  const memo = new Blob(["zzpatient is ill. It sank. Signed Tilda Sample."], { type });
+  const checks = [];
+  for (const url of ["https://a.example/memo", "https://b.example/memo"]) {
+    const [file] = await ann.captureFile(memo, { type, url });
+    const places = [await ann.place(file, { exact: "It sank." })];
+    const claim = await ann.claim({ text: `It sank, says ${url}.`, places });
+    await judge(ann, claim, "No.");
+    checks.push({ file, claim });
+  }
+  assert.ok(siteHas("zzpatient"));
+  await ann.takeDown(checks[0].file);
+  const what = { claim: checks[1].claim, words: ["Tilda Sample"] };
+  await ann.blackOut(what, await ann.planBlackout(what));
+  assert.ok(!siteHas("zzpatient"));
+  await ann.showAgain(checks[0].file);
+  assert.match(await text(`claim/${checks[1].claim}/`), /zzpatient/);
+});
+
 await check("an article's markup has no reason of a verdict that is taken down", async () => {
   const claim = await ann.claim({ text: "The marked ferry is free." });
   const rate = async (rating) =>
