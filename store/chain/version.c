@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "version.h"
 
-#include "../fact_check/wordings.h"
 #include "../refs.h"
 #include "links.h"
+#include "wordings.h"
 
 #include "protocol/rules/endorsement.h"
 #include "protocol/rules/overtaken.h"
