@@ -45,6 +45,12 @@ static struct word word_of(struct assay_bytes text,
         memcpy(word.spelling + len, part.folded,
                part.len < room ? part.len : room);
     }
+    /* A name such as "Covid19" may be mended. The planner compares its digits.
+     */
+    if (assay_ascii_is_letter(word.spelling[0]) &&
+        strpbrk(word.spelling, "0123456789") != NULL) {
+        word.kind = 0;
+    }
     return word;
 }
 

@@ -109,6 +109,9 @@ static void approve(struct store_act *act, const struct store_item *verdict,
                          STORE_REFUSAL_OTHER_DESK, &id);
     (void)store_act_need(act, !store_act_is_own_work(act, verdict),
                          STORE_REFUSAL_OWN_VERDICT, &id);
+    /* A draft is refused with its publication, which may have more to say. */
+    (void)store_act_need(act, verdict->is_waiting || !verdict->is_overtaken,
+                         STORE_REFUSAL_OVERTAKEN, &id);
     if (act->by.role != ASSAY_ROLE_EDITOR) {
         act->outcome.hints |= STORE_HINT_NO_SIGNOFF;
     }

@@ -149,6 +149,7 @@ def a_denial_or_a_number_in_words_is_not_minor(folder, _):
             (True, "It costs 20 milion.", "It costs 20 million."),
             (True, "It costs a thousend.", "It costs a thousand."),
             (True, "It is nto free.", "It is not free."),
+            (True, "Cvoid19 is over.", "Covid19 is over."),
             (True, "It isnt free.", "It isn't free."),
             (True, "It is not not free.", "It is not free."),
             (True, "It is not free.", "It isn’t free."),
