@@ -4,6 +4,7 @@
 #include "../desk/stage.h"
 #include "../fact_check/wordings.h"
 #include "../refs.h"
+#include "protocol/kinds/verdict.h"
 
 /* A record with its state. Don't copy it. */
 struct part {
@@ -16,6 +17,8 @@ struct owners {
     size_t count;
     size_t discarded_count;
     bool has_rival; /* One waits, and is not the record that goes out. */
+    bool has_replaced;
+    bool has_subject; /* One goes out, as it is or edited. */
 };
 
 static bool find_draft(struct store_view *view, const struct assay_id *id,
@@ -27,8 +30,11 @@ static bool find_draft(struct store_view *view, const struct assay_id *id,
            part_out->item.validity.state == ASSAY_STANDS;
 }
 
-/* Whether a record is a verdict that replaces one which readers have had. */
-static bool is_edit(struct store_view *view, const struct assay_record *record)
+/* Whether a record is a verdict that replaces one which readers have had, and
+ * which came after an LSN. */
+static bool replaces_published(struct store_view *view,
+                               const struct assay_record *record,
+                               uint64_t after_lsn)
 {
     struct part old;
 
@@ -40,11 +46,16 @@ static bool is_edit(struct store_view *view, const struct assay_record *record)
         if (about->relation == ASSAY_REL_SUPERSEDES &&
             store_item_find(view, &about->id, &old.row, &old.item) ==
                 ASSAY_OK &&
-            !old.item.is_waiting) {
+            !old.item.is_waiting && old.row.lsn > after_lsn) {
             return true;
         }
     }
     return false;
+}
+
+static bool is_edit(struct store_view *view, const struct assay_record *record)
+{
+    return replaces_published(view, record, 0);
 }
 
 static bool is_minor(const struct assay_record *verdict)
@@ -58,17 +69,59 @@ static bool have_one_author(const struct part *a, const struct part *b)
                                       b->item.validity.authority);
 }
 
-static void add_owner(struct store_view *view, const struct part *edit,
-                      const struct assay_id *subject, struct owners *owners)
+static bool read_verdict(const struct part *part, struct assay_verdict *out)
+{
+    return part->row.record.body.data != NULL &&
+           assay_verdict_read(part->row.record.body, out, NULL) == ASSAY_OK;
+}
+
+/* No record says whether it was edited from a draft or written anew. An edit
+ * keeps the draft's note, or its rating and reasons, or is by its author. */
+static bool is_edited_from(struct store_view *view, const struct part *verdict,
+                           const struct part *draft)
+{
+    const struct assay_record *record = &verdict->row.record;
+    struct assay_verdict now;
+    struct assay_verdict then;
+
+    if (!assay_record_names(record, ASSAY_REL_SUPERSEDES, &draft->item.id) ||
+        replaces_published(view, record, draft->row.lsn)) {
+        return false;
+    }
+    return have_one_author(verdict, draft) ||
+           (read_verdict(verdict, &now) && read_verdict(draft, &then) &&
+            ((now.change.what.len > 0 &&
+              assay_bytes_equal(now.change.what, then.change.what)) ||
+             (now.rating == then.rating &&
+              assay_bytes_equal(now.headline, then.headline) &&
+              assay_bytes_equal(now.rationale, then.rationale))));
+}
+
+/* verdict goes out, and may be NULL. If it has dropped a draft's citation, it
+ * doesn't want that source. */
+static void add_owner(struct store_view *view, const struct part *source,
+                      const struct part *edit, const struct part *verdict,
+                      struct owners *owners)
 {
     struct store_stage stage;
 
     owners->count++;
-    owners->discarded_count += store_item_is_withdrawn(&edit->item);
-    owners->has_rival |= subject != NULL &&
-                         !assay_id_equal(&edit->item.id, subject) &&
-                         store_stage_of(view, &edit->row, &stage) == ASSAY_OK &&
-                         !stage.is_dropped;
+    if (store_item_is_withdrawn(&edit->item)) {
+        owners->discarded_count++;
+    } else if (verdict != NULL &&
+               assay_id_equal(&edit->item.id, &verdict->item.id)) {
+        owners->has_subject = true;
+    } else if (store_stage_of(view, &edit->row, &stage) == ASSAY_OK &&
+               !stage.is_dropped) {
+        owners->has_rival = true;
+    } else if (!edit->item.is_blacked_out) {
+        owners->has_replaced = true;
+        owners->has_subject |=
+            verdict != NULL &&
+            !assay_record_names(&edit->row.record, ASSAY_REL_CITES,
+                                &source->item.id) &&
+            is_edited_from(view, verdict, edit);
+    }
 }
 
 /* Moves to the team's next edit that names an id, and was never published. */
@@ -122,17 +175,17 @@ static bool find_following(struct store_view *view, const struct part *source,
 
 static struct owners owners_of(struct store_view *view,
                                const struct part *source,
-                               const struct assay_id *subject)
+                               const struct part *verdict)
 {
     struct owners owners = {.count = 0};
     struct part edit;
     uint64_t cursor = 0;
 
     while (next_edit(view, source, &source->item.id, &cursor, &edit)) {
-        add_owner(view, &edit, subject, &owners);
+        add_owner(view, source, &edit, verdict, &owners);
     }
     if (find_following(view, source, &edit)) {
-        add_owner(view, &edit, subject, &owners);
+        add_owner(view, source, &edit, verdict, &owners);
     }
     return owners;
 }
@@ -176,12 +229,20 @@ bool store_new_source_stays(struct store_view *view,
     if (!find_draft(view, source, &draft)) {
         return false;
     }
-    if (subject == NULL || !is_edit(view, subject) ||
-        !find_draft(view, &subject->id, &verdict)) {
+    if (subject == NULL) {
         return is_discarded(owners_of(view, &draft, NULL));
     }
-    const struct owners owners = owners_of(view, &draft, &subject->id);
+    const bool has_edit = is_edit(view, subject) &&
+                          store_item_find(view, &subject->id, &verdict.row,
+                                          &verdict.item) == ASSAY_OK &&
+                          verdict.item.validity.state == ASSAY_STANDS;
+    const struct owners owners =
+        owners_of(view, &draft, has_edit ? &verdict : NULL);
 
-    return is_minor(subject) || is_discarded(owners) || owners.has_rival ||
-           !is_known_to(view, &draft, &verdict);
+    if (is_discarded(owners) || owners.has_rival ||
+        (owners.has_replaced && !owners.has_subject)) {
+        return true;
+    }
+    return has_edit && verdict.item.is_waiting &&
+           (is_minor(subject) || !is_known_to(view, &draft, &verdict));
 }

@@ -92,6 +92,40 @@ def an_edit_leaves_the_sources_of_one_from_another_laptop(folder, _):
     same(public(desk, other=other, source=source), {"other"})
 
 
+def with_waiting_correction(desk):
+    claim, *_ = entered(desk, "It is slow.")
+    cited, spare = (add_source(desk, "ben", claim, note) for note in ("Cited", "Other"))
+    draft = desk.by("ben", "edit", claim, "--rating=true", "--correction=We erred.",
+                    "--cite", cited)
+    return claim, draft, {"cited": cited, "spare": spare}
+
+
+def a_rewording_leaves_the_sources_of_a_waiting_correction(folder, _):
+    desk = staffed_desk(folder)
+    claim, _, sources = with_waiting_correction(desk)
+    desk.by("harbor", "claim", "correct", claim, "--text=It was slow.", "--publish")
+    same(public(desk, **sources), set())
+
+
+def a_verdict_that_is_written_anew_leaves_the_sources_of_a_draft(folder, _):
+    desk = staffed_desk(folder)
+    claim, _, sources = with_waiting_correction(desk)
+    desk.by("harbor", "verdict", "add", claim, "--rating=false", "--rationale=Still no.",
+            "--update=More.", "--publish")
+    same(public(desk, **sources), set())
+    desk.by("cyd", "endorse", desk.by("ben", "edit", claim, "--headline=Hi", "--update=So."))
+    same(public(desk, **sources), set())
+    check(sources["cited"][:14] in desk.run("list", "waiting"), "the source is lost")
+
+
+def an_edit_of_a_draft_takes_its_sources(folder, _):
+    desk = staffed_desk(folder)
+    claim, draft, sources = with_waiting_correction(desk)
+    desk.by("harbor", "edit", claim, "--from", draft, "--headline=Hi",
+            "--correction=We erred.", "--publish")
+    same(public(desk, **sources), {"cited", "spare"})
+
+
 def with_headline(folder):
     desk = staffed_desk(folder)
     claim = write_claim(desk, "The town paid.")
@@ -219,6 +253,9 @@ if __name__ == "__main__":
         new_sources_are_discarded_with_their_edit,
         a_source_stays_with_the_draft_that_comes_back,
         an_edit_leaves_the_sources_of_one_from_another_laptop,
+        a_rewording_leaves_the_sources_of_a_waiting_correction,
+        a_verdict_that_is_written_anew_leaves_the_sources_of_a_draft,
+        an_edit_of_a_draft_takes_its_sources,
         a_script_is_warned_of_the_old_headline,
         a_terminal_asks_about_the_old_headline,
         a_denial_or_a_number_in_words_is_not_minor,
