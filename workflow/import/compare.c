@@ -105,6 +105,12 @@ static bool stop_at_obstacle(struct import_entry *entry)
                             "The row has changed, but its check has two "
                             "current versions. Settle that with assay edit, "
                             "and import the row again.");
+    } else if (obstacle == IMPORT_OBSTACLE_UNRATED) {
+        import_entry_refuse(entry,
+                            "The row has changed, but its check was corrected "
+                            "here, and the two claims differ in a number or a "
+                            "denial. Update the row's claim, rating and "
+                            "reasons. To undo the correction, use --force.");
     }
     return obstacle != IMPORT_OBSTACLE_NONE;
 }

@@ -4,7 +4,9 @@
 #include "compare.h"
 #include "identity.h"
 #include "known_checks.h"
+#include "protocol/rules/minor_edit.h"
 #include "reasons.h"
+#include "search/similar/changed_sense.h"
 #include "store/fact_check/verdicts.h"
 
 /* A field's number is in the keys of marks, so add new ones at the end. */
@@ -251,6 +253,7 @@ static bool settle_finding(const struct walk *walk,
         return false;
     }
     edits->has_old_cell |= !is_current;
+    edits->keeps_finding = true;
     keep_finding(walk->job, walk->entry);
     return true;
 }
@@ -333,6 +336,40 @@ static enum import_obstacle obstacle_of(const struct walk *walk,
                : IMPORT_OBSTACLE_NONE;
 }
 
+/* Whether the row's claim differs from the held one in a number or a denial.
+ * Either may have mended a slip of the other. */
+static bool has_other_sense(const struct walk *walk)
+{
+    const struct assay_claim *held = &walk->job->held.claim;
+    struct assay_claim row = *held;
+
+    row.text = walk->entry->check.texts[FMT_CHECK_CLAIM];
+    const struct store_edited_text there = {row.text, held->text, held->lang};
+    const struct store_edited_text back = {held->text, row.text, held->lang};
+
+    return row.text.len > 0 &&
+           !is_same_text(walk->job, row.text, FMT_CHECK_CLAIM) &&
+           (assay_minor_claim_obstacle(&row, held) != NULL ||
+            (search_sense_has_changed(&there) &&
+             search_sense_has_changed(&back)));
+}
+
+static void settle_all(const struct walk *walk, struct import_hand_edits *edits)
+{
+    const bool are_apart = !agrees(walk, FINDING) && has_other_sense(walk);
+
+    for (unsigned field = 0; field < FIELD_COUNT; field++) {
+        if (walk->is_edited[field] && settle(walk, field, edits)) {
+            edits->bases[edits->base_count++] =
+                (struct import_base){field, walk->bases[field]};
+        }
+    }
+    if (are_apart && edits->has_old_claim != edits->keeps_finding &&
+        edits->obstacle == IMPORT_OBSTACLE_NONE) {
+        edits->obstacle = IMPORT_OBSTACLE_UNRATED;
+    }
+}
+
 void import_hand_edits_keep(struct import_job *job, struct store_view *view,
                             struct import_entry *entry,
                             const struct import_known *known)
@@ -361,11 +398,6 @@ void import_hand_edits_keep(struct import_job *job, struct store_view *view,
     }
     *edits =
         (struct import_hand_edits){.obstacle = obstacle_of(&walk, is_replaced)};
-    for (unsigned field = 0; field < FIELD_COUNT; field++) {
-        if (walk.is_edited[field] && settle(&walk, field, edits)) {
-            edits->bases[edits->base_count++] =
-                (struct import_base){field, walk.bases[field]};
-        }
-    }
+    settle_all(&walk, edits);
     entry->hand_edits = edits;
 }

@@ -15,6 +15,9 @@
  * Rating, headline and reasons are one field, the finding. If the sheet changes
  * it, but still has a part that was edited here, neither side is known to be
  * the later one. The check then keeps its finding, and the row says so.
+ *
+ * A finding holds for the words that it was given for. So claim and finding
+ * come from different sides only if the claims agree in numbers and denials.
  */
 #ifndef ASSAY_WORKFLOW_IMPORT_HAND_EDITS_H
 #define ASSAY_WORKFLOW_IMPORT_HAND_EDITS_H
@@ -29,7 +32,8 @@ enum import_obstacle {
     IMPORT_OBSTACLE_NONE,
     IMPORT_OBSTACLE_REPLACED, /* The row is an older version. */
     IMPORT_OBSTACLE_WAITING,  /* It would publish somebody's waiting edit. */
-    IMPORT_OBSTACLE_RIVALS    /* The check has two current versions. */
+    IMPORT_OBSTACLE_RIVALS,   /* The check has two current versions. */
+    IMPORT_OBSTACLE_UNRATED   /* Nobody gave that finding for that claim. */
 };
 
 /* A mark that the row's verdict leaves. */
@@ -41,6 +45,7 @@ struct import_base {
 struct import_hand_edits {
     bool has_old_cell; /* One differs from the check as it is now. */
     bool has_old_claim;
+    bool keeps_finding;
     bool has_conflict; /* In the finding. */
     enum import_obstacle obstacle;
     struct import_base bases[IMPORT_HAND_FIELD_COUNT];

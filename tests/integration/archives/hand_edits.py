@@ -126,6 +126,25 @@ def a_half_changed_finding_is_left_out_and_reported(folder, _):
     check("corrected here" in quietly(desk, row, code=3), "no refusal")
 
 
+def a_rating_does_not_move_to_another_number_or_a_denial(folder, _):
+    first = {**FIRST, "claim": "The pier cost 20 million."}
+    for index, (words, change) in enumerate((
+            (["--text=The pier cost 30 million.", "--rating=true"],
+             {"claim": "The new pier cost 20 million."}),
+            (["--rating=true"], {"claim": "The pier cost 20 billion."}),
+            (["--text=The pier cost 30 million."], FIELDS["finding"][2]),
+            (["--text=The pier never cost 20 million."], FIELDS["finding"][2]))):
+        desk, claim = imported(folder, f"desk{index}", first)
+        desk.run("edit", claim, *words, "--correction=We erred.")
+        before = exported_rows(desk)
+        same(quietly(desk, first), "")
+        row = {**first, **change}
+        check("a number or a denial" in quietly(desk, row, code=3), words)
+        same(exported_rows(desk), before)
+        imports(desk, row, "--force", changed=1)
+        has(desk, row)
+
+
 def a_change_that_stays_out_is_reported(folder, _):
     for name, *words in (("retract", "--all", "--reason=No."), ("takedown", "--reason=No."),
                          ("blackout", "--words=walked"), ("blackout", "--words=Ann Lee")):
@@ -214,6 +233,7 @@ if __name__ == "__main__":
         a_check_without_an_address_stays_one,
         a_verdict_goes_to_a_wording_that_has_none_yet,
         a_half_changed_finding_is_left_out_and_reported,
+        a_rating_does_not_move_to_another_number_or_a_denial,
         a_change_that_stays_out_is_reported,
         an_older_version_from_another_file_is_reported,
         a_waiting_edit_is_not_published_by_a_row,
