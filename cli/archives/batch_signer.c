@@ -32,7 +32,8 @@ enum cli_exit cli_batch_end(struct cli_batch_signer *writer)
         cli_batch_ok(writer, assay_buffer_err(&writer->marks)) &&
         writer->count + context->publishing.released_count > 0;
 
-    if (has_records && context->unsigned_fd == 0) {
+    if ((has_records || (writer->has_marks && writer->code == CLI_DONE)) &&
+        context->unsigned_fd == 0) {
         return cli_context_batch_end(context, writer->batch, CLI_DONE);
     }
     if (has_records) {
@@ -113,6 +114,7 @@ void cli_batch_mark(struct cli_batch_signer *writer, const struct assay_id *key,
     if (writer->code == CLI_DONE) {
         (void)cli_batch_ok(writer,
                            store_import_mark(writer->batch, key, value));
+        writer->has_marks = true;
     }
     if (writer->context->unsigned_fd != 0) {
         store_unsigned_add_mark(&writer->marks, key, value);

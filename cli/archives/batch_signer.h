@@ -22,6 +22,7 @@ struct cli_batch_signer {
     struct assay_id first;
     uint64_t before_lsn;       /* The last record before the batch. */
     struct assay_buffer marks; /* Of a write that stays unsigned. */
+    bool has_marks;            /* They are stored even if nothing is signed. */
 };
 
 /* Waits for other writers; from then on, Ctrl-C is caught. */

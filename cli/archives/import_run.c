@@ -163,6 +163,9 @@ enum cli_exit cli_import_sign(struct cli_import *import)
         import->id = cli_signing_write(import->job, &writer);
         import->is_written = true;
     }
+    if (writer.code == CLI_DONE) {
+        cli_signing_move_bases(import->job, &writer);
+    }
     /* A change to a check that waits is held back with that check. */
     if (publishing->is_asked && publishing->held_count > 0) {
         (void)cli_import_publish(&writer, &import->id);

@@ -511,6 +511,24 @@ static void write_entry(struct import_job *job, struct cli_batch_signer *writer,
     }
 }
 
+void cli_signing_move_bases(struct import_job *job,
+                            struct cli_batch_signer *writer)
+{
+    for (size_t i = 0; i < job->table.row_count; i++) {
+        const struct signing signing = {
+            .job = job, .writer = writer, .entry = &job->entries[i]};
+        const struct import_hand_edits *edits = job->entries[i].hand_edits;
+
+        for (size_t k = 0; edits != NULL && k < edits->caught_up_count; k++) {
+            const struct import_base *base = &edits->caught_up[k];
+            const struct assay_id key =
+                import_identity_of_base(&base->version, base->field);
+
+            mark(&signing, &key, &base->version);
+        }
+    }
+}
+
 size_t cli_signing_count(const struct import_job *job)
 {
     size_t count = 0;

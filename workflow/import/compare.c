@@ -139,7 +139,7 @@ static void decide_unchanged(struct import_entry *entry,
         import_entry_refuse(entry, CONFLICT);
     } else if (remark == NULL && edits != NULL && edits->has_old_cell) {
         import_compare_keep_out(entry);
-        entry->is_old = true;
+        entry->is_old = !edits->has_late_cell;
     } else {
         import_entry_decide(entry, IMPORT_ROW_STATUS_HERE, remark);
         entry->has_left_out = remark != NULL;
@@ -154,6 +154,12 @@ static void note_conflict(struct import_job *job, struct import_entry *entry)
             "Its rating, headline and rationale are left out, since one of "
             "them was corrected here. Update or empty that cell. To undo the "
             "correction, use --force.");
+        entry->has_left_out = true;
+    } else if (entry->hand_edits != NULL && entry->hand_edits->has_late_cell) {
+        import_entry_add_remark(
+            job, entry,
+            "A cell has changed to a value that was corrected here, and is "
+            "left out. To undo the correction, use --force.");
         entry->has_left_out = true;
     }
 }

@@ -38,6 +38,11 @@ struct walk {
     bool is_reached[FIELD_COUNT];
     bool is_old[FIELD_COUNT];
     bool is_edited[FIELD_COUNT]; /* Its base is not the current version. */
+    /* The newest version that agrees with the cell, and whether the base does.
+     */
+    struct assay_id matches[FIELD_COUNT];
+    bool has_match[FIELD_COUNT];
+    bool is_as_base[FIELD_COUNT];
     unsigned old_parts;
     struct old_list lists[2];
     bool has_public; /* Among the earlier versions. */
@@ -90,7 +95,7 @@ static unsigned shared_parts(const struct walk *walk)
     return parts;
 }
 
-/* Whether the row has what job->held has in a text, or in the finding. */
+/* Whether the row has what job->held has in a field. */
 static bool agrees(const struct walk *walk, unsigned field)
 {
     struct import_job *job = walk->job;
@@ -98,6 +103,15 @@ static bool agrees(const struct walk *walk, unsigned field)
 
     if (field < TEXT_COUNT) {
         return is_same_text(job, cells[texts[field]], texts[field]);
+    }
+    if (field != FINDING) {
+        const struct fmt_check_texts *cell =
+            list_of(&walk->entry->check, field);
+        const struct fmt_check_texts *held = list_of(&job->held.check, field);
+
+        return cell->count > 0 &&
+               !import_change_has_more(cell, held, field == PLACES) &&
+               !import_change_has_more(held, cell, field == PLACES);
     }
     return (shared_parts(walk) & RATING) != 0 &&
            !import_reasons_are_new(job, walk->entry, walk->is_strict) &&
@@ -166,14 +180,32 @@ static void note_earlier(struct walk *walk)
             continue;
         }
         walk->is_edited[field] = true;
+        walk->is_as_base[field] = agrees(walk, field);
+        walk->is_old[field] |= walk->is_as_base[field];
+        if (walk->is_as_base[field] && !walk->has_match[field]) {
+            walk->has_match[field] = true;
+            walk->matches[field] = walk->job->held.row.record.id;
+        }
         if (field >= TOPICS) {
             note_list(walk, field);
-        } else {
-            walk->is_old[field] |= agrees(walk, field);
         }
         walk->old_parts |= field == FINDING ? shared_parts(walk) : 0;
     }
     walk->has_public |= !walk->job->held.item.is_waiting;
+}
+
+/* Whether the row's file has caught up with job->held in a field. */
+static bool has_caught_up(const struct walk *walk, unsigned field)
+{
+    struct import_job *job = walk->job;
+    const struct assay_id key = import_identity_of_base(
+        &job->held.row.record.id, field | IMPORT_HAND_CAUGHT_UP);
+    struct store_mark_value mark;
+
+    return import_job_has_found(
+               job, store_import_find_mark(walk->view, &key, &mark)) &&
+           memcmp(mark.origin, job->inputs[walk->entry->row->file].origin,
+                  sizeof(mark.origin)) == 0;
 }
 
 /* Returns whether a base is still ahead. Without an imported version, the first
@@ -190,6 +222,9 @@ static bool note_bases(struct walk *walk)
     for (unsigned field = 0; field < FIELD_COUNT; field++) {
         const struct assay_id key = import_identity_of_base(id, field);
 
+        if (walk->is_reached[field]) {
+            continue;
+        }
         if (!walk->has_import) {
             const bool has_mark =
                 is_last &&
@@ -198,8 +233,12 @@ static bool note_bases(struct walk *walk)
 
             walk->bases[field] = has_mark ? mark.record : *id;
         }
-        walk->is_reached[field] |= (walk->has_import || is_last) &&
-                                   assay_id_equal(&walk->bases[field], id);
+        walk->is_reached[field] = (walk->has_import || is_last) &&
+                                  assay_id_equal(&walk->bases[field], id);
+        if (!walk->is_reached[field] && has_caught_up(walk, field)) {
+            walk->bases[field] = *id;
+            walk->is_reached[field] = true;
+        }
         has_more |= !walk->is_reached[field];
     }
     walk->has_import |= is_last;
@@ -354,6 +393,27 @@ static bool has_other_sense(const struct walk *walk)
              search_sense_has_changed(&back)));
 }
 
+/* Moves the base of each cell that has changed to a value which was written
+ * here. A wording without a verdict can't be a base. */
+static void note_catching_up(const struct walk *walk, bool is_reworded,
+                             struct import_hand_edits *edits)
+{
+    for (unsigned field = 0; field < FIELD_COUNT; field++) {
+        if (!walk->is_edited[field] || walk->is_as_base[field]) {
+            continue;
+        }
+        const bool is_current = agrees(walk, field);
+
+        if (is_current ? !is_reworded : walk->has_match[field]) {
+            edits->caught_up[edits->caught_up_count++] =
+                (struct import_base){field | IMPORT_HAND_CAUGHT_UP,
+                                     is_current ? walk->job->held.row.record.id
+                                                : walk->matches[field]};
+            edits->has_late_cell |= !is_current;
+        }
+    }
+}
+
 static void settle_all(const struct walk *walk, struct import_hand_edits *edits)
 {
     const bool are_apart = !agrees(walk, FINDING) && has_other_sense(walk);
@@ -398,6 +458,7 @@ void import_hand_edits_keep(struct import_job *job, struct store_view *view,
     }
     *edits =
         (struct import_hand_edits){.obstacle = obstacle_of(&walk, is_replaced)};
+    note_catching_up(&walk, known->is_reworded, edits);
     settle_all(&walk, edits);
     entry->hand_edits = edits;
 }

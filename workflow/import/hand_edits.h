@@ -10,7 +10,9 @@
  *
  * As a rule, the base is the last imported version. But an import that keeps a
  * hand edit signs a value that the sheet doesn't have. So it leaves a mark
- * (store/desk/imports.h) from its verdict to that field's base.
+ * (store/desk/imports.h) from its verdict to that field's base. And if a cell
+ * has caught up with a hand edit, that version becomes the base. It gets a mark
+ * for the file, also if nothing is signed.
  *
  * Rating, headline and reasons are one field, the finding. If the sheet changes
  * it, but still has a part that was edited here, neither side is known to be
@@ -26,6 +28,9 @@
 
 /* The single texts, the finding, the topics and the places. */
 #define IMPORT_HAND_FIELD_COUNT 10
+/* Added to a field's number in the mark of a version that a cell has reached.
+ */
+#define IMPORT_HAND_CAUGHT_UP 0x80U
 
 /* Why none of a row's news can be signed. */
 enum import_obstacle {
@@ -36,20 +41,23 @@ enum import_obstacle {
     IMPORT_OBSTACLE_UNRATED   /* Nobody gave that finding for that claim. */
 };
 
-/* A mark that the row's verdict leaves. */
+/* A mark that the row leaves. */
 struct import_base {
     unsigned field;
     struct assay_id version;
 };
 
 struct import_hand_edits {
-    bool has_old_cell; /* One differs from the check as it is now. */
+    bool has_old_cell;  /* One differs from the check as it is now. */
+    bool has_late_cell; /* One has changed, to a value that was edited away. */
     bool has_old_claim;
     bool keeps_finding;
     bool has_conflict; /* In the finding. */
     enum import_obstacle obstacle;
     struct import_base bases[IMPORT_HAND_FIELD_COUNT];
     size_t base_count;
+    struct import_base caught_up[IMPORT_HAND_FIELD_COUNT];
+    size_t caught_up_count;
 };
 
 /* Replaces the row's old cells, and sets entry->hand_edits if the check has

@@ -145,6 +145,29 @@ def a_rating_does_not_move_to_another_number_or_a_denial(folder, _):
         has(desk, row)
 
 
+def a_sheet_that_has_caught_up_can_go_back(folder, _):
+    for name, words, cells in (
+            ("rating", ["--rating=true", "--correction=We erred."], {"rating": "True"}),
+            ("topic", ["--topic=sea"], {"topics": "sea"}),
+            *((name, *FIELDS[name][:2]) for name in ("claim", "speaker"))):
+        desk, claim = imported(folder, name)
+        desk.run("edit", claim, *words)
+        same(quietly(desk, {**FIRST, **cells}), "")
+        quietly(desk, FIRST, name="stale")
+        has(desk, {**FIRST, **cells})
+        same(quietly(desk, FIRST), "")
+        has(desk, FIRST)
+
+
+def a_cell_that_catches_up_too_late_is_reported(folder, _):
+    desk, claim = imported(folder)
+    for rating in "true", "mixed":
+        desk.run("edit", claim, "--rating", rating, "--correction=We erred.")
+    check("is left out" in quietly(desk, {**FIRST, "rating": "True"}), "no report")
+    same(quietly(desk, {**FIRST, "rating": "True"}), "")
+    has(desk, {**FIRST, "rating": "Mixed"})
+
+
 def a_change_that_stays_out_is_reported(folder, _):
     for name, *words in (("retract", "--all", "--reason=No."), ("takedown", "--reason=No."),
                          ("blackout", "--words=walked"), ("blackout", "--words=Ann Lee")):
@@ -234,6 +257,8 @@ if __name__ == "__main__":
         a_verdict_goes_to_a_wording_that_has_none_yet,
         a_half_changed_finding_is_left_out_and_reported,
         a_rating_does_not_move_to_another_number_or_a_denial,
+        a_sheet_that_has_caught_up_can_go_back,
+        a_cell_that_catches_up_too_late_is_reported,
         a_change_that_stays_out_is_reported,
         an_older_version_from_another_file_is_reported,
         a_waiting_edit_is_not_published_by_a_row,
