@@ -12,6 +12,10 @@
     "The row has changed, but still has a rating, headline, rationale, "       \
     "speaker or date that was corrected here. Update or empty that cell. To "  \
     "undo the correction, use --force."
+#define NO_REASONS                                                             \
+    "The row has another rating but no rationale, and the check has reasons "  \
+    "that were written here. Give the row a rationale, or edit the check. To " \
+    "drop the reasons, use --force."
 
 enum age {
     AGE_NEW,
@@ -136,7 +140,8 @@ static void decide_unchanged(struct import_entry *entry,
     const char *remark = what_force_adds(change);
 
     if (edits != NULL && edits->has_conflict) {
-        import_entry_refuse(entry, CONFLICT);
+        import_entry_refuse(entry,
+                            edits->lacks_reasons ? NO_REASONS : CONFLICT);
     } else if (remark == NULL && edits != NULL && edits->has_old_cell) {
         import_compare_keep_out(entry);
         entry->is_old = !edits->has_late_cell;
@@ -148,20 +153,27 @@ static void decide_unchanged(struct import_entry *entry,
 
 static void note_conflict(struct import_job *job, struct import_entry *entry)
 {
-    if (entry->hand_edits != NULL && entry->hand_edits->has_conflict) {
+    const struct import_hand_edits *edits = entry->hand_edits;
+
+    if (edits == NULL) {
+        return;
+    }
+    if (edits->lacks_reasons) {
+        import_entry_add_remark(job, entry,
+                                "Its rating is left out. " NO_REASONS);
+    } else if (edits->has_conflict) {
         import_entry_add_remark(
             job, entry,
             "Its rating, headline and rationale are left out, since one of "
             "them was corrected here. Update or empty that cell. To undo the "
             "correction, use --force.");
-        entry->has_left_out = true;
-    } else if (entry->hand_edits != NULL && entry->hand_edits->has_late_cell) {
+    } else if (edits->has_late_cell) {
         import_entry_add_remark(
             job, entry,
             "A cell has changed to a value that was corrected here, and is "
             "left out. To undo the correction, use --force.");
-        entry->has_left_out = true;
     }
+    entry->has_left_out |= edits->has_conflict || edits->has_late_cell;
 }
 
 /* Whether the row has the corrected text, and the verdict only the old one. */

@@ -10,7 +10,14 @@
 #include "store/fact_check/verdicts.h"
 
 /* A field's number is in the keys of marks, so add new ones at the end. */
-enum { TEXT_COUNT = 7, FINDING = TEXT_COUNT, TOPICS, PLACES, FIELD_COUNT };
+enum {
+    TEXT_COUNT = 7,
+    FINDING = TEXT_COUNT,
+    TOPICS,
+    PLACES,
+    OWN_REASONS,
+    FIELD_COUNT
+};
 
 static const enum fmt_check_text texts[TEXT_COUNT] = {
     FMT_CHECK_CLAIM, FMT_CHECK_SPEAKER,   FMT_CHECK_SAID, FMT_CHECK_CLAIM_LANG,
@@ -43,6 +50,8 @@ struct walk {
     struct assay_id matches[FIELD_COUNT];
     bool has_match[FIELD_COUNT];
     bool is_as_base[FIELD_COUNT];
+    struct assay_bytes base_headline; /* These two are of OWN_REASONS. */
+    struct assay_bytes base_rationale;
     unsigned old_parts;
     struct old_list lists[2];
     bool has_public; /* Among the earlier versions. */
@@ -175,7 +184,16 @@ static bool has_rival_successors(const struct walk *walk)
 
 static void note_earlier(struct walk *walk)
 {
-    for (unsigned field = 0; field < FIELD_COUNT; field++) {
+    const struct assay_bytes *held = walk->job->held.check.texts;
+
+    if (!walk->is_reached[OWN_REASONS]) {
+        walk->is_edited[OWN_REASONS] = true;
+        walk->base_headline =
+            import_job_keep(walk->job, held[FMT_CHECK_HEADLINE]);
+        walk->base_rationale =
+            import_job_keep(walk->job, held[FMT_CHECK_RATIONALE]);
+    }
+    for (unsigned field = 0; field < OWN_REASONS; field++) {
         if (walk->is_reached[field]) {
             continue;
         }
@@ -280,7 +298,30 @@ static void keep_finding(struct import_job *job, struct import_entry *entry)
     entry->states_headline = false;
 }
 
-/* Each of the next three returns whether the field's base stays. */
+/* Whether the check has a headline or rationale that the sheet never had. */
+static bool is_written_here(const struct walk *walk, enum fmt_check_text text)
+{
+    const struct fmt_check *held = &walk->job->held.check;
+
+    return walk->is_edited[OWN_REASONS] && import_reasons_exist(held) &&
+           held->texts[text].len > 0 &&
+           !assay_bytes_equal(held->texts[text], text == FMT_CHECK_HEADLINE
+                                                     ? walk->base_headline
+                                                     : walk->base_rationale);
+}
+
+/* Whether the row's new rating would put nothing in their place. */
+static bool drops_own_reasons(const struct walk *walk)
+{
+    const struct import_entry *entry = walk->entry;
+
+    return entry->body.len == 0 && (shared_parts(walk) & RATING) == 0 &&
+           (is_written_here(walk, FMT_CHECK_RATIONALE) ||
+            (entry->headline.len == 0 && entry->title.len == 0 &&
+             is_written_here(walk, FMT_CHECK_HEADLINE)));
+}
+
+/* Each of the next four returns whether the field's base stays. */
 static bool settle_finding(const struct walk *walk,
                            struct import_hand_edits *edits)
 {
@@ -295,6 +336,21 @@ static bool settle_finding(const struct walk *walk,
     edits->keeps_finding = true;
     keep_finding(walk->job, walk->entry);
     return true;
+}
+
+/* Comes after the finding, which may have been kept. */
+static bool settle_own_reasons(const struct walk *walk,
+                               struct import_hand_edits *edits)
+{
+    if (drops_own_reasons(walk)) {
+        edits->has_conflict = true;
+        edits->lacks_reasons = true;
+        edits->keeps_finding = true;
+        keep_finding(walk->job, walk->entry);
+    }
+    return walk->entry->body.len == 0 &&
+           (is_written_here(walk, FMT_CHECK_RATIONALE) ||
+            is_written_here(walk, FMT_CHECK_HEADLINE));
 }
 
 static bool settle_text(const struct walk *walk, unsigned field,
@@ -354,6 +410,9 @@ static bool settle(const struct walk *walk, unsigned field,
     if (field < TEXT_COUNT) {
         return settle_text(walk, field, edits);
     }
+    if (field == OWN_REASONS) {
+        return settle_own_reasons(walk, edits);
+    }
     return field == FINDING ? settle_finding(walk, edits)
                             : settle_list(walk, field, edits);
 }
@@ -398,7 +457,7 @@ static bool has_other_sense(const struct walk *walk)
 static void note_catching_up(const struct walk *walk, bool is_reworded,
                              struct import_hand_edits *edits)
 {
-    for (unsigned field = 0; field < FIELD_COUNT; field++) {
+    for (unsigned field = 0; field < OWN_REASONS; field++) {
         if (!walk->is_edited[field] || walk->is_as_base[field]) {
             continue;
         }

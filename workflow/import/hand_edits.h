@@ -16,7 +16,9 @@
  *
  * Rating, headline and reasons are one field, the finding. If the sheet changes
  * it, but still has a part that was edited here, neither side is known to be
- * the later one. The check then keeps its finding, and the row says so.
+ * the later one. The check then keeps its finding, and the row says so. The
+ * same holds for a new rating without reasons, if the check's were written
+ * here. To tell that, the reasons also have a base of their own.
  *
  * A finding holds for the words that it was given for. So claim and finding
  * come from different sides only if the claims agree in numbers and denials.
@@ -26,8 +28,8 @@
 
 #include "job.h"
 
-/* The single texts, the finding, the topics and the places. */
-#define IMPORT_HAND_FIELD_COUNT 10
+/* The single texts, the finding, the topics, the places and the reasons. */
+#define IMPORT_HAND_FIELD_COUNT 11
 /* Added to a field's number in the mark of a version that a cell has reached.
  */
 #define IMPORT_HAND_CAUGHT_UP 0x80U
@@ -52,7 +54,8 @@ struct import_hand_edits {
     bool has_late_cell; /* One has changed, to a value that was edited away. */
     bool has_old_claim;
     bool keeps_finding;
-    bool has_conflict; /* In the finding. */
+    bool has_conflict;  /* In the finding. */
+    bool lacks_reasons; /* That is the conflict. */
     enum import_obstacle obstacle;
     struct import_base bases[IMPORT_HAND_FIELD_COUNT];
     size_t base_count;

@@ -168,6 +168,26 @@ def a_cell_that_catches_up_too_late_is_reported(folder, _):
     has(desk, {**FIRST, "rating": "Mixed"})
 
 
+def a_bare_rating_does_not_drop_reasons_that_were_written_here(folder, _):
+    bare = {**FIRST, "assay-headline": "", "rationale": ""}
+    ours = {"assay-headline": "It is short", "rationale": "We walked it."}
+    desk, claim = imported(folder, cells=bare)
+    desk.run("edit", claim, "--headline=It is short", "--rationale=We walked it.", "--update=Why.")
+    same(quietly(desk, bare), "")
+    row = {**bare, "rating": "True"}
+    check("written here" in quietly(desk, row, code=3), "no refusal")
+    row["speaker"] = "Ben Ito"
+    check("left out" in quietly(desk, row), "no report")
+    has(desk, {**row, **ours, "rating": "False"})
+    desk.run("edit", claim, "--rating=true", "--correction=We erred.")
+    same(quietly(desk, row), "")
+    row["rating"] = "False"
+    check("written here" in quietly(desk, row, code=3), "no refusal")
+    has(desk, {**row, **ours, "rating": "True"})
+    imports(desk, row, "--force", changed=1)
+    has(desk, {**row, "rationale": "Imported from the desk's archive."})
+
+
 def a_change_that_stays_out_is_reported(folder, _):
     for name, *words in (("retract", "--all", "--reason=No."), ("takedown", "--reason=No."),
                          ("blackout", "--words=walked"), ("blackout", "--words=Ann Lee")):
@@ -259,6 +279,7 @@ if __name__ == "__main__":
         a_rating_does_not_move_to_another_number_or_a_denial,
         a_sheet_that_has_caught_up_can_go_back,
         a_cell_that_catches_up_too_late_is_reported,
+        a_bare_rating_does_not_drop_reasons_that_were_written_here,
         a_change_that_stays_out_is_reported,
         an_older_version_from_another_file_is_reported,
         a_waiting_edit_is_not_published_by_a_row,
