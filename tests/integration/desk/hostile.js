@@ -82,6 +82,58 @@ await check("nothing withheld or foreign is published", async () => {
   }
 });
 
+await check("a black-out takes down only twins, under a takedown in force", async () => {
+  const office = await newDesk("Office", { signoffs: 0 });
+  let forged;
+  const eve = await logIn(office.node, office.ann, async (url, init) => {
+    const response = await fetch(url, init);
+    if (!forged || !url.pathname.endsWith("/sign")) return response;
+    const answer = { ...(await response.json()), records: posted([forged]) };
+    forged = undefined;
+    return new Response(JSON.stringify(answer));
+  });
+  const type = "text/plain; charset=utf-8";
+  const save = async (member, words, url) =>
+    (await member.captureFile(new Blob([words], { type }), { type, url }))[0];
+  async function quoted(words, url) {
+    const file = await save(eve, `It sank. ${words}`, url);
+    const places = [await eve.place(file, { exact: "It sank." })];
+    const claim = await eve.claim({ text: `It sank, says ${url}.`, places });
+    await eve.verdict({ claim, rating: "false", rationale: "No.", publish: true });
+    return { file, claim };
+  }
+  async function takeDown(member, id) {
+    await member.takeDown(id);
+    return (await member.signedBy(member.grant)).find(({ kind }) => kind === "takedown").id;
+  }
+  const twin = await quoted("Tilda Sample", "https://a.example/");
+  const { file, claim } = await quoted("Tilda Sample", "https://b.example/");
+  const stranger = await quoted("Nobody", "https://c.example/");
+  const undone = await takeDown(eve, stranger.file);
+  await eve.showAgain(stranger.file);
+  const { ann: neighbour } = await foundAt(office, "Hill", 0);
+  const foreign = await takeDown(neighbour, stranger.claim);
+  const main = await takeDown(eve, twin.file);
+  const what = { claim, words: ["Tilda Sample"] };
+  const plan = await eve.planBlackout(what);
+  const [{ id, seq }] = await eve.signedBy(eve.grant);
+  const at = { auth: hex(eve.grant), seq: seq + 1, prev: [hex(id)] };
+  for (const [on, under] of [
+    [claim, main], [stranger.claim, main], [stranger.file, main],
+    [file, claim], [file, undone], [file, foreign], [file, []],
+  ]) {
+    const more = drafts.naming(RELATION.belongsTo, under);
+    forged = await seal(eve.signer, drafts.reply(KIND.takedown, on, undefined, more), at);
+    const before = eve.signer.count;
+    await refuses("node-lies", eve.blackOut(what, plan));
+    assert.equal(eve.signer.count, before);
+  }
+  await eve.blackOut(what, plan);
+  const since = (await eve.signedBy(eve.grant)).filter((it) => it.seq > seq);
+  assert.ok(since.some(({ kind }) => kind === "takedown"));
+  await office.node.stop();
+});
+
 await check("a replayed or foreign end of the log is refused", async () => {
   const write = () => ann.claim({ text: "Next." });
   const [, old] = await ann.signedBy(ann.grant);

@@ -1,13 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Removes words from a whole check. The node plans it as `assay blackout` does.
-import { RELATION } from "../../verify/kinds.js";
+import { bodyOf } from "../../verify/body.js";
+import { fromHex } from "../../verify/bytes.js";
+import { formatId } from "../../verify/id.js";
+import { KIND, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { DeskError, hasCode, need, withoutOptions } from "./error.js";
+import { provenRecordOf, recordOf } from "./evidence.js";
 import { hex } from "./input.js";
+import { entriesOf, readGrant } from "./member.js";
+import { hasOnly } from "./planned.js";
 import { signPrepared } from "./prepared.js";
 import { asRoot } from "./team.js";
 
+/** @import { SignedRecord } from "../../verify/record.js" */
 /** @import { Json } from "./evidence.js" */
 /** @import { Member } from "./member.js" */
 /** @import { Prepared } from "./prepared.js" */
@@ -36,16 +43,51 @@ async function prepare({ call }, { files = [], ...what }, how) {
 }
 
 /**
+ * Whether an entry is a takedown by an editor of the member's team. That it is
+ * not retracted can't be proven.
+ * @type {(member: Member, entry: Json) => Promise<boolean>}
+ */
+async function isInForce({ call, me }, entry) {
+  const { kind, auth, key } = provenRecordOf(entry);
+  if (kind !== KIND.takedown || entry.is_dropped) return false;
+  const author = await readGrant(call, formatId("record", auth), fromHex(key));
+  return author.team === me.team && author.role === "editor";
+}
+
+/**
+ * Whether a takedown extends one in force to a file that the effect has shown,
+ * or to another capture of the same bytes.
+ * @type {(member: Member, shown: Json[], takedown: SignedRecord) =>
+ *   Promise<boolean>}
+ */
+async function keepsDown(member, shown, takedown) {
+  const relations = [RELATION.on, RELATION.belongsTo];
+  const ids = relations.map((relation) => named(takedown, relation));
+  if (!hasOnly(takedown, ...relations) || ids.some((it) => it.length !== 1)) {
+    return false;
+  }
+  const [subject, main] = await entriesOf(
+    member.call,
+    ids.map(([id]) => formatId("record", id)),
+  );
+  const file = recordOf(subject);
+  const hash = bodyOf(file)?.sha256;
+  const isTied = shown.some((it) => hex(it.id) === file.id ||
+    (hash && it.kind === "capture" && it.body?.sha256 === hash));
+  return file.kind === KIND.capture && isTied && isInForce(member, main);
+}
+
+/**
  * Only copies, the retractions that the member has seen, and takedowns that
  * keep an earlier one in effect.
- * @type {(effect: Json) => Prepared["allows"]}
+ * @type {(member: Member, effect: Json) => Prepared["allows"]}
  */
-const guard = ({ records, has_more }) => (kind, record) => {
+const guard = (member, { records, has_more }) => (kind, record) => {
   /** @param {string} id */
   const wasShown = (id) =>
     has_more || records.some((/** @type {Json} */ it) => hex(it.id) === id);
   if (kind === "retract") return named(record, RELATION.on).every(wasShown);
-  if (kind === "takedown") return named(record, RELATION.belongsTo).length > 0;
+  if (kind === "takedown") return keepsDown(member, records, record);
   if (INSIDE.includes(kind)) return named(record, RELATION.heldFor).length > 0;
   return COPIED.includes(kind) && named(record, RELATION.editedFrom).length > 0;
 };
@@ -70,7 +112,8 @@ export const blackingOut = (member) => ({
       const plan = await prepare(member, what, { as_root: Boolean(root) });
       need(!plan.refusal, "forbidden", "You can't black this out.");
       need(plan.effect.digest === effect.digest, "changed", "Look again.");
-      return { claim: plan.claim, size: plan.size, allows: guard(effect) };
+      const allows = guard(member, effect);
+      return { claim: plan.claim, size: plan.size, allows };
     }
     return (await signPrepared(signer, prepared, {})).claim;
   },

@@ -26,7 +26,8 @@ import { atEnd } from "./turns.js";
 /**
  * @typedef {object} Prepared
  * @property {number} [size] Of its records; none if there is nothing to sign.
- * @property {(kind: string, record: SignedRecord) => unknown} allows
+ * @property {(kind: string, record: SignedRecord) => unknown} allows Whether
+ *   the member has asked for a record; or a promise of that.
  */
 
 const ATTEMPTS_MAX = 3;
@@ -39,11 +40,10 @@ export function tell({ onProgress, signal }, step, share = 0) {
 
 /**
  * Gives a function that reads the next record. Each must be the member's own,
- * follow the one before, and be what the member has asked for.
+ * and follow the one before.
  * @param {Batch} end
- * @param {Prepared["allows"]} allows
  */
-function reader({ member: { me }, heads }, allows) {
+function reader({ member: { me }, heads }) {
   const [key, grant] = [hex(me.key), hex(me.grant)];
   let before = heads
     .slice(0, 1)
@@ -58,7 +58,6 @@ function reader({ member: { me }, heads }, allows) {
     const follows = !before || record.prev.includes(before.id);
     need(follows && seq === (before?.seq ?? 0) + 1, "stale", "The log grew.");
     expect(bodyOf(record) && toHex(sha256(bytes)) === record.bodyHash);
-    expect(allows(kindName(record.kind), record));
     before = { id: record.id, seq };
     return record;
   };
@@ -67,7 +66,7 @@ function reader({ member: { me }, heads }, allows) {
 /** @type {(end: Batch, it: Prepared, watch: Watch) => Promise<SignedRecord>} */
 async function signAll(end, { size = 1, allows }, watch) {
   const { call, signer } = end.member;
-  const read = reader(end, allows);
+  const read = reader(end);
   let piece = await call("sign", { offset: 0 });
   /** @type {SignedRecord[]} */
   let records = [];
@@ -75,6 +74,7 @@ async function signAll(end, { size = 1, allows }, watch) {
     const { offset } = piece;
     tell(watch, "sign", offset / size);
     records = piece.records.map(read);
+    for (const it of records) expect(await allows(kindName(it.kind), it));
     const all = await Promise.all(records.map((it) => signer.sign(it.signed)));
     piece = await call("sign", {
       offset,
