@@ -102,9 +102,8 @@ static void tell_of_versions(struct store_act *act, const struct assay_id *id)
 
     if (store_act_find(act, id, 0, &verdict) && verdict.item.is_waiting &&
         assay_record_about(&verdict.row.record, ASSAY_REL_SUPERSEDES) != NULL) {
-        cli_note("Sources that were added for an edit are discarded with it. A "
-                 "new wording or a changed source still waits. See: assay list "
-                 "waiting");
+        cli_note("A new wording or a changed source of that edit still waits. "
+                 "See: assay list waiting");
     }
     while (store_act_next_own(act, id, ASSAY_KIND_VERDICT, &cursor, &verdict)) {
         if (!verdict.item.is_waiting &&

@@ -65,6 +65,10 @@ static const struct group reasons[] = {
      "with: assay hide RECORD"},
     {"draft", "These drafts would stay in the desk:",
      "These drafts stay in the desk:", NULL},
+    {"discarded", "These sources would be discarded with the edit:",
+     "These sources were discarded with the edit:",
+     "To keep one, name it with --cite in another edit, or run: assay publish "
+     "SOURCE"},
     {"unread",
      "These files would stay. Look at them, since Assay can't search them "
      "reliably:",

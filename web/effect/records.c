@@ -3,9 +3,13 @@
 #include "../json/record.h"
 #include "../room/reports.h"
 #include "comparison.h"
+#include "store/fact_check/wordings.h"
 #include "store/log.h"
 #include "store/public/cover.h"
 #include "store/public/late_list.h"
+#include "store/publish/edited.h"
+#include "store/publish/new_sources.h"
+#include "store/refs.h"
 #include "store/view_rules.h"
 #include "system/array.h"
 #include "workflow/blackout/blackout.h"
@@ -440,6 +444,51 @@ static enum assay_err list_files(struct web_comparison *comparison)
     return err;
 }
 
+static enum assay_err list_discarded_on(struct web_comparison *comparison,
+                                        const struct assay_id *claim)
+{
+    struct store_view *view = comparison->after.view;
+    struct store_item item;
+    struct store_row row;
+    uint64_t cursor = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_refs_next(view, claim, ASSAY_KIND_SOURCE, &cursor,
+                                  &row)) == ASSAY_OK) {
+        err = store_item_fill(view, &row, false, &item);
+        if (err == ASSAY_OK && !item.is_retracted &&
+            store_edited_published(view, &row.record) == NULL &&
+            store_new_source_is_discarded(view, &item.id) &&
+            !store_new_source_is_discarded(comparison->before.view, &item.id)) {
+            list(comparison, "stays", "discarded", view, &item);
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
+/* The new sources that wait no longer, since their edit is withdrawn. */
+static enum assay_err list_discarded(struct web_comparison *comparison)
+{
+    const struct assay_id *subject = comparison->request->subject;
+    struct store_view *view = comparison->before.view;
+    struct store_wordings wordings;
+    struct store_row row;
+
+    if (subject == NULL || store_view_by_id(view, subject, &row) != ASSAY_OK ||
+        row.record.payload.kind != ASSAY_KIND_VERDICT) {
+        return ASSAY_OK;
+    }
+    enum assay_err err =
+        store_wordings_find(view, assay_record_about(&row.record, ASSAY_REL_ON),
+                            STORE_FOR_DESK, &wordings);
+
+    for (size_t i = 0; err == ASSAY_OK && i < wordings.all.count; i++) {
+        err = list_discarded_on(comparison, &wordings.all.claims[i].id);
+    }
+    return assay_allow_not_found(err);
+}
+
 static bool is_late(struct web_comparison *comparison)
 {
     const struct assay_id *subject = comparison->request->subject;
@@ -473,6 +522,9 @@ enum assay_err web_effect_stays(struct web_comparison *comparison,
     if (err == ASSAY_OK) {
         err = list_left(comparison, view, &parts->shared,
                         removes ? "shared" : "draft");
+    }
+    if (err == ASSAY_OK && removes) {
+        err = list_discarded(comparison);
     }
     if (err == ASSAY_OK && comparison->has_taken_down) {
         err = list_files(comparison);

@@ -126,6 +126,19 @@ def an_edit_of_a_draft_takes_its_sources(folder, _):
     same(public(desk, **sources), {"cited", "spare"})
 
 
+def a_retraction_names_the_sources_that_it_discards(folder, _):
+    desk = staffed_desk(folder)
+    _, draft, sources = with_waiting_correction(desk)
+    effect = desk.json("retract", draft, "--reason=No.", "--dry-run", by="ben")
+    same(sorted(entry["id"] for entry in effect["stays"] if entry["reason"] == "discarded"),
+         sorted(sources.values()))
+    desk.by("ben", "retract", draft, "--reason=No.")
+    for words in "discarded with the edit", "assay publish SOURCE", sources["spare"][:14]:
+        says(desk, words)
+    desk.by("cyd", "publish", sources["spare"])
+    same(public(desk, **sources), {"spare"})
+
+
 def with_headline(folder):
     desk = staffed_desk(folder)
     claim = write_claim(desk, "The town paid.")
@@ -256,6 +269,7 @@ if __name__ == "__main__":
         a_rewording_leaves_the_sources_of_a_waiting_correction,
         a_verdict_that_is_written_anew_leaves_the_sources_of_a_draft,
         an_edit_of_a_draft_takes_its_sources,
+        a_retraction_names_the_sources_that_it_discards,
         a_script_is_warned_of_the_old_headline,
         a_terminal_asks_about_the_old_headline,
         a_denial_or_a_number_in_words_is_not_minor,

@@ -18,7 +18,7 @@ const CHANGES = [
   "taken-down", "shown-again",
 ];
 const REASONS = [
-  "left-out", "shared", "words", "other-desk", "draft",
+  "left-out", "shared", "words", "other-desk", "draft", "discarded",
   "unread", "original", "other-check", "address", "cites", "final", "missing",
   "damaged", "same-file",
 ];
