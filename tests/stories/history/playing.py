@@ -19,7 +19,7 @@ class Story:
         self.apart = 2 if "|" in title else 0
         letters = random.Random(title)
         self.town, surname = ("".join(letters.choice("bdfgkmprtvz") + letters.choice("aiou")
-                                      for _ in range(4)).title() for _ in range(2))
+                                      for _ in range(6)).title() for _ in range(2))
         self.surname, self.name = surname, f"Tilda {surname}"
         self.check = model.FIRST
         self.right = [model.FIRST]  # What readers may get in the end.
