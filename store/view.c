@@ -230,6 +230,7 @@ static void free_view(struct store_view *view)
     store_view_cache_clear(view);
     store_view_memo_clear(view, STORE_MEMO_LINKS);
     store_view_memo_clear(view, STORE_MEMO_WORDINGS);
+    store_view_memo_clear(view, STORE_MEMO_CHANGES);
     free(view);
 }
 
@@ -367,6 +368,7 @@ void store_view_end(struct store_view *view)
     view->txn = NULL;
     store_row_cache_empty(view->rows);
     store_view_memo_clear(view, STORE_MEMO_WORDINGS);
+    store_view_memo_clear(view, STORE_MEMO_CHANGES);
     rest(view);
     ASSAY_CHECK(pthread_rwlock_unlock(&ledger->map_lock) == 0);
 }

@@ -13,6 +13,7 @@ enum store_memo_sort {
      * depend only on which records name the id. */
     STORE_MEMO_LINKS,
     STORE_MEMO_WORDINGS, /* These end with the view. */
+    STORE_MEMO_CHANGES,
     STORE_MEMO_SORT_COUNT
 };
 

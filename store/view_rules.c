@@ -6,6 +6,8 @@
 #include "inputs.h"
 #include "refs.h"
 #include "rows.h"
+#include "system/array.h"
+#include "view_memo.h"
 
 #define COUNT_MAX 1000
 
@@ -37,6 +39,62 @@ static enum assay_err next_naming(void *context, const struct assay_id *id,
         *record_out = row.record;
     }
     return err;
+}
+
+/* Makes the sorted array of the LSNs that next_change gives. */
+static enum assay_err list_changes(struct store_view *view,
+                                   const struct assay_id *id,
+                                   enum assay_kind kind,
+                                   struct assay_buffer *lsns)
+{
+    const uint64_t relation =
+        kind == ASSAY_KIND_LINK ? ASSAY_REL_REPLACES : ASSAY_REL_SUPERSEDES;
+    struct assay_record record;
+    uint64_t lsn = 0;
+    enum assay_err err;
+
+    while ((err = store_refs_peek(view, id, (uint64_t)kind, &lsn, &record)) ==
+           ASSAY_OK) {
+        if (assay_record_names(&record, relation, id) &&
+            assay_record_about(&record, ASSAY_REL_MINOR_EDIT_OF) == NULL) {
+            SYSTEM_ARRAY_ADD(lsns, lsn);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? assay_buffer_err(lsns) : err;
+}
+
+/* Each of a verdict's edits asks, so the view keeps the list. An id is either a
+ * verdict's or a claim's, so the list needs no kind. */
+static enum assay_err next_change(void *context, const struct assay_id *id,
+                                  enum assay_kind kind, uint64_t *cursor,
+                                  struct assay_record *record_out)
+{
+    struct store_view *view = context;
+    struct assay_buffer made = {0};
+    struct assay_bytes lsns;
+    enum assay_err err = ASSAY_OK;
+
+    if (store_view_lowest(view)->is_batch) {
+        return next_naming(view, id, kind, cursor, record_out);
+    }
+    if (!store_view_memo_get(view, STORE_MEMO_CHANGES, id, &lsns)) {
+        err = list_changes(view, id, kind, &made);
+        lsns = assay_buffer_bytes(&made);
+        if (err == ASSAY_OK) {
+            store_view_memo_put(view, STORE_MEMO_CHANGES, id, lsns);
+        }
+    }
+    uint64_t lsn = 0;
+
+    for (size_t at = 0; at < lsns.len && lsn <= *cursor; at += sizeof(lsn)) {
+        memcpy(&lsn, lsns.data + at, sizeof(lsn));
+    }
+    assay_buffer_clear(&made);
+    if (err != ASSAY_OK || lsn <= *cursor) {
+        return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
+    }
+    *cursor = lsn - 1;
+    return next_naming(view, id, kind, cursor, record_out);
 }
 
 static enum assay_err next_at(void *context, const struct assay_id *log,
@@ -72,7 +130,7 @@ void store_view_over(struct store_view *view, struct store_ledger *ledger,
         .commits = mdb_txn_id(txn),
         .as_of_s = STORE_NOW,
         .last_lsn = last_lsn,
-        .logs = {view, load, next_naming, next_at, NULL},
+        .logs = {view, load, next_naming, next_at, NULL, next_change},
     };
 }
 

@@ -49,6 +49,11 @@ struct assay_log_view {
      */
     enum assay_err (*load_step)(void *context, const struct assay_id *id,
                                 struct assay_record *record_out);
+    /* As next_naming for verdicts or links, but it may skip those that don't
+     * supersede or replace id, and minor edits. May be NULL. */
+    enum assay_err (*next_change)(void *context, const struct assay_id *id,
+                                  enum assay_kind kind, uint64_t *cursor,
+                                  struct assay_record *record_out);
 };
 
 #ifdef __cplusplus

@@ -8,6 +8,20 @@
 /* Writers leave versions out of a list that has this many entries. */
 #define ABOUT_FULL 56
 
+/* Bounds the work on a stranger's records. RECORDS 12.13: "64 changes" */
+#define CHANGES_MAX 64
+
+typedef enum assay_err (*next_fn)(void *context, const struct assay_id *id,
+                                  enum assay_kind kind, uint64_t *cursor,
+                                  struct assay_record *record_out);
+
+/* A place among the records that may change one. Begin with zeros. */
+struct changes {
+    uint64_t cursor;
+    size_t count;
+    struct assay_record found;
+};
+
 /* A search ends at the first error, or when it has found something. */
 struct search {
     const struct assay_log_view *view;
@@ -119,6 +133,29 @@ static bool is_change(const struct assay_record *record)
            assay_record_about(record, ASSAY_REL_EDITED_FROM) == NULL;
 }
 
+/* Moves to the next verdict that supersedes an id and is no minor edit, or to
+ * the next link that replaces it. */
+static bool next_change(struct search *search, const struct assay_id *id,
+                        enum assay_kind kind, struct changes *changes)
+{
+    const struct assay_log_view *view = search->view;
+    const next_fn next =
+        view->next_change != NULL ? view->next_change : view->next_naming;
+    const uint64_t relation =
+        kind == ASSAY_KIND_LINK ? ASSAY_REL_REPLACES : ASSAY_REL_SUPERSEDES;
+
+    while (goes_on(search) && changes->count < CHANGES_MAX &&
+           is_ok(search, next(view->context, id, kind, &changes->cursor,
+                              &changes->found))) {
+        if (assay_record_names(&changes->found, relation, id) &&
+            !is_minor(&changes->found)) {
+            changes->count++;
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool is_admitted(struct search *search, const struct assay_id *version)
 {
     struct assay_record publish;
@@ -169,20 +206,61 @@ static void look_for_retraction(struct search *search,
     }
 }
 
-static void look_for_correction(struct search *search,
-                                const struct assay_id *earlier,
-                                const struct assay_record *edit)
+/* Whether a later version keeps what a retracted one has said. */
+static bool has_successor(struct search *search,
+                          const struct assay_record *change)
 {
-    struct assay_record other;
+    struct assay_record later;
     uint64_t cursor = 0;
 
-    while (next_naming(search, earlier, ASSAY_KIND_VERDICT, &cursor, &other)) {
-        if (is_change(&other) && other.payload.about_count < ABOUT_FULL &&
-            assay_record_names(&other, ASSAY_REL_SUPERSEDES, earlier) &&
-            !assay_record_names(&other, ASSAY_REL_SUPERSEDES, &edit->id) &&
-            !assay_record_names(edit, ASSAY_REL_SUPERSEDES, &other.id) &&
-            is_in_force(search, &other)) {
-            note(search, &other);
+    for (size_t count = 0;
+         count < CHANGES_MAX &&
+         next_naming(search, &change->id, ASSAY_KIND_VERDICT, &cursor, &later);
+         count++) {
+        if (assay_record_names(&later, ASSAY_REL_SUPERSEDES, &change->id) &&
+            is_in_force(search, &later)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A retraction undoes a correction only if the version before it counts again.
+ * It doesn't if the correction has a successor, or has left other words. */
+static bool still_decides(struct search *search,
+                          const struct assay_record *change,
+                          const struct assay_record *earlier,
+                          const struct assay_record *edit)
+{
+    const struct assay_id *on = assay_record_about(earlier, ASSAY_REL_ON);
+    struct assay_record claim;
+
+    if (is_in_force(search, change)) {
+        return true;
+    }
+    return author_of(search, change) != NULL &&
+           publication_of(search, change).was_public &&
+           (has_successor(search, change) ||
+            (on != NULL && assay_record_is_on(edit, on) &&
+             !assay_record_is_on(change, on) &&
+             load(search, assay_record_about(change, ASSAY_REL_ON),
+                  ASSAY_KIND_CLAIM, &claim) &&
+             is_in_force(search, &claim)));
+}
+
+static void look_for_correction(struct search *search,
+                                const struct assay_record *earlier,
+                                const struct assay_record *edit)
+{
+    struct changes changes = {.cursor = 0};
+    const struct assay_record *other = &changes.found;
+
+    while (next_change(search, &earlier->id, ASSAY_KIND_VERDICT, &changes)) {
+        if (is_change(other) && other->payload.about_count < ABOUT_FULL &&
+            !assay_record_names(other, ASSAY_REL_SUPERSEDES, &edit->id) &&
+            !assay_record_names(edit, ASSAY_REL_SUPERSEDES, &other->id) &&
+            still_decides(search, other, earlier, edit)) {
+            note(search, other);
         }
     }
 }
@@ -190,15 +268,13 @@ static void look_for_correction(struct search *search,
 static void look_for_rewording(struct search *search,
                                const struct assay_id *earlier)
 {
-    struct assay_record link;
+    struct changes links = {.cursor = 0};
     struct assay_record other;
-    uint64_t cursor = 0;
 
-    while (next_naming(search, earlier, ASSAY_KIND_LINK, &cursor, &link)) {
-        if (assay_record_names(&link, ASSAY_REL_REPLACES, earlier) &&
-            load(search, assay_record_about(&link, ASSAY_REL_ON),
+    while (next_change(search, earlier, ASSAY_KIND_LINK, &links)) {
+        if (load(search, assay_record_about(&links.found, ASSAY_REL_ON),
                  ASSAY_KIND_CLAIM, &other) &&
-            is_change(&other) && is_in_force(search, &link) &&
+            is_change(&other) && is_in_force(search, &links.found) &&
             is_in_force(search, &other)) {
             note(search, &other);
         }
@@ -248,10 +324,12 @@ static void look_at_minor_edit(struct search *search,
     const struct assay_id *base = assay_overtaken_base(edit);
     const struct assay_id *began_on = assay_record_about(first, ASSAY_REL_ON);
     struct assay_record claim;
+    struct assay_record earlier;
 
-    look_for_correction(search, base, edit);
-    if (!assay_id_equal(base, &first->id)) {
-        look_for_correction(search, &first->id, edit);
+    look_for_correction(search, first, edit);
+    if (!assay_id_equal(base, &first->id) &&
+        load(search, base, ASSAY_KIND_VERDICT, &earlier)) {
+        look_for_correction(search, &earlier, edit);
     }
     if (began_on != NULL && !assay_record_is_on(edit, began_on) &&
         load(search, assay_record_about(edit, ASSAY_REL_ON), ASSAY_KIND_CLAIM,

@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "replacements.h"
 
-#include "../kinds/claim.h"
 #include "retraction.h"
-#include "same_words.h"
 #include "versions.h"
 
 struct choice {
@@ -205,29 +203,6 @@ choose_rival(const struct choice *choice, const struct assay_rivals *rivals,
     return best;
 }
 
-static bool read_claim(const struct assay_asker *asker,
-                       const struct assay_id *id, struct assay_claim *claim_out)
-{
-    struct assay_record record;
-
-    return asker->view->load(asker->view->context, id, &record) == ASSAY_OK &&
-           record.body.data != NULL &&
-           assay_claim_read_into(record.body, claim_out, NULL) == ASSAY_OK;
-}
-
-/* Whether two wordings differ only in their places or topics. */
-static bool say_same(const struct assay_asker *asker, const struct assay_id *a,
-                     const struct assay_id *b)
-{
-    struct assay_claim first;
-    struct assay_claim second;
-
-    return read_claim(asker, a, &first) && read_claim(asker, b, &second) &&
-           assay_same_words(first.text, second.text) &&
-           assay_bytes_equal(first.speaker, second.speaker) &&
-           assay_bytes_equal(first.said, second.said);
-}
-
 /* Leads a wording on to one where its check has gone on as well. */
 static enum assay_err give_way(const struct choice *choice,
                                struct assay_joined_claim *claim)
@@ -251,7 +226,7 @@ static enum assay_err give_way(const struct choice *choice,
 
     if (best == NULL && rated->is_replaced &&
         may_lead(choice, find(choice, &rated->replaced_by), claim) &&
-        say_same(choice->asker, id, &claim->id)) {
+        assay_versions_say_same(choice->asker->view, id, &claim->id)) {
         best = find(choice, &rated->replaced_by);
     }
     if (best != NULL) {

@@ -10,14 +10,20 @@
 #include "review.h"
 #include "same_words.h"
 
+/* Bounds the work of one question on a stranger's records.
+ * RECORDS 12.13: "2048 verdicts" */
+#define STEPS_MAX 2048
+
 struct rules {
     const struct assay_log_view *view;
     struct assay_validity *validity;
+    size_t step_count;
 };
 
 /* A place among the verdicts that may be concurrent with one. Begin with zeros.
  */
 struct others {
+    const struct assay_rivals *known; /* Their versions are passed over. */
     size_t about_index;
     uint64_t cursor;
     struct assay_record found;
@@ -41,8 +47,21 @@ static enum assay_err found_unless(enum assay_err err)
     return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : assay_allow_not_found(err);
 }
 
+/* Moves to the next verdict that names a verdict, while the question may go on.
+ */
+static enum assay_err next_naming(struct rules *rules,
+                                  const struct assay_id *id, uint64_t *cursor,
+                                  struct assay_record *verdict_out)
+{
+    return rules->step_count++ < STEPS_MAX
+               ? rules->view->next_naming(rules->view->context, id,
+                                          ASSAY_KIND_VERDICT, cursor,
+                                          verdict_out)
+               : ASSAY_E_NOT_FOUND;
+}
+
 /* ASSAY_E_NOT_FOUND unless the record stands. */
-static enum assay_err find_author(const struct rules *rules,
+static enum assay_err find_author(struct rules *rules,
                                   const struct assay_record *record,
                                   const struct assay_authority **author_out)
 {
@@ -54,7 +73,7 @@ static enum assay_err find_author(const struct rules *rules,
     return found_if(err, result.state == ASSAY_STANDS);
 }
 
-static enum assay_err is_of_team(const struct rules *rules,
+static enum assay_err is_of_team(struct rules *rules,
                                  const struct assay_record *record,
                                  const struct assay_authority *member)
 {
@@ -66,7 +85,7 @@ static enum assay_err is_of_team(const struct rules *rules,
                : err;
 }
 
-static enum assay_err was_public(const struct rules *rules,
+static enum assay_err was_public(struct rules *rules,
                                  const struct assay_record *record)
 {
     struct assay_publication publication = {.was_public = false};
@@ -77,7 +96,7 @@ static enum assay_err was_public(const struct rules *rules,
 }
 
 /* ASSAY_OK if a record stands and is not retracted, even by a black-out. */
-static enum assay_err is_upheld(const struct rules *rules,
+static enum assay_err is_upheld(struct rules *rules,
                                 const struct assay_record *record)
 {
     const struct assay_authority *author = NULL;
@@ -90,7 +109,7 @@ static enum assay_err is_upheld(const struct rules *rules,
                : err;
 }
 
-static enum assay_err is_in_force(const struct rules *rules,
+static enum assay_err is_in_force(struct rules *rules,
                                   const struct assay_record *verdict)
 {
     struct assay_id by;
@@ -101,7 +120,7 @@ static enum assay_err is_in_force(const struct rules *rules,
                            : err;
 }
 
-static enum assay_err is_unsuperseded(const struct rules *rules,
+static enum assay_err is_unsuperseded(struct rules *rules,
                                       const struct assay_record *verdict)
 {
     const struct assay_authority *author = NULL;
@@ -116,7 +135,7 @@ static enum assay_err is_unsuperseded(const struct rules *rules,
 }
 
 /* ASSAY_OK if nothing has ended a verdict or a draft, or taken its place. */
-static enum assay_err is_open(const struct rules *rules,
+static enum assay_err is_open(struct rules *rules,
                               const struct assay_record *verdict)
 {
     const enum assay_err err = is_unsuperseded(rules, verdict);
@@ -125,7 +144,7 @@ static enum assay_err is_open(const struct rules *rules,
 }
 
 /* ASSAY_OK if a verdict is published and not retracted. */
-static enum assay_err is_published(const struct rules *rules,
+static enum assay_err is_published(struct rules *rules,
                                    const struct assay_record *verdict)
 {
     const struct assay_authority *author = NULL;
@@ -143,7 +162,7 @@ static enum assay_err is_published(const struct rules *rules,
     return err == ASSAY_OK ? was_public(rules, verdict) : err;
 }
 
-static enum assay_err is_last(const struct rules *rules,
+static enum assay_err is_last(struct rules *rules,
                               const struct assay_record *verdict)
 {
     const enum assay_err err = is_unsuperseded(rules, verdict);
@@ -169,7 +188,7 @@ static bool is_copy(const struct assay_record *record)
 
 /* What has missed a removal or a black-out is late, and no equal of the rest.
  */
-static enum assay_err is_concurrent(const struct rules *rules,
+static enum assay_err is_concurrent(struct rules *rules,
                                     const struct assay_record *verdict,
                                     const struct assay_record *other,
                                     const struct assay_id *earlier)
@@ -199,13 +218,24 @@ static enum assay_err is_concurrent(const struct rules *rules,
     return err == ASSAY_OK ? is_last(rules, other) : err;
 }
 
+/* Whether a version is on none of these claims. They may be NULL. */
+static bool is_new_rival(const struct assay_rivals *rivals,
+                         const struct assay_record *version)
+{
+    for (size_t i = 0; rivals != NULL && i < rivals->count; i++) {
+        if (assay_record_is_on(version, &rivals->claims[i])) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* Moves to the next last version with which a verdict is concurrent. One may
  * come several times. */
-static enum assay_err next_concurrent(const struct rules *rules,
+static enum assay_err next_concurrent(struct rules *rules,
                                       const struct assay_record *verdict,
                                       struct others *others)
 {
-    const struct assay_log_view *view = rules->view;
     enum assay_err err = ASSAY_E_NOT_FOUND;
 
     while (err == ASSAY_E_NOT_FOUND &&
@@ -215,11 +245,13 @@ static enum assay_err next_concurrent(const struct rules *rules,
 
         if (about->relation == ASSAY_REL_SUPERSEDES) {
             err =
-                view->next_naming(view->context, &about->id, ASSAY_KIND_VERDICT,
-                                  &others->cursor, &others->found);
+                next_naming(rules, &about->id, &others->cursor, &others->found);
         }
         if (err == ASSAY_OK) {
-            err = is_concurrent(rules, verdict, &others->found, &about->id);
+            err =
+                is_new_rival(others->known, &others->found)
+                    ? is_concurrent(rules, verdict, &others->found, &about->id)
+                    : ASSAY_E_NOT_FOUND;
         } else {
             others->about_index++;
             others->cursor = 0;
@@ -228,7 +260,7 @@ static enum assay_err next_concurrent(const struct rules *rules,
     return err;
 }
 
-static enum assay_err begin_own(const struct rules *rules,
+static enum assay_err begin_own(struct rules *rules,
                                 const struct assay_id *claim,
                                 struct own_verdicts *own)
 {
@@ -240,8 +272,7 @@ static enum assay_err begin_own(const struct rules *rules,
                            : err;
 }
 
-static enum assay_err next_own(const struct rules *rules,
-                               struct own_verdicts *own)
+static enum assay_err next_own(struct rules *rules, struct own_verdicts *own)
 {
     const struct assay_log_view *view = rules->view;
     enum assay_err err;
@@ -260,8 +291,8 @@ static enum assay_err next_own(const struct rules *rules,
 
 /* ASSAY_OK if one of those verdicts passes a test. */
 static enum assay_err
-any_own(const struct rules *rules, struct own_verdicts *own,
-        enum assay_err (*test)(const struct rules *rules,
+any_own(struct rules *rules, struct own_verdicts *own,
+        enum assay_err (*test)(struct rules *rules,
                                const struct assay_record *verdict))
 {
     enum assay_err err;
@@ -274,7 +305,7 @@ any_own(const struct rules *rules, struct own_verdicts *own,
 }
 
 /* For a verdict or draft that is not open. */
-static enum assay_err has_lost(const struct rules *rules,
+static enum assay_err has_lost(struct rules *rules,
                                const struct assay_record *verdict)
 {
     struct assay_id by;
@@ -286,7 +317,7 @@ static enum assay_err has_lost(const struct rules *rules,
                : err;
 }
 
-static enum assay_err has_lost_in_public(const struct rules *rules,
+static enum assay_err has_lost_in_public(struct rules *rules,
                                          const struct assay_record *verdict)
 {
     const enum assay_err err = was_public(rules, verdict);
@@ -299,19 +330,16 @@ static void add_rival(struct assay_rivals *rivals,
 {
     const struct assay_id *claim = assay_record_about(version, ASSAY_REL_ON);
 
-    for (size_t i = 0; claim != NULL && i < rivals->count; i++) {
-        claim = assay_id_equal(&rivals->claims[i], claim) ? NULL : claim;
-    }
     if (claim != NULL && rivals->count < ASSAY_RIVALS_MAX) {
         rivals->claims[rivals->count++] = *claim;
     }
 }
 
-static enum assay_err add_concurrent(const struct rules *rules,
+static enum assay_err add_concurrent(struct rules *rules,
                                      const struct assay_record *verdict,
                                      struct assay_rivals *rivals)
 {
-    struct others others = {.cursor = 0};
+    struct others others = {.known = rivals};
     enum assay_err err;
 
     rivals->has_last = true;
@@ -321,21 +349,20 @@ static enum assay_err add_concurrent(const struct rules *rules,
     return assay_allow_not_found(err);
 }
 
-static enum assay_err add_superseding(const struct rules *rules,
+static enum assay_err add_superseding(struct rules *rules,
                                       const struct own_verdicts *own,
                                       struct assay_rivals *rivals)
 {
-    const struct assay_log_view *view = rules->view;
     const struct assay_id *id = &own->found.id;
     struct assay_record later;
     uint64_t cursor = 0;
     enum assay_err err = ASSAY_OK;
 
     while (err == ASSAY_OK &&
-           (err = view->next_naming(view->context, id, ASSAY_KIND_VERDICT,
-                                    &cursor, &later)) == ASSAY_OK) {
+           (err = next_naming(rules, id, &cursor, &later)) == ASSAY_OK) {
         err = found_if(is_of_team(rules, &later, own->author),
-                       assay_record_names(&later, ASSAY_REL_SUPERSEDES, id));
+                       assay_record_names(&later, ASSAY_REL_SUPERSEDES, id) &&
+                           is_new_rival(rivals, &later));
         if (err == ASSAY_OK && (err = is_last(rules, &later)) == ASSAY_OK) {
             add_rival(rivals, &later);
         }
@@ -344,7 +371,7 @@ static enum assay_err add_superseding(const struct rules *rules,
     return assay_allow_not_found(err);
 }
 
-static enum assay_err add_rivals(const struct rules *rules,
+static enum assay_err add_rivals(struct rules *rules,
                                  const struct own_verdicts *own,
                                  struct assay_rivals *rivals)
 {
@@ -358,7 +385,7 @@ static enum assay_err add_rivals(const struct rules *rules,
 }
 
 /* ASSAY_OK if readers have had a verdict, and it is withdrawn. */
-static enum assay_err is_taken_back(const struct rules *rules,
+static enum assay_err is_taken_back(struct rules *rules,
                                     const struct assay_record *verdict)
 {
     const struct assay_authority *author = NULL;
@@ -379,28 +406,38 @@ static enum assay_err is_taken_back(const struct rules *rules,
                            : err;
 }
 
-/* None if the words are not here. */
-static struct assay_bytes text_of(const struct assay_record *record)
+static bool read_claim(const struct assay_record *record,
+                       struct assay_claim *claim_out)
 {
-    struct assay_claim claim;
+    return record->body.data != NULL &&
+           assay_claim_read_into(record->body, claim_out, NULL) == ASSAY_OK;
+}
 
-    if (record->body.data == NULL ||
-        assay_claim_read_into(record->body, &claim, NULL) != ASSAY_OK) {
-        return ASSAY_BYTES_NONE;
-    }
-    return claim.text;
+bool assay_versions_say_same(const struct assay_log_view *view,
+                             const struct assay_id *a, const struct assay_id *b)
+{
+    struct assay_record record;
+    struct assay_claim first;
+    struct assay_claim second;
+
+    return view->load(view->context, a, &record) == ASSAY_OK &&
+           read_claim(&record, &first) &&
+           view->load(view->context, b, &record) == ASSAY_OK &&
+           read_claim(&record, &second) &&
+           assay_same_words(first.text, second.text) &&
+           assay_bytes_equal(first.speaker, second.speaker) &&
+           assay_bytes_equal(first.said, second.said);
 }
 
 /* A black-out's copy says nothing new, and may itself be stale. */
-static enum assay_err rates_anew(const struct rules *rules,
+static enum assay_err rates_anew(struct rules *rules,
                                  const struct assay_record *verdict)
 {
     return is_copy(verdict) ? ASSAY_E_NOT_FOUND : is_published(rules, verdict);
 }
 
 /* Notes what the team has said on the claim at which own stands. */
-static enum assay_err note_word(const struct rules *rules,
-                                struct own_verdicts *own,
+static enum assay_err note_word(struct rules *rules, struct own_verdicts *own,
                                 enum assay_later_word *word)
 {
     enum assay_err err = any_own(rules, own, rates_anew);
@@ -420,11 +457,10 @@ enum assay_err assay_versions_later_word(const struct assay_log_view *view,
                                          size_t index,
                                          enum assay_later_word *word_out)
 {
-    const struct rules rules = {view, validity};
+    struct rules rules = {view, validity, 0};
     struct own_verdicts own;
     enum assay_err err = begin_own(&rules, &joined->claims[index].id, &own);
-    const struct assay_bytes text =
-        err == ASSAY_OK ? text_of(&own.claim) : ASSAY_BYTES_NONE;
+    const struct assay_id *first = &joined->claims[index].id;
     size_t step = 0;
 
     *word_out = ASSAY_LATER_NOTHING;
@@ -438,14 +474,15 @@ enum assay_err assay_versions_later_word(const struct assay_log_view *view,
             err = note_word(&rules, &own, word_out);
         }
     }
-    if (step > joined->count || (*word_out == ASSAY_LATER_RETRACTED &&
-                                 assay_same_words(text, text_of(&own.claim)))) {
+    if (step > joined->count ||
+        (*word_out == ASSAY_LATER_RETRACTED &&
+         assay_versions_say_same(view, first, &own.claim.id))) {
         *word_out = ASSAY_LATER_NOTHING;
     }
     return assay_allow_not_found(err);
 }
 
-static enum assay_err drop_if_outdated(const struct rules *rules,
+static enum assay_err drop_if_outdated(struct rules *rules,
                                        const struct assay_joined *joined,
                                        struct assay_voice *voice)
 {
@@ -475,7 +512,7 @@ enum assay_err assay_versions_drop_outdated(const struct assay_log_view *view,
     for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
         if (joined->claims[voices[i].claim_index].is_replaced &&
             voices[i].part != ASSAY_PART_NONE && !voices[i].is_concurrent) {
-            err = drop_if_outdated(&(struct rules){view, validity}, joined,
+            err = drop_if_outdated(&(struct rules){view, validity, 0}, joined,
                                    &voices[i]);
         }
     }
@@ -486,7 +523,7 @@ enum assay_err assay_versions_is_last(const struct assay_log_view *view,
                                       struct assay_validity *validity,
                                       const struct assay_record *verdict)
 {
-    return is_last(&(struct rules){view, validity}, verdict);
+    return is_last(&(struct rules){view, validity, 0}, verdict);
 }
 
 enum assay_err assay_versions_is_concurrent(const struct assay_log_view *view,
@@ -494,7 +531,7 @@ enum assay_err assay_versions_is_concurrent(const struct assay_log_view *view,
                                             const struct assay_record *verdict,
                                             bool *is_out)
 {
-    const struct rules rules = {view, validity};
+    struct rules rules = {view, validity, 0};
     enum assay_err err = ASSAY_E_NOT_FOUND;
 
     if (assay_record_about(verdict, ASSAY_REL_SUPERSEDES) != NULL) {
@@ -512,7 +549,7 @@ enum assay_err assay_versions_has_lost(const struct assay_log_view *view,
                                        struct assay_validity *validity,
                                        const struct assay_id *claim)
 {
-    const struct rules rules = {view, validity};
+    struct rules rules = {view, validity, 0};
     struct own_verdicts own;
     struct assay_id by;
     enum assay_err err = begin_own(&rules, claim, &own);
@@ -541,14 +578,15 @@ enum assay_err assay_versions_rivals(const struct assay_log_view *view,
                                      const struct assay_id *claim,
                                      struct assay_rivals *rivals_out)
 {
-    const struct rules rules = {view, validity};
+    struct rules rules = {view, validity, 0};
     struct own_verdicts own;
     enum assay_err err = begin_own(&rules, claim, &own);
 
     rivals_out->is_rated = false;
     rivals_out->has_last = false;
     rivals_out->count = 0;
-    while (err == ASSAY_OK && (err = next_own(&rules, &own)) == ASSAY_OK) {
+    while (err == ASSAY_OK && rules.step_count < STEPS_MAX &&
+           (err = next_own(&rules, &own)) == ASSAY_OK) {
         err = was_public(&rules, &own.found);
         err = err == ASSAY_OK ? add_rivals(&rules, &own, rivals_out)
                               : assay_allow_not_found(err);

@@ -33,11 +33,17 @@ enum assay_err assay_versions_has_lost(const struct assay_log_view *view,
                                        struct assay_validity *validity,
                                        const struct assay_id *claim);
 
+/* Whether two wordings can be read, and differ only in their places or topics.
+ */
+bool assay_versions_say_same(const struct assay_log_view *view,
+                             const struct assay_id *a,
+                             const struct assay_id *b);
+
 /* What a claim's team has said on the wordings that replace it in turn. */
 enum assay_later_word {
     ASSAY_LATER_NOTHING,
     ASSAY_LATER_RATED,
-    ASSAY_LATER_RETRACTED /* And today's words differ from the claim's. */
+    ASSAY_LATER_RETRACTED /* And today's statement is not the claim's. */
 };
 
 ASSAY_MUST_CHECK

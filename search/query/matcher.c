@@ -542,8 +542,8 @@ static bool is_restated(const struct store_chain *chain)
             !assay_bytes_equal(chain->claim.speaker, shown->claim.speaker));
 }
 
-/* What is found only through such a wording, by its evidence or an address,
- * is a hit of the wording that is shown. */
+/* What is found only through such a wording is a hit of the one that is shown,
+ * unless it was found by the speaker whom the desk has corrected. */
 static bool lead_on(struct search_matcher *matcher, struct search_hit *hit)
 {
     const struct store_chain *chain = hit->chain;
@@ -551,7 +551,11 @@ static bool lead_on(struct search_matcher *matcher, struct search_hit *hit)
 
     if (matcher->address[0] == '\0' &&
         assay_id_equal(&hit->record, &chain->item.id)) {
-        return false;
+        if (hit->snippet.field != SEARCH_FIELD_CLAIM) {
+            return false;
+        }
+        hit->record = shown->record.id;
+        hit->snippet = (struct search_snippet){.field = SEARCH_FIELD_NONE};
     }
     struct search_hit later = {
         .chain = search_filter_chain(&matcher->filter, shown)};

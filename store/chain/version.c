@@ -277,7 +277,8 @@ struct candidates {
 static void offer(struct question *question, const struct assay_record *verdict,
                   struct candidates *candidates)
 {
-    if ((!candidates->has_found ||
+    if (verdict->body.data != NULL &&
+        (!candidates->has_found ||
          assay_id_compare(&verdict->id, &candidates->found) < 0) &&
         state_of(question, verdict) == STORE_VERSION_CURRENT) {
         *candidates = (struct candidates){true, verdict->id};

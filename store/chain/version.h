@@ -18,8 +18,8 @@ enum assay_err store_version_state(struct store_view *view,
                                    enum store_version_state *state_out);
 
 /* Finds the current version of a verdict's check, which may be the verdict
- * itself. Of several, it is the one with the smallest id. ASSAY_E_NOT_FOUND if
- * the check has none. */
+ * itself. Of several, it is the one with the smallest id. One whose words the
+ * view doesn't give is none. ASSAY_E_NOT_FOUND if the check has none. */
 ASSAY_MUST_CHECK
 enum assay_err store_version_current(struct store_view *view,
                                      const struct assay_record *verdict,

@@ -10,3 +10,4 @@ assay_script_test(NAME verify_js_agreement LABELS asan extra
     $<TARGET_FILE:judge_proofs>)
 assay_script_test(NAME verify_js_vectors COMMAND node vectors.js)
 assay_script_test(NAME verify_js_package LABELS extra COMMAND node installing.js)
+assay_script_test(NAME verify_crowds LABELS extra COMMAND node crowds.js)

@@ -92,6 +92,42 @@ def concurrent_corrections_end_with_the_next_edit_or_a_retraction(folder, _):
         same(len({copy.json("chain", each)["shown_wording"] for each in both}), 1)
 
 
+def a_retracted_correction_still_overtakes_what_it_has_ended(folder, _):
+    desk = newsroom(folder)
+    (pier, _), (quay, _) = rated(desk), rated(desk, "The quay is lnog.")
+    laptop = desk.copy("laptop")
+    stale = [edit(laptop, "bo", claim, "--rationale=Too short.", "--minor")
+             for claim in (pier, quay)]
+    desk.by("ann", "retract", edit(desk, "ann", pier, "--text=The jetty is long.", *REVERSAL), *WHY)
+    correction = edit(desk, "ann", quay, *REVERSAL)
+    edit(desk, "ann", quay, "--rationale=We measured it again.", "--minor")
+    desk.by("ann", "retract", correction, "--erase", *WHY)
+    send(laptop, desk)
+    same([state(desk, each) for each in stale], ["overtaken"] * 2)
+    same(exported(desk), [("The quay is lnog.", "true")])
+
+
+def a_waiting_reversal_outlasts_the_retraction_of_the_old_rating(folder, _):
+    desk = newsroom(folder)
+    claim, first = rated(desk)
+    draft = edit(desk, "cy", claim, *REVERSAL)
+    desk.by("ann", "retract", first, *WHY)
+    desk.by("ann", "endorse", draft)
+    same(exported(desk), [("The pier is lnog.", "true")])
+
+
+def old_words_find_the_check_but_the_wrong_speaker_does_not(folder, _):
+    desk = newsroom(folder)
+    claim = desk.add_claim("The crane fell.", "--speaker=Mayor Quill", by="ann")
+    desk.add_verdict(claim, "false", "It stands.", by="ann")
+    edit(desk, "ann", claim, "--text=The mast broke.", "--speaker=Deputy Marsh",
+         "--correction=We mixed up two posts.")
+    same([hit["claim"]["speaker"] for hit in desk.json("search", "crane")["hits"]],
+         ["Deputy Marsh"])
+    check("Quill" not in desk.run("search", "crane"), "the wrong speaker is shown")
+    same(desk.json("search", "Quill", code=1)["hits"], [])
+
+
 def verdicts_beside_each_other_on_purpose_stay(folder, _):
     desk = newsroom(folder)
     claim, first = rated(desk)
@@ -106,5 +142,8 @@ if __name__ == "__main__":
         a_later_edit_leaves_an_overtaken_one_waiting,
         retracting_an_earlier_version_on_purpose_leaves_its_edit,
         concurrent_corrections_end_with_the_next_edit_or_a_retraction,
+        a_retracted_correction_still_overtakes_what_it_has_ended,
+        a_waiting_reversal_outlasts_the_retraction_of_the_old_rating,
+        old_words_find_the_check_but_the_wrong_speaker_does_not,
         verdicts_beside_each_other_on_purpose_stay,
     ])

@@ -19,8 +19,8 @@ MINOR = {"mend-claim", "mend-reasons", "edit-source"}
 CORRECTIONS = {"reword", "speaker", "reverse", "import"}
 EDITS = MINOR | CORRECTIONS
 
-# A finding was given for some words. A minor edit changes it in place.
-Finding = namedtuple("Finding", "rating headline words")
+# A finding was given for some words and a speaker. A minor edit changes it in place.
+Finding = namedtuple("Finding", "rating headline words speaker")
 # findings: those that may count, oldest first. rival: a concurrent one.
 # loss: why there is none; "unrated" stands for any reason.
 # borrowed: the ratings that a partner has taken over.
@@ -28,7 +28,7 @@ Check = namedtuple("Check", "words speaker findings rival loss is_down has_sourc
                    "sheet_rating is_finding_edited borrowed")
 
 WORDS = f"{NAME} sank teh samll yelolw fihsing woden boat at <town> peir."
-FIRST = Check(WORDS, FIRST_SPEAKER, (Finding("false", "What the port says", WORDS),),
+FIRST = Check(WORDS, FIRST_SPEAKER, (Finding("false", "What the port says", WORDS, FIRST_SPEAKER),),
               None, None, False, True, "false", False, ())
 
 
@@ -72,12 +72,12 @@ def with_claim(check, words, speaker, is_minor=False):
     if not check.findings:
         return check._replace(words=words, speaker=speaker, loss="unrated")
     kept = check.findings[:-1] if is_minor else check.findings
-    return check._replace(words=words, speaker=speaker,
-                          findings=(*kept, check.findings[-1]._replace(words=words)))
+    finding = check.findings[-1]._replace(words=words, speaker=speaker)
+    return check._replace(words=words, speaker=speaker, findings=(*kept, finding))
 
 
 def with_rating(check, rating, turn):
-    finding = Finding(rating, HEADLINES[turn], check.words)
+    finding = Finding(rating, HEADLINES[turn], check.words, check.speaker)
     return check._replace(findings=(*check.findings, finding), loss=None)
 
 
@@ -105,7 +105,7 @@ def after(check, act, turn):
         rating = sheet_rating(check)
         return with_rating(check, rating, turn)._replace(sheet_rating=rating)
     if act == "retract":
-        if len(findings) > 1 and findings[-2].words == words:
+        if len(findings) > 1 and findings[-2][2:] == (words, speaker):
             return check._replace(findings=findings[:-1], is_finding_edited=True)
         return check._replace(findings=(), loss="retracted")
     if act == "blackout":

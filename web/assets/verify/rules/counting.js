@@ -8,8 +8,9 @@ import { named } from "../payload.js";
 import { extrasOf } from "../proof.js";
 import { asHex } from "../shapes.js";
 import { Authority } from "./authority.js";
-import { isOvertaken } from "./overtaken.js";
+import { changesOf, isOvertaken } from "./overtaken.js";
 import { atAllAddresses } from "./publication.js";
+import { lastAfter } from "./versions.js";
 
 /** @import { Proof } from "../proof.js" */
 /** @import { SignedRecord } from "../record.js" */
@@ -178,6 +179,12 @@ export class Rules extends Authority {
    * @type {(verdict: SignedRecord) => boolean}
    */
   isOvertaken = remembered((verdict) => isOvertaken(this, verdict));
+
+  /** @type {(record: SignedRecord) => SignedRecord[]} */
+  changesOf = remembered((record) => changesOf(this, record));
+
+  /** @type {(verdict: SignedRecord) => SignedRecord[]} */
+  lastAfter = remembered((verdict) => lastAfter(this, verdict));
 
   /**
    * Whether a verdict supersedes those that it names. A black-out leaves that.

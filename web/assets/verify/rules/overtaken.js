@@ -12,7 +12,7 @@ import { ownPublicTimeOf, wasPublic } from "./publication.js";
 
 const { admits, editedFrom, minorEditOf, on, replaces, saw, supersedes } =
   RELATION;
-const STEPS_MAX = 64;
+const [STEPS_MAX, CHANGES_MAX] = [64, 64];
 // Writers leave versions out of a list that has this many entries.
 const ABOUT_FULL = 56;
 
@@ -86,21 +86,55 @@ function hasMissedRetraction(rules, base, version) {
     ownPublicTimeOf(rules, version) > retraction.time);
 }
 
+/**
+ * The verdicts that supersede one and are no minor edits, or the links that
+ * replace a claim.
+ * @type {(rules: Rules, old: SignedRecord) => SignedRecord[]}
+ */
+export function changesOf(rules, old) {
+  const [kind, relation] = old.kind === KIND.claim
+    ? [KIND.link, replaces]
+    : [KIND.verdict, supersedes];
+
+  return rules.naming(old.id, kind)
+    .filter((other) => names(other, relation, old.id) && !isMinor(other))
+    .slice(0, CHANGES_MAX);
+}
+
+/**
+ * A retraction undoes a correction only if the version before it counts again.
+ * It doesn't if the correction has a successor, or has left other words.
+ * @param {Rules} rules
+ * @param {SignedRecord} change
+ * @param {SignedRecord} old
+ * @param {SignedRecord} edit
+ */
+function stillDecides(rules, change, old, edit) {
+  const [wording] = named(old, on);
+  const claim = ownNamed(rules, change, on, KIND.claim);
+
+  return rules.isSameTeam(change, edit) && wasPublic(rules, change) &&
+    (!rules.isWithdrawn(change) ||
+      rules.naming(change.id, KIND.verdict).slice(0, CHANGES_MAX).some((it) =>
+        names(it, supersedes, change.id) && isInForce(rules, it, edit)) ||
+      (names(edit, on, wording) && !!claim && claim.id !== wording &&
+        isInForce(rules, claim, edit)));
+}
+
 /** @type {(rules: Rules, old: SignedRecord, edit: SignedRecord) => boolean} */
 const hasMissedCorrection = (rules, old, edit) =>
-  rules.naming(old.id, KIND.verdict).some((other) =>
-    !isMinor(other) && !isCopy(other) && other.about.length < ABOUT_FULL &&
-    names(other, supersedes, old.id) && !names(other, supersedes, edit.id) &&
-    !names(edit, supersedes, other.id) && isInForce(rules, other, edit));
+  rules.changesOf(old).some((other) =>
+    !isCopy(other) && other.about.length < ABOUT_FULL &&
+    !names(other, supersedes, edit.id) && !names(edit, supersedes, other.id) &&
+    stillDecides(rules, other, old, edit));
 
 /** @type {(rules: Rules, old: SignedRecord) => boolean} */
 const isReworded = (rules, old) =>
-  rules.naming(old.id, KIND.link).some((link) => {
+  rules.changesOf(old).some((link) => {
     const other = ownNamed(rules, link, on, KIND.claim);
 
-    return names(link, replaces, old.id) && !!other && !isMinor(other) &&
-      !isCopy(other) && isInForce(rules, link, old) &&
-      isInForce(rules, other, old);
+    return !!other && !isMinor(other) && !isCopy(other) &&
+      isInForce(rules, link, old) && isInForce(rules, other, old);
   });
 
 /**

@@ -19,6 +19,9 @@ import { haveSameWords } from "./same-words.js";
  *   A link that counts, from a claim to one that replaces it.
  */
 
+// More colleagues than edit one check at a time.
+const LAST_MAX = 64;
+
 /** @type {(later: SignedRecord, earlier: SignedRecord) => boolean} */
 const follows = (later, earlier) =>
   named(later, RELATION.supersedes).includes(earlier.id);
@@ -38,13 +41,20 @@ const isEdit = (rules, verdict) =>
  */
 const concurrentWith = (rules, verdict) => named(verdict, RELATION.supersedes)
   .flatMap((id) => rules.proof.records.get(id) ?? [])
-  .flatMap((shared) => rules.naming(shared.id, KIND.verdict).filter((other) =>
-    other !== verdict && follows(other, shared) &&
-    !follows(other, verdict) && !follows(verdict, other) &&
+  .flatMap((shared) => rules.lastAfter(shared).filter((other) =>
+    other !== verdict && !follows(other, verdict) && !follows(verdict, other) &&
     rules.isSameTeam(other, verdict) &&
     ([verdict, other].every(isCopy) || (rules.isUpheld(shared) &&
-      [verdict, other].some((each) => isEdit(rules, each)))) &&
-    isLast(rules, other)));
+      [verdict, other].some((each) => isEdit(rules, each))))));
+
+/**
+ * The last versions that supersede a verdict.
+ * @type {(rules: Rules, verdict: SignedRecord) => SignedRecord[]}
+ */
+export const lastAfter = (rules, verdict) =>
+  rules.naming(verdict.id, KIND.verdict)
+    .filter((other) => follows(other, verdict) && isLast(rules, other))
+    .slice(0, LAST_MAX);
 
 /** @type {(rules: Rules, verdict: SignedRecord) => boolean} */
 export const isConcurrent = (rules, verdict) =>
@@ -66,7 +76,7 @@ function hasLost(rules, claim) {
 }
 
 /**
- * Whether the team has retracted its verdict for today's other words.
+ * Whether the team has retracted its verdict for today's other statement.
  * @param {Rules} rules
  * @param {SignedRecord} claim
  * @param {SignedRecord[]} later The wordings that replace it in turn.
@@ -75,13 +85,11 @@ export function isRetractedLater(rules, claim, later) {
   const own = later.flatMap(({ id }) => rules.repliesTo(id, KIND.verdict))
     .filter((each) => rules.isSameTeam(each, claim) && wasPublic(rules, each))
     .filter((each) => !rules.isOvertaken(each));
-  const [then, now] = [claim, later[later.length - 1] ?? claim]
-    .map((each) => rules.bodyOf(each)?.text);
 
   return own.some((each) => rules.isWithdrawn(each)) &&
     !own.some((each) =>
       !isCopy(each) && rules.isUpheld(each) && rules.isPublished(each)) &&
-    !haveSameWords(then, now);
+    !saySame(rules, claim, later[later.length - 1]);
 }
 
 /**
