@@ -110,6 +110,21 @@ static bool has_lost_detail(const struct import_job *job,
             import_change_has_more(&held->topics, &check->topics, false));
 }
 
+/* Whether a cell has lost some of its topics or places, but not all. */
+static bool has_shorter_list(const struct import_job *job,
+                             const struct import_entry *entry)
+{
+    const struct fmt_check *check = &entry->check;
+    const struct fmt_check *held = &job->held.check;
+
+    return entry->difference == NULL &&
+           ((check->topics.count > 0 &&
+             import_change_has_more(&held->topics, &check->topics, false)) ||
+            (check->appearances.count > 0 &&
+             import_change_has_more(&held->appearances, &check->appearances,
+                                    true)));
+}
+
 static unsigned other_contents(struct import_job *job,
                                const struct import_entry *entry)
 {
@@ -179,8 +194,9 @@ struct import_change import_change_of(struct import_job *job,
         adds(job, check, FMT_CHECK_SAID) ||
         import_change_has_more(&check->topics, &held->topics, false) ||
         import_change_has_more(&check->appearances, &held->appearances, true);
-    change.of_claim |= is_strict && (change.adds_detail ||
-                                     differs(job, check, FMT_CHECK_CLAIM_LANG));
+    change.of_claim |=
+        is_strict && (change.adds_detail || has_shorter_list(job, entry) ||
+                      differs(job, check, FMT_CHECK_CLAIM_LANG));
     change.of_words = has_other_words(job, entry, change.contents);
     change.of_layout = import_reasons_have_new_layout(job, entry);
     change.of_finding =

@@ -258,6 +258,19 @@ def a_new_topic_or_place_is_no_correction(folder, _):
     same([out["topics"] for out in exported_rows(desk)], ["quays"])
 
 
+def a_topic_or_place_that_leaves_a_cell_leaves_the_check(folder, _):
+    places = "https://forum.example/1", "https://forum.example/2"
+    row = {**FIRST, "topics": "piers quays", "appearances": " ".join(places)}
+    desk, claim = imported(folder, cells=row)
+    desk.run("edit", claim, "--topic=piers", "--topic=quays", "--topic=sea")
+    same(quietly(desk, row), "")
+    for change in {"topics": "piers"}, {"appearances": places[1]}:
+        row = {**row, **change}
+        imports(desk, row, changed=1)
+        imports(desk, row, unchanged=1)
+        has(desk, {**row, "topics": "piers sea", "assay-notice": ""})
+
+
 def two_waiting_imports_of_topics_are_one_minor_edit(folder, _):
     desk, _ = imported(folder)
     desk.run("team", "profile", "--hold", "yes")
@@ -286,5 +299,6 @@ if __name__ == "__main__":
         a_row_does_not_choose_between_two_corrections,
         an_edit_that_settles_a_row_and_a_correction_stays,
         a_new_topic_or_place_is_no_correction,
+        a_topic_or_place_that_leaves_a_cell_leaves_the_check,
         two_waiting_imports_of_topics_are_one_minor_edit,
     ])
