@@ -215,7 +215,7 @@ static struct assay_id sign_claim(const struct signing *signing)
         writer->act.outcome.id = store_act_put_wording(
             &writer->act,
             &(struct store_rewording){signing->entry->claim, &claim,
-                                      ASSAY_BYTES_NONE, true});
+                                      ASSAY_BYTES_NONE, true, NULL});
     } else {
         store_act_claim(&writer->act, &claim);
     }

@@ -9,7 +9,7 @@
 #include "../write/verdict_options.h"
 #include "formats/text/display.h"
 #include "search/similar/changed_sense.h"
-#include "store/acts/edit.h"
+#include "store/acts/edit_again.h"
 #include "store/acts/merge.h"
 #include "store/acts/sources.h"
 
@@ -75,6 +75,7 @@ struct request {
     struct store_source_edit source;
     struct cli_ids cites;
     struct store_evidence evidence;
+    struct store_again again;
 };
 
 /* The first options, which give the cause. */
@@ -494,14 +495,15 @@ static void warn(struct cli_statement *statement, struct store_act *act)
     cli_hints_report(&act->outcome);
 }
 
-/* The options from "text" to "from" would say what to change. */
-static enum cli_exit read_again(struct cli_statement *statement)
+/* The options from "text" to "from" would say what to change. Only the headline
+ * may have to follow the rating. */
+static enum cli_exit check_again_options(const struct cli_args *args)
 {
-    struct request *request = statement->request;
-
     for (const struct cli_option *option = &options[CAUSE_COUNT];
          strcmp(option->name, "again") != 0; option++) {
-        if (cli_args_has(statement->args, option->name)) {
+        if (cli_args_has(args, option->name) &&
+            strcmp(option->name, "headline") != 0 &&
+            strcmp(option->name, "clear") != 0) {
             cli_report(
                 "--again applies the changes that the edit has. Leave out "
                 "--%s, and make that change afterwards.",
@@ -509,23 +511,85 @@ static enum cli_exit read_again(struct cli_statement *statement)
             return CLI_USAGE;
         }
     }
-    const enum cli_exit code = read_cause(statement->args, &request->edit);
+    return CLI_DONE;
+}
 
-    return code == CLI_DONE
-               ? cli_context_record(statement->view,
-                                    cli_args_positional(statement->args, 0),
-                                    ASSAY_KIND_VERDICT, &request->from)
-               : code;
+static enum cli_exit read_overtaken(const struct cli_statement *statement,
+                                    struct request *request)
+{
+    struct store_again *again = &request->again;
+    struct store_act act;
+
+    store_act_begin_reading(&act, statement->view, &statement->signer.grant);
+    store_again_read(&act, &request->from, again);
+    if (request->edit.cause != STORE_EDIT_UNSTATED) {
+        again->edit.cause = request->edit.cause;
+        again->edit.note = request->edit.note;
+    }
+    request->edit = again->edit;
+    store_edit_begin(&act, &request->edit, &request->versions);
+    request->before.claim = request->versions.claims[STORE_FROM].fields;
+    request->before.verdict = request->versions.verdicts[STORE_FROM].fields;
+    request->after.claim =
+        again->wording.is_there ? again->wording.fields : request->before.claim;
+    request->after.verdict = again->verdict.fields;
+    return cli_act_check(statement->context, &act, "again");
+}
+
+static enum cli_exit read_again(struct cli_statement *statement)
+{
+    const struct cli_args *args = statement->args;
+    struct request *request = statement->request;
+    enum cli_exit code = check_again_options(args);
+
+    if (code == CLI_DONE) {
+        code = read_cause(args, &request->edit);
+    }
+    if (code == CLI_DONE) {
+        code = cli_context_record(statement->view, cli_args_positional(args, 0),
+                                  ASSAY_KIND_VERDICT, &request->from);
+    }
+    if (code == CLI_DONE) {
+        store_again_clear(&request->again);
+        request->again = (struct store_again){.edit.changes_sense =
+                                                  search_sense_has_changed};
+        code = read_overtaken(statement, request);
+    }
+    if (code == CLI_DONE) {
+        code = read_fields(args, &request->after);
+    }
+    if (code == CLI_DONE && statement->context->effect.agreed == NULL) {
+        code = check_headline(statement, request);
+    }
+    return code == CLI_DONE ? show_changes(statement, request) : code;
 }
 
 static void plan_again(struct cli_statement *statement, struct store_act *act,
                        struct assay_bytes text)
 {
-    const struct request *request = statement->request;
+    struct request *request = statement->request;
 
     (void)text;
-    store_act_edit_again(act, &request->from, request->edit.cause,
-                         request->edit.note);
+    request->again.edit.wording = &request->after.claim;
+    request->again.edit.verdict = &request->after.verdict;
+    store_again_apply(act, &request->again);
+}
+
+static void warn_again(struct cli_statement *statement, struct store_act *act)
+{
+    const struct request *request = statement->request;
+    struct store_target target;
+
+    warn(statement, act);
+    if (store_act_find(act, &act->outcome.id, 0, &target) &&
+        target.row.record.payload.kind == ASSAY_KIND_RETRACT) {
+        cli_note("The check has these changes already, so the edit is only "
+                 "discarded.");
+    } else if (store_act_find(act, &request->again.verdict.id, 0, &target) &&
+               !store_act_may_retract(act, &target.item)) {
+        cli_note("You may not retract the overtaken edit. It stays in assay "
+                 "list stale until an editor discards it.");
+    }
 }
 
 static enum cli_exit run(struct cli_context *context,
@@ -533,8 +597,10 @@ static enum cli_exit run(struct cli_context *context,
 {
     static const struct cli_statement_form form = {
         .name = "edit", .read = read_request, .plan = plan, .warn = warn};
-    static const struct cli_statement_form again = {
-        .name = "edit", .read = read_again, .plan = plan_again, .warn = warn};
+    static const struct cli_statement_form again = {.name = "again",
+                                                    .read = read_again,
+                                                    .plan = plan_again,
+                                                    .warn = warn_again};
     struct request request = {.cites.count = 0};
 
     context->publishing.is_asked = cli_args_has(args, "publish");
@@ -546,6 +612,7 @@ static enum cli_exit run(struct cli_context *context,
                                   &request);
     }
     store_editing_clear(&request.versions);
+    store_again_clear(&request.again);
     assay_buffer_clear(&request.source_body);
     return code;
 }

@@ -68,6 +68,10 @@ static enum cli_exit end_json(struct cli_page *page, const char *format)
     json_t *document = fmt_doc_begin(&page->doc, format);
 
     fmt_doc_put(&page->doc, document, "records", json_incref(page->list));
+    if (page->unsettled != NULL) {
+        fmt_doc_put(&page->doc, document, "unsettled",
+                    json_incref(page->unsettled));
+    }
     cli_page_put_next(page, document);
     return cli_doc_print(&page->doc, document);
 }
@@ -91,6 +95,7 @@ enum cli_exit cli_page_end(struct cli_page *page, enum assay_err err,
     }
     cli_term_close(&page->term);
     json_decref(page->list);
+    json_decref(page->unsettled);
     if (code == CLI_DONE) {
         code = cli_report_output();
     }

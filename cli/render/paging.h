@@ -22,7 +22,8 @@ struct cli_page {
     uint64_t count; /* Records written. */
     const char *if_empty; /* What to say without records. */
     struct fmt_doc doc;
-    json_t *list; /* Where records go as JSON; NULL: text. */
+    json_t *list;      /* Where records go as JSON; NULL: text. */
+    json_t *unsettled; /* A second list, for unsettled.h; or NULL. */
     struct cli_term term;
 };
 

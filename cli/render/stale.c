@@ -8,6 +8,7 @@
 #include "store/public/changed_checks.h"
 #include "system/array.h"
 #include "system/files.h"
+#include "unsettled.h"
 #include "web/item_id.h"
 #include "web/json/chain.h"
 
@@ -174,7 +175,8 @@ static enum assay_err fill_page(struct cli_page *page,
     }
     store_stale_clear(&listing.stale);
     assay_buffer_clear(&listing.changed);
-    return err;
+    return err == ASSAY_E_NOT_FOUND ? cli_unsettled_add(page, teams, count)
+                                    : err;
 }
 
 /* ASSAY_E_NOT_FOUND if there is nothing to tell. */

@@ -51,6 +51,8 @@ static const struct row {
     {STORE_REFUSAL_OTHER_DESK, CLI_REFUSED, "endorse",
      "that verdict belongs to another team. You can approve only verdicts of "
      "your own team."},
+    {STORE_REFUSAL_OTHER_DESK, CLI_REFUSED, "again",
+     "{id} belongs to another team, which alone can apply it."},
     {STORE_REFUSAL_OTHER_DESK, CLI_REFUSED, "edit",
      "{id} belongs to another team, which alone can edit it. To object to it: "
      "assay challenge {id}"},
@@ -202,6 +204,10 @@ static const struct row {
     {STORE_REFUSAL_SEVERAL_VERDICTS, CLI_USAGE, NULL,
      "several verdicts on this claim are waiting. Name the one to publish. "
      "See: assay list waiting"},
+    {STORE_REFUSAL_CONFLICT, CLI_REFUSED, "again",
+     "the edit and the current version differ in \"{field}\", and applying it "
+     "might undo a colleague's change. Edit the check by hand, and discard the "
+     "overtaken edit with assay retract."},
     {STORE_REFUSAL_CONFLICT, CLI_REFUSED, NULL,
      "a colleague has changed \"{field}\" since the version that you began "
      "from, so nothing was saved. Read the check again with assay chain, "
@@ -239,6 +245,10 @@ static const struct row {
     {STORE_REFUSAL_NOT_OVERTAKEN, CLI_REFUSED, NULL,
      "--again is for an edit that missed a correction or retraction, and {id} "
      "is none that waits. They are listed by: assay list stale"},
+    {STORE_REFUSAL_EDITS_REMOVED, CLI_REFUSED, "again",
+     "this edit would bring back words of {id} that readers no longer get. If "
+     "it was only retracted, add --update TEXT or --correction TEXT. Otherwise "
+     "discard the edit with assay retract."},
     {STORE_REFUSAL_EDITS_REMOVED, CLI_REFUSED, NULL,
      "this edit would bring back the words of {id}, which was withdrawn, "
      "hidden "

@@ -229,13 +229,6 @@ struct store_edit {
  * The outcome's id is the new verdict, or else the new wording or source. */
 void store_act_edit(struct store_act *act, const struct store_edit *edit);
 
-/* Lays the changes of an overtaken edit over the current version, and discards
- * that edit (docs/engineers/records.md, 12.13). With STORE_EDIT_UNSTATED, it
- * keeps its cause and note. Only an update or a correction can bring back a
- * retracted verdict. */
-void store_act_edit_again(struct store_act *act, const struct assay_id *verdict,
-                          enum store_edit_cause cause, struct assay_bytes note);
-
 /* Approves a colleague's verdict. The last sign-off publishes it. With a claim,
  * does so for all that waits on it and its parts, and publishes the claim. */
 void store_act_approve(struct store_act *act, const struct assay_id *id,

@@ -283,7 +283,7 @@ static bool sign(struct store_editing *editing,
             newest->id, &newest->fields,
             editing->verdicts[STORE_PUBLIC].is_there ? ASSAY_BYTES_NONE
                                                      : decision->note,
-            decision->cause == STORE_EDIT_MINOR};
+            decision->cause == STORE_EDIT_MINOR, editing->set_aside};
 
         claim = store_act_put_wording(act, &rewording);
         decision->last = claim;
@@ -387,7 +387,7 @@ static void check_kept(struct store_act *act,
 /* With keeps_verdict, the member has changed nothing, and signs for the claim's
  * newest wording even if readers have not been told of that. */
 static void run(struct store_act *act, const struct store_edit *edit,
-                bool keeps_verdict)
+                bool keeps_verdict, const struct assay_id *set_aside)
 {
     struct store_editing *editing = calloc(1, sizeof(*editing));
 
@@ -397,6 +397,7 @@ static void run(struct store_act *act, const struct store_edit *edit,
     }
     editing->act = act;
     editing->edit = edit;
+    editing->set_aside = set_aside;
     editing->draft.kind = ASSAY_KIND_VERDICT;
     store_editing_read(editing);
     if (keeps_verdict) {
@@ -421,7 +422,7 @@ void store_act_keep_verdict(struct store_act *act, const struct assay_id *claim)
         check_kept(act, &succession);
     }
     store_succession_clear(&succession);
-    run(act, &(struct store_edit){.claim = *claim}, true);
+    run(act, &(struct store_edit){.claim = *claim}, true, NULL);
 }
 
 void store_act_edit_source(struct store_act *act,
@@ -435,5 +436,12 @@ void store_act_edit_source(struct store_act *act,
 
 void store_act_edit(struct store_act *act, const struct store_edit *edit)
 {
-    run(act, edit, false);
+    run(act, edit, false, NULL);
+}
+
+void store_act_edit_replacing(struct store_act *act,
+                              const struct store_edit *edit,
+                              const struct assay_id *set_aside)
+{
+    run(act, edit, false, set_aside);
 }

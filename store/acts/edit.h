@@ -52,6 +52,7 @@ struct store_editing {
     const struct store_edit *edit;
     struct store_edited_claim claims[STORE_VERSIONS];
     struct store_edited_verdict verdicts[STORE_VERSIONS];
+    const struct assay_id *set_aside; /* As in struct store_rewording. */
     size_t wording_count;
     size_t public_count; /* Laptops that were offline may each publish one. */
     bool is_covered;     /* The public verdict alone is hidden or taken down. */
@@ -165,6 +166,12 @@ bool store_edit_adds_only_details(const struct assay_claim *now,
 /* False once a published verdict has had too many minor edits in a row. */
 bool store_act_has_room_for_minor(struct store_act *act,
                                   struct assay_id verdict);
+
+/* As store_act_edit. A new wording also replaces set_aside, unless that is
+ * NULL. */
+void store_act_edit_replacing(struct store_act *act,
+                              const struct store_edit *edit,
+                              const struct assay_id *set_aside);
 
 /* For an import: signs a judgement as a minor edit of the verdict that readers
  * have, and publishes nothing. Its verdict's change is not read. */

@@ -1,31 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Applies an overtaken edit to the version that readers have now. It is an
- * ordinary edit: from the version that its author had, to what they made of it.
- */
-#include "edit.h"
+#include "edit_again.h"
 
+#include "../chain/stale_copy.h"
 #include "../chain/version.h"
-#include "../fact_check/wordings.h"
-#include "planner.h"
-
+#include "../chain/wordings.h"
+#include "../public/unsettled.h"
+#include "protocol/reading/ascii.h"
 #include "system/array.h"
 
-#include <stdlib.h>
-
 #define APPLIED "It was applied again to the newer version."
-
-/* Copies, which outlast the act's writes. */
-struct again {
-    struct store_act *act;
-    struct assay_id from;
-    struct assay_buffer overtaken; /* Ids of its versions, the last first. */
-    struct store_edited_verdict verdict;
-    struct store_edited_claim wording;
-    struct assay_buffer note;
-    struct assay_buffer cites;
-    struct store_evidence evidence;
-    struct store_edit edit;
-};
 
 /* A black-out may have put a copy in a version's place. */
 static struct assay_id newest_copy(struct store_act *act,
@@ -50,10 +33,13 @@ static struct assay_id claim_of(struct store_act *act,
 {
     struct store_target target;
 
-    if (store_act_find(act, verdict, ASSAY_KIND_VERDICT, &target) &&
-        target.item.body == STORE_BODY_HELD) {
-        return newest_copy(
-            act, assay_record_about(&target.row.record, ASSAY_REL_ON));
+    const struct assay_id *claim =
+        store_act_find(act, verdict, ASSAY_KIND_VERDICT, &target)
+            ? assay_record_about(&target.row.record, ASSAY_REL_ON)
+            : NULL;
+
+    if (claim != NULL) {
+        return newest_copy(act, claim);
     }
     (void)store_act_need(act, false, STORE_REFUSAL_TEXT_MISSING, verdict);
     return *verdict;
@@ -73,14 +59,12 @@ static bool waits(struct store_act *act, const struct store_target *verdict)
 }
 
 /* Several edits in a row may be overtaken. The weightiest gives the cause. */
-static void note_version(struct again *again, const struct store_item *version)
+static void note_version(struct store_again *again,
+                         const struct store_item *version)
 {
     const struct assay_change *change = &version->verdict.change;
     const enum store_edit_cause cause = store_edit_cause_of(change->cause);
 
-    if (!version->is_retracted) {
-        SYSTEM_ARRAY_ADD(&again->overtaken, version->id);
-    }
     if (cause > again->edit.cause) {
         again->edit.cause = cause;
         again->note.len = 0;
@@ -88,18 +72,19 @@ static void note_version(struct again *again, const struct store_item *version)
     }
 }
 
-static void read_versions(struct again *again, const struct assay_id *id)
+static void read_versions(struct store_act *act, const struct assay_id *id,
+                          struct store_again *again)
 {
-    struct store_act *act = again->act;
     struct store_target target;
+    struct store_target earlier;
 
     if (!store_act_find(act, id, ASSAY_KIND_VERDICT, &target) ||
-        !waits(act, &target)) {
+        !waits(act, &target) ||
+        !store_act_need(act, !store_act_is_covered_alone(act, &target.item),
+                        STORE_REFUSAL_EDITS_REMOVED, id)) {
         return;
     }
     const struct assay_payload *payload = &target.row.record.payload;
-    struct assay_record from = target.row.record;
-    struct store_target earlier;
 
     again->edit.cause = STORE_EDIT_MINOR;
     note_version(again, &target.item);
@@ -112,13 +97,12 @@ static void read_versions(struct again *again, const struct assay_id *id)
             note_version(again, &earlier.item);
         }
     }
-    if (store_act_ok(
-            act, store_version_before_overtaken(store_act_view(act), &from))) {
-        again->from = newest_copy(act, &from.id);
-    }
+    (void)store_act_ok(act, store_unsettled_began_from(store_act_view(act),
+                                                       &target.row.record,
+                                                       &again->from));
 }
 
-static void read_evidence(struct again *again)
+static void read_evidence(struct store_again *again)
 {
     const struct store_draft *named = &again->verdict.named;
 
@@ -134,17 +118,106 @@ static void read_evidence(struct again *again)
         system_array_items(&again->cites), again->cites.len / ASSAY_ID_SIZE};
 }
 
-static void read_edit(struct again *again, const struct assay_id *id)
+static bool has_bar(struct assay_bytes body)
 {
-    struct store_act *act = again->act;
+    for (size_t pos = 0; pos < body.len; pos++) {
+        if (assay_ascii_has(body, pos, STORE_BAR)) {
+            return true;
+        }
+    }
+    return false;
+}
 
-    read_versions(again, id);
-    const struct assay_id wording = claim_of(act, id);
+/* Where a black-out has missed the edit, the words would look like its change.
+ */
+static void check_bars(struct store_act *act, const struct assay_id *from,
+                       const struct assay_buffer *edited)
+{
+    struct store_target before;
 
-    store_edited_copy_verdict(act, id, &again->verdict);
+    if (edited->len > 0 && store_act_find(act, from, 0, &before)) {
+        (void)store_act_need(act,
+                             !has_bar(before.row.record.body) ||
+                                 has_bar(assay_buffer_bytes(edited)),
+                             STORE_REFUSAL_EDITS_REMOVED, from);
+    }
+}
+
+/* The name of a field in which the edit may have changed the verdict; or NULL.
+ */
+static const char *field_in_doubt(const struct store_again *again,
+                                  const struct assay_verdict *current)
+{
+    const struct assay_verdict *edited = &again->verdict.fields;
+
+    if (again->edit.cause != STORE_EDIT_MINOR &&
+        edited->rating != current->rating) {
+        return "rating";
+    }
+    if (!assay_bytes_equal(edited->headline, current->headline)) {
+        return "headline";
+    }
+    if (!assay_bytes_equal(edited->review_url, current->review_url)) {
+        return "url";
+    }
+    return assay_bytes_equal(edited->rationale, current->rationale)
+               ? NULL
+               : "rationale";
+}
+
+/* A black-out erases superseded versions, and makes no copies of them. Then
+ * nobody can tell whose change a difference is. So the edit has to agree with
+ * the current verdict, and brings only its wording and its new sources. */
+static void begin_from_current(struct store_act *act,
+                               const struct assay_record *erased,
+                               struct store_again *again)
+{
+    struct store_edited_verdict current = {.is_there = false};
+    const struct store_draft *named = &again->verdict.named;
+
+    if (!store_act_need(
+            act,
+            store_act_found(act, store_version_current(store_act_view(act),
+                                                       erased, &again->from)),
+            STORE_REFUSAL_COVERED, &erased->id)) {
+        return;
+    }
+    store_edited_copy_verdict(act, &again->from, &current);
+    const char *field = field_in_doubt(again, &current.fields);
+
+    (void)store_act_need_field(act, field == NULL, STORE_REFUSAL_CONFLICT,
+                               field);
+    again->verdict.fields = current.fields;
+    assay_buffer_clear(&again->verdict.body);
+    again->verdict.body = current.body;
+    for (size_t i = 0; i < named->about_count; i++) {
+        if (named->about[i].relation == ASSAY_REL_CITES &&
+            !assay_record_names(erased, ASSAY_REL_CITES, &named->about[i].id)) {
+            store_act_name(act, &current.named, ASSAY_REL_CITES,
+                           &named->about[i].id);
+        }
+    }
+    again->verdict.named = current.named;
+    assay_buffer_clear(&current.word);
+}
+
+void store_again_read(struct store_act *act, const struct assay_id *verdict,
+                      struct store_again *again)
+{
+    const struct assay_id id = newest_copy(act, verdict);
+    struct store_target from;
+
+    read_versions(act, &id, again);
+    const struct assay_id wording = claim_of(act, &id);
+
+    store_edited_copy_verdict(act, &id, &again->verdict);
     store_edited_copy_claim(act, &wording, &again->wording);
-    read_evidence(again);
     again->edit.claim = claim_of(act, &again->from);
+    if (store_act_find(act, &again->from, 0, &from) &&
+        from.item.body != STORE_BODY_HELD) {
+        begin_from_current(act, &from.row.record, again);
+    }
+    read_evidence(again);
     again->edit.wording =
         again->wording.is_there ? &again->wording.fields : NULL;
     again->edit.from_verdict = &again->from;
@@ -152,59 +225,69 @@ static void read_edit(struct again *again, const struct assay_id *id)
     again->edit.evidence = &again->evidence;
     again->edit.note = assay_buffer_bytes(&again->note);
     again->edit.restores = true;
-    (void)store_act_ok(act, assay_buffer_err(&again->overtaken));
+    check_bars(act, &again->from, &again->verdict.body);
+    check_bars(act, &again->edit.claim, &again->wording.body);
     (void)store_act_ok(act, assay_buffer_err(&again->note));
     (void)store_act_ok(act, assay_buffer_err(&again->cites));
 }
 
-static void discard(struct again *again)
+/* Releases before 0.5.0 set no wording aside. Without a link from the new one,
+ * their readers might end at the edit's. */
+static bool has_public_wording_aside(struct store_act *act,
+                                     const struct store_again *again)
 {
-    const struct assay_id *ids = system_array_items(&again->overtaken);
+    struct store_wordings wordings;
+    struct store_target wording;
 
-    for (size_t i = 0; i < again->overtaken.len / sizeof(*ids); i++) {
-        store_act_withdraw(again->act, &(struct store_withdrawal){
-                                           .id = ids[i],
-                                           .reason = assay_bytes_of(APPLIED),
-                                           .reach = STORE_ALONE});
-    }
+    return store_act_find(act, &again->wording.id, 0, &wording) &&
+           store_item_is_live(&wording.item) && !wording.item.is_waiting &&
+           store_act_ok(act, store_wordings_find(store_act_view(act),
+                                                 &again->wording.id,
+                                                 STORE_FOR_DESK, &wordings)) &&
+           wordings.all.claims[0].is_set_aside;
 }
 
-static void carry_out(struct again *again)
+/* The earlier edits of its row go with it. */
+static void discard(struct store_act *act, const struct store_again *again)
 {
-    struct store_act *act = again->act;
-
-    store_act_edit(act, &again->edit);
-    const struct store_outcome outcome = act->outcome;
-
-    discard(again);
-    if (act->err == ASSAY_OK) {
-        act->outcome = outcome;
-    }
+    store_act_withdraw(
+        act, &(struct store_withdrawal){.id = again->verdict.id,
+                                        .reason = assay_bytes_of(APPLIED),
+                                        .reach = STORE_ALONE});
 }
 
-void store_act_edit_again(struct store_act *act, const struct assay_id *verdict,
-                          enum store_edit_cause cause, struct assay_bytes note)
+void store_again_apply(struct store_act *act, const struct store_again *again)
 {
-    struct again *again = calloc(1, sizeof(*again));
+    const bool has_aside = has_public_wording_aside(act, again);
+    const struct store_outcome before = act->outcome;
+    struct store_target edit;
 
-    if (again == NULL) {
-        (void)store_act_ok(act, ASSAY_E_NOMEM);
+    if (!store_act_find(act, &again->verdict.id, 0, &edit) ||
+        !waits(act, &edit)) {
         return;
     }
-    again->act = act;
-    read_edit(again, verdict);
-    if (cause != STORE_EDIT_UNSTATED) {
-        again->edit.cause = cause;
-        again->edit.note = note;
+    const bool may_discard = store_act_may_retract(act, &edit.item);
+
+    store_act_edit_replacing(act, &again->edit,
+                             has_aside ? &again->wording.id : NULL);
+    const struct store_outcome outcome = act->outcome;
+
+    if (act->err == ASSAY_E_REFUSED &&
+        outcome.refusal == STORE_REFUSAL_UNCHANGED) {
+        act->err = ASSAY_OK;
+        act->outcome = before;
+        discard(act, again);
+    } else if (act->err == ASSAY_OK && may_discard) {
+        discard(act, again);
+        act->outcome = act->err == ASSAY_OK ? outcome : act->outcome;
     }
-    if (act->err == ASSAY_OK) {
-        carry_out(again);
-    }
-    assay_buffer_clear(&again->overtaken);
+}
+
+void store_again_clear(struct store_again *again)
+{
     assay_buffer_clear(&again->verdict.body);
     assay_buffer_clear(&again->verdict.word);
     assay_buffer_clear(&again->wording.body);
     assay_buffer_clear(&again->note);
     assay_buffer_clear(&again->cites);
-    free(again);
 }

@@ -147,6 +147,29 @@ bool store_act_may_reword(struct store_act *act, const struct store_item *claim)
                           STORE_REFUSAL_DROPPED, &claim->id);
 }
 
+/* RECORDS 12.13: "A link that gives a published wording another speaker names
+ * that wording with `saw`, too." */
+static void put_public_link(struct store_act *act, const struct assay_id *next,
+                            const struct store_rewording *rewording,
+                            const struct assay_id *published)
+{
+    struct store_draft link = store_draft_on(ASSAY_KIND_LINK, next);
+    struct assay_claim old;
+    struct store_row row;
+
+    store_act_name(act, &link, ASSAY_REL_REPLACES, published);
+    if (!act->is_for_old_app &&
+        store_act_ok(act,
+                     store_view_by_id(store_act_view(act), published, &row)) &&
+        row.record.body.data != NULL &&
+        assay_claim_read(row.record.body, &old, NULL) == ASSAY_OK &&
+        old.speaker.len > 0 &&
+        !assay_bytes_equal(old.speaker, rewording->claim->speaker)) {
+        store_act_name(act, &link, ASSAY_REL_SAW, published);
+    }
+    (void)store_act_put_note(act, &link, rewording->note);
+}
+
 /* The note is for readers of a published wording. On the link to a draft it
  * could go out, and tell what was taken out of that draft. */
 struct assay_id store_act_put_wording(struct store_act *act,
@@ -173,8 +196,12 @@ struct assay_id store_act_put_wording(struct store_act *act,
                  ASSAY_BYTES_NONE);
         copy_links(act, &rewording->old, &id);
     }
+    if (rewording->set_aside != NULL) {
+        put_link(act, &id, ASSAY_REL_REPLACES, rewording->set_aside,
+                 ASSAY_BYTES_NONE);
+    }
     if (has_public) {
-        put_link(act, &id, ASSAY_REL_REPLACES, &published, rewording->note);
+        put_public_link(act, &id, rewording, &published);
     } else if (rewording->note.len > 0) {
         act->outcome.hints |= STORE_HINT_NOTE_LEFT_OUT;
     }
@@ -196,7 +223,7 @@ void store_act_reword(struct store_act *act, const struct assay_id *claim,
                           note.len == 0 && !act->is_for_old_app;
 
     act->outcome.id = store_act_put_wording(
-        act, &(struct store_rewording){*claim, wording, note, is_minor});
+        act, &(struct store_rewording){*claim, wording, note, is_minor, NULL});
     store_act_publish_new(act, &act->outcome.id);
     act->outcome.subject = *claim;
 }

@@ -13,6 +13,7 @@ struct store_rewording {
     const struct assay_claim *claim;
     struct assay_bytes note;
     bool is_minor;
+    const struct assay_id *set_aside; /* One more that it replaces; or NULL. */
 };
 
 /* Whether the member may reword a claim; else the act is refused. */

@@ -76,15 +76,34 @@ static bool has_basis(struct store_view *view, const struct store_row *verdict)
     return assay_record_about(&verdict->record, ASSAY_REL_RESTS_ON) != NULL;
 }
 
-static bool may_retract_claim(struct store_view *view,
-                              const struct store_row *retraction)
+static bool may_retract(struct store_view *view,
+                        const struct store_row *retraction,
+                        enum assay_kind kind)
 {
     const struct assay_id *on =
         assay_record_about(&retraction->record, ASSAY_REL_ON);
     struct store_row row;
 
     return on != NULL && (store_view_by_id(view, on, &row) != ASSAY_OK ||
-                          row.record.payload.kind == ASSAY_KIND_CLAIM);
+                          row.record.payload.kind == kind);
+}
+
+static bool may_retract_claim(struct store_view *view,
+                              const struct store_row *retraction)
+{
+    return may_retract(view, retraction, ASSAY_KIND_CLAIM);
+}
+
+static bool may_retract_verdict(struct store_view *view,
+                                const struct store_row *retraction)
+{
+    return may_retract(view, retraction, ASSAY_KIND_VERDICT);
+}
+
+static bool supersedes(struct store_view *view, const struct store_row *verdict)
+{
+    (void)view;
+    return assay_record_about(&verdict->record, ASSAY_REL_SUPERSEDES) != NULL;
 }
 
 static bool rewords(struct store_view *view, const struct store_row *link)
@@ -95,7 +114,7 @@ static bool rewords(struct store_view *view, const struct store_row *link)
 
 static const struct sort {
     const char *memo;
-    enum assay_kind falling; /* The kind whose fall is a cause. */
+    enum assay_kind falling; /* The kind whose fall is a cause; or 0. */
     struct {
         enum assay_kind kind;
         is_cause_fn is_cause; /* NULL: all are. */
@@ -112,6 +131,11 @@ static const struct sort {
                                   {ASSAY_KIND_RETRACT, may_retract_claim},
                                   {ASSAY_KIND_TAKEDOWN, NULL},
                                   {ASSAY_KIND_VERDICT, has_basis}}},
+    [STORE_CAUSES_OF_VERSIONS] = {"version-causes",
+                                  0,
+                                  {{ASSAY_KIND_VERDICT, supersedes},
+                                   {ASSAY_KIND_LINK, rewords},
+                                   {ASSAY_KIND_RETRACT, may_retract_verdict}}},
 };
 
 static bool has_kind(struct store_view *view, enum assay_kind kind,
@@ -165,8 +189,9 @@ static enum assay_err list_causes(struct store_view *view,
                        lsns);
     }
     /* The end of a grant reaches records of any age. */
-    if (err == ASSAY_OK && (has_kind(view, ASSAY_KIND_REVOKE, after_lsn) ||
-                            has_kind(view, ASSAY_KIND_ROTATE, after_lsn))) {
+    if (err == ASSAY_OK && sort->falling != 0 &&
+        (has_kind(view, ASSAY_KIND_REVOKE, after_lsn) ||
+         has_kind(view, ASSAY_KIND_ROTATE, after_lsn))) {
         err = add_kind(view, sort->falling, may_have_fallen, known_lsn, lsns);
     }
     if (err == ASSAY_OK && uses_memo &&

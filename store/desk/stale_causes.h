@@ -15,7 +15,10 @@ enum store_causes {
     STORE_CAUSES_OF_DOUBTS,
     /* Rewordings, retractions of claims, takedowns, claims that fell, and
      * verdicts with a basis. */
-    STORE_CAUSES_OF_CHANGES
+    STORE_CAUSES_OF_CHANGES,
+    /* Verdicts that supersede another, rewordings, and retractions of verdicts.
+     */
+    STORE_CAUSES_OF_VERSIONS
 };
 
 /* Lists their LSNs after one, as uint64_t. What can't be read yet is listed,

@@ -11,7 +11,14 @@
 
 #include <sodium.h>
 
-enum audience { EVERYBODY, EDITORS, PUBLISHERS, APPROVERS, AUTHOR };
+enum audience {
+    EVERYBODY,
+    EDITORS,
+    PUBLISHERS,
+    APPROVERS,
+    AUTHOR,
+    AUTHOR_AND_EDITORS
+};
 
 static const struct {
     const char *name;
@@ -22,6 +29,9 @@ static const struct {
     [WEB_INBOX_TAKE_DOWN] = {"take-down", "today", EDITORS, true},
     [WEB_INBOX_CANCELLED] = {"cancelled", "today", EDITORS, true},
     [WEB_INBOX_LATE] = {"late", "today", EDITORS, true},
+    [WEB_INBOX_CONCURRENT] = {"concurrent", "today", PUBLISHERS, true},
+    [WEB_INBOX_OVERTAKEN] = {"overtaken", "today", AUTHOR_AND_EDITORS, false},
+    [WEB_INBOX_SET_ASIDE] = {"set-aside", "today", AUTHOR_AND_EDITORS, true},
     [WEB_INBOX_STOPPED] = {"stopped", "today", PUBLISHERS, false},
     [WEB_INBOX_JOIN] = {"join", "today", EDITORS, false},
     [WEB_INBOX_SENT_BACK] = {"sent-back", "today", AUTHOR, false},
@@ -34,6 +44,7 @@ static const struct {
     [WEB_INBOX_CHANGED] = {"changed", "today", PUBLISHERS, true},
     [WEB_INBOX_CONTRADICTION] = {"contradiction", "today", PUBLISHERS, true},
     [WEB_INBOX_STALE] = {"stale", "today", PUBLISHERS, true},
+    [WEB_INBOX_UPGRADED] = {"upgraded", "today", PUBLISHERS, true},
     [WEB_INBOX_PARTNER] = {"partner", "partners", EDITORS, false},
     [WEB_INBOX_WEBSITE] = {"website", "website", PUBLISHERS, true},
     [WEB_INBOX_UNDELIVERED] = {"undelivered", "settings", EDITORS, false},
@@ -45,6 +56,7 @@ static const struct web_inbox_source sources[] = {
     {web_inbox_add_take_downs, WEB_INBOX_UNTIL_WRITE},
     {web_inbox_add_cancelled, WEB_INBOX_UNTIL_WRITE},
     {web_inbox_add_late, WEB_INBOX_MAY_LAG},
+    {web_inbox_add_unsettled, WEB_INBOX_MAY_LAG},
     {web_inbox_add_objections, WEB_INBOX_UNTIL_WRITE},
     {web_inbox_add_contradictions, WEB_INBOX_MAY_LAG},
     {web_inbox_add_stale, WEB_INBOX_MAY_LAG},
@@ -202,6 +214,8 @@ bool web_inbox_is_for(struct store_view *view,
         return item->signer_count == 0
                    ? is_editor
                    : is_among(view, item->signers, 1, member);
+    case AUTHOR_AND_EDITORS:
+        return is_editor || is_among(view, item->signers, 1, member);
     }
     return false;
 }
@@ -232,11 +246,14 @@ const struct assay_id *web_inbox_done_on(const struct web_inbox_item *item)
     if (!kinds[item->kind].may_be_done) {
         return NULL;
     }
-    /* A request stays closed when its claim gets a new wording. */
-    const bool is_request = item->kind == WEB_INBOX_TAKE_DOWN;
+    /* These stay closed when their claim gets a new wording. */
+    const bool stays_closed = item->kind == WEB_INBOX_TAKE_DOWN ||
+                              item->kind == WEB_INBOX_CONCURRENT ||
+                              item->kind == WEB_INBOX_SET_ASIDE ||
+                              item->kind == WEB_INBOX_UPGRADED;
 
-    return web_inbox_has_claim(item) && !is_request ? &item->claim
-                                                    : &item->subject;
+    return web_inbox_has_claim(item) && !stays_closed ? &item->claim
+                                                      : &item->subject;
 }
 
 const char *web_inbox_kind_name(enum web_inbox_kind kind)

@@ -29,6 +29,9 @@ enum web_inbox_kind {
     WEB_INBOX_TAKE_DOWN,
     WEB_INBOX_CANCELLED,
     WEB_INBOX_LATE,
+    WEB_INBOX_CONCURRENT,
+    WEB_INBOX_OVERTAKEN,
+    WEB_INBOX_SET_ASIDE,
     WEB_INBOX_STOPPED,
     WEB_INBOX_JOIN,
     WEB_INBOX_SENT_BACK,
@@ -41,6 +44,7 @@ enum web_inbox_kind {
     WEB_INBOX_CHANGED,
     WEB_INBOX_CONTRADICTION,
     WEB_INBOX_STALE,
+    WEB_INBOX_UPGRADED,
     WEB_INBOX_PARTNER,
     WEB_INBOX_WEBSITE,
     WEB_INBOX_UNDELIVERED,
@@ -56,6 +60,7 @@ struct web_inbox_item {
     struct assay_id subject; /* A record; for a request, the key or team. */
     /* For web_inbox_add: what the key is made of, if not of the subject. */
     const struct assay_id *known_as;
+    struct assay_id other; /* As in struct store_unsettled. */
     struct assay_id claim;
     char report[STORE_REPORT_NAME_SIZE];
     bool is_import;

@@ -32,6 +32,10 @@ enum assay_err web_inbox_add_late(struct web_desk_call *call,
 json_t *web_inbox_late_records(struct web_desk_call *call,
                                const struct web_inbox_item *item);
 
+/* From the versions of a check: inbox_versions.c. */
+enum assay_err web_inbox_add_unsettled(struct web_desk_call *call,
+                                       struct web_inbox *inbox);
+
 /* From outside the desk: inbox_outside.c. */
 enum assay_err web_inbox_add_objections(struct web_desk_call *call,
                                         struct web_inbox *inbox);

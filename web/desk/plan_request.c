@@ -2,6 +2,7 @@
 #include "plan_request.h"
 
 #include "search/similar/changed_sense.h"
+#include "store/acts/edit_again.h"
 #include "system/arena.h"
 #include "workflow/import/erasure_marks.h"
 
@@ -215,10 +216,16 @@ static int read_choice(const struct reader *reader, const char *name,
     return is_right(reader, words[index] != NULL) ? index : 0;
 }
 
-static void edit(const struct reader *reader)
+static enum store_edit_cause read_cause(const struct reader *reader)
 {
     static const char *const causes[] = {"", "minor", "new-facts", "error",
                                          NULL};
+
+    return (enum store_edit_cause)read_choice(reader, "cause", causes);
+}
+
+static void edit(const struct reader *reader)
+{
     const json_t *list = json_object_get(reader->in, "sources");
     const size_t count = json_array_size(list);
     struct store_source_edit *sources =
@@ -240,7 +247,7 @@ static void edit(const struct reader *reader)
         .evidence = has(reader->in, "cites") ? &evidence : NULL,
         .sources = sources,
         .source_count = count,
-        .cause = (enum store_edit_cause)read_choice(reader, "cause", causes),
+        .cause = read_cause(reader),
         .note = reader->text,
         .resends = is_true(reader, "resends"),
         .changes_sense = search_sense_has_changed};
@@ -249,6 +256,23 @@ static void edit(const struct reader *reader)
         (void)read_source(reader, json_array_get(list, i), &sources[i]);
     }
     store_act_edit(reader->act, &request);
+}
+
+static void edit_again(const struct reader *reader)
+{
+    const struct assay_id *id = read_id(reader, reader->in, "edit");
+    const enum store_edit_cause cause = read_cause(reader);
+    struct store_again again = {.edit.changes_sense = search_sense_has_changed};
+
+    if (is_right(reader, id != NULL) && id != NULL) {
+        store_again_read(reader->act, id, &again);
+        if (cause != STORE_EDIT_UNSTATED) {
+            again.edit.cause = cause;
+            again.edit.note = reader->text;
+        }
+        store_again_apply(reader->act, &again);
+    }
+    store_again_clear(&again);
 }
 
 static void link_records(const struct reader *reader)
@@ -316,6 +340,7 @@ static const struct planner {
     {"challenge", .read = challenge},
     {"claim", .read = claim},
     {"edit", .read = edit},
+    {"edit-again", .read = edit_again},
     {"edit-source", .read = edit_source},
     {"let-out", .read = let_out},
     {"link", .read = link_records},

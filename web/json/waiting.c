@@ -259,7 +259,8 @@ static enum assay_err add(const struct walk *walk, struct store_row *row,
     if (err == ASSAY_OK) {
         err = cover(walk->view, &entry, shown);
     }
-    if (err == ASSAY_OK) {
+    /* An overtaken edit can't go out, and neither can what would go with it. */
+    if (err == ASSAY_OK && !stage.is_overtaken) {
         walk->visit(walk->context, &entry);
     }
     return err;

@@ -34,6 +34,10 @@ assay_script_test(NAME publishing_stale
   COMMAND "${ASSAY_PYTHON3}" -B stale.py)
 assay_released_story(NAME publishing_origins_released OLDEST d3d3196 48cc4dc
   COMMAND "${ASSAY_PYTHON3}" -B origins.py)
+assay_script_test(NAME publishing_unsettled
+  COMMAND "${ASSAY_PYTHON3}" -B unsettled.py)
+assay_released_test(NAME publishing_unsettled_released SINCE 88bb042
+  COMMAND "${ASSAY_PYTHON3}" -B unsettled.py)
 assay_script_test(NAME publishing_same_words
   COMMAND sh ../../browser/run.sh same_words.js)
 assay_script_test(NAME publishing_cancelled

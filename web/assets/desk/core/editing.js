@@ -8,13 +8,15 @@ import { KIND, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { LIST_MAX, asList } from "../../verify/shapes.js";
 import * as drafts from "./drafts.js";
-import { need } from "./error.js";
+import { expect, need } from "./error.js";
 import { recordOf } from "./evidence.js";
 import { holds, waits } from "./holding.js";
 import * as input from "./input.js";
 import { entryOf } from "./member.js";
 import { act, encoded, hourOf, signPlan } from "./plan.js";
 import { write } from "./turns.js";
+import { chain } from "./views.js";
+import { ownParts } from "./wordings.js";
 
 /** @import { SignedRecord } from "../../verify/record.js" */
 /** @import { Json } from "./evidence.js" */
@@ -229,4 +231,58 @@ export const edit = (member, typed) =>
       ...{ claim, verdict, sources, text, showsPage: true },
       publishes: publish || at !== undefined || !holds(batch),
     });
+  });
+
+/**
+ * Whether an edit has come of a version, or of one that is now blacked out.
+ * @type {(edit: SignedRecord, from: SignedRecord) => boolean}
+ */
+const descends = (edit, from) => named(edit, RELATION.supersedes)
+  .some((id) => [from.id, ...named(from, RELATION.editedFrom)].includes(id));
+
+/**
+ * The wording that a verdict is on, or its blacked-out copy.
+ * @type {(member: Member, verdict: SignedRecord) => Promise<SignedRecord>}
+ */
+async function wordingUnder(member, verdict) {
+  const id = formatId("claim", named(verdict, RELATION.on)[0]);
+  const claim = recordOf(await entryOfKind(member, id, "claim"));
+
+  if (claim.body) return claim;
+  return ownParts(await chain(member, id))
+    .map((part) => recordOf(part.claim.record))
+    .find((it) => named(it, RELATION.editedFrom).includes(claim.id)) ?? claim;
+}
+
+/**
+ * Lays what an overtaken edit has changed since a version over the current one,
+ * and retracts that edit.
+ * @param {Member} member
+ * @param {{edit: string, from: string, cause: string, what?: Typed,
+ *   publish?: boolean}} typed
+ * @returns {Promise<Json>}
+ */
+export const editAgain = (member, typed) =>
+  write(member, ["editAgain", typed], async (batch) => {
+    const { edit: applies, cause, publish } = typed;
+    const [made, from] = await Promise.all([applies, typed.from].map(
+      async (id) => recordOf(await entryOfKind(member, id, "verdict"))));
+    const [next, old] = await Promise.all(
+      [made, from].map((it) => wordingUnder(member, it)));
+    const own =
+      await changedVerdict(member, { claim: "", from: applies, cause });
+    const text = input.text("what", typed.what);
+    const id = formatId("claim", old.id);
+
+    expect(descends(made, from));
+    return signPlan(
+      batch,
+      { act: "edit-again", id, edit: applies, cause, text, publish },
+      {
+        ...{ applies, text, sources: [], publishes: publish || !holds(batch) },
+        claim: { from: old, fields: fieldsOf(next.body ? next : old) },
+        // Where a black-out has erased that version, no field may change.
+        verdict: { ...own, from, ...(!from.body && { fields: {} }) },
+      },
+    );
   });

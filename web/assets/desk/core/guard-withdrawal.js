@@ -10,6 +10,7 @@ import { named } from "../../verify/payload.js";
 import { fieldsOf } from "./drafts.js";
 import { expect, ignoring } from "./error.js";
 import { recordOf } from "./evidence.js";
+import { isOfRow } from "./guard-again.js";
 import { hex } from "./input.js";
 import { readGrant } from "./member.js";
 import { hasOnly, isEqual } from "./planned.js";
@@ -165,8 +166,9 @@ export async function checkReach(plan) {
 
   if (reach === "alone" && more.length > 0) {
     const versions = await plan.mended();
+    const [subject] = await plan.find([plan.id]);
 
-    expect(more.every((id) => versions.has(id)));
+    expect(more.every((id) => versions.has(id) || isOfRow(plan, subject, id)));
   }
   await checkTied(plan, plan.id, more, reach === "parts" ? [on] : []);
 }

@@ -9,6 +9,7 @@ import { named } from "../../verify/payload.js";
 import { checkReleases, checkSeen } from "./bundle.js";
 import { fieldsOf } from "./drafts.js";
 import { expect } from "./error.js";
+import { checkApplied, checkNothingLost } from "./guard-again.js";
 import {
   CAUSES, CHANGE, checkClaim, checkSource, checkVerdict,
 } from "./guard-fields.js";
@@ -37,6 +38,7 @@ import { endsOf } from "./wordings.js";
  * @property {boolean} [waits] Every record is a draft.
  * @property {string[]} [admits]
  * @property {{reach: string, erase: boolean, along: string[]}} [withdraws]
+ * @property {string} [applies] The overtaken edit that it takes the place of.
  * @property {"down" | "again"} [takes]
  * @property {boolean} [showsPage] A trial of it shows the check's page.
  */
@@ -103,7 +105,8 @@ async function checkRewording(plan, link) {
     (!verdict?.isEdit || CAUSES.includes(verdict.cause ?? ""));
   const isUndone = verdict?.isEdit && isEqual(fieldsOf(next), fieldsOf(old));
 
-  expect(hasOnly(link, on, replaces) && plan.has(next.id));
+  expect(hasOnly(link, on, replaces, RELATION.saw) && plan.has(next.id));
+  expect(named(link, RELATION.saw).every((id) => id === old.id));
   expect(named(link, replaces).length === 1 && countTwins(plan, link) === 1);
   expect(says(link, hasNote ? text : undefined) ||
     (isUndone && says(link, undefined)));
@@ -162,6 +165,9 @@ async function checkRetraction(plan, retraction) {
   if (plan.wish.withdraws) return checkWithdrawn(plan, retraction);
   const [old] = await plan.named(retraction, on);
 
+  if (plan.wish.applies && old.kind === KIND.verdict) {
+    return checkApplied(plan, retraction);
+  }
   expect(hasOnly(retraction, on));
   if (plan.wish.takes === "again") {
     const undone = plan.records.flatMap((record) => named(record, on));
@@ -261,6 +267,7 @@ export async function checkPlan(batch, records, wish, outcome) {
     await checkMarks(batch, plan, record);
   }
   if (wish.withdraws) await checkReach(plan);
+  if (wish.applies) await checkNothingLost(plan);
   await checkReleases(plan);
   if (wish.at !== undefined) await checkSchedule(plan, outcome.scheduled_on);
 }

@@ -14,8 +14,8 @@ export const inboxCalls = (member) => ({
     const inbox = await member.call("inbox", { count_only: countOnly });
     inbox.checks ??= []; // An older node has none.
     const all = [...inbox.items, ...inbox.checks];
-    for (const { claim, subject, late = [] } of all) {
-      [claim, subject, ...late].filter(Boolean).forEach(checkEntry);
+    for (const { claim, subject, other, late = [] } of all) {
+      [claim, subject, other, ...late].filter(Boolean).forEach(checkEntry);
     }
     return inbox;
   },

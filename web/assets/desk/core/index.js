@@ -7,7 +7,9 @@ import { blackingOut } from "./blacking-out.js";
 import * as captures from "./captures.js";
 import { downloadAll, restore } from "./desk-file.js";
 import * as drafts from "./drafts.js";
-import { carryOn, edit, editSource, reword, split } from "./editing.js";
+import {
+  carryOn, edit, editAgain, editSource, reword, split,
+} from "./editing.js";
 import { need } from "./error.js";
 import { importing } from "./importing.js";
 import { inboxCalls } from "./inbox.js";
@@ -74,6 +76,7 @@ const reading = (member) => ({
 const acting = (member) => ({
   verdict: acts.verdict.bind(null, member),
   edit: edit.bind(null, member),
+  editAgain: editAgain.bind(null, member),
   approve: acts.approve.bind(null, member),
   publish: acts.publish.bind(null, member),
   reword: reword.bind(null, member),

@@ -13,14 +13,15 @@ import { isDiscarded, isNewSource } from "./new-sources.js";
 /** @typedef {Awaited<ReturnType<typeof loadCheck>>} Check */
 
 /** @param {Json} verdict One on a newer wording takes its place, too. */
-const isReplaced = ({ is_superseded, is_current, joint_part }) =>
-  is_superseded || (is_current && !joint_part);
+const isReplaced = ({ is_superseded, is_current, joint_part, version }) =>
+  !version?.is_concurrent && (is_superseded || (is_current && !joint_part));
 
 /** @param {Json} verdict */
 const isPublic = (verdict) =>
   isLive(verdict) &&
   verdict.is_published &&
   !isReplaced(verdict) &&
+  !["overtaken", "outdated"].includes(verdict.version?.state) &&
   !verdict.record.state.is_waiting;
 
 /** @param {Json[]} items A cited source is listed with its verdict, too. */

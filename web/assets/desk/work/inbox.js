@@ -14,6 +14,7 @@ import { objectionView } from "./objections.js";
 import { staleWords } from "./origins.js";
 import { reportRow } from "./reports.js";
 import { letOut, takeDown } from "./takedown.js";
+import { concurrentView, overtakenView, setAsideView } from "./unsettled.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
@@ -149,6 +150,13 @@ const ROWS = {
   cancelled: (_, item) =>
     [headOf(item), prose(t(`inbox.cancelled.${item.cause}`))],
   late: lateRow,
+  concurrent: (_, item) => [headOf(item), concurrentView(item)],
+  overtaken: (session, item) =>
+    [colleagueRow(session, item), overtakenView(session, item)],
+  "set-aside": (session, item) =>
+    [colleagueRow(session, item), setAsideView(item)],
+  upgraded: (_, item) =>
+    [headOf(item), h("p", "small", t(`unsettled.${item.cause}`))],
   join: joinRow,
   report: (session, item) =>
     [headOf(item), item.report && reportRow(session, item.report)],

@@ -96,10 +96,17 @@ function ourRow(session, check, verdict) {
 
 /** @type {Of} */
 function earlierRow(session, check, verdict) {
-  const erase =
-    verdict.record.state.retraction &&
-    acts(removeButton(session, "verdict.remove", verdict.record));
-  return verdictRow(session, check, verdict, erase);
+  const { record, version } = verdict;
+  // Servers with an older release still show these.
+  const isLeft = ["overtaken", "outdated"].includes(version?.state);
+  return verdictRow(
+    session,
+    check,
+    verdict,
+    isLeft && h("p", "notice", t(`version.${version.state}`)),
+    (isLeft || record.state.retraction) &&
+      acts(removeButton(session, "verdict.remove", record)),
+  );
 }
 
 /**

@@ -20,6 +20,7 @@ import { formValues } from "./form-values.js";
 function stageOf({ drafts, published }, verdict) {
   const { retraction, is_waiting } = verdict.record.state;
   if (retraction) return is_waiting ? "discarded" : "withdrawn";
+  if (verdict.version?.state === "overtaken") return "overtaken";
   if (published.includes(verdict)) return "published";
   return drafts.includes(verdict) ? "sent" : "replaced";
 }

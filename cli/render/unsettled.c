@@ -1,0 +1,140 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "unsettled.h"
+
+#include "formats/text/display.h"
+#include "record_text.h"
+#include "store/chain/version.h"
+#include "store/public/unsettled.h"
+#include "system/array.h"
+#include "web/json/record.h"
+
+#include <sodium.h>
+
+static const char *const explanations[] = {
+    [STORE_UNSETTLED_OVERTAKEN] =
+        "this edit missed a correction, so readers don't get it. Discard it "
+        "with assay retract, or lay its changes over the current version",
+    [STORE_UNSETTLED_RETRACTED] =
+        "this edit missed a retraction, so readers don't get it. Discard it "
+        "with assay retract, or bring the verdict back with its changes",
+    [STORE_UNSETTLED_SET_ASIDE] =
+        "this wording missed another change, so readers don't get it. If you "
+        "still want it, edit the check",
+    [STORE_UNSETTLED_CONCURRENT] =
+        "two versions were written without each other, and readers get both. "
+        "Retract one, or replace both",
+    [STORE_UNSETTLED_OUTDATED] =
+        "the verdict on the newer wording was retracted. Releases before 0.5.0 "
+        "still exported this one. See the check",
+    [STORE_UNSETTLED_SPEAKER] =
+        "the speaker was corrected. Releases before 0.5.0 still named this one "
+        "in lists. See the check",
+    [STORE_UNSETTLED_TAKEN_DOWN] =
+        "the takedown of an earlier version covers this one. Releases before "
+        "0.5.0 showed it. See the check"};
+
+static void put_command(struct cli_term *term,
+                        const struct store_unsettled *item)
+{
+    char claim[ASSAY_ID_TEXT_MAX];
+    char verdict[ASSAY_ID_TEXT_MAX];
+
+    fmt_id_short(ASSAY_ID_CLAIM, item->claim.hash, 0, claim);
+    fmt_id_short(ASSAY_ID_VERDICT, item->id.hash, 0, verdict);
+    if (store_unsettled_is_news(item)) {
+        cli_putf(term, CLI_PLAIN, "assay chain %s", claim);
+    } else if (item->cause == STORE_UNSETTLED_SET_ASIDE) {
+        cli_putf(term, CLI_PLAIN, "assay edit %s", claim);
+    } else if (item->cause == STORE_UNSETTLED_CONCURRENT) {
+        cli_putf(term, CLI_PLAIN, "assay edit %s --from %s --correction TEXT",
+                 claim, verdict);
+    } else {
+        cli_putf(term, CLI_PLAIN, "assay edit %s --again%s", verdict,
+                 item->cause == STORE_UNSETTLED_RETRACTED ? " --correction TEXT"
+                                                          : "");
+    }
+}
+
+static enum assay_err put_record(struct cli_page *page,
+                                 const struct assay_id *id)
+{
+    struct store_item item;
+    struct store_row row;
+    enum assay_err err = store_item_find(page->view, id, &row, &item);
+
+    if (err == ASSAY_OK) {
+        err = store_version_fill(page->view, &item);
+    }
+    if (err == ASSAY_OK) {
+        cli_record_lines(&page->term, page->view, &item);
+    }
+    return err;
+}
+
+static bool has_other(const struct store_unsettled *item)
+{
+    return sodium_is_zero(item->other.hash, ASSAY_ID_SIZE) == 0;
+}
+
+static enum assay_err put_text(struct cli_page *page,
+                               const struct store_unsettled *item)
+{
+    enum assay_err err = put_record(page, &item->id);
+
+    if (err == ASSAY_OK && item->cause == STORE_UNSETTLED_CONCURRENT &&
+        has_other(item)) {
+        err = put_record(page, &item->other);
+    }
+    cli_putf(&page->term, CLI_WARN,
+             "! %s: ", store_unsettled_name(item->cause));
+    cli_putf(&page->term, CLI_PLAIN, "%s: ", explanations[item->cause]);
+    put_command(&page->term, item);
+    cli_end(&page->term);
+    return err;
+}
+
+static enum assay_err put_json(struct cli_page *page,
+                               const struct store_unsettled *found)
+{
+    struct fmt_doc *doc = &page->doc;
+    struct store_item item;
+    struct store_row row;
+    const enum assay_err err =
+        store_item_find(page->view, &found->id, &row, &item);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    json_t *entry = fmt_doc_object(doc);
+    json_t *record = fmt_doc_object(doc);
+
+    web_record_put_whole(doc, record, page->view, &item);
+    fmt_doc_put_word(doc, entry, "cause", store_unsettled_name(found->cause));
+    fmt_doc_put_id(doc, entry, "claim", ASSAY_ID_CLAIM, found->claim.hash);
+    fmt_doc_put(doc, entry, "record", record);
+    fmt_doc_put_id(doc, entry, "other", ASSAY_ID_VERDICT,
+                   has_other(found) ? found->other.hash : NULL);
+    fmt_doc_add(doc, page->unsettled, entry);
+    return doc->has_failed ? ASSAY_E_NOMEM : ASSAY_OK;
+}
+
+enum assay_err cli_unsettled_add(struct cli_page *page,
+                                 const struct assay_id *teams, size_t count)
+{
+    struct assay_buffer items = {0};
+    enum assay_err err =
+        page->after == 0
+            ? store_unsettled_list(page->view, teams, count, &items)
+            : ASSAY_OK;
+    const struct store_unsettled *list = system_array_items(&items);
+
+    page->unsettled = page->list != NULL ? fmt_doc_list(&page->doc) : NULL;
+    for (size_t i = 0; err == ASSAY_OK && i < items.len / sizeof(*list); i++) {
+        err = page->list != NULL ? put_json(page, &list[i])
+                                 : put_text(page, &list[i]);
+        /* News never leaves the list, so it must not keep a script alarmed. */
+        page->count += !store_unsettled_is_news(&list[i]);
+    }
+    assay_buffer_clear(&items);
+    return err;
+}

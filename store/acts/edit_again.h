@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * edit_again.h - applies an overtaken edit to the version that readers have now
+ * (RECORDS 12.13). It is an ordinary edit: from the version that its author
+ * had, to what they made of it. Not installed.
+ */
+#ifndef ASSAY_STORE_ACTS_EDIT_AGAIN_H
+#define ASSAY_STORE_ACTS_EDIT_AGAIN_H
+
+#include "edit.h"
+
+/* Begin with zeros, don't copy it, and clear it in any case. */
+struct store_again {
+    /* It has the overtaken edit's cause and note, which the caller may replace.
+     * Only an update or a correction brings back a retracted verdict. */
+    struct store_edit edit;
+    struct assay_id from;
+    struct store_edited_verdict verdict;
+    struct store_edited_claim wording;
+    struct assay_buffer note;
+    struct assay_buffer cites;
+    struct store_evidence evidence;
+};
+
+/* Reads the edit into copies. The act may be one that only reads. */
+void store_again_read(struct store_act *act, const struct assay_id *verdict,
+                      struct store_again *again);
+
+/* Makes the edit, and retracts the overtaken one if the member may. If the
+ * check has the changes already, the outcome is only that retraction. */
+void store_again_apply(struct store_act *act, const struct store_again *again);
+
+void store_again_clear(struct store_again *again);
+
+#endif

@@ -1,0 +1,498 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Few checks are ever edited. So the search begins at the verdicts that
+ * supersede another, the links of rewordings, the retractions of verdicts and
+ * the takedowns, and asks the rules about each.
+ *
+ * A ledger doesn't know when it was upgraded, and a colleague may still write
+ * with an older release. But writers since 0.5.0 say with "saw" what they had,
+ * so records without it are the ones whose effect the desk may not expect.
+ */
+#include "unsettled.h"
+
+#include "../chain/version.h"
+#include "../chain/wordings.h"
+#include "../desk/stale_causes.h"
+#include "../refs.h"
+#include "../view_memo.h"
+#include "cover.h"
+#include "late_list.h"
+#include "protocol/rules/overtaken.h"
+#include "protocol/rules/versions.h"
+#include "removal.h"
+#include "system/array.h"
+
+struct search {
+    struct store_view *view;
+    struct assay_validity *validity;
+    const struct assay_id *team;
+    struct store_visibility room; /* It keeps the first error. */
+    struct assay_buffer *items;
+};
+
+/* A record with its state; don't copy it. */
+struct found {
+    struct store_row row;
+    struct store_item item;
+};
+
+static bool is_ok(struct search *search, enum assay_err err)
+{
+    return store_visibility_is_ok(&search->room, err);
+}
+
+static bool is_own(struct search *search, const struct assay_record *record)
+{
+    struct assay_validity_result result;
+
+    return is_ok(search,
+                 assay_validity_of(search->validity, record, &result)) &&
+           result.state == ASSAY_STANDS &&
+           assay_id_equal(&result.authority->team, search->team);
+}
+
+/* id may be NULL. */
+static bool find_own(struct search *search, const struct assay_id *id,
+                     struct found *found_out)
+{
+    return id != NULL &&
+           is_ok(search, store_item_find(search->view, id, &found_out->row,
+                                         &found_out->item)) &&
+           is_own(search, &found_out->row.record);
+}
+
+/* Moves to the team's next record of a kind that names an id in one way. */
+static bool next_own(struct search *search, enum assay_kind kind,
+                     const struct assay_about *about, uint64_t *lsn,
+                     struct found *found_out)
+{
+    struct store_row *row = &found_out->row;
+
+    while (is_ok(search,
+                 store_refs_next(search->view, &about->id, kind, lsn, row))) {
+        if (assay_record_names(&row->record, about->relation, &about->id) &&
+            is_own(search, &row->record)) {
+            return is_ok(search, store_item_fill(search->view, row, false,
+                                                 &found_out->item));
+        }
+    }
+    return false;
+}
+
+static bool next_verdict_on(struct search *search, const struct assay_id *claim,
+                            uint64_t *lsn, struct found *verdict_out)
+{
+    return next_own(search, ASSAY_KIND_VERDICT,
+                    &(struct assay_about){ASSAY_REL_ON, *claim}, lsn,
+                    verdict_out);
+}
+
+/* Whether a record of the team that is not retracted names an id in one way. */
+static bool is_named(struct search *search, enum assay_kind kind,
+                     const struct assay_about *about)
+{
+    struct found found;
+    uint64_t lsn = 0;
+
+    while (next_own(search, kind, about, &lsn, &found)) {
+        if (!found.item.is_retracted) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_state(struct search *search, const struct assay_record *verdict,
+                      enum store_version_state wanted)
+{
+    enum store_version_state state = STORE_VERSION_NONE;
+
+    return is_ok(search, store_version_state(search->view, verdict, &state)) &&
+           state == wanted;
+}
+
+static bool has_saw(const struct assay_record *record)
+{
+    return assay_record_about(record, ASSAY_REL_SAW) != NULL;
+}
+
+/* other may be NULL. */
+static void add(struct search *search, enum store_unsettled_cause cause,
+                const struct store_row *row, const struct assay_id *other)
+{
+    struct store_unsettled item = {
+        .cause = cause, .id = row->record.id, .lsn = row->lsn};
+    struct store_wordings wordings;
+    struct assay_id claim;
+
+    if (is_ok(search, store_removal_claim_of(search->view, &item.id, &claim)) &&
+        is_ok(search, store_wordings_find(search->view, &claim, STORE_FOR_DESK,
+                                          &wordings))) {
+        item.claim = wordings.current;
+        item.other = other != NULL ? *other : item.other;
+        SYSTEM_ARRAY_ADD(search->items, item);
+    }
+}
+
+static bool is_listed_as_late(struct search *search, const struct assay_id *id)
+{
+    struct assay_buffer found = {0};
+    struct store_cover cover;
+    struct assay_id claim;
+    bool is_listed = false;
+
+    if (store_cover_find_id(&search->room, id, &cover) && cover.is_late &&
+        is_ok(search, store_removal_claim_of(search->view, id, &claim))) {
+        store_late_list_check(&search->room, search->team, &claim, &found);
+    }
+    const struct store_late_item *late = system_array_items(&found);
+
+    for (size_t i = 0; i < found.len / sizeof(*late); i++) {
+        is_listed |= assay_id_equal(&late[i].id, id);
+    }
+    assay_buffer_clear(&found);
+    return is_listed;
+}
+
+static void add_overtaken(struct search *search, const struct store_row *edit)
+{
+    const struct assay_record *record = &edit->record;
+    struct assay_id current;
+    struct assay_id from;
+
+    if (record->body.data == NULL ||
+        !has_state(search, record, STORE_VERSION_OVERTAKEN) ||
+        is_named(search, ASSAY_KIND_VERDICT,
+                 &(struct assay_about){ASSAY_REL_SUPERSEDES, record->id}) ||
+        is_listed_as_late(search, &record->id) ||
+        !is_ok(search,
+               store_unsettled_began_from(search->view, record, &from))) {
+        return;
+    }
+    const bool has_current =
+        is_ok(search, store_version_current(search->view, record, &current));
+
+    add(search,
+        has_current ? STORE_UNSETTLED_OVERTAKEN : STORE_UNSETTLED_RETRACTED,
+        edit, &from);
+}
+
+static void look_at_version(struct search *search, const struct store_row *row)
+{
+    const struct assay_log_view *logs = store_view_logs(search->view);
+    bool is_concurrent = false;
+    struct assay_id by;
+
+    if (is_ok(search, assay_overtaken_find(logs, search->validity, &row->record,
+                                           &by))) {
+        add_overtaken(search, row);
+    } else if (is_ok(search, assay_versions_is_concurrent(
+                                 logs, search->validity, &row->record,
+                                 &is_concurrent)) &&
+               is_concurrent &&
+               has_state(search, &row->record, STORE_VERSION_CURRENT)) {
+        add(search, STORE_UNSETTLED_CONCURRENT, row, NULL);
+    }
+}
+
+static bool read_claim(const struct found *claim, struct assay_claim *claim_out)
+{
+    return claim->item.body == STORE_BODY_HELD &&
+           assay_claim_read(claim->row.record.body, claim_out, NULL) ==
+               ASSAY_OK;
+}
+
+static bool lacks_text(struct assay_bytes now, struct assay_bytes before,
+                       struct assay_bytes wanted)
+{
+    return !assay_bytes_equal(wanted, before) &&
+           !assay_bytes_equal(wanted, now);
+}
+
+static bool has_topics_of(const struct assay_claim *claim,
+                          const struct assay_claim *other)
+{
+    bool is_same = claim->topics.count == other->topics.count;
+
+    for (size_t i = 0; is_same && i < claim->topics.count; i++) {
+        is_same =
+            assay_bytes_equal(claim->topics.items[i], other->topics.items[i]);
+    }
+    return is_same;
+}
+
+/* Whether today's wording lacks a change that another had made. */
+static bool lacks_change(const struct assay_claim *now,
+                         const struct assay_claim *before,
+                         const struct assay_claim *wanted)
+{
+    return lacks_text(now->text, before->text, wanted->text) ||
+           lacks_text(now->speaker, before->speaker, wanted->speaker) ||
+           lacks_text(now->said, before->said, wanted->said) ||
+           (!has_topics_of(wanted, before) && !has_topics_of(wanted, now)) ||
+           (wanted->place_count > before->place_count &&
+            wanted->place_count > now->place_count);
+}
+
+/* The two ends of a link. */
+struct rewording {
+    struct found next;
+    struct found old;
+    struct assay_claim next_fields;
+    struct assay_claim old_fields;
+};
+
+static bool is_set_aside(struct search *search, const struct rewording *link)
+{
+    const struct assay_id *id = &link->next.item.id;
+    struct store_wordings wordings;
+    struct assay_claim now;
+    struct found found;
+    uint64_t lsn = 0;
+
+    return !next_verdict_on(search, id, &lsn, &found) &&
+           is_ok(search, store_wordings_find(search->view, id, STORE_FOR_DESK,
+                                             &wordings)) &&
+           wordings.all.claims[0].is_set_aside &&
+           !is_named(search, ASSAY_KIND_LINK,
+                     &(struct assay_about){ASSAY_REL_REPLACES, *id}) &&
+           find_own(search, &wordings.current, &found) &&
+           !found.item.is_retracted && read_claim(&found, &now) &&
+           lacks_change(&now, &link->old_fields, &link->next_fields) &&
+           !is_listed_as_late(search, id);
+}
+
+/* Whether lists went on rating somebody whom the desk had taken out. */
+static bool has_named_wrong_speaker(struct search *search,
+                                    const struct rewording *link)
+{
+    const struct assay_bytes speaker = link->old_fields.speaker;
+    struct found verdict;
+    bool was_rated = false;
+    uint64_t lsn = 0;
+
+    if (speaker.len == 0 || link->next.item.is_waiting ||
+        link->old.item.is_retracted ||
+        assay_bytes_equal(speaker, link->next_fields.speaker)) {
+        return false;
+    }
+    while (next_verdict_on(search, &link->next.item.id, &lsn, &verdict)) {
+        if (has_saw(&verdict.row.record)) {
+            return false;
+        }
+    }
+    for (lsn = 0;
+         next_verdict_on(search, &link->old.item.id, &lsn, &verdict);) {
+        was_rated |=
+            verdict.item.publication.was_public && !verdict.item.is_retracted;
+    }
+    return was_rated;
+}
+
+static void look_at_link(struct search *search, const struct assay_record *link)
+{
+    struct rewording ends;
+
+    if (!find_own(search, assay_record_about(link, ASSAY_REL_ON), &ends.next) ||
+        !find_own(search, assay_record_about(link, ASSAY_REL_REPLACES),
+                  &ends.old) ||
+        ends.next.item.is_retracted ||
+        !read_claim(&ends.next, &ends.next_fields) ||
+        !read_claim(&ends.old, &ends.old_fields)) {
+        return;
+    }
+    if (is_set_aside(search, &ends)) {
+        add(search, STORE_UNSETTLED_SET_ASIDE, &ends.next.row, NULL);
+    } else if (!has_saw(link) && has_named_wrong_speaker(search, &ends)) {
+        add(search, STORE_UNSETTLED_SPEAKER, &ends.old.row, NULL);
+    }
+}
+
+static void add_outdated_on(struct search *search, const struct assay_id *claim)
+{
+    struct found verdict;
+    uint64_t lsn = 0;
+
+    while (next_verdict_on(search, claim, &lsn, &verdict)) {
+        if (has_state(search, &verdict.row.record, STORE_VERSION_OUTDATED)) {
+            add(search, STORE_UNSETTLED_OUTDATED, &verdict.row, NULL);
+        }
+    }
+}
+
+/* A removal has always had "saw", with its signer's grant. Then the verdict has
+ * to tell which release was in use. */
+static void look_at_retraction(struct search *search,
+                               const struct assay_record *retraction)
+{
+    struct store_wordings wordings;
+    struct found verdict;
+
+    if ((has_saw(retraction) &&
+         !assay_record_names(retraction, ASSAY_REL_SAW,
+                             assay_record_log(retraction))) ||
+        !find_own(search, assay_record_about(retraction, ASSAY_REL_ON),
+                  &verdict) ||
+        !store_item_is_withdrawn(&verdict.item) ||
+        !verdict.item.publication.was_public || has_saw(&verdict.row.record)) {
+        return;
+    }
+    const struct assay_id *claim =
+        assay_record_about(&verdict.row.record, ASSAY_REL_ON);
+
+    if (claim == NULL ||
+        !is_ok(search, store_wordings_find(search->view, claim,
+                                           STORE_FOR_PUBLIC, &wordings))) {
+        return;
+    }
+    for (size_t i = 1; i < wordings.all.count; i++) {
+        add_outdated_on(search, &wordings.all.claims[i].id);
+    }
+}
+
+/* Writers since 0.5.0 sign a takedown for each edit that they have. */
+static void look_at_takedown(struct search *search,
+                             const struct store_takedown *takedown)
+{
+    struct store_lineage edits;
+    struct store_cover cover;
+    struct found edit;
+
+    is_ok(search, store_takedown_list_edits(search->view, &takedown->on,
+                                            &takedown->id, &edits));
+    for (size_t i = 1; i < edits.count; i++) {
+        if (find_own(search, &edits.entries[i].id, &edit) &&
+            store_item_is_live(&edit.item) && !edit.item.is_waiting &&
+            store_cover_find(&search->room, &edit.row.record, &cover) &&
+            cover.is_down_only_as_edit) {
+            add(search, STORE_UNSETTLED_TAKEN_DOWN, &edit.row, NULL);
+        }
+    }
+    store_lineage_clear(&edits);
+}
+
+static void look_at(struct search *search, uint64_t lsn)
+{
+    struct store_row row;
+
+    if (!is_ok(search, store_view_by_lsn(search->view, lsn, &row)) ||
+        !is_own(search, &row.record)) {
+        return;
+    }
+    if (row.record.payload.kind == ASSAY_KIND_VERDICT) {
+        look_at_version(search, &row);
+    } else if (row.record.payload.kind == ASSAY_KIND_LINK) {
+        look_at_link(search, &row.record);
+    } else {
+        look_at_retraction(search, &row.record);
+    }
+}
+
+static enum assay_err list_team(struct store_view *view,
+                                const struct assay_id *team,
+                                const struct assay_buffer *causes,
+                                struct assay_buffer *items)
+{
+    struct search search = {
+        .view = view,
+        .team = team,
+        .room = store_cover_visibility(store_view_lowest(view), team),
+        .items = items};
+    const uint64_t *lsns = system_array_items(causes);
+    struct store_takedown takedown = {0};
+
+    is_ok(&search, store_view_validity(view, &search.validity));
+    for (size_t i = 0;
+         search.room.err == ASSAY_OK && i < causes->len / sizeof(*lsns); i++) {
+        look_at(&search, lsns[i]);
+    }
+    while (search.room.err == ASSAY_OK &&
+           is_ok(&search, store_takedown_next(view, NULL, &takedown))) {
+        if (assay_id_equal(&takedown.team, team)) {
+            look_at_takedown(&search, &takedown);
+        }
+    }
+    store_visibility_clear(&search.room);
+    return search.room.err;
+}
+
+static int compare_items(const void *left, const void *right)
+{
+    const struct store_unsettled *a = left;
+    const struct store_unsettled *b = right;
+    const int by_claim = assay_id_compare(&a->claim, &b->claim);
+
+    if (a->cause != b->cause) {
+        return system_array_order(a->cause, b->cause);
+    }
+    return by_claim != 0 ? by_claim : assay_id_compare(&a->id, &b->id);
+}
+
+/* Each edit needs its own decision. Of the other causes, a check has one item.
+ */
+static void keep_one_for_each_check(struct assay_buffer *items)
+{
+    struct store_unsettled *list = system_array_items(items);
+    const size_t count =
+        system_array_unique(items, sizeof(*list), compare_items);
+    size_t kept = 0;
+
+    for (size_t i = 0; i < count; i++) {
+        struct store_unsettled *last = &list[kept > 0 ? kept - 1 : 0];
+
+        if (kept == 0 || list[i].cause < STORE_UNSETTLED_CONCURRENT ||
+            list[i].cause != last->cause ||
+            !assay_id_equal(&list[i].claim, &last->claim)) {
+            list[kept++] = list[i];
+        } else if (list[i].cause == STORE_UNSETTLED_CONCURRENT) {
+            last->other = list[i].id;
+        }
+    }
+    items->len = kept * sizeof(*list);
+}
+
+enum assay_err store_unsettled_list(struct store_view *view,
+                                    const struct assay_id *teams,
+                                    size_t team_count,
+                                    struct assay_buffer *items)
+{
+    struct assay_buffer causes = {0};
+    enum assay_err err =
+        store_stale_causes(view, STORE_CAUSES_OF_VERSIONS, 0, &causes);
+
+    for (size_t i = 0; err == ASSAY_OK && i < team_count; i++) {
+        err = list_team(view, &teams[i], &causes, items);
+    }
+    assay_buffer_clear(&causes);
+    keep_one_for_each_check(items);
+    return err == ASSAY_OK ? assay_buffer_err(items) : err;
+}
+
+enum assay_err store_unsettled_began_from(struct store_view *view,
+                                          const struct assay_record *edit,
+                                          struct assay_id *from_out)
+{
+    struct assay_validity *validity = NULL;
+    struct assay_record from = *edit;
+    enum assay_err err = store_version_before_overtaken(view, &from);
+
+    if (err == ASSAY_OK) {
+        err = store_view_validity(view, &validity);
+    }
+    if (err == ASSAY_OK) {
+        err = assay_publication_follow(store_view_logs(view), validity, &from);
+    }
+    if (err == ASSAY_OK) {
+        *from_out = from.id;
+    }
+    return err;
+}
+
+const char *store_unsettled_name(enum store_unsettled_cause cause)
+{
+    static const char *const names[] = {
+        "overtaken", "after-retraction", "set-aside", "concurrent",
+        "outdated",  "speaker",          "taken-down"};
+
+    return names[cause];
+}

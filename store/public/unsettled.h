@@ -1,0 +1,58 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * unsettled.h - what the versions of a desk's checks leave for people to decide
+ * or to know (RECORDS 12.13). Errors are the view's and ASSAY_E_NOMEM. Not
+ * installed.
+ */
+#ifndef ASSAY_STORE_PUBLIC_UNSETTLED_H
+#define ASSAY_STORE_PUBLIC_UNSETTLED_H
+
+#include "../view.h"
+#include "protocol/buffer.h"
+
+enum store_unsettled_cause {
+    STORE_UNSETTLED_OVERTAKEN, /* The last of a row of overtaken edits. */
+    STORE_UNSETTLED_RETRACTED, /* The same, and no version is current. */
+    STORE_UNSETTLED_SET_ASIDE, /* A wording without a verdict. */
+    STORE_UNSETTLED_CONCURRENT,
+    /* Releases before 0.5.0 gave readers something else: */
+    STORE_UNSETTLED_OUTDATED,
+    STORE_UNSETTLED_SPEAKER,
+    STORE_UNSETTLED_TAKEN_DOWN
+};
+
+struct store_unsettled {
+    enum store_unsettled_cause cause;
+    struct assay_id claim; /* The check's current wording. */
+    struct assay_id id;    /* The version or wording. */
+    uint64_t lsn;
+    /* The version that an overtaken edit began from, or a second concurrent
+     * one; else zeros. */
+    struct assay_id other;
+};
+
+/* Whether there is nothing to decide, only something to know. */
+static inline bool store_unsettled_is_news(const struct store_unsettled *item)
+{
+    return item->cause >= STORE_UNSETTLED_OUTDATED;
+}
+
+/* Fills an empty array for some teams: by cause, then by check. Time is linear
+ * in the edits and takedowns, once ../desk/stale_causes.h has its memo. */
+ASSAY_MUST_CHECK
+enum assay_err store_unsettled_list(struct store_view *view,
+                                    const struct assay_id *teams,
+                                    size_t team_count,
+                                    struct assay_buffer *items);
+
+/* Finds the version that an overtaken edit began from, or its blacked-out copy.
+ */
+ASSAY_MUST_CHECK
+enum assay_err store_unsettled_began_from(struct store_view *view,
+                                          const struct assay_record *edit,
+                                          struct assay_id *from_out);
+
+/* "overtaken", "set-aside" and so on; static and stable. */
+const char *store_unsettled_name(enum store_unsettled_cause cause);
+
+#endif
