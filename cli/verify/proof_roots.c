@@ -2,6 +2,7 @@
 #include "proof_roots.h"
 
 #include "protocol/rules/publication.h"
+#include "protocol/rules/retraction.h"
 
 static bool is_live(const struct assay_proof *proof,
                     const struct assay_record *record)
@@ -150,6 +151,25 @@ static bool was_public(const struct assay_proof *proof,
            publication.was_public;
 }
 
+/* Finds the earlier version whose retraction a source has missed. */
+static bool find_missed(const struct assay_proof *proof,
+                        const struct assay_record *source,
+                        struct assay_id *old_out)
+{
+    struct assay_validity *validity = assay_proof_validity(proof);
+    struct assay_validity_result result;
+    struct assay_record retraction;
+
+    if (assay_validity_of(validity, source, &result) != ASSAY_OK ||
+        result.authority == NULL ||
+        assay_retraction_find(assay_proof_view(proof), validity, source,
+                              result.authority, &retraction) != ASSAY_OK) {
+        return false;
+    }
+    *old_out = *assay_record_about(&retraction, ASSAY_REL_ON);
+    return !assay_id_equal(old_out, &source->id);
+}
+
 const struct assay_record *
 cli_proof_successor(const struct assay_proof *proof,
                     const struct assay_proof_item *source)
@@ -160,6 +180,7 @@ cli_proof_successor(const struct assay_proof *proof,
     struct assay_record other = *source->record;
     struct assay_record edit;
     struct assay_source old;
+    struct assay_id old_id;
     uint64_t cursor = 0;
 
     if (source->is_blacked_out &&
@@ -167,12 +188,15 @@ cli_proof_successor(const struct assay_proof *proof,
             ASSAY_OK) {
         return assay_proof_find(proof, &other.id);
     }
+    if (source->is_retracted && find_missed(proof, source->record, &old_id)) {
+        return assay_proof_find(proof, &old_id);
+    }
     while (source->is_retracted &&
            view->next_naming(view->context, &source->record->id,
                              ASSAY_KIND_SOURCE, &cursor, &edit) == ASSAY_OK) {
         if (assay_record_names(&edit, ASSAY_REL_EDIT_OF, &source->record->id) &&
             is_same_team(proof, &edit, source->record) &&
-            was_public(proof, &edit)) {
+            was_public(proof, &edit) && !find_missed(proof, &edit, &old_id)) {
             return assay_proof_find(proof, &edit.id);
         }
     }
@@ -207,13 +231,15 @@ bool cli_proof_has_later_version(const struct assay_proof *proof,
     const struct assay_log_view *view = assay_proof_view(proof);
     const struct assay_id *claim = assay_record_about(record, ASSAY_REL_ON);
     struct assay_record other;
+    struct assay_id old;
     uint64_t cursor = 0;
 
     while (claim != NULL &&
            view->next_naming(view->context, claim, ASSAY_KIND_SOURCE, &cursor,
                              &other) == ASSAY_OK) {
         if (is_later(&other, record) && is_same_team(proof, &other, record) &&
-            assay_trace_may_be_same_evidence(source, &other)) {
+            assay_trace_may_be_same_evidence(source, &other) &&
+            !find_missed(proof, &other, &old)) {
             return true;
         }
     }

@@ -2,6 +2,7 @@
 #include "retraction.h"
 
 #include "holding.h"
+#include "missed_retraction.h"
 #include "supervision.h"
 
 static enum assay_err judge(const struct assay_log_view *view,
@@ -75,11 +76,25 @@ bool assay_retraction_blacks_out(const struct assay_record *retraction)
            assay_record_names(retraction, ASSAY_REL_EDITED_FROM, on);
 }
 
-enum assay_err assay_retraction_find(const struct assay_log_view *view,
-                                     struct assay_validity *validity,
-                                     const struct assay_record *record,
-                                     const struct assay_authority *of,
-                                     struct assay_record *retraction_out)
+/* A black-out's retraction is missed by the rule for late records. */
+static enum assay_err judge_withdrawal(const struct assay_log_view *view,
+                                       struct assay_validity *validity,
+                                       const struct assay_record *retraction,
+                                       const struct assay_record *record,
+                                       const struct assay_authority *of,
+                                       bool *counts_out)
+{
+    *counts_out = false;
+    return assay_retraction_blacks_out(retraction)
+               ? ASSAY_OK
+               : judge(view, validity, retraction, record, of, counts_out);
+}
+
+static enum assay_err find_own(const struct assay_log_view *view,
+                               struct assay_validity *validity,
+                               const struct assay_record *record,
+                               const struct assay_authority *of,
+                               struct assay_record *retraction_out)
 {
     struct assay_record retraction;
     uint64_t cursor = 0;
@@ -105,4 +120,25 @@ enum assay_err assay_retraction_find(const struct assay_log_view *view,
         }
     }
     return err == ASSAY_E_NOT_FOUND && is_found ? ASSAY_OK : err;
+}
+
+enum assay_err assay_retraction_find(const struct assay_log_view *view,
+                                     struct assay_validity *validity,
+                                     const struct assay_record *record,
+                                     const struct assay_authority *of,
+                                     struct assay_record *retraction_out)
+{
+    if (record->payload.kind != ASSAY_KIND_SOURCE) {
+        return find_own(view, validity, record, of, retraction_out);
+    }
+    enum assay_err err = assay_missed_retraction_find(
+        view, validity, record, of, judge_withdrawal, retraction_out);
+
+    if (err == ASSAY_E_NOT_FOUND &&
+        (err = find_own(view, validity, record, of, retraction_out)) ==
+            ASSAY_OK) {
+        err = assay_missed_retraction_prefer(view, validity, record, of,
+                                             judge_withdrawal, retraction_out);
+    }
+    return err;
 }

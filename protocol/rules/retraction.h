@@ -19,8 +19,10 @@ bool assay_retraction_still_replaces(const struct assay_record *retraction);
 
 /*
  * Finds the retraction with the smallest id that counts for a record spoken
- * under of; a black-out's only if no other counts. ASSAY_E_NOT_FOUND where
- * there is none; other errors are the view's and ASSAY_E_NOMEM.
+ * under of; a black-out's only if no other counts. A source's withdrawal goes
+ * before an edit's retraction. For an overtaken version of a source, it is on
+ * an earlier version. ASSAY_E_NOT_FOUND where there is none; other errors are
+ * the view's and ASSAY_E_NOMEM.
  */
 ASSAY_MUST_CHECK
 enum assay_err assay_retraction_find(const struct assay_log_view *view,

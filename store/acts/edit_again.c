@@ -6,9 +6,11 @@
 #include "../chain/wordings.h"
 #include "../public/unsettled.h"
 #include "protocol/reading/ascii.h"
+#include "sources.h"
 #include "system/array.h"
 
 #define APPLIED "It was applied again to the newer version."
+#define BODIES_SIZE 4096
 
 /* A black-out may have put a copy in a version's place. */
 static struct assay_id newest_copy(struct store_act *act,
@@ -58,6 +60,71 @@ static bool waits(struct store_act *act, const struct store_target *verdict)
                           STORE_REFUSAL_NOT_OVERTAKEN, &verdict->item.id);
 }
 
+static bool has_source(const struct store_again *again,
+                       const struct assay_id *from)
+{
+    const struct store_source_edit *edits = system_array_items(&again->sources);
+
+    for (size_t i = 0; i < again->sources.len / sizeof(*edits); i++) {
+        if (assay_id_equal(&edits[i].from, from)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A source that a colleague has withdrawn stays so. */
+static void note_source(struct store_act *act, const struct store_item *source,
+                        struct store_again *again)
+{
+    const struct assay_bytes body = source->row->record.body;
+    struct store_source_edit edit;
+    struct store_target newest;
+
+    if (!source->is_overtaken || source->body != STORE_BODY_HELD ||
+        !store_act_ok(act, store_version_before_source(store_act_view(act),
+                                                       source, &edit.from)) ||
+        has_source(again, &edit.from)) {
+        return;
+    }
+    const struct assay_bytes copy = {
+        system_arena_copy(&again->bodies, body.data, body.len), body.len};
+    const struct assay_id id = store_act_newest_source(act, &edit.from);
+
+    if (store_act_find(act, &id, 0, &newest) &&
+        store_item_is_live(&newest.item) &&
+        store_act_ok(act, copy.data != NULL
+                              ? assay_source_read(copy, &edit.source, NULL)
+                              : ASSAY_E_NOMEM)) {
+        SYSTEM_ARRAY_ADD(&again->sources, edit);
+    }
+}
+
+/* Notes the versions of sources that went out with a version of the verdict. */
+static void note_sources(struct store_act *act,
+                         const struct store_item *verdict,
+                         struct store_again *again)
+{
+    struct store_target publish;
+    struct store_target source;
+    uint64_t cursor = 0;
+
+    while (store_act_next_own(act, &verdict->id, ASSAY_KIND_PUBLISH, &cursor,
+                              &publish)) {
+        const struct assay_payload *payload = &publish.row.record.payload;
+
+        for (size_t i = 0; i < payload->about_count; i++) {
+            if (store_act_found(act,
+                                store_item_find(store_act_view(act),
+                                                &payload->about[i].id,
+                                                &source.row, &source.item)) &&
+                source.row.record.payload.kind == ASSAY_KIND_SOURCE) {
+                note_source(act, &source.item, again);
+            }
+        }
+    }
+}
+
 /* Several edits in a row may be overtaken. The weightiest gives the cause. */
 static void note_version(struct store_again *again,
                          const struct store_item *version)
@@ -88,6 +155,7 @@ static void read_versions(struct store_act *act, const struct assay_id *id,
 
     again->edit.cause = STORE_EDIT_MINOR;
     note_version(again, &target.item);
+    note_sources(act, &target.item, again);
     for (size_t i = 0; i < payload->about_count; i++) {
         if (payload->about[i].relation == ASSAY_REL_SUPERSEDES &&
             store_act_found(
@@ -95,6 +163,7 @@ static void read_versions(struct store_act *act, const struct assay_id *id,
                                      &earlier.row, &earlier.item)) &&
             earlier.item.is_overtaken) {
             note_version(again, &earlier.item);
+            note_sources(act, &earlier.item, again);
         }
     }
     (void)store_act_ok(act, store_unsettled_began_from(store_act_view(act),
@@ -207,6 +276,7 @@ void store_again_read(struct store_act *act, const struct assay_id *verdict,
     const struct assay_id id = newest_copy(act, verdict);
     struct store_target from;
 
+    system_arena_init(&again->bodies, BODIES_SIZE);
     read_versions(act, &id, again);
     const struct assay_id wording = claim_of(act, &id);
 
@@ -224,11 +294,15 @@ void store_again_read(struct store_act *act, const struct assay_id *verdict,
     again->edit.verdict = &again->verdict.fields;
     again->edit.evidence = &again->evidence;
     again->edit.note = assay_buffer_bytes(&again->note);
+    again->edit.sources = system_array_items(&again->sources);
+    again->edit.source_count =
+        again->sources.len / sizeof(*again->edit.sources);
     again->edit.restores = true;
     check_bars(act, &again->from, &again->verdict.body);
     check_bars(act, &again->edit.claim, &again->wording.body);
     (void)store_act_ok(act, assay_buffer_err(&again->note));
     (void)store_act_ok(act, assay_buffer_err(&again->cites));
+    (void)store_act_ok(act, assay_buffer_err(&again->sources));
 }
 
 /* Releases before 0.5.0 set no wording aside. Without a link from the new one,
@@ -290,4 +364,6 @@ void store_again_clear(struct store_again *again)
     assay_buffer_clear(&again->wording.body);
     assay_buffer_clear(&again->note);
     assay_buffer_clear(&again->cites);
+    assay_buffer_clear(&again->sources);
+    system_arena_clear(&again->bodies);
 }

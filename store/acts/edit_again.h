@@ -8,6 +8,7 @@
 #define ASSAY_STORE_ACTS_EDIT_AGAIN_H
 
 #include "edit.h"
+#include "system/arena.h"
 
 /* Begin with zeros, don't copy it, and clear it in any case. */
 struct store_again {
@@ -19,6 +20,8 @@ struct store_again {
     struct store_edited_claim wording;
     struct assay_buffer note;
     struct assay_buffer cites;
+    struct assay_buffer sources; /* Of struct store_source_edit. */
+    struct system_arena bodies;  /* Of those sources. */
     struct store_evidence evidence;
 };
 

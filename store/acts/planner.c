@@ -212,18 +212,6 @@ struct assay_bytes store_act_copy_body(struct store_act *act,
     return assay_buffer_bytes(copy);
 }
 
-bool store_draft_names(const struct store_draft *draft, uint64_t relation,
-                       const struct assay_id *id)
-{
-    for (size_t i = 0; i < draft->about_count; i++) {
-        if (draft->about[i].relation == relation &&
-            assay_id_equal(&draft->about[i].id, id)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 void store_act_name(struct store_act *act, struct store_draft *draft,
                     uint64_t relation, const struct assay_id *id)
 {

@@ -82,9 +82,6 @@ struct assay_bytes store_act_copy_body(struct store_act *act,
                                        const struct store_target *target,
                                        struct assay_buffer *copy);
 
-bool store_draft_names(const struct store_draft *draft, uint64_t relation,
-                       const struct assay_id *id);
-
 /* Adds to a draft's about, unless that has the entry. */
 void store_act_name(struct store_act *act, struct store_draft *draft,
                     uint64_t relation, const struct assay_id *id);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "sources.h"
 
+#include "../chain/version.h"
 #include "../refs.h"
 #include "merge.h"
 #include "protocol/rules/holding.h"
@@ -170,9 +171,16 @@ struct assay_id store_act_newest_source(struct store_act *act,
                                         const struct assay_id *source)
 {
     struct assay_id newest = *source;
-    struct assay_id at = *source;
     struct store_target next;
     uint64_t cursor = 0;
+
+    if (store_act_found(act, store_item_find(store_act_view(act), source,
+                                             &next.row, &next.item)) &&
+        next.item.is_overtaken) {
+        (void)store_act_ok(act, store_version_before_source(
+                                    store_act_view(act), &next.item, &newest));
+    }
+    struct assay_id at = newest;
 
     /* Each step leads to a later record, so the walk ends. */
     while (store_act_found(act, store_refs_next(store_act_view(act), &at,
@@ -181,7 +189,7 @@ struct assay_id store_act_newest_source(struct store_act *act,
            store_act_ok(act, store_item_fill(store_act_view(act), &next.row,
                                              false, &next.item))) {
         if (!assay_record_names(&next.row.record, ASSAY_REL_EDIT_OF, &at) ||
-            !store_act_is_own(act, &next.item)) {
+            !store_act_is_own(act, &next.item) || next.item.is_overtaken) {
             continue;
         }
         if (store_item_is_live(&next.item)) {

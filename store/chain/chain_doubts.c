@@ -4,6 +4,7 @@
 #include "chain_walk.h"
 #include "copies.h"
 #include "protocol/rules/trace.h"
+#include "version.h"
 
 /* Sources with one saved page that are looked at. */
 #define RELATIVES_MAX 256
@@ -69,7 +70,7 @@ static enum assay_err find_edit(struct store_chain_walk *walk,
            (err = store_item_fill(walk->view, &row, false, &item)) ==
                ASSAY_OK) {
         if (assay_record_names(&row.record, ASSAY_REL_EDIT_OF, &source->id) &&
-            is_same_team(&item, source) &&
+            is_same_team(&item, source) && !item.is_overtaken &&
             (item.publication.was_public ||
              (source->is_waiting && store_item_is_live(&item))) &&
             store_filter_picks(walk->options->filter, &row)) {
@@ -99,6 +100,9 @@ static enum assay_err find_next_version(struct store_chain_walk *walk,
     if (!source->is_retracted) {
         return ASSAY_E_NOT_FOUND;
     }
+    if (source->is_overtaken) {
+        return store_version_before_source(walk->view, source, id_out);
+    }
     const enum assay_err err = find_edit(walk, source, id_out);
 
     return err == ASSAY_E_NOT_FOUND &&
@@ -127,7 +131,7 @@ static enum assay_err find_later_version(struct store_chain_walk *walk,
             continue;
         }
         err = store_item_fill(walk->view, &row, false, &item);
-        source->has_later_version = err == ASSAY_OK &&
+        source->has_later_version = err == ASSAY_OK && !item.is_overtaken &&
                                     item.publication.was_public &&
                                     is_same_team(&item, &source->item);
     }

@@ -64,6 +64,8 @@ static enum assay_err fill_retraction(struct store_view *view,
     if (err == ASSAY_OK) {
         item->is_retracted = true;
         item->is_blacked_out = assay_retraction_blacks_out(&retraction);
+        item->is_overtaken =
+            !assay_record_is_on(&retraction, &item->row->record.id);
         item->retracted_by = retraction.id;
         item->retract_reason = note_of(ASSAY_KIND_RETRACT, retraction.body);
         item->retracted_s = retraction.payload.time_s;

@@ -384,6 +384,20 @@ enum assay_err store_version_before_overtaken(struct store_view *view,
     return question.err;
 }
 
+enum assay_err store_version_before_source(struct store_view *view,
+                                           const struct store_item *source,
+                                           struct assay_id *id_out)
+{
+    struct store_row row;
+    const enum assay_err err =
+        store_view_by_id(view, &source->retracted_by, &row);
+
+    if (err == ASSAY_OK) {
+        *id_out = *assay_record_about(&row.record, ASSAY_REL_ON);
+    }
+    return err;
+}
+
 const char *store_version_name(enum store_version_state state)
 {
     static const char *const names[] = {NULL,        "retracted", "superseded",

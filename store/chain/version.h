@@ -36,6 +36,12 @@ ASSAY_MUST_CHECK
 enum assay_err store_version_before_overtaken(struct store_view *view,
                                               struct assay_record *verdict);
 
+/* Finds the version whose retraction an overtaken source has missed. */
+ASSAY_MUST_CHECK
+enum assay_err store_version_before_source(struct store_view *view,
+                                           const struct store_item *source,
+                                           struct assay_id *id_out);
+
 /* "current", "superseded" and so on; NULL for none. */
 const char *store_version_name(enum store_version_state state);
 

@@ -142,6 +142,10 @@ static enum assay_err spread(struct search *search, uint64_t lsn)
                    : err;
     }
     err = add_dependents(search, &row.record.id, ASSAY_KIND_CARRY);
+    /* A source's next version may have missed its withdrawal. */
+    if (err == ASSAY_OK) {
+        err = add_dependents(search, &row.record.id, ASSAY_KIND_SOURCE);
+    }
     return err == ASSAY_OK
                ? add_dependents(search, &row.record.id, ASSAY_KIND_VERDICT)
                : err;

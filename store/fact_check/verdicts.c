@@ -14,18 +14,6 @@ static bool is_upheld(const struct store_item *item)
     return item->validity.state == ASSAY_STANDS && !item->is_retracted;
 }
 
-static bool supersedes(const struct store_draft *verdict,
-                       const struct assay_id *id)
-{
-    for (size_t i = 0; i < verdict->about_count; i++) {
-        if (verdict->about[i].relation == ASSAY_REL_SUPERSEDES &&
-            assay_id_equal(&verdict->about[i].id, id)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void inherit(struct store_draft *verdict,
                     const struct assay_payload *old)
 {
@@ -33,7 +21,8 @@ static void inherit(struct store_draft *verdict,
                        verdict->about_count + ROOM_LEFT < ASSAY_LIST_MAX;
          i++) {
         if (old->about[i].relation == ASSAY_REL_SUPERSEDES &&
-            !supersedes(verdict, &old->about[i].id)) {
+            !store_draft_names(verdict, ASSAY_REL_SUPERSEDES,
+                               &old->about[i].id)) {
             verdict->about[verdict->about_count++] = old->about[i];
         }
     }
@@ -109,6 +98,13 @@ static enum assay_err name_successors(struct store_view *view,
     uint64_t lsn = 0;
     enum assay_err err = store_item_find(view, &id, &row, &item);
 
+    /* RECORDS 12.13: "An erasing retraction of a published source names it with
+     * `saw`, unless it is retracted already." */
+    if (err == ASSAY_OK && row.record.payload.kind == ASSAY_KIND_SOURCE &&
+        item.publication.was_public && !item.is_retracted &&
+        store_draft_names(retraction, ASSAY_REL_ERASES, &id)) {
+        (void)name_seen(retraction, &id);
+    }
     if (err != ASSAY_OK || row.record.payload.kind != ASSAY_KIND_VERDICT ||
         !item.publication.was_public) {
         return assay_allow_not_found(err);

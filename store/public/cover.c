@@ -11,6 +11,7 @@
 #include "cover.h"
 
 #include "../chain/stale_copy.h"
+#include "../chain/version.h"
 #include "../chain/wordings.h"
 #include "../erased.h"
 #include "../fact_check/parts.h"
@@ -512,6 +513,27 @@ static void look_for_staleness(struct question *question,
     }
 }
 
+/* An edit that has missed the erasure of a source repeats its words. */
+static void look_for_missed_erasure(struct question *question,
+                                    const struct assay_record *record)
+{
+    struct store_view *view = question->visibility->view;
+    struct store_item item;
+    struct store_row row;
+    struct assay_id old;
+
+    if (question->visibility->has_erasures &&
+        record->payload.kind == ASSAY_KIND_SOURCE &&
+        assay_record_about(record, ASSAY_REL_EDIT_OF) != NULL &&
+        is_ok(question, store_item_find(view, &record->id, &row, &item)) &&
+        item.is_overtaken &&
+        is_ok(question, store_version_before_source(view, &item, &old)) &&
+        is_ok(question, store_item_find(view, &old, &row, &item)) &&
+        item.body == STORE_BODY_ERASED) {
+        set_hidden(&question->cover, &old, item.erasure.at_s);
+    }
+}
+
 static void look_at_basis(struct question *question,
                           const struct assay_record *record)
 {
@@ -553,6 +575,7 @@ static void look_at(struct question *question,
     look_for_staleness(question, record);
     look_at_originals(question, record);
     look_at_earlier_versions(question, record);
+    look_for_missed_erasure(question, record);
     look_at_basis(question, record);
     note_lateness(&question->cover,
                   store_late_find(question->visibility, record));

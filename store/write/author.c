@@ -251,3 +251,15 @@ enum assay_err store_author_write(struct store_batch *batch,
     }
     return err;
 }
+
+bool store_draft_names(const struct store_draft *draft, uint64_t relation,
+                       const struct assay_id *id)
+{
+    for (size_t i = 0; i < draft->about_count; i++) {
+        if (draft->about[i].relation == relation &&
+            assay_id_equal(&draft->about[i].id, id)) {
+            return true;
+        }
+    }
+    return false;
+}

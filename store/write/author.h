@@ -23,6 +23,9 @@ struct store_draft {
     struct assay_bytes body; /* As a kind's _write gave it. */
 };
 
+bool store_draft_names(const struct store_draft *draft, uint64_t relation,
+                       const struct assay_id *id);
+
 /*
  * Seals the draft at the log's heads (all of them, up to ASSAY_PREV_MAX: a
  * fork heals), with the links back of links.h, and puts it. Refuses a body or

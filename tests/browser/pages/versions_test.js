@@ -51,6 +51,13 @@ for (const name of ["mended", "reversed", "long", "speaker", "place", "late", "c
   "alike", "doubled", "erased"]) {
   publish(name);
 }
+const sources = {};
+for (const name of ["turned", "forged"]) {
+  publish(name);
+  sources[name] = ann("source", "add", ids[name], "--stance=refutes", "--title=A survey",
+    `--url=https://survey.example/${name}`);
+  mend(ann, name, "--cite", sources[name]);
+}
 fs.cpSync(harbor.folder, join(scratch, "laptop"), { recursive: true });
 const laptop = new Ledger("laptop");
 const kim = by(laptop, "kim");
@@ -74,6 +81,9 @@ const mistake = ann("verdict", "add", ids.doubled, "--rating=true", "--rationale
 ann("retract", mistake, "--reason=That was about another pier.");
 const erased = ann("claim", "correct", ids.erased, textOfClaim("erased"), "--publish");
 ann("erase", erased, "--reason=It had a name.", "--yes");
+correct(ann, "turned", "We misread it.", "--source", sources.turned, "--stance=supports", "--rating=true");
+ann("retract", sources.forged, "--reason=It is forged.");
+for (const name of ["turned", "forged"]) mend(kim, name, "--source", sources[name], "--title=The survey");
 pass(laptop, harbor);
 
 for (const name of ["borrowed", "distant", "hidden"]) publish(name, val);
@@ -177,6 +187,15 @@ await check("neither of two ratings passes for the desk's finding", async () => 
     assert.doesNotMatch(await get(`api/v1alpha1/claims:search?query=${name}`), /textualRating/);
   }
   assert.match(await get("api/v1alpha1/claims:search?query=alike"), /"textualRating": ?"False"/);
+});
+
+await check("a mended source undoes neither its correction nor its withdrawal", async () => {
+  await reader.goto(urlOf("turned"));
+  assert.match(await textOf("main"), /One source For the claim A survey/);
+  assert.doesNotMatch(await textOf("main"), /Against the claim|The survey|withdr/i);
+  await reader.goto(urlOf("forged"));
+  assert.equal((await reader.textContent("main")).split("It is forged.").length, 2);
+  assert.doesNotMatch(await textOf("main"), /Cited in the verdict/);
 });
 
 await check("a standing verdict is not called retracted", async () => {

@@ -92,6 +92,20 @@ await check("the client signs only the edit's own changes", async () => {
   await has(ann);
 });
 
+await check("a mended source is laid over a corrected one", async () => {
+  const base = await published("The fery is free.");
+  const live = async () => (await ann.chain(base.claim)).sources
+    .filter(({ record }) => !record.state.retraction);
+  const [{ record: { id }, stance }] = await live();
+  const changed = (fields) => ({ sources: [{ id, ...fields }], publish: true });
+  await onLaptop("editor", edits(base, { ...changed({ note: "Mended." }), cause: "minor" }),
+    () => ann.edit({ ...base, ...REVERSE, ...changed({ stance: "context" }) }));
+  assert.notEqual(stance, "context");
+  await ann.editAgain(again(await has(ann, "overtaken")));
+  assert.deepEqual((await live()).map((it) => [it.stance, it.note]), [["context", "Mended."]]);
+  await has(ann);
+});
+
 await check("the same change is only discarded", async () => {
   const base = await published("The fery is late.");
   const change = { verdict: { rationale: "No!" } };

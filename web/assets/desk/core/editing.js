@@ -255,6 +255,31 @@ async function wordingUnder(member, verdict) {
 }
 
 /**
+ * What the author of an overtaken edit has changed in sources that a colleague
+ * has edited, too. The last version comes first.
+ * @type {(member: Member, edit: SignedRecord, claim: string) =>
+ *   Promise<Change[]>}
+ */
+async function overtakenSources(member, edit, claim) {
+  const entries = ownParts(await chain(member, claim))
+    .flatMap((part) => part.sources).map((it) => it.record)
+    .filter((it) => it.state.retraction && recordOf(it).auth === edit.auth)
+    .sort((a, b) => Number(recordOf(b).seq) - Number(recordOf(a).seq));
+  const changes = await Promise.all(entries.map(async (entry) => {
+    const made = recordOf(entry);
+    const by = await entryOf(member.call, entry.state.retraction.by);
+    const [id] = named(recordOf(by), RELATION.on);
+
+    if (!made.body || id === made.id) return [];
+    const from = recordOf(await entryOf(member.call, formatId("source", id)));
+
+    return [{ from, fields: fieldsOf(made) }];
+  }));
+
+  return changes.flat();
+}
+
+/**
  * Lays what an overtaken edit has changed since a version over the current one,
  * and retracts that edit.
  * @param {Member} member
@@ -273,13 +298,14 @@ export const editAgain = (member, typed) =>
       await changedVerdict(member, { claim: "", from: applies, cause });
     const text = input.text("what", typed.what);
     const id = formatId("claim", old.id);
+    const sources = await overtakenSources(member, made, id);
 
     expect(descends(made, from));
     return signPlan(
       batch,
       { act: "edit-again", id, edit: applies, cause, text, publish },
       {
-        ...{ applies, text, sources: [], publishes: publish || !holds(batch) },
+        ...{ applies, text, sources, publishes: publish || !holds(batch) },
         claim: { from: old, fields: fieldsOf(next.body ? next : old) },
         // Where a black-out has erased that version, no field may change.
         verdict: { ...own, from, ...(!from.body && { fields: {} }) },

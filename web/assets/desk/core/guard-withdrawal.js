@@ -104,14 +104,14 @@ async function checkTied(plan, subject, ids, replies) {
 }
 
 /**
- * The retraction of a verdict says which of its versions the signer had.
+ * A retraction says which versions of its verdict or source the signer had.
  * @type {(plan: Plan, retraction: SignedRecord) => Promise<void>}
  */
 async function checkSeenVersions(plan, retraction) {
   const [id] = named(retraction, on);
 
   for (const version of await plan.named(retraction, saw)) {
-    expect(version.kind === KIND.verdict &&
+    expect((version.kind === KIND.verdict || version.kind === KIND.source) &&
       [version.id, ...named(version, RELATION.supersedes)].includes(id));
   }
 }

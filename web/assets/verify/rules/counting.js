@@ -8,6 +8,7 @@ import { named } from "../payload.js";
 import { extrasOf } from "../proof.js";
 import { asHex } from "../shapes.js";
 import { Authority } from "./authority.js";
+import { isWithdrawal, missedRetractionOf } from "./missed-retraction.js";
 import { changesOf, isOvertaken } from "./overtaken.js";
 import { atAllAddresses } from "./publication.js";
 import { lastAfter } from "./versions.js";
@@ -93,21 +94,38 @@ export class Rules extends Authority {
   }
 
   /**
-   * Of the retractions that count, the one with the smallest id. A black-out's
-   * comes last.
-   * @type {(record: SignedRecord) => SignedRecord | undefined}
+   * The retractions that count, by their ids. Those of black-outs come last.
+   * @type {(record: SignedRecord) => SignedRecord[]}
    */
-  retractionOf = remembered((record) => {
+  #retractionsOf = remembered((record) => {
     const person = this.authorOf(record)?.person;
     const mayBe = !isAuthorityKind(record.kind) && record.kind !== KIND.retract;
     return (mayBe ? this.repliesTo(record.id, KIND.retract) : [])
       .filter((r) => this.stateOf(r) === "stands" && this.isSameTeam(r, record))
       .sort((a, b) => +blacksOut(a) - +blacksOut(b) || byId(a, b))
-      .find((retraction) => {
+      .filter((retraction) => {
         const by = this.authorOf(retraction);
         const mayAlone = by?.person === person && record.kind !== KIND.takedown;
         return by?.role === "editor" || mayAlone;
       });
+  });
+
+  /** @param {SignedRecord} record */
+  withdrawalsOf(record) {
+    return this.#retractionsOf(record).filter((each) => !blacksOut(each));
+  }
+
+  /**
+   * For an overtaken version of a source, it is on an earlier version (12.13).
+   * @type {(record: SignedRecord) => SignedRecord | undefined}
+   */
+  retractionOf = remembered((record) => {
+    const first = this.#retractionsOf(record).at(0);
+
+    if (record.kind !== KIND.source) return first;
+    return missedRetractionOf(this, record) ??
+      this.withdrawalsOf(record).find((it) => isWithdrawal(this, record, it)) ??
+      first;
   });
 
   /** @param {SignedRecord} record */

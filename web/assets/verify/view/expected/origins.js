@@ -75,11 +75,23 @@ export function otherVersions({ rules }, source) {
     rules.bodyOf(other) && evidenceOf(other) === evidenceOf(source));
 }
 
+/**
+ * The earlier version whose retraction a source has missed.
+ * @type {(page: Page, source: SignedRecord) => SignedRecord | undefined}
+ */
+function missedVersionOf({ rules }, source) {
+  const retraction = rules.retractionOf(source);
+  const id = retraction && subjectOf(retraction);
+
+  return id && id !== source.id ? rules.proof.records.get(id) : undefined;
+}
+
 /** @type {(page: Page, source: SignedRecord) => SignedRecord[]} */
-export const editsOf = ({ rules }, source) =>
-  rules.naming(source.id, KIND.source).filter((edit) =>
+export const editsOf = (page, source) =>
+  page.rules.naming(source.id, KIND.source).filter((edit) =>
     named(edit, RELATION.editOf).includes(source.id) &&
-    rules.isSameTeam(edit, source) && wasPublic(rules, edit));
+    page.rules.isSameTeam(edit, source) && wasPublic(page.rules, edit) &&
+    !missedVersionOf(page, edit));
 
 /** @type {(page: Page, source: SignedRecord) => SignedRecord | undefined} */
 function nextVersionOf(page, source) {
@@ -89,7 +101,8 @@ function nextVersionOf(page, source) {
   }
   if (!rules.isRetracted(source)) return undefined;
   const knowsEdits = rules.isWaiting(source) || !rules.ignoresMoves;
-  return editsOf(page, source).find(() => knowsEdits) ??
+  return missedVersionOf(page, source) ??
+    editsOf(page, source).find(() => knowsEdits) ??
     otherVersions(page, source).find((other) => page.speaks(other));
 }
 
