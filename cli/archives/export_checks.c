@@ -5,6 +5,8 @@
 #include "../query/search_options.h"
 #include "../report.h"
 #include "files.h"
+#include "formats/text/display.h"
+#include "store/chain/version.h"
 #include "store/public/export_view.h"
 #include "store/reads.h"
 #include "system/temporary.h"
@@ -72,6 +74,26 @@ static const char *why_not(struct store_view *view,
                             : "is not published";
 }
 
+static void report_no_markup(struct store_view *view,
+                             const struct assay_id *verdict, const char *text)
+{
+    char name[ASSAY_ID_TEXT_MAX];
+    struct assay_id current;
+    struct store_row row;
+
+    if (store_view_by_id(view, verdict, &row) == ASSAY_OK &&
+        store_version_current(view, &row.record, &current) == ASSAY_OK &&
+        !assay_id_equal(&current, verdict)) {
+        fmt_id_short(ASSAY_ID_VERDICT, current.hash, 0, name);
+        cli_report("the verdict %s, so it has no markup. For the current "
+                   "version, run: assay export --claimreview %s",
+                   why_not(view, verdict), name);
+    } else {
+        cli_report("the verdict %s, so it has no markup. See: assay show %s",
+                   why_not(view, verdict), text);
+    }
+}
+
 static enum cli_exit write_review(struct output *output)
 {
     const char *text = cli_args_value(output->args, "claimreview");
@@ -96,8 +118,7 @@ static enum cli_exit write_review(struct output *output)
         err = store_reads_err(output->view);
     }
     if (err == ASSAY_E_NOT_FOUND) {
-        cli_report("the verdict %s, so it has no markup. See: assay show %s",
-                   why_not(output->view, &verdict), text);
+        report_no_markup(output->view, &verdict, text);
         return CLI_REFUSED;
     }
     if (err == ASSAY_OK && json_object_get(review, "url") == NULL) {

@@ -6,6 +6,7 @@
 #include "../write/covers.h"
 #include "../write/statement.h"
 #include "formats/text/display.h"
+#include "store/chain/version.h"
 #include "store/chain/wordings.h"
 #include "store/fact_check/wordings.h"
 #include "store/write/erase_aside.h"
@@ -94,6 +95,21 @@ static enum assay_err tell_of_earlier(struct store_view *view,
     return err;
 }
 
+static void warn_of_edit(struct store_view *view,
+                         const struct assay_record *edit)
+{
+    char name[ASSAY_ID_TEXT_MAX];
+    struct assay_id current;
+
+    if (store_version_current(view, edit, &current) == ASSAY_OK) {
+        fmt_id_short(ASSAY_ID_VERDICT, current.hash, 0, name);
+        cli_note("Warning: that verdict was edited, and readers keep its newer "
+                 "version. To take the rating back, run: assay retract %s "
+                 "--reason TEXT",
+                 name);
+    }
+}
+
 /* A verdict's id stands only for one version, and only for the verdict. */
 static void tell_of_versions(struct store_act *act, const struct assay_id *id)
 {
@@ -102,15 +118,14 @@ static void tell_of_versions(struct store_act *act, const struct assay_id *id)
 
     if (store_act_find(act, id, 0, &verdict) && verdict.item.is_waiting &&
         assay_record_about(&verdict.row.record, ASSAY_REL_SUPERSEDES) != NULL) {
-        cli_note("A new wording or a changed source of that edit still waits. "
-                 "See: assay list waiting");
+        cli_note("A new wording or a changed source still waits, if that edit "
+                 "had one. See: assay list waiting");
     }
     while (store_act_next_own(act, id, ASSAY_KIND_VERDICT, &cursor, &verdict)) {
         if (!verdict.item.is_waiting &&
             assay_record_names(&verdict.row.record, ASSAY_REL_MINOR_EDIT_OF,
                                id)) {
-            cli_note("Warning: that verdict was edited, and readers keep its "
-                     "newer version. To find it: assay chain CLAIM");
+            warn_of_edit(store_act_view(act), &verdict.row.record);
             return;
         }
     }

@@ -8,6 +8,7 @@
 #include "protocol/rules/trace.h"
 #include "render_tree.h"
 #include "store/chain/takedown.h"
+#include "store/chain/wordings.h"
 #include "store/fact_check/date.h"
 #include "web/item_id.h"
 #include "web/json/fields.h"
@@ -236,6 +237,7 @@ void cli_record_lines(struct cli_term *term, struct store_view *view,
 {
     const struct assay_record *record = &item->row->record;
     struct assay_grant grant;
+    struct assay_id current;
 
     cli_record_subject(term, view, item);
     cli_node_begin(term, true);
@@ -252,6 +254,14 @@ void cli_record_lines(struct cli_term *term, struct store_view *view,
     }
     cli_end(term);
     cli_render_faults(term, item, 0);
+    if (record->payload.kind == ASSAY_KIND_CLAIM && !item->is_waiting &&
+        store_wordings_public(view, &item->id, &current) == ASSAY_OK &&
+        !assay_id_equal(&current, &item->id)) {
+        cli_put(term, CLI_WARN, "\u25cb ");
+        cli_put(term, CLI_PLAIN, "replaced by the wording ");
+        cli_put_id(term, CLI_PLAIN, ASSAY_ID_CLAIM, current.hash, 0);
+        cli_end(term);
+    }
     if (record->payload.kind == ASSAY_KIND_VERDICT &&
         item->validity.authority != NULL &&
         store_takedown_of_verdict(

@@ -194,9 +194,8 @@ static void write_place(struct cli_term *term, struct store_view *view,
     }
 }
 
-/* Where an earlier version or wording leads. */
-static void write_current(struct cli_term *term, struct store_view *view,
-                          const struct store_item *item)
+void cli_record_current(struct cli_term *term, struct store_view *view,
+                        const struct store_item *item)
 {
     const struct assay_record *record = &item->row->record;
     const bool is_claim = record->payload.kind == ASSAY_KIND_CLAIM;
@@ -227,7 +226,7 @@ enum assay_err cli_record_text(struct cli_term *term, struct store_view *view,
     put_id(term, assay_id_type_of_kind(record->payload.kind), item->id.hash);
     cli_end(term);
     cli_render_state(term, item, WHOLE);
-    write_current(term, view, item);
+    cli_record_current(term, view, item);
     if (item->word.data != NULL) {
         put_label(term, "in its team's words");
         cli_put_text(term, CLI_PLAIN, item->word, CLI_LINE);

@@ -13,6 +13,10 @@ ASSAY_MUST_CHECK
 enum assay_err cli_record_text(struct cli_term *term, struct store_view *view,
                                const struct store_item *item);
 
+/* Writes where an earlier version or wording leads, if it is one. */
+void cli_record_current(struct cli_term *term, struct store_view *view,
+                        const struct store_item *item);
+
 /* Writes a held record as an entry of a list, of two lines as a rule: what it
  * says and of what; who says it, when and why; and a paragraph for whatever is
  * wrong with it. */

@@ -156,7 +156,8 @@ static enum assay_err add_next(struct cli_page *page, struct listing *listing)
 
 static enum assay_err fill_page(struct cli_page *page,
                                 struct store_ledger *ledger,
-                                const struct assay_id *teams, size_t count)
+                                const struct assay_id *teams, size_t count,
+                                bool *has_stale_out)
 {
     struct listing listing = {.stale = {.view = page->view,
                                         .ledger = ledger,
@@ -175,6 +176,7 @@ static enum assay_err fill_page(struct cli_page *page,
     }
     store_stale_clear(&listing.stale);
     assay_buffer_clear(&listing.changed);
+    *has_stale_out = page->count > 0;
     return err == ASSAY_E_NOT_FOUND ? cli_unsettled_add(page, teams, count)
                                     : err;
 }
@@ -234,6 +236,7 @@ enum cli_exit cli_stale_list(struct cli_context *context,
     struct assay_id team;
     struct cli_page page;
     size_t count = 1;
+    bool has_stale = false;
     enum cli_exit code =
         context->team_option != NULL
             ? cli_context_team(view, context->team_option, &team)
@@ -245,12 +248,13 @@ enum cli_exit cli_stale_list(struct cli_context *context,
     if (code == CLI_DONE) {
         page.if_empty =
             "No verdict rests on a check or source that has changed.";
-        code = cli_page_end(
-            &page,
-            fill_page(&page, context->ledger, own != NULL ? own : &team, count),
-            "assay-list/1");
+        code = cli_page_end(&page,
+                            fill_page(&page, context->ledger,
+                                      own != NULL ? own : &team, count,
+                                      &has_stale),
+                            "assay-list/1");
     }
-    if (code == CLI_DONE && !context->json) {
+    if (code == CLI_DONE && has_stale && !context->json) {
         cli_note("Read what has changed with \"assay chain CLAIM\". Then add a "
                  "new verdict, or withdraw yours.");
     }

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "../render/record_text.h"
 #include "../render/render_tree.h"
 #include "../report.h"
 #include "formats/text/display.h"
 #include "protocol/key.h"
 #include "protocol/kinds/body.h"
 #include "store/chain/chain.h"
+#include "store/chain/version.h"
 #include "store/log.h"
 #include "system/message.h"
 #include "verify.h"
@@ -364,6 +366,7 @@ static enum assay_err verify_for_people(struct verifier *verifier,
     err = check_all(verifier, item);
     if (err == ASSAY_OK) {
         cli_render_state(term, item, 0);
+        cli_record_current(term, verifier->view, item);
     }
     cli_term_close(term);
     if (err == ASSAY_OK && (fflush(stdout) != 0 || ferror(stdout) != 0)) {
@@ -403,6 +406,9 @@ enum cli_exit cli_verify_record(struct store_view *view,
 
     if (err == ASSAY_OK) {
         err = store_item_fill(view, &row, true, &item);
+    }
+    if (err == ASSAY_OK) {
+        err = store_version_fill(view, &item);
     }
     if (err == ASSAY_OK) {
         err = is_json ? verify_as_json(&verifier, &item)

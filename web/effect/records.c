@@ -305,6 +305,18 @@ static bool is_left(const struct web_comparison *comparison,
                : comparison->has_withdrawn && kind != ASSAY_KIND_ENDORSE;
 }
 
+static bool is_discarded_now(const struct web_comparison *comparison,
+                             const struct store_item *item)
+{
+    struct store_view *view = comparison->after.view;
+
+    return item->row->record.payload.kind == ASSAY_KIND_SOURCE &&
+           !item->is_retracted &&
+           store_edited_published(view, &item->row->record) == NULL &&
+           store_new_source_is_discarded(view, &item->id) &&
+           !store_new_source_is_discarded(comparison->before.view, &item->id);
+}
+
 static enum assay_err list_left(struct web_comparison *comparison,
                                 struct store_view *view,
                                 const struct store_lsn_set *parts,
@@ -316,7 +328,8 @@ static enum assay_err list_left(struct web_comparison *comparison,
 
     for (size_t i = 0; err == ASSAY_OK && i < parts->count; i++) {
         err = item_at(view, parts->list[i], &row, &item);
-        if (err == ASSAY_OK && is_left(comparison, &item)) {
+        if (err == ASSAY_OK && is_left(comparison, &item) &&
+            !is_discarded_now(comparison, &item)) {
             list(comparison, "stays", reason, view, &item);
         }
     }
@@ -457,10 +470,7 @@ static enum assay_err list_discarded_on(struct web_comparison *comparison,
            (err = store_refs_next(view, claim, ASSAY_KIND_SOURCE, &cursor,
                                   &row)) == ASSAY_OK) {
         err = store_item_fill(view, &row, false, &item);
-        if (err == ASSAY_OK && !item.is_retracted &&
-            store_edited_published(view, &row.record) == NULL &&
-            store_new_source_is_discarded(view, &item.id) &&
-            !store_new_source_is_discarded(comparison->before.view, &item.id)) {
+        if (err == ASSAY_OK && is_discarded_now(comparison, &item)) {
             list(comparison, "stays", "discarded", view, &item);
         }
     }

@@ -3,6 +3,7 @@
 
 #include "fields.h"
 #include "store/chain/version.h"
+#include "store/chain/wordings.h"
 #include "store/order_terms.h"
 
 #include <stdlib.h>
@@ -399,14 +400,17 @@ void web_record_stream_version(struct fmt_stream *out,
 static void put_versions(struct fmt_stream *out, struct store_view *view,
                          struct store_item item)
 {
+    const uint64_t kind = item.row->record.payload.kind;
     struct assay_id current;
     enum assay_err err = store_version_fill(view, &item);
 
     if (err == ASSAY_OK) {
-        err = store_version_current(view, &item.row->record, &current);
+        err = kind == ASSAY_KIND_CLAIM
+                  ? store_wordings_public(view, &item.id, &current)
+                  : store_version_current(view, &item.row->record, &current);
     }
     web_record_stream_version(out, &item);
-    fmt_stream_id(out, "current_version", ASSAY_ID_VERDICT,
+    fmt_stream_id(out, "current_version", assay_id_type_of_kind(kind),
                   err == ASSAY_OK ? current.hash : NULL);
     out->doc->has_failed |= assay_allow_not_found(err) != ASSAY_OK;
 }
