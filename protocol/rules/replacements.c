@@ -10,6 +10,8 @@ struct choice {
     size_t count;
     struct assay_joined *joined;
     bool has_set_aside;
+    bool wants_copy; /* The end in question gives way only to a blacked-out
+                        copy. */
     bool is_judged[ASSAY_JOINED_ALL_MAX];
     bool is_end[ASSAY_JOINED_ALL_MAX]; /* It replaces, and is not replaced. */
 };
@@ -31,9 +33,32 @@ static bool is_set_aside(const struct choice *choice, const struct assay_id *id)
     return claim != NULL && claim->is_set_aside;
 }
 
+static bool is_copy(const struct choice *choice, const struct assay_id *id)
+{
+    const struct assay_log_view *view = choice->asker->view;
+    struct assay_record claim;
+
+    return view->load(view->context, id, &claim) == ASSAY_OK &&
+           assay_record_about(&claim, ASSAY_REL_EDITED_FROM) != NULL;
+}
+
 /* RECORDS 9.6: "If several claims qualify as the replacement, one that is not
- * withdrawn (section 9.10) is chosen first, and then the one with the smallest
- * id." */
+ * withdrawn (section 9.10) is chosen first, then a blacked-out copy, and then
+ * the one with the smallest id." */
+static bool goes_first(const struct choice *choice,
+                       const struct assay_replacement *a,
+                       const struct assay_replacement *b)
+{
+    if (a->is_retracted != b->is_retracted) {
+        return b->is_retracted;
+    }
+    const bool has_copy = is_copy(choice, &a->by);
+
+    return has_copy != is_copy(choice, &b->by)
+               ? has_copy
+               : assay_id_compare(&a->by, &b->by) < 0;
+}
+
 static void follow_links(const struct choice *choice)
 {
     const struct assay_replacement *best[ASSAY_JOINED_ALL_MAX] = {NULL};
@@ -43,9 +68,7 @@ static void follow_links(const struct choice *choice)
         const struct assay_replacement *other = best[link->old];
 
         if (!is_set_aside(choice, &link->by) &&
-            (other == NULL || link->is_retracted < other->is_retracted ||
-             (link->is_retracted == other->is_retracted &&
-              assay_id_compare(&link->by, &other->by) < 0))) {
+            (other == NULL || goes_first(choice, link, other))) {
             best[link->old] = link;
         }
     }
@@ -178,7 +201,8 @@ static bool may_lead(const struct choice *choice,
                      const struct assay_joined_claim *claim)
 {
     return other != NULL && earlier_of(choice, &other->id) != NULL &&
-           !leads_to(choice, other, claim);
+           !leads_to(choice, other, claim) &&
+           (!choice->wants_copy || is_copy(choice, &other->id));
 }
 
 /* Of two that both have a last version, the smaller id leads. */
@@ -203,17 +227,53 @@ choose_rival(const struct choice *choice, const struct assay_rivals *rivals,
     return best;
 }
 
+/* Of the other wordings that replace a rated one, that with the smallest id. A
+ * new statement doesn't give way to one that only adds a place or topic. */
+static const struct assay_joined_claim *
+choose_sibling(const struct choice *choice,
+               const struct assay_joined_claim *rated,
+               const struct assay_joined_claim *claim)
+{
+    const struct assay_log_view *view = choice->asker->view;
+    const bool is_new = !assay_versions_say_same(view, &rated->id, &claim->id);
+    const struct assay_joined_claim *best = NULL;
+
+    for (size_t i = 0; i < choice->count; i++) {
+        const struct assay_replacement *link = &choice->links[i];
+        const struct assay_joined_claim *other = find(choice, &link->by);
+
+        if (link->is_wording && !link->is_retracted &&
+            &choice->joined->claims[link->old] == rated &&
+            may_lead(choice, other, claim) &&
+            (best == NULL || assay_id_compare(&other->id, &best->id) < 0) &&
+            !(is_new &&
+              assay_versions_say_same(view, &rated->id, &other->id))) {
+            best = other;
+        }
+    }
+    return best;
+}
+
 /* Leads a wording on to one where its check has gone on as well. */
-static enum assay_err give_way(const struct choice *choice,
+static enum assay_err give_way(struct choice *choice,
                                struct assay_joined_claim *claim)
 {
     const struct assay_id *id = &claim->id;
     struct assay_rivals rivals;
     enum assay_err err = find_rated(choice, &id, &rivals);
 
+    if (err != ASSAY_OK) {
+        return assay_allow_not_found(err);
+    }
     /* What has missed a removal is late, and waits for an editor. */
-    if (err == ASSAY_OK && id != &claim->id) {
+    if (id != &claim->id) {
         err = is_kept(choice->asker, id, false);
+    }
+    /* Two colleagues may have blacked out the same words. */
+    choice->wants_copy =
+        err == ASSAY_E_NOT_FOUND && is_copy(choice, &claim->id);
+    if (choice->wants_copy) {
+        err = is_kept(choice->asker, id, true);
     }
     if (err != ASSAY_OK) {
         return assay_allow_not_found(err);
@@ -224,10 +284,8 @@ static enum assay_err give_way(const struct choice *choice,
     const struct assay_joined_claim *best =
         choose_rival(choice, &rivals, claim);
 
-    if (best == NULL && rated->is_replaced &&
-        may_lead(choice, find(choice, &rated->replaced_by), claim) &&
-        assay_versions_say_same(choice->asker->view, id, &claim->id)) {
-        best = find(choice, &rated->replaced_by);
+    if (best == NULL && rated != claim) {
+        best = choose_sibling(choice, rated, claim);
     }
     if (best != NULL) {
         claim->is_set_aside = rated != claim;

@@ -304,17 +304,35 @@ any_own(struct rules *rules, struct own_verdicts *own,
     return err;
 }
 
+static enum assay_err is_overtaken(struct rules *rules,
+                                   const struct assay_record *verdict)
+{
+    struct assay_id by;
+
+    return assay_overtaken_find(rules->view, rules->validity, verdict, &by);
+}
+
+static enum assay_err is_overtaken_in_public(struct rules *rules,
+                                             const struct assay_record *verdict)
+{
+    const enum assay_err err = was_public(rules, verdict);
+
+    return err == ASSAY_OK ? is_overtaken(rules, verdict) : err;
+}
+
+static enum assay_err had_readers(struct rules *rules,
+                                  const struct assay_record *verdict)
+{
+    const enum assay_err err = was_public(rules, verdict);
+
+    return err == ASSAY_OK ? found_unless(is_overtaken(rules, verdict)) : err;
+}
+
 /* For a verdict or draft that is not open. */
 static enum assay_err has_lost(struct rules *rules,
                                const struct assay_record *verdict)
 {
-    struct assay_id by;
-    const enum assay_err err =
-        assay_overtaken_find(rules->view, rules->validity, verdict, &by);
-
-    return err == ASSAY_E_NOT_FOUND
-               ? next_concurrent(rules, verdict, &(struct others){.cursor = 0})
-               : err;
+    return next_concurrent(rules, verdict, &(struct others){.cursor = 0});
 }
 
 static enum assay_err has_lost_in_public(struct rules *rules,
@@ -323,6 +341,18 @@ static enum assay_err has_lost_in_public(struct rules *rules,
     const enum assay_err err = was_public(rules, verdict);
 
     return err == ASSAY_OK ? has_lost(rules, verdict) : err;
+}
+
+/* ASSAY_OK if a wording came with an overtaken verdict, and has had no other.
+ */
+static enum assay_err came_overtaken(struct rules *rules,
+                                     struct own_verdicts *own, bool is_public)
+{
+    const enum assay_err err =
+        any_own(rules, own, is_public ? is_overtaken_in_public : is_overtaken);
+
+    return err == ASSAY_OK ? found_unless(any_own(rules, own, had_readers))
+                           : err;
 }
 
 static void add_rival(struct assay_rivals *rivals,
@@ -390,19 +420,14 @@ static enum assay_err is_taken_back(struct rules *rules,
 {
     const struct assay_authority *author = NULL;
     struct assay_record retraction;
-    struct assay_id by;
     enum assay_err err = find_author(rules, verdict, &author);
 
     if (err == ASSAY_OK) {
         err = assay_retraction_find(rules->view, rules->validity, verdict,
                                     author, &retraction);
     }
-    if (err == ASSAY_OK) {
-        err = found_if(was_public(rules, verdict),
-                       !assay_retraction_blacks_out(&retraction));
-    }
-    return err == ASSAY_OK ? found_unless(assay_overtaken_find(
-                                 rules->view, rules->validity, verdict, &by))
+    return err == ASSAY_OK ? found_if(had_readers(rules, verdict),
+                                      !assay_retraction_blacks_out(&retraction))
                            : err;
 }
 
@@ -436,8 +461,36 @@ static enum assay_err rates_anew(struct rules *rules,
     return is_copy(verdict) ? ASSAY_E_NOT_FOUND : is_published(rules, verdict);
 }
 
+/* A black-out makes no copy of a retracted verdict, so that stays on the
+ * original wording. The search leaves out the wording from which it began. */
+static enum assay_err has_taken_back(struct rules *rules,
+                                     struct own_verdicts own,
+                                     const struct assay_id *first)
+{
+    enum assay_err err = any_own(rules, &own, is_taken_back);
+
+    for (size_t step = 0;
+         err == ASSAY_E_NOT_FOUND && step < ASSAY_ORIGINALS_MAX; step++) {
+        const struct assay_id *named =
+            assay_record_about(&own.claim, ASSAY_REL_EDITED_FROM);
+
+        if (named == NULL || assay_id_equal(named, first)) {
+            break;
+        }
+        const struct assay_id original = *named;
+
+        err = rules->view->load(rules->view->context, &original, &own.claim);
+        if (err != ASSAY_OK) {
+            break;
+        }
+        err = any_own(rules, &own, is_taken_back);
+    }
+    return err;
+}
+
 /* Notes what the team has said on the claim at which own stands. */
 static enum assay_err note_word(struct rules *rules, struct own_verdicts *own,
+                                const struct assay_id *first,
                                 enum assay_later_word *word)
 {
     enum assay_err err = any_own(rules, own, rates_anew);
@@ -445,7 +498,7 @@ static enum assay_err note_word(struct rules *rules, struct own_verdicts *own,
     if (err == ASSAY_OK) {
         *word = ASSAY_LATER_RATED;
     } else if (err == ASSAY_E_NOT_FOUND &&
-               (err = any_own(rules, own, is_taken_back)) == ASSAY_OK) {
+               (err = has_taken_back(rules, *own, first)) == ASSAY_OK) {
         *word = ASSAY_LATER_RETRACTED;
     }
     return assay_allow_not_found(err);
@@ -471,7 +524,7 @@ enum assay_err assay_versions_later_word(const struct assay_log_view *view,
                          &own.claim);
         index = assay_joining_index(joined, &joined->claims[index].replaced_by);
         if (err == ASSAY_OK) {
-            err = note_word(&rules, &own, word_out);
+            err = note_word(&rules, &own, first, word_out);
         }
     }
     if (step > joined->count ||
@@ -567,7 +620,10 @@ enum assay_err assay_versions_has_lost(const struct assay_log_view *view,
     if (err != ASSAY_OK) {
         return err;
     }
-    err = any_own(&rules, &own, is_public ? has_lost_in_public : has_lost);
+    err = came_overtaken(&rules, &own, is_public);
+    if (err == ASSAY_E_NOT_FOUND) {
+        err = any_own(&rules, &own, is_public ? has_lost_in_public : has_lost);
+    }
     return err == ASSAY_E_NOT_FOUND
                ? assay_overtaken_find_wording(view, validity, &own.claim, &by)
                : err;

@@ -63,7 +63,7 @@ static bool has_same_bars(struct assay_bytes a, struct assay_bytes b)
 }
 
 /* Whether a record is a correction of the original that doesn't know the copy,
- * or a second copy that lacks other words. */
+ * or a second copy that lacks other words. A minor edit is only late. */
 static bool is_rival(struct comparison *comparison,
                      const struct assay_record *other)
 {
@@ -71,7 +71,8 @@ static bool is_rival(struct comparison *comparison,
     const struct assay_id *original = &comparison->original->id;
 
     if (assay_record_about(other, ASSAY_REL_EDITED_FROM) == NULL) {
-        return assay_record_names(other, ASSAY_REL_SUPERSEDES, original) &&
+        return assay_record_about(other, ASSAY_REL_MINOR_EDIT_OF) == NULL &&
+               assay_record_names(other, ASSAY_REL_SUPERSEDES, original) &&
                !assay_record_names(other, ASSAY_REL_SUPERSEDES, &copy->id);
     }
     return assay_record_names(other, ASSAY_REL_EDITED_FROM, original) &&

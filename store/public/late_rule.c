@@ -273,6 +273,8 @@ static bool derives_from_blacked_out(const struct judgement *judgement,
 
         if ((about->relation == ASSAY_REL_ON ||
              about->relation == ASSAY_REL_CAPTURE ||
+             (about->relation == ASSAY_REL_EDIT_OF &&
+              record->payload.kind == ASSAY_KIND_SOURCE) ||
              about->relation == ASSAY_REL_SUPERSEDES ||
              about->relation == ASSAY_REL_REPLACES) &&
             is_blacked_out(judgement, &about->id)) {
@@ -314,8 +316,8 @@ static bool is_late_itself(const struct judgement *judgement,
            is_in_reach(judgement, &row->record);
 }
 
-/* A wording or a copy repeats the text before it. A verdict has a text of its
- * own, so it is enough to sign it on purpose. */
+/* A wording, a copy or a source's version repeats the text before it. A verdict
+ * has a text of its own, so it is enough to sign it on purpose. */
 static bool inherits(const struct judgement *judgement,
                      const struct assay_record *record)
 {
@@ -323,6 +325,8 @@ static bool inherits(const struct judgement *judgement,
 
     return names_any(judgement, record, ASSAY_REL_REPLACES, late) ||
            names_any(judgement, record, ASSAY_REL_EDITED_FROM, late) ||
+           (record->payload.kind == ASSAY_KIND_SOURCE &&
+            names_any(judgement, record, ASSAY_REL_EDIT_OF, late)) ||
            (names_any(judgement, record, ASSAY_REL_SUPERSEDES, late) &&
             knowledge_of(judgement, record) < ACKNOWLEDGES);
 }

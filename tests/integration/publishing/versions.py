@@ -2,9 +2,11 @@
 """A check's versions where drafts, approvals and partners take part. The short
 stories of stories/history have the rest."""
 
+import tempfile
+
 from driver import check, main, same
 from integration.erasure.removing import WHY, newsroom, send
-from integration.publishing.corrections import rows, says
+from integration.publishing.corrections import page, rows, says
 
 REVERSAL = "--rating=true", "--rationale=We measured again.", "--correction=We erred."
 
@@ -128,6 +130,89 @@ def old_words_find_the_check_but_the_wrong_speaker_does_not(folder, _):
     same(desk.json("search", "Quill", code=1)["hits"], [])
 
 
+def sourced(desk):
+    claim = desk.add_claim("The pier is long.", by="ann")
+    source = desk.by("ann", "source", "add", claim, "--stance=refutes", "--title=Quillwort's mpa",
+                     "--url=https://port.example/map").split()[0]
+    desk.add_verdict(claim, "false", "It is short.", "--cite", source, by="ann")
+    return claim, source
+
+
+def live_sources(desk, claim):
+    return sorted((each["stance"], each["title"], each["note"])
+                  for each in desk.json("chain", claim)["sources"]
+                  if each["stance"] and not each["record"]["state"]["retraction"])
+
+
+def mend_source_twice(laptop, claim, source):
+    edit(laptop, "bo", claim, "--source", source, "--title=Quillwort's map", "--minor")
+    return edit(laptop, "bo", claim, "--source", source, "--note=Old.", "--minor")
+
+
+def a_mended_source_undoes_no_correction_of_it(folder, _):
+    desk = newsroom(folder)
+    claim, source = sourced(desk)
+    laptop = desk.copy("laptop")
+    mended = mend_source_twice(laptop, claim, source)
+    edit(desk, "ann", claim, "--source", source, "--stance=supports", *REVERSAL)
+    send(laptop, desk)
+    send(desk, laptop)
+    for each in desk, laptop:
+        same(live_sources(each, claim), [("supports", "Quillwort's mpa", None)])
+        check("withdrawn" not in page(each, f"claim/{claim}/index.html").lower(), "a source is struck")
+        edit(each, "ann", mended, "--again")
+        same(live_sources(each, claim), [("supports", "Quillwort's map", "Old.")])
+        same([row["sources"] for row in rows(each)], ["https://port.example/map [supports] Old."])
+
+
+def a_mended_source_undoes_no_withdrawal_of_it(folder, _):
+    for more in [], ["--erase"]:
+        desk = newsroom(tempfile.mkdtemp(dir=folder))
+        claim, source = sourced(desk)
+        laptop = desk.copy("laptop")
+        mended = mend_source_twice(laptop, claim, source)
+        desk.by("ann", "retract", source, "--reason=It is forged.", *more)
+        send(laptop, desk)
+        same(live_sources(desk, claim), [])
+        same([(row["assay-rating"], row["sources"]) for row in rows(desk)], [("false", "")])
+        same([each["id"] for each in desk.json("list", "stale")["records"]], [mended])
+        shown = page(desk, f"claim/{claim}/index.html")
+        check("Quillwort" not in shown if more else "It is forged." in shown, shown)
+
+
+def erasing_a_sources_old_version_leaves_the_new_one(folder, _):
+    desk = newsroom(folder)
+    claim, source = sourced(desk)
+    edit(desk, "bo", claim, "--source", source, "--title=A map", "--minor")
+    desk.by("ann", "retract", source, "--erase", *WHY)
+    same(live_sources(desk, claim), [("refutes", "A map", None)])
+
+
+def a_minor_edit_leaves_a_black_out_and_its_rating(folder, _):
+    desk = newsroom(folder)
+    claim, source = sourced(desk)
+    laptop = desk.copy("laptop")
+    mend_source_twice(laptop, claim, source)
+    desk.by("ann", "blackout", claim, "--words=Quillwort")
+    send(laptop, desk)
+    same(exported(desk), [("The pier is long.", "false")])
+    check("Quillwort" not in page(desk, f"claim/{claim}/index.html"), "the name is back")
+
+
+def an_earlier_id_names_the_current_one(folder, _):
+    desk = newsroom(folder)
+    claim, first = rated(desk)
+    last = edit(desk, "ann", claim, "--text=The pier is long.", "--minor")
+    wording = desk.json("chain", claim)["shown_wording"]
+    check("replaced" in desk.run("verify", first) and last in desk.run("verify", first), "verify")
+    same(desk.run("list", "claims").count(f"replaced by the wording {wording[:14]}"), 1)
+    same([each["current_version"] for each in desk.json("list", "claims")["records"]], [wording] * 2)
+    desk.run("export", "--claimreview", first, code=3)
+    says(desk, f"--claimreview {last[:16]}")
+    desk.by("ann", "retract", first, *WHY)
+    says(desk, f"assay retract {last[:16]}")
+
+
 def verdicts_beside_each_other_on_purpose_stay(folder, _):
     desk = newsroom(folder)
     claim, first = rated(desk)
@@ -145,5 +230,10 @@ if __name__ == "__main__":
         a_retracted_correction_still_overtakes_what_it_has_ended,
         a_waiting_reversal_outlasts_the_retraction_of_the_old_rating,
         old_words_find_the_check_but_the_wrong_speaker_does_not,
+        a_mended_source_undoes_no_correction_of_it,
+        a_mended_source_undoes_no_withdrawal_of_it,
+        erasing_a_sources_old_version_leaves_the_new_one,
+        a_minor_edit_leaves_a_black_out_and_its_rating,
+        an_earlier_id_names_the_current_one,
         verdicts_beside_each_other_on_purpose_stay,
     ])

@@ -6,12 +6,18 @@ import model
 
 def differences(story, check, seen):
     """Yields (kind, detail). one_rating is that of a single verdict, as in an export."""
+    # Exports have a finding for earlier words, and a page lists it below its header.
+    if check.earlier and "one_rating" in seen:
+        check = check._replace(findings=(check.earlier,), words=check.earlier.words)
+    elif check.earlier and seen.get("ratings") == {check.earlier.rating}:
+        seen = {**seen, "ratings": set()}
     findings = model.shown(check)
     ratings = {each.rating for each in findings}
     lead = next(iter(ratings)) if len(ratings) == 1 else None
     headlines = [each.headline for each in findings if lead or "one_rating" in seen]
     allowed = {"words": [story.fill(check.words)], "speaker": [check.speaker],
                "rating": [lead], "ratings": [ratings], "one_rating": sorted(ratings),
+               "source": [check.has_source],
                "headline": headlines + [None] * (len(findings) != 1)}
     if "one_rating" in seen and check.rival:
         allowed["words"] = [story.fill(each.words) for each in story.right]

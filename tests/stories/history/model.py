@@ -23,9 +23,10 @@ EDITS = MINOR | CORRECTIONS
 Finding = namedtuple("Finding", "rating headline words speaker")
 # findings: those that may count, oldest first. rival: a concurrent one.
 # loss: why there is none; "unrated" stands for any reason.
-# borrowed: the ratings that a partner has taken over.
+# borrowed: the ratings that a partner has taken over. earlier: a finding that stays
+# with its words, while today's words are not rated.
 Check = namedtuple("Check", "words speaker findings rival loss is_down has_source "
-                   "sheet_rating is_finding_edited borrowed")
+                   "sheet_rating is_finding_edited borrowed earlier", defaults=[None])
 
 WORDS = f"{NAME} sank teh samll yelolw fihsing woden boat at <town> peir."
 FIRST = Check(WORDS, FIRST_SPEAKER, (Finding("false", "What the port says", WORDS, FIRST_SPEAKER),),
@@ -35,6 +36,11 @@ FIRST = Check(WORDS, FIRST_SPEAKER, (Finding("false", "What the port says", WORD
 def shown(check):
     """The findings that readers get."""
     return [] if check.is_down else [*check.findings[-1:], *filter(None, [check.rival])]
+
+
+def given(check):
+    """The ratings that the desk stands by, for whichever words."""
+    return {each.rating for each in [*shown(check), check.earlier] if each}
 
 
 def state(check):
@@ -127,6 +133,18 @@ def rank(act):
     return next((n for n, group in enumerate(RANKS) if act in group), len(RANKS))
 
 
+def merged_without_finding(*sides):
+    """No record tells a new rating and a new wording from the same two in turn."""
+    rated, other = sorted(sides, key=lambda side: not side.findings)
+    if other.findings:
+        return [rated._replace(rival=other.findings[-1])]
+    if not rated.findings:
+        return sides
+    if rated.words == other.words:
+        return [with_claim(rated, other.words, other.speaker)]
+    return [other._replace(earlier=rated.findings[-1])]
+
+
 def merged(base, *sides):
     """The checks that are right after two acts on nodes that were apart. A side
     is (act, check); its act is None if it had no effect."""
@@ -136,15 +154,17 @@ def merged(base, *sides):
         right = [one._replace(findings=(), loss=loss)]
     elif act == "blackout" and other_act in EDITS:
         # The edit is late. A rating that it has changed must not stay.
-        right = [one._replace(findings=(), loss="unrated")]
-        right += [one] if other_act not in ("reverse", "import") else []
+        right = [one] if other_act not in ("reverse", "import") else []
+        right += [one._replace(findings=(), loss="unrated")] if other_act in CORRECTIONS else []
     elif not base.findings and {act, other_act} <= EDITS | {"place"}:
-        right = [one, other] + [each._replace(findings=(), loss="unrated")
-                                for each in (one, other)]
+        right = merged_without_finding(one, other)
     elif {act, other_act} <= CORRECTIONS:
         right = [one._replace(rival=other.findings[-1]),
                  other._replace(rival=one.findings[-1])]
     else:
         right = [one, other] if {act, other_act} <= MINOR | {"place"} else [one]
     is_down = one.is_down if one.is_down != base.is_down else other.is_down
-    return [each._replace(is_down=is_down) for each in right]
+    has_source = one.has_source and other.has_source
+    # A late edit has retracted the source, and its new version waits for an editor.
+    has_source &= (act, other_act) != ("blackout", "edit-source")
+    return [each._replace(is_down=is_down, has_source=has_source) for each in right]

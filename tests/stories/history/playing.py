@@ -155,7 +155,8 @@ class Stage:
         for one, other in zip(here, there):
             story, acts = one.story, {one.act, other.act}
             story.right = model.merged(one.before, one.outcome, other.outcome)
-            story.are_concurrent = acts <= model.MINOR or acts <= model.CORRECTIONS
+            story.are_concurrent = (acts <= model.MINOR or acts <= model.CORRECTIONS
+                                    or acts == {"blackout"})
             for move, removal in ((one, other.act), (other, one.act)):
                 if removal in ("withdraw", "blackout") and removal != move.act:
                     story.late |= move.ids
@@ -186,7 +187,9 @@ def judge_act(move, is_done, end):
     surface = f"act {move.act}"
     if end.returncode not in range(6):
         story.fail(surface, "crashes", said)
-    if move.act == "import" and not is_done and not said and end.returncode == 0:
+    # A black-out erases a check that was taken back, and imports keep quiet about those.
+    is_erased = model.BLACK in move.before.words and not move.before.findings
+    if move.act == "import" and not (is_done or said or is_erased) and end.returncode == 0:
         story.fail(surface, "leaves a change out silently")
     if move.applies == model.MUST and not is_done:
         story.fail(surface, "is refused or has no effect", said)

@@ -28,7 +28,8 @@ WORKERS = 2
 # The shortest run has these, and a few by chance.
 FEW = ["speaker", "mend-claim,reverse", "borrow,reword,retract", "mend-claim,import",
        "blackout,reverse", "takedown,undo", "mend-claim|reverse", "reword|reverse",
-       "retract|mend-reasons"]
+       "retract|mend-reasons", "edit-source|withdraw-source", "blackout|mend-reasons",
+       "reword,retract,blackout", "reword,mend-reasons|retract", "retract,reword|reword"]
 
 
 def sequences(length):

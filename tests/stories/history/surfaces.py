@@ -125,7 +125,7 @@ class Surfaces:
         (claim,) = report["claims"]
         judge(story, "verify --json", reading.summary(claim.get("check", claim)))
         # The claim's own verdicts were given for its words, but none is taken back.
-        ratings = {each.rating for each in model.shown(story.check)}
+        ratings = model.given(story.check)
         if reading.summary(claim)["ratings"] - ratings:
             story.fail("verify --json", "lists a rating that was taken back")
 
@@ -234,7 +234,7 @@ class Surfaces:
         raw = self.desk.run("export", "--csv", "--team", team, code=(0, 1)).lstrip("\ufeff")
         self.share("CSV", raw, [
             {"words": row["claim"], "speaker": row["speaker"], "headline": row["assay-headline"],
-             "one_rating": row["assay-rating"]}
+             "one_rating": row["assay-rating"], "source": "port.example" in row["sources"]}
             for row in csv.DictReader(io.StringIO(raw)) if row["assay-rating"]])
         for surface, raw in (
                 ("ClaimReview file",
@@ -265,8 +265,8 @@ class Surfaces:
                     ("list verdicts", [each for each in own if not re.search(
                         MARKS, blocks[each["id"][:16]], re.I)])):
                 ratings = [(each["body"] or {}).get("rating") for each in unmarked]
-                most = 2 if story.are_concurrent or story.acts[-2:] == ["blackout"] * 2 else 1
-                if set(ratings) != {each.rating for each in model.shown(story.check)}:
+                most = 2 if story.are_concurrent else 1
+                if set(ratings) != model.given(story.check):
                     story.fail(surface, "wrong verdicts are unmarked", ratings)
                 elif len(ratings) > most:
                     story.fail(surface, "an earlier version is unmarked", ratings)

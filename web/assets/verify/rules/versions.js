@@ -21,6 +21,7 @@ import { haveSameWords } from "./same-words.js";
 
 // More colleagues than edit one check at a time.
 const LAST_MAX = 64;
+const ORIGINALS_MAX = 64;
 
 /** @type {(later: SignedRecord, earlier: SignedRecord) => boolean} */
 const follows = (later, earlier) =>
@@ -71,8 +72,31 @@ function hasLost(rules, claim) {
 
   return rules.stateOf(claim) === "stands" &&
     !own.some((each) => isLast(rules, each)) &&
-    (isWordingOvertaken(rules, claim) || own.some((each) =>
-      rules.isOvertaken(each) || concurrentWith(rules, each).length > 0));
+    (isWordingOvertaken(rules, claim) ||
+      (own.length > 0 && own.every((each) => rules.isOvertaken(each))) ||
+      own.some((each) => concurrentWith(rules, each).length > 0));
+}
+
+/**
+ * A black-out makes no copy of a retracted verdict, so that stays on one of a
+ * wording's originals. The list ends before the wording first.
+ * @param {Rules} rules
+ * @param {SignedRecord} claim
+ * @param {SignedRecord} first
+ */
+function withOriginals(rules, claim, first) {
+  const all = [claim];
+
+  // The list grows while it is read.
+  for (const each of all) {
+    const [id] = named(each, RELATION.editedFrom);
+    const original = rules.proof.records.get(id);
+
+    if (original && original !== first && all.length <= ORIGINALS_MAX) {
+      all.push(original);
+    }
+  }
+  return all;
 }
 
 /**
@@ -82,12 +106,15 @@ function hasLost(rules, claim) {
  * @param {SignedRecord[]} later The wordings that replace it in turn.
  */
 export function isRetractedLater(rules, claim, later) {
-  const own = later.flatMap(({ id }) => rules.repliesTo(id, KIND.verdict))
+  /** @param {SignedRecord[]} wordings */
+  const ownOn = (wordings) => wordings
+    .flatMap(({ id }) => rules.repliesTo(id, KIND.verdict))
     .filter((each) => rules.isSameTeam(each, claim) && wasPublic(rules, each))
     .filter((each) => !rules.isOvertaken(each));
+  const all = later.flatMap((wording) => withOriginals(rules, wording, claim));
 
-  return own.some((each) => rules.isWithdrawn(each)) &&
-    !own.some((each) =>
+  return ownOn(all).some((each) => rules.isWithdrawn(each)) &&
+    !ownOn(later).some((each) =>
       !isCopy(each) && rules.isUpheld(each) && rules.isPublished(each)) &&
     !saySame(rules, claim, later[later.length - 1]);
 }
@@ -135,7 +162,8 @@ export class Replacements {
       this.joined.set(claim, this.links
         .filter(({ from, to }) => from === claim && !this.setAside.has(to))
         .map(({ to }) => to)
-        .sort((a, b) => weight(a) - weight(b) || byId(a, b))[0]);
+        .sort((a, b) =>
+          weight(a) - weight(b) || +isCopy(b) - +isCopy(a) || byId(a, b))[0]);
     }
   }
 
@@ -205,22 +233,42 @@ export class Replacements {
     return undefined;
   }
 
+  /**
+   * The wordings that replace a rated one. A new statement doesn't give way to
+   * one that only adds a place or topic.
+   * @type {(rated: SignedRecord, claim: SignedRecord) => SignedRecord[]}
+   */
+  #siblingsOf(rated, claim) {
+    const { rules } = this;
+    const isNew = !saySame(rules, rated, claim);
+
+    return this.links
+      .filter(({ from, isWording }) => isWording && from === rated)
+      .map(({ to }) => to)
+      .filter((other) => !rules.isWithdrawn(other))
+      .filter((other) => !(isNew && saySame(rules, rated, other)))
+      .sort(byId);
+  }
+
   /** @type {(claim: SignedRecord, ends: SignedRecord[]) => void} */
   #giveWay(claim, ends) {
     const rated = this.#ratedUpTo(claim);
 
-    // What has missed a removal is late, and waits for an editor.
-    if (!rated || (rated !== claim && !this.rules.isUpheld(rated))) return;
+    if (!rated) return;
+    // What has missed a removal is late, and waits for an editor. But two
+    // colleagues may have blacked out the same words.
+    const wantsCopy = rated !== claim && !this.rules.isUpheld(rated);
+
+    if (wantsCopy && !(isCopy(claim) && this.rules.isBlackedOut(rated))) return;
     const hasLast = rated === claim && publicVerdictsOn(this.rules, claim)
       .some((each) => isLast(this.rules, each));
     /** @param {SignedRecord | undefined} other */
     const mayLead = (other) => !!other && !!this.#earlierOf(other) &&
-      !this.#leadsTo(other, claim) &&
+      !this.#leadsTo(other, claim) && (!wantsCopy || isCopy(other)) &&
       (!hasLast || !ends.includes(other) || other.id < claim.id);
-    const next = saySame(this.rules, rated, claim)
-      ? this.joined.get(rated)
-      : undefined;
-    const best = [...this.#rivalsOf(rated).sort(byId), next].find(mayLead);
+    const siblings = rated === claim ? [] : this.#siblingsOf(rated, claim);
+    const best = [...this.#rivalsOf(rated).sort(byId), ...siblings]
+      .find(mayLead);
 
     if (best) this.joined.set(claim, best);
     if (best && rated !== claim) this.setAside.add(claim);
