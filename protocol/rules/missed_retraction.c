@@ -17,8 +17,11 @@ struct search {
     enum assay_err err; /* The first failure. */
 };
 
-/* What a publish record has published together with a source's version. */
-enum edit { NO_EDIT, MINOR_EDIT, OTHER_EDIT };
+/* A source's next version, with the records of the write that published it. */
+struct edit {
+    struct assay_record version;
+    struct assay_record publish;
+};
 
 static bool is_ok(struct search *search, enum assay_err err)
 {
@@ -81,23 +84,25 @@ static bool find_edited(struct search *search,
     return false;
 }
 
-/* Releases before 0.5.0 mark only their minor edits. */
-static enum edit edit_of(struct search *search,
-                         const struct assay_record *publish)
+static bool has(const struct assay_record *record, uint64_t relation)
 {
-    struct assay_record verdict;
+    return assay_record_about(record, relation) != NULL;
+}
+
+/* Releases before 0.5.0 mark only the verdicts of their minor edits. */
+static bool find_verdict(struct search *search, const struct edit *edit,
+                         bool must_be_marked, struct assay_record *verdict_out)
+{
     size_t index = 0;
 
-    while (next_named(search, publish, ASSAY_REL_RELEASES, ASSAY_KIND_VERDICT,
-                      &index, &verdict)) {
-        if (assay_record_about(&verdict, ASSAY_REL_MINOR_EDIT_OF) != NULL) {
-            return MINOR_EDIT;
-        }
-        if (assay_record_about(&verdict, ASSAY_REL_SAW) != NULL) {
-            return OTHER_EDIT;
+    while (next_named(search, &edit->publish, ASSAY_REL_RELEASES,
+                      ASSAY_KIND_VERDICT, &index, verdict_out)) {
+        if (!must_be_marked || has(verdict_out, ASSAY_REL_MINOR_EDIT_OF) ||
+            has(verdict_out, ASSAY_REL_SAW)) {
+            return true;
         }
     }
-    return NO_EDIT;
+    return false;
 }
 
 /* Finds a version's publish record in the log of a retraction. */
@@ -119,21 +124,22 @@ static bool find_release(struct search *search,
     return false;
 }
 
-/* Finds the publication of the version for which a source was retracted. */
+/* Finds the edit for which a source was retracted. */
 static bool find_replacing(struct search *search,
                            const struct assay_record *old,
                            const struct assay_record *retraction,
-                           struct assay_record *publish_out)
+                           struct edit *edit_out)
 {
     const struct assay_log_view *view = search->view;
-    struct assay_record version;
     uint64_t cursor = 0;
 
     while (is_ok(search,
                  view->next_naming(view->context, &old->id, ASSAY_KIND_SOURCE,
-                                   &cursor, &version))) {
-        if (assay_record_names(&version, ASSAY_REL_EDIT_OF, &old->id) &&
-            find_release(search, &version, retraction, publish_out)) {
+                                   &cursor, &edit_out->version))) {
+        if (assay_record_names(&edit_out->version, ASSAY_REL_EDIT_OF,
+                               &old->id) &&
+            find_release(search, &edit_out->version, retraction,
+                         &edit_out->publish)) {
             return true;
         }
     }
@@ -184,38 +190,103 @@ static bool find_own_release(struct search *search,
 static bool is_withdrawal(struct search *search, const struct assay_record *old,
                           const struct assay_record *retraction)
 {
-    struct assay_record publish;
+    struct edit edit;
 
-    return assay_record_about(retraction, ASSAY_REL_ERASES) != NULL
+    return has(retraction, ASSAY_REL_ERASES)
                ? assay_record_names(retraction, ASSAY_REL_SAW, &old->id)
-               : !find_replacing(search, old, retraction, &publish);
+               : !find_replacing(search, old, retraction, &edit);
 }
 
-/* A version of a source, on the way back to the first. */
+/* An edit of a source, on the way back to the first version. */
 struct step {
-    struct assay_record version;
+    struct edit edit;
     struct assay_record old;
-    struct assay_record publish;
-    bool is_minor; /* It and all after it came with minor edits. */
+    struct assay_record verdict;
+    bool is_minor; /* It and all edits after it are. */
 };
+
+/* Whether a colleague's edit is an update or a correction that a minor one has
+ * missed. */
+static bool is_missed_change(struct search *search, const struct step *step,
+                             const struct edit *other)
+{
+    struct assay_record verdict;
+
+    return step->is_minor && find_verdict(search, other, false, &verdict) &&
+           !has(&verdict, ASSAY_REL_MINOR_EDIT_OF) &&
+           !assay_record_names(&verdict, ASSAY_REL_SUPERSEDES,
+                               &step->verdict.id);
+}
+
+/* Follows a colleague's edits of the same source to the last. If that version
+ * is withdrawn, it was the only one that they had, or else they chose between
+ * two. */
+static bool has_missed_edits(struct search *search, const struct step *step,
+                             struct edit other)
+{
+    struct assay_record retraction;
+    struct assay_record version = other.version;
+    bool has_missed = is_missed_change(search, step, &other);
+    uint64_t cursor = 0;
+
+    while (next_retraction(search, &version, &cursor, &retraction)) {
+        if (assay_record_names(&retraction, ASSAY_REL_SAW, &version.id)) {
+            return true;
+        }
+        if (has(&retraction, ASSAY_REL_ERASES)) {
+            continue;
+        }
+        if (!find_replacing(search, &version, &retraction, &other)) {
+            return false;
+        }
+        has_missed |= is_missed_change(search, step, &other);
+        version = other.version;
+        cursor = 0;
+    }
+    return has_missed;
+}
 
 static bool is_missed(struct search *search, const struct step *step,
                       const struct assay_record *retraction)
 {
-    struct assay_record publish;
+    struct edit other;
 
-    if (find_release(search, &step->version, retraction, &publish)) {
+    if (find_release(search, &step->edit.version, retraction, &other.publish)) {
         return false;
     }
     if (is_withdrawal(search, &step->old, retraction)) {
         return true;
     }
-    if (assay_record_about(retraction, ASSAY_REL_ERASES) != NULL) {
-        return retraction->payload.time_s < step->publish.payload.time_s;
+    if (has(retraction, ASSAY_REL_ERASES)) {
+        return has(retraction, ASSAY_REL_SAW)
+                   ? !assay_record_names(retraction, ASSAY_REL_SAW,
+                                         &step->edit.version.id)
+                   : retraction->payload.time_s <
+                         step->edit.publish.payload.time_s;
     }
-    return step->is_minor &&
-           find_replacing(search, &step->old, retraction, &publish) &&
-           edit_of(search, &publish) != MINOR_EDIT;
+    return find_replacing(search, &step->old, retraction, &other) &&
+           has_missed_edits(search, step, other);
+}
+
+/* Moves to the edit that made a version, or made the original of a blacked-out
+ * copy. False at the first version, and if the edit has no marked verdict. */
+static bool step_back(struct search *search, struct assay_record version,
+                      struct step *step)
+{
+    struct assay_record original;
+
+    while (next_named(search, &version, ASSAY_REL_EDITED_FROM,
+                      ASSAY_KIND_SOURCE, &(size_t){0}, &original)) {
+        version = original;
+    }
+    step->edit.version = version;
+    if (!find_edited(search, &version, &step->old) ||
+        !find_own_release(search, &version, &step->old, &step->edit.publish) ||
+        !find_verdict(search, &step->edit, true, &step->verdict)) {
+        return false;
+    }
+    step->is_minor &= has(&step->verdict, ASSAY_REL_MINOR_EDIT_OF);
+    return true;
 }
 
 static bool find_missed_at(struct search *search, const struct step *step,
@@ -249,16 +320,11 @@ enum assay_err assay_missed_retraction_find(const struct assay_log_view *view,
                             .validity = validity,
                             .withdraws = withdraws,
                             .team = of->team};
-    struct step step = {.version = *source, .is_minor = true};
-    enum edit edit = NO_EDIT;
+    struct step step = {.old = *source, .is_minor = true};
     bool is_found = false;
 
-    while (!is_found && find_edited(&search, &step.version, &step.old) &&
-           find_own_release(&search, &step.version, &step.old, &step.publish) &&
-           (edit = edit_of(&search, &step.publish)) != NO_EDIT) {
-        step.is_minor &= edit == MINOR_EDIT;
+    while (!is_found && step_back(&search, step.old, &step)) {
         is_found = find_missed_at(&search, &step, missed_out);
-        step.version = step.old;
     }
     if (search.err != ASSAY_OK) {
         return search.err;

@@ -36,14 +36,14 @@ author_of(struct comparison *comparison, const struct assay_record *record)
     return result.authority;
 }
 
-static bool was_blacked_out(struct comparison *comparison)
+static bool was_blacked_out(struct comparison *comparison,
+                            const struct assay_id *id)
 {
     struct store_row row;
     uint64_t lsn = 0;
 
-    while (is_ok(comparison,
-                 store_refs_next(comparison->view, &comparison->original->id,
-                                 ASSAY_KIND_RETRACT, &lsn, &row))) {
+    while (is_ok(comparison, store_refs_next(comparison->view, id,
+                                             ASSAY_KIND_RETRACT, &lsn, &row))) {
         if (assay_retraction_blacks_out(&row.record)) {
             return true;
         }
@@ -63,7 +63,8 @@ static bool has_same_bars(struct assay_bytes a, struct assay_bytes b)
 }
 
 /* Whether a record is a correction of the original that doesn't know the copy,
- * or a second copy that lacks other words. A minor edit is only late. */
+ * or a second copy that lacks other words. A minor edit is only late, unless
+ * words were blacked out in it. */
 static bool is_rival(struct comparison *comparison,
                      const struct assay_record *other)
 {
@@ -71,7 +72,8 @@ static bool is_rival(struct comparison *comparison,
     const struct assay_id *original = &comparison->original->id;
 
     if (assay_record_about(other, ASSAY_REL_EDITED_FROM) == NULL) {
-        return assay_record_about(other, ASSAY_REL_MINOR_EDIT_OF) == NULL &&
+        return (assay_record_about(other, ASSAY_REL_MINOR_EDIT_OF) == NULL ||
+                was_blacked_out(comparison, &other->id)) &&
                assay_record_names(other, ASSAY_REL_SUPERSEDES, original) &&
                !assay_record_names(other, ASSAY_REL_SUPERSEDES, &copy->id);
     }
@@ -136,7 +138,7 @@ static bool was_taken_back(struct comparison *comparison)
     /* A real retraction goes before a black-out's. */
     return assay_retraction_blacks_out(&retraction)
                ? has_rival(comparison)
-               : was_blacked_out(comparison);
+               : was_blacked_out(comparison, &comparison->original->id);
 }
 
 /* Moves on to the record of which the present original is a copy. */

@@ -89,11 +89,12 @@ bool store_state_is_doubled(const struct store_chain *whole,
 }
 
 bool store_state_keeps_rating(const struct store_chain *whole,
+                              const struct store_chain *shown,
                               const struct store_chain_verdict *verdict)
 {
     /* The retracted verdict may be on a wording that is blacked out. */
     bool is_taken_back = whole->is_outdated &&
-                         whole->state == STORE_STATE_RETRACTED &&
+                         shown->state == STORE_STATE_RETRACTED &&
                          verdict->part == ASSAY_PART_NONE;
 
     if (!verdict->is_current || verdict->item.is_concurrent ||

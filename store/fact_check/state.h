@@ -35,8 +35,10 @@ bool store_state_is_doubled(const struct store_chain *whole,
                             const struct store_item *verdict);
 
 /* Whether a verdict is current on the first claim, and its team has not taken
- * its rating back on a later wording. */
+ * its rating back on a later wording. shown is the chain to which that claim
+ * leads. */
 bool store_state_keeps_rating(const struct store_chain *whole,
+                              const struct store_chain *shown,
                               const struct store_chain_verdict *verdict);
 
 /* Whether it is the desk's own check, and none of its verdicts counts. */

@@ -2,6 +2,7 @@
 #include "verdicts.h"
 
 #include "../refs.h"
+#include "protocol/rules/edits.h"
 #include "protocol/rules/overtaken.h"
 #include "protocol/rules/review.h"
 #include "protocol/rules/versions.h"
@@ -86,6 +87,102 @@ static enum assay_err name_base(struct store_view *view,
     return err;
 }
 
+static bool share_version(const struct assay_edits *a,
+                          const struct assay_edits *b)
+{
+    for (size_t i = 0; i < a->count * b->count; i++) {
+        if (assay_id_equal(&a->versions[i / b->count].id,
+                           &b->versions[i % b->count].id)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ASSAY_OK if the claim has another version of a source that is not retracted.
+ */
+static enum assay_err find_other_version(struct store_view *view,
+                                         const struct assay_record *source)
+{
+    const struct assay_log_view *logs = store_view_logs(view);
+    struct assay_validity *validity = NULL;
+    struct assay_edits own;
+    struct assay_edits others;
+    struct store_item item;
+    struct store_row row;
+    uint64_t lsn = 0;
+    bool is_found = false;
+    enum assay_err err = store_view_validity(view, &validity);
+
+    if (err == ASSAY_OK) {
+        err = assay_edits_find(logs, validity, source, &own);
+    }
+    while (
+        err == ASSAY_OK && !is_found &&
+        (err = store_refs_next(view, assay_record_about(source, ASSAY_REL_ON),
+                               ASSAY_KIND_SOURCE, &lsn, &row)) == ASSAY_OK) {
+        if (assay_record_about(&row.record, ASSAY_REL_EDIT_OF) != NULL &&
+            !assay_id_equal(&row.record.id, &source->id) &&
+            (err = store_item_fill(view, &row, false, &item)) == ASSAY_OK &&
+            is_upheld(&item) &&
+            (err = assay_edits_find(logs, validity, &row.record, &others)) ==
+                ASSAY_OK) {
+            is_found = share_version(&own, &others);
+        }
+    }
+    return err;
+}
+
+/* A list that lacks a version would say that the signer had missed it. */
+static enum assay_err name_next_versions(struct store_view *view,
+                                         const struct assay_id *source,
+                                         struct store_draft *retraction)
+{
+    const size_t count = retraction->about_count;
+    struct store_row row;
+    uint64_t lsn = 0;
+    bool is_whole = true;
+    enum assay_err err;
+
+    while ((err = store_refs_next(view, source, ASSAY_KIND_SOURCE, &lsn,
+                                  &row)) == ASSAY_OK) {
+        if (assay_record_names(&row.record, ASSAY_REL_EDIT_OF, source)) {
+            is_whole &= name_seen(retraction, &row.record.id);
+        }
+    }
+    retraction->about_count = is_whole ? retraction->about_count : count;
+    return assay_allow_not_found(err);
+}
+
+/* RECORDS 12.13: "If a retraction erases a published source, or withdraws one
+ * that has `edit-of`, writers name that source with `saw`." */
+static enum assay_err name_source(struct store_view *view,
+                                  const struct store_item *source,
+                                  struct store_draft *retraction)
+{
+    const struct assay_record *record = &source->row->record;
+    const bool erases =
+        store_draft_names(retraction, ASSAY_REL_ERASES, &source->id);
+
+    if (!source->publication.was_public ||
+        assay_record_about(record, ASSAY_REL_ON) == NULL) {
+        return ASSAY_OK;
+    }
+    if (source->is_retracted) {
+        return erases ? name_next_versions(view, &source->id, retraction)
+                      : ASSAY_OK;
+    }
+    if (!erases && assay_record_about(record, ASSAY_REL_EDIT_OF) == NULL) {
+        return ASSAY_OK;
+    }
+    const enum assay_err err = find_other_version(view, record);
+
+    if (err == ASSAY_E_NOT_FOUND) {
+        (void)name_seen(retraction, &source->id);
+    }
+    return assay_allow_not_found(err);
+}
+
 /* A list that lacks a version would say that the signer had missed it. A draft
  * is left out on purpose if it would bring the rating back. */
 static enum assay_err name_successors(struct store_view *view,
@@ -98,12 +195,8 @@ static enum assay_err name_successors(struct store_view *view,
     uint64_t lsn = 0;
     enum assay_err err = store_item_find(view, &id, &row, &item);
 
-    /* RECORDS 12.13: "An erasing retraction of a published source names it with
-     * `saw`, unless it is retracted already." */
-    if (err == ASSAY_OK && row.record.payload.kind == ASSAY_KIND_SOURCE &&
-        item.publication.was_public && !item.is_retracted &&
-        store_draft_names(retraction, ASSAY_REL_ERASES, &id)) {
-        (void)name_seen(retraction, &id);
+    if (err == ASSAY_OK && row.record.payload.kind == ASSAY_KIND_SOURCE) {
+        return name_source(view, &item, retraction);
     }
     if (err != ASSAY_OK || row.record.payload.kind != ASSAY_KIND_VERDICT ||
         !item.publication.was_public) {

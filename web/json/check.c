@@ -53,7 +53,7 @@ void web_check_put(struct fmt_doc *doc, json_t *object,
     json_t *list = fmt_doc_list(doc);
 
     for (size_t i = 0; i < whole->verdict_count; i++) {
-        if (store_state_keeps_rating(whole, &whole->verdicts[i])) {
+        if (store_state_keeps_rating(whole, shown, &whole->verdicts[i])) {
             fmt_doc_add(doc, list,
                         web_check_verdict(doc, &whole->verdicts[i].item));
         }

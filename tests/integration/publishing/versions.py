@@ -180,12 +180,66 @@ def a_mended_source_undoes_no_withdrawal_of_it(folder, _):
         check("Quillwort" not in shown if more else "It is forged." in shown, shown)
 
 
+def source_id(desk, claim):
+    return next(each["record"]["id"] for each in desk.json("chain", claim)["sources"]
+                if not each["record"]["state"]["retraction"])
+
+
+def a_mended_source_undoes_no_decision_about_a_colleagues_version(folder, _):
+    desk = newsroom(folder)
+    checks = [sourced(desk) for _ in range(3)]
+    laptop = desk.copy("laptop")
+    for claim, source in checks:
+        mend_source_twice(laptop, claim, source)
+        edit(desk, "ann", claim, "--source", source, "--title=A map", "--minor")
+    (turned, source), (forged, _), (doubled, _) = checks
+    edit(desk, "ann", turned, "--source", source, "--stance=supports", *REVERSAL)
+    desk.by("ann", "retract", source_id(desk, forged), "--reason=It is forged.")
+    own = source_id(desk, doubled)
+    send(laptop, desk)
+    desk.by("ann", "retract", own, "--reason=We have it twice.")
+    same([live_sources(desk, claim) for claim, _ in checks],
+         [[("supports", "A map", None)], [], [("refutes", "Quillwort's map", "Old.")]])
+    desk.by("ann", "retract", source_id(desk, turned), "--reason=It is forged.")
+    same(live_sources(desk, turned), [])
+
+
+def a_black_out_brings_back_no_erased_source(folder, _):
+    desk = newsroom(folder)
+    claim, source = sourced(desk)
+    laptop = desk.copy("laptop")
+    mend_source_twice(laptop, claim, source)
+    laptop.by("bo", "blackout", claim, "--words=Quillwort")
+    edit(laptop, "bo", claim, "--source", source_id(laptop, claim), "--note=Older.", "--minor")
+    desk.by("ann", "retract", source, "--erase", *WHY)
+    send(laptop, desk)
+    check("port.example" not in page(desk, f"claim/{claim}/index.html"), "the source is back")
+
+
+def a_black_out_in_a_minor_edit_holds_beside_another(folder, _):
+    desk = newsroom(folder)
+    claim = desk.add_claim("The pier is long.", by="ann")
+    desk.add_verdict(claim, "false", "Quillwort and Numbat say teh opposite.", by="ann")
+    laptop = desk.copy("laptop")
+    edit(laptop, "bo", claim, "--rationale=Quillwort and Numbat say the opposite.", "--minor")
+    laptop.by("bo", "blackout", claim, "--words=Numbat")
+    desk.by("ann", "blackout", claim, "--words=Quillwort")
+    send(laptop, desk)
+    shown = page(desk, f"claim/{claim}/index.html")
+    check("Quillwort" not in shown and "Numbat" not in shown, "a name is back")
+
+
 def erasing_a_sources_old_version_leaves_the_new_one(folder, _):
     desk = newsroom(folder)
     claim, source = sourced(desk)
+    laptop = desk.copy("laptop")
+    laptop.add_member("di", "editor", "--signoffs", "0", by="desk")
+    edit(laptop, "di", claim, "--source", source, "--note=Old.", "--minor")
     edit(desk, "bo", claim, "--source", source, "--title=A map", "--minor")
     desk.by("ann", "retract", source, "--erase", *WHY)
+    send(laptop, desk)
     same(live_sources(desk, claim), [("refutes", "A map", None)])
+    check("Quillwort" not in page(desk, f"claim/{claim}/index.html"), "the name is back")
 
 
 def a_minor_edit_leaves_a_black_out_and_its_rating(folder, _):
@@ -232,6 +286,9 @@ if __name__ == "__main__":
         old_words_find_the_check_but_the_wrong_speaker_does_not,
         a_mended_source_undoes_no_correction_of_it,
         a_mended_source_undoes_no_withdrawal_of_it,
+        a_mended_source_undoes_no_decision_about_a_colleagues_version,
+        a_black_out_brings_back_no_erased_source,
+        a_black_out_in_a_minor_edit_holds_beside_another,
         erasing_a_sources_old_version_leaves_the_new_one,
         a_minor_edit_leaves_a_black_out_and_its_rating,
         an_earlier_id_names_the_current_one,

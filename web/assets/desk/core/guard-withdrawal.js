@@ -112,7 +112,7 @@ async function checkSeenVersions(plan, retraction) {
 
   for (const version of await plan.named(retraction, saw)) {
     expect((version.kind === KIND.verdict || version.kind === KIND.source) &&
-      [version.id, ...named(version, RELATION.supersedes)].includes(id));
+      [version.id, ...namedBy(version, VERSION_OF)].includes(id));
   }
 }
 

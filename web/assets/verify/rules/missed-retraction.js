@@ -10,14 +10,20 @@ import { named } from "../payload.js";
 /** @import { Rules } from "./counting.js" */
 
 /**
- * @typedef {object} Step A version of a source, on the way back to the first.
+ * @typedef {object} Edit A source's next version, and its publication.
  * @property {SignedRecord} version
- * @property {SignedRecord} old
  * @property {SignedRecord} publish
- * @property {boolean} isMinor It and all after it came with minor edits.
  */
 
-const { editOf, erases, minorEditOf, releases, saw } = RELATION;
+/**
+ * An edit of a source, on the way back to the first version. With isMinor, it
+ * and all edits after it are minor.
+ * @typedef {Edit & {old: SignedRecord, verdict: SignedRecord,
+ *   isMinor: boolean}} Step
+ */
+
+const { editedFrom, editOf, erases, minorEditOf, releases, saw, supersedes } =
+  RELATION;
 // Bounds the work on a stranger's versions of a source.
 const STEPS_MAX = 64;
 
@@ -34,16 +40,9 @@ const allNamed = (rules, record, relation, kind) => named(record, relation)
 /** @type {(record: SignedRecord, relation: number) => boolean} */
 const has = (record, relation) => named(record, relation).length > 0;
 
-/**
- * The edit that went out. Releases before 0.5.0 mark only their minor edits.
- * @type {(rules: Rules, publish: SignedRecord) => SignedRecord | undefined}
- */
-const editIn = (rules, publish) =>
-  allNamed(rules, publish, releases, KIND.verdict)
-    .find((verdict) => has(verdict, minorEditOf) || has(verdict, saw));
-
-/** @type {(edit?: SignedRecord) => boolean} */
-const isMinorEdit = (edit) => !!edit && has(edit, minorEditOf);
+/** @type {(rules: Rules, publish: SignedRecord) => SignedRecord[]} */
+const verdictsIn = (rules, publish) =>
+  allNamed(rules, publish, releases, KIND.verdict);
 
 /**
  * A version's publish record in the log of a retraction.
@@ -55,15 +54,20 @@ const releaseWith = (rules, version, retraction) =>
   rules.releasesOf(version).find(({ auth }) => auth === retraction.auth);
 
 /**
- * The publication of the version for which a source was retracted.
+ * The edit for which a source was retracted.
  * @param {Rules} rules
  * @param {SignedRecord} old
  * @param {SignedRecord} retraction
+ * @returns {Edit | undefined}
  */
 const replacingOf = (rules, old, retraction) =>
   rules.naming(old.id, KIND.source).slice(0, STEPS_MAX)
-    .filter((other) => named(other, editOf).includes(old.id))
-    .flatMap((other) => releaseWith(rules, other, retraction) ?? []).at(0);
+    .filter((version) => named(version, editOf).includes(old.id))
+    .flatMap((version) => {
+      const publish = releaseWith(rules, version, retraction);
+
+      return publish ? [{ version, publish }] : [];
+    }).at(0);
 
 /**
  * Only to erase it does a writer retract a source that is retracted already.
@@ -73,14 +77,86 @@ export const isWithdrawal = (rules, old, retraction) => (has(retraction, erases)
   ? named(retraction, saw).includes(old.id)
   : !replacingOf(rules, old, retraction));
 
-/** @type {(rules: Rules, step: Step, retraction: SignedRecord) => boolean} */
-function isMissed(rules, { version, old, publish, isMinor }, retraction) {
-  if (releaseWith(rules, version, retraction)) return false;
-  if (isWithdrawal(rules, old, retraction)) return true;
-  if (has(retraction, erases)) return retraction.time < publish.time;
-  const replacing = replacingOf(rules, old, retraction);
+/**
+ * Whether a colleague's edit is a change that a minor one has missed.
+ * @type {(rules: Rules, step: Step, other: Edit) => boolean}
+ */
+function isMissedChange(rules, step, other) {
+  const [verdict] = verdictsIn(rules, other.publish);
 
-  return isMinor && !!replacing && !isMinorEdit(editIn(rules, replacing));
+  return step.isMinor && !!verdict && !has(verdict, minorEditOf) &&
+    !named(verdict, supersedes).includes(step.verdict.id);
+}
+
+/**
+ * Follows a colleague's edits of the same source to the last. If that version
+ * is withdrawn, it was the only one that they had, or they chose between two.
+ * @type {(rules: Rules, step: Step, first?: Edit) => boolean}
+ */
+function hasMissedEdits(rules, step, first) {
+  let [other, hasMissed] = [first, false];
+
+  for (let count = 0; other && count < STEPS_MAX; count++) {
+    const { version } = other;
+    const all = rules.withdrawalsOf(version);
+    const retraction = all.find((it) => !has(it, erases));
+
+    hasMissed ||= isMissedChange(rules, step, other);
+    if (all.some((it) => named(it, saw).includes(version.id))) return true;
+    if (!retraction) return hasMissed;
+    other = replacingOf(rules, version, retraction);
+  }
+  return false;
+}
+
+/** @type {(rules: Rules, step: Step, retraction: SignedRecord) => boolean} */
+function isMissed(rules, step, retraction) {
+  if (releaseWith(rules, step.version, retraction)) return false;
+  if (isWithdrawal(rules, step.old, retraction)) return true;
+  if (has(retraction, erases)) {
+    return has(retraction, saw)
+      ? !named(retraction, saw).includes(step.version.id)
+      : retraction.time < step.publish.time;
+  }
+  return hasMissedEdits(rules, step, replacingOf(rules, step.old, retraction));
+}
+
+/** @type {(rules: Rules, source: SignedRecord) => SignedRecord} */
+function firstOriginal(rules, source) {
+  let at = source;
+
+  for (let count = 0; count < STEPS_MAX && has(at, editedFrom); count++) {
+    at = allNamed(rules, at, editedFrom, KIND.source)[0] ?? at;
+  }
+  return at;
+}
+
+/**
+ * The edit that made a version, if it has a marked verdict. Releases before
+ * 0.5.0 mark only their minor edits.
+ * @param {Rules} rules
+ * @param {SignedRecord} source
+ * @param {boolean} isMinor Whether all later edits are.
+ * @returns {Step | undefined}
+ */
+function stepBack(rules, source, isMinor) {
+  const version = firstOriginal(rules, source);
+  const old = allNamed(rules, version, editOf, KIND.source)
+    .find((each) => rules.isReleased(each));
+
+  if (!old || rules.stateOf(old) !== "stands" ||
+      !rules.isSameTeam(old, source)) {
+    return undefined;
+  }
+  const [publish] = rules.withdrawalsOf(old)
+    .flatMap((retraction) => releaseWith(rules, version, retraction) ?? []);
+  const verdict = publish && verdictsIn(rules, publish)
+    .find((each) => has(each, minorEditOf) || has(each, saw));
+
+  return verdict && {
+    ...{ version, publish, old, verdict },
+    isMinor: isMinor && has(verdict, minorEditOf),
+  };
 }
 
 /**
@@ -88,27 +164,15 @@ function isMissed(rules, { version, old, publish, isMinor }, retraction) {
  * @type {(rules: Rules, source: SignedRecord) => SignedRecord | undefined}
  */
 export function missedRetractionOf(rules, source) {
-  let [version, isMinor] = [source, true];
+  let next = stepBack(rules, source, true);
 
-  for (let count = 0; count < STEPS_MAX; count++) {
-    const old = allNamed(rules, version, editOf, KIND.source)
-      .find((each) => rules.isReleased(each));
-
-    if (!old || rules.stateOf(old) !== "stands" ||
-        !rules.isSameTeam(old, source)) {
-      break;
-    }
-    const all = rules.withdrawalsOf(old).slice(0, STEPS_MAX);
-    const [publish] = all.flatMap((it) => releaseWith(rules, version, it) ?? []);
-    const edit = publish && editIn(rules, publish);
-
-    if (!edit) break;
-    isMinor &&= isMinorEdit(edit);
-    const step = { version, old, publish, isMinor };
-    const missed = all.find((it) => isMissed(rules, step, it));
+  for (let count = 0; next && count < STEPS_MAX; count++) {
+    const step = next;
+    const missed = rules.withdrawalsOf(step.old).slice(0, STEPS_MAX)
+      .find((retraction) => isMissed(rules, step, retraction));
 
     if (missed) return missed;
-    version = old;
+    next = stepBack(rules, step.old, step.isMinor);
   }
   return undefined;
 }
