@@ -280,11 +280,17 @@ static enum assay_err give_way(struct choice *choice,
     }
     const struct assay_joined_claim *rated = find(choice, id);
 
+    /* While the old words have their rating, two new statements both stay. */
+    const bool takes_sibling =
+        rated != claim &&
+        (!rivals.has_last ||
+         assay_versions_say_same(choice->asker->view, id, &claim->id));
+
     rivals.has_last &= rated == claim;
     const struct assay_joined_claim *best =
         choose_rival(choice, &rivals, claim);
 
-    if (best == NULL && rated != claim) {
+    if (best == NULL && takes_sibling) {
         best = choose_sibling(choice, rated, claim);
     }
     if (best != NULL) {

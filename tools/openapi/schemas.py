@@ -11,7 +11,7 @@ IDS = ("(origin|trace|doubt)/source|resting|"
        "id|other_history|key|log|team|cut_by|by|auth|prev|last|ends|node|capture|picture|"
        "missing|cites|superseded_by|replaced_by|root_key|grant|claims|"
        "(takedown|mark)/claim")
-LISTS = ("origins|resting|traces|traced_sources|"
+LISTS = ("unsettled|origins|resting|traces|traced_sources|"
          "records|witnesses|about|prev|last|langs|words|topics|places|verdicts|sources|"
          "quotes|links|challenges|endorsements|missing|cites|cited|joined|teams|"
          "grants|claims|hits|parts|differences|other_checks|posts|marks|assay-thread/1/checks|takedowns")

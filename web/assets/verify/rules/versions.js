@@ -260,13 +260,17 @@ export class Replacements {
     const wantsCopy = rated !== claim && !this.rules.isUpheld(rated);
 
     if (wantsCopy && !(isCopy(claim) && this.rules.isBlackedOut(rated))) return;
-    const hasLast = rated === claim && publicVerdictsOn(this.rules, claim)
+    const isRated = publicVerdictsOn(this.rules, rated)
       .some((each) => isLast(this.rules, each));
+    const hasLast = rated === claim && isRated;
     /** @param {SignedRecord | undefined} other */
     const mayLead = (other) => !!other && !!this.#earlierOf(other) &&
       !this.#leadsTo(other, claim) && (!wantsCopy || isCopy(other)) &&
       (!hasLast || !ends.includes(other) || other.id < claim.id);
-    const siblings = rated === claim ? [] : this.#siblingsOf(rated, claim);
+    // While the old words have their rating, two new statements both stay.
+    const takesSibling =
+      rated !== claim && (!isRated || saySame(this.rules, rated, claim));
+    const siblings = takesSibling ? this.#siblingsOf(rated, claim) : [];
     const best = [...this.#rivalsOf(rated).sort(byId), ...siblings]
       .find(mayLead);
 
