@@ -382,6 +382,7 @@ static enum assay_err take_verdicts(struct cli_telling *telling, size_t index)
 {
     free(telling->verdicts);
     telling->verdicts = NULL;
+    telling->verdict_count = 0;
     return assay_proof_verdicts_on(
         telling->proof, &telling->joined.claims[index].id, &telling->verdicts,
         &telling->verdict_count, &telling->standing);

@@ -327,7 +327,7 @@ static void look_at_minor_edit(struct search *search,
     struct assay_record earlier;
 
     look_for_correction(search, first, edit);
-    if (!assay_id_equal(base, &first->id) &&
+    if (base != NULL && !assay_id_equal(base, &first->id) &&
         load(search, base, ASSAY_KIND_VERDICT, &earlier)) {
         look_for_correction(search, &earlier, edit);
     }

@@ -177,7 +177,7 @@ def a_rewording_is_told(folder, start):
     desk, claim, _, _ = checked(folder)
     serve(start, desk)
     newer = desk.run("claim", "correct", claim, "--text", "The ferry takes 25 minutes.")
-    says(brief(desk, claim), f"has a newer wording · {newer[:14]}")
+    says(brief(desk, claim), "Claim: The ferry takes 25 minutes.", newer[:14], "reworded the claim")
     text = both_say(desk, newer.split()[0], "reworded, and not rated again",
                     "rated only an earlier wording: FALSE")
     check(not re.search("^FALSE", text, re.M), text)
