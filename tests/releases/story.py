@@ -84,7 +84,8 @@ def the_released_program_takes_a_story(folder, _start):
     change_keys(harbor, claim, verdict)
     file = os.path.join(folder, "story.assay")
     ledger.run("export", "--all", "--captures", "-o", file)
-    records.check_file(file)
+    # Releases before 0.4.0 know "saw" only by its number, which is compared.
+    records.check_file(file, {"relation"})
 
 
 if __name__ == "__main__":
