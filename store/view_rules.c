@@ -41,6 +41,38 @@ static enum assay_err next_naming(void *context, const struct assay_id *id,
     return err;
 }
 
+/* The first LSN of a sorted array that is above another; or 0. */
+static uint64_t first_after(struct assay_bytes lsns, uint64_t after_lsn)
+{
+    uint64_t lsn = 0;
+
+    for (size_t at = 0; at < lsns.len && lsn <= after_lsn; at += sizeof(lsn)) {
+        memcpy(&lsn, lsns.data + at, sizeof(lsn));
+    }
+    return lsn > after_lsn ? lsn : 0;
+}
+
+/* As store_refs_peek, but passes over a viral claim's repeats if the view has
+ * a list of its other links. */
+static enum assay_err peek_candidate(struct store_view *view,
+                                     const struct assay_id *id,
+                                     enum assay_kind kind, uint64_t *lsn,
+                                     struct assay_record *record_out)
+{
+    struct assay_bytes links;
+
+    if (kind == ASSAY_KIND_LINK &&
+        store_view_memo_get(view, STORE_MEMO_LINKS, id, &links)) {
+        const uint64_t next = first_after(links, *lsn);
+
+        if (next == 0) {
+            return ASSAY_E_NOT_FOUND;
+        }
+        *lsn = next - 1;
+    }
+    return store_refs_peek(view, id, (uint64_t)kind, lsn, record_out);
+}
+
 /* Makes the sorted array of the LSNs that next_change gives. */
 static enum assay_err list_changes(struct store_view *view,
                                    const struct assay_id *id,
@@ -53,8 +85,7 @@ static enum assay_err list_changes(struct store_view *view,
     uint64_t lsn = 0;
     enum assay_err err;
 
-    while ((err = store_refs_peek(view, id, (uint64_t)kind, &lsn, &record)) ==
-           ASSAY_OK) {
+    while ((err = peek_candidate(view, id, kind, &lsn, &record)) == ASSAY_OK) {
         if (assay_record_names(&record, relation, id) &&
             assay_record_about(&record, ASSAY_REL_MINOR_EDIT_OF) == NULL) {
             SYSTEM_ARRAY_ADD(lsns, lsn);
@@ -84,13 +115,10 @@ static enum assay_err next_change(void *context, const struct assay_id *id,
             store_view_memo_put(view, STORE_MEMO_CHANGES, id, lsns);
         }
     }
-    uint64_t lsn = 0;
+    const uint64_t lsn = first_after(lsns, *cursor);
 
-    for (size_t at = 0; at < lsns.len && lsn <= *cursor; at += sizeof(lsn)) {
-        memcpy(&lsn, lsns.data + at, sizeof(lsn));
-    }
     assay_buffer_clear(&made);
-    if (err != ASSAY_OK || lsn <= *cursor) {
+    if (err != ASSAY_OK || lsn == 0) {
         return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
     }
     *cursor = lsn - 1;

@@ -182,7 +182,27 @@ static bool is_superseded(struct question *question,
     return false;
 }
 
-/* False unless the verdict's own team has replaced the claim that it is on. */
+/* Whether any other wording has a verdict. A claim that has only got further
+ * places is spared the search for the way that its wordings lead. */
+static bool is_rated_elsewhere(struct question *question,
+                               const struct assay_id *claim)
+{
+    struct store_lineage all;
+    uint64_t count = 0;
+
+    is_ok(question,
+          store_wordings_list(question->view, claim, STORE_EVER_PUBLIC, &all));
+    for (size_t i = 1; question->err == ASSAY_OK && count == 0 && i < all.count;
+         i++) {
+        is_ok(question, store_refs_count(question->view, &all.entries[i].id,
+                                         ASSAY_KIND_VERDICT, 0, 1, &count));
+    }
+    store_lineage_clear(&all);
+    return count > 0;
+}
+
+/* False unless the verdict's own team has replaced the claim that it is on, and
+ * one of the other wordings has a verdict. */
 static bool find_wordings(struct question *question,
                           const struct assay_record *verdict,
                           struct store_wordings *wordings_out)
@@ -199,6 +219,7 @@ static bool find_wordings(struct question *question,
         author = author_of(question, &row.record);
     }
     return author != NULL && assay_id_equal(&author->team, &question->team) &&
+           is_rated_elsewhere(question, claim) &&
            is_ok(question,
                  store_wordings_find(question->view, claim, STORE_FOR_PUBLIC,
                                      wordings_out)) &&
