@@ -204,7 +204,7 @@ struct store_edited_text {
 };
 
 /* Whether they differ in a denial, or in a number that is written in words. */
-typedef bool store_sense_fn(const struct store_edited_text *text);
+typedef bool (*store_sense_fn)(const struct store_edited_text *text);
 
 /* A change to a check. It names the versions that the member began from, and
  * says what they should be; NULL leaves a part alone. Only the fields that
@@ -222,7 +222,7 @@ struct store_edit {
     bool resends;  /* A verdict that waits is signed again, even unchanged. */
     bool restores; /* A retracted from_verdict comes back, with the changes. */
     /* Such a change is not minor. With NULL, only digits are compared. */
-    store_sense_fn *changes_sense;
+    store_sense_fn changes_sense;
 };
 
 /* Signs all that follows from an edit, so that it goes out in one publication.

@@ -440,12 +440,14 @@ static void write_reported_checks(struct web_page *page,
 }
 
 static void write_earlier(struct web_page *page,
-                          const struct store_chain *whole)
+                          const struct store_chain *whole, bool is_open)
 {
     struct web_verdict_walk walk = {.whole = whole};
 
-    WEB_HTML(&page->html, "<details><summary>{versions.verdicts}</summary>"
-                          "<p class='small'>{versions.differences}</p>\n");
+    WEB_HTML(&page->html,
+             "<details{}><summary>{versions.verdicts}</summary>"
+             "<p class='small'>{versions.differences}</p>\n",
+             web_string(is_open ? " open" : ""));
     while (web_verdict_next(&walk)) {
         if (!web_verdict_counts(walk.verdict) &&
             web_version_is_earlier(&walk)) {
@@ -493,6 +495,7 @@ void web_verdicts_write_past(struct web_page *page,
     struct web_verdict_walk walk = {.whole = whole};
     struct web_section section = web_section_begin(page, "claim.past", NULL);
     bool has_earlier = false;
+    bool has_two_histories = false; /* No fold may hide that warning. */
 
     while (web_verdict_next(&walk)) {
         if (web_verdict_counts(walk.verdict)) {
@@ -500,12 +503,13 @@ void web_verdicts_write_past(struct web_page *page,
         }
         if (web_version_is_earlier(&walk)) {
             has_earlier = true;
+            has_two_histories |= walk.verdict->other_history != NULL;
         } else {
             write_verdict(page, &walk);
         }
     }
     if (has_earlier) {
-        write_earlier(page, whole);
+        write_earlier(page, whole, has_two_histories);
     }
     web_section_end(page, &section);
 }

@@ -325,6 +325,8 @@ def every_object_is_as_documented(folder, start):
 
 # A kind that a later version may have, and damage within the ledger.
 NOT_SEEN = {"body of unknown", "fault"}
+# tests/integration/publishing/unsettled.py and whole_edits.py have these.
+NOT_SEEN |= {"unsettled", "drafter"}
 # tests/integration/search/marks.py has these.
 NOT_SEEN |= {"assay-thread/1", "post", "part of a post", "mark"}
 # tests/integration/threads/origins.py has this.

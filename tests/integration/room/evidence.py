@@ -271,7 +271,7 @@ def an_import_keeps_what_a_sheet_lacks(folder, start):
     better = room.json("chain", claim)["replaced_by"]
     html = room.get(f"/claim/{better}/")[1].decode()
     check(files_of(room, better) and "Quill" in html, html)
-    check(">A montage</h4>" in html and "<strong>Two</strong> old" in html, html)
+    check(">A montage</p>" in html and "<strong>Two</strong> old" in html, html)
     file.write_text(room.run("export", "--csv").replace("A montage", "A collage"),
                     encoding="utf-8")
     room.by("cyd", "import", str(file), "--own")

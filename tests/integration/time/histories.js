@@ -278,8 +278,10 @@ await check("a moved article is no correction, and loses nothing", async () => {
   assert.match(card, /7 January 2024/);
   signNext(at("b"));
   signNext(at("c"));
-  let text = await shows(claim, "False");
+  await shows(claim, "False");
   await screenshot(page, "time-moved");
+  await page.click("summary:text('Earlier versions of the verdict')");
+  let text = await page.innerText("main");
   assert.match(text, /repeated by one desk[^]*7 January 2024 ·[^]*Which mill[^]*Earlier address: \S+\/a/);
   assert.equal(text.match(/Far gave its article a new address/g).length, 2);
   assert.doesNotMatch(text, /[Cc]hanged\b[^.]*(January|retracted|verdict)|Replaced/);
