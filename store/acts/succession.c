@@ -74,7 +74,18 @@ static bool is_others_draft(const struct store_act *act,
     return claim->item.is_waiting && !store_act_is_own(act, &claim->item);
 }
 
-static void add_claim(const struct store_act *act,
+/* It stays withheld, and the black-out's copy is the version to edit. */
+static bool has_missed_black_out(struct store_act *act,
+                                 const struct store_chain *claim,
+                                 const struct store_chain_verdict *verdict)
+{
+    return claim->item.is_blacked_out && verdict->part != ASSAY_PART_NONE &&
+           assay_record_about(&verdict->item.row->record,
+                              ASSAY_REL_MINOR_EDIT_OF) != NULL &&
+           store_act_is_covered_alone(act, &verdict->item);
+}
+
+static void add_claim(struct store_act *act,
                       struct store_succession *succession,
                       const struct store_chain *claim)
 {
@@ -91,7 +102,8 @@ static void add_claim(const struct store_act *act,
 
         if (verdict->item.validity.state != ASSAY_STANDS ||
             verdict->item.is_retracted || verdict->is_superseded ||
-            verdict->item.is_overtaken) {
+            verdict->item.is_overtaken ||
+            has_missed_black_out(act, claim, verdict)) {
             continue;
         }
         if (is_same_check) {

@@ -88,12 +88,25 @@ bool store_state_is_doubled(const struct store_chain *whole,
     return is_concurrent && has_better;
 }
 
+/* Whether the words are outdated, or the verdict's own team has replaced them,
+ * as it does for another speaker. */
+static bool is_left_behind(const struct store_chain *claim,
+                           const struct store_item *verdict)
+{
+    const struct assay_authority *author = claim->item.validity.authority;
+
+    return claim->is_outdated ||
+           (claim != claim->current && author != NULL &&
+            verdict->validity.authority != NULL &&
+            assay_id_equal(&author->team, &verdict->validity.authority->team));
+}
+
 bool store_state_keeps_rating(const struct store_chain *whole,
                               const struct store_chain *shown,
                               const struct store_chain_verdict *verdict)
 {
     /* The retracted verdict may be on a wording that is blacked out. */
-    bool is_taken_back = whole->is_outdated &&
+    bool is_taken_back = is_left_behind(whole, &verdict->item) &&
                          shown->state == STORE_STATE_RETRACTED &&
                          verdict->part == ASSAY_PART_NONE;
 

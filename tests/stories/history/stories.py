@@ -29,7 +29,8 @@ WORKERS = 2
 FEW = ["speaker", "mend-claim,reverse", "borrow,reword,retract", "mend-claim,import",
        "blackout,reverse", "takedown,undo", "mend-claim|reverse", "reword|reverse",
        "retract|mend-reasons", "edit-source|withdraw-source", "blackout|mend-reasons",
-       "reword,retract,blackout", "reword,mend-reasons|retract", "retract,reword|reword"]
+       "reword,retract,blackout", "reword,mend-reasons|retract", "retract,reword|reword",
+       "speaker,retract,blackout", "place,blackout|mend-reasons"]
 
 
 def sequences(length):
