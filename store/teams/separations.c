@@ -4,6 +4,7 @@
 #include "../lists.h"
 #include "../refs.h"
 #include "protocol/rules/decisions.h"
+#include "team_list.h"
 
 static enum assay_err next_row(struct store_view *view,
                                const struct store_partner *entry, uint64_t *lsn,
@@ -81,4 +82,27 @@ bool store_separation_ends(struct store_view *view,
     struct store_separation separation = {.lsn = 0};
 
     return store_separation_next(view, entry, &separation) != ASSAY_E_NOT_FOUND;
+}
+
+enum assay_err store_separation_leavers(struct store_view *view,
+                                        const struct assay_id *keeper,
+                                        struct store_teams *teams_out)
+{
+    struct store_team_list list = {.ids = NULL};
+    struct store_partner tie;
+    struct store_row row;
+    uint64_t lsn = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_refs_next(view, keeper, ASSAY_KIND_SEPARATION, &lsn,
+                                  &row)) == ASSAY_OK) {
+        err = read_tie(view, &row.record, &tie);
+        if (err == ASSAY_OK && tie.sort == STORE_ALLIANCE &&
+            assay_id_equal(&tie.team, keeper)) {
+            err = store_team_list_add(&list, &tie.desk);
+        }
+        err = assay_allow_not_found(err);
+    }
+    return store_team_list_finish(&list, assay_allow_not_found(err), teams_out);
 }

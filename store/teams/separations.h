@@ -7,6 +7,7 @@
 #ifndef ASSAY_STORE_TEAMS_SEPARATIONS_H
 #define ASSAY_STORE_TEAMS_SEPARATIONS_H
 
+#include "follows.h"
 #include "partners.h"
 
 struct store_separation {
@@ -25,5 +26,11 @@ enum assay_err store_separation_next(struct store_view *view,
 /* Whether there is one, or the ledger can't tell. */
 bool store_separation_ends(struct store_view *view,
                            const struct store_partner *entry);
+
+/* The teams that have left a keeper's alliance. The caller clears them. */
+ASSAY_MUST_CHECK
+enum assay_err store_separation_leavers(struct store_view *view,
+                                        const struct assay_id *keeper,
+                                        struct store_teams *teams_out);
 
 #endif

@@ -12,36 +12,47 @@ struct walk {
     void *context;
 };
 
+/* RECORDS 13: "A team MUST NOT be counted through an alliance while a
+ * separation in force says that it has left." */
+static enum assay_err visit_roster(const struct walk *walk,
+                                   const struct assay_roster *roster,
+                                   struct store_tie tie)
+{
+    const bool is_listed = assay_roster_entry_of(roster, walk->desk) != NULL;
+    struct store_teams leavers = {NULL, 0};
+
+    if (!is_listed && !assay_id_equal(&tie.keeper, walk->desk)) {
+        return ASSAY_OK;
+    }
+    enum assay_err err =
+        store_separation_leavers(walk->view, &tie.keeper, &leavers);
+
+    for (size_t i = 0; err == ASSAY_OK && i < roster->count; i++) {
+        tie.team = roster->entries[i].team;
+        tie.node = roster->entries[i].node;
+        tie.address = roster->entries[i].address;
+        tie.has_left = store_teams_have(&leavers, &tie.team);
+        tie.counts = is_listed && !tie.has_left;
+        if (!assay_id_equal(&tie.team, walk->desk)) {
+            err = walk->visit(walk->context, &tie);
+        }
+    }
+    store_teams_clear(&leavers);
+    return err;
+}
+
 static enum assay_err visit_allies(const struct walk *walk,
                                    const struct assay_id *keeper,
                                    uint64_t since_s)
 {
+    const struct store_tie tie = {
+        .sort = STORE_TIE_ALLY, .keeper = *keeper, .since_s = since_s};
     struct assay_alliance alliance;
-    const struct assay_roster *roster = &alliance.roster;
-    enum assay_err err = store_alliance_find(walk->view, keeper, &alliance);
+    const enum assay_err err =
+        store_alliance_find(walk->view, keeper, &alliance);
 
-    if (err != ASSAY_OK) {
-        return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
-    }
-    const bool is_listed = assay_roster_entry_of(roster, walk->desk) != NULL;
-    const bool takes_part = is_listed || assay_id_equal(keeper, walk->desk);
-
-    for (size_t i = 0; takes_part && err == ASSAY_OK && i < roster->count;
-         i++) {
-        const struct assay_roster_entry *entry = &roster->entries[i];
-        const struct store_tie tie = {.sort = STORE_TIE_ALLY,
-                                      .team = entry->team,
-                                      .counts = is_listed,
-                                      .keeper = *keeper,
-                                      .since_s = since_s,
-                                      .node = entry->node,
-                                      .address = entry->address};
-
-        if (!assay_id_equal(&entry->team, walk->desk)) {
-            err = walk->visit(walk->context, &tie);
-        }
-    }
-    return err;
+    return err == ASSAY_OK ? visit_roster(walk, &alliance.roster, tie)
+                           : assay_allow_not_found(err);
 }
 
 static enum assay_err visit_entry(const struct walk *walk,

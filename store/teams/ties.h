@@ -21,7 +21,10 @@ enum store_tie_sort {
 struct store_tie {
     enum store_tie_sort sort;
     struct assay_id team;
-    bool counts;            /* The desk counts the team's verdicts. */
+    bool counts;   /* The desk counts the team's verdicts. */
+    bool has_left; /* An ally that is still on the roster, but has signed its
+                      leaving. It doesn't count, and is still followed, since it
+                      may come back. */
     struct assay_id keeper; /* Unless it is a partner. */
     uint64_t since_s;       /* Of an ally: since the desk joined; or 0. */
     /* From the link or the roster. The team's records are newer. */
