@@ -57,7 +57,8 @@
  * nobody's neighbours are for ever. Ours. */
 #define ASSAY_REFRESH_MS 21600000
 
-/* Handshakes of ours at a time; a peer's word never makes more of them. */
+/* Handshakes of ours at a time, and as many more with members of alliances; a
+ * peer's word never makes more of them. */
 #define ASSAY_DIALS_MAX 4
 
 /* Until a dial, or the answer to a request to be neighbours, is given up: a
@@ -83,6 +84,23 @@
 #define ASSAY_FAILURES_MAX 2
 #define ASSAY_FORGOTTEN_MAX 32
 #define ASSAY_FORGOTTEN_MS 600000
+
+/* Alliances that get neighbours of their own: sets of them are 32-bit masks. */
+#define ASSAY_ALLIANCES_MAX 32
+
+/* After a member of an alliance was away or full, until another is dialled. It
+ * doubles with each one that is full. */
+#define ASSAY_ALLY_NEXT_MS 500
+
+/* The longest pause between such dials, and between those to members that were
+ * away: less than one a minute. A node without any neighbour in the alliance
+ * gets none of its records, and tries more often. */
+#define ASSAY_ALLY_REST_MAX_MS UINT64_C(120000)
+#define ASSAY_ALLY_ALONE_MAX_MS 30000
+
+/* A neighbour in a large alliance is replaced this often, so that no few
+ * members can keep a node to themselves. */
+#define ASSAY_ALLY_SWAP_MS 1200000
 
 /* Nodes that the operator has parted with and that are not dialled: each is
  * an order that somebody typed, and the oldest is forgotten first. */

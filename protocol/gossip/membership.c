@@ -5,6 +5,14 @@
 
 #include <stdlib.h>
 
+/* Those for alliances have a limit of their own. */
+static bool has_all_dials(const struct assay_membership *membership)
+{
+    return assay_link_count(membership, ASSAY_LINK_DIALLING) -
+               assay_allies_dial_count(membership) >=
+           ASSAY_DIALS_MAX;
+}
+
 bool assay_membership_dial(struct assay_membership_run *run,
                            const struct assay_peer *address, bool is_needed)
 {
@@ -17,7 +25,7 @@ bool assay_membership_dial(struct assay_membership_run *run,
     if (membership->is_leaving ||
         assay_address_is_parted(
             membership, assay_membership_tag(membership, &address->key)) ||
-        assay_link_count(membership, ASSAY_LINK_DIALLING) >= ASSAY_DIALS_MAX) {
+        has_all_dials(membership)) {
         return false;
     }
     link = assay_link_add(run, address, ASSAY_LINK_DIALLING, ASSAY_DIAL_MS);
@@ -59,12 +67,16 @@ static void fill(struct assay_membership_run *run)
 }
 
 /* Who has no neighbour at all needs one. The first one of all is joined, so
- * that others hear of us. */
+ * that others hear of us. Allies know us from the roster. */
 static void ask(struct assay_membership_run *run, struct assay_link *link)
 {
     struct assay_membership *membership = run->membership;
     bool is_alone = assay_link_count(membership, ASSAY_LINK_ACTIVE) == 0;
 
+    if (link->is_for_alliance) {
+        link->is_needed |= assay_allies_need(membership, link);
+        is_alone = false;
+    }
     assay_link_move(run, link, ASSAY_LINK_ASKED, ASSAY_ANSWER_MS);
     if (is_alone && !membership->has_joined) {
         struct assay_peers_message *message =
@@ -112,6 +124,7 @@ static void take_connection(struct assay_membership_run *run,
     }
     link->peer = event->peer;
     link->is_dialled = event->is_dialled;
+    link->is_partner = event->is_partner;
     link->is_needed = link->is_needed || was_active;
     if (event->is_dialled) {
         assay_address_worked(run->membership, &link->address->key);
@@ -144,6 +157,7 @@ static void on_connected(struct assay_membership_run *run,
         link = assay_link_add(run, &address, ASSAY_LINK_OPEN, ASSAY_ANSWER_MS);
         if (link != NULL) {
             link->peer = event->peer;
+            link->is_partner = event->is_partner;
             return;
         }
     }
@@ -166,6 +180,7 @@ static void dial_failed(struct assay_membership_run *run,
 
     assay_link_drop(run, link);
     assay_address_failed(run, &address);
+    assay_allies_failed(run, &address.key, false);
 }
 
 static void on_dial_failed(struct assay_membership_run *run,
@@ -187,12 +202,14 @@ static void on_lost(struct assay_membership_run *run, uint32_t peer)
         return;
     }
     struct assay_peer address = *link->address;
-    bool was_ours = link->state == ASSAY_LINK_ACTIVE || link->is_dialled;
+    bool was_neighbour = link->state == ASSAY_LINK_ACTIVE;
+    bool was_ours = was_neighbour || link->is_dialled;
 
     assay_link_drop(run, link);
     if (was_ours) {
         assay_passive_add(run, &address, 0, NULL);
         assay_address_failed(run, &address);
+        assay_allies_failed(run, &address.key, was_neighbour);
     }
 }
 
@@ -249,6 +266,7 @@ static void on_remove_static(struct assay_membership *membership,
     }
     if (link != NULL) {
         link->is_static = false;
+        link->is_partner = false;
     }
 }
 
@@ -318,6 +336,7 @@ static void expire(struct assay_membership_run *run, struct assay_link *link)
          * asked closes with timeout after that." */
         assay_link_end(run, link, ASSAY_MEMBERSHIP_TIMEOUT, 0);
         assay_address_failed(run, &address);
+        assay_allies_failed(run, &address.key, false);
         break;
     case ASSAY_LINK_FREE:
     case ASSAY_LINK_ACTIVE:
@@ -392,10 +411,15 @@ static uint64_t next_deadline(const struct assay_membership *membership)
             next_ms = link->deadline_ms;
         }
     }
-    if (assay_link_count(membership, ASSAY_LINK_DIALLING) >= ASSAY_DIALS_MAX) {
+    uint64_t rest_ms = assay_allies_next_ms(membership);
+
+    if (rest_ms < next_ms) {
+        next_ms = rest_ms;
+    }
+    if (has_all_dials(membership)) {
         return next_ms;
     }
-    uint64_t rest_ms = assay_static_next_ms(membership);
+    rest_ms = assay_static_next_ms(membership);
     if (rest_ms < next_ms) {
         next_ms = rest_ms;
     }
@@ -464,6 +488,7 @@ void assay_membership_step(struct assay_membership *membership,
         return;
     }
     fill(&run);
+    assay_allies_dial(&run);
     membership->deadline_ms = next_deadline(membership);
 }
 
@@ -607,5 +632,6 @@ void assay_membership_free(struct assay_membership *membership)
     free(membership->links);
     free(membership->passive);
     free(membership->statics);
+    free(membership->allies);
     free(membership);
 }

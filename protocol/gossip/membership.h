@@ -10,11 +10,14 @@
  * (static) are dialled again and again, are never put out and do not count
  * against the limits.
  *
+ * The members of an alliance are chosen in the same way, with its roster in
+ * place of the passive view. Each alliance gets neighbours of its own.
+ *
  * Every address that a peer tells is hearsay: it costs a handshake at most,
  * which proves the key, and one peer fills a part of the passive view only.
  * What this holds against, and what not: docs/engineers/protocol.md.
  *
- * Nothing is allocated after _new. Connections are numbered by the caller:
+ * Only _new and _set_allies allocate. Connections are numbered by the caller:
  * any numbers, each unique among those that are open.
  */
 #ifndef ASSAY_PROTOCOL_GOSSIP_MEMBERSHIP_H
@@ -37,6 +40,13 @@ struct assay_membership_config {
     size_t static_max;      /* Static peers that may be added; 0 for all that
                                active_max leaves of ASSAY_ACTIVE_MAX. */
     uint8_t seed[ASSAY_RANDOM_SEED_SIZE];
+};
+
+/* A node of a desk that is on a roster with ours. */
+struct assay_ally {
+    struct assay_key key;
+    uint32_t alliances; /* A bit for each such roster. */
+    bool has_address;   /* The caller knows where to dial it. */
 };
 
 enum assay_membership_event_type {
@@ -64,6 +74,8 @@ struct assay_membership_event {
                         the handshake proved, and where the other side is seen
                         to be (its port counts only if is_dialled). */
     const struct assay_peers_message *message; /* Borrowed. */
+    bool is_partner; /* Of CONNECTED: a node of a partner or of our own desk. It
+                        doesn't count against active_max. */
 };
 
 enum assay_membership_action_type {
@@ -92,7 +104,9 @@ struct assay_membership_action {
     enum assay_membership_reason reason; /* Of CLOSE. */
     uint32_t peer;
     const struct assay_peers_message *message; /* Lies in the actions. */
-    struct assay_peer address;                 /* Of DIAL. */
+    struct assay_peer address; /* Of DIAL. An ally's has only the key. */
+    uint32_t turn; /* Of DIAL: how often dialling this ally has failed, so that
+                      its addresses can take turns. */
 };
 
 /* A step gives no more actions than this: a message or two to each neighbour
@@ -132,6 +146,13 @@ void assay_membership_step(struct assay_membership *membership,
                            const struct assay_membership_event *event,
                            struct assay_membership_actions *actions_out);
 
+/* Replaces the allies with a copy of these, in which each key stands once. A
+ * TICK should follow. Connections with former allies stay. ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err assay_membership_set_allies(struct assay_membership *membership,
+                                           const struct assay_ally *allies,
+                                           size_t count);
+
 /* When the next TICK is due; UINT64_MAX when none is. */
 uint64_t
 assay_membership_deadline_ms(const struct assay_membership *membership);
@@ -144,6 +165,11 @@ void assay_membership_count(const struct assay_membership *membership,
 bool assay_membership_active_at(const struct assay_membership *membership,
                                 size_t index, uint32_t *peer_out,
                                 struct assay_peer *address_out);
+
+/* The same for the allies that are always dialled, because their alliance is
+ * small, and that are not static. */
+bool assay_membership_kept_ally_at(const struct assay_membership *membership,
+                                   size_t index, struct assay_key *key_out);
 
 /* The same for the passive view, for instance to keep it over a restart. */
 bool assay_membership_passive_at(const struct assay_membership *membership,

@@ -32,11 +32,41 @@ struct assay_link {
     uint64_t walk_ms;           /* When walk_left was last reckoned. */
     uint32_t peer;              /* The caller's number, if it is connected. */
     uint32_t walk_left;         /* Walking messages that are let pass. */
+    uint32_t alliances;         /* Those of its node. */
     uint8_t state;
-    bool is_static;  /* The operator named it. */
-    bool is_dialled; /* By us. */
-    bool is_needed;  /* Room is made for it on both sides. */
-    bool is_swap;    /* It comes in another neighbour's place. */
+    bool has_roster_address; /* Its node is an ally that can be dialled. */
+    bool is_for_alliance;    /* It was dialled as one. */
+    bool is_partner;         /* As its CONNECTED said. */
+    bool is_static;          /* The operator named it. */
+    bool is_dialled;         /* By us. */
+    bool is_needed;          /* Room is made for it on both sides. */
+    bool is_swap;            /* It comes in another neighbour's place. */
+};
+
+/* A pool is a set of neighbours that share a limit. The low bits of a mask of
+ * pools are the alliances. A static neighbour is in none. */
+#define ASSAY_POOL_STRANGERS (UINT64_C(1) << ASSAY_ALLIANCES_MAX)
+#define ASSAY_POOL_CALLERS (ASSAY_POOL_STRANGERS << 1) /* Allies. */
+#define ASSAY_POOL_PARTNERS (ASSAY_POOL_STRANGERS << 2)
+#define ASSAY_POOL_COUNT (ASSAY_ALLIANCES_MAX + 3)
+
+struct assay_known_ally {
+    struct assay_ally given;
+    uint64_t tag;
+    uint64_t rest_until_ms;
+    uint32_t turn;
+    bool is_away; /* The last dial has failed, or it was lost as a neighbour. */
+};
+
+/* When membership_allies.c may next dial for an alliance. */
+struct assay_alliance_clocks {
+    size_t size; /* Its members that can be dialled. */
+    uint64_t fill_ms;
+    uint64_t retry_ms;
+    uint64_t swap_ms;
+    uint64_t refused_ms; /* When a member was last full. */
+    uint32_t refusals;
+    uint32_t retries;
 };
 
 /* An address for later. */
@@ -98,6 +128,10 @@ struct assay_membership {
     struct assay_static *statics;
     size_t static_count;
     size_t static_max;
+    struct assay_known_ally *allies; /* Sorted by key. */
+    size_t ally_count;
+    struct assay_alliance_clocks alliances[ASSAY_ALLIANCES_MAX];
+    size_t alliance_turn;
     struct assay_forgotten forgotten[ASSAY_FORGOTTEN_MAX];
     size_t forgotten_next;
     uint64_t parted[ASSAY_PARTED_MAX]; /* Tags of nodes that PART named; 0. */
@@ -151,6 +185,15 @@ assay_links_expected(const struct assay_membership *membership)
            assay_link_count(membership, ASSAY_LINK_DIALLING) +
            assay_link_count(membership, ASSAY_LINK_ASKED);
 }
+
+/* Neighbours at most, of all pools and static ones. */
+static inline size_t assay_links_max(const struct assay_membership *membership)
+{
+    return membership->active_max + membership->static_max;
+}
+
+/* The pools in which a link counts. */
+uint64_t assay_link_pools(const struct assay_link *link);
 
 /* A neighbour at random, but neither of two; NULL if there is none. */
 struct assay_link *assay_link_random(struct assay_membership *membership,
@@ -211,6 +254,9 @@ uint64_t assay_membership_tag(const struct assay_membership *membership,
 struct assay_static *assay_static_find(struct assay_membership *membership,
                                        const struct assay_key *key);
 
+bool assay_address_is_static(const struct assay_membership *membership,
+                             uint64_t tag);
+
 /* Nodes that are not to be dialled. */
 bool assay_address_is_parted(const struct assay_membership *membership,
                              uint64_t tag);
@@ -259,6 +305,38 @@ uint64_t assay_passive_next_ms(const struct assay_membership *membership);
 /* A time from half of it to the whole. */
 uint64_t assay_membership_jitter(struct assay_membership *membership,
                                  uint64_t time_ms);
+
+/* A time, doubled for each count after the first, up to a maximum. */
+uint64_t assay_membership_doubled(uint64_t time_ms, uint32_t count,
+                                  uint64_t max_ms);
+
+/* membership_allies.c: begins the dials that are due. */
+void assay_allies_dial(struct assay_membership_run *run);
+
+/* How many of them are under way, and when the next is due; UINT64_MAX. */
+size_t assay_allies_dial_count(const struct assay_membership *membership);
+uint64_t assay_allies_next_ms(const struct assay_membership *membership);
+
+/* Notes in a link what the rosters say of its node. */
+void assay_allies_mark(const struct assay_membership *membership,
+                       struct assay_link *link);
+
+/* Whether one of a link's alliances has no neighbour, and has asked nobody. */
+bool assay_allies_need(const struct assay_membership *membership,
+                       const struct assay_link *link);
+
+/* What became of a node, which need not be an ally: it could not be reached or
+ * has gone; one of us had no room for the other; it is a neighbour now. */
+void assay_allies_failed(struct assay_membership_run *run,
+                         const struct assay_key *key, bool was_neighbour);
+void assay_allies_full(struct assay_membership_run *run,
+                       const struct assay_key *key);
+void assay_allies_joined(struct assay_membership *membership,
+                         const struct assay_link *link);
+
+/* Puts out the neighbour whose place a newcomer has taken, if one is spare. */
+void assay_allies_end_oldest(struct assay_membership_run *run,
+                             const struct assay_link *newcomer);
 
 /* membership_messages.c: takes in a message from a link. */
 void assay_membership_on_message(struct assay_membership_run *run,

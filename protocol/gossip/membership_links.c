@@ -95,8 +95,27 @@ struct assay_link *assay_link_add(struct assay_membership_run *run,
         .walk_ms = run->now_ms,
         .walk_left = ASSAY_WALK_BURST,
         .is_static = assay_static_find(membership, &address->key) != NULL};
+    assay_allies_mark(membership, link);
     assay_link_move(run, link, state, time_ms);
     return link;
+}
+
+uint64_t assay_link_pools(const struct assay_link *link)
+{
+    const bool can_be_dialled =
+        link->has_roster_address ||
+        (link->address->host_len > 0 && link->address->port != 0);
+
+    if (link->is_static) {
+        return 0;
+    }
+    if (link->is_partner) {
+        return ASSAY_POOL_PARTNERS;
+    }
+    if (link->alliances == 0) {
+        return ASSAY_POOL_STRANGERS;
+    }
+    return can_be_dialled ? link->alliances : ASSAY_POOL_CALLERS;
 }
 
 struct assay_link *assay_link_random(struct assay_membership *membership,
@@ -144,6 +163,7 @@ assay_membership_act(struct assay_membership_run *run,
     action->reason = ASSAY_MEMBERSHIP_SURPLUS;
     action->peer = peer;
     action->message = NULL;
+    action->turn = 0;
     return action;
 }
 
@@ -220,51 +240,117 @@ void assay_link_disconnect(struct assay_membership_run *run,
     assay_membership_suggest(run->membership, link, message);
     assay_membership_send(run, link->peer, message);
     assay_link_end(run, link, ASSAY_MEMBERSHIP_SURPLUS, rest_ms);
+    assay_allies_full(run, &link->address->key);
 }
 
-/* Who may be put out for a newcomer: no static peer; and for one that came by
- * itself none of the last few that we chose ourselves. */
-static struct assay_link *choose_victim(struct assay_membership_run *run,
-                                        const struct assay_link *newcomer)
-{
-    struct assay_membership *membership = run->membership;
-    struct assay_link *chosen = NULL;
-    size_t dialled_count = 0;
-    uint64_t count = 0;
+/* How many neighbours there are in each pool, and how many we dialled. */
+struct census {
+    size_t pools[ASSAY_POOL_COUNT];
+    size_t dialled;
+};
 
+static void take_census(const struct assay_membership *membership,
+                        struct census *census_out)
+{
+    *census_out = (struct census){.dialled = 0};
     for (size_t i = 0; i < membership->link_max; i++) {
         const struct assay_link *link = &membership->links[i];
 
-        dialled_count +=
-            link->state == ASSAY_LINK_ACTIVE && link->is_dialled ? 1 : 0;
+        if (link->state != ASSAY_LINK_ACTIVE) {
+            continue;
+        }
+        const uint64_t pools = assay_link_pools(link);
+
+        census_out->dialled += link->is_dialled;
+        for (size_t pool = 0; pool < ASSAY_POOL_COUNT; pool++) {
+            census_out->pools[pool] += pools >> pool & 1;
+        }
     }
+}
+
+static size_t smallest_pool(const struct census *census, uint64_t pools)
+{
+    size_t least = SIZE_MAX;
+
+    for (size_t pool = 0; pool < ASSAY_POOL_COUNT; pool++) {
+        if ((pools >> pool & 1) != 0 && census->pools[pool] < least) {
+            least = census->pools[pool];
+        }
+    }
+    return least;
+}
+
+/* Who may be put out for a newcomer: one of these pools, and of the largest;
+ * and for one that came by itself none of the last few that we chose ourselves.
+ */
+static struct assay_link *choose_victim(struct assay_membership *membership,
+                                        const struct census *census,
+                                        const struct assay_link *newcomer,
+                                        uint64_t pools)
+{
+    struct assay_link *chosen = NULL;
+    size_t largest = 0;
+    uint64_t count = 0;
+
     for (size_t i = 0; i < membership->link_max; i++) {
         struct assay_link *link = &membership->links[i];
 
-        if (link->state != ASSAY_LINK_ACTIVE || link == newcomer ||
-            link->is_static ||
+        if (link->state != ASSAY_LINK_ACTIVE ||
+            (assay_link_pools(link) & pools) == 0 ||
             (!newcomer->is_dialled && link->is_dialled &&
-             dialled_count <= ASSAY_OUTBOUND_KEPT)) {
+             census->dialled <= ASSAY_OUTBOUND_KEPT)) {
             continue;
         }
-        count++;
-        if (assay_random_below(&membership->random, count) == 0) {
+        const size_t size = smallest_pool(census, assay_link_pools(link));
+
+        if (size > largest) {
+            largest = size;
+            count = 0;
+        }
+        if (size == largest &&
+            assay_random_below(&membership->random, ++count) == 0) {
             chosen = link;
         }
     }
     return chosen;
 }
 
-static size_t ordinary_count(struct assay_membership *membership)
+/* An ally that nobody can dial has no other way to the records, so it gets its
+ * first neighbour beyond the limit. */
+static bool has_room_in_pool(const struct assay_membership *membership,
+                             const struct census *census,
+                             const struct assay_link *link)
 {
-    size_t count = 0;
+    const uint64_t pools = assay_link_pools(link);
 
-    for (size_t i = 0; i < membership->link_max; i++) {
-        const struct assay_link *link = &membership->links[i];
+    return pools == 0 || pools == ASSAY_POOL_PARTNERS ||
+           (pools == ASSAY_POOL_CALLERS && link->is_needed) ||
+           smallest_pool(census, pools) < membership->active_max;
+}
 
-        count += link->state == ASSAY_LINK_ACTIVE && !link->is_static ? 1 : 0;
+static bool make_room(struct assay_membership_run *run,
+                      const struct assay_link *link)
+{
+    struct assay_membership *membership = run->membership;
+    struct assay_link *victim = NULL;
+    struct census census;
+
+    take_census(membership, &census);
+    const bool fits = has_room_in_pool(membership, &census, link);
+
+    if (fits && assay_link_count(membership, ASSAY_LINK_ACTIVE) <
+                    assay_links_max(membership)) {
+        return true;
     }
-    return count;
+    if (link->is_needed || link->is_static) {
+        victim = choose_victim(membership, &census, link,
+                               fits ? UINT64_MAX : assay_link_pools(link));
+    }
+    if (victim != NULL) {
+        assay_link_disconnect(run, victim, ASSAY_DISCONNECT_FULL,
+                              ASSAY_REFUSED_MS);
+    }
+    return victim != NULL;
 }
 
 bool assay_link_activate(struct assay_membership_run *run,
@@ -274,17 +360,10 @@ bool assay_link_activate(struct assay_membership_run *run,
 
     ASSAY_CHECK(link->state == ASSAY_LINK_OPEN ||
                 link->state == ASSAY_LINK_ASKED);
-    if (!link->is_static &&
-        ordinary_count(membership) >= membership->active_max) {
-        struct assay_link *victim =
-            link->is_needed ? choose_victim(run, link) : NULL;
-
-        if (victim == NULL) {
-            return false;
-        }
-        assay_link_disconnect(run, victim, ASSAY_DISCONNECT_FULL,
-                              ASSAY_REFUSED_MS);
+    if (!make_room(run, link)) {
+        return false;
     }
+    assay_allies_joined(membership, link);
     assay_link_move(run, link, ASSAY_LINK_ACTIVE, 0);
     assay_passive_remove(membership, &link->address->key);
     assay_address_is_taken(membership, &link->address->key);
@@ -308,7 +387,7 @@ void assay_link_end_youngest(struct assay_membership_run *run,
         struct assay_link *link = &membership->links[i];
 
         if (link->state == ASSAY_LINK_ACTIVE && link != except &&
-            !link->is_static &&
+            !link->is_static && !link->is_partner &&
             (youngest == NULL || link->since_ms > youngest->since_ms)) {
             youngest = link;
         }

@@ -30,6 +30,7 @@ static void misbehaved(struct assay_membership_run *run,
                        struct assay_link *link)
 {
     assay_link_end(run, link, ASSAY_MEMBERSHIP_MISBEHAVED, 0);
+    assay_allies_failed(run, &link->address->key, false);
 }
 
 void assay_membership_suggest(struct assay_membership *membership,
@@ -141,8 +142,10 @@ static void on_accept(struct assay_membership_run *run, struct assay_link *link)
         return;
     }
     link->is_swap = false;
-    if (is_swap && assay_link_count(run->membership, ASSAY_LINK_ACTIVE) >
-                       run->membership->active_target) {
+    if (is_swap && link->is_for_alliance) {
+        assay_allies_end_oldest(run, link);
+    } else if (is_swap && assay_link_count(run->membership, ASSAY_LINK_ACTIVE) >
+                              run->membership->active_target) {
         assay_link_end_youngest(run, link);
     }
 }
@@ -214,7 +217,10 @@ static void on_disconnect(struct assay_membership_run *run,
     learn_all(run, link, message, NULL);
     assay_link_end(run, link, ASSAY_MEMBERSHIP_SURPLUS, rest_ms);
     if (is_full) {
+        assay_allies_full(run, &key);
         meet_again(run, &key, message);
+    } else {
+        assay_allies_failed(run, &key, true);
     }
 }
 
@@ -261,7 +267,9 @@ void assay_membership_shuffle(struct assay_membership_run *run)
     struct assay_membership *membership = run->membership;
     const struct assay_link *to = assay_link_random(membership, NULL, NULL);
 
-    if (to == NULL) {
+    /* Allies that meet at their rooms have the roster, and nothing to tell. */
+    if (to == NULL || (to->alliances != 0 && to->address->host_len == 0 &&
+                       membership->passive_count == 0)) {
         return;
     }
     struct assay_peers_message *message =

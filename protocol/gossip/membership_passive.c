@@ -33,6 +33,17 @@ struct assay_static *assay_static_find(struct assay_membership *membership,
     return NULL;
 }
 
+bool assay_address_is_static(const struct assay_membership *membership,
+                             uint64_t tag)
+{
+    for (size_t i = 0; i < membership->static_count; i++) {
+        if (membership->statics[i].tag == tag) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static struct assay_passive *find_passive(struct assay_membership *membership,
                                           const struct assay_key *key)
 {
@@ -269,10 +280,10 @@ void assay_address_rest(struct assay_membership_run *run,
     }
 }
 
-/* A time doubled with each failure behind the first, up to the longest. */
-static uint64_t doubled(uint64_t time_ms, uint32_t failures, uint64_t max_ms)
+uint64_t assay_membership_doubled(uint64_t time_ms, uint32_t count,
+                                  uint64_t max_ms)
 {
-    for (uint32_t i = 1; i < failures && time_ms < max_ms; i++) {
+    for (uint32_t i = 1; i < count && time_ms < max_ms; i++) {
         time_ms *= 2;
     }
     return time_ms < max_ms ? time_ms : max_ms;
@@ -282,7 +293,8 @@ static uint64_t rest_after(struct assay_membership *membership,
                            uint32_t failures)
 {
     return assay_membership_jitter(
-        membership, doubled(ASSAY_REST_MS, failures, ASSAY_REST_MAX_MS));
+        membership,
+        assay_membership_doubled(ASSAY_REST_MS, failures, ASSAY_REST_MAX_MS));
 }
 
 uint64_t assay_address_refused_ms(struct assay_membership *membership,
@@ -294,7 +306,8 @@ uint64_t assay_address_refused_ms(struct assay_membership *membership,
         return ASSAY_REFUSED_MS;
     }
     named->refusals += named->refusals < UINT32_MAX ? 1 : 0;
-    return doubled(ASSAY_REFUSED_MS, named->refusals, ASSAY_REFUSED_MAX_MS);
+    return assay_membership_doubled(ASSAY_REFUSED_MS, named->refusals,
+                                    ASSAY_REFUSED_MAX_MS);
 }
 
 void assay_address_failed(struct assay_membership_run *run,

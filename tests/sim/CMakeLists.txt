@@ -21,6 +21,9 @@ if(ASSAY_TESTS)
     set(ASSAY_SIM_FAULT_SEEDS 200)
   endif()
 
+  assay_test(NAME sim_alliance SOURCES test_sim_alliance.c LIBS assay_sim
+    TIMEOUT 300)
+  target_compile_definitions(test_sim_alliance PRIVATE SIM_ALLIANCE_SEEDS=1)
   assay_test(NAME sim_faults SOURCES test_sim_faults.c LIBS assay_sim
     TIMEOUT 300)
   target_compile_definitions(test_sim_faults PRIVATE

@@ -76,6 +76,9 @@ static struct assay_peer address_of(const struct gossip_net *net, uint32_t node)
     for (size_t i = 0; i < 8; i++) {
         host[7 - i] = "0123456789abcdef"[(node >> (4 * i)) & 15];
     }
+    if (net->config.members != NULL) {
+        host[0] = '\0';
+    }
     enum assay_err err =
         assay_peer_set(&key, assay_bytes_of(host), 7070, &peer);
     ASSAY_CHECK(err == ASSAY_OK);
@@ -337,6 +340,17 @@ static void send_membership(struct gossip_net *net, uint32_t node,
     send_bytes(net, node, action->peer, &writer);
 }
 
+/* Membership gives up a dial that gets no answer. */
+static void dial(struct gossip_net *net, uint32_t node, uint32_t other)
+{
+    const struct gossip_member *members = net->config.members;
+
+    net->stats.dial_count++;
+    if (members == NULL || !members[other].is_firewalled) {
+        sim_dial(net->sim, node, other, 0);
+    }
+}
+
 static void membership_step(struct gossip_net *net, uint32_t node,
                             struct assay_membership_event *event)
 {
@@ -349,8 +363,7 @@ static void membership_step(struct gossip_net *net, uint32_t node,
 
         switch (action->type) {
         case ASSAY_MEMBERSHIP_DIAL:
-            net->stats.dial_count++;
-            sim_dial(net->sim, node, node_of(&action->address.key), 0);
+            dial(net, node, node_of(&action->address.key));
             break;
         case ASSAY_MEMBERSHIP_SEND:
             send_membership(net, node, action);
@@ -491,6 +504,27 @@ static size_t seen_max_of(const struct gossip_config *config)
                                                : config->record_max;
 }
 
+static void read_rosters(struct gossip_net *net, uint32_t node)
+{
+    const struct gossip_member *members = net->config.members;
+    struct assay_ally *allies = calloc(net->config.node_count, sizeof(*allies));
+    size_t count = 0;
+
+    ASSAY_CHECK(allies != NULL);
+    for (uint32_t other = 0; other < net->config.node_count; other++) {
+        allies[count] = (struct assay_ally){
+            .key = address_of(net, other).key,
+            .alliances = members[other].alliances & members[node].alliances,
+            .has_address = members[other].has_address};
+        count += allies[count].alliances != 0;
+    }
+    const enum assay_err err =
+        assay_membership_set_allies(net->nodes[node].membership, allies, count);
+
+    ASSAY_CHECK(err == ASSAY_OK);
+    free(allies);
+}
+
 void gossip_net_start(struct gossip_net *net, uint32_t node, uint32_t contact)
 {
     struct node *started = &net->nodes[node];
@@ -514,6 +548,9 @@ void gossip_net_start(struct gossip_net *net, uint32_t node, uint32_t contact)
     err = assay_broadcast_new(&broadcast, &started->broadcast);
     ASSAY_CHECK(err == ASSAY_OK);
     sim_start(net->sim, node);
+    if (net->config.members != NULL) {
+        read_rosters(net, node);
+    }
 
     struct assay_peer address = address_of(net, contact);
     struct assay_membership_event event = {.type = ASSAY_MEMBERSHIP_LEARN,

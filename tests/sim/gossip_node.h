@@ -17,6 +17,13 @@
 
 struct gossip_net;
 
+/* What the rosters say of a node. */
+struct gossip_member {
+    uint32_t alliances;
+    bool has_address;
+    bool is_firewalled; /* Dials to that address get no answer. */
+};
+
 struct gossip_config {
     uint64_t seed;
     uint32_t node_count;
@@ -29,6 +36,9 @@ struct gossip_config {
     bool has_exchange;        /* Announce what is held on a new link. */
     uint64_t delay_median_us; /* 0: 40 ms. */
     double delay_sigma;
+    /* One for each node, or NULL. With them, nodes connect by their rooms,
+     * whose addresses no message can carry. Borrowed. */
+    const struct gossip_member *members;
 };
 
 /* What was sent since the last reset. */
