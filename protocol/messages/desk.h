@@ -21,7 +21,9 @@ enum assay_desk_step {
     ASSAY_DESK_LACKS, /* data says what the desk's new node lacks. */
     ASSAY_DESK_MOVED, /* The sender has handed the desk over. */
     ASSAY_DESK_WANT_RECEIPTS, /* These two are about no team (7.4). */
-    ASSAY_DESK_RECEIPTS
+    ASSAY_DESK_RECEIPTS,
+    ASSAY_DESK_HOLDS, /* Nor are these two (5.7). */
+    ASSAY_DESK_OFFER
 };
 
 enum assay_desk_list {

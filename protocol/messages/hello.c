@@ -12,7 +12,9 @@ enum feature {
     FEATURE_AGENT = 1,
     FEATURE_BLOBS = 2,
     FEATURE_HOLDS = 3,
-    FEATURE_DESKS = 4
+    FEATURE_DESKS = 4,
+    FEATURE_PORTIONS = 5,
+    FEATURE_CORRECTIONS = 6
 };
 
 const char *assay_close_name(uint64_t code)
@@ -95,6 +97,13 @@ static void read_features(struct assay_cbor_reader *reader,
         } else if (key == FEATURE_DESKS &&
                    assay_cbor_peek(reader) == ASSAY_CBOR_BOOL) {
             hello->knows_desks = assay_cbor_read_bool(reader);
+        } else if (key == FEATURE_PORTIONS &&
+                   assay_cbor_peek(reader) == ASSAY_CBOR_UINT) {
+            hello->sends_portions = true;
+            hello->record_count = assay_cbor_read_uint(reader);
+        } else if (key == FEATURE_CORRECTIONS &&
+                   assay_cbor_peek(reader) == ASSAY_CBOR_BOOL) {
+            hello->offers_corrections = assay_cbor_read_bool(reader);
         } else {
             (void)assay_cbor_skip(reader);
         }
@@ -139,6 +148,38 @@ enum assay_err assay_hello_read(struct assay_message *message,
     return err;
 }
 
+static void write_if(struct assay_cbor_writer *writer, enum feature feature,
+                     bool has)
+{
+    if (has) {
+        assay_cbor_write_uint(writer, feature);
+        assay_cbor_write_bool(writer, true);
+    }
+}
+
+static void write_features(struct assay_cbor_writer *writer,
+                           const struct assay_hello *hello)
+{
+    const bool has_agent = hello->agent.len > 0;
+
+    assay_cbor_write_map(writer, (size_t)has_agent + hello->serves_blobs +
+                                     hello->holds_back + hello->knows_desks +
+                                     hello->sends_portions +
+                                     hello->offers_corrections);
+    if (has_agent) {
+        assay_cbor_write_uint(writer, FEATURE_AGENT);
+        assay_cbor_write_text(writer, hello->agent);
+    }
+    write_if(writer, FEATURE_BLOBS, hello->serves_blobs);
+    write_if(writer, FEATURE_HOLDS, hello->holds_back);
+    write_if(writer, FEATURE_DESKS, hello->knows_desks);
+    if (hello->sends_portions) {
+        assay_cbor_write_uint(writer, FEATURE_PORTIONS);
+        assay_cbor_write_uint(writer, hello->record_count);
+    }
+    write_if(writer, FEATURE_CORRECTIONS, hello->offers_corrections);
+}
+
 void assay_hello_write(struct assay_cbor_writer *writer,
                        const struct assay_hello *hello)
 {
@@ -159,26 +200,7 @@ void assay_hello_write(struct assay_cbor_writer *writer,
     assay_cbor_write_bytes(
         writer, (struct assay_bytes){hello->root, sizeof(hello->root)});
     assay_cbor_write_uint(writer, hello->log_count);
-    assay_cbor_write_map(writer, (hello->agent.len > 0 ? 1U : 0U) +
-                                     (hello->serves_blobs ? 1U : 0U) +
-                                     (hello->holds_back ? 1U : 0U) +
-                                     (hello->knows_desks ? 1U : 0U));
-    if (hello->agent.len > 0) {
-        assay_cbor_write_uint(writer, FEATURE_AGENT);
-        assay_cbor_write_text(writer, hello->agent);
-    }
-    if (hello->serves_blobs) {
-        assay_cbor_write_uint(writer, FEATURE_BLOBS);
-        assay_cbor_write_bool(writer, true);
-    }
-    if (hello->holds_back) {
-        assay_cbor_write_uint(writer, FEATURE_HOLDS);
-        assay_cbor_write_bool(writer, true);
-    }
-    if (hello->knows_desks) {
-        assay_cbor_write_uint(writer, FEATURE_DESKS);
-        assay_cbor_write_bool(writer, true);
-    }
+    write_features(writer, hello);
 }
 
 enum assay_err assay_ping_read(struct assay_message *message,

@@ -60,8 +60,11 @@ struct assay_hello {
     uint64_t log_count;
     struct assay_bytes agent; /* Feature 1: one line; none if not told. */
     bool serves_blobs;        /* Feature 2. */
-    bool holds_back;  /* Feature 3: it keeps waiting words in their desk. */
-    bool knows_desks; /* Feature 4: it takes the message desk. */
+    bool holds_back;     /* Feature 3: it keeps waiting words in their desk. */
+    bool knows_desks;    /* Feature 4: it takes the message desk. */
+    bool sends_portions; /* It has feature 5, which is: */
+    uint64_t record_count;   /* the records in the logs of its root. */
+    bool offers_corrections; /* Feature 6. */
 };
 
 struct assay_close {

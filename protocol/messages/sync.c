@@ -4,6 +4,7 @@
 /* Fields of each message behind its type. */
 #define FOLLOWS_FIELDS 3
 #define ROOT_FIELDS 5
+#define ROOT_FIELDS_WITH_PORTION 7
 #define BUCKETS_FIELDS 5
 #define FRONTIER_FIELDS 6
 #define HEADS_FIELDS 7
@@ -84,12 +85,32 @@ enum assay_err assay_msg_follows_read(struct assay_message *message,
     return err;
 }
 
+/* Further fields of any other form are skipped, as they always were. */
+static void read_portion(struct assay_message *message,
+                         struct assay_msg_root *root)
+{
+    struct assay_cbor_reader ahead = message->reader;
+
+    if (message->field_count < ROOT_FIELDS_WITH_PORTION) {
+        return;
+    }
+    const uint64_t record_count = assay_cbor_read_uint(&ahead);
+    const uint64_t portion = assay_cbor_read_uint(&ahead);
+
+    if (ahead.err == ASSAY_OK) {
+        message->reader = ahead;
+        root->has_portion = true;
+        root->record_count = record_count;
+        root->portion = portion;
+    }
+}
+
 enum assay_err assay_msg_root_read(struct assay_message *message,
                                    struct assay_msg_root *root_out,
                                    struct assay_fault *fault_out)
 {
     struct assay_cbor_reader *reader = &message->reader;
-    struct assay_msg_root root;
+    struct assay_msg_root root = {.has_portion = false};
 
     assay_message_need(message, ROOT_FIELDS);
     root.round = assay_cbor_read_uint(reader);
@@ -97,7 +118,10 @@ enum assay_err assay_msg_root_read(struct assay_message *message,
     assay_cbor_read_fixed(reader, root.root, sizeof(root.root));
     root.log_count = assay_cbor_read_uint(reader);
     root.new_count = assay_cbor_read_uint(reader);
-    enum assay_err err = assay_message_finish(message, ROOT_FIELDS, fault_out);
+    read_portion(message, &root);
+    enum assay_err err = assay_message_finish(
+        message, root.has_portion ? ROOT_FIELDS_WITH_PORTION : ROOT_FIELDS,
+        fault_out);
     if (err == ASSAY_OK) {
         *root_out = root;
     }
@@ -256,7 +280,9 @@ void assay_msg_follows_write(const struct assay_msg_follows *follows,
 void assay_msg_root_write(const struct assay_msg_root *root,
                           struct assay_cbor_writer *writer)
 {
-    assay_message_begin(writer, ASSAY_MSG_ROOT, ROOT_FIELDS);
+    assay_message_begin(writer, ASSAY_MSG_ROOT,
+                        root->has_portion ? ROOT_FIELDS_WITH_PORTION
+                                          : ROOT_FIELDS);
     assay_cbor_write_uint(writer, root->round);
     assay_cbor_write_bytes(
         writer, (struct assay_bytes){root->follows, sizeof(root->follows)});
@@ -264,6 +290,10 @@ void assay_msg_root_write(const struct assay_msg_root *root,
         writer, (struct assay_bytes){root->root, sizeof(root->root)});
     assay_cbor_write_uint(writer, root->log_count);
     assay_cbor_write_uint(writer, root->new_count);
+    if (root->has_portion) {
+        assay_cbor_write_uint(writer, root->record_count);
+        assay_cbor_write_uint(writer, root->portion);
+    }
 }
 
 void assay_msg_buckets_write(const struct assay_msg_buckets *buckets,

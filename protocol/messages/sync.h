@@ -65,6 +65,9 @@ struct assay_msg_root {
     uint8_t root[ASSAY_SYNC_HASH_SIZE];
     uint64_t log_count;
     uint64_t new_count; /* Records that the round before brought the sender. */
+    bool has_portion;   /* It has the two fields below (PROTOCOL 4.11). */
+    uint64_t record_count;
+    uint64_t portion; /* The most records for a slice; 0: no limit. */
 };
 
 /* buckets: fingerprints of a slice, cut into 2^bucket_bits buckets. */

@@ -50,6 +50,8 @@ static void set_up(struct assay_session *session,
     session->blobs = config->blobs;
     session->holds_back = config->holds_back;
     session->knows_desks = config->knows_desks;
+    session->takes_turns = config->takes_turns;
+    session->offers_corrections = config->offers_corrections;
     assay_session_bucket_init(&session->blob_bucket, config->blob_rate,
                               ASSAY_BLOB_BURST, config->now_ms);
     assay_session_bucket_init(&session->job_bucket, ASSAY_SYNC_JOB_RATE,
@@ -62,7 +64,9 @@ enum assay_err assay_session_new(const struct assay_session_config *config,
                                  struct assay_session **session_out)
 {
     struct assay_reconcile_config reconcile = {.is_dialler = config->is_dialler,
-                                               .follows = config->follows};
+                                               .follows = config->follows,
+                                               .takes_turns =
+                                                   config->takes_turns};
     struct assay_session *session = calloc(1, sizeof(*session));
     enum assay_err err = ASSAY_E_NOMEM;
 
@@ -493,6 +497,16 @@ void assay_session_waive_penalties(struct assay_session *session)
     }
 }
 
+/* What anti-entropy brings too early it brings again. And while it catches up
+ * by turns, every neighbour's news would fetch the same gap. */
+static bool is_left_to_exchange(const struct assay_session *session,
+                                enum assay_session_origin origin)
+{
+    return origin == ASSAY_ORIGIN_SYNC ||
+           (origin == ASSAY_ORIGIN_GOSSIP &&
+            assay_reconcile_turn(session->reconcile) != ASSAY_TURN_NONE);
+}
+
 static void judge_open(struct session_call *call,
                        const struct assay_session_judgement *judgement,
                        bool is_penalty_waived)
@@ -512,8 +526,7 @@ static void judge_open(struct session_call *call,
         assay_session_fetch_settled(session, &judgement->id, true);
         break;
     case ASSAY_FATE_EARLY:
-        /* What anti-entropy brings too early it brings again. */
-        if (judgement->origin != ASSAY_ORIGIN_SYNC) {
+        if (!is_left_to_exchange(session, judgement->origin)) {
             assay_session_fetch_basis(session, judgement);
         }
         break;
@@ -580,6 +593,17 @@ void assay_session_sync(struct assay_session *session)
         session->exchange_ms = session_earlier(
             session->exchange_ms, assay_session_sync_ready_ms(session));
     }
+}
+
+void assay_session_give_turn(struct assay_session *session)
+{
+    assay_reconcile_give_turn(session->reconcile);
+    session->may_speak = true;
+}
+
+void assay_session_set_portion(struct assay_session *session, uint64_t portion)
+{
+    assay_reconcile_set_portion(session->reconcile, portion);
 }
 
 void assay_session_pace(struct assay_session *session, uint64_t now_ms,
@@ -650,4 +674,6 @@ void assay_session_stats(const struct assay_session *session,
     stats_out->job_count = session->job_count;
     stats_out->request_count = session->request_count;
     stats_out->fetch_count = session->fetch_count;
+    stats_out->unjudged_count = session->unjudged_count;
+    stats_out->turn = assay_reconcile_turn(session->reconcile);
 }

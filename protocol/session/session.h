@@ -30,7 +30,7 @@
 #include "../messages/blob.h"
 #include "../messages/hello.h"
 #include "../messages/transfer.h"
-#include "../sync/frontier.h"
+#include "../sync/reconcile.h"
 #include "../sync/syncview.h"
 #include "blobview.h"
 
@@ -67,6 +67,8 @@ struct assay_session_config {
     uint64_t blob_rate; /* Bytes of captures to this peer a second. */
     bool holds_back;    /* Its views keep waiting words in their desk. */
     bool knows_desks;   /* Messages about desks are passed on, too. */
+    bool takes_turns;   /* The caller gives turns: assay_session_give_turn. */
+    bool offers_corrections; /* The caller does; the hello says so. */
 };
 
 /* Why a record came. It decides what may be taken in: what a record that was
@@ -177,6 +179,8 @@ struct assay_session_stats {
     size_t request_count;  /* What we asked and have not got yet. */
     size_t fetch_count;    /* What we are going to ask. */
     size_t gossip_dropped; /* Records not told, as the queue was full. */
+    size_t unjudged_count; /* Records that were handed out and not judged. */
+    enum assay_turn turn;
 };
 
 /* ASSAY_E_NOMEM, ASSAY_E_LIMIT (too many teams). All but blobs is copied. */
@@ -233,6 +237,11 @@ void assay_session_blob_taken(struct assay_session *session, size_t len);
  * Where the peer dialled it is asked to. Without this they are compared now and
  * then. */
 void assay_session_sync(struct assay_session *session);
+
+/* As assay_reconcile_give_turn and _set_portion. The stats tell when a turn is
+ * wanted; the peer waits ASSAY_SYNC_TURN_MS for it at most. */
+void assay_session_give_turn(struct assay_session *session);
+void assay_session_set_portion(struct assay_session *session, uint64_t portion);
 
 /* Captures are served at another rate from now on, in bytes a second. */
 void assay_session_pace(struct assay_session *session, uint64_t now_ms,

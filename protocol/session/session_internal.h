@@ -168,6 +168,8 @@ struct assay_session {
     bool peer_serves_blobs;
     bool holds_back;
     bool knows_desks;
+    bool takes_turns;
+    bool offers_corrections;
     bool is_pong_due;
     bool is_ping_due;
     bool is_ping_out;

@@ -191,6 +191,9 @@ struct assay_bytes assay_session_say_hello(struct session_call *call,
     hello.serves_blobs = session->blobs != NULL;
     hello.holds_back = session->holds_back;
     hello.knows_desks = session->knows_desks;
+    hello.sends_portions = session->takes_turns;
+    hello.record_count = session->opening.record_count;
+    hello.offers_corrections = session->offers_corrections;
     session->is_hello_said = true;
 
     assay_cbor_writer_init(&writer, buffer, ASSAY_MESSAGE_MAX);

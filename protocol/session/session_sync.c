@@ -163,6 +163,9 @@ void assay_session_sync_start(struct session_call *call,
     memcpy(root.follows, hello->follows, sizeof(root.follows));
     memcpy(root.root, hello->root, sizeof(root.root));
     root.log_count = hello->log_count;
+    root.has_portion = hello->sends_portions;
+    root.record_count = hello->record_count;
+    root.portion = ASSAY_RECONCILE_PORTION_FIRST;
     assay_reconcile_start(session->reconcile, &root);
     session->is_exchanging = true;
     session->may_speak = true;

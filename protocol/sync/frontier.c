@@ -290,6 +290,7 @@ enum assay_err assay_frontier_root(const struct assay_sync_view *view,
         assay_sync_entry_hash(key, &walk.log, hash);
         add_hash(root.hash, hash);
         root.log_count++;
+        root.shared_count += walk.log.record_count;
     }
     if (err != ASSAY_E_NOT_FOUND) {
         return err;

@@ -60,6 +60,7 @@ struct assay_frontier_root {
     uint8_t hash[ASSAY_SYNC_HASH_SIZE];
     uint64_t log_count;    /* Logs with a head, of the teams. */
     uint64_t record_count; /* Of all logs that the view has. */
+    uint64_t shared_count; /* Records of the logs that went into the hash. */
 };
 
 /* Which part of the space of log keys: those that begin with these bits. */

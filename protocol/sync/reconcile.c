@@ -28,6 +28,8 @@ static void clear_round(struct assay_reconcile *reconcile)
     assay_reconcile_slice_clear(reconcile);
     assay_frontier_clear(&reconcile->frontier);
     reconcile->has_frontier = false;
+    free(reconcile->buckets);
+    reconcile->buckets = NULL;
 }
 
 static void end_exchange(struct assay_reconcile *reconcile,
@@ -36,6 +38,7 @@ static void end_exchange(struct assay_reconcile *reconcile,
     clear_round(reconcile);
     reconcile->phase = PHASE_ENDED;
     reconcile->state = state;
+    reconcile->turn = ASSAY_TURN_NONE;
     reconcile->stats.ended_count++;
 }
 
@@ -45,8 +48,10 @@ static void begin_exchange(struct assay_reconcile *reconcile)
     reconcile->rounds = 0;
     reconcile->barren = 0;
     reconcile->sent_count = 0;
+    reconcile->claimed_count = 0;
     reconcile->new_count = 0;
     reconcile->may_begin = false;
+    reconcile->portion = ASSAY_RECONCILE_PORTION_FIRST;
 }
 
 enum assay_err assay_reconcile_new(const struct assay_reconcile_config *config,
@@ -61,6 +66,7 @@ enum assay_err assay_reconcile_new(const struct assay_reconcile_config *config,
     memcpy(reconcile->handshake, config->handshake,
            sizeof(reconcile->handshake));
     reconcile->is_dialler = config->is_dialler;
+    reconcile->takes_turns = config->takes_turns;
     assay_sync_key_make(reconcile->handshake, 0, &reconcile->key);
     err = assay_sync_teams_init(&reconcile->mine, &reconcile->key,
                                 &config->follows);
@@ -129,6 +135,9 @@ static enum assay_err take_root(struct assay_reconcile *reconcile,
         .round = reconcile->round,
         .log_count = reconcile->root.log_count,
         .new_count = reconcile->new_count,
+        .has_portion = reconcile->has_portions,
+        .record_count = reconcile->root.shared_count,
+        .portion = reconcile->portion,
     };
     memcpy(root_out->follows, reconcile->digest, sizeof(root_out->follows));
     memcpy(root_out->root, reconcile->root.hash, sizeof(root_out->root));
@@ -168,6 +177,33 @@ static uint64_t larger_count(const struct assay_reconcile *reconcile)
                : reconcile->peer_root.log_count;
 }
 
+/* PROTOCOL 4.11: "A round in which a side got 128 or more new records MUST NOT
+ * count towards the 16 rounds of an exchange" */
+static bool was_fruitful(struct assay_reconcile *reconcile)
+{
+    if (!reconcile->has_portions || reconcile->rounds == 0) {
+        return false;
+    }
+    /* A peer that claims more than it was sent could go on for ever. */
+    if (reconcile->peer_root.new_count >= ASSAY_RECONCILE_FRUITFUL_MIN &&
+        reconcile->sent_count >=
+            reconcile->claimed_count + ASSAY_RECONCILE_FRUITFUL_MIN) {
+        reconcile->claimed_count += ASSAY_RECONCILE_FRUITFUL_MIN;
+        return true;
+    }
+    return reconcile->new_count >= ASSAY_RECONCILE_FRUITFUL_MIN;
+}
+
+/* A peer that doesn't count its records is most likely ahead when it is new. */
+static bool needs_turn(const struct assay_reconcile *reconcile)
+{
+    if (!reconcile->has_portions) {
+        return reconcile->takes_turns && reconcile->stats.ended_count == 0;
+    }
+    return reconcile->peer_root.record_count >
+           reconcile->root.shared_count + ASSAY_RECONCILE_AHEAD_MAX;
+}
+
 /* Both roots are here. Both sides come to the same end. */
 static void compare_roots(struct assay_reconcile *reconcile)
 {
@@ -183,11 +219,16 @@ static void compare_roots(struct assay_reconcile *reconcile)
         end_exchange(reconcile, ASSAY_RECONCILE_EQUAL);
         return;
     }
-    if (is_hopeless(reconcile)) {
+    if (was_fruitful(reconcile)) {
+        reconcile->barren = 0;
+    } else if (is_hopeless(reconcile)) {
         end_exchange(reconcile, ASSAY_RECONCILE_DIFFERS);
         return;
+    } else {
+        reconcile->rounds++;
     }
-    reconcile->rounds++;
+    reconcile->turn =
+        needs_turn(reconcile) ? ASSAY_TURN_WANTED : ASSAY_TURN_NONE;
     reconcile->stats.round_count++;
     reconcile->new_count = 0;
     reconcile->slice_bits = assay_frontier_slice_bits(larger_count(reconcile));
@@ -201,6 +242,7 @@ void assay_reconcile_start(struct assay_reconcile *reconcile,
     ASSAY_CHECK(reconcile->phase == PHASE_NEW && reconcile->has_sent_root);
     begin_exchange(reconcile);
     reconcile->phase = PHASE_ROOTS;
+    reconcile->has_portions = reconcile->takes_turns && root->has_portion;
     reconcile->peer_root = *root;
     reconcile->has_root = true;
     compare_roots(reconcile);
@@ -274,29 +316,57 @@ static enum assay_err feed_root(struct assay_reconcile *reconcile,
     return ASSAY_OK;
 }
 
+static enum assay_err compare_buckets(struct assay_reconcile *reconcile,
+                                      const struct assay_sync_view *view,
+                                      unsigned bucket_bits,
+                                      const uint8_t *fingerprints)
+{
+    const size_t len = (size_t)ASSAY_SYNC_BUCKET_SIZE << bucket_bits;
+    enum assay_err err =
+        assay_reconcile_slice_begin(reconcile, view, bucket_bits);
+
+    if (err == ASSAY_OK) {
+        err = assay_reconcile_compare_buckets(
+            reconcile, (struct assay_bytes){fingerprints, len});
+    }
+    if (err == ASSAY_OK) {
+        reconcile->phase = PHASE_FRONTIER;
+    }
+    return err;
+}
+
+/* They are compared with the ledger as it is when the turn has come. */
+static enum assay_err keep_buckets(struct assay_reconcile *reconcile,
+                                   const struct assay_msg_buckets *buckets)
+{
+    reconcile->buckets = malloc(buckets->fingerprints.len);
+    if (reconcile->buckets == NULL) {
+        return ASSAY_E_NOMEM;
+    }
+    memcpy(reconcile->buckets, buckets->fingerprints.data,
+           buckets->fingerprints.len);
+    reconcile->bucket_bits = buckets->bucket_bits;
+    return ASSAY_OK;
+}
+
 static enum assay_err feed_buckets(struct assay_reconcile *reconcile,
                                    const struct assay_sync_view *view,
                                    const struct assay_msg_buckets *buckets)
 {
-    enum assay_err err;
-
     /* PROTOCOL 4.4: "Slices MUST come in order, each after the one before has
      * ended." */
     if (reconcile->phase != PHASE_BUCKETS || reconcile->is_dialler ||
+        reconcile->buckets != NULL ||
         buckets->slice != reconcile->slice_index) {
         return assay_reconcile_out_of_turn(reconcile);
     }
     if (buckets->slice_bits != reconcile->slice_bits) {
         return ASSAY_E_MALFORMED;
     }
-    err = assay_reconcile_slice_begin(reconcile, view, buckets->bucket_bits);
-    if (err == ASSAY_OK) {
-        err = assay_reconcile_compare_buckets(reconcile, buckets->fingerprints);
-    }
-    if (err == ASSAY_OK) {
-        reconcile->phase = PHASE_FRONTIER;
-    }
-    return err;
+    return reconcile->turn == ASSAY_TURN_WANTED
+               ? keep_buckets(reconcile, buckets)
+               : compare_buckets(reconcile, view, buckets->bucket_bits,
+                                 buckets->fingerprints.data);
 }
 
 static enum assay_err feed_frontier(struct assay_reconcile *reconcile,
@@ -513,6 +583,28 @@ static enum assay_err produce_frontier(struct assay_reconcile *reconcile,
     return err;
 }
 
+/* Each side's first message of a slice. */
+static enum assay_err produce_first(struct assay_reconcile *reconcile,
+                                    const struct assay_sync_view *view,
+                                    struct assay_cbor_writer *writer)
+{
+    if (reconcile->turn == ASSAY_TURN_WANTED) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    if (reconcile->is_dialler) {
+        return produce_buckets(reconcile, view, writer);
+    }
+    if (reconcile->buckets == NULL) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    const enum assay_err err = compare_buckets(
+        reconcile, view, reconcile->bucket_bits, reconcile->buckets);
+
+    free(reconcile->buckets);
+    reconcile->buckets = NULL;
+    return err == ASSAY_OK ? produce_frontier(reconcile, writer) : err;
+}
+
 /* What forks ask goes first, so that the answers come with the records. */
 static enum assay_err produce_asks(struct assay_reconcile *reconcile,
                                    const struct assay_sync_view *view,
@@ -606,8 +698,7 @@ static enum assay_err produce(struct assay_reconcile *reconcile,
         assay_reconcile_teams_produce(reconcile, writer);
         return ASSAY_OK;
     case PHASE_BUCKETS:
-        return reconcile->is_dialler ? produce_buckets(reconcile, view, writer)
-                                     : ASSAY_E_NOT_FOUND;
+        return produce_first(reconcile, view, writer);
     case PHASE_FRONTIER:
         return reconcile->is_dialler ? ASSAY_E_NOT_FOUND
                                      : produce_frontier(reconcile, writer);
@@ -679,6 +770,7 @@ void assay_reconcile_settled(struct assay_reconcile *reconcile,
     bool has_root = reconcile->has_root;
 
     ASSAY_CHECK(reconcile->phase == PHASE_SETTLING);
+    reconcile->turn = ASSAY_TURN_NONE;
     reconcile->new_count = new_count;
     reconcile->stats.new_count += new_count;
     set_round(reconcile, reconcile->round + 1);
@@ -693,6 +785,24 @@ void assay_reconcile_renew(struct assay_reconcile *reconcile)
         set_round(reconcile, reconcile->round + 1);
         begin_exchange(reconcile);
     }
+}
+
+enum assay_turn assay_reconcile_turn(const struct assay_reconcile *reconcile)
+{
+    return reconcile->turn;
+}
+
+void assay_reconcile_give_turn(struct assay_reconcile *reconcile)
+{
+    if (reconcile->turn == ASSAY_TURN_WANTED) {
+        reconcile->turn = ASSAY_TURN_TAKEN;
+    }
+}
+
+void assay_reconcile_set_portion(struct assay_reconcile *reconcile,
+                                 uint64_t portion)
+{
+    reconcile->portion = portion;
 }
 
 bool assay_reconcile_break_off(struct assay_reconcile *reconcile)

@@ -16,6 +16,7 @@
  *     produce    the next message to send; these go before records
  *     next       the next record to send, then sent when it was taken
  *     settled    when is_settling says so: all records that came are stored
+ *     give_turn  when turn says that one is wanted, and it has come
  *     renew      when it is time for another exchange
  *   free
  *
@@ -59,6 +60,24 @@ extern "C" {
 /* Records that one call of assay_reconcile_next looks at, at most. */
 #define ASSAY_RECONCILE_STEPS_MAX 1024
 
+/* What a hello asks for: enough for most exchanges, and little to get twice.
+ * PROTOCOL 8: "records in a slice of the first round, between nodes with
+ * feature 5 | 1024" */
+#define ASSAY_RECONCILE_PORTION_FIRST 1024
+
+/* A round that brings so many records is not counted. */
+#define ASSAY_RECONCILE_FRUITFUL_MIN 128
+
+/* A peer that has no more than so many records beyond ours needs no turn. */
+#define ASSAY_RECONCILE_AHEAD_MAX 64
+
+/* Where a round stands among those with other peers (PROTOCOL 4.11). */
+enum assay_turn {
+    ASSAY_TURN_NONE,   /* No round is under way that would bring much. */
+    ASSAY_TURN_WANTED, /* One waits for assay_reconcile_give_turn. */
+    ASSAY_TURN_TAKEN   /* It runs, until all its records are settled. */
+};
+
 enum assay_reconcile_state {
     ASSAY_RECONCILE_NEW,     /* Not started. */
     ASSAY_RECONCILE_RUNNING, /* Messages or records are still to come. */
@@ -72,6 +91,7 @@ struct assay_reconcile_config {
     uint8_t handshake[ASSAY_HASH_SIZE]; /* The channel's hash: both sides'. */
     bool is_dialler;                    /* Who dialled asks first. */
     struct assay_follows follows;       /* Copied. */
+    bool takes_turns; /* Our hello has feature 5, and the caller gives turns. */
 };
 
 /* What was done so far, for logs and metrics. */
@@ -161,6 +181,16 @@ void assay_reconcile_settled(struct assay_reconcile *reconcile,
 /* The caller's timer: the dialler begins another exchange, unless one is
  * running; the listener takes one. */
 void assay_reconcile_renew(struct assay_reconcile *reconcile);
+
+enum assay_turn assay_reconcile_turn(const struct assay_reconcile *reconcile);
+
+/* Lets a round begin that waits for its turn; else does nothing. */
+void assay_reconcile_give_turn(struct assay_reconcile *reconcile);
+
+/* The portion to ask for in the further rounds of this exchange; 0: no limit.
+ */
+void assay_reconcile_set_portion(struct assay_reconcile *reconcile,
+                                 uint64_t portion);
 
 /* Breaks off an exchange in which records come; the peer is told, and another
  * one may begin. False where none do. */

@@ -62,6 +62,8 @@ enum assay_err assay_reconcile_slice_begin(struct assay_reconcile *reconcile,
     }
     reconcile->slice->place = place;
     reconcile->slice->bucket_bits = bucket_bits;
+    reconcile->slice->portion =
+        reconcile->has_portions ? reconcile->peer_root.portion : 0;
     assay_frontier_part(&reconcile->frontier, place, &reconcile->slice->part);
     return ASSAY_OK;
 }

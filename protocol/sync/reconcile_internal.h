@@ -105,7 +105,8 @@ struct assay_reconcile_slice {
     size_t fork_count;
     size_t asked_count; /* By them. */
     struct assay_reconcile_send send;
-    bool has_done; /* Theirs has come. */
+    uint64_t portion; /* The most records to send; 0: no limit. */
+    bool has_done;    /* Theirs has come. */
     bool sent_done;
 };
 
@@ -144,16 +145,23 @@ struct assay_reconcile {
     struct assay_msg_root peer_root;
     bool has_sent_root;
     bool has_root;
-    uint64_t new_count;  /* Records that the last round brought us. */
-    size_t rounds;       /* Of this exchange. */
-    size_t barren;       /* Of them, in a row, that brought nothing. */
-    uint64_t sent_count; /* In this exchange. */
-    bool may_begin;      /* Listener: the peer may begin another one. */
-    bool has_broken;     /* A round was ended in its middle: this one. */
+    uint64_t new_count;     /* Records that the last round brought us. */
+    size_t rounds;          /* Of this exchange. */
+    size_t barren;          /* Of them, in a row, that brought nothing. */
+    uint64_t sent_count;    /* In this exchange. */
+    uint64_t claimed_count; /* Of those, the least that the peer calls new. */
+    bool may_begin;         /* Listener: the peer may begin another one. */
+    bool has_broken;        /* A round was ended in its middle: this one. */
     uint64_t broken_round;
     bool has_overtaken; /* They broke off the round before when it had ended. */
     bool says_later;    /* A done that says so is to be produced, */
     uint64_t later_round; /* of this round. */
+    bool takes_turns;
+    bool has_portions; /* Both sides send in portions. */
+    uint64_t portion;  /* What our next root asks for. */
+    enum assay_turn turn;
+    uint8_t *buckets; /* Listener: those that came before its turn; or NULL. */
+    unsigned bucket_bits;
     unsigned slice_bits;
     uint64_t slice_index;
     bool has_frontier;

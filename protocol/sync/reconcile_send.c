@@ -253,6 +253,15 @@ static enum assay_err next_in_log(struct assay_reconcile *reconcile,
     return err;
 }
 
+/* PROTOCOL 4.11: "A side MUST NOT send more records in a slice than its peer's
+ * portion. Its done then has the status 1." */
+static bool has_sent_portion(const struct assay_reconcile *reconcile)
+{
+    const uint64_t portion = reconcile->slice->portion;
+
+    return portion != 0 && reconcile->slice->send.sent_count >= portion;
+}
+
 enum assay_err assay_reconcile_send_next(struct assay_reconcile *reconcile,
                                          const struct assay_sync_view *view,
                                          struct assay_sync_item *item_out)
@@ -261,6 +270,10 @@ enum assay_err assay_reconcile_send_next(struct assay_reconcile *reconcile,
     size_t steps = ASSAY_RECONCILE_STEPS_MAX;
     enum assay_err err = ASSAY_OK;
 
+    if (has_sent_portion(reconcile)) {
+        send->has_left = true;
+        return ASSAY_E_NOT_FOUND;
+    }
     /* A pass waits for what is being said about forks, so that it has them in
      * their places. */
     while (send->at < send->count) {
