@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * kept.h - the peers that a node stays connected with, and who gets a place
- * among them: first the operator's, then partners, then allies.
- * neighbours_keep.c does the dialling.
+ * kept.h - the peers that a node stays connected with: those of the operator,
+ * its desks' partners and their other servers. neighbours_keep.c does the
+ * dialling.
  */
 #ifndef ASSAY_NODE_PEERS_KEPT_H
 #define ASSAY_NODE_PEERS_KEPT_H
@@ -13,6 +13,10 @@
 /* Peers that the operator can list. With the neighbours that membership looks
  * for, they make ASSAY_ACTIVE_MAX. */
 #define NODE_KEPT_MAX ASSAY_ACTIVE_MAX
+
+/* Those from the ledger leave room for any that the operator may add, and for
+ * allies. */
+#define NODE_KEPT_LEARNT_MAX (NODE_KEPT_MAX * 5 / 8)
 
 struct node_kept_peer {
     struct node_address address;
@@ -34,18 +38,5 @@ struct node_kept_peer *node_kept_find(struct node_kept *kept,
 
 /* The last peer takes its place. */
 void node_kept_remove(struct node_kept *kept, struct node_kept_peer *peer);
-
-/* Whether one more node from the ledger gets a place. */
-bool node_kept_wants(const struct node_kept *kept,
-                     const struct node_known *known,
-                     const struct assay_key *node);
-
-/* The peer to evict when the list is full, or NULL. */
-struct node_kept_peer *node_kept_last_ally(struct node_kept *kept,
-                                           const struct node_known *known);
-
-/* The ally whose place a new partner has taken; or NULL. */
-struct node_kept_peer *node_kept_surplus(struct node_kept *kept,
-                                         const struct node_known *known);
 
 #endif

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "known.h"
 
-#include "protocol/gossip_limits.h"
+#include "../process/clock.h"
+#include "protocol/gossip/membership.h"
 #include "system/array.h"
 
 #define LEAVE_MS 2000
@@ -28,7 +29,7 @@ static bool is_same(const struct store_known_node *a,
     return assay_key_equal(&a->key, &b->key) &&
            strcmp(a->address, b->address) == 0 &&
            a->allows_private == b->allows_private &&
-           a->is_only_ally == b->is_only_ally;
+           a->is_only_ally == b->is_only_ally && a->alliances == b->alliances;
 }
 
 bool node_known_replace(struct node_known *known,
@@ -87,6 +88,43 @@ bool node_known_is_only_ally(const struct node_known *known,
     return found != NULL && found->is_only_ally;
 }
 
+bool node_known_is_partner(const struct node_known *known,
+                           const struct assay_key *node)
+{
+    const struct store_known_node *found = find(&known->nodes, node);
+
+    return found != NULL && !found->is_only_ally;
+}
+
+/* If a node has any address, its first entry has one. */
+void node_known_list_allies(const struct node_known *known,
+                            struct assay_buffer *allies)
+{
+    for (size_t i = 0; i < known->nodes.count; i++) {
+        const struct store_known_node *node = &known->nodes.list[i];
+        const struct assay_ally ally = {.key = node->key,
+                                        .alliances = node->alliances,
+                                        .has_address =
+                                            node->address[0] != '\0'};
+
+        if (ally.alliances != 0 && find(&known->nodes, &node->key) == node) {
+            SYSTEM_ARRAY_ADD(allies, ally);
+        }
+    }
+}
+
+bool node_known_read(const struct store_known_node *node, bool allows_private,
+                     struct node_address *address_out)
+{
+    if (node->address[0] == '\0' ||
+        node_address_place(&node->key, assay_bytes_of(node->address),
+                           address_out, NULL) != ASSAY_OK) {
+        return false;
+    }
+    address_out->only_public = !allows_private && !node->allows_private;
+    return true;
+}
+
 static const struct store_known_node *
 find_turn(const struct store_known_nodes *nodes, const struct assay_key *key,
           size_t turn)
@@ -112,23 +150,18 @@ bool node_known_address(const struct node_known *known,
 {
     const struct store_known_node *node = find_turn(&known->nodes, key, turn);
 
-    if (node == NULL || node->address[0] == '\0' ||
-        node_address_place(&node->key, assay_bytes_of(node->address),
-                           address_out, NULL) != ASSAY_OK) {
-        return false;
-    }
-    address_out->only_public = !allows_private && !node->allows_private;
-    return true;
+    return node != NULL && node_known_read(node, allows_private, address_out);
 }
 
 uint64_t node_known_rest_ms(uint64_t since_ms, uint64_t now_ms)
 {
-    const uint64_t rest_ms = (now_ms - since_ms) / REST_PART;
+    uint64_t rest_ms = (now_ms - since_ms) / REST_PART;
+    uint32_t random = 0;
 
-    if (rest_ms < REST_MIN_MS) {
-        return REST_MIN_MS;
-    }
-    return rest_ms < ASSAY_REST_MAX_MS ? rest_ms : ASSAY_REST_MAX_MS;
+    rest_ms = rest_ms > REST_MIN_MS ? rest_ms : REST_MIN_MS;
+    rest_ms = rest_ms < ASSAY_REST_MAX_MS ? rest_ms : ASSAY_REST_MAX_MS;
+    node_random(&random, sizeof(random));
+    return rest_ms * 3 / 4 + random % (rest_ms / 2);
 }
 
 void node_known_clear(struct node_known *known)

@@ -9,6 +9,7 @@
 #define ASSAY_NODE_PEERS_KNOWN_H
 
 #include "../config/endpoint.h"
+#include "protocol/buffer.h"
 #include "store/teams/known_nodes.h"
 
 /* Begin with zeros. */
@@ -35,6 +36,18 @@ bool node_known_has(const struct node_known *known,
 bool node_known_is_only_ally(const struct node_known *known,
                              const struct assay_key *node);
 
+/* Whether it is a node of the list that should be connected directly. */
+bool node_known_is_partner(const struct node_known *known,
+                           const struct assay_key *node);
+
+/* Adds the allies to a buffer of struct assay_ally, each once. */
+void node_known_list_allies(const struct node_known *known,
+                            struct assay_buffer *allies);
+
+/* Reads an entry's address. False if it has none. */
+bool node_known_read(const struct store_known_node *node, bool allows_private,
+                     struct node_address *address_out);
+
 /* Where to dial a node of the list; its addresses take turns. False if it has
  * none. */
 bool node_known_address(const struct node_known *known,
@@ -42,7 +55,7 @@ bool node_known_address(const struct node_known *known,
                         bool allows_private, struct node_address *address_out);
 
 /* How long to wait before a node is dialled again that has been away since
- * since_ms. Somebody may be waiting for a partner to accept. */
+ * since_ms, with jitter. Somebody may be waiting for a partner to accept. */
 uint64_t node_known_rest_ms(uint64_t since_ms, uint64_t now_ms);
 
 void node_known_clear(struct node_known *known);

@@ -32,7 +32,6 @@ struct own_link {
     struct own_link *next_due; /* NULL: it has nothing to do. */
     struct node_reach *dial;   /* While dialling. */
     enum node_link_state told; /* As the last event said. */
-    bool is_compared;          /* Frontiers were compared once. */
 };
 
 struct node_links {
@@ -180,6 +179,8 @@ static void on_opened(void *context, struct assay_session_config *config)
     config->blobs = &link->blobs;
     config->holds_back = true;
     config->knows_desks = true;
+    config->takes_turns = true;
+    config->offers_corrections = !node_config_is_mirror(links->given->config);
     config->blob_rate = links->given->config->captures_rate;
     set_state(link, NODE_LINK_GREETING);
 }
@@ -369,6 +370,9 @@ static void on_hello(struct own_link *link, const struct assay_hello *hello)
     link->shown.pages.audience = (struct store_audience){
         .has_node = hello->holds_back, .node = link->shown.address.node};
     link->shown.knows_desks = hello->holds_back && hello->knows_desks;
+    link->shown.offers_corrections =
+        hello->offers_corrections &&
+        !node_config_is_mirror(link->links->given->config);
     node_link_log(&link->shown, NODE_LOG_INFO, "peer-open", NULL);
     set_state(link, NODE_LINK_OPEN);
 }
@@ -386,11 +390,12 @@ static void on_synced(struct own_link *link,
                       const struct assay_session_event *said)
 {
     const bool is_equal = said->is_equal;
-    bool is_news = !link->is_compared || is_equal != link->shown.is_in_step;
+    bool is_news =
+        !link->shown.is_compared || is_equal != link->shown.is_in_step;
 
     node_link_log(&link->shown, is_news ? NODE_LOG_INFO : NODE_LOG_DEBUG,
                   is_equal ? "peer-in-step" : "peer-differs", NULL);
-    link->is_compared = true;
+    link->shown.is_compared = true;
     link->shown.is_in_step = is_equal;
     link->shown.shares_no_team = said->shares_no_team && !is_for_mirror(link);
 }

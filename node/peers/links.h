@@ -62,8 +62,8 @@ enum node_purpose {
     NODE_FOR_SYNC      /* For a sync, and for that alone. */
 };
 
-/* A connection, and what is known of the other side. links.c writes all but the
- * last four fields, which belong to other files. */
+/* A connection, and what is known of the other side. links.c writes the first
+ * group of fields, and the others belong to the files that they name. */
 struct node_link {
     struct node_peer *peer; /* NULL while dialling, and when it is closed. */
     uint32_t number;        /* No other link has it. */
@@ -71,19 +71,26 @@ struct node_link {
     enum node_purpose purpose;
     struct node_address address;  /* As it was dialled, or as it is seen. */
     const struct assay_key *node; /* In address; NULL: not known yet. */
+    bool is_compared;             /* Its first exchange has ended. */
     bool is_in_step; /* Nothing differed when frontiers were last compared. */
     bool shares_no_team;            /* Then no team was followed by both. */
     bool knows_desks;               /* Its hello has feature 4. */
+    bool offers_corrections;        /* Both hellos have feature 6. */
     struct store_shown_pages pages; /* Its audience is for records, too. */
     char agent[ASSAY_HELLO_AGENT_MAX + 1];
     enum store_peer_reason reason; /* Why it is over, and in words. */
     char why[NODE_PEER_WHY_MAX];
 
     bool is_listed;   /* neighbours.h: the operator has listed the node. */
+    bool is_surplus;  /* neighbours.h: it ends with its first exchange. */
     uint64_t sync_ms; /* waits.c: until when a sync needs the link. UINT64_MAX
                          while somebody waits for one; 0: none does. */
     void *data;       /* records.c. */
     bool shares_desk; /* desks.c. */
+    struct {
+        uint64_t wanted_ms; /* Since when it waits for one; 0: it doesn't. */
+        bool was_slow;
+    } turn; /* turns.c. */
 };
 
 struct node_link_event {

@@ -28,6 +28,18 @@ bool node_is_missing(struct store_ledger *ledger, const struct assay_id *id)
     return is_missing;
 }
 
+bool node_is_held(struct store_ledger *ledger, const struct assay_id *id)
+{
+    struct store_view *view = NULL;
+    struct store_row row;
+    const bool is_held =
+        store_view_begin(ledger, STORE_NOW, &view) == ASSAY_OK &&
+        store_view_by_id(view, id, &row) == ASSAY_OK;
+
+    store_view_end(view);
+    return is_held;
+}
+
 void node_missing_ask_next(struct node_links *links,
                            const struct node_link *link,
                            const struct assay_id *ids, size_t count)
@@ -74,7 +86,7 @@ static bool next_named(const struct node_policy *policy,
 
 /* PROTOCOL 5.1: "A null body means that the sender does not hold the body;
  * other nodes may." */
-static void fetch_bodies(struct store_view *view,
+static bool fetch_bodies(struct store_view *view,
                          const struct node_given *given,
                          struct assay_session *session,
                          struct node_missing_place *place)
@@ -91,24 +103,28 @@ static void fetch_bodies(struct store_view *view,
         if (store_list_next(view, &query, &place->bodiless, &row) != ASSAY_OK) {
             place->bodiless = 0; /* Begin again next time. */
             place->passes_due -= place->passes_due > 0;
-            return;
+            place->found_none = !place->has_asked;
+            place->has_asked = false;
+            return true;
         }
         if (store_gate_shows(view, &own, &row.record, &may_have) != ASSAY_OK ||
             !may_have) {
             continue; /* It waits in another desk. */
         }
+        place->has_asked = true;
         if (assay_session_fetch(session, &row.record.id) != ASSAY_OK) {
             place->bodiless = row.lsn - 1; /* This one is next. */
-            return;
+            return asked > 0;
         }
         asked++;
     }
+    return true;
 }
 
-void node_missing_fetch(const struct node_given *given,
-                        const struct node_policy *policy,
-                        struct node_link *link,
-                        struct node_missing_place *place)
+void node_missing_fetch_named(const struct node_given *given,
+                              const struct node_policy *policy,
+                              struct node_link *link,
+                              struct node_missing_place *place)
 {
     struct assay_session *session = node_peer_session(link->peer);
     struct store_view *view = NULL;
@@ -123,20 +139,21 @@ void node_missing_fetch(const struct node_given *given,
          assay_session_fetch(session, &place->named) == ASSAY_OK;
          i++) {
     }
-    fetch_bodies(view, given, session, place);
     store_view_end(view);
 }
 
-void node_missing_catch_up(const struct node_given *given,
-                           struct node_link *link,
-                           struct node_missing_place *place)
+bool node_missing_fetch_bodies(const struct node_given *given,
+                               struct node_link *link,
+                               struct node_missing_place *place)
 {
     struct assay_session *session = node_peer_session(link->peer);
     struct store_view *view = NULL;
 
-    if (session != NULL &&
-        store_view_begin(given->ledger, STORE_NOW, &view) == ASSAY_OK) {
+    const bool has_gone_on =
+        session != NULL &&
+        store_view_begin(given->ledger, STORE_NOW, &view) == ASSAY_OK &&
         fetch_bodies(view, given, session, place);
-        store_view_end(view);
-    }
+
+    store_view_end(view);
+    return has_gone_on;
 }

@@ -23,9 +23,11 @@ static void to_peer(const struct node_address *address,
                                peer_out) == ASSAY_OK);
 }
 
+/* Membership knows no rooms. If it has no host, the address is one of ours. */
 static void dial(struct node_neighbours *neighbours,
-                 const struct assay_peer *peer)
+                 const struct assay_membership_action *action)
 {
+    const struct assay_peer *peer = &action->address;
     struct node_address address = {.node = peer->key, .at.port = peer->port};
     const struct node_kept_peer *kept =
         node_kept_find(&neighbours->kept, &peer->key);
@@ -34,6 +36,11 @@ static void dial(struct node_neighbours *neighbours,
     if (kept != NULL && (peer->host_len == 0 ||
                          node_endpoint_equal(&kept->address.at, &address.at))) {
         address = kept->address;
+    } else if (peer->host_len == 0 &&
+               !node_known_address(
+                   &neighbours->known, &peer->key, action->turn,
+                   neighbours->given->config->allows_private != 0, &address)) {
+        return;
     }
     /* If it fails here, membership gives up the dial after ASSAY_DIAL_MS. */
     (void)node_links_dial(neighbours->links, &address, NODE_FOR_MEMBERS);
@@ -72,6 +79,25 @@ static const struct {
     [ASSAY_MEMBERSHIP_MISBEHAVED] = {ASSAY_CLOSE_MISBEHAVED, "membership"},
 };
 
+static void close_for(struct node_link *link,
+                      enum assay_membership_reason reason)
+{
+    node_link_close(link, reasons[reason].code, reasons[reason].text);
+}
+
+/* A node that we work with and have no room for still gets its first exchange,
+ * which may bring it the roster (PROTOCOL 6.6). */
+static void close_link(struct node_link *link,
+                       enum assay_membership_reason reason)
+{
+    if (reason == ASSAY_MEMBERSHIP_SURPLUS && link->is_listed &&
+        !link->is_compared) {
+        link->is_surplus = true;
+    } else {
+        close_for(link, reason);
+    }
+}
+
 static void act(struct node_neighbours *neighbours,
                 const struct assay_membership_action *action)
 {
@@ -79,15 +105,14 @@ static void act(struct node_neighbours *neighbours,
         node_links_by_number(neighbours->links, action->peer);
 
     if (action->type == ASSAY_MEMBERSHIP_DIAL) {
-        dial(neighbours, &action->address);
+        dial(neighbours, action);
     } else if (link == NULL) {
         return;
     } else if (action->type == ASSAY_MEMBERSHIP_SEND) {
         send_message(neighbours, link, action->message);
     } else if (action->type == ASSAY_MEMBERSHIP_CLOSE) {
         if (!neighbours->is_stopping) { /* Else node_links_stop does. */
-            node_link_close(link, reasons[action->reason].code,
-                            reasons[action->reason].text);
+            close_link(link, action->reason);
         }
     } else {
         node_link_set_neighbour(link, action->type == ASSAY_MEMBERSHIP_UP);
@@ -134,7 +159,17 @@ void node_neighbours_open(struct node_neighbours *neighbours,
 
     if (link->purpose != NODE_FOR_SYNC) {
         to_peer(&link->address, &address);
+        event.is_partner =
+            node_known_is_partner(&neighbours->known, link->node) ||
+            store_known_nodes_is_own(neighbours->given->ledger, link->node);
         node_neighbours_step(neighbours, &event);
+    }
+}
+
+void node_neighbours_synced(struct node_link *link)
+{
+    if (link->is_surplus) {
+        close_for(link, ASSAY_MEMBERSHIP_SURPLUS);
     }
 }
 

@@ -34,8 +34,9 @@ void node_neighbours_free(struct node_neighbours *neighbours);
 /* Takes over the configuration: peers, permissions and rates. */
 void node_neighbours_configure(struct node_neighbours *neighbours);
 
-/* Takes the nodes that the ledger's desks work with. They may connect, and are
- * dialled if they have an address and the operator has given none. */
+/* Takes the nodes that the ledger's desks work with. They may connect. Partners
+ * are dialled if they have an address and the operator has given none, and
+ * membership chooses among the allies. */
 void node_neighbours_learn(struct node_neighbours *neighbours,
                            struct store_known_nodes nodes);
 
@@ -62,6 +63,7 @@ void node_neighbours_meet(struct node_neighbours *neighbours,
                           struct node_link *link);
 void node_neighbours_open(struct node_neighbours *neighbours,
                           const struct node_link *link);
+void node_neighbours_synced(struct node_link *link);
 void node_neighbours_over(struct node_neighbours *neighbours,
                           const struct node_link *link,
                           enum node_link_state before);
@@ -71,14 +73,19 @@ void node_neighbours_message(struct node_neighbours *neighbours,
 /* Does what is due, and tells when more will be; UINT64_MAX: never. */
 uint64_t node_neighbours_work(struct node_neighbours *neighbours);
 
-/* The peers that it stays connected with; NULL behind the last. */
-const struct node_address *
-node_neighbours_kept_at(const struct node_neighbours *neighbours, size_t index);
+/* The peers that it stays connected with, which include the members of small
+ * alliances; false behind the last. */
+bool node_neighbours_kept_at(const struct node_neighbours *neighbours,
+                             size_t index, struct node_address *address_out);
 
 bool node_neighbours_is_kept(const struct node_neighbours *neighbours,
                              const struct assay_key *node);
 
-/* The same without those that it has learnt from the ledger. */
+/* Whether it is kept, or one of the nodes that the ledger's desks work with. */
+bool node_neighbours_is_known(const struct node_neighbours *neighbours,
+                              const struct assay_key *node);
+
+/* The kept peers that the operator has named; NULL behind the last. */
 const struct node_address *
 node_neighbours_listed_at(const struct node_neighbours *neighbours,
                           size_t index);

@@ -9,15 +9,14 @@
 
 /* --- The operator's lists */
 
-static bool is_listed(struct node_neighbours *neighbours,
+static bool is_listed(const struct node_neighbours *neighbours,
                       const struct assay_key *node)
 {
     const struct node_config *config = neighbours->given->config;
 
     return node_list_has_key(&config->allow, node) ||
            node_config_has_mirror(config, node) ||
-           node_kept_find(&neighbours->kept, node) != NULL ||
-           node_known_has(&neighbours->known, node);
+           node_neighbours_is_known(neighbours, node);
 }
 
 static bool is_open_to(const struct node_config *config,

@@ -5,6 +5,7 @@
 
 #include "../process/clock.h"
 #include "protocol/check.h"
+#include "system/array.h"
 
 /* A mirror is of no use until it has its first node again. */
 #define MIRROR_RETRY_MS 3000
@@ -19,22 +20,6 @@ static void forget(struct node_neighbours *neighbours,
     node_kept_remove(&neighbours->kept, kept);
     node_neighbours_step_address(neighbours, ASSAY_MEMBERSHIP_REMOVE_STATIC,
                                  &address);
-}
-
-/* Whether one more peer can be kept, if need be in place of an ally. */
-static bool find_room(struct node_neighbours *neighbours)
-{
-    if (neighbours->kept.count + neighbours->given->config->active_view <
-        NODE_KEPT_MAX) {
-        return true;
-    }
-    struct node_kept_peer *ally =
-        node_kept_last_ally(&neighbours->kept, &neighbours->known);
-
-    if (ally != NULL) {
-        forget(neighbours, ally);
-    }
-    return ally != NULL;
 }
 
 enum assay_err node_neighbours_add(struct node_neighbours *neighbours,
@@ -55,7 +40,7 @@ enum assay_err node_neighbours_add(struct node_neighbours *neighbours,
     if (old != NULL) {
         forget(neighbours, old); /* The node has moved. */
     }
-    if (!find_room(neighbours)) {
+    if (neighbours->kept.count + given->config->active_view >= NODE_KEPT_MAX) {
         return ASSAY_E_LIMIT;
     }
     neighbours->kept.list[neighbours->kept.count++] =
@@ -142,30 +127,49 @@ static void keep_learnt(struct node_neighbours *neighbours,
          (!kept->is_learnt || node_address_equal(&kept->address, &address)))) {
         return;
     }
-    if ((kept != NULL ||
-         node_kept_wants(&neighbours->kept, &neighbours->known, node)) &&
+    if ((kept != NULL || neighbours->kept.count < NODE_KEPT_LEARNT_MAX) &&
         node_neighbours_add(neighbours, &address) == ASSAY_OK) {
         kept = node_kept_find(&neighbours->kept, node);
         kept->is_learnt = true;
         kept->turn = turn;
-        kept = node_kept_surplus(&neighbours->kept, &neighbours->known);
-        if (kept != NULL) {
-            forget(neighbours, kept);
-        }
     }
 }
 
+/* Without memory, the allies stay as they were. */
+static void tell_allies(struct node_neighbours *neighbours)
+{
+    struct assay_membership_event event = {.type = ASSAY_MEMBERSHIP_TICK};
+    struct assay_buffer allies = {0};
+
+    node_known_list_allies(&neighbours->known, &allies);
+    if (assay_buffer_err(&allies) == ASSAY_OK &&
+        assay_membership_set_allies(
+            neighbours->membership, system_array_items(&allies),
+            allies.len / sizeof(struct assay_ally)) == ASSAY_OK) {
+        node_neighbours_step(neighbours, &event);
+    }
+    assay_buffer_clear(&allies);
+}
+
+/* A keeper or a former partner that is only an ally now gives up its place. */
 static void keep_all_learnt(struct node_neighbours *neighbours)
 {
     const struct store_known_nodes *nodes = &neighbours->known.nodes;
 
-    for (int of_allies = 0; of_allies <= 1; of_allies++) {
-        for (size_t i = 0; i < nodes->count; i++) {
-            if (nodes->list[i].is_only_ally == of_allies) {
-                keep_learnt(neighbours, &nodes->list[i].key);
-            }
+    for (size_t i = neighbours->kept.count; i > 0; i--) {
+        struct node_kept_peer *kept = &neighbours->kept.list[i - 1];
+
+        if (kept->is_learnt &&
+            node_known_is_only_ally(&neighbours->known, &kept->address.node)) {
+            forget(neighbours, kept);
         }
     }
+    for (size_t i = 0; i < nodes->count; i++) {
+        if (!nodes->list[i].is_only_ally) {
+            keep_learnt(neighbours, &nodes->list[i].key);
+        }
+    }
+    tell_allies(neighbours);
 }
 
 void node_neighbours_configure(struct node_neighbours *neighbours)
@@ -200,24 +204,55 @@ void node_neighbours_configure(struct node_neighbours *neighbours)
                          &event); /* The first one begins to look for others. */
 }
 
-const struct node_address *
-node_neighbours_kept_at(const struct node_neighbours *neighbours, size_t index)
+static bool has_place(const struct node_neighbours *neighbours,
+                      const struct assay_key *node)
 {
-    return index < neighbours->kept.count
-               ? &neighbours->kept.list[index].address
-               : NULL;
+    for (size_t i = 0; i < neighbours->kept.count; i++) {
+        if (assay_key_equal(&neighbours->kept.list[i].address.node, node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool node_neighbours_kept_at(const struct node_neighbours *neighbours,
+                             size_t index, struct node_address *address_out)
+{
+    struct assay_key ally;
+
+    if (index < neighbours->kept.count) {
+        *address_out = neighbours->kept.list[index].address;
+        return true;
+    }
+    index -= neighbours->kept.count;
+    for (size_t i = 0;
+         assay_membership_kept_ally_at(neighbours->membership, i, &ally); i++) {
+        if (learnt_address(neighbours, &ally, 0, address_out) && index-- == 0) {
+            return true;
+        }
+    }
+    return false;
 }
 
 bool node_neighbours_is_kept(const struct node_neighbours *neighbours,
                              const struct assay_key *node)
 {
-    const struct node_address *kept = NULL;
-    size_t index = 0;
+    struct assay_key ally;
 
-    do {
-        kept = node_neighbours_kept_at(neighbours, index++);
-    } while (kept != NULL && !assay_key_equal(&kept->node, node));
-    return kept != NULL;
+    for (size_t i = 0;
+         assay_membership_kept_ally_at(neighbours->membership, i, &ally); i++) {
+        if (assay_key_equal(&ally, node)) {
+            return true;
+        }
+    }
+    return has_place(neighbours, node);
+}
+
+bool node_neighbours_is_known(const struct node_neighbours *neighbours,
+                              const struct assay_key *node)
+{
+    return has_place(neighbours, node) ||
+           node_known_has(&neighbours->known, node);
 }
 
 const struct node_address *
@@ -269,8 +304,16 @@ static void drop_unknown(struct node_neighbours *neighbours)
         }
     }
     while ((link = node_links_after(neighbours->links, link)) != NULL) {
-        if (node_peer_session(link->peer) != NULL) {
-            node_neighbours_meet(neighbours, link);
+        if (node_peer_session(link->peer) == NULL) {
+            continue;
+        }
+        const bool was_listed = link->is_listed;
+        const struct assay_key node = *link->node;
+
+        node_neighbours_meet(neighbours, link);
+        if (was_listed && !link->is_listed &&
+            link->purpose == NODE_FOR_MEMBERS) {
+            ASSAY_CHECK(node_neighbours_remove(neighbours, &node) == ASSAY_OK);
         }
     }
 }

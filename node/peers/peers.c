@@ -57,6 +57,7 @@ static void on_said(struct node_peers *peers, struct node_link *link,
     if (said->type == ASSAY_SESSION_PASS &&
         said->message_type == ASSAY_MSG_DESK) {
         if (!node_receipts_take(peers->receipts, link, said->message) &&
+            !node_corrections_take(peers->corrections, link, said->message) &&
             !node_recovery_take(peers->recovery, link, said->message) &&
             !node_mirrors_take(peers->mirrors, link, said->message)) {
             node_desks_message(peers->desks, link, said->message);
@@ -75,6 +76,8 @@ static void on_said(struct node_peers *peers, struct node_link *link,
         node_schedules_synced(&peers->schedules, link, said->is_equal);
         node_waits_synced(peers->waits, link,
                           said->is_equal ? NULL : "the records still differ");
+        node_corrections_synced(peers->corrections, link);
+        node_neighbours_synced(link);
     } else if (said->type == ASSAY_SESSION_BLOB) {
         node_captures_blob(peers->captures, link->number, &said->blob);
     } else if (said->type == ASSAY_SESSION_BLOB_LACKED) {
@@ -96,6 +99,7 @@ static void tell(struct node_peers *peers)
     }
     if (news.has_nodes) {
         node_neighbours_learn(peers->neighbours, news.nodes);
+        node_leaving_note(&peers->leaving);
     }
     if (news.has_schedules) {
         node_schedules_note(&peers->schedules);
@@ -105,10 +109,15 @@ static void tell(struct node_peers *peers)
     }
     if (news.has_grown) {
         node_captures_news(peers->captures);
+        node_corrections_news(peers->corrections, news.has_named);
         peers->with.news(peers->with.context);
     }
     while (node_waits_take(peers->waits, &result)) {
-        peers->with.synced(peers->with.context, &result);
+        if (result.client == NODE_LEAVING_CLIENT) {
+            node_leaving_synced(&peers->leaving, &result);
+        } else {
+            peers->with.synced(peers->with.context, &result);
+        }
     }
 }
 
@@ -124,7 +133,13 @@ static void work(struct node_peers *peers)
 {
     uint64_t due_ms = node_captures_work(peers->captures);
     const uint64_t desks_ms = node_desks_work(peers->desks);
+    const uint64_t records_ms = node_records_work(peers->records);
+    const uint64_t corrections_ms = node_corrections_work(peers->corrections);
+    const uint64_t leaving_ms =
+        peers->is_stopping ? UINT64_MAX : node_leaving_work(&peers->leaving);
     const bool is_idle = node_captures_are_idle(peers->captures) &&
+                         node_records_are_idle(peers->records) &&
+                         node_corrections_are_idle(peers->corrections) &&
                          node_desks_are_idle(peers->desks);
     /* Without its links, a node that stops would seem to have caught up. */
     const uint64_t catch_up_ms =
@@ -132,13 +147,16 @@ static void work(struct node_peers *peers)
     const uint64_t recovery_ms = node_recovery_work(peers->recovery);
     const uint64_t schedules_ms = node_schedules_work(&peers->schedules);
     const uint64_t others_ms[] = {desks_ms,
+                                  records_ms,
+                                  corrections_ms,
+                                  leaving_ms,
                                   catch_up_ms,
                                   recovery_ms,
                                   schedules_ms,
                                   node_mirrors_work(peers->mirrors),
                                   node_receipts_work(peers->receipts),
                                   node_neighbours_work(peers->neighbours),
-                                  node_records_work(peers->records),
+                                  node_turns_work(&peers->turns),
                                   node_states_work(peers->states),
                                   node_waits_work(peers->waits, is_idle)};
 
@@ -184,6 +202,7 @@ static void before_sleep(uv_prepare_t *prepare)
         node_mirrors_have_stopped(peers->mirrors) &&
         node_recovery_has_stopped(peers->recovery) &&
         node_receipts_have_stopped(peers->receipts) &&
+        node_corrections_have_stopped(peers->corrections) &&
         node_captures_have_stopped(peers->captures)) {
         void (*done)(void *context) = peers->done;
 
@@ -232,8 +251,12 @@ static enum assay_err open_all(struct node_peers *peers)
     if (err == ASSAY_OK) {
         peers->mirrors = node_mirrors_new(given, peers->links, peers->captures);
         peers->receipts = node_receipts_new(given, peers->links);
-        err = peers->mirrors == NULL || peers->receipts == NULL ? ASSAY_E_NOMEM
-                                                                : ASSAY_OK;
+        peers->corrections =
+            node_corrections_new(given, peers->links, peers->records);
+        if (peers->mirrors == NULL || peers->receipts == NULL ||
+            peers->corrections == NULL) {
+            err = ASSAY_E_NOMEM;
+        }
     }
     return err == ASSAY_OK ? node_desks_new(given, peers->links,
                                             peers->captures, &peers->desks)
@@ -266,6 +289,10 @@ enum assay_err node_peers_new(const struct node_peers_config *config,
     peers->schedules = (struct node_schedules){.given = &peers->with.given,
                                                .links = peers->links,
                                                .neighbours = peers->neighbours};
+    peers->turns.links = peers->links;
+    peers->leaving = (struct node_leaving){.given = &peers->with.given,
+                                           .waits = peers->waits,
+                                           .states = peers->states};
     node_peers_configure(peers);
     ASSAY_CHECK(uv_prepare_start(&peers->before_sleep, before_sleep) == 0);
     *peers_out = peers;
@@ -381,6 +408,7 @@ void node_peers_stop(struct node_peers *peers, void (*done)(void *context))
     node_mirrors_stop(peers->mirrors);
     node_recovery_stop(peers->recovery);
     node_receipts_stop(peers->receipts);
+    node_corrections_stop(peers->corrections);
     node_captures_stop(peers->captures);
     node_records_stop(peers->records);
 }
@@ -403,6 +431,7 @@ void node_peers_free(struct node_peers *peers)
         node_desks_free(peers->desks);
         node_mirrors_free(peers->mirrors);
         node_receipts_free(peers->receipts);
+        node_corrections_free(peers->corrections);
         node_captures_free(peers->captures);
         node_states_free(peers->states);
         node_waits_free(peers->waits);

@@ -7,7 +7,9 @@
 #define ASSAY_NODE_PEERS_PEERS_INTERNAL_H
 
 #include "../captures/captures.h"
+#include "corrections.h"
 #include "desks.h"
+#include "leaving.h"
 #include "mirrors.h"
 #include "neighbours.h"
 #include "peers.h"
@@ -16,6 +18,7 @@
 #include "recovery.h"
 #include "schedules.h"
 #include "states.h"
+#include "turns.h"
 
 struct node_peers {
     struct node_peers_config with;
@@ -35,6 +38,9 @@ struct node_peers {
     struct node_catch_up catch_up;
     struct node_recovery *recovery;
     struct node_schedules schedules;
+    struct node_corrections *corrections;
+    struct node_turns turns;
+    struct node_leaving leaving;
     bool is_stopping;
     void (*done)(void *context);
     char text[NODE_PLACE_TEXT_MAX]; /* Both are lent by node_peers_at. */

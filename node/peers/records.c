@@ -17,8 +17,14 @@
 #define PUBLISH_MAX 512
 #define ANNOUNCE_MAX 64
 
-/* How soon a peer is asked again for published words that found no room. */
-#define CATCH_UP_MS 200
+/* Between two steps of a pass over the missing bodies. */
+#define CATCH_UP_MS 100
+
+/* After a start or a large publication, the ledger may lack many bodies, behind
+ * any number of other desks' drafts. Each comparison is then followed by a
+ * whole pass, until one finds nothing. Some bodies are not to be had, so this
+ * ends after a while. */
+#define DOUBT_MS 900000
 
 /* What this file remembers of a link. */
 struct source {
@@ -45,6 +51,7 @@ struct node_records {
     struct batch batch;
     struct node_records_news news;
     uint64_t catch_up_ms; /* 0: no link has to. */
+    uint64_t doubt_ms; /* Until when; UINT64_MAX: from the next comparison. */
     bool has_stopped;
 };
 
@@ -128,31 +135,85 @@ static void tell_link(const struct node_records *records,
     }
 }
 
-/* An archive is published with more names than a session has room for. A pass
- * that is under way may be past them, so a whole one follows it. */
-static void fall_behind(struct node_records *records, struct source *source)
+/* A pass that is under way may be past some bodies, so a whole one follows it.
+ */
+static void begin_pass(struct node_records *records, struct source *source)
 {
     source->missing.passes_due = source->missing.bodiless != 0 ? 2 : 1;
-    records->catch_up_ms = node_clock_ms() + CATCH_UP_MS;
+    source->missing.found_none = false;
+    if (records->catch_up_ms == 0) {
+        records->catch_up_ms = node_clock_ms();
+    }
+}
+
+/* An archive is published with more names than a session has room for. */
+static void fall_behind(struct node_records *records, struct source *source)
+{
+    records->doubt_ms = UINT64_MAX;
+    begin_pass(records, source);
+}
+
+/* One peer makes a step, so that not all are asked for the same bodies. The
+ * next one does if that one is slow. */
+static void step_pass(struct node_records *records)
+{
+    struct node_link *link = NULL;
+
+    while ((link = node_links_after(records->links, link)) != NULL) {
+        struct source *source = link->data;
+
+        if (source == NULL || source->missing.passes_due == 0) {
+            continue;
+        }
+        if (node_missing_fetch_bodies(records->given, link, &source->missing)) {
+            if (source->missing.passes_due == 0 && source->missing.found_none) {
+                records->doubt_ms = 0;
+            }
+            break;
+        }
+    }
+}
+
+static bool has_pass(const struct node_records *records)
+{
+    const struct node_link *link = NULL;
+    bool has = false;
+
+    while ((link = node_links_after(records->links, link)) != NULL) {
+        const struct source *source = link->data;
+
+        has |= source != NULL && source->missing.passes_due > 0;
+    }
+    return has;
 }
 
 /* Returns when it is due again. */
 static uint64_t catch_up(struct node_records *records)
 {
-    struct node_link *link = NULL;
-
     if (records->catch_up_ms != 0 && records->catch_up_ms <= node_clock_ms()) {
-        records->catch_up_ms = 0;
-        while ((link = node_links_after(records->links, link)) != NULL) {
-            struct source *source = link->data;
-
-            if (source != NULL && source->missing.passes_due > 0) {
-                node_missing_catch_up(records->given, link, &source->missing);
-                records->catch_up_ms = node_clock_ms() + CATCH_UP_MS;
-            }
-        }
+        step_pass(records);
+        records->catch_up_ms =
+            has_pass(records) ? node_clock_ms() + CATCH_UP_MS : 0;
     }
     return records->catch_up_ms != 0 ? records->catch_up_ms : UINT64_MAX;
+}
+
+/* Asks a peer that is in step for what is still missing. */
+static void fetch_missing(struct node_records *records, struct node_link *link)
+{
+    struct source *source = link->data;
+    const uint64_t now_ms = node_clock_ms();
+
+    node_missing_fetch_named(records->given, records->policy, link,
+                             &source->missing);
+    if (records->doubt_ms == UINT64_MAX) {
+        records->doubt_ms = now_ms + DOUBT_MS;
+    }
+    if (now_ms < records->doubt_ms) {
+        begin_pass(records, source);
+    } else if (source->missing.passes_due == 0) {
+        (void)node_missing_fetch_bodies(records->given, link, &source->missing);
+    }
 }
 
 /* Asks the peer that brought a record for the records that it names. */
@@ -244,9 +305,22 @@ static void fetch_more(const struct node_records *records)
     struct source *source = link == NULL ? NULL : link->data;
 
     if (source != NULL && source->missing.bodiless != 0) {
-        node_missing_fetch(records->given, records->policy, link,
-                           &source->missing);
+        (void)node_missing_fetch_bodies(records->given, link, &source->missing);
     }
+}
+
+/* After a large batch, the next comparison asks for all that it names. The
+ * drafts that a publish record releases are here without their bodies, also for
+ * a team that is not followed. */
+static bool needs_named(const struct node_records *records,
+                        const struct store_arrival *arrival,
+                        const struct assay_record *record, bool is_new)
+{
+    if (!is_new && arrival->fate != ASSAY_FATE_ACCEPTED) {
+        return false;
+    }
+    return record->payload.kind == ASSAY_KIND_PUBLISH ||
+           (is_new && records->batch.announced <= ANNOUNCE_MAX);
 }
 
 static void on_settled(void *context, const struct store_arrival *arrival,
@@ -279,10 +353,9 @@ static void on_settled(void *context, const struct store_arrival *arrival,
     } else if (is_new) {
         announce(records, arrival);
     }
-    if (is_new && link != NULL &&
-        (records->batch.announced <= ANNOUNCE_MAX ||
-         record->payload.kind == ASSAY_KIND_PUBLISH)) {
-        /* After a large batch, the next comparison asks for all of them. */
+    records->news.has_named |=
+        arrival->is_named && arrival->fate == ASSAY_FATE_ACCEPTED;
+    if (link != NULL && needs_named(records, arrival, record, is_new)) {
         fetch_named(records, link, record);
     }
     if (is_new && changes_teams(record)) {
@@ -487,8 +560,7 @@ void node_records_said(struct node_records *records, struct node_link *link,
     } else if (said->type == ASSAY_SESSION_LACKED) {
         node_missing_ask_next(records->links, link, said->ids, said->id_count);
     } else if (said->type == ASSAY_SESSION_SYNCED) {
-        node_missing_fetch(records->given, records->policy, link,
-                           &source->missing);
+        fetch_missing(records, link);
     } else if (said->type != ASSAY_SESSION_PASS) {
         return;
     } else if (said->message_type == ASSAY_MSG_GOSSIP) {
@@ -593,8 +665,10 @@ enum assay_err node_records_new(const struct node_given *given,
     if (records == NULL) {
         return ASSAY_E_NOMEM;
     }
-    *records = (struct node_records){
-        .given = given, .links = links, .publishing = {given, links}};
+    *records = (struct node_records){.given = given,
+                                     .links = links,
+                                     .publishing = {given, links},
+                                     .doubt_ms = UINT64_MAX};
     err = open_policy(records);
     if (err == ASSAY_OK) {
         err = open_all(records);
@@ -618,6 +692,17 @@ void node_records_configure(struct node_records *records)
     if (node_policy_is_open(records->policy) != was_open) {
         on_teams(records);
     }
+}
+
+bool node_records_expect(struct node_records *records,
+                         const struct assay_id *team)
+{
+    return node_policy_expect(records->policy, team);
+}
+
+bool node_records_are_idle(const struct node_records *records)
+{
+    return records->catch_up_ms == 0;
 }
 
 struct node_records_news node_records_take_news(struct node_records *records)

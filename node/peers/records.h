@@ -21,6 +21,7 @@ struct node_records_counts {
 /* What has happened since it was last taken. */
 struct node_records_news {
     bool has_grown;        /* The ledger has new records. */
+    bool has_named;        /* Some of them were fetched by name. */
     bool has_schedules;    /* A schedule may have been set. */
     uint64_t capture_lsn;  /* The oldest capture whose body came late; or 0. */
     enum assay_err failed; /* The ledger is damaged; else ASSAY_OK. */
@@ -45,6 +46,13 @@ void node_records_neighbour(struct node_records *records,
 void node_records_said(struct node_records *records, struct node_link *link,
                        const struct assay_session_event *said);
 void node_records_part(struct node_records *records, struct node_link *link);
+
+/* As node_policy_expect. */
+bool node_records_expect(struct node_records *records,
+                         const struct assay_id *team);
+
+/* Whether no pass over the missing bodies is under way. */
+bool node_records_are_idle(const struct node_records *records);
 
 struct node_records_news node_records_take_news(struct node_records *records);
 

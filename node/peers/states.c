@@ -18,8 +18,10 @@
 /* How far the file may be behind on when a connected node was heard. */
 #define HEARD_S 60
 
-/* A peer keeps one connection for each key. If it closes our only one as a
- * duplicate so often, with no longer pause, another node has our key. */
+/* A peer keeps one connection for each key. If one peer closes the only one
+ * that we have dialled as a duplicate so often, with no longer pause, another
+ * node has our key. If that peer connects to us in between, we have only
+ * dialled each other at once. */
 #define DISPLACED_WHY "peer: duplicate"
 #define DISPLACED_MIN 3
 #define DISPLACED_PAUSE_S 900
@@ -33,8 +35,8 @@ struct node_states {
     bool has_changed;
     uint64_t write_ms; /* Not before. */
     uint64_t look_ms;
-    unsigned displaced_count;
-    uint64_t displaced_s;
+    uint64_t displaced_s; /* When it last happened; 0: long ago. */
+    unsigned displaced[STORE_PEER_STATES_MAX]; /* For each entry of the list. */
     struct store_peer_state list[STORE_PEER_STATES_MAX];
 };
 
@@ -43,7 +45,7 @@ static bool is_wanted(const struct node_states *states,
 {
     return link->node != NULL &&
            (link->is_listed || link->purpose == NODE_FOR_SYNC ||
-            node_neighbours_is_kept(states->neighbours, link->node));
+            node_neighbours_is_known(states->neighbours, link->node));
 }
 
 /* When the list is full, the node that was not heard for longest goes. */
@@ -64,6 +66,7 @@ static struct store_peer_state *entry_of(struct node_states *states,
         entry = &states->list[states->all.count++];
     }
     *entry = (struct store_peer_state){.node = *node};
+    states->displaced[entry - states->list] = 0;
     return entry;
 }
 
@@ -72,6 +75,9 @@ static void note_open(struct node_states *states, const struct node_link *link)
     struct store_peer_state *entry = entry_of(states, link->node);
     const uint64_t heard_s = node_link_heard_s(link);
 
+    if (link->purpose == NODE_FROM_OUTSIDE) {
+        states->displaced[entry - states->list] = 0;
+    }
     if (entry->reason != STORE_PEER_CONNECTED ||
         entry->shares_no_team != link->shares_no_team ||
         heard_s >= entry->heard_s + HEARD_S) {
@@ -85,14 +91,14 @@ static void note_open(struct node_states *states, const struct node_link *link)
 }
 
 static void note_displaced(struct node_states *states,
-                           const struct node_link *link)
+                           const struct store_peer_state *entry)
 {
     char id[ASSAY_ID_TEXT_MAX];
     char detail[ASSAY_ID_TEXT_MAX + 48];
 
     states->displaced_s = node_clock_wall_s();
-    if (++states->displaced_count >= DISPLACED_MIN) {
-        assay_id_format(ASSAY_ID_NODE, link->node->bytes, id);
+    if (++states->displaced[entry - states->list] >= DISPLACED_MIN) {
+        assay_id_format(ASSAY_ID_NODE, entry->node.bytes, id);
         (void)snprintf(detail, sizeof(detail),
                        "It is connected to the peer %s.", id);
         workflow_condition_set(states->given->ledger, WORKFLOW_NODE_CLONED,
@@ -102,9 +108,10 @@ static void note_displaced(struct node_states *states,
 
 static void forget_displaced(struct node_states *states)
 {
-    if (states->displaced_count > 0 &&
+    if (states->displaced_s != 0 &&
         node_clock_wall_s() - states->displaced_s > DISPLACED_PAUSE_S) {
-        states->displaced_count = 0;
+        states->displaced_s = 0;
+        memset(states->displaced, 0, sizeof(states->displaced));
         workflow_condition_set(states->given->ledger, WORKFLOW_NODE_CLONED,
                                NULL, 0);
     }
@@ -115,8 +122,9 @@ static void note_over(struct node_states *states, const struct node_link *link,
 {
     struct store_peer_state *entry = entry_of(states, link->node);
 
-    if (strcmp(link->why, DISPLACED_WHY) == 0) {
-        note_displaced(states, link);
+    if (link->purpose != NODE_FROM_OUTSIDE &&
+        strcmp(link->why, DISPLACED_WHY) == 0) {
+        note_displaced(states, entry);
     }
     if (before < NODE_LINK_OPEN && entry->reason == link->reason &&
         strcmp(entry->text, link->why) == 0) {

@@ -113,23 +113,23 @@ static void show_link(struct node_peers *peers, const struct node_link *link,
 static bool show_away(struct node_peers *peers, size_t index,
                       struct assay_control_peer *peer)
 {
-    const struct node_address *kept = NULL;
+    struct node_address kept;
 
-    for (size_t i = 0;
-         (kept = node_neighbours_kept_at(peers->neighbours, i)) != NULL; i++) {
-        const struct node_link *link = node_links_to(peers->links, &kept->node);
+    for (size_t i = 0; node_neighbours_kept_at(peers->neighbours, i, &kept);
+         i++) {
+        const struct node_link *link = node_links_to(peers->links, &kept.node);
         bool is_away = link == NULL || link->state == NODE_LINK_DIALLING;
 
         if (!is_away || index-- > 0) {
             continue;
         }
-        node_address_format_place(kept, peers->text);
-        peers->state = node_states_get(peers->states, &kept->node);
+        node_address_format_place(&kept, peers->text);
+        peers->state = node_states_get(peers->states, &kept.node);
         *peer = (struct assay_control_peer){
             .state = link == NULL ? ASSAY_CONTROL_PEER_AWAY
                                   : ASSAY_CONTROL_PEER_DIALLING,
             .has_key = true,
-            .node = kept->node,
+            .node = kept.node,
             .at = assay_bytes_of(peers->text),
             .is_dialled = true,
             .is_static = true,

@@ -5,6 +5,7 @@
 #include "policy_sets.h"
 #include "protocol/check.h"
 #include "store/teams/mirrored.h"
+#include "system/array.h"
 
 #include <stdlib.h>
 
@@ -42,6 +43,7 @@ struct node_policy {
     uint64_t quota;
     uint64_t named_quota;
     struct node_id_set *spent;      /* Teams that have used it up. */
+    struct assay_buffer expected;   /* Of team ids, for the writer. */
     struct store_teams more;        /* Named in the configuration. */
     struct store_teams teams;       /* Sessions use this list. */
     struct store_known_nodes nodes; /* Until they are taken. */
@@ -235,6 +237,7 @@ static void destroy(uv_handle_t *midnight)
     free(policy->nodes.list);
     free(policy->refresh.nodes.list);
     node_id_set_free(policy->spent);
+    assay_buffer_clear(&policy->expected);
     writer_clear(&policy->writer);
     free(policy);
 }
@@ -326,6 +329,28 @@ bool node_policy_asks_for(const struct node_policy *policy,
     return node_named_has_reason(&reasons, policy->spent, view, id);
 }
 
+bool node_policy_expect(struct node_policy *policy, const struct assay_id *team)
+{
+    if (node_id_set_find(policy->spent, team) != NULL) {
+        return false;
+    }
+    if (!system_array_has_id(system_array_items(&policy->expected),
+                             policy->expected.len / sizeof(*team), team)) {
+        SYSTEM_ARRAY_ADD(&policy->expected, *team);
+    }
+    return true;
+}
+
+static void hand_over_expected(struct node_policy *policy)
+{
+    const struct assay_id *teams = system_array_items(&policy->expected);
+
+    for (size_t i = 0; i < policy->expected.len / sizeof(*teams); i++) {
+        node_named_expect(policy->writer.named, &teams[i]);
+    }
+    assay_buffer_clear(&policy->expected);
+}
+
 static void on_midnight(uv_timer_t *midnight)
 {
     struct node_policy *policy = midnight->data;
@@ -378,6 +403,7 @@ void node_policy_rest(struct node_policy *policy, uint64_t now_s)
     while (node_named_next_spent(writer->named, &spent)) {
         node_id_set_put(policy->spent, &spent, 0);
     }
+    hand_over_expected(policy);
     node_id_set_keep(writer->counts);
     node_named_keep(writer->named);
     take_over_quota(policy, now_s);
@@ -395,8 +421,8 @@ static bool find_team(struct store_batch *batch,
     return store_batch_team(batch, &record->payload.auth, team_out) == ASSAY_OK;
 }
 
-/* Whether to keep a record that was asked for: either only its body was
- * missing, or another record names it. */
+/* Whether to keep a record that was asked for: only its body was missing,
+ * another record names it, or it comes with a correction. */
 static bool is_named_wanted(struct writer_side *writer,
                             struct store_batch *batch,
                             const struct assay_record *record)
@@ -404,8 +430,11 @@ static bool is_named_wanted(struct writer_side *writer,
     struct node_reasons reasons = {writer->is_open, &writer->teams};
     struct store_view *view = store_batch_view(batch);
     struct store_row row;
+    struct assay_id team;
 
     return store_view_by_id(view, &record->id, &row) == ASSAY_OK ||
+           (find_team(batch, record, &team) &&
+            node_named_is_expected(writer->named, &team)) ||
            node_named_is_wanted(writer->named, &reasons, view, record);
 }
 

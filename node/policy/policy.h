@@ -5,7 +5,8 @@
  * It follows trusted teams, the operator's own teams with their partners and
  * allies, and those in the configuration; with accept = vouched also teams that
  * these vouch for, and with accept = open all teams. It also keeps records that
- * followed teams refer to (policy_named.h). It drops all others.
+ * followed teams refer to, and their corrections (policy_named.h). It drops all
+ * others.
  *
  * The writer judges records on the worker pool, with its own copy of the teams.
  * The copy is renewed while the writer is idle.
@@ -66,6 +67,11 @@ bool node_policy_take_nodes(struct node_policy *policy,
  * left names it. */
 bool node_policy_asks_for(const struct node_policy *policy,
                           struct store_view *view, const struct assay_id *id);
+
+/* Keeps the records of a team that will be fetched with its corrections. False
+ * if the team has no quota left for them today. */
+bool node_policy_expect(struct node_policy *policy,
+                        const struct assay_id *team);
 
 /* The same policy for the writer, which must stop before it is freed. */
 struct store_writer_policy node_policy_for_writer(struct node_policy *policy);

@@ -16,6 +16,7 @@ struct node_named {
     struct node_id_set *sponsors; /* Grants, and the LSN of the record that
                                      named what builds on them. */
     struct node_id_set *counts;   /* Teams, and their records today. */
+    struct node_id_set *expected; /* Teams whose corrections are fetched. */
     struct assay_id payer;        /* For the record that was wanted last. */
     struct assay_id spent[NODE_SPENT_MAX];
     size_t spent_count;
@@ -32,6 +33,9 @@ enum assay_err node_named_new(struct node_named **named_out)
     if (err == ASSAY_OK) {
         err = node_id_set_new(TEAMS_MAX, &named->counts);
     }
+    if (err == ASSAY_OK) {
+        err = node_id_set_new(TEAMS_MAX, &named->expected);
+    }
     if (err != ASSAY_OK) {
         node_named_free(named);
         return err;
@@ -45,6 +49,7 @@ void node_named_free(struct node_named *named)
     if (named != NULL) {
         node_id_set_free(named->sponsors);
         node_id_set_free(named->counts);
+        node_id_set_free(named->expected);
         free(named);
     }
 }
@@ -57,6 +62,7 @@ void node_named_set_quota(struct node_named *named, uint64_t quota)
 void node_named_begin_day(struct node_named *named)
 {
     node_id_set_empty(named->counts);
+    node_id_set_empty(named->expected);
     named->spent_count = 0;
 }
 
@@ -153,6 +159,19 @@ bool node_named_is_wanted(struct node_named *named,
         node_id_set_put(named->sponsors, &record->payload.auth, lsn);
     }
     return true;
+}
+
+void node_named_expect(struct node_named *named, const struct assay_id *team)
+{
+    node_id_set_put(named->expected, team, 1);
+}
+
+bool node_named_is_expected(struct node_named *named,
+                            const struct assay_id *team)
+{
+    named->payer = *team;
+    return node_id_set_find(named->expected, team) != NULL &&
+           has_quota(named, team);
 }
 
 void node_named_charge(struct node_named *named)

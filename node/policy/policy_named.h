@@ -8,6 +8,9 @@
  *
  * What a named record builds on arrives later. So this remembers for which team
  * its log and its grant are fetched.
+ *
+ * The corrections of such records are fetched, too (PROTOCOL 5.7), with all
+ * that their team has signed before. That team has a quota of its own for them.
  */
 #ifndef ASSAY_NODE_POLICY_POLICY_NAMED_H
 #define ASSAY_NODE_POLICY_POLICY_NAMED_H
@@ -47,6 +50,12 @@ bool node_named_is_wanted(struct node_named *named,
                           const struct node_reasons *reasons,
                           struct store_view *view,
                           const struct assay_record *record);
+
+/* From now on and for the rest of the day, any record of a team that is asked
+ * for is wanted, on that team's own quota. */
+void node_named_expect(struct node_named *named, const struct assay_id *team);
+bool node_named_is_expected(struct node_named *named,
+                            const struct assay_id *team);
 
 /* The record that was wanted last is stored: takes it off the team's quota. */
 void node_named_charge(struct node_named *named);

@@ -5,6 +5,8 @@
 #include "access_entries.h"
 #include "hosted.h"
 #include "moves.h"
+#include "own_teams_cache.h"
+#include "protocol/gossip_limits.h"
 #include "protocol/rules/holding.h"
 #include "restored.h"
 #include "system/array.h"
@@ -13,6 +15,9 @@ struct search {
     struct store_view *view;
     struct store_known_nodes *nodes;
     bool is_for_ally;
+    bool has_left; /* Its nodes would refuse us, so none gets an address. */
+    uint32_t alliances;          /* Of the nodes that are added. */
+    struct assay_buffer keepers; /* Of ids: the alliances that list a desk. */
 };
 
 static bool is_private(struct store_view *view, const struct assay_id *team)
@@ -28,10 +33,13 @@ static enum assay_err add(const struct search *search,
                           struct assay_bytes address, bool allows_private)
 {
     struct store_known_nodes *nodes = search->nodes;
+    bool is_there = false;
     struct store_known_node made = {.key = *key,
-                                    .is_only_ally = search->is_for_ally};
+                                    .is_only_ally = search->is_for_ally,
+                                    .alliances = search->alliances};
 
-    if (address.len > 0 && assay_address_is_right(address)) {
+    if (address.len > 0 && !search->has_left &&
+        assay_address_is_right(address)) {
         memcpy(made.address, address.data, address.len);
         made.allows_private = allows_private;
     }
@@ -42,17 +50,20 @@ static enum assay_err add(const struct search *search,
             continue;
         }
         node->is_only_ally &= made.is_only_ally;
+        node->alliances |= made.alliances;
         made.is_only_ally = node->is_only_ally;
+        made.alliances = node->alliances;
         if (node->address[0] == '\0') {
             *node = made;
         }
         if (made.address[0] == '\0' ||
             strcmp(node->address, made.address) == 0) {
             node->allows_private |= made.allows_private;
-            return ASSAY_OK;
+            is_there = true;
         }
     }
-    return SYSTEM_ARRAY_PUSH(nodes->list, nodes->count, &made);
+    return is_there ? ASSAY_OK
+                    : SYSTEM_ARRAY_PUSH(nodes->list, nodes->count, &made);
 }
 
 static enum assay_err add_desk_nodes(const struct search *search,
@@ -96,11 +107,69 @@ bool store_known_nodes_was_removed(struct store_view *view,
                ASSAY_OK;
 }
 
+bool store_known_nodes_is_own(struct store_ledger *ledger,
+                              const struct assay_key *key)
+{
+    struct assay_validity *validity = NULL;
+    struct store_teams own = {NULL, 0};
+    struct store_view *view = NULL;
+    bool has = false;
+    enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
+
+    if (err == ASSAY_OK) {
+        err = store_own_teams_cached(ledger, view, &own);
+    }
+    if (err == ASSAY_OK) {
+        err = store_view_validity(view, &validity);
+    }
+    for (size_t i = 0; err == ASSAY_OK && !has && i < own.count; i++) {
+        err = assay_desk_has_node(store_view_logs(view), validity, &own.ids[i],
+                                  key, &has);
+    }
+    store_teams_clear(&own);
+    store_view_end(view);
+    return err == ASSAY_OK && has;
+}
+
+/* The bit of a tie's alliance; 0 if its roster lists no desk of ours yet. Any
+ * beyond the last bit share that. */
+static uint32_t alliance_of(const struct search *search,
+                            const struct store_tie *tie)
+{
+    const struct assay_id *keepers = system_array_items(&search->keepers);
+    const size_t last = ASSAY_ALLIANCES_MAX - 1;
+
+    for (size_t i = 0; i < search->keepers.len / sizeof(*keepers); i++) {
+        if (tie->sort != STORE_TIE_PARTNER &&
+            assay_id_equal(&keepers[i], &tie->keeper)) {
+            return UINT32_C(1) << (i < last ? i : last);
+        }
+    }
+    return 0;
+}
+
+static enum assay_err note_keeper(void *context, const struct store_tie *tie)
+{
+    struct search *search = context;
+
+    if (tie->sort == STORE_TIE_ALLY && alliance_of(search, tie) == 0) {
+        SYSTEM_ARRAY_ADD(&search->keepers, tie->keeper);
+    }
+    return assay_buffer_err(&search->keepers);
+}
+
+/* A desk that waits to be admitted has only the keeper. Afterwards the keeper
+ * is an ally like any other, or all members would connect to it. */
 static enum assay_err add_tie(void *context, const struct store_tie *tie)
 {
     const struct search *all = context;
-    const struct search *search =
-        &(struct search){all->view, all->nodes, tie->sort == STORE_TIE_ALLY};
+    const uint32_t alliance = alliance_of(all, tie);
+    const struct search *search = &(struct search){
+        .view = all->view,
+        .nodes = all->nodes,
+        .is_for_ally = tie->sort == STORE_TIE_ALLY || alliance != 0,
+        .has_left = tie->has_left,
+        .alliances = alliance};
     const bool allows_private = is_private(search->view, &tie->team) ||
                                 is_private(search->view, &tie->keeper);
     enum assay_err err = ASSAY_OK;
@@ -193,7 +262,7 @@ enum assay_err store_known_nodes_add(struct store_view *view,
                                      const struct store_tie *tie,
                                      struct store_known_nodes *nodes)
 {
-    return add_tie(&(struct search){view, nodes, false}, tie);
+    return add_tie(&(struct search){.view = view, .nodes = nodes}, tie);
 }
 
 enum assay_err store_known_nodes_keep(struct store_batch *batch,
@@ -235,8 +304,8 @@ enum assay_err store_known_nodes_add_kept(struct store_view *view,
 
     while (err == ASSAY_OK) {
         memcpy(key.bytes, access.name.hash, ASSAY_KEY_SIZE);
-        err = add(&(struct search){view, nodes, false}, &key, access.text,
-                  is_private(view, &access.name));
+        err = add(&(struct search){.view = view, .nodes = nodes}, &key,
+                  access.text, is_private(view, &access.name));
         if (err == ASSAY_OK) {
             err = store_access_next(view, 0, &access);
         }
@@ -249,7 +318,7 @@ enum assay_err store_known_nodes_find(struct store_ledger *ledger,
                                       struct store_known_nodes *nodes_out)
 {
     struct store_known_nodes nodes = {NULL, 0};
-    struct search search = {view, &nodes, false};
+    struct search search = {.view = view, .nodes = &nodes};
     struct store_teams own = {NULL, 0};
     enum assay_err err = store_own_teams(ledger, view, &own);
 
@@ -263,12 +332,16 @@ enum assay_err store_known_nodes_find(struct store_ledger *ledger,
         err = add_own(&search, &own.ids[i]);
     }
     if (err == ASSAY_OK) {
+        err = store_ties_walk_all(view, &own, note_keeper, &search);
+    }
+    if (err == ASSAY_OK) {
         err = store_ties_walk_all(view, &own, add_tie, &search);
     }
     if (err == ASSAY_OK) {
         err = store_known_nodes_add_kept(view, &nodes);
     }
     store_teams_clear(&own);
+    assay_buffer_clear(&search.keepers);
     if (err != ASSAY_OK) {
         free(nodes.list);
         return err;

@@ -18,6 +18,8 @@ struct store_known_node {
     char address[ASSAY_ADDRESS_MAX + 1]; /* Of its room; empty: it calls us. */
     bool allows_private; /* The address need not be a public one. */
     bool is_only_ally;   /* No partnership, move or own desk needs it. */
+    uint32_t alliances;  /* A bit for each one in which it is, as in struct
+                            assay_ally. Only store_known_nodes_find sets it. */
 };
 
 /* Each node once for each of its addresses; a later one is more likely right.
@@ -32,6 +34,10 @@ struct store_known_nodes {
 bool store_known_nodes_was_removed(struct store_view *view,
                                    const struct assay_id *team,
                                    const struct assay_key *key);
+
+/* Whether a node is part of one of the ledger's own desks. */
+bool store_known_nodes_is_own(struct store_ledger *ledger,
+                              const struct assay_key *key);
 
 /* Adds the nodes of a tie's team: its desk nodes, and the one from the link or
  * the roster until the team's records are here and say better. */

@@ -99,7 +99,8 @@ enum assay_err store_separation_leavers(struct store_view *view,
                                   &row)) == ASSAY_OK) {
         err = read_tie(view, &row.record, &tie);
         if (err == ASSAY_OK && tie.sort == STORE_ALLIANCE &&
-            assay_id_equal(&tie.team, keeper)) {
+            assay_id_equal(&tie.team, keeper) &&
+            !assay_id_equal(&tie.desk, keeper)) {
             err = store_team_list_add(&list, &tie.desk);
         }
         err = assay_allow_not_found(err);

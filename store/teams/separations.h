@@ -27,7 +27,8 @@ enum assay_err store_separation_next(struct store_view *view,
 bool store_separation_ends(struct store_view *view,
                            const struct store_partner *entry);
 
-/* The teams that have left a keeper's alliance. The caller clears them. */
+/* The teams that have left a keeper's alliance, which the keeper can't. The
+ * caller clears them. */
 ASSAY_MUST_CHECK
 enum assay_err store_separation_leavers(struct store_view *view,
                                         const struct assay_id *keeper,

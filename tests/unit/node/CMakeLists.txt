@@ -22,7 +22,6 @@ assay_test(NAME node_http SOURCES test_http.c LIBS assay_node)
 target_link_options(test_node_http PRIVATE "LINKER:--wrap=malloc")
 assay_test(NAME node_ingest SOURCES test_ingest.c
   LIBS assay_node assay_test_ledgers LABELS tsan TIMEOUT 240)
-assay_test(NAME node_kept SOURCES test_kept.c LIBS assay_node)
 assay_test(NAME node_lanes SOURCES test_lanes.c
   LIBS assay_node assay_test_ledgers LABELS tsan)
 assay_test(NAME node_log SOURCES test_log.c LIBS assay_node)

@@ -1,0 +1,453 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "corrections.h"
+
+#include "../process/clock.h"
+#include "missing.h"
+#include "protocol/key.h"
+#include "pump.h"
+#include "store/peers/corrections.h"
+#include "waits.h"
+
+#include <stdlib.h>
+
+/* Records come in bursts, and one list or one search does for a burst. */
+#define GATHER_MS 200
+
+/* An offer is put off for so long after another peer's, which most likely
+ * brings the same records. */
+#define PUT_OFF_MS 3000
+
+/* How long a sync waits for a peer's list or answer. */
+#define ANSWER_MS 10000
+
+/* A peer gets a tenth of a thread's time for its searches. */
+#define REST_TIMES 9
+
+/* A link that offers corrections. */
+struct talk {
+    struct talk *next;
+    uint32_t link;
+
+    /* Our list, on the loop. */
+    bool has_synced;
+    bool was_put_off;
+    uint64_t send_ms; /* When to send it if it differs; 0: never. */
+    uint8_t sent[ASSAY_HASH_SIZE]; /* The hash of the last one. */
+    uint64_t cursor;
+    uint64_t answer_ms; /* Until when its answer is awaited; 0: it has come. */
+    uint64_t list_ms;   /* The same for the peer's first list. */
+
+    /* The peer's list. These belong to the pool during a turn. */
+    struct assay_buffer holds;
+    bool has_list;
+    bool needs_answer;
+    uint64_t searched_lsn;
+    uint64_t rest_ms;
+};
+
+struct node_corrections {
+    const struct node_given *given;
+    struct node_links *links;
+    struct node_records *records;
+    struct node_pump pump;
+    struct talk *talks;
+    uint64_t search_ms; /* When the next turn is due; 0: none is. */
+    uint64_t quiet_ms;  /* Until then a peer may ask for what was offered. */
+    uint32_t taker;     /* The link whose offer was taken last, and when. */
+    uint64_t taken_ms;
+
+    /* Of a turn. New talks come before these, so the pool never meets them. */
+    struct talk *searched;
+    uint64_t again_ms; /* When one that rests is due; 0: none does. */
+    bool has_offered;
+};
+
+static struct talk *find(struct talk *first, uint32_t link)
+{
+    while (first != NULL && first->link != link) {
+        first = first->next;
+    }
+    return first;
+}
+
+static void set_earlier(uint64_t *due_ms, uint64_t at_ms)
+{
+    if (at_ms != 0 && (*due_ms == 0 || at_ms < *due_ms)) {
+        *due_ms = at_ms;
+    }
+}
+
+/* --- Offering, on the pool */
+
+static void on_holds(void *context, uint32_t link,
+                     const struct assay_desk_message *message)
+{
+    const struct node_corrections *corrections = context;
+    struct talk *talk = find(corrections->searched, link);
+
+    if (talk != NULL) {
+        store_corrections_read_holds(message->data, &talk->holds);
+        talk->needs_answer = true;
+        talk->searched_lsn = 0;
+    }
+}
+
+/* After an error, or if the offer is full, the peer's next list brings the
+ * rest. PROTOCOL 5.7: "A side MUST answer each holds with an offer, which may
+ * be empty." */
+static void search(struct node_corrections *corrections, struct talk *talk,
+                   struct store_view *view)
+{
+    const uint64_t began_ms = node_clock_ms();
+    uint8_t space[ASSAY_DESK_DATA_MAX];
+    struct assay_cbor_writer offer;
+
+    assay_cbor_writer_init(&offer, space, sizeof(space));
+    if (store_corrections_write_offer(view, &talk->holds, talk->searched_lsn,
+                                      &offer) == ASSAY_OK) {
+        talk->searched_lsn = store_view_last_lsn(view);
+    }
+    if (offer.len > 0 || talk->needs_answer) {
+        node_letters_write(
+            &corrections->pump.replies, talk->link,
+            &(struct assay_desk_message){.step = ASSAY_DESK_OFFER,
+                                         .data = {space, offer.len}});
+    }
+    corrections->has_offered |= offer.len > 0;
+    talk->needs_answer = false;
+    talk->rest_ms = node_clock_ms() + REST_TIMES * (node_clock_ms() - began_ms);
+}
+
+static void run_turn(void *context)
+{
+    struct node_corrections *corrections = context;
+    struct store_view *view = NULL;
+
+    node_pump_dispatch(&corrections->pump, on_holds, corrections);
+    if (store_view_begin(corrections->given->ledger, STORE_NOW, &view) !=
+        ASSAY_OK) {
+        corrections->again_ms = node_clock_ms() + PUT_OFF_MS;
+        return;
+    }
+    for (struct talk *talk = corrections->searched; talk != NULL;
+         talk = talk->next) {
+        if (!talk->needs_answer &&
+            (talk->holds.len == 0 ||
+             talk->searched_lsn == store_view_last_lsn(view))) {
+            continue;
+        }
+        if (node_clock_ms() < talk->rest_ms) {
+            set_earlier(&corrections->again_ms, talk->rest_ms);
+        } else {
+            search(corrections, talk, view);
+        }
+    }
+    store_view_end(view);
+}
+
+/* --- Offering, on the loop */
+
+static void end_turn(void *context)
+{
+    struct node_corrections *corrections = context;
+
+    set_earlier(&corrections->search_ms, corrections->again_ms);
+    if (corrections->has_offered) {
+        corrections->quiet_ms = node_clock_ms() + NODE_QUIET_MS;
+    }
+}
+
+static void free_talk(struct talk *talk)
+{
+    assay_buffer_clear(&talk->holds);
+    free(talk);
+}
+
+static void drop_ended(struct node_corrections *corrections)
+{
+    for (struct talk **at = &corrections->talks; *at != NULL;) {
+        struct talk *talk = *at;
+
+        if (node_links_by_number(corrections->links, talk->link) == NULL) {
+            *at = talk->next;
+            free_talk(talk);
+        } else {
+            at = &talk->next;
+        }
+    }
+}
+
+static void begin_turn(struct node_corrections *corrections)
+{
+    corrections->search_ms = 0;
+    corrections->searched = corrections->talks;
+    corrections->again_ms = 0;
+    corrections->has_offered = false;
+    node_pump_begin_turn(&corrections->pump);
+}
+
+/* --- Asking */
+
+static bool is_shared(void *session, const struct assay_id *team)
+{
+    return assay_session_shares_team(session, team);
+}
+
+static void send_holds(struct node_corrections *corrections, struct talk *talk)
+{
+    struct node_link *link =
+        node_links_by_number(corrections->links, talk->link);
+    struct assay_session *session =
+        link == NULL ? NULL : node_peer_session(link->peer);
+    uint8_t space[ASSAY_DESK_DATA_MAX];
+    uint8_t hash[ASSAY_HASH_SIZE];
+    struct assay_cbor_writer holds;
+    struct store_view *view = NULL;
+
+    talk->send_ms = 0;
+    if (session == NULL || store_view_begin(corrections->given->ledger,
+                                            STORE_NOW, &view) != ASSAY_OK) {
+        return;
+    }
+    assay_cbor_writer_init(&holds, space, sizeof(space));
+    const enum assay_err err = store_corrections_write_holds(
+        view, is_shared, session, &talk->cursor, &holds);
+    const struct assay_bytes data = {space, holds.len};
+
+    store_view_end(view);
+    assay_hash(data, hash);
+    if (err == ASSAY_OK && memcmp(hash, talk->sent, sizeof(hash)) != 0) {
+        memcpy(talk->sent, hash, sizeof(hash));
+        talk->answer_ms = node_clock_ms() + ANSWER_MS;
+        node_letters_write(&corrections->pump.outbox, talk->link,
+                           &(struct assay_desk_message){
+                               .step = ASSAY_DESK_HOLDS, .data = data});
+    }
+}
+
+/* A peer is put off only once in a row, so no liar can keep it waiting. */
+static bool puts_off(struct node_corrections *corrections, struct talk *talk)
+{
+    const uint64_t now_ms = node_clock_ms();
+
+    talk->was_put_off = !talk->was_put_off && corrections->taker != 0 &&
+                        corrections->taker != talk->link &&
+                        now_ms < corrections->taken_ms + PUT_OFF_MS;
+    if (talk->was_put_off) {
+        set_earlier(&talk->send_ms, now_ms + PUT_OFF_MS);
+    } else {
+        corrections->taker = talk->link;
+        corrections->taken_ms = now_ms;
+    }
+    return talk->was_put_off;
+}
+
+/* PROTOCOL 5.7: "A side MUST ignore an offer for a team of which it holds no
+ * record." */
+static bool is_wanted(const struct node_corrections *corrections,
+                      const struct assay_id *team, const struct assay_id *head)
+{
+    struct store_ledger *ledger = corrections->given->ledger;
+
+    return node_is_held(ledger, team) && !node_is_held(ledger, head);
+}
+
+static void take_offer(struct node_corrections *corrections, struct talk *talk,
+                       struct assay_session *session, struct assay_bytes data)
+{
+    struct assay_cbor_reader offer;
+    struct assay_id team;
+    struct assay_id head;
+    bool is_first = true;
+
+    talk->answer_ms = 0;
+    assay_cbor_reader_init(&offer, data);
+    for (size_t i = 0; i < STORE_OFFER_MAX &&
+                       store_corrections_read_offer(&offer, &team, &head);
+         i++) {
+        if (!is_wanted(corrections, &team, &head)) {
+            continue;
+        }
+        /* Whatever comes of it, the next list is sent even if it is the same.
+         */
+        memset(talk->sent, 0, sizeof(talk->sent));
+        if ((is_first && puts_off(corrections, talk)) ||
+            (node_records_expect(corrections->records, &team) &&
+             assay_session_fetch(session, &head) != ASSAY_OK)) {
+            return;
+        }
+        is_first = false;
+    }
+}
+
+/* NULL if the link offers no corrections, and without memory. */
+static struct talk *talk_of(struct node_corrections *corrections,
+                            const struct node_link *link)
+{
+    struct talk *talk = find(corrections->talks, link->number);
+
+    if (talk != NULL || !node_link_knows_desks(link) ||
+        !link->offers_corrections || corrections->pump.is_stopping) {
+        return talk;
+    }
+    talk = calloc(1, sizeof(*talk));
+    if (talk != NULL) {
+        talk->next = corrections->talks;
+        talk->link = link->number;
+        talk->list_ms = node_clock_ms() + ANSWER_MS;
+        corrections->talks = talk;
+    }
+    return talk;
+}
+
+struct node_corrections *node_corrections_new(const struct node_given *given,
+                                              struct node_links *links,
+                                              struct node_records *records)
+{
+    struct node_corrections *corrections = calloc(1, sizeof(*corrections));
+
+    if (corrections != NULL) {
+        corrections->given = given;
+        corrections->links = links;
+        corrections->records = records;
+        corrections->pump = (struct node_pump){.loop = given->loop,
+                                               .links = links,
+                                               .context = corrections,
+                                               .run = run_turn,
+                                               .done = end_turn};
+    }
+    return corrections;
+}
+
+void node_corrections_free(struct node_corrections *corrections)
+{
+    if (corrections == NULL) {
+        return;
+    }
+    while (corrections->talks != NULL) {
+        struct talk *talk = corrections->talks;
+
+        corrections->talks = talk->next;
+        free_talk(talk);
+    }
+    node_pump_clear(&corrections->pump);
+    free(corrections);
+}
+
+void node_corrections_synced(struct node_corrections *corrections,
+                             const struct node_link *link)
+{
+    struct talk *talk = talk_of(corrections, link);
+
+    if (talk != NULL) {
+        talk->has_synced = true;
+        send_holds(corrections, talk);
+    }
+}
+
+bool node_corrections_take(struct node_corrections *corrections,
+                           const struct node_link *link,
+                           struct assay_bytes bytes)
+{
+    struct assay_desk_message message;
+
+    if (assay_desk_message_read(bytes, &message) != ASSAY_OK ||
+        (message.step != ASSAY_DESK_HOLDS &&
+         message.step != ASSAY_DESK_OFFER)) {
+        return false;
+    }
+    struct talk *talk = talk_of(corrections, link);
+    struct assay_session *session = node_peer_session(link->peer);
+
+    if (talk == NULL || session == NULL) {
+        return true;
+    }
+    if (message.step == ASSAY_DESK_OFFER) {
+        take_offer(corrections, talk, session, message.data);
+    } else if (node_pump_receive(&corrections->pump, link->number, bytes)) {
+        talk->list_ms = 0;
+        talk->has_list = message.data.len > 0;
+        set_earlier(&corrections->search_ms, node_clock_ms());
+    }
+    return true;
+}
+
+void node_corrections_news(struct node_corrections *corrections, bool has_named)
+{
+    const uint64_t soon_ms = node_clock_ms() + GATHER_MS;
+
+    for (struct talk *talk = corrections->talks; talk != NULL;
+         talk = talk->next) {
+        if (talk->has_list) {
+            set_earlier(&corrections->search_ms, soon_ms);
+        }
+        if (has_named && talk->has_synced) {
+            set_earlier(&talk->send_ms, soon_ms);
+        }
+    }
+}
+
+/* Sends the list if that is due, and returns when the talk needs a look. */
+static uint64_t look_at(struct node_corrections *corrections, struct talk *talk,
+                        uint64_t now_ms)
+{
+    uint64_t due_ms = 0;
+
+    if (talk->send_ms != 0 && talk->send_ms <= now_ms) {
+        send_holds(corrections, talk);
+    }
+    talk->answer_ms = talk->answer_ms > now_ms ? talk->answer_ms : 0;
+    talk->list_ms = talk->list_ms > now_ms ? talk->list_ms : 0;
+    set_earlier(&due_ms, talk->send_ms);
+    set_earlier(&due_ms, talk->answer_ms);
+    set_earlier(&due_ms, talk->list_ms);
+    return due_ms;
+}
+
+uint64_t node_corrections_work(struct node_corrections *corrections)
+{
+    const uint64_t now_ms = node_clock_ms();
+    uint64_t due_ms =
+        corrections->quiet_ms > now_ms ? corrections->quiet_ms : 0;
+
+    if (corrections->pump.is_stopping) {
+        return UINT64_MAX;
+    }
+    if (node_pump_is_ready(&corrections->pump)) {
+        drop_ended(corrections);
+        if (corrections->search_ms != 0 && corrections->search_ms <= now_ms) {
+            begin_turn(corrections);
+        }
+        set_earlier(&due_ms, corrections->search_ms);
+    }
+    for (struct talk *talk = corrections->talks; talk != NULL;
+         talk = talk->next) {
+        set_earlier(&due_ms, look_at(corrections, talk, now_ms));
+    }
+    set_earlier(&due_ms, node_pump_send(&corrections->pump));
+    return due_ms;
+}
+
+bool node_corrections_are_idle(const struct node_corrections *corrections)
+{
+    bool is_idle = !corrections->pump.is_working &&
+                   corrections->search_ms == 0 &&
+                   corrections->pump.outbox.first == NULL &&
+                   node_clock_ms() >= corrections->quiet_ms;
+
+    for (const struct talk *talk = corrections->talks; talk != NULL;
+         talk = talk->next) {
+        is_idle &= (talk->send_ms | talk->answer_ms | talk->list_ms) == 0;
+    }
+    return is_idle;
+}
+
+void node_corrections_stop(struct node_corrections *corrections)
+{
+    corrections->pump.is_stopping = true;
+}
+
+bool node_corrections_have_stopped(const struct node_corrections *corrections)
+{
+    return !corrections->pump.is_working;
+}

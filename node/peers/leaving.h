@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * leaving.h - tells an alliance that one of this node's desks has left it.
+ *
+ * Leaving ends all connections with the members. If the node was off or cut off
+ * at that moment, they would go on counting the desk. So it syncs with one of
+ * them, trying one after the other, and that one tells the rest. After a
+ * restart it does so again, unless it has heard from a member since.
+ */
+#ifndef ASSAY_NODE_PEERS_LEAVING_H
+#define ASSAY_NODE_PEERS_LEAVING_H
+
+#include "states.h"
+#include "waits.h"
+
+/* The client in whose name it waits. */
+#define NODE_LEAVING_CLIENT UINT64_MAX
+
+/* Set the first three, and leave zeros in the others. */
+struct node_leaving {
+    const struct node_given *given;
+    struct node_waits *waits;
+    const struct node_states *states;
+
+    bool is_syncing;
+    uint64_t due_ms;   /* UINT64_MAX: all are told. */
+    uint64_t told_lsn; /* The separations up to this one are done with. */
+    uint64_t lsn;      /* The one that is being told, */
+    uint64_t began_ms; /* since when, */
+    size_t turn;       /* and to which node next. */
+};
+
+/* The ledger may have a new separation. */
+void node_leaving_note(struct node_leaving *leaving);
+
+/* One of its syncs has ended. */
+void node_leaving_synced(struct node_leaving *leaving,
+                         const struct node_sync_result *result);
+
+/* Does what is due, and tells when more will be; UINT64_MAX: never. No view may
+ * be open. */
+uint64_t node_leaving_work(struct node_leaving *leaving);
+
+#endif
