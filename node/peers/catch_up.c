@@ -4,7 +4,9 @@
 #include "../process/clock.h"
 #include "store/desk/decisions.h"
 #include "store/desk/move.h"
+#include "store/teams/large_alliances.h"
 #include "store/write/batch_end.h"
+#include "system/array.h"
 
 #include <poll.h>
 
@@ -27,6 +29,12 @@
 
 /* After a write has failed. */
 #define RETRY_MS 5000
+
+/* The nodes of the large alliances in which one node was asked. */
+struct answered {
+    struct store_view *view;
+    struct assay_buffer keys;
+};
 
 static void log_node(const struct node_catch_up *catch_up,
                      const struct store_restored_node *node)
@@ -82,6 +90,35 @@ static const struct assay_key *next_named(const struct node_catch_up *catch_up,
     return node;
 }
 
+/* An ally that the operator names is treated like any other peer. */
+static bool is_only_ally(const struct node_catch_up *catch_up,
+                         const struct assay_key *node)
+{
+    const struct node_config *config = catch_up->given->config;
+    const struct node_address *listed = NULL;
+    size_t index = 0;
+
+    do {
+        listed = node_neighbours_listed_at(catch_up->neighbours, index++);
+    } while (listed != NULL && !assay_key_equal(&listed->node, node));
+    return listed == NULL && !node_list_has_key(&config->allow, node) &&
+           !node_config_has_mirror(config, node) &&
+           node_neighbours_is_only_ally(catch_up->neighbours, node);
+}
+
+static bool has_open_ally(const struct node_catch_up *catch_up)
+{
+    const struct node_link *link = NULL;
+
+    while ((link = node_links_after(catch_up->links, link)) != NULL) {
+        if (link->state >= NODE_LINK_OPEN && link->state != NODE_LINK_OVER &&
+            node_neighbours_is_only_ally(catch_up->neighbours, link->node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool is_awaited(const struct node_catch_up *catch_up,
                        struct store_view *view, const struct assay_key *node)
 {
@@ -93,7 +130,8 @@ static bool is_awaited(const struct node_catch_up *catch_up,
         return false;
     }
     if (link == NULL) {
-        return waited_ms < ABSENT_MS;
+        return waited_ms < ABSENT_MS &&
+               !(is_only_ally(catch_up, node) && has_open_ally(catch_up));
     }
     return link->state >= NODE_LINK_OPEN || waited_ms < DIALLING_MS;
 }
@@ -118,24 +156,103 @@ static bool must_wait(const struct node_catch_up *catch_up,
            store_decisions_are_due(view);
 }
 
-/* A node that can't write has learnt nothing, and stays closed if there is
- * anybody to learn from. */
-static void finish(struct node_catch_up *catch_up)
+static enum assay_err add_answered(void *context,
+                                   const struct store_large_alliance *alliance)
 {
-    struct store_batch *batch = NULL;
+    struct answered *answered = context;
+    bool is_asked = false;
+
+    for (size_t i = 0; !is_asked && i < alliance->node_count; i++) {
+        is_asked = store_restored_asking(answered->view, &alliance->nodes[i]) ==
+                   STORE_ASKED;
+    }
+    for (size_t i = 0; is_asked && i < alliance->node_count; i++) {
+        SYSTEM_ARRAY_ADD(&answered->keys, alliance->nodes[i]);
+    }
+    return assay_buffer_err(&answered->keys);
+}
+
+/* An error only leaves more nodes to be listed. The caller clears the keys. */
+static struct answered find_answered(const struct node_catch_up *catch_up,
+                                     struct store_view *view)
+{
+    const struct node_given *given = catch_up->given;
+    struct answered answered = {.view = view};
+    struct store_teams own = {NULL, 0};
+    enum assay_err err = store_own_teams(given->ledger, view, &own);
+
+    for (size_t i = 0; err == ASSAY_OK && i < own.count; i++) {
+        err = store_large_alliances_walk(
+            view, &own.ids[i], &given->key->pair.key, add_answered, &answered);
+    }
+    store_teams_clear(&own);
+    return answered;
+}
+
+static bool is_answered_for(const struct node_catch_up *catch_up,
+                            const struct answered *answered,
+                            const struct assay_key *node)
+{
+    const struct assay_key *keys = system_array_items(&answered->keys);
+
+    for (size_t i = 0; i < answered->keys.len / sizeof(*keys); i++) {
+        if (assay_key_equal(&keys[i], node)) {
+            return is_only_ally(catch_up, node);
+        }
+    }
+    return false;
+}
+
+static enum assay_err note_unreached(const struct node_catch_up *catch_up,
+                                     struct store_batch *batch)
+{
+    struct answered answered = find_answered(catch_up, store_batch_view(batch));
     const struct assay_key *key = NULL;
-    const bool has_peers = next_named(catch_up, &(size_t){0}) != NULL;
-    enum assay_err err = begin_batch(catch_up, &batch);
+    enum assay_err err = ASSAY_OK;
 
     for (size_t index = 0;
          err == ASSAY_OK && (key = next_named(catch_up, &index)) != NULL;) {
         const struct store_restored_node node = {*key, STORE_NOT_REACHED};
 
-        if (store_restored_asking(store_batch_view(batch), key) ==
-            STORE_NOT_TRIED) {
+        if (store_restored_asking(answered.view, key) == STORE_NOT_TRIED &&
+            !is_answered_for(catch_up, &answered, key)) {
             err = store_restored_note(batch, &node);
             log_node(catch_up, &node);
         }
+    }
+    assay_buffer_clear(&answered.keys);
+    return err;
+}
+
+/* For an ally that answers after the wait: the node may never dial the rest. */
+static enum assay_err forget_unreached(const struct node_catch_up *catch_up,
+                                       struct store_batch *batch)
+{
+    struct answered answered = find_answered(catch_up, store_batch_view(batch));
+    struct store_restored_node node = {.asking = STORE_NOT_TRIED};
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_restored_next(answered.view, &node)) == ASSAY_OK) {
+        if (node.asking == STORE_NOT_REACHED &&
+            is_answered_for(catch_up, &answered, &node.key)) {
+            err = store_restored_forget(batch, &node.key);
+        }
+    }
+    assay_buffer_clear(&answered.keys);
+    return assay_allow_not_found(err);
+}
+
+/* A node that can't write has learnt nothing, and stays closed if there is
+ * anybody to learn from. */
+static void finish(struct node_catch_up *catch_up)
+{
+    struct store_batch *batch = NULL;
+    const bool has_peers = next_named(catch_up, &(size_t){0}) != NULL;
+    enum assay_err err = begin_batch(catch_up, &batch);
+
+    if (err == ASSAY_OK) {
+        err = note_unreached(catch_up, batch);
     }
     if (err == ASSAY_OK) {
         err = store_restored_resume(batch);
@@ -244,6 +361,10 @@ bool node_catch_up_note(struct node_catch_up *catch_up,
 
     if (err == ASSAY_OK) {
         err = store_restored_note(batch, node);
+    }
+    if (err == ASSAY_OK && node->asking == STORE_ASKED &&
+        !catch_up->is_behind) {
+        err = forget_unreached(catch_up, batch);
     }
     if (!end_batch(catch_up, batch, err)) {
         return false;

@@ -13,6 +13,10 @@
  * was asked is in the ledger (store/teams/restored.h), so a restart loses
  * nothing, a late mirror is still asked (recovery.h), and commands can list the
  * rest or end the wait.
+ *
+ * Allies pass on each other's records. So the node doesn't wait for one without
+ * a link while another has one, and in a large alliance one answer stands for
+ * all (store/teams/large_alliances.h).
  */
 #ifndef ASSAY_NODE_PEERS_CATCH_UP_H
 #define ASSAY_NODE_PEERS_CATCH_UP_H

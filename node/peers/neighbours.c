@@ -249,6 +249,12 @@ void node_neighbours_free(struct node_neighbours *neighbours)
     }
 }
 
+bool node_neighbours_is_only_ally(const struct node_neighbours *neighbours,
+                                  const struct assay_key *node)
+{
+    return node_known_is_only_ally(&neighbours->known, node);
+}
+
 void node_neighbours_count(const struct node_neighbours *neighbours,
                            struct node_neighbours_counts *counts_out)
 {

@@ -96,6 +96,10 @@ const struct assay_key *
 node_neighbours_named_at(const struct node_neighbours *neighbours,
                          size_t index);
 
+/* Whether the ledger names a node, and only as an ally. */
+bool node_neighbours_is_only_ally(const struct node_neighbours *neighbours,
+                                  const struct assay_key *node);
+
 void node_neighbours_count(const struct node_neighbours *neighbours,
                            struct node_neighbours_counts *counts_out);
 

@@ -41,16 +41,15 @@ static enum assay_err put(struct store_batch *batch, enum part part,
                            (struct assay_bytes){&value, 1});
 }
 
-static enum assay_err forget_nodes(struct store_view *view)
+static enum assay_err forget_nodes(struct store_batch *batch)
 {
+    struct store_view *view = store_batch_view(batch);
     struct store_restored_node node = {.asking = STORE_NOT_TRIED};
-    uint8_t key[KEY_SIZE];
     enum assay_err err = ASSAY_OK;
 
     while (err == ASSAY_OK &&
            (err = store_restored_next(view, &node)) == ASSAY_OK) {
-        err = store_local_del(view, STORE_LOCAL_RESTORED,
-                              key_of(PART_NODE, node.key.bytes, key));
+        err = store_restored_forget(batch, &node.key);
     }
     return assay_allow_not_found(err);
 }
@@ -78,7 +77,7 @@ static enum assay_err suspend_all(struct store_batch *batch,
 
 enum assay_err store_restored_mark(struct store_batch *batch)
 {
-    enum assay_err err = forget_nodes(store_batch_view(batch));
+    enum assay_err err = forget_nodes(batch);
 
     if (err == ASSAY_OK) {
         err = suspend_all(batch, ASSAY_KIND_SCHEDULE);
@@ -121,6 +120,15 @@ enum assay_err store_restored_note(struct store_batch *batch,
                                    const struct store_restored_node *node)
 {
     return put(batch, PART_NODE, node->key.bytes, (uint8_t)node->asking);
+}
+
+enum assay_err store_restored_forget(struct store_batch *batch,
+                                     const struct assay_key *node)
+{
+    uint8_t key[KEY_SIZE];
+
+    return store_local_del(store_batch_view(batch), STORE_LOCAL_RESTORED,
+                           key_of(PART_NODE, node->bytes, key));
 }
 
 enum assay_err store_restored_next(struct store_view *view,

@@ -42,6 +42,9 @@ enum store_asking store_restored_asking(struct store_view *view,
 ASSAY_MUST_CHECK
 enum assay_err store_restored_note(struct store_batch *batch,
                                    const struct store_restored_node *node);
+ASSAY_MUST_CHECK
+enum assay_err store_restored_forget(struct store_batch *batch,
+                                     const struct assay_key *node);
 
 /* Moves to the next node; begin with zeros. ASSAY_E_NOT_FOUND. */
 ASSAY_MUST_CHECK
