@@ -6,7 +6,15 @@
 #include "../report.h"
 #include "../team_option.h"
 #include "../write/confirm.h"
+#include "store/teams/separations.h"
+#include "store/teams/ties.h"
 #include "system/array.h"
+
+/* How the desks of a ledger have left. */
+struct leaving {
+    bool has_signed;
+    bool has_unsigned;
+};
 
 /* The desk of --team; else all of the ledger's desks, and those to come. */
 static enum cli_exit find_desks(struct cli_context *context,
@@ -118,6 +126,20 @@ static enum cli_exit run_join(struct cli_context *context,
     return cli_link_end(&link, code);
 }
 
+/* Whether the members count a desk, as far as this ledger knows. */
+static bool is_counted(struct store_view *view, const struct assay_id *desk,
+                       const struct store_partner *joined)
+{
+    struct store_partner tie = *joined;
+    struct assay_alliance alliance;
+
+    tie.desk = *desk;
+    return store_alliance_find(view, &tie.team, &alliance) == ASSAY_OK &&
+           assay_roster_entry_of(&alliance.roster, desk) != NULL &&
+           !store_separation_ends(view, &tie);
+}
+
+/* A desk may be a member only because the whole ledger has joined. */
 static enum cli_exit find_joined(struct cli_context *context, const char *text,
                                  struct store_partner *entry)
 {
@@ -128,9 +150,13 @@ static enum cli_exit find_joined(struct cli_context *context, const char *text,
     if (code == CLI_DONE) {
         code = cli_entries_find(context, view, text, entry);
     }
-    if (code == CLI_NO && context->team_option != NULL) {
+    if (code == CLI_NO) {
         entry->desk = *STORE_EVERY_DESK;
         code = cli_entries_find(context, view, text, entry);
+        if (code == CLI_DONE && context->team_option == NULL &&
+            !is_counted(view, &desk, entry)) {
+            code = CLI_NO;
+        }
     }
     store_view_end(view);
     *entry = (struct store_partner){
@@ -140,7 +166,7 @@ static enum cli_exit find_joined(struct cli_context *context, const char *text,
 
 /* A desk's own entry, even an ended one, overrules that of the whole ledger. */
 static enum cli_exit leave(struct cli_context *context, const char *text,
-                           const struct assay_id *desk)
+                           const struct assay_id *desk, struct leaving *leaving)
 {
     struct store_partner entry = {.desk = *desk, .sort = STORE_ALLIANCE};
     struct store_batch *batch = NULL;
@@ -149,11 +175,18 @@ static enum cli_exit leave(struct cli_context *context, const char *text,
     if (code != CLI_DONE) {
         return code;
     }
-    code = assay_id_equal(desk, STORE_EVERY_DESK)
-               ? CLI_NO
-               : cli_separation_sign(context, &entry);
-    if (code != CLI_NO) {
-        return code;
+    if (assay_id_equal(desk, &entry.team)) {
+        cli_note("The alliance's keeper can't leave. A root key holder can end "
+                 "the alliance under Partners in the desk app.");
+        return context->team_option != NULL ? CLI_REFUSED : CLI_NO;
+    }
+    if (!assay_id_equal(desk, STORE_EVERY_DESK)) {
+        code = cli_separation_sign(context, &entry);
+        if (code != CLI_NO) {
+            leaving->has_signed = true;
+            return code;
+        }
+        leaving->has_unsigned = true;
     }
     entry.is_ended = true;
     code = cli_context_batch(context, &batch);
@@ -163,14 +196,16 @@ static enum cli_exit leave(struct cli_context *context, const char *text,
     return cli_context_batch_end(context, batch, code);
 }
 
+/* The whole ledger's entry ends last, since its desks may need it to leave. */
 static enum cli_exit leave_all(struct cli_context *context, const char *text,
-                               const struct assay_buffer *desks)
+                               const struct assay_buffer *desks,
+                               struct leaving *leaving)
 {
     const struct assay_id *ids = system_array_items(desks);
     enum cli_exit result = CLI_NO;
 
-    for (size_t i = 0; i < desks->len / sizeof(*ids); i++) {
-        const enum cli_exit code = leave(context, text, &ids[i]);
+    for (size_t i = desks->len / sizeof(*ids); i > 0; i--) {
+        const enum cli_exit code = leave(context, text, &ids[i - 1], leaving);
 
         if (code != CLI_DONE && code != CLI_NO) {
             return code;
@@ -185,19 +220,34 @@ static enum cli_exit leave_all(struct cli_context *context, const char *text,
     return result;
 }
 
+static void tell_effect(const struct leaving *leaving)
+{
+    cli_note("The alliance's members no longer count here.");
+    if (leaving->has_signed) {
+        cli_note("The leaving is signed. The members stop counting you as soon "
+                 "as your node has told one of them. If it is off or cut off "
+                 "now, it does that later, within 30 days.");
+    }
+    if (leaving->has_unsigned) {
+        cli_note("The members go on counting a desk whose leaving is not "
+                 "signed. Ask the alliance's keeper to expel it.");
+    }
+}
+
 static enum cli_exit run_leave(struct cli_context *context,
                                const struct cli_args *args)
 {
+    struct leaving leaving = {.has_signed = false};
     struct assay_buffer desks = {0};
     enum cli_exit code = find_desks(context, &desks);
 
     if (code == CLI_DONE) {
-        code = leave_all(context, cli_args_positional(args, 0), &desks);
+        code =
+            leave_all(context, cli_args_positional(args, 0), &desks, &leaving);
     }
     assay_buffer_clear(&desks);
     if (code == CLI_DONE) {
-        cli_note("Its members no longer count here. They count you until the "
-                 "keeper takes you off the list.");
+        tell_effect(&leaving);
     }
     return code;
 }
@@ -235,7 +285,10 @@ const struct cli_command cli_cmd_alliance_leave = {
     .details = "All desks of this ledger leave the alliance, or only the one "
                "that --team names. The members' records stay. If an editor's "
                "key is here, the command signs a public record that the desk "
-               "has left, so restoring a backup doesn't undo it.",
+               "has left, so restoring a backup doesn't undo it. The members "
+               "stop counting the desk as soon as its node has told one of "
+               "them, which it tries for up to 30 days. Without an editor's "
+               "key, they count the desk until the keeper expels it.",
     .example = "assay alliance leave \"Coast Alliance\"",
     .run = run_leave,
 };
