@@ -20,6 +20,11 @@ static bool is(const json_t *object, const char *key, const char *word)
     return assay_bytes_equal(fmt_doc_text(object, key), assay_bytes_of(word));
 }
 
+static bool is_true(const json_t *object, const char *key)
+{
+    return json_is_true(json_object_get(object, key));
+}
+
 static void put_member(struct cli_term *term, enum cli_style style,
                        const json_t *object, const char *key)
 {
@@ -36,6 +41,19 @@ static void put_name(struct cli_term *term, const json_t *team)
              json_string_value(json_object_get(team, "id")));
 }
 
+/* No line ends between the label and the time. */
+static void put_time(struct cli_term *term, const char *label,
+                     const json_t *team, const char *key)
+{
+    const char *time = json_string_value(json_object_get(team, key));
+
+    if (time != NULL) {
+        cli_dot(term);
+        cli_put_glued(term, CLI_PLAIN, label);
+        cli_put_glued(term, CLI_PLAIN, time);
+    }
+}
+
 static void put_state(struct cli_term *term, const json_t *team)
 {
     const bool is_well =
@@ -45,6 +63,8 @@ static void put_state(struct cli_term *term, const json_t *team)
     if (is_well) {
         cli_put(term, CLI_GOOD,
                 is(team, "state", "here") ? "on this node" : "connected");
+    } else if (is_true(team, "is_indirect")) {
+        cli_put(term, CLI_PLAIN, "through other members");
     } else if (is(team, "state", "refused")) {
         cli_put(term, CLI_WARN, "has not accepted you, or no longer does");
     } else if (is(team, "state", "not-running")) {
@@ -55,10 +75,8 @@ static void put_state(struct cli_term *term, const json_t *team)
                                                      : "not connected yet");
         put_member(term, CLI_PLAIN, team, "detail");
     }
-    if (!is_well && fmt_doc_text(team, "heard").len > 0) {
-        cli_dot(term);
-        cli_put(term, CLI_PLAIN, "last heard");
-        put_member(term, CLI_PLAIN, team, "heard");
+    if (!is_well) {
+        put_time(term, "last heard ", team, "heard");
     }
 }
 
@@ -73,12 +91,83 @@ static void print_team(struct cli_term *term, const char *role,
     cli_node_end(term);
 }
 
+static void print_leaver(struct cli_term *term, const json_t *team,
+                         bool is_for_keeper, bool is_last)
+{
+    cli_node_begin(term, is_last);
+    cli_put(term, CLI_PLAIN, "Member");
+    put_name(term, team);
+    cli_dot(term);
+    cli_put(term, CLI_WARN, "has left the alliance");
+    cli_end(term);
+    if (is_for_keeper) {
+        cli_put(term, CLI_PLAIN,
+                "To take it off the list, a root key holder chooses \"Expel\" "
+                "under Partners in the desk app.");
+        cli_end(term);
+    }
+    cli_node_end(term);
+}
+
+static size_t count_indirect(const json_t *members)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < json_array_size(members); i++) {
+        count += is_true(json_array_get(members, i), "is_indirect");
+    }
+    return count;
+}
+
+/* They may be nearly 200, so they come last and share one explanation. */
+static void print_indirect(struct cli_term *term, const json_t *members)
+{
+    size_t left = count_indirect(members);
+
+    cli_node_begin(term, true);
+    cli_putf(term, CLI_PLAIN, "The checks of %zu %s come through other members",
+             left, left == 1 ? "desk" : "desks");
+    cli_end(term);
+    for (size_t i = 0; i < json_array_size(members); i++) {
+        const json_t *team = json_array_get(members, i);
+
+        if (is_true(team, "is_indirect")) {
+            cli_node_begin(term, --left == 0);
+            cli_put(term, CLI_PLAIN, "Member");
+            put_name(term, team);
+            put_time(term, "last heard ", team, "heard");
+            put_time(term, "last record ", team, "last_record");
+            cli_end(term);
+            cli_node_end(term);
+        }
+    }
+    cli_node_end(term);
+}
+
+static void print_members(struct cli_term *term, const json_t *members,
+                          bool is_for_keeper)
+{
+    size_t left = json_array_size(members);
+
+    for (size_t i = 0; i < json_array_size(members); i++) {
+        const json_t *team = json_array_get(members, i);
+
+        if (is_true(team, "has_left")) {
+            print_leaver(term, team, is_for_keeper, --left == 0);
+        } else if (!is_true(team, "is_indirect")) {
+            print_team(term, "Member", team, --left == 0);
+        }
+    }
+    if (left > 0) {
+        print_indirect(term, members);
+    }
+}
+
 static void print_alliance(struct cli_term *term, const json_t *alliance,
                            bool is_last)
 {
     const json_t *members = json_object_get(alliance, "members");
-    const size_t count = json_array_size(members);
-    const bool is_own = json_is_true(json_object_get(alliance, "is_own"));
+    const bool is_own = is_true(alliance, "is_own");
 
     cli_node_begin(term, is_last);
     cli_put(term, CLI_PLAIN, "Alliance");
@@ -86,7 +175,7 @@ static void print_alliance(struct cli_term *term, const json_t *alliance,
     cli_dot(term);
     if (is_own) {
         cli_put(term, CLI_PLAIN, "kept by this desk");
-    } else if (json_is_true(json_object_get(alliance, "is_member"))) {
+    } else if (is_true(alliance, "is_member")) {
         cli_put(term, CLI_GOOD, "member");
     } else {
         cli_put(term, CLI_WARN, "not on its list");
@@ -94,11 +183,9 @@ static void print_alliance(struct cli_term *term, const json_t *alliance,
     cli_end(term);
     if (!is_own) {
         print_team(term, "Keeper", json_object_get(alliance, "keeper"),
-                   count == 0);
+                   json_array_size(members) == 0);
     }
-    for (size_t i = 0; i < count; i++) {
-        print_team(term, "Member", json_array_get(members, i), i + 1 == count);
-    }
+    print_members(term, members, is_own);
     cli_node_end(term);
 }
 
@@ -253,7 +340,10 @@ const struct cli_command cli_cmd_partner_list = {
     .details =
         "For each desk of this ledger, the list shows the desk's link, and "
         "whether the node of each partner or alliance member is connected. If "
-        "not, it says why, and when that node was last heard.",
+        "not, it says why, and when that node was last heard. In a large "
+        "alliance, the node is connected to only a few members, and the list "
+        "says whose checks come through these. It also says which members "
+        "have left.",
     .example = "assay partner list",
     .run = run,
 };

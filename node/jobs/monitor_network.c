@@ -221,7 +221,8 @@ static enum assay_err look_at_keeper(struct survey *survey,
     return err;
 }
 
-/* The ties of one alliance come one after the other. */
+/* The ties of one alliance come one after the other. A desk that has left
+ * refuses this node, and that is no fault. */
 static enum assay_err look_at_tie(void *context, const struct store_tie *tie)
 {
     struct survey *survey = context;
@@ -229,6 +230,9 @@ static enum assay_err look_at_tie(void *context, const struct store_tie *tie)
 
     if (tie->sort == STORE_TIE_PARTNER) {
         return look_at_partner(survey, tie);
+    }
+    if (tie->has_left) {
+        return ASSAY_OK;
     }
     if (!assay_id_equal(&tie->keeper, &alliance->keeper)) {
         finish_alliance(survey);

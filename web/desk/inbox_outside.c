@@ -12,6 +12,7 @@
 #include "store/public/changed_checks.h"
 #include "store/teams/hosted.h"
 #include "store/teams/partners.h"
+#include "store/teams/ties.h"
 #include "system/array.h"
 #include "workflow/conditions.h"
 #include "workflow/notices/channels.h"
@@ -19,6 +20,11 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
+
+struct leavers {
+    const struct assay_id *keeper;
+    struct web_inbox *inbox;
+};
 
 static struct web_inbox_item item_of(struct web_desk_call *call,
                                      enum web_inbox_kind kind,
@@ -85,6 +91,17 @@ static enum assay_err add_asking_desks(struct web_desk_call *call,
         err = web_inbox_add(inbox, &item, assay_bytes_of(item.cause));
     }
     return assay_allow_not_found(err);
+}
+
+static enum assay_err add_leaver(void *context, const struct store_tie *tie)
+{
+    const struct leavers *leavers = context;
+    const struct web_inbox_item item = {.kind = WEB_INBOX_LEFT,
+                                        .subject = tie->team};
+
+    return tie->has_left && assay_id_equal(&tie->keeper, leavers->keeper)
+               ? web_inbox_add(leavers->inbox, &item, ASSAY_BYTES_NONE)
+               : ASSAY_OK;
 }
 
 /* A website whose state can't be read says so on its own screen. */
@@ -244,6 +261,14 @@ enum assay_err web_inbox_add_partners(struct web_desk_call *call,
 
     return err == ASSAY_OK ? add_asking_desks(call, STORE_ASKS_MEMBER, inbox)
                            : err;
+}
+
+enum assay_err web_inbox_add_leavers(struct web_desk_call *call,
+                                     struct web_inbox *inbox)
+{
+    struct leavers leavers = {&call->me.team, inbox};
+
+    return store_ties_walk(call->view, &call->me.team, add_leaver, &leavers);
 }
 
 enum assay_err web_inbox_add_reports(struct web_desk_call *call,

@@ -5,8 +5,10 @@
 #include "store/keys/node_key.h"
 #include "store/log.h"
 #include "store/teams/known_nodes.h"
+#include "store/teams/large_alliances.h"
 #include "store/teams/partners.h"
 #include "store/teams/peer_state.h"
+#include "system/array.h"
 #include "workflow/partners/request.h"
 
 #include <stdlib.h>
@@ -16,6 +18,9 @@ struct network {
     const struct web_network_question *question;
     struct store_peer_states states;
     struct store_key_info own_node;
+    /* The keepers of the large alliances in which a member is connected. */
+    struct assay_id *relaying;
+    size_t relaying_count;
     json_t *partners;
     json_t *alliances;
     json_t *members; /* Of the alliance that was added last. */
@@ -95,6 +100,36 @@ static void put_time(struct fmt_doc *doc, json_t *object, const char *key,
     }
 }
 
+static enum assay_err note_relaying(void *context,
+                                    const struct store_large_alliance *alliance)
+{
+    struct network *network = context;
+
+    for (size_t i = 0; i < alliance->node_count; i++) {
+        if (store_peer_states_get(&network->states, &alliance->nodes[i])
+                .reason == STORE_PEER_CONNECTED) {
+            return SYSTEM_ARRAY_PUSH(network->relaying, network->relaying_count,
+                                     &alliance->keeper);
+        }
+    }
+    return ASSAY_OK;
+}
+
+/* The node always dials a partner, so a partner's state is never old. */
+static bool needs_no_connection(const struct network *network,
+                                const struct store_tie *tie)
+{
+    const struct web_network_question *question = network->question;
+    struct store_partner partner = {
+        .desk = *question->desk, .sort = STORE_PARTNER, .team = tie->team};
+
+    return !tie->has_left &&
+           system_array_has_id(network->relaying, network->relaying_count,
+                               &tie->keeper) &&
+           store_partner_find(question->view, question->now_s, &partner) ==
+               ASSAY_E_NOT_FOUND;
+}
+
 static void put_connection(const struct network *network, json_t *object,
                            const struct store_tie *tie)
 {
@@ -111,6 +146,10 @@ static void put_connection(const struct network *network, json_t *object,
                      best.is_here ? "here"
                                   : store_peer_reason_word(best.state.reason));
     fmt_doc_put_word(doc, object, "detail", has_text ? best.state.text : NULL);
+    fmt_doc_put_bool(doc, object, "is_indirect",
+                     !best.is_here &&
+                         best.state.reason != STORE_PEER_CONNECTED &&
+                         needs_no_connection(network, tie));
     put_time(doc, object, "heard", best.state.heard_s);
     put_time(doc, object, "last_record", last_arrival(view, &tie->team));
     free(nodes.list);
@@ -131,6 +170,7 @@ static json_t *team_of(const struct network *network,
     fmt_doc_put_text(doc, object, "name", name);
     put_time(doc, object, "since",
              tie->sort == STORE_TIE_ALLY ? 0 : tie->since_s);
+    fmt_doc_put_bool(doc, object, "has_left", tie->has_left);
     put_connection(network, object, tie);
     return object;
 }
@@ -230,6 +270,11 @@ enum assay_err web_network_put(struct fmt_doc *doc, json_t *object,
         err = store_peer_states_read(question->ledger, &network.states);
     }
     if (err == ASSAY_OK) {
+        err = store_large_alliances_walk(question->view, question->desk,
+                                         &network.own_node.key, note_relaying,
+                                         &network);
+    }
+    if (err == ASSAY_OK) {
         add_alliance(&network, &own);
         err =
             store_ties_walk(question->view, question->desk, add_tie, &network);
@@ -240,6 +285,7 @@ enum assay_err web_network_put(struct fmt_doc *doc, json_t *object,
     if (err == ASSAY_OK) {
         err = add_requests(&network, requests, STORE_ASKS_MEMBER);
     }
+    free(network.relaying);
     store_peer_states_clear(&network.states);
     return err;
 }

@@ -3,7 +3,9 @@
 // Two editors become partners and start an alliance, each in their browser.
 import assert from "node:assert/strict";
 
-import { counts, judge, newDesk, newServer, publish } from "../../integration/alliance/servers.js";
+import {
+  absentDesks, counts, judge, newDesk, newServer, publish,
+} from "../../integration/alliance/servers.js";
 import { Person } from "./person.js";
 import { create, step } from "./world.js";
 import { launch, screenshot } from "../harness.js";
@@ -122,6 +124,36 @@ await step("a desk is expelled, and admitted again by its link", async () => {
   await ann.confirm("link.choose");
   await sign("alliance.admit");
   await counts(inland, `${cliff.name},Harbor Desk,Inland Desk`);
+});
+
+await step("the keeper hears that a desk has left", async () => {
+  await cliff.ann.leaveAlliance(harbor.id);
+  await ida.sees("alliance.left");
+  await ann.open("today");
+  await ann.reads(cliff.name);
+  await look(ann, "left-inbox");
+  await ann.press("inbox.left");
+  await ann.sees("alliance.left.expel");
+  await look(ann, "left");
+});
+
+await step("a large alliance folds the members that are not connected", async () => {
+  const dune = await newDesk(south, "Dune");
+  await dune.ann.nameAlliance(dune.root, "Shore");
+  await follow(ida, dune.link);
+  await ida.confirm("link.choose");
+  await follow(ann, dune.link);
+  await ann.confirm("link.choose");
+  const { requests } = await dune.ann.network();
+  await dune.ann.admitDesks(dune.root, [...requests, ...(await absentDesks(20))]);
+  for (const who of [ann, ida]) {
+    await who.sees("alliance.indirect", { count: 20 });
+    await look(who, `large-${who.lang}`);
+  }
+  await ida.page.locator("details.indirect > summary").click();
+  assert.equal(await ida.page.locator("details.indirect li:visible").count(), 20);
+  assert.equal(await ida.page.locator("details.indirect .why").count(), 0);
+  await dune.ann.endAlliance(dune.root);
 });
 
 await step("a server that is away is shown with the reason", async () => {

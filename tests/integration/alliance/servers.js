@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Servers with a public address, the desks on them, and what readers see there.
-import { client, draft, founding, logIn } from "../desk/support.js";
+import { client, draft, founding, logIn, newKey } from "../desk/support.js";
+import { formatId } from "../../../web/assets/verify/id.js";
+import { freePort } from "../../driver/http.js";
 import { getJson, newHost, until } from "../../driver/index.js";
 
 /** By default it may call the others, which are on the loopback. */
@@ -16,6 +18,13 @@ export async function newDesk(server, name) {
   const ann = await logIn(server.node, { signer: said.founder, grant });
   const link = server.url + (await ann.overview()).room_folder;
   return { ...server, server, name, team, root: said.root, ann, link };
+}
+
+/** Entries for a roster, at whose address nothing answers. */
+export async function absentDesks(count) {
+  const address = `http://127.0.0.1:${await freePort()}/`;
+  const newId = (type) => formatId(type, Buffer.from(newKey().publicKey).toString("hex"));
+  return Array.from({ length: count }, () => ({ id: newId("team"), node: newId("node"), address }));
 }
 
 /** Publishes a check of a new claim, and returns the claim. */

@@ -8,7 +8,14 @@ import { announce, refresh } from "../page/stage.js";
 import { say, t } from "../page/words.js";
 import { ensureRecovery } from "../people/recovery.js";
 import { askKeeper } from "../people/root.js";
-import { checkName, connectedHead, deskHead, linkOf, nameOf } from "./desks.js";
+import {
+    checkName,
+    connectedHead,
+    deskHead,
+    indirectHead,
+    linkOf,
+    nameOf,
+} from "./desks.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
@@ -74,21 +81,59 @@ function expel(session, desk) {
     });
 }
 
+/** @type {(desk: Json, isForKeeper: boolean) => HTMLElement} */
+function leaverHead(desk, isForKeeper) {
+    const head = deskHead(desk);
+    const key = isForKeeper ? "alliance.left.expel" : "alliance.left";
+    head.append(h("small", "why", t(key)));
+    return head;
+}
+
+/**
+ * Those that have left come first. Those whose checks come through others may
+ * be nearly 200, so they are folded.
+ * @type {(alliance: Json, actFor?: (desk: Json) => unknown) => unknown}
+ */
+function memberList({ keeper, members, is_own }, actFor) {
+    /** @type {Json[]} */
+    const all = members;
+    const leavers = all.filter((desk) => desk.has_left);
+    const direct = all.filter((desk) => !desk.has_left && !desk.is_indirect);
+    const indirect = all.filter((desk) => desk.is_indirect);
+    /** @type {(desks: Json[], head: (desk: Json) => Node) => unknown[]} */
+    const rows = (desks, head) =>
+        desks.map((desk) => [head(desk), actFor?.(desk)]);
+    const count = indirect.length;
+    return [
+        list("rows people", [
+            ...rows(leavers, (desk) => leaverHead(desk, is_own)),
+            ...rows(direct, connectedHead),
+        ]),
+        count > 0 &&
+            h(
+                "details",
+                { class: "indirect", "data-fold": keeper.id },
+                h("summary", "", t("alliance.indirect", { count })),
+                list("rows people", rows(indirect, indirectHead)),
+            ),
+    ];
+}
+
 /** @type {(session: Session, alliance: Json) => unknown} */
-function keptAlliance(session, { name, members }) {
+function keptAlliance(session, alliance) {
+    const { name } = alliance;
     const isEditor = session.overview.me.role === "editor";
-    const rows = members.map((/** @type {Json} */ desk) => [
-        connectedHead(desk),
+    /** @param {Json} desk */
+    const expelButton = (desk) =>
         isEditor &&
-            quietButton("alliance.expel.do", () => expel(session, desk)),
-    ]);
+        quietButton("alliance.expel.do", () => expel(session, desk));
     /** @type {Send} */
     const send = (root) => session.desk.endAlliance(root.signer);
     const end = () =>
         askKeeper(session, "alliance.end", { send, words: { name } });
     return [
         say("alliance.kept"),
-        list("rows people", rows),
+        memberList(alliance, expelButton),
         isEditor &&
             acts(
                 quietButton("alliance.rename", () =>
@@ -100,10 +145,8 @@ function keptAlliance(session, { name, members }) {
 }
 
 /** @type {(session: Session, alliance: Json) => unknown} */
-function joinedAlliance(
-    { desk, overview },
-    { name, keeper, members, is_member },
-) {
+function joinedAlliance({ desk, overview }, alliance) {
+    const { name, keeper, is_member } = alliance;
     async function askAgain() {
         await desk.joinAlliance(linkOf(keeper), keeper.id);
         announce(t("alliance.join.asked", { name }));
@@ -111,12 +154,13 @@ function joinedAlliance(
     }
     const send = () => desk.leaveAlliance(keeper.id);
     const leave = () => ask("alliance.leave", { send, words: { name } });
-    const desks = is_member ? members : [keeper];
     return [
         is_member
             ? say("alliance.member", { keeper: nameOf(keeper) })
             : h("p", "notice", t("alliance.outside")),
-        list("rows people", desks.map(connectedHead)),
+        is_member
+            ? memberList(alliance)
+            : list("rows people", [connectedHead(keeper)]),
         overview.me.role === "editor" &&
             acts(
                 !is_member && button("alliance.ask", askAgain),

@@ -32,18 +32,22 @@ export const deskHead = (desk, ...facts) =>
         ),
     );
 
+/** @param {Json} desk */
+const heardOf = ({ heard }) => heard && t("state.heard", { time: when(heard) });
+
+/** @param {Json} desk */
+const lastRecordOf = ({ last_record }) =>
+    last_record && t("state.record", { time: when(last_record) });
+
 /** @param {Json} desk Of the network. */
 export function connectedHead(desk) {
-    const { state, heard, last_record } = desk;
+    const { state } = desk;
     const isWell = state === "here" || state === "connected";
     const head = deskHead(
         desk,
         isWell && t(`state.${state}`),
-        !isWell &&
-            (heard
-                ? t("state.heard", { time: when(heard) })
-                : t("state.never")),
-        last_record && t("state.record", { time: when(last_record) }),
+        !isWell && (heardOf(desk) ?? t("state.never")),
+        lastRecordOf(desk),
     );
     if (!isWell) {
         const key = has(`state.${state}`) ? `state.${state}` : "state.lost";
@@ -52,6 +56,10 @@ export function connectedHead(desk) {
     }
     return head;
 }
+
+/** @param {Json} desk A member whose checks come through other members. */
+export const indirectHead = (desk) =>
+    deskHead(desk, heardOf(desk), lastRecordOf(desk));
 
 /** @param {Json} desk From a link. Says whether its name can be believed. */
 export function proofOfName({ site, is_confirmed }) {

@@ -179,6 +179,7 @@ const ROWS = {
     return headOf(item, finding([item.subject]), words);
   },
   partner: (_, item) => linkRow(item),
+  left: (_, item) => linkRow(item, item.subject && said(deskOf(item.subject))),
   website: (_, item) => linkRow(item),
   undelivered: undeliveredRow,
   condition: conditionRow,
