@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "reach.h"
 
+#include "../process/clock.h"
 #include "protocol/check.h"
+#include "redirect.h"
 #include "upgrade.h"
 #include "web_wire.h"
 
@@ -14,7 +16,9 @@
 
 struct node_reach {
     struct node_reacher *reacher;
-    struct node_address address;
+    struct node_address address; /* Where the redirects have led so far. */
+    size_t redirect_count;
+    uint64_t limit_ms; /* By node_clock_ms. */
     node_reach_fn done;
     void *context;
     struct system_proxy proxy;
@@ -47,7 +51,8 @@ void node_reach_cancel(struct node_reach *reach)
     if (reach->dial != NULL) {
         node_dial_cancel(reach->dial);
     }
-    if (reach->poll.data != NULL) {
+    if (reach->poll.data != NULL &&
+        !uv_is_closing((uv_handle_t *)&reach->poll)) {
         uv_close((uv_handle_t *)&reach->poll, on_closed);
     }
     uv_close((uv_handle_t *)&reach->timer, on_closed);
@@ -61,10 +66,24 @@ static void note(struct node_reach *reach, enum store_peer_reason reason,
                    text);
 }
 
-static void fail(struct node_reach *reach)
+static void give_up(struct node_reach *reach)
 {
     node_reach_cancel(reach);
     reach->done(reach->context, NULL, &reach->failure);
+}
+
+static void fail(struct node_reach *reach)
+{
+    if (reach->redirect_count > 0) {
+        node_redirect_explain(&reach->address, &reach->failure);
+    }
+    give_up(reach);
+}
+
+static void fail_busy(struct node_reach *reach)
+{
+    note(reach, STORE_PEER_DROPPED, "too many connection attempts at once");
+    fail(reach);
 }
 
 /* The reach is cancelled already. */
@@ -72,6 +91,41 @@ static void deliver(struct node_reach *reach, struct node_wire *wire)
 {
     note(reach, STORE_PEER_DROPPED, "out of memory");
     reach->done(reach->context, wire, wire == NULL ? &reach->failure : NULL);
+}
+
+static enum assay_err begin(struct node_reach *reach);
+
+/* The poll of the web server that has redirected is closed. */
+static void on_left(uv_handle_t *poll)
+{
+    struct node_reach *reach = poll->data;
+
+    if (uv_is_closing((uv_handle_t *)&reach->timer)) {
+        on_closed(poll); /* The reach was cancelled meanwhile. */
+        return;
+    }
+    poll->data = NULL;
+    reach->open_handles--;
+    node_socket_close(&reach->upgrade.socket);
+    if (begin(reach) != ASSAY_OK) {
+        fail_busy(reach);
+    }
+}
+
+static void follow_or_fail(struct node_reach *reach)
+{
+    const struct assay_bytes location = node_upgrade_location(&reach->upgrade);
+
+    if (location.len == 0) {
+        fail(reach);
+    } else if (node_redirect_follow(&reach->address, location,
+                                    reach->redirect_count, &reach->failure)) {
+        reach->redirect_count++;
+        (void)uv_timer_stop(&reach->timer);
+        uv_close((uv_handle_t *)&reach->poll, on_left);
+    } else {
+        give_up(reach);
+    }
 }
 
 static void on_poll(uv_poll_t *poll, int status, int events)
@@ -84,7 +138,7 @@ static void on_poll(uv_poll_t *poll, int status, int events)
     if (number == UV_EAGAIN) {
         (void)uv_poll_start(poll, reach->upgrade.socket.awaits, on_poll);
     } else if (number != 0) {
-        fail(reach);
+        follow_or_fail(reach);
     } else {
         node_reach_cancel(reach); /* A socket can have only one poll. */
         struct node_wire *wire = node_web_wire_new(
@@ -154,8 +208,14 @@ static enum assay_err dial(struct node_reach *reach)
 
 static void on_timer(uv_timer_t *timer);
 
+/* It rings no later than at the limit of the whole reach. */
 static void start_timer(struct node_reach *reach, uint64_t ms)
 {
+    const uint64_t now_ms = node_clock_ms();
+
+    if (now_ms + ms > reach->limit_ms) {
+        ms = reach->limit_ms > now_ms ? reach->limit_ms - now_ms : 0;
+    }
     ASSAY_CHECK(uv_timer_start(&reach->timer, on_timer, ms, 0) == 0);
 }
 
@@ -166,7 +226,7 @@ static void on_found(void *context, const struct node_lookup_found *found)
     struct node_lookup_found allowed = *found;
 
     reach->lookup = NULL;
-    start_timer(reach, NODE_DIAL_MS - LOOKUP_MS);
+    start_timer(reach, NODE_DIAL_MS);
     if (!node_dial_keep_public(&allowed, &reach->failure)) {
         fail(reach);
     } else if (found->count == 0 &&
@@ -174,8 +234,7 @@ static void on_found(void *context, const struct node_lookup_found *found)
         note(reach, STORE_PEER_PRIVATE_ADDRESS, "the name is not a public one");
         fail(reach);
     } else if (dial(reach) != ASSAY_OK) {
-        note(reach, STORE_PEER_DROPPED, "too many connection attempts at once");
-        fail(reach);
+        fail_busy(reach);
     }
 }
 
@@ -210,6 +269,10 @@ static enum assay_err begin(struct node_reach *reach)
 {
     const char *proxy = proxy_for(&reach->address);
 
+    reach->upgrade =
+        (struct node_upgrade){.address = &reach->address,
+                              .authorities = &reach->reacher->authorities,
+                              .socket.fd = -1};
     if (proxy != NULL &&
         !system_proxy_parse(assay_bytes_of(proxy), &reach->proxy)) {
         note(reach, STORE_PEER_PROXY,
@@ -243,9 +306,7 @@ enum assay_err node_reach_start(struct node_reacher *reacher,
     reach->address = *address;
     reach->done = done;
     reach->context = context;
-    reach->upgrade.address = &reach->address;
-    reach->upgrade.authorities = &reacher->authorities;
-    reach->upgrade.socket.fd = -1;
+    reach->limit_ms = node_clock_ms() + NODE_DIAL_MS;
     ASSAY_CHECK(uv_timer_init(reacher->loop, &reach->timer) == 0);
     reach->timer.data = reach;
     reach->open_handles = 1;

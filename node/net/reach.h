@@ -2,7 +2,8 @@
 /*
  * reach.h - makes a wire to a node's address, whichever way that leads.
  *
- * A room is reached through the proxy that system/proxy.h chooses.
+ * A room is reached through the proxy that system/proxy.h chooses. If its
+ * address redirects (redirect.h), the next one is reached in the same way.
  */
 #ifndef ASSAY_NODE_NET_REACH_H
 #define ASSAY_NODE_NET_REACH_H

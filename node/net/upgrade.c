@@ -2,6 +2,7 @@
 #include "upgrade.h"
 
 #include "protocol/check.h"
+#include "redirect.h"
 
 #include <sodium.h>
 #include <stdio.h>
@@ -167,4 +168,11 @@ int node_upgrade_run(struct node_upgrade *upgrade,
         upgrade->request_len = 0;
     }
     return 0;
+}
+
+struct assay_bytes node_upgrade_location(const struct node_upgrade *upgrade)
+{
+    return upgrade->step == NODE_UPGRADE_WEBSOCKET && has_response(upgrade)
+               ? node_redirect_location(response_of(upgrade))
+               : (struct assay_bytes){NULL, 0};
 }

@@ -41,4 +41,8 @@ struct node_upgrade {
 int node_upgrade_run(struct node_upgrade *upgrade,
                      struct node_failure *failure_out);
 
+/* After a failure: where the web server redirects to; no bytes if it doesn't.
+ * Borrows from upgrade. */
+struct assay_bytes node_upgrade_location(const struct node_upgrade *upgrade);
+
 #endif

@@ -8,7 +8,7 @@ import signal
 import socket
 import subprocess
 
-from driver import TIMEOUT_S, check, document, main, new_ledger, until, web
+from driver import TIMEOUT_S, check, document, main, new_ledger, same, until, web
 from driver.fronts import Front, Proxy
 
 for variable in ("https_proxy", "http_proxy", "no_proxy", "assay_proxy"):
@@ -167,6 +167,57 @@ def each_failure_has_its_reason(folder, start):
     server.node.end()
 
 
+def redirects_are_followed(folder, start):
+    server = Server(folder, start)
+    ledger = server.follower("near")
+    claim = server.ledger.add_claim("From the new address")
+    old = web.Web({}, certificate=server.certificate)
+    plain = web.Web({"/checks/peer": web.redirect(old.url("/a/peer", "localhost"), "301 Moved")})
+    old.answers |= {
+        "/a/peer": web.redirect("../b/peer", "302 Found"),
+        "/b/peer": web.redirect("/c/", "303 See Other"),
+        "/c/peer": web.redirect(f"//localhost:{old.port}/peer", "307 For Now"),
+        "/peer": web.redirect(server.url + "peer", "308 For Good")}
+    address = f"{server.node.id}@{plain.url('/checks/')}"
+    proxy = Proxy()
+    done = say(ledger, "sync", address, **server.env)
+    check(ledger.claims() == [claim], done)
+    done = say(ledger, "sync", address, **server.env, http_proxy=proxy.url(),
+               https_proxy=proxy.url())
+    check(done.returncode == 0 and len(proxy.heads) == 6, proxy.heads)
+    start(ledger, "--peer", address, env=server.env).wait("peer-in-step")
+    same([peer["at"] for peer in peers_of(ledger)], [plain.url("/checks/")])
+    old.close()
+    plain.close()
+
+
+def a_redirect_that_fails_says_where_it_led(folder, start):
+    server = Server(folder, start)
+    ledger = server.follower("near")
+    old = web.Web({}, certificate=server.certificate)
+    room = old.url("/", "localhost")
+
+    def expect(location, words, node=server.node.id):
+        old.answers["/peer"] = web.redirect(location)
+        done = say(ledger, "sync", f"{node}@{room}", **server.env)
+        check(done.returncode != 0 and words in done.stderr, done)
+
+    direct = f"http://127.0.0.1:{server.port}/peer"
+    expect(direct, f"redirected to {direct}: a redirect must not lead from https to http")
+    expect("/peer", f"redirected to {room}peer: there are too many redirects")
+    for path in "login", "peer?a=1", "login?to=/peer", "login?a=peer1", "a\x1b/x":
+        expect("/" + path, "that is not the address of a room")
+    expect(f"localhost:{server.port}", "that is not the address of a room")
+    expect("/" + "a" * 5000, "redirected to an address that can't be read")
+    expect(None, "answered 302")
+    by_number = server.url.replace("localhost", "127.0.0.1")
+    expect(by_number, f"redirected to {by_number}: the server's certificate")
+    stranger = start(server.follower("stranger"))
+    stranger.ready()
+    expect(server.url, "another node", stranger.id)
+    old.close()
+
+
 def knock(port, *fields):
     """A connection on which a WebSocket was asked for, and the answer."""
     connection = socket.create_connection(("127.0.0.1", port), TIMEOUT_S)
@@ -235,5 +286,6 @@ def pages_are_fetched_through_a_named_proxy_only(folder, _):
 
 main([records_and_pages_pass_both_ways, an_open_port_opens_no_room,
       a_proxy_leads_out, each_failure_has_its_reason, the_door_has_limits,
+      redirects_are_followed, a_redirect_that_fails_says_where_it_led,
       nodes_without_a_common_team_say_so,
       pages_are_fetched_through_a_named_proxy_only])

@@ -35,6 +35,7 @@ assay_test(NAME node_peers SOURCES test_peers.c houses.c
   LIBS assay_node assay_test_ledgers)
 assay_test(NAME node_policy SOURCES test_policy.c
   LIBS assay_node assay_test_ledgers LABELS tsan)
+assay_test(NAME node_redirect SOURCES test_redirect.c LIBS assay_node)
 assay_test(NAME node_resolver SOURCES test_resolver.c LIBS assay_node
   LABELS tsan)
 assay_test(NAME node_runner SOURCES test_runner.c LIBS assay_node LABELS tsan)
