@@ -109,6 +109,9 @@ static const struct {
                      "program assay did not run or did not end."},
     {"published, publish-failed", "A scheduled publication was carried out, or "
                                   "it failed and the node tries again."},
+    {"publish-overdue",
+     "A scheduled publication is due, and this node has just "
+     "started or woken. It first asks its peers."},
     {"publish-waiting", "A scheduled publication is due, and this node first "
                         "has to sync with its desk's server."},
     {"ledger-not-writable, ledger-writable",

@@ -73,9 +73,11 @@ static void on_said(struct node_peers *peers, struct node_link *link,
     if (said->type == ASSAY_SESSION_SYNCED) {
         node_states_note(peers->states, link, link->state);
         node_catch_up_synced(&peers->catch_up, link);
-        node_schedules_synced(&peers->schedules, link, said->is_equal);
-        node_waits_synced(peers->waits, link,
-                          said->is_equal ? NULL : "the records still differ");
+        if (!node_schedules_synced(&peers->schedules, link, said->is_equal)) {
+            node_waits_synced(peers->waits, link,
+                              said->is_equal ? NULL
+                                             : "the records still differ");
+        }
         node_corrections_synced(peers->corrections, link);
         node_neighbours_synced(link);
     } else if (said->type == ASSAY_SESSION_BLOB) {
@@ -145,7 +147,9 @@ static void work(struct node_peers *peers)
     const uint64_t catch_up_ms =
         peers->is_stopping ? UINT64_MAX : node_catch_up_work(&peers->catch_up);
     const uint64_t recovery_ms = node_recovery_work(peers->recovery);
-    const uint64_t schedules_ms = node_schedules_work(&peers->schedules);
+    const uint64_t schedules_ms = peers->is_stopping
+                                      ? UINT64_MAX
+                                      : node_schedules_work(&peers->schedules);
     const uint64_t others_ms[] = {desks_ms,
                                   records_ms,
                                   corrections_ms,

@@ -16,9 +16,8 @@
 /* After a failure, such as a full disk, and while the server is away. */
 #define RETRY_S 10
 
-/* Two ledgers may differ for good, as when one refuses a record of another
- * team. After so many comparisons, a cancellation would have come. */
-#define UNEQUAL_MAX 3
+/* If the clock was not read for longer than this, the machine has slept. */
+#define SLEPT_S 5
 
 /* More than a desk has. */
 #define SERVERS_MAX 32
@@ -146,6 +145,17 @@ static uint64_t publish(const struct node_given *given,
     return now_s + RETRY_S;
 }
 
+/* Accepts NULL. */
+static void compare(const struct node_link *link)
+{
+    struct assay_session *session =
+        link == NULL ? NULL : node_peer_session(link->peer);
+
+    if (session != NULL) {
+        assay_session_sync(session);
+    }
+}
+
 /* Asks the servers that are connected for a comparison. Any other begins with
  * one when it connects. */
 static void ask(struct node_schedules *schedules,
@@ -156,14 +166,7 @@ static void ask(struct node_schedules *schedules,
     struct node_log_line line;
 
     for (size_t i = 0; i < servers->count; i++) {
-        const struct node_link *link =
-            node_links_to(schedules->links, &servers->keys[i]);
-        struct assay_session *session =
-            link == NULL ? NULL : node_peer_session(link->peer);
-
-        if (session != NULL) {
-            assay_session_sync(session);
-        }
+        compare(node_links_to(schedules->links, &servers->keys[i]));
     }
     schedules->is_waiting = true;
     if (schedule->at_s <= schedules->asked_s &&
@@ -194,27 +197,35 @@ static uint64_t look_at(struct node_schedules *schedules,
     if (find_servers(schedules, schedule, &servers) != ASSAY_OK) {
         return now_s + 1;
     }
-    if (servers.count == 0) {
+    schedules->is_holding = schedules->overdue.is_waiting;
+    if (servers.count > 0) {
+        ask(schedules, schedule, &servers);
+    } else if (!schedules->is_holding) {
         return publish(schedules->given, schedule, now_s);
     }
-    ask(schedules, schedule, &servers);
     return now_s + RETRY_S;
 }
 
 /* Returns when to look again. */
 static uint64_t look(struct node_schedules *schedules, uint64_t now_s)
 {
+    const bool was_holding = schedules->is_holding;
     struct store_schedule schedule;
     uint64_t due_s = UINT64_MAX;
     uint64_t cursor = 0;
     enum assay_err err;
 
     schedules->is_waiting = false;
+    schedules->is_holding = false;
     while ((err = store_schedule_next(schedules->given->ledger, &cursor,
                                       &schedule)) == ASSAY_OK) {
         uint64_t at_s = look_at(schedules, &schedule, now_s);
 
         due_s = at_s < due_s ? at_s : due_s;
+    }
+    if (schedules->is_holding && !was_holding) {
+        node_log_event(schedules->given->log, NODE_LOG_INFO, "publish-overdue",
+                       NULL, NULL);
     }
     if (schedules->is_waiting) {
         schedules->asked_s = now_s;
@@ -224,16 +235,22 @@ static uint64_t look(struct node_schedules *schedules, uint64_t now_s)
     return err == ASSAY_E_NOT_FOUND ? due_s : now_s + 1;
 }
 
-void node_schedules_note(struct node_schedules *schedules)
+static void end_wait_if_over(struct node_schedules *schedules)
 {
-    schedules->due_s = 0;
+    if (schedules->overdue.is_waiting &&
+        !node_overdue_must_wait(&schedules->overdue, schedules->given,
+                                schedules->links, schedules->neighbours)) {
+        schedules->overdue.is_waiting = false;
+        schedules->due_s = 0;
+    }
 }
 
-void node_schedules_synced(struct node_schedules *schedules,
-                           const struct node_link *link, bool is_equal)
+/* Publishes what has waited for this comparison, if the peer is a server. */
+static void hear_server(struct node_schedules *schedules,
+                        const struct node_link *link, bool is_equal)
 {
     const bool is_settled =
-        is_equal || schedules->unequal_count + 1 >= UNEQUAL_MAX;
+        is_equal || schedules->unequal_count + 1 >= NODE_UNEQUAL_MAX;
     struct store_schedule schedule;
     struct servers servers;
     uint64_t cursor = 0;
@@ -248,7 +265,7 @@ void node_schedules_synced(struct node_schedules *schedules,
             continue;
         }
         is_server = true;
-        if (is_settled) {
+        if (is_settled && !schedules->overdue.is_waiting) {
             (void)publish(schedules->given, &schedule,
                           node_clock_watch_sure_s(schedules->given->clock));
         }
@@ -259,15 +276,45 @@ void node_schedules_synced(struct node_schedules *schedules,
     }
 }
 
+void node_schedules_note(struct node_schedules *schedules)
+{
+    schedules->due_s = 0;
+}
+
+bool node_schedules_synced(struct node_schedules *schedules,
+                           const struct node_link *link, bool is_equal)
+{
+    const bool needs_another =
+        node_overdue_synced(&schedules->overdue, link->node, is_equal);
+
+    end_wait_if_over(schedules);
+    hear_server(schedules, link, is_equal);
+    /* A node that lives for one sync has no neighbours to tell. It publishes
+     * now, and the peer gets the records by one more comparison. */
+    if (schedules->is_holding &&
+        (needs_another || schedules->given->is_alone)) {
+        (void)node_schedules_work(schedules);
+        compare(link);
+        return true;
+    }
+    return false;
+}
+
 uint64_t node_schedules_work(struct node_schedules *schedules)
 {
     uint64_t now_s = node_clock_watch_sure_s(schedules->given->clock);
 
+    /* The first call finds such a gap, too. */
+    if (now_s > schedules->seen_s && now_s - schedules->seen_s > SLEPT_S) {
+        node_overdue_begin(&schedules->overdue, schedules->links);
+    }
+    end_wait_if_over(schedules);
     /* While the node catches up, a cancellation may be on its way. */
     if (schedules->due_s <= now_s &&
         !node_links_are_withholding(schedules->links)) {
         schedules->due_s = look(schedules, now_s);
     }
+    schedules->seen_s = schedules->due_s == UINT64_MAX ? UINT64_MAX : now_s;
     return schedules->due_s == UINT64_MAX
                ? UINT64_MAX
                : (node_clock_ms() / LOOK_MS + 1) * LOOK_MS;

@@ -5,8 +5,8 @@
  * A laptop may have been off while somebody cancelled a schedule. So a node
  * that has a server first compares ledgers with that server, after the hour.
  * Its servers are the other nodes of the desk that it dials, unless it ranks
- * above them (docs/fact-checkers/publishing.md). A node without a server
- * doesn't wait.
+ * above them (docs/fact-checkers/publishing.md). Every node, with a server or
+ * without, waits briefly for its peers when it starts or wakes (overdue.h).
  *
  * A node that waits still answers comparisons, so two nodes that list each
  * other both go on as soon as they meet.
@@ -14,7 +14,7 @@
 #ifndef ASSAY_NODE_PEERS_SCHEDULES_H
 #define ASSAY_NODE_PEERS_SCHEDULES_H
 
-#include "neighbours.h"
+#include "overdue.h"
 
 /* Set the first three, and the rest to zero. */
 struct node_schedules {
@@ -27,13 +27,19 @@ struct node_schedules {
     uint64_t asked_lsn;   /* and the newest schedule that it was for. */
     bool is_waiting;      /* The last look has asked. */
     size_t unequal_count; /* Comparisons since then that left differences. */
+
+    struct node_overdue overdue;
+    bool is_holding; /* The last look has held a schedule back for that. */
+    uint64_t seen_s; /* When the clock was last read; UINT64_MAX: no hour was
+                        set then. */
 };
 
 /* The ledger may have a new schedule. */
 void node_schedules_note(struct node_schedules *schedules);
 
-/* A comparison with a peer has ended. No view may be open. */
-void node_schedules_synced(struct node_schedules *schedules,
+/* A comparison with a peer has ended. Returns whether a schedule needs another,
+ * so that the sync is not over. No view may be open. */
+bool node_schedules_synced(struct node_schedules *schedules,
                            const struct node_link *link, bool is_equal);
 
 /* Publishes what is due. Returns when to call again, by node_clock_ms. No view

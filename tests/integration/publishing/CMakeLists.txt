@@ -18,6 +18,8 @@ assay_released_story(NAME publishing_network OLDEST d3d3196 48cc4dc
   COMMAND "${ASSAY_PYTHON3}" -B network.py)
 assay_released_test(NAME publishing_stored_name
   COMMAND "${ASSAY_PYTHON3}" -B stored_name.py)
+assay_script_test(NAME publishing_overdue
+  COMMAND "${ASSAY_PYTHON3}" -B overdue.py)
 assay_script_test(NAME publishing_rights
   COMMAND "${ASSAY_PYTHON3}" -B rights.py)
 assay_released_test(NAME publishing_own_node
