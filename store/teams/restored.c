@@ -3,12 +3,19 @@
 
 #include "../index.h"
 #include "../local.h"
+#include "../numbers.h"
 
+#include <sodium.h>
 #include <string.h>
 
-enum part { PART_STATE, PART_NODE, PART_SUSPENDED, PART_TEAM };
+enum part { PART_STATE, PART_NODE, PART_SUSPENDED, PART_TEAM, PART_SHIFT };
 
 #define KEY_SIZE (1 + ASSAY_ID_SIZE)
+
+/* A shift is random, since one backup may be restored twice. It is above the
+ * LSNs of any ledger, and leaves room for them in a signed 32-bit integer. */
+#define SHIFT_MIN (UINT32_C(1) << 30)
+#define SHIFT_CHOICES (UINT32_C(1) << 29)
 
 static const uint8_t no_name[ASSAY_ID_SIZE];
 
@@ -75,6 +82,38 @@ static enum assay_err suspend_all(struct store_batch *batch,
     return assay_allow_not_found(err);
 }
 
+/* The shift is in the key, since released versions take a longer value for
+ * damage. */
+static struct assay_bytes key_of_shift(struct store_restored_shift shift,
+                                       uint8_t out[KEY_SIZE])
+{
+    uint8_t name[ASSAY_ID_SIZE] = {0};
+
+    store_put_u64(name, shift.after_lsn);
+    store_put_u64(name + sizeof(uint64_t), shift.by);
+    return key_of(PART_SHIFT, name, out);
+}
+
+static enum assay_err choose_shift(struct store_view *view)
+{
+    struct store_restored_shift shift = store_restored_shift(view);
+    const uint8_t value = 1;
+    uint8_t key[KEY_SIZE];
+    enum assay_err err = ASSAY_OK;
+
+    if (shift.by == 0) {
+        shift.after_lsn = store_view_last_lsn(view);
+    } else {
+        err = store_local_del(view, STORE_LOCAL_RESTORED,
+                              key_of_shift(shift, key));
+    }
+    shift.by = SHIFT_MIN + randombytes_uniform(SHIFT_CHOICES);
+    return err == ASSAY_OK ? store_local_put(view, STORE_LOCAL_RESTORED,
+                                             key_of_shift(shift, key),
+                                             (struct assay_bytes){&value, 1})
+                           : err;
+}
+
 enum assay_err store_restored_mark(struct store_batch *batch)
 {
     enum assay_err err = forget_nodes(batch);
@@ -84,6 +123,9 @@ enum assay_err store_restored_mark(struct store_batch *batch)
     }
     if (err == ASSAY_OK) {
         err = suspend_all(batch, ASSAY_KIND_MOVE);
+    }
+    if (err == ASSAY_OK) {
+        err = choose_shift(store_batch_view(batch));
     }
     return err == ASSAY_OK ? put(batch, PART_STATE, no_name, STORE_BEHIND)
                            : err;
@@ -97,6 +139,23 @@ enum assay_err store_restored_resume(struct store_batch *batch)
 enum store_restored_state store_restored_state(struct store_view *view)
 {
     return (enum store_restored_state)get(view, PART_STATE, no_name);
+}
+
+struct store_restored_shift store_restored_shift(struct store_view *view)
+{
+    uint8_t from[KEY_SIZE];
+    struct assay_bytes key;
+    struct assay_bytes value;
+
+    if (store_local_next(view, STORE_LOCAL_RESTORED,
+                         key_of(PART_SHIFT, no_name, from), &key,
+                         &value) != ASSAY_OK ||
+        key.len != KEY_SIZE || key.data[0] != PART_SHIFT) {
+        return (struct store_restored_shift){0, 0};
+    }
+    return (struct store_restored_shift){
+        store_get_u64(key.data + 1),
+        store_get_u64(key.data + 1 + sizeof(uint64_t))};
 }
 
 bool store_restored_is_behind(struct store_ledger *ledger)

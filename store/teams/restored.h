@@ -27,12 +27,22 @@ struct store_restored_node {
     enum store_asking asking;
 };
 
-/* Marks a new copy as behind, suspends its schedules and moves, and forgets
- * whom the original has asked. */
+/* Marks a new copy as behind, suspends its schedules and moves, forgets
+ * whom the original has asked, and chooses a new shift. */
 ASSAY_MUST_CHECK enum assay_err store_restored_mark(struct store_batch *batch);
 ASSAY_MUST_CHECK enum assay_err
 store_restored_resume(struct store_batch *batch);
 enum store_restored_state store_restored_state(struct store_view *view);
+
+/* A restored ledger gives the LSNs after the backup to other records than the
+ * original did. So the cursors that it hands out for those are shifted, far
+ * from the cursors of the original and of its other copies. */
+struct store_restored_shift {
+    uint64_t after_lsn; /* The last LSN that all of them have in common. */
+    uint64_t by;        /* 0 in a ledger that was never restored. */
+};
+
+struct store_restored_shift store_restored_shift(struct store_view *view);
 
 /* This thread must have no view open. */
 bool store_restored_is_behind(struct store_ledger *ledger);

@@ -130,7 +130,7 @@ OPERATIONS = [
      "id", ["application/octet-stream"]),
     ("captures/{id}/picture", "getPicture", "The picture of a saved page",
      "id", ["image/png", "image/jpeg", "image/webp", "image/gif"]),
-    ("changes", "listChanges", "The records since an LSN, and takedowns",
+    ("changes", "listChanges", "The records since the page before, and takedowns",
      "limit after takedowns as_of", "assay-changes/1"),
     ("oembed", "getEmbed", "The card of the claim at url, by oEmbed",
      "page format maxwidth maxheight", EMBED),

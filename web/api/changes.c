@@ -2,7 +2,10 @@
 /* What has arrived since an LSN, which claims it concerns, and what was taken
  * down. */
 #include "../room/takedowns.h"
+#include "protocol/key.h"
 #include "routes.h"
+#include "store/numbers.h"
+#include "store/teams/restored.h"
 #include "system/array.h"
 
 #include <sodium.h>
@@ -13,17 +16,27 @@
 /* From an approval of an answer to an objection, down to the claim. */
 #define DEPTH_MAX 8
 
+/* The last record that a follower has passed. If the ledger has another at that
+ * LSN, or got it at another time, the ledger was rolled back. */
+struct landmark {
+    uint8_t lsn[sizeof(uint64_t)];
+    uint8_t hash[sizeof(uint64_t)]; /* Zeros: no record has that LSN. */
+};
+
 /* Where a follower stands among the takedowns. It goes through all of them, and
  * again if they have changed since it began. */
 struct place {
     uint8_t version[sizeof(uint64_t)];
-    struct assay_id after; /* Zeros: between two passes. */
+    struct assay_id after;    /* Zeros: between two passes. */
+    struct landmark landmark; /* Older versions gave none: zeros. */
 };
 
 struct changes {
     struct web_call *call;
     json_t *document;
     json_t *seen; /* The ids in its list of claims, as keys. */
+    struct store_restored_shift shift;
+    uint64_t lsn; /* The last one that the follower has passed. */
 };
 
 /* The claim that a record is, or is about. */
@@ -75,6 +88,55 @@ static void add_claims(struct changes *changes,
     }
 }
 
+/* --- After a restore */
+
+static uint64_t cursor_of(const struct changes *changes)
+{
+    return changes->lsn <= changes->shift.after_lsn
+               ? changes->lsn
+               : changes->lsn + changes->shift.by;
+}
+
+/* False if the cursor is from before a restore, and the backup did not reach
+ * that far. */
+static bool go_to(struct changes *changes, uint64_t cursor)
+{
+    const struct store_restored_shift shift = changes->shift;
+
+    if (cursor <= shift.after_lsn) {
+        changes->lsn = cursor;
+    } else if (cursor > shift.after_lsn + shift.by) {
+        changes->lsn = cursor - shift.by;
+    }
+    return cursor_of(changes) == cursor;
+}
+
+/* The record may be a draft, so only a hash is given. */
+static struct landmark landmark_at(struct web_call *call, uint64_t lsn)
+{
+    struct landmark landmark = {.hash = {0}};
+    uint8_t arrival[ASSAY_ID_SIZE + sizeof(uint64_t)];
+    uint8_t hash[ASSAY_HASH_SIZE];
+    struct store_row row;
+
+    store_put_u64(landmark.lsn, lsn);
+    if (store_view_by_lsn(call->visit->visibility->view, lsn, &row) ==
+        ASSAY_OK) {
+        memcpy(arrival, row.record.id.hash, ASSAY_ID_SIZE);
+        store_put_u64(arrival + ASSAY_ID_SIZE, row.received_s);
+        assay_hash((struct assay_bytes){arrival, sizeof(arrival)}, hash);
+        memcpy(landmark.hash, hash, sizeof(landmark.hash));
+    }
+    return landmark;
+}
+
+static bool has_landmark(struct web_call *call, const struct landmark *given)
+{
+    const struct landmark own = landmark_at(call, store_get_u64(given->lsn));
+
+    return memcmp(&own, given, sizeof(own)) == 0;
+}
+
 /* --- Takedowns */
 
 /* False unless the caller asks for takedowns. */
@@ -88,7 +150,8 @@ static bool read_place(struct web_call *call, struct place *place_out)
         (sodium_hex2bin((uint8_t *)place_out, sizeof(*place_out),
                         (const char *)text.data, text.len, NULL, &len,
                         NULL) != 0 ||
-         len != sizeof(*place_out))) {
+         (len != sizeof(*place_out) &&
+          len != offsetof(struct place, landmark)))) {
         web_call_refuse(
             call, "takedowns",
             "must be 0, or the value of takedowns_next from the previous page");
@@ -160,8 +223,9 @@ static enum assay_err put_takedowns(struct changes *changes, size_t limit,
     uint64_t version = 0;
     enum assay_err err = ASSAY_OK;
 
-    if (place != NULL) {
+    if (place != NULL && limit > 0) {
         err = web_takedowns_version(call->visit, &version);
+        version += changes->shift.by; /* A restore sets its counters back. */
         const bool is_old =
             memcmp(place->version, &version, sizeof(version)) != 0;
 
@@ -174,6 +238,9 @@ static enum assay_err put_takedowns(struct changes *changes, size_t limit,
             err = add_takedowns(call, limit, &place->after, list);
         }
         *has_more |= is_in_pass(place);
+    }
+    if (place != NULL) {
+        place->landmark = landmark_at(call, changes->lsn);
         (void)sodium_bin2hex(next, sizeof(next), (const uint8_t *)place,
                              sizeof(*place));
     }
@@ -186,7 +253,7 @@ static enum assay_err put_takedowns(struct changes *changes, size_t limit,
 /* --- The page */
 
 static enum assay_err put_records(struct changes *changes, size_t limit,
-                                  uint64_t after, bool *has_more_out)
+                                  bool *has_more_out)
 {
     struct web_call *call = changes->call;
     struct store_view *view = call->visit->view;
@@ -198,22 +265,23 @@ static enum assay_err put_records(struct changes *changes, size_t limit,
     for (int count = 0; err == ASSAY_OK && count < SCANNED_MAX &&
                         json_array_size(records) < limit;
          count++) {
-        err = store_view_next(view, after, &row);
-        after = err == ASSAY_OK ? row.lsn : store_view_last_lsn(view);
+        err = store_view_next(view, changes->lsn, &row);
+        changes->lsn = err == ASSAY_OK ? row.lsn : store_view_last_lsn(view);
         if (err == ASSAY_OK && web_call_shows(call, &row)) {
             add_claims(changes, &row.record);
             err = web_call_add_record(call, records, &row);
         }
     }
     fmt_doc_put(&call->doc, changes->document, "records", records);
-    fmt_doc_put_number(&call->doc, changes->document, "next", after);
-    *has_more_out = after < store_view_last_lsn(view);
+    fmt_doc_put_number(&call->doc, changes->document, "next",
+                       cursor_of(changes));
+    *has_more_out = changes->lsn < store_view_last_lsn(view);
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
 enum assay_err web_api_changes(struct web_call *call)
 {
-    const size_t limit = web_call_limit(call, 50);
+    size_t limit = web_call_limit(call, 50);
     const uint64_t after = web_call_number(call, "after");
     struct place place;
     const bool wants_takedowns = read_place(call, &place);
@@ -223,9 +291,18 @@ enum assay_err web_api_changes(struct web_call *call)
     if (call->is_refused) {
         return ASSAY_OK;
     }
-    struct changes changes = {call, fmt_doc_begin(doc, "assay-changes/1"),
-                              fmt_doc_object(doc)};
-    enum assay_err err = put_records(&changes, limit, after, &has_more);
+    struct changes changes = {
+        .call = call,
+        .document = fmt_doc_begin(doc, "assay-changes/1"),
+        .seen = fmt_doc_object(doc),
+        .shift = store_restored_shift(call->visit->visibility->view)};
+
+    if (!has_landmark(call, &place.landmark) || !go_to(&changes, after)) {
+        /* An empty page whose next is 0 makes the follower begin again. */
+        place = (struct place){.version = {0}};
+        limit = 0;
+    }
+    enum assay_err err = put_records(&changes, limit, &has_more);
 
     if (err == ASSAY_OK) {
         err = put_takedowns(&changes, limit, wants_takedowns ? &place : NULL,
