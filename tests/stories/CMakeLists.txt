@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # Long runs through many features.
+add_subdirectory(alliance)
 add_subdirectory(bad_hour)
 add_subdirectory(demo)
 add_subdirectory(history)

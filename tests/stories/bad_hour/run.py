@@ -12,7 +12,8 @@ from random import Random
 
 import outcome
 from driver import RELEASED, check, same
-from network import Network, enter
+from driver.router import enter
+from network import Network
 from troubles import Troubles
 from work import Work
 

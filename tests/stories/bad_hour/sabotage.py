@@ -6,7 +6,8 @@ from random import Random
 
 import outcome
 from driver import check, same, until
-from network import Network, enter
+from driver.router import enter
+from network import Network
 from work import Work
 
 enter()

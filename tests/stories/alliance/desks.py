@@ -1,0 +1,133 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Desks on machines of their own, set up as the manual says, and their alliances."""
+
+import hashlib
+import os
+import re
+import signal
+import subprocess
+import time
+
+import cbor2
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+from verify_records import encode, make
+
+from driver import TODAY, Ledger, http_client, until
+from driver.router import FOLDER, Host
+
+ROSTER, ON = 7, 1
+BECH32 = "qpzry9x8gf2tvdw0s3jn54khce6mua7l"
+
+
+def bytes_of(name):
+    """The 32 bytes of an id."""
+    bits = "".join(f"{BECH32.index(letter):05b}" for letter in name.rsplit("1", 1)[1])
+    return int(bits[:256], 2).to_bytes(32, "big")
+
+
+class Desk(Host):
+    """Its checks begin as drafts, as in the desk app."""
+
+    def __init__(self, number, programs=TODAY):
+        super().__init__(number)
+        self.ledger = Ledger(FOLDER, self.name, programs)
+        self.link = f"http://{self.host}:8420/"
+        self.has_room = True
+        self.settings = []
+        self.process = None
+        self.team = self.ledger.run("init", "--name", f"Desk {number}",
+                                    "--no-passphrase").split()[-1]
+        self.ledger.run("team", "profile", "--hold", "yes")
+        self.start()
+        self.wait_until_ready()
+        self.node = self.ledger.run("status").split()[0]
+
+    def run(self, *words, code=0):
+        """A command that may call other machines."""
+        done = subprocess.run([*self.inside, *self.ledger.command(*words)], check=False,
+                              stdin=subprocess.DEVNULL, capture_output=True, text=True)
+        assert code in (None, done.returncode), f"{self}: {words}: {done.stderr}"
+        return done.stdout.strip()
+
+    def start(self):
+        room = ["[http]", f"listen = {self.host}:8420", f"url = {self.link}",
+                "requests-per-second = 100000"]
+        config = self.ledger.configure(
+            "[metrics]", f"listen = {self.host}:9117", *(room if self.has_room else []),
+            "[network]", "listen = 0.0.0.0:7117", "private-links = yes", *self.settings)
+        with open(f"{self.ledger}.log", "ab") as log:
+            self.process = subprocess.Popen(
+                [*self.inside, self.ledger.programs.assayd, "--ledger", self.ledger, config],
+                stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+
+    def wait_until_ready(self):
+        until(self.metrics, f"{self} starts", 0.05)
+
+    @property
+    def is_on(self):
+        return self.process.poll() is None
+
+    def get(self, path, port=8420):
+        response = http_client.request(f"{self.host}:{port}", path, source=self.router)
+        return response.data.decode() if response.status == 200 else ""
+
+    def metrics(self):
+        try:
+            text = self.get("/metrics", 9117)
+        except OSError:
+            return {}
+        return {name: float(value) for name, value in re.findall(r"(?m)^assayd_(\w+) (\S+)$", text)}
+
+    def publish(self, text, *options):
+        """Returns the claim and its verdict."""
+        claim = self.ledger.run("claim", "add", "--text", text)
+        return claim, self.rate(claim, "We looked it up.", *options)
+
+    def rate(self, claim, reasons, *options):
+        return self.ledger.run("verdict", "add", claim, "--rating", "false", "--rationale",
+                               reasons, "--publish", *options).split()[0]
+
+    def add_partner(self, other):
+        self.run("partner", "add", other.link, "--allow-private")
+        other.run("partner", "accept", self.team)
+
+
+def stop(desks, how=signal.SIGTERM):
+    for desk in desks:
+        desk.process.send_signal(how)
+    for desk in desks:
+        desk.process.wait()
+
+
+def start(desks):
+    for desk in desks:
+        desk.start()
+    for desk in desks:
+        desk.wait_until_ready()
+
+
+class Alliance:
+    def __init__(self, name, keeper):
+        self.name, self.keeper, self.members = name, keeper, [keeper]
+        self.sign_roster()
+
+    def admit(self, desks):
+        self.members += desks
+        self.sign_roster()
+
+    def join(self, desk):
+        desk.run("alliance", "join", self.keeper.link, "--allow-private")
+
+    def sign_roster(self):
+        """Only the desk app can do this, so here is the record that it would sign."""
+        ledger, team = self.keeper.ledger, bytes_of(self.keeper.team)
+        key_file = cbor2.loads((ledger.path / "keys/root.key").read_bytes())
+        (last,) = ledger.json("log", "--team", self.keeper.team, "--limit", 1)["records"]
+        entries = [[bytes_of(desk.team), bytes_of(desk.node), *[desk.link] * desk.has_room]
+                   for desk in self.members]
+        body = encode({0: os.urandom(16), 1: self.name, 2: entries})
+        payload = {1: ROSTER, 2: team, 3: last["seq"] + 1, 4: [bytes_of(last["id"])],
+                   5: int(time.time()), 6: hashlib.sha256(body).digest(), 8: [[ON, team]]}
+        item, _ = make(Ed25519PrivateKey.from_private_bytes(key_file[6]), payload, body)
+        ledger.run("import", ledger.write(
+            "roster.assay", encode(["assay-records", 1]) + item + encode(["end", 1])))

@@ -1,0 +1,168 @@
+# SPDX-License-Identifier: Apache-2.0
+"""What a desk takes back is gone wherever its words went.
+
+Builds a random network of two alliances and of partners. Desks publish, borrow each
+other's checks, leave and end partnerships. Some are cut off, and then checks are
+corrected, blacked out, taken down or erased. After the heal, no node that has a path
+to the desk, through nodes that hold the check, may show what was taken back, and no
+node may have another desk's draft.
+"""
+
+import argparse
+import dataclasses
+import random
+
+from desks import Alliance, Desk, start, stop
+
+from driver import check, files_with, until
+from driver.router import Faults, enter
+
+WAYS = ["correct", "reword", "black out", "take down", "erase"]
+
+
+@dataclasses.dataclass
+class Check:
+    desk: Desk
+    name: str  # It is in the claim, and nowhere else.
+    claim: str
+    verdict: str
+    way: str = ""
+
+
+class World:
+    def __init__(self, chance, count):
+        self.chance, self.faults = chance, Faults()
+        self.desks = [Desk(number) for number in range(count)]
+        self.checks, self.partners, self.alliances = [], set(), []
+        for desk in self.desks:
+            desk.run("desk", "add")
+        self.found("Coast", self.desks[:count * 5 // 8])
+        self.found("Hills", chance.sample(self.desks[1:count * 3 // 4], 3))
+        for index, desk in enumerate(self.desks[count * 5 // 8:], count * 5 // 8):
+            # Mostly the one before, so that there are partners of partners.
+            self.pair(desk, self.desks[chance.choice([index - 1, chance.randrange(index)])])
+
+    def found(self, name, desks):
+        alliance = Alliance(name, desks[0])
+        for desk in desks[1:]:
+            alliance.join(desk)
+        alliance.admit(desks[1:])
+        self.alliances.append(alliance)
+
+    def pair(self, one, other):
+        one.add_partner(other)
+        self.partners.add(frozenset((one, other)))
+
+    def ties_of(self, desk):
+        groups = [*self.partners, *(alliance.members for alliance in self.alliances)]
+        return [other for other in self.desks if other is not desk
+                and any(desk in group and other in group for group in groups)]
+
+    def publish(self, desk):
+        name = f"Pupil{len(self.checks):03}x"
+        desk.ledger.run("claim", "add", "--text", f"Unpublished-{desk.name}- stays here.")
+        self.checks.append(Check(desk, name, *desk.publish(f"{name} sank the ferry.")))
+
+    def borrow(self, made):
+        """One of the desk's partners or allies does, whose own then fetch the check."""
+        borrower = self.chance.choice(self.ties_of(made.desk))
+        until(lambda: has_words(borrower, made.verdict), f"{borrower} gets {made}")
+        borrower.rate(made.claim, "We agree.", "--rests-on", made.verdict)
+        for desk in self.ties_of(borrower):
+            if frozenset((desk, borrower)) in self.partners:
+                until(lambda: has_words(desk, made.claim), f"{desk} fetches {made}")
+
+    def leave(self):
+        alliance = self.alliances[0]
+        desk = self.chance.choice(alliance.members[1:])
+        is_off = self.chance.random() < 0.5
+        if is_off:
+            stop([desk])
+        desk.run("alliance", "leave", alliance.name)
+        if is_off:
+            start([desk])
+        alliance.members.remove(desk)
+        until(lambda: any(member["has_left"] and member["id"] == desk.team
+                          for each in alliance.keeper.ledger.json("partner", "list")["desks"][0]["alliances"]
+                          for member in each["members"]), f"the keeper hears that {desk} has left")
+
+    def separate(self):
+        pair = self.chance.choice(sorted(self.partners, key=lambda pair: sorted(map(repr, pair))))
+        one, other = sorted(pair, key=repr)
+        one.run("partner", "remove", other.team)
+        self.partners.remove(pair)
+
+    def reached(self, made):
+        """The desks that have a path to a check's desk, through those that hold it."""
+        found = [made.desk]
+        for desk in found:
+            found += [other for other in self.ties_of(desk)
+                      if other not in found and other.ledger.has_record(made.claim)]
+        return found
+
+
+def has_words(desk, record):
+    return desk.ledger.has_record(record) and desk.ledger.state(record)["body"] == "held"
+
+
+def take_back(made, way):
+    made.way, run = way, made.desk.ledger.run
+    if way == "correct":
+        run("edit", made.claim, "--rating", "true", "--correction", "We misread it.", "--publish")
+    elif way == "reword":
+        run("edit", made.claim, "--text", "Somebody sank the ferry.", "--correction", "It was another.",
+            "--publish")
+    elif way == "black out":
+        run("blackout", made.claim, "--words", made.name)
+    elif way == "take down":
+        run("takedown", made.claim, "--reason", "It names a minor.")
+    else:
+        run("retract", made.claim, "--erase", "--all", "--reason", "It named a minor.")
+
+
+def has_heard(desk, made):
+    if made.way in ("correct", "reword"):
+        return (not desk.ledger.has_record(made.verdict)
+                or desk.ledger.json("show", made.verdict)["version"]["state"] != "current")
+    pages = [desk.get(path) for path in ("/", f"/claim/{made.claim}/", "/feed.atom",
+                                         f"/api/v1/claims/{made.claim}/chain.json")]
+    return made.name not in "".join(pages) and (
+        made.way == "take down" or not has_words(desk, made.claim))
+
+
+def play(seed, count):
+    chance = random.Random(seed)
+    world = World(chance, count)
+    for desk in world.desks:
+        world.publish(desk)
+    for made in list(world.checks):
+        world.borrow(made)
+        world.publish(made.desk)  # So that holders lack a part of its log.
+    world.leave()
+    world.separate()
+    taken = world.checks[:count]
+    mend = world.faults.refuse(chance.sample(world.desks, count // 3))
+    for number, made in enumerate(taken):
+        take_back(made, WAYS[(seed + number) % len(WAYS)])
+    mend()
+    far_count = 0
+    for made in taken:
+        for desk in world.reached(made):
+            until(lambda: has_heard(desk, made), f"{desk} hears of {made}")
+            far_count += desk not in [made.desk, *world.ties_of(made.desk)]
+    for desk in world.desks:
+        for other in world.desks:
+            check(desk is other or not files_with(desk.ledger, f"Unpublished-{other.name}-"),
+                  f"{desk} has a draft of {other}")
+    check(far_count > 0, "No check went beyond its desk's partners and allies.")
+    print(f"Seed {seed}: {len(taken)} checks were taken back, {far_count} times at a node "
+          "that doesn't follow their desk.")
+
+
+if __name__ == "__main__":
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--seed", type=int, default=1)
+    parser.add_argument("--desks", type=int, default=16, help="8 or more")
+    options = parser.parse_args()
+    enter()
+    play(options.seed, options.desks)
