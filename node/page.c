@@ -51,7 +51,8 @@ static const struct {
      "that sent part of it, and peer-sent-false-bytes if one peer sent all of "
      "it."},
     {"captures-quota-reached",
-     "The disk space for saved pages is used up, so no more are fetched."},
+     "The disk space for saved pages is used up, so no more are fetched. With "
+     "files=others, the node's own desks may still have room."},
     {"captures-team-quota-reached",
      "The saved pages of this team take all of quota-per-team, so no more of "
      "them are fetched."},

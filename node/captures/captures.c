@@ -68,6 +68,10 @@ static void look_on(uv_work_t *request)
         begin_again(captures);
     }
     node_look_step(captures->ledger, look);
+    captures->has_found_desks =
+        look->found_count > 0 &&
+        node_look_find_desks(captures->ledger, &look->node,
+                             &captures->found_desks) == ASSAY_OK;
 }
 
 static struct node_fetch *find(struct node_captures *captures,
@@ -137,10 +141,14 @@ static void want(struct node_captures *captures,
                                .total = UINT64_MAX,
                                .need = is_large ? 0 : need,
                                .wanted_ms = node_clock_ms()};
+    struct node_fetch *same = find(captures, found->sha256);
 
+    /* An own file gets its room, also if another team's record came first. */
+    if (same != NULL && store_teams_have(&captures->desks, &found->team)) {
+        same->team = found->team;
+    }
     /* It may have come during the look. */
-    if (find(captures, found->sha256) != NULL ||
-        store_captures_has(captures->ledger, found->sha256) ||
+    if (same != NULL || store_captures_has(captures->ledger, found->sha256) ||
         !node_fetch_fits(&fetch, need) ||
         (is_large && !make_room_for_large(captures, found->sha256))) {
         return;
@@ -170,8 +178,13 @@ static void after_look(uv_work_t *request, int status)
         assay_buffer_clear(&captures->usage);
         captures->usage = captures->found_usage;
         captures->found_usage = (struct assay_buffer){0};
-        captures->is_quota_told = false;
+        memset(captures->is_quota_told, 0, sizeof(captures->is_quota_told));
         captures->told_teams.len = 0;
+    }
+    if (captures->has_found_desks) {
+        store_teams_clear(&captures->desks);
+        captures->desks = captures->found_desks;
+        captures->found_desks = (struct store_teams){NULL, 0};
     }
     captures->has_more =
         !look->is_done || captures->has_news || captures->wants_full_look;
@@ -443,5 +456,7 @@ void node_captures_free(struct node_captures *captures)
     assay_buffer_clear(&captures->usage);
     assay_buffer_clear(&captures->found_usage);
     assay_buffer_clear(&captures->told_teams);
+    store_teams_clear(&captures->desks);
+    store_teams_clear(&captures->found_desks);
     free(captures);
 }

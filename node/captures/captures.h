@@ -19,6 +19,10 @@
  * Large video and sound never take all of anything: of the list of what is
  * wanted, of a peer's requests, or of the quota. So pages get past them.
  *
+ * Half of the quota is reserved for the files of the node's own desks, if it
+ * has any. They may use the other half, too. If other teams' files have more
+ * than a half already, nothing is deleted, and the quota is exceeded instead.
+ *
  * Nothing happens but in node_captures_work, which the owner calls before the
  * loop sleeps.
  */

@@ -18,6 +18,11 @@
 /* How long to wait for busy peers when the others do not have the bytes. */
 #define WAIT_MS ((uint64_t)2 * 60 * 1000)
 
+static uint64_t less(uint64_t from, uint64_t part)
+{
+    return from > part ? from - part : 0;
+}
+
 static bool is_within(const struct node_fetch *fetch, uint64_t quota,
                       uint64_t used, uint64_t len)
 {
@@ -25,6 +30,23 @@ static bool is_within(const struct node_fetch *fetch, uint64_t quota,
         fetch->is_large && fetch->total == UINT64_MAX ? quota / 10 : 0;
 
     return used <= quota && len + spare <= quota - used;
+}
+
+static bool is_own(const struct node_fetch *fetch)
+{
+    return store_teams_have(&fetch->captures->desks, &fetch->team);
+}
+
+static void tell_quota(const struct node_fetch *fetch)
+{
+    bool *is_told = &fetch->captures->is_quota_told[is_own(fetch)];
+
+    if (!*is_told) {
+        node_log_event(fetch->captures->log, NODE_LOG_WARN,
+                       "captures-quota-reached", "files",
+                       is_own(fetch) ? "own" : "others");
+    }
+    *is_told = true;
 }
 
 static void tell_team_quota(const struct node_fetch *fetch)
@@ -48,6 +70,42 @@ static uint64_t share_of(const struct node_fetch *fetch)
     return fetch->total != UINT64_MAX ? fetch->total : fetch->need;
 }
 
+/* What the files of the node's desks take, with those on their way. */
+static uint64_t own_size(const struct node_fetch *fetch)
+{
+    const struct node_captures *captures = fetch->captures;
+    const struct store_usage *usage = system_array_items(&captures->usage);
+    uint64_t size = is_own(fetch) ? fetch->held : 0;
+
+    for (size_t i = 0; i < captures->usage.len / sizeof(*usage); i++) {
+        if (store_teams_have(&captures->desks, &usage[i].team)) {
+            size += usage[i].size;
+        }
+    }
+    for (size_t i = 0; i < NODE_CAPTURES_WANTED_MAX; i++) {
+        const struct node_fetch *other = &captures->fetches[i];
+
+        if (other != fetch && other->is_used && is_own(other)) {
+            size += share_of(other);
+        }
+    }
+    return size;
+}
+
+/* How much of the quota is closed to a fetch. To other teams' files, the unused
+ * reserve is closed, too. To own files, others close at most their half. */
+static uint64_t closed_to(const struct node_fetch *fetch, uint64_t used)
+{
+    const struct node_captures *captures = fetch->captures;
+    const uint64_t reserve =
+        captures->desks.count > 0 ? captures->quota / 2 : 0;
+    const uint64_t own = own_size(fetch);
+
+    return is_own(fetch)
+               ? used - less(less(used, own), captures->quota - reserve)
+               : used + less(reserve, own);
+}
+
 bool node_fetch_fits(const struct node_fetch *fetch, uint64_t len)
 {
     struct node_captures *captures = fetch->captures;
@@ -66,12 +124,8 @@ bool node_fetch_fits(const struct node_fetch *fetch, uint64_t len)
                            : 0;
         }
     }
-    if (!is_within(fetch, captures->quota, used, len)) {
-        if (!captures->is_quota_told) {
-            node_log_event(captures->log, NODE_LOG_WARN,
-                           "captures-quota-reached", NULL, NULL);
-        }
-        captures->is_quota_told = true;
+    if (!is_within(fetch, captures->quota, closed_to(fetch, used), len)) {
+        tell_quota(fetch);
         return false;
     }
     if (!is_within(fetch, captures->team_quota, of_team, len)) {
@@ -89,11 +143,6 @@ static void free_parts(struct node_part *part)
         free(part);
         part = next;
     }
-}
-
-static uint64_t less(uint64_t from, uint64_t part)
-{
-    return from > part ? from - part : 0;
 }
 
 /* The bytes that were written are gone. */

@@ -81,7 +81,8 @@ struct node_captures {
     struct node_captures_counts counts;
     struct assay_buffer
         usage; /* Of struct store_usage, without what is being fetched. */
-    bool is_quota_told;
+    struct store_teams desks;       /* Their files are this node's own. */
+    bool is_quota_told[2];          /* For others' files, and for its own. */
     struct assay_buffer told_teams; /* Their quotas were logged. */
 
     uv_work_t look_work;
@@ -95,6 +96,8 @@ struct node_captures {
     uint64_t full_ms;  /* When the last full look began; 0: never. */
     uint64_t used;     /* What the full look found. */
     struct assay_buffer found_usage;
+    bool has_found_desks; /* By the step that has just ended. */
+    struct store_teams found_desks;
 
     bool has_new_peer;   /* Since the last full look began. */
     uint8_t round;       /* Counts the full looks. */
@@ -116,7 +119,8 @@ void node_fetch_turn_away(struct node_fetch *fetch);
 
 /* Whether len more bytes for a fetch, which need not be in the list yet, are
  * within the quotas, with what the others need. A large fetch that begins must
- * leave a tenth of each. Logs it once if not. */
+ * leave a tenth of each, and other teams' files the room of the node's desks.
+ * Logs it once if not. */
 bool node_fetch_fits(const struct node_fetch *fetch, uint64_t len);
 
 #endif

@@ -10,6 +10,8 @@
 #include "store/log.h"
 #include "store/refs.h"
 #include "store/teams/own_teams_cache.h"
+#include "store/teams/team_list.h"
+#include "store/teams/trust.h"
 
 static const uint64_t kinds[NODE_LOOK_LIST_COUNT] = {
     [NODE_LOOK_DESKS] = ASSAY_KIND_DESK,
@@ -17,12 +19,23 @@ static const uint64_t kinds[NODE_LOOK_LIST_COUNT] = {
     [NODE_LOOK_CLAIMS] = ASSAY_KIND_CLAIM,
     [NODE_LOOK_SOURCES] = ASSAY_KIND_SOURCE};
 
+static bool names_node(struct store_view *view, const struct assay_id *team,
+                       const struct assay_key *node)
+{
+    struct assay_validity *validity = NULL;
+    bool has = false;
+
+    return store_view_validity(view, &validity) == ASSAY_OK &&
+           assay_desk_has_node(store_view_logs(view), validity, team, node,
+                               &has) == ASSAY_OK &&
+           has;
+}
+
 /* Whether a record is of a desk whose node this is. */
 static bool is_of_desk(struct store_ledger *ledger, struct store_view *view,
                        const struct assay_record *record,
                        const struct node_look *look)
 {
-    struct assay_validity *validity = NULL;
     struct store_teams own = {NULL, 0};
     struct store_log log;
 
@@ -32,17 +45,26 @@ static bool is_of_desk(struct store_ledger *ledger, struct store_view *view,
     bool is_ours = store_own_teams_cached(ledger, view, &own) == ASSAY_OK &&
                    store_teams_have(&own, &log.team);
     store_teams_clear(&own);
-    return is_ours ||
-           (store_view_validity(view, &validity) == ASSAY_OK &&
-            assay_desk_has_node(store_view_logs(view), validity, &log.team,
-                                &look->node, &is_ours) == ASSAY_OK &&
-            is_ours);
+    return is_ours || names_node(view, &log.team, &look->node);
 }
 
-static bool is_found(const struct node_look *look, const uint8_t *sha256)
+static struct assay_id team_of(struct store_view *view,
+                               const struct assay_record *record)
+{
+    struct store_log log;
+
+    return store_log_find(view, assay_record_log(record), &log) == ASSAY_OK
+               ? log.team
+               : (struct assay_id){{0}};
+}
+
+/* A file is found once for each team, since only one of them may have room. */
+static bool is_found(const struct node_look *look, const uint8_t *sha256,
+                     struct assay_id team)
 {
     for (size_t i = 0; i < look->found_count; i++) {
-        if (memcmp(look->found[i].sha256, sha256, ASSAY_HASH_SIZE) == 0) {
+        if (memcmp(look->found[i].sha256, sha256, ASSAY_HASH_SIZE) == 0 &&
+            assay_id_equal(&look->found[i].team, &team)) {
             return true;
         }
     }
@@ -54,7 +76,6 @@ static void look_at(struct store_ledger *ledger, struct store_view *view,
                     const struct assay_record *record, struct node_look *look)
 {
     struct assay_capture capture;
-    struct store_log log;
 
     if (record->payload.kind != ASSAY_KIND_CAPTURE ||
         record->body.data == NULL ||
@@ -62,8 +83,8 @@ static void look_at(struct store_ledger *ledger, struct store_view *view,
         capture.size > (assay_capture_is_media(capture.media_type)
                             ? look->media_max
                             : look->size_max) ||
-        is_found(look, capture.sha256) ||
         store_captures_has(ledger, capture.sha256) ||
+        is_found(look, capture.sha256, team_of(view, record)) ||
         (look->cited_only && !store_files_is_cited(view, record) &&
          !store_files_is_newer_copy(view, record) &&
          !is_of_desk(ledger, view, record, look))) {
@@ -75,10 +96,7 @@ static void look_at(struct store_ledger *ledger, struct store_view *view,
     }
     struct node_look_found *found = &look->found[look->found_count++];
 
-    found->team =
-        store_log_find(view, assay_record_log(record), &log) == ASSAY_OK
-            ? log.team
-            : (struct assay_id){{0}};
+    found->team = team_of(view, record);
     memcpy(found->sha256, capture.sha256, sizeof(found->sha256));
     found->size = capture.size;
     found->held = store_incoming_size(ledger, capture.sha256);
@@ -165,6 +183,24 @@ static bool look_on(struct store_ledger *ledger, struct store_view *view,
     return true;
 }
 
+/* Any team can name any node, so an ally must not get room by that alone. */
+static enum assay_err add_trusted_desks(struct store_view *view,
+                                        const struct assay_key *node,
+                                        struct store_team_list *list)
+{
+    struct assay_id team = {{0}};
+    uint64_t since_s = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = store_trust_next(view, &team, &since_s);
+        if (err == ASSAY_OK && names_node(view, &team, node)) {
+            err = store_team_list_add(list, &team);
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
 void node_look_step(struct store_ledger *ledger, struct node_look *look)
 {
     struct store_view *view = NULL;
@@ -186,4 +222,27 @@ void node_look_step(struct store_ledger *ledger, struct node_look *look)
         look->is_done = false;
     }
     store_view_end(view);
+}
+
+enum assay_err node_look_find_desks(struct store_ledger *ledger,
+                                    const struct assay_key *node,
+                                    struct store_teams *desks_out)
+{
+    struct store_team_list list = {.ids = NULL};
+    struct store_teams own = {NULL, 0};
+    struct store_view *view = NULL;
+    enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
+
+    if (err == ASSAY_OK) {
+        err = store_own_teams_cached(ledger, view, &own);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < own.count; i++) {
+        err = store_team_list_add(&list, &own.ids[i]);
+    }
+    if (err == ASSAY_OK) {
+        err = add_trusted_desks(view, node, &list);
+    }
+    store_teams_clear(&own);
+    store_view_end(view);
+    return store_team_list_finish(&list, err, desks_out);
 }

@@ -8,7 +8,7 @@
 
 #include "protocol/key.h"
 #include "protocol/limits.h"
-#include "store/ledger.h"
+#include "store/teams/follows.h"
 
 /* Records that a step looks at, and captures that it finds, at most: as many as
  * one record can cite. */
@@ -50,5 +50,13 @@ struct node_look {
 /* Goes on after after_lsn, until found may be full, enough records were looked
  * at, or all is done. */
 void node_look_step(struct store_ledger *ledger, struct node_look *look);
+
+/* The desks for whose files a node reserves room: the ledger's own teams, and
+ * the trusted teams that name the node as a desk node. Errors are those of
+ * store_own_teams. */
+ASSAY_MUST_CHECK
+enum assay_err node_look_find_desks(struct store_ledger *ledger,
+                                    const struct assay_key *node,
+                                    struct store_teams *desks_out);
 
 #endif

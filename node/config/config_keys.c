@@ -106,7 +106,7 @@ static const struct node_config_key keys[] = {
      "The largest video or sound to fetch from peers. It also limits members' uploads that are larger than 64M. If you set size-max but not this key, size-max holds for them, too.",
      true, AT(media_size_max), 1, ASSAY_MEDIA_MAX, NULL},
     {"captures", "quota", NODE_CONFIG_SIZE, "BYTES", "10G",
-     "The most disk space for saved pages. When it is used up, no more are fetched; existing ones stay. Large video and sound files can't use the last tenth of this space, even when a member uploads them. Files in a bucket don't count.",
+     "The most disk space for saved pages. When it is used up, no more are fetched; existing ones stay. If the node has desks of its own, half of this space is reserved for fetching their files, even if other teams' files have filled it. Large video and sound files can't use the last tenth of this space, even when a member uploads them. Files in a bucket don't count.",
      true, AT(captures_quota), 0, ASSAY_NUMBER_MAX, NULL},
     {"captures", "quota-per-team", NODE_CONFIG_SIZE, "BYTES", "0",
      "The same for the saved pages of each team, on the disk and in a bucket "

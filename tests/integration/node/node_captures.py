@@ -148,6 +148,49 @@ def a_quota_is_kept(folder, start):
     one.end()
 
 
+def others_leave_half_of_the_quota(folder, start):
+    a, b = desks(folder, "a", "b")
+    b.new_team("Home")
+    first, second = some_bytes(1), some_bytes(2)
+    conf = configure(folder, "conf", "[captures]", f"quota = {3 * SIZE}")
+    one = start(a, "--allow", "open")
+    two = start(b, "--peer", one.address(), *conf)
+    add_capture(folder, a, first)
+    kept(two, first)
+    add_capture(folder, a, second)
+    two.wait("captures-quota-reached", files="others")
+    check(not holds(b, second), "the reserved half was used")
+    two.end()
+    one.end()
+
+
+def a_full_node_still_fetches_its_desks_half(folder, start):
+    """Also a file that the other team has saved, too."""
+    a, b = desks(folder, "a", "b")
+    laptop = new_ledger(folder, "laptop")
+    b.trust(laptop.new_team("Home"))
+    others = [some_bytes(seed) for seed in range(3)]
+    shared, beyond = some_bytes(3), some_bytes(4)
+    conf = configure(folder, "conf", "[captures]", f"quota = {3 * SIZE}")
+    one = start(a, "--allow", "open")
+    two = start(b, "--peer", one.address(), *conf)
+    for data in others:
+        add_capture(folder, a, data)
+        kept(two, data)
+    add_capture(folder, a, shared)
+    two.wait("captures-quota-reached", files="others")
+    laptop.run("desk", "add", two.ready()["node"][0])
+    add_capture(folder, laptop, shared)
+    three = start(laptop, "--allow", "open")
+    b.run("peer", "add", three.address())
+    kept(two, shared)
+    add_capture(folder, laptop, beyond)
+    two.wait("captures-quota-reached", files="own")
+    check(all(holds(b, data) for data in others), "a file was deleted")
+    for node in (three, two, one):
+        node.end()
+
+
 def what_a_killed_node_had_is_not_fetched_again(folder, start):
     """Half of it lies there, as a kill leaves it."""
     a, b = desks(folder, "a", "b")
@@ -259,6 +302,8 @@ if __name__ == "__main__":
         only_wanted_bytes_are_fetched,
         nothing_is_fetched_where_none_is_kept,
         a_quota_is_kept,
+        others_leave_half_of_the_quota,
+        a_full_node_still_fetches_its_desks_half,
         what_a_killed_node_had_is_not_fetched_again,
         a_break_costs_little,
         false_bytes_are_never_kept,
