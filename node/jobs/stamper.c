@@ -53,7 +53,7 @@ void node_stamper_prepare(void *state, const struct node_job_shared *shared)
 
     stamper->signer.ledger = shared->ledger;
     stamper->signer.key = shared->key;
-    stamper->signer.backlog_s = config->receipt_s;
+    stamper->signer.interval_s = config->receipt_s;
     stamper->signer.stamp = stamp;
     if (stamper->signer.down.to_s == 0) {
         store_receipts_note_start(&stamper->signer, node_clock_wall_s());

@@ -7,9 +7,16 @@
 #include "store/receipts/signing.h"
 #include "system/array.h"
 
-/* How often peers are asked. A mirror must show what its first node shows. */
-#define ASK_MS 60000
+/* A mirror must show what its first node shows, so it asks so often. */
 #define MIRROR_ASK_MS 1000
+
+/* All series are listed once in so many rounds. In between, a series is listed
+ * for a while after it has grown: more than once, as a want may be dropped. */
+#define WHOLE_ROUNDS 10
+#define NEWS_S ((uint64_t)3 * STORE_RECEIPTS_ROUND_S)
+
+/* A shorter answer had room for another receipt, so it was complete. */
+#define COMPLETE_LEN (ASSAY_DESK_DATA_MAX / 4)
 
 /* How long a node waits for a peer to ask, before it signs without. */
 #define LONELY_ROUNDS 6
@@ -21,6 +28,8 @@ struct job {
     bool is_mirror;
     struct assay_key first_node;
     struct assay_buffer wanted;
+    uint64_t round_count;     /* At 0, the next round lists all series. */
+    struct assay_buffer told; /* The links of the last round, sorted. */
 
     /* In. */
     bool signs;
@@ -60,7 +69,7 @@ static void say(struct job *job, uint32_t link, enum assay_desk_step step,
     }
 }
 
-static void ask(struct job *job, const uint32_t *links, size_t count)
+static void ask_for_all(struct job *job, uint32_t link)
 {
     uint8_t space[ASSAY_DESK_DATA_MAX];
     struct assay_cbor_writer want;
@@ -68,9 +77,68 @@ static void ask(struct job *job, const uint32_t *links, size_t count)
     assay_cbor_writer_init(&want, space, sizeof(space));
     note(job,
          store_receipts_write_want(job->signer.ledger, &job->wanted, &want));
+    say(job, link, ASSAY_DESK_WANT_RECEIPTS, &want);
+}
+
+static void ask_back(struct job *job, uint32_t link,
+                     struct assay_bytes peers_want)
+{
+    uint8_t space[ASSAY_DESK_DATA_MAX];
+    struct assay_cbor_writer want;
+
+    assay_cbor_writer_init(&want, space, sizeof(space));
+    note(job, store_receipts_write_lacking(job->signer.ledger, &job->wanted,
+                                           peers_want, &want));
+    say(job, link, ASSAY_DESK_WANT_RECEIPTS, &want);
+}
+
+static int compare_links(const void *left, const void *right)
+{
+    return system_array_order(*(const uint32_t *)left,
+                              *(const uint32_t *)right);
+}
+
+/* Returns whether other series are wanted than before. */
+static bool update_wanted(struct job *job)
+{
+    struct assay_buffer before = job->wanted;
+
+    job->wanted = (struct assay_buffer){0};
+    note(job, store_receipts_wanted(job->signer.ledger,
+                                    job->is_mirror ? &job->first_node : NULL,
+                                    node_clock_wall_s(), &job->wanted));
+    const bool is_same = store_receipts_wanted_equal(&before, &job->wanted);
+
+    assay_buffer_clear(&before);
+    return !is_same;
+}
+
+/* Sends each peer its want of this round. */
+static void ask_peers(struct job *job)
+{
+    const uint32_t *links = system_array_items(&job->links);
+    const size_t count =
+        system_array_unique(&job->links, sizeof(*links), compare_links);
+    const bool is_whole = update_wanted(job) || job->is_mirror ||
+                          job->round_count % WHOLE_ROUNDS == 0;
+    uint8_t space[ASSAY_DESK_DATA_MAX];
+    struct assay_cbor_writer want;
+
+    assay_cbor_writer_init(&want, space, sizeof(space));
+    note(job, store_receipts_write_news(
+                  job->signer.ledger, &job->wanted,
+                  is_whole ? 0 : node_clock_wall_s() - NEWS_S, &want));
     for (size_t i = 0; i < count; i++) {
-        say(job, links[i], ASSAY_DESK_WANT_RECEIPTS, &want);
+        if (is_whole || system_array_has(&job->told, &links[i], sizeof(*links),
+                                         compare_links)) {
+            say(job, links[i], ASSAY_DESK_WANT_RECEIPTS, &want);
+        } else {
+            ask_for_all(job, links[i]);
+        }
     }
+    job->round_count++;
+    assay_buffer_clear(&job->told);
+    assay_buffer_add(&job->told, assay_buffer_bytes(&job->links));
 }
 
 static void answer(struct job *job, uint32_t link, struct assay_bytes want)
@@ -95,8 +163,10 @@ static void take(struct job *job, uint32_t link, struct assay_bytes receipts)
     note(job, err);
     if (intake.has_forgery) {
         job->forger = link;
-    } else if (err == ASSAY_OK && intake.added_count > 0) {
-        ask(job, &link, 1);
+    } else if (err == ASSAY_OK && intake.added_count > 0 &&
+               (job->is_mirror || receipts.len > COMPLETE_LEN)) {
+        ask_for_all(job, link);
+        job->round_count = 0; /* In case that want is dropped. */
     }
 }
 
@@ -105,10 +175,13 @@ static void on_message(void *context, uint32_t link,
 {
     struct job *job = context;
 
-    if (message->step == ASSAY_DESK_WANT_RECEIPTS) {
-        answer(job, link, message->data);
-    } else {
+    if (message->step != ASSAY_DESK_WANT_RECEIPTS) {
         take(job, link, message->data);
+        return;
+    }
+    answer(job, link, message->data);
+    if (!job->is_mirror) {
+        ask_back(job, link, message->data);
     }
 }
 
@@ -123,12 +196,7 @@ static void run_turn(void *context)
     }
     node_pump_dispatch(job->pump, on_message, job);
     if (job->links.len > 0) {
-        note(job,
-             store_receipts_wanted(job->signer.ledger,
-                                   job->is_mirror ? &job->first_node : NULL,
-                                   node_clock_wall_s(), &job->wanted));
-        ask(job, system_array_items(&job->links),
-            job->links.len / sizeof(uint32_t));
+        ask_peers(job);
     }
 }
 
@@ -160,10 +228,10 @@ static uint64_t sign_pause_ms(const struct node_receipts *receipts)
 
 static uint64_t ask_pause_ms(const struct node_receipts *receipts)
 {
-    const uint64_t pause_ms = receipts->job.is_mirror ? MIRROR_ASK_MS : ASK_MS;
+    const uint64_t interval_s = receipts->given->config->receipt_s;
 
-    return sign_pause_ms(receipts) < pause_ms ? sign_pause_ms(receipts)
-                                              : pause_ms;
+    return receipts->job.is_mirror ? MIRROR_ASK_MS
+                                   : store_receipts_round_s(interval_s) * 1000;
 }
 
 /* A mirror meets other nodes, too, but must show what its first node shows. */
@@ -297,7 +365,7 @@ struct node_receipts *node_receipts_new(const struct node_given *given,
     job->signer =
         (struct store_receipt_signer){.ledger = given->ledger,
                                       .key = given->key,
-                                      .backlog_s = given->config->receipt_s};
+                                      .interval_s = given->config->receipt_s};
     store_receipts_note_start(&job->signer, node_clock_wall_s());
     job->is_mirror = node_config_is_mirror(given->config);
     if (job->is_mirror) {
@@ -328,6 +396,8 @@ void node_receipts_free(struct node_receipts *receipts)
         node_pump_clear(&receipts->pump);
         assay_buffer_clear(&receipts->job.wanted);
         assay_buffer_clear(&receipts->job.links);
+        assay_buffer_clear(&receipts->job.told);
+        store_receipt_signer_clear(&receipts->job.signer);
         free(receipts);
     }
 }

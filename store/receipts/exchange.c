@@ -23,13 +23,22 @@ static int compare_series(const void *left, const void *right)
     return order != 0 ? order : a->is_stamped - b->is_stamped;
 }
 
+/* Keeps the series sorted. */
 static void add_node(struct assay_buffer *wanted, const struct assay_key *node)
 {
     const struct store_series series = {.node = *node};
 
-    if (wanted->len < WANTED_MAX * sizeof(series)) {
-        SYSTEM_ARRAY_ADD(wanted, series);
-        (void)system_array_unique(wanted, sizeof(series), compare_series);
+    if (wanted->len >= WANTED_MAX * sizeof(series) ||
+        system_array_has(wanted, &series, sizeof(series), compare_series)) {
+        return;
+    }
+    SYSTEM_ARRAY_ADD(wanted, series);
+    struct store_series *all = system_array_items(wanted);
+
+    for (size_t i = wanted->len / sizeof(series);
+         i > 1 && compare_series(&all[i - 2], &series) > 0; i--) {
+        all[i - 1] = all[i - 2];
+        all[i - 2] = series;
     }
 }
 
@@ -140,8 +149,50 @@ enum assay_err store_receipts_wanted(struct store_ledger *ledger,
     return err == ASSAY_OK ? assay_buffer_err(wanted) : err;
 }
 
+static void write_entry(const struct store_series *series,
+                        struct assay_cbor_writer *want)
+{
+    assay_cbor_write_bytes(
+        want, (struct assay_bytes){series->node.bytes, ASSAY_KEY_SIZE});
+    assay_cbor_write_bool(want, series->is_stamped);
+    assay_cbor_write_uint(want, series->last);
+}
+
+/* False at the end of a want, and where it is malformed. */
+static bool read_entry(struct assay_cbor_reader *want,
+                       struct store_series *series_out)
+{
+    if (assay_cbor_peek(want) == ASSAY_CBOR_NOTHING) {
+        return false;
+    }
+    *series_out = (struct store_series){.slot = 0};
+    assay_cbor_read_fixed(want, series_out->node.bytes, ASSAY_KEY_SIZE);
+    series_out->is_stamped = assay_cbor_read_bool(want);
+    series_out->last = assay_cbor_read_uint(want);
+    return want->err == ASSAY_OK;
+}
+
+static bool has_grown(struct store_view *view,
+                      const struct store_series *series, uint64_t since_s)
+{
+    struct assay_testimony newest;
+    uint64_t row = 0;
+
+    return store_series_row(view, series, series->last, &row) == ASSAY_OK &&
+           store_receipts_get(view, row, &newest) == ASSAY_OK &&
+           newest.received_s >= since_s;
+}
+
 enum assay_err store_receipts_write_want(struct store_ledger *ledger,
                                          const struct assay_buffer *wanted,
+                                         struct assay_cbor_writer *want)
+{
+    return store_receipts_write_news(ledger, wanted, 0, want);
+}
+
+enum assay_err store_receipts_write_news(struct store_ledger *ledger,
+                                         const struct assay_buffer *wanted,
+                                         uint64_t since_s,
                                          struct assay_cbor_writer *want)
 {
     const struct store_series *all = system_array_items(wanted);
@@ -152,13 +203,48 @@ enum assay_err store_receipts_write_want(struct store_ledger *ledger,
         struct store_series series = all[i];
 
         err = store_series_find(view, &series);
-        assay_cbor_write_bytes(
-            want, (struct assay_bytes){series.node.bytes, ASSAY_KEY_SIZE});
-        assay_cbor_write_bool(want, series.is_stamped);
-        assay_cbor_write_uint(want, series.last);
+        if (since_s == 0 || has_grown(view, &series, since_s)) {
+            write_entry(&series, want);
+        }
     }
     store_view_end(view);
     return err;
+}
+
+enum assay_err store_receipts_write_lacking(struct store_ledger *ledger,
+                                            const struct assay_buffer *wanted,
+                                            struct assay_bytes peers_want,
+                                            struct assay_cbor_writer *want)
+{
+    struct assay_cbor_reader reader;
+    struct store_series theirs;
+    struct store_view *view = NULL;
+    enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
+
+    assay_cbor_reader_init(&reader, peers_want);
+    while (err == ASSAY_OK && read_entry(&reader, &theirs)) {
+        struct store_series ours = theirs;
+
+        err = store_series_find(view, &ours);
+        if (err == ASSAY_OK && ours.last < theirs.last &&
+            system_array_has(wanted, &ours, sizeof(ours), compare_series)) {
+            write_entry(&ours, want);
+        }
+    }
+    store_view_end(view);
+    return err;
+}
+
+bool store_receipts_wanted_equal(const struct assay_buffer *left,
+                                 const struct assay_buffer *right)
+{
+    bool is_equal = left->len == right->len;
+
+    for (size_t at = 0; is_equal && at < left->len;
+         at += sizeof(struct store_series)) {
+        is_equal = compare_series(left->data + at, right->data + at) == 0;
+    }
+    return is_equal;
 }
 
 /* ASSAY_E_LIMIT once the answer is full. */
@@ -194,20 +280,13 @@ enum assay_err store_receipts_answer(struct store_ledger *ledger,
                                      struct assay_cbor_writer *answer)
 {
     struct assay_cbor_reader reader;
+    struct store_series series;
     struct store_view *view = NULL;
     enum assay_err err = store_view_begin(ledger, STORE_NOW, &view);
 
     assay_cbor_reader_init(&reader, want);
-    while (err == ASSAY_OK && assay_cbor_peek(&reader) != ASSAY_CBOR_NOTHING) {
-        struct store_series series = {.slot = 0};
-
-        assay_cbor_read_fixed(&reader, series.node.bytes, ASSAY_KEY_SIZE);
-        series.is_stamped = assay_cbor_read_bool(&reader);
-        const uint64_t last = assay_cbor_read_uint(&reader);
-
-        if (reader.err == ASSAY_OK) {
-            err = write_series(view, &series, last, answer);
-        }
+    while (err == ASSAY_OK && read_entry(&reader, &series)) {
+        err = write_series(view, &series, series.last, answer);
     }
     store_view_end(view);
     return err == ASSAY_E_LIMIT ? ASSAY_OK : err;

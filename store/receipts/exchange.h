@@ -10,6 +10,15 @@
 #include "protocol/buffer.h"
 #include "receipts.h"
 
+/* How often a node tells its peers what it has, unless it signs more often. */
+#define STORE_RECEIPTS_ROUND_S 60
+
+static inline uint64_t store_receipts_round_s(uint64_t interval_s)
+{
+    return interval_s < STORE_RECEIPTS_ROUND_S ? interval_s
+                                               : STORE_RECEIPTS_ROUND_S;
+}
+
 /* Finds the series that a ledger keeps, as struct store_series: those of the
  * nodes that its followed teams have named. A mirror names its first node, and
  * gets that one's stamps, too. Empties the buffer first. */
@@ -24,6 +33,24 @@ ASSAY_MUST_CHECK
 enum assay_err store_receipts_write_want(struct store_ledger *ledger,
                                          const struct assay_buffer *wanted,
                                          struct assay_cbor_writer *want);
+
+/* The same for those of them that have grown since a time; 0: for all. */
+ASSAY_MUST_CHECK
+enum assay_err store_receipts_write_news(struct store_ledger *ledger,
+                                         const struct assay_buffer *wanted,
+                                         uint64_t since_s,
+                                         struct assay_cbor_writer *want);
+
+/* The same for those of which a peer has more, as its want shows. */
+ASSAY_MUST_CHECK
+enum assay_err store_receipts_write_lacking(struct store_ledger *ledger,
+                                            const struct assay_buffer *wanted,
+                                            struct assay_bytes peers_want,
+                                            struct assay_cbor_writer *want);
+
+/* Whether two lists from store_receipts_wanted have the same series. */
+bool store_receipts_wanted_equal(const struct assay_buffer *left,
+                                 const struct assay_buffer *right);
 
 /* Writes as many of the receipts that a peer lacks as fit. */
 ASSAY_MUST_CHECK

@@ -3,7 +3,10 @@
 
 #include "../teams/peer_state.h"
 #include "../teams/ties.h"
+#include "protocol/hash.h"
 #include "protocol/rules/holding.h"
+#include "ranking.h"
+#include "standby.h"
 #include "system/array.h"
 
 /* Eight hashes lead from an id to the root. Tokens are dearer than hashes. */
@@ -20,21 +23,35 @@
 /* A shorter time without peers makes no record late. Clocks may differ by as
  * much, too. */
 #define OUTAGE_MIN_S 3600
+/* A record that could have been named so long ago is stale. Stand-ins skip it,
+ * so a restart doesn't cost a look at the witnesses of the whole ledger. */
+#define STALE_S ((uint64_t)7 * 86400)
+
+/* A team that gets receipts. */
+struct team {
+    uint64_t since_s; /* Since when it gets them; 0: it has none. */
+    bool has_turn;    /* Finding it takes a hash for each seat. */
+    struct store_turn turn;
+};
 
 struct step {
     struct store_receipt_signer *signer;
+    uint64_t now_s;
     struct store_view *view;
     struct store_series series;
+    struct store_teams own;
     struct store_teams teams;
-    uint64_t *since_s; /* For each team: since when it gets receipts. */
-    uint64_t last_s;   /* When the last receipt was stored. */
+    struct team *states; /* For each of the teams. */
+    struct store_ranking ranking;
+    uint64_t last_s; /* When the last receipt was stored. */
     uint64_t lsn;
     bool is_at_end;
     struct assay_buffer due[ASSAY_RECEIPT_SORT_COUNT]; /* Of ids. */
 };
 
-static bool is_desk_node(const struct step *step, const struct store_teams *own)
+static bool is_desk_node(const struct step *step)
 {
+    const struct store_teams *own = &step->own;
     struct assay_validity *validity = NULL;
     bool has = false;
     enum assay_err err = store_view_validity(step->view, &validity);
@@ -48,46 +65,66 @@ static bool is_desk_node(const struct step *step, const struct store_teams *own)
 
 /* Nobody takes the word of a node that no desk has named, or of a desk's own.
  */
-static enum assay_err keep_others(struct step *step)
+static void keep_others(struct step *step)
 {
-    struct store_teams own = {NULL, 0};
-    const enum assay_err err =
-        store_own_teams(step->signer->ledger, step->view, &own);
-    const size_t count = is_desk_node(step, &own) ? step->teams.count : 0;
+    const size_t count = is_desk_node(step) ? step->teams.count : 0;
 
     step->teams.count = 0;
     for (size_t i = 0; i < count; i++) {
-        if (!store_teams_have(&own, &step->teams.ids[i])) {
+        if (!store_teams_have(&step->own, &step->teams.ids[i])) {
             step->teams.ids[step->teams.count++] = step->teams.ids[i];
         }
     }
-    store_teams_clear(&own);
-    return err;
 }
 
 static enum assay_err choose_teams(struct step *step)
 {
-    struct store_receipt_signer *signer = step->signer;
-    uint8_t hash[ASSAY_HASH_SIZE];
-    enum assay_err err = store_followed_teams(
-        signer->ledger, step->view, &(struct store_teams){0}, 0, &step->teams);
+    struct store_ledger *ledger = step->signer->ledger;
+    enum assay_err err = store_own_teams(ledger, step->view, &step->own);
 
+    if (err == ASSAY_OK) {
+        err = store_followed_teams(ledger, step->view, &(struct store_teams){0},
+                                   0, &step->teams);
+    }
     if (err == ASSAY_OK && !step->series.is_stamped) {
-        err = keep_others(step);
+        keep_others(step);
     }
     if (err != ASSAY_OK || step->teams.count == 0) {
         return err;
     }
-    /* A team that is new here may have older records. */
-    assay_hash((struct assay_bytes){step->teams.ids->hash,
-                                    step->teams.count * ASSAY_ID_SIZE},
-               hash);
-    if (memcmp(hash, signer->teams, sizeof(hash)) != 0) {
+    step->states = calloc(step->teams.count, sizeof(*step->states));
+    return step->states == NULL ? ASSAY_E_NOMEM : ASSAY_OK;
+}
+
+/* Stamps stay on this node, so they cost the allies nothing. */
+static enum assay_err load_ranking(struct step *step)
+{
+    return step->series.is_stamped
+               ? ASSAY_OK
+               : store_ranking_load(step->view, &step->own, &step->series.node,
+                                    &step->ranking);
+}
+
+/* A team that is new here, or has another tier now, may have older records. */
+static enum assay_err rewind_if_changed(struct step *step)
+{
+    struct store_receipt_signer *signer = step->signer;
+    struct assay_hasher hasher;
+    uint8_t hash[ASSAY_HASH_SIZE];
+
+    assay_hasher_init(&hasher);
+    assay_hasher_add(&hasher,
+                     (struct assay_bytes){step->teams.ids->hash,
+                                          step->teams.count * ASSAY_ID_SIZE});
+    store_ranking_hash(&step->ranking, &hasher);
+    assay_hasher_end(&hasher, hash);
+    if (memcmp(hash, signer->teams, sizeof(hash)) != 0 ||
+        signer->standby.has_failed) {
         memcpy(signer->teams, hash, sizeof(hash));
         signer->lsn = 0;
+        assay_buffer_clear(&signer->standby);
     }
-    step->since_s = calloc(step->teams.count, sizeof(*step->since_s));
-    return step->since_s == NULL ? ASSAY_E_NOMEM : ASSAY_OK;
+    return ASSAY_OK;
 }
 
 static enum assay_err time_of_row(struct store_view *view, uint64_t row,
@@ -115,27 +152,29 @@ static enum assay_err find_times(struct step *step)
         err = store_series_naming(step->view, &step->series,
                                   &step->teams.ids[i], &row);
         err = assay_allow_not_found(
-            err == ASSAY_OK ? time_of_row(step->view, row, &step->since_s[i])
-                            : err);
+            err == ASSAY_OK
+                ? time_of_row(step->view, row, &step->states[i].since_s)
+                : err);
     }
     return err;
 }
 
-static uint64_t *since_of_team(const struct step *step,
-                               const struct assay_id *id)
+/* NULL for a team that gets no receipts. */
+static struct team *find_team(const struct step *step,
+                              const struct assay_id *id)
 {
     const struct assay_id *team = bsearch(
         id, step->teams.ids, step->teams.count, sizeof(*id), assay_id_compare);
 
-    return team == NULL ? NULL : &step->since_s[team - step->teams.ids];
+    return team == NULL ? NULL : &step->states[team - step->teams.ids];
 }
 
 static enum assay_err take_tie(void *step, const struct store_tie *tie)
 {
-    uint64_t *since_s = since_of_team(step, &tie->team);
+    struct team *team = find_team(step, &tie->team);
 
-    if (since_s != NULL && *since_s != 0 && *since_s < tie->since_s) {
-        *since_s = tie->since_s;
+    if (team != NULL && team->since_s != 0 && team->since_s < tie->since_s) {
+        team->since_s = tie->since_s;
     }
     return ASSAY_OK;
 }
@@ -143,27 +182,42 @@ static enum assay_err take_tie(void *step, const struct store_tie *tie)
 /* A partnership that begins, or begins again, brings older work. */
 static enum assay_err heed_ties(struct step *step)
 {
-    struct store_teams own = {NULL, 0};
-    enum assay_err err =
-        store_own_teams(step->signer->ledger, step->view, &own);
-
-    if (err == ASSAY_OK) {
-        err = store_ties_walk_all(step->view, &own, take_tie, step);
-    }
-    store_teams_clear(&own);
-    return err;
+    return store_ties_walk_all(step->view, &step->own, take_tie, step);
 }
 
-/* NULL for a team that gets no receipts. */
-static const uint64_t *since_of(const struct step *step,
-                                const struct assay_record *record)
+/* A record's team, with its turn; NULL if it gets no receipts. */
+static const struct team *team_of(const struct step *step,
+                                  const struct assay_record *record)
 {
     struct store_log log;
 
-    return store_log_find(step->view, assay_record_log(record), &log) ==
-                   ASSAY_OK
-               ? since_of_team(step, &log.team)
-               : NULL;
+    if (store_log_find(step->view, assay_record_log(record), &log) !=
+        ASSAY_OK) {
+        return NULL;
+    }
+    struct team *team = find_team(step, &log.team);
+
+    if (team != NULL && !team->has_turn) {
+        team->turn = store_ranking_turn(&step->ranking, step->view, &log.team);
+        team->has_turn = true;
+    }
+    return team;
+}
+
+static bool stands_in_for(const struct team *team)
+{
+    return team != NULL && team->turn.tier > 0;
+}
+
+static bool is_stale(const struct step *step, const struct store_row *row)
+{
+    return row->received_s + STALE_S < step->now_s;
+}
+
+static bool came_late(const struct store_row *row)
+{
+    return assay_time_is_far_before(row->record.payload.time_s,
+                                    row->received_s);
 }
 
 /* Whether a record is dated within an outage, and came within a day of its end.
@@ -191,38 +245,72 @@ static bool was_missed_in_any(const struct store_outages *outages,
 static bool was_out_of_step(const struct step *step,
                             const struct store_row *row)
 {
-    return assay_time_is_far_before(row->record.payload.time_s,
-                                    row->received_s) &&
-           (was_missed(step->signer->down, row) ||
-            was_missed_in_any(&step->signer->stopped, row) ||
-            (step->teams.count > 1 &&
-             was_missed_in_any(&step->signer->cut_off, row)));
+    return came_late(row) && (was_missed(step->signer->down, row) ||
+                              was_missed_in_any(&step->signer->stopped, row) ||
+                              (step->teams.count > 1 &&
+                               was_missed_in_any(&step->signer->cut_off, row)));
 }
 
-static enum assay_receipt_sort
-sort_of(const struct step *step, const struct store_row *row, uint64_t since_s)
+/* Whether a record came with the work that its team had done before. A stand-in
+ * has no first receipt for the team to go by. */
+static bool is_older_work(const struct step *step, const struct store_row *row,
+                          const struct team *team)
 {
-    const struct assay_record *record = &row->record;
-    const uint64_t given_s = step->signer->backlog_s;
+    const uint64_t given_s = step->signer->interval_s;
     const uint64_t backlog_s =
         given_s > BACKLOG_MIN_S ? given_s : BACKLOG_MIN_S;
 
-    if (since_s == 0 || row->received_s <= since_s + backlog_s ||
-        was_out_of_step(step, row)) {
+    if (stands_in_for(team)) {
+        return came_late(row) &&
+               !assay_time_is_far_before(team->turn.since_s, row->received_s);
+    }
+    return team->since_s == 0 || row->received_s <= team->since_s + backlog_s;
+}
+
+static enum assay_receipt_sort sort_of(const struct step *step,
+                                       const struct store_row *row,
+                                       const struct team *team, bool was_stale)
+{
+    const struct assay_record *record = &row->record;
+
+    if (is_older_work(step, row, team) || was_out_of_step(step, row)) {
         return ASSAY_RECEIPT_BACKLOG;
     }
-    return record->payload.kind == ASSAY_KIND_VERDICT &&
-                   assay_holding_is_marked(record) &&
-                   !assay_time_is_far_before(record->payload.time_s,
-                                             row->received_s)
-               ? ASSAY_RECEIPT_RELEASED
+    if (record->payload.kind == ASSAY_KIND_VERDICT &&
+        assay_holding_is_marked(record) && !came_late(row)) {
+        return ASSAY_RECEIPT_RELEASED;
+    }
+    /* RECORDS 14.1: "A node's own delay in signing MUST NOT make its receipt
+     * warn." */
+    return assay_time_is_far_before(record->payload.time_s, step->now_s) &&
+                   (!came_late(row) || was_stale)
+               ? ASSAY_RECEIPT_BACKLOG
                : ASSAY_RECEIPT_NEW;
+}
+
+static void take_turn(struct step *step, const struct store_row *row,
+                      const struct team *team, bool was_stale)
+{
+    struct store_receipt_signer *signer = step->signer;
+
+    if (!stands_in_for(team)) {
+        SYSTEM_ARRAY_ADD(&step->due[sort_of(step, row, team, was_stale)],
+                         row->record.id);
+    } else if (assay_kind_is_witnessed(row->record.payload.kind)) {
+        const struct store_standby_entry entry = {
+            .lsn = row->lsn,
+            .due_s = step->now_s +
+                     store_ranking_wait_s(team->turn.tier, signer->interval_s)};
+
+        SYSTEM_ARRAY_ADD(&signer->standby, entry);
+    }
 }
 
 /* RECORDS 14.1: "A node MUST NOT name a verdict in a receipt while the verdict
  * waits as a draft." A desk could otherwise have both answers dated, and
  * publish the right one later. */
-static enum assay_err offer(struct step *step, const struct store_row *row)
+static enum assay_err offer(struct step *step, const struct store_row *row,
+                            bool was_stale)
 {
     const struct assay_record *record = &row->record;
     struct assay_validity *validity = NULL;
@@ -230,10 +318,10 @@ static enum assay_err offer(struct step *step, const struct store_row *row)
     bool waits = false;
     enum assay_err err =
         store_series_naming(step->view, &step->series, &record->id, &earlier);
-    const uint64_t *since_s =
-        err == ASSAY_E_NOT_FOUND ? since_of(step, record) : NULL;
+    const struct team *team =
+        err == ASSAY_E_NOT_FOUND ? team_of(step, record) : NULL;
 
-    if (since_s == NULL) {
+    if (team == NULL || (stands_in_for(team) && was_stale)) {
         return assay_allow_not_found(err);
     }
     err = store_view_validity(step->view, &validity);
@@ -242,23 +330,26 @@ static enum assay_err offer(struct step *step, const struct store_row *row)
                                   &waits);
     }
     if (err == ASSAY_OK && !waits) {
-        SYSTEM_ARRAY_ADD(&step->due[sort_of(step, row, *since_s)], record->id);
+        take_turn(step, row, team, was_stale);
     }
     return err;
 }
 
-/* The verdicts that waited when an earlier step met them. */
+/* The verdicts that waited when an earlier step met them, or that a stand-in
+ * may have skipped as stale in this one. */
 static enum assay_err offer_released(struct step *step,
-                                     const struct assay_payload *publish)
+                                     const struct store_row *cause)
 {
+    const struct assay_payload *publish = &cause->record.payload;
     struct store_row row;
     enum assay_err err = ASSAY_OK;
 
     for (size_t i = 0; err == ASSAY_OK && i < publish->about_count; i++) {
         err = store_view_by_id(step->view, &publish->about[i].id, &row);
-        if (err == ASSAY_OK && row.lsn <= step->signer->lsn &&
-            row.record.payload.kind == ASSAY_KIND_VERDICT) {
-            err = offer(step, &row);
+        if (err == ASSAY_OK && row.record.payload.kind == ASSAY_KIND_VERDICT &&
+            (row.lsn <= step->signer->lsn ||
+             stands_in_for(team_of(step, &row.record)))) {
+            err = offer(step, &row, is_stale(step, cause));
         }
         err = assay_allow_not_found(err);
     }
@@ -303,13 +394,46 @@ static enum assay_err gather_records(struct step *step)
 
         step->lsn = row.lsn;
         if (assay_kind_is_witnessed(kind) || kind == ASSAY_KIND_FOUND) {
-            err = offer(step, &row);
+            err = offer(step, &row, is_stale(step, &row));
         } else if (kind == ASSAY_KIND_PUBLISH) {
-            err = offer_released(step, &row.record.payload);
+            err = offer_released(step, &row);
         }
     }
     step->is_at_end = err == ASSAY_E_NOT_FOUND;
     return assay_allow_not_found(err);
+}
+
+static void stand_in(void *context, const struct store_row *row)
+{
+    struct step *step = context;
+    const struct team *team = team_of(step, &row->record);
+
+    if (team != NULL) {
+        SYSTEM_ARRAY_ADD(&step->due[sort_of(step, row, team, false)],
+                         row->record.id);
+    }
+}
+
+static enum assay_err gather_standby(struct step *step)
+{
+    struct store_standby_look look = {.view = step->view,
+                                      .series = &step->series,
+                                      .teams = &step->teams,
+                                      .now_s = step->now_s,
+                                      .name = stand_in,
+                                      .context = step};
+    const enum assay_err err =
+        store_standby_look(&step->signer->standby, &look);
+
+    step->is_at_end &= !look.has_more;
+    return err;
+}
+
+/* No proof needs a head, and in a large alliance each edit would cost every
+ * member several receipts. */
+static bool gets_heads(const struct team *team)
+{
+    return team != NULL && !team->turn.is_ranked;
 }
 
 /* Verdicts and captures are named by the rules above, also as heads. */
@@ -328,7 +452,8 @@ static enum assay_err offer_heads(struct step *step,
         err = store_view_by_lsn(step->view, lsn, &row);
         if (err == ASSAY_OK && row.received_s > step->last_s &&
             !assay_kind_is_witnessed(row.record.payload.kind) &&
-            row.record.payload.kind != ASSAY_KIND_FOUND) {
+            row.record.payload.kind != ASSAY_KIND_FOUND &&
+            gets_heads(team_of(step, &row.record))) {
             /* The sort says nothing about a head, so it joins any receipt. */
             SYSTEM_ARRAY_ADD(&step->due[first_sort(step)], row.record.id);
         }
@@ -354,7 +479,8 @@ static enum assay_err gather_heads(struct step *step)
 static enum assay_err gather(struct step *step)
 {
     static enum assay_err (*const parts[])(struct step * step) = {
-        choose_teams, find_times, heed_ties, gather_records, gather_heads};
+        choose_teams, load_ranking,   rewind_if_changed, find_times,
+        heed_ties,    gather_records, gather_standby,    gather_heads};
     enum assay_err err =
         store_view_begin(step->signer->ledger, STORE_NOW, &step->view);
 
@@ -471,6 +597,7 @@ enum assay_err store_receipts_sign(struct store_receipt_signer *signer,
                                    uint64_t now_s, bool *has_more_out)
 {
     struct step step = {.signer = signer,
+                        .now_s = now_s,
                         .series = {.node = signer->key->pair.key,
                                    .is_stamped = signer->stamp != NULL},
                         .lsn = signer->lsn,
@@ -489,6 +616,14 @@ enum assay_err store_receipts_sign(struct store_receipt_signer *signer,
         assay_buffer_clear(&step.due[sort]);
     }
     store_teams_clear(&step.teams);
-    free(step.since_s);
+    store_teams_clear(&step.own);
+    store_ranking_clear(&step.ranking);
+    free(step.states);
     return err;
+}
+
+void store_receipt_signer_clear(struct store_receipt_signer *signer)
+{
+    assay_buffer_clear(&signer->standby);
+    signer->lsn = 0;
 }

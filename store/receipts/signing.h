@@ -8,6 +8,7 @@
 
 #include "../keys/node_key.h"
 #include "outages.h"
+#include "protocol/buffer.h"
 #include "receipts.h"
 
 /* Gets a stamp for a receipt's message. The bytes stay valid until the next
@@ -16,19 +17,19 @@ typedef enum assay_err (*store_stamp_fn)(void *context,
                                          struct assay_bytes message,
                                          struct assay_stamp *stamp_out);
 
-/* Set the first five, and leave zeros in the others. */
+/* Set the first five, and leave zeros in the others. Clear it after use, unless
+ * it has a stamp. */
 struct store_receipt_signer {
     struct store_ledger *ledger;
     const struct store_node_key *key;
-    /* What comes so soon after a team's first receipt is backlog, too. Less
-     * than ten minutes count as ten. */
-    uint64_t backlog_s;
+    uint64_t interval_s; /* Between two signings; at least 1. */
     /* With it, receipts are stamped, and also name the own teams' records. */
     store_stamp_fn stamp;
     void *context;
 
-    uint64_t lsn;                   /* Up to which all has its receipt, */
-    uint8_t teams[ASSAY_HASH_SIZE]; /* of the teams with this hash. */
+    uint64_t lsn;                   /* Up to which all was dealt with, */
+    uint8_t teams[ASSAY_HASH_SIZE]; /* for the teams and seats of this hash. */
+    struct assay_buffer standby;    /* See standby.h. */
     struct store_outage down;       /* Before the node started. */
     struct store_outages stopped;   /* The long ones, also of earlier starts. */
     struct store_outages cut_off;   /* Long times without any peer. */
@@ -51,5 +52,7 @@ void store_receipts_note_peers(struct store_receipt_signer *signer,
 ASSAY_MUST_CHECK
 enum assay_err store_receipts_sign(struct store_receipt_signer *signer,
                                    uint64_t now_s, bool *has_more_out);
+
+void store_receipt_signer_clear(struct store_receipt_signer *signer);
 
 #endif

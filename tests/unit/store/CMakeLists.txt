@@ -53,6 +53,7 @@ assay_test(NAME proof_size
 assay_test(NAME proof_tampered SOURCES test_proof_tampered.c
   LIBS assay_test_ledgers)
 assay_test(NAME prove SOURCES test_prove.c LIBS assay_test_ledgers LABELS extra)
+assay_test(NAME ranking SOURCES test_ranking.c LIBS assay_test_ledgers)
 assay_test(NAME receipts SOURCES test_receipts.c LIBS assay_test_ledgers
   TIMEOUT 600)
 assay_test(NAME repair SOURCES test_repair.c LIBS assay_test_ledgers TIMEOUT 240

@@ -16,6 +16,7 @@
 #define WITNESSES 2
 #define RECEIPTS_A_DAY 144
 #define FULL 256
+#define WANT_MAX 64
 
 struct fixture {
     struct history *history;
@@ -242,6 +243,60 @@ static void a_series_is_taken_once_whole_and_only_if_wanted(void **state)
     assay_buffer_clear(&wanted);
 }
 
+static size_t news_len(struct fixture *fixture,
+                       const struct assay_buffer *wanted, uint64_t since_s,
+                       uint8_t space[WANT_MAX])
+{
+    struct assay_cbor_writer want;
+
+    assay_cbor_writer_init(&want, space, WANT_MAX);
+    assert_int_equal(
+        store_receipts_write_news(fixture->test.ledger, wanted, since_s, &want),
+        ASSAY_OK);
+    return want.len;
+}
+
+static size_t lacking_len(struct test_ledger *test,
+                          const struct assay_buffer *wanted,
+                          struct assay_bytes peers_want)
+{
+    struct assay_cbor_writer want;
+    uint8_t space[WANT_MAX];
+
+    assay_cbor_writer_init(&want, space, sizeof(space));
+    assert_int_equal(
+        store_receipts_write_lacking(test->ledger, wanted, peers_want, &want),
+        ASSAY_OK);
+    return want.len;
+}
+
+static void only_news_are_told_and_only_what_lacks_is_asked_back(void **state)
+{
+    struct fixture *fixture = *state;
+    const struct store_series series = {.node = fixture->nodes[0].key};
+    struct store_batch *batch = test_ledger_begin(&fixture->test, TEST_NOW_S);
+    struct assay_buffer wanted = {0};
+    struct test_ledger peer;
+    uint8_t space[WANT_MAX];
+
+    append(fixture, batch, 0, 1, NULL);
+    test_ledger_commit(batch);
+    test_ledger_make(&peer);
+    SYSTEM_ARRAY_ADD(&wanted, series);
+    assert_int_equal(news_len(fixture, &wanted, TEST_NOW_S + 1, space), 0);
+    const struct assay_bytes news = {
+        space, news_len(fixture, &wanted, TEST_NOW_S, space)};
+    const struct assay_bytes cut = {space, news.len - 1};
+
+    assert_int_equal(news.len, 36);
+    assert_int_equal(lacking_len(&peer, &wanted, news), 36);
+    assert_int_equal(lacking_len(&peer, &wanted, cut), 0);
+    assert_int_equal(lacking_len(&peer, &(struct assay_buffer){0}, news), 0);
+    assert_int_equal(lacking_len(&fixture->test, &wanted, news), 0);
+    test_ledger_remove(&peer);
+    assay_buffer_clear(&wanted);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -250,6 +305,7 @@ int main(void)
         TEST(a_busy_partner_costs_under_50_mb_a_year),
         TEST(two_witnesses_add_at_most_5_kb),
         TEST(a_series_is_taken_once_whole_and_only_if_wanted),
+        TEST(only_news_are_told_and_only_what_lacks_is_asked_back),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
