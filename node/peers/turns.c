@@ -16,6 +16,9 @@
 /* A peer closes the connection if it waits for ASSAY_SYNC_TURN_MS. */
 #define WAIT_MAX_MS 90000
 
+/* A stranger that wants to be a neighbour says so within a round trip. */
+#define STRANGER_WAIT_MS 500
+
 static struct assay_session_stats stats_of(const struct node_link *link)
 {
     struct assay_session_stats stats = {.turn = ASSAY_TURN_NONE};
@@ -139,15 +142,20 @@ static struct queue find_queue(const struct node_turns *turns, uint64_t now_ms)
         if (link->turn.wanted_ms == 0) {
             link->turn.wanted_ms = now_ms;
         }
-        const uint64_t limit_ms = link->turn.wanted_ms + WAIT_MAX_MS;
+        const uint64_t limit_ms =
+            link->turn.wanted_ms +
+            (is_stranger(link) ? STRANGER_WAIT_MS : WAIT_MAX_MS);
 
-        if (is_stranger(link) || now_ms >= limit_ms) {
+        if (now_ms >= limit_ms) {
             set_portion(link, is_stranger(link) ? 0 : PORTION_MIN);
             give(link);
             continue;
         }
-        queue.count++;
         queue.due_ms = limit_ms < queue.due_ms ? limit_ms : queue.due_ms;
+        if (is_stranger(link)) {
+            continue;
+        }
+        queue.count++;
         if (queue.first == NULL || goes_before(link, queue.first)) {
             queue.first = link;
         }
@@ -182,7 +190,7 @@ uint64_t node_turns_work(struct node_turns *turns)
     const struct queue queue = find_queue(turns, now_ms);
 
     if (turns->holder == 0 && queue.count == 0) {
-        return UINT64_MAX;
+        return queue.due_ms;
     }
     if (turns->holder == 0) {
         begin(turns, &queue, now_ms);

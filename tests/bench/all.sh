@@ -54,6 +54,7 @@ speed_without_data()
     measure bench_gossip 1000
     measure bench_gossip 10000
     measure sync/bench_nodes.py "$build" --records 100000
+    measure bench_alliance.py
 }
 
 speed()

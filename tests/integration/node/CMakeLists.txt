@@ -17,6 +17,10 @@ assay_script_test(NAME node_start
   COMMAND "${ASSAY_PYTHON3}" node_start.py LABELS asan)
 assay_script_test(NAME node_sync
   COMMAND "${ASSAY_PYTHON3}" node_sync.py TIMEOUT 600 LABELS extra)
+assay_script_test(NAME node_catch_up
+  COMMAND "${ASSAY_PYTHON3}" node_catch_up.py TIMEOUT 600 LABELS tsan)
+assay_script_test(NAME node_corrections
+  COMMAND "${ASSAY_PYTHON3}" node_corrections.py TIMEOUT 600 LABELS asan tsan)
 assay_script_test(NAME node_websocket
   COMMAND "${ASSAY_PYTHON3}" node_websocket.py TIMEOUT 300 LABELS asan)
 assay_script_test(NAME outgoing_http

@@ -6,7 +6,7 @@ import os
 import shutil
 import sys
 
-from driver import Ledger, check, main, new_ledger
+from driver import Ledger, check, main, new_desk, new_ledger, until
 from integration.node import hostile
 
 
@@ -201,6 +201,28 @@ def who_is_made_a_member_follows_once_he_speaks(folder, start):
     first.end()
 
 
+def a_restart_finds_bodies_behind_many_drafts(folder, start):
+    """The node is killed when it has the publication, but not yet the words."""
+    desk = new_desk(folder)
+    desk.run("team", "profile", "--hold", "yes")
+    desk.load(claims=[{"key": f"k{n}", "text": f"Draft {n}."} for n in range(9000)])
+    claim = desk.add_claim("The pier is sinking.")
+    verdict = desk.add_verdict(claim, "false", "It stands.")
+    late = new_ledger(folder, "late").trust(desk.team)
+    late.run("import", desk.export())
+    desk.run("publish", verdict)
+    node = start(late, "--allow=open")
+    node.ready()
+    stranger = hostile.neighbour(node.found["listen"][0])
+    stranger.send([hostile.GOSSIP, 0, 0, hostile.exported(desk.export())[-1]])
+    node.wait_for_records(desk.json("stats")["records"])
+    node.kill()
+    stranger.close()
+    check(late.state(claim)["body"] == "missing", "The words have come too early.")
+    start(late, "--peer", start(desk, "--allow=open").address())
+    until(lambda: late.state(claim)["body"] == late.state(verdict)["body"] == "held", "the words")
+
+
 if __name__ == "__main__":
     sys.exit(main([
         those_that_are_vouched_for_are_kept,
@@ -210,4 +232,5 @@ if __name__ == "__main__":
         an_old_backup_comes_to_the_same,
         a_delegation_that_is_missing_is_got,
         who_is_made_a_member_follows_once_he_speaks,
+        a_restart_finds_bodies_behind_many_drafts,
     ]))
