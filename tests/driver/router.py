@@ -112,9 +112,9 @@ class Meter:
 
     def __init__(self, hosts):
         system("nft", "-f", "-", stdin=f"""
-            table ip meter
-            delete table ip meter
-            table ip meter {{
+            table ip traffic
+            delete table ip traffic
+            table ip traffic {{
                 chain between {{
                     type filter hook forward priority 1
                     ip saddr {addresses(hosts)} counter
@@ -124,7 +124,7 @@ class Meter:
 
     def read(self):
         """The bytes with their TCP and IP headers, and the attempts to connect."""
-        listed = json.loads(subprocess.run(["nft", "-j", "list", "table", "ip", "meter"],
+        listed = json.loads(subprocess.run(["nft", "-j", "list", "table", "ip", "traffic"],
                                            check=True, capture_output=True).stdout)
         sent, dials = [each["rule"]["expr"][-1]["counter"]
                        for each in listed["nftables"] if "rule" in each]
