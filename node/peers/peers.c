@@ -46,6 +46,10 @@ static void on_changed(struct node_peers *peers, struct node_link *link,
         if (link->node != NULL && before == NODE_LINK_GREETING) {
             node_catch_up_unopened(&peers->catch_up, link);
         }
+        if (peers->with.given.is_alone && !peers->is_stopping) {
+            /* A failed sync stops the node before the next call of work. */
+            (void)node_schedules_work(&peers->schedules);
+        }
         break;
     }
 }

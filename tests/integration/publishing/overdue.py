@@ -5,7 +5,7 @@ import signal
 import socket
 import time
 
-from driver import Clock, check, main, same
+from driver import TIMEOUT_S, Clock, check, main, same
 from integration.publishing.drafts import Check, new_reader, staffed_desk, start_node
 
 HOUR = 3600
@@ -79,6 +79,26 @@ def one_sync_asks_first_and_then_delivers(folder, start):
     same(scene.partner.json("stats")["kinds"].get("publish", 0), 1)
 
 
+def one_sync_publishes_if_its_peer_is_away(folder, start):
+    scene = Scene(folder, start)
+    scene.clock.set(2 * HOUR)
+    scene.partner.node.end()
+    scene.desk.run("sync", scene.partner.node.address(), env=scene.clock.env, code=4)
+    same(scene.desk.json("stats")["kinds"].get("publish", 0), 2)
+
+
+def one_sync_that_is_interrupted_publishes_nothing(folder, start):
+    scene = Scene(folder, start)
+    scene.clock.set(2 * HOUR)
+    with socket.create_server(("127.0.0.1", 0)) as silent:
+        silent.settimeout(TIMEOUT_S)
+        peer = f"{scene.partner.node.id}@127.0.0.1:{silent.getsockname()[1]}"
+        with scene.desk.spawn("sync", peer, env=scene.clock.env) as sync, silent.accept()[0]:
+            sync.send_signal(signal.SIGINT)
+            sync.wait(TIMEOUT_S)
+    same(scene.desk.json("stats")["kinds"].get("publish", 0), 0)
+
+
 def a_silent_peer_delays_only_briefly(folder, start):
     scene = Scene(folder, start)
     clock = Clock(folder, "own")
@@ -106,4 +126,6 @@ def a_node_that_knows_nobody_does_not_wait(folder, start):
 if __name__ == "__main__":
     main([a_server_asks_the_peer_that_it_dials, a_server_waits_for_a_node_that_calls,
           a_server_that_slept_asks_again, one_sync_asks_first_and_then_delivers,
+          one_sync_publishes_if_its_peer_is_away,
+          one_sync_that_is_interrupted_publishes_nothing,
           a_silent_peer_delays_only_briefly, a_node_that_knows_nobody_does_not_wait])
