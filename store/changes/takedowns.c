@@ -6,6 +6,7 @@
 #include "../lists.h"
 #include "../local.h"
 #include "../teams/choices.h"
+#include "../teams/mirrored.h"
 #include "protocol/key.h"
 #include "system/array.h"
 
@@ -57,9 +58,9 @@ enum assay_err store_takedowns_list(struct store_view *view,
 enum assay_err store_takedowns_version(struct store_view *view,
                                        uint64_t *version_out)
 {
-    struct store_erased_counts counts = {0, 0};
-    const enum assay_err err = store_erased_counts_get(view, &counts);
-    const uint64_t numbers[] = {counts.changed, store_heard_changes(view)};
+    struct store_cursor_base base = {.erasures = 0};
+    const enum assay_err err = store_mirrored_base(view, &base);
+    const uint64_t numbers[] = {base.erasures, store_heard_changes(view)};
     uint8_t hash[ASSAY_HASH_SIZE];
 
     assay_hash((struct assay_bytes){(const uint8_t *)numbers, sizeof(numbers)},

@@ -99,6 +99,17 @@ enum assay_err store_mirror_want(struct store_mirror *mirror,
 
 /* --- Pieces */
 
+static struct store_restored_shift read_shift(struct assay_cbor_reader *reader)
+{
+    struct store_restored_shift shift = {0, 0};
+
+    if (assay_cbor_peek(reader) != ASSAY_CBOR_NOTHING) {
+        shift.after_lsn = assay_cbor_read_uint(reader);
+        shift.by = assay_cbor_read_uint(reader);
+    }
+    return shift;
+}
+
 static enum assay_err take_state(struct store_mirror *mirror,
                                  struct assay_bytes piece, bool *fits_out)
 {
@@ -119,6 +130,10 @@ static enum assay_err take_state(struct store_mirror *mirror,
         &mirror->teams,
         assay_cbor_read_bytes(&reader, STORE_MIRROR_TEAMS_MAX * ASSAY_ID_SIZE));
     assay_hasher_add(&hasher, assay_buffer_bytes(&mirror->teams));
+    theirs->shift = read_shift(&reader);
+    assay_hasher_add(&hasher,
+                     (struct assay_bytes){(const uint8_t *)&theirs->shift,
+                                          sizeof(theirs->shift)});
     assay_hasher_end(&hasher, theirs->choices);
     mirror->has_new_rows = false;
     return reader.err != ASSAY_OK ? reader.err
@@ -158,6 +173,12 @@ static enum assay_err take_piece(struct store_mirror *mirror,
 
 /* --- From list to list */
 
+static bool has_new_erasures(const struct store_mirror *mirror)
+{
+    return !mirror->has_copied ||
+           mirror->theirs.erasures != mirror->copied.erasures;
+}
+
 static bool is_due(const struct store_mirror *mirror)
 {
     const struct store_mirror_state *theirs = &mirror->theirs;
@@ -168,7 +189,7 @@ static bool is_due(const struct store_mirror *mirror)
         return !mirror->has_copied ||
                memcmp(theirs->choices, copied->choices, ASSAY_HASH_SIZE) != 0;
     case STORE_MIRROR_ERASURES:
-        return !mirror->has_copied || theirs->erasures != copied->erasures;
+        return has_new_erasures(mirror);
     case STORE_MIRROR_ROWS:
         return theirs->last_lsn > mirror->own_lsn;
     default:
@@ -189,8 +210,12 @@ static enum assay_err end_round(struct store_mirror *mirror,
                                 enum store_mirror_outcome *outcome_out)
 {
     struct store_stats stats;
-    const enum assay_err err = store_ledger_stats(mirror->ledger, &stats);
+    enum assay_err err = store_ledger_stats(mirror->ledger, &stats);
 
+    if (err == ASSAY_OK && has_new_erasures(mirror)) {
+        err = store_mirror_take_erasure_count(mirror->ledger,
+                                              mirror->theirs.erasures);
+    }
     if (err != ASSAY_OK) {
         return err;
     }
@@ -213,7 +238,7 @@ static enum assay_err end_list(struct store_mirror *mirror,
     if (mirror->list == STORE_MIRROR_CHOICES) {
         const enum assay_err err = store_mirror_take_choices(
             mirror->ledger, assay_buffer_bytes(&mirror->choices),
-            assay_buffer_bytes(&mirror->teams));
+            assay_buffer_bytes(&mirror->teams), mirror->theirs.shift);
 
         assay_buffer_clear(&mirror->choices);
         if (err != ASSAY_OK) {

@@ -7,6 +7,7 @@
 #ifndef ASSAY_STORE_MIRROR_ROUND_H
 #define ASSAY_STORE_MIRROR_ROUND_H
 
+#include "../teams/restored.h"
 #include "lists.h"
 #include "protocol/buffer.h"
 
@@ -15,7 +16,8 @@ struct store_mirror_state {
     uint64_t record_count;
     uint64_t record_bytes;
     uint64_t erasures;
-    uint8_t choices[ASSAY_HASH_SIZE]; /* With the teams. */
+    struct store_restored_shift shift;
+    uint8_t choices[ASSAY_HASH_SIZE]; /* With the teams and the shift. */
 };
 
 enum store_mirror_outcome {

@@ -75,6 +75,17 @@ static enum assay_err find_anchor(struct store_view *view,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+static void write_shift(struct store_view *view,
+                        struct assay_cbor_writer *piece)
+{
+    const struct store_restored_shift shift = store_restored_shift(view);
+
+    if (shift.by != 0) {
+        assay_cbor_write_uint(piece, shift.after_lsn);
+        assay_cbor_write_uint(piece, shift.by);
+    }
+}
+
 static enum assay_err write_state(struct store_view *view,
                                   struct assay_cbor_reader *want,
                                   struct assay_cbor_writer *piece)
@@ -105,6 +116,7 @@ static enum assay_err write_state(struct store_view *view,
         assay_cbor_write_bytes(piece,
                                (struct assay_bytes){(const uint8_t *)own.ids,
                                                     own.count * ASSAY_ID_SIZE});
+        write_shift(view, piece);
     }
     store_teams_clear(&own);
     return err;

@@ -34,13 +34,18 @@ static enum assay_err replace_choices(struct store_view *view,
 
 enum assay_err store_mirror_take_choices(struct store_ledger *ledger,
                                          struct assay_bytes entries,
-                                         struct assay_bytes teams)
+                                         struct assay_bytes teams,
+                                         struct store_restored_shift shift)
 {
+    struct store_cursor_base base = {.erasures = 0};
     struct store_batch *batch = NULL;
     enum assay_err err = store_batch_begin(ledger, 0, &batch);
 
     err = err == ASSAY_OK ? replace_choices(&batch->view, entries) : err;
     err = err == ASSAY_OK ? store_mirrored_set_teams(&batch->view, teams) : err;
+    err = err == ASSAY_OK ? store_mirrored_base(&batch->view, &base) : err;
+    base.shift = shift;
+    err = err == ASSAY_OK ? store_mirrored_set_base(&batch->view, &base) : err;
     return store_batch_end(batch, err);
 }
 
@@ -66,6 +71,19 @@ enum assay_err store_mirror_take_erasures(struct store_ledger *ledger,
         err = err == ASSAY_OK ? store_erase_list_take(batch, &erased) : err;
     }
     return store_batch_end(batch, err == ASSAY_OK ? reader.err : err);
+}
+
+enum assay_err store_mirror_take_erasure_count(struct store_ledger *ledger,
+                                               uint64_t count)
+{
+    struct store_cursor_base base = {.erasures = 0};
+    struct store_batch *batch = NULL;
+    enum assay_err err = store_batch_begin(ledger, 0, &batch);
+
+    err = err == ASSAY_OK ? store_mirrored_base(&batch->view, &base) : err;
+    base.erasures = count;
+    err = err == ASSAY_OK ? store_mirrored_set_base(&batch->view, &base) : err;
+    return store_batch_end(batch, err);
 }
 
 static enum assay_err read_row(struct assay_cbor_reader *reader,

@@ -6,18 +6,26 @@
 #ifndef ASSAY_STORE_MIRROR_TAKE_H
 #define ASSAY_STORE_MIRROR_TAKE_H
 
+#include "../teams/restored.h"
 #include "lists.h"
 
 /* Replaces all choices. entries are all pieces of their list. */
 ASSAY_MUST_CHECK
 enum assay_err store_mirror_take_choices(struct store_ledger *ledger,
                                          struct assay_bytes entries,
-                                         struct assay_bytes teams);
+                                         struct assay_bytes teams,
+                                         struct store_restored_shift shift);
 
 ASSAY_MUST_CHECK
 enum assay_err store_mirror_take_erasures(struct store_ledger *ledger,
                                           struct assay_bytes entries,
                                           uint64_t now_s);
+
+/* Notes the first node's count. Call it after the rows, since an erasure may
+ * wait for one of them. */
+ASSAY_MUST_CHECK
+enum assay_err store_mirror_take_erasure_count(struct store_ledger *ledger,
+                                               uint64_t count);
 
 /* Appends new rows, and gives held ones their bodies. *lsn is the last LSN so
  * far, and moves on; *capture_lsn is lowered to that of a capture whose body

@@ -1,13 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "mirrored.h"
 
+#include "../erased.h"
 #include "../local.h"
+#include "../numbers.h"
 
 enum { PART_ROLE, PART_TEAM, PART_PAGE };
 
 #define KEY_SIZE STORE_MIRRORED_KEY_SIZE
 
+enum { AT_ERASURES = 0, AT_AFTER_LSN = 8, AT_BY = 16, BASE_SIZE = 24 };
+
 static const uint8_t role_key[] = {PART_ROLE};
+
+/* No team has this id. Released versions skip it, but would take a new part for
+ * damage. */
+static const uint8_t base_key[KEY_SIZE] = {PART_TEAM};
 
 enum store_mirror_role store_mirrored_role(struct store_view *view)
 {
@@ -75,6 +83,42 @@ enum assay_err store_mirrored_set_teams(struct store_view *view,
         err = store_local_put(view, STORE_LOCAL_MIRROR, key, ASSAY_BYTES_NONE);
     }
     return err;
+}
+
+enum assay_err store_mirrored_base(struct store_view *view,
+                                   struct store_cursor_base *base_out)
+{
+    struct assay_bytes value = ASSAY_BYTES_NONE;
+    struct store_erased_counts own;
+    enum assay_err err = assay_allow_not_found(
+        store_local_get(view, STORE_LOCAL_MIRROR,
+                        (struct assay_bytes){base_key, KEY_SIZE}, &value));
+
+    if (err == ASSAY_OK && value.len == BASE_SIZE) {
+        base_out->erasures = store_get_u64(value.data + AT_ERASURES);
+        base_out->shift.after_lsn = store_get_u64(value.data + AT_AFTER_LSN);
+        base_out->shift.by = store_get_u64(value.data + AT_BY);
+        return ASSAY_OK;
+    }
+    err = err == ASSAY_OK ? store_erased_counts_get(view, &own) : err;
+    if (err == ASSAY_OK) {
+        base_out->erasures = own.changed;
+        base_out->shift = store_restored_shift(view);
+    }
+    return err;
+}
+
+enum assay_err store_mirrored_set_base(struct store_view *view,
+                                       const struct store_cursor_base *base)
+{
+    uint8_t value[BASE_SIZE];
+
+    store_put_u64(value + AT_ERASURES, base->erasures);
+    store_put_u64(value + AT_AFTER_LSN, base->shift.after_lsn);
+    store_put_u64(value + AT_BY, base->shift.by);
+    return store_local_put(view, STORE_LOCAL_MIRROR,
+                           (struct assay_bytes){base_key, KEY_SIZE},
+                           (struct assay_bytes){value, sizeof(value)});
 }
 
 void store_mirrored_page_key(const uint8_t sha256[ASSAY_HASH_SIZE],

@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * mirrored.h - whether a ledger is a mirror, and which teams are at home in
- * the ledger that it copies. Errors are the view's. Not installed.
+ * mirrored.h - whether a ledger is a mirror, and what it knows of the ledger
+ * that it copies, such as its teams. Errors are the view's. Not installed.
  */
 #ifndef ASSAY_STORE_TEAMS_MIRRORED_H
 #define ASSAY_STORE_TEAMS_MIRRORED_H
 
 #include "../view.h"
+#include "restored.h"
 
 /* The numbers are those of docs/engineers/store.md. */
 enum store_mirror_role {
@@ -24,6 +25,22 @@ enum assay_err store_mirrored_set_role(struct store_view *view,
 ASSAY_MUST_CHECK
 enum assay_err store_mirrored_set_teams(struct store_view *view,
                                         struct assay_bytes teams);
+
+/* The numbers from which the cursors of the API's changes are made. */
+struct store_cursor_base {
+    uint64_t erasures; /* How often their list has changed. */
+    struct store_restored_shift shift;
+};
+
+/* A mirror gives its first node's, and any other ledger its own. */
+ASSAY_MUST_CHECK
+enum assay_err store_mirrored_base(struct store_view *view,
+                                   struct store_cursor_base *base_out);
+
+/* Writes in a batch's view. */
+ASSAY_MUST_CHECK
+enum assay_err store_mirrored_set_base(struct store_view *view,
+                                       const struct store_cursor_base *base);
 
 /* The key of the entry that says: a draft with these bytes is hidden at the
  * first node. The mirror lacks its body, and must still hide its twins. */

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """A release's first node and its mirror are upgraded, in either order."""
 
+import shutil
+
 from integration.backup.ledgers import quoted_claim, with_team
 from driver import (RELEASED, TODAY, Ledger, check, files_with, free_port, main,
                     new_ledger, next_second, same, until)
@@ -92,4 +94,19 @@ def the_mirror_is_upgraded_first(folder, start):
     upgrade_in_turn(desk, desk.mirror, desk.first)
 
 
-main([the_first_node_is_upgraded_first, the_mirror_is_upgraded_first])
+def an_older_mirror_follows_a_restored_node(folder, start):
+    desk = MirroredDesk(folder, start)
+    desk.publish("The pier was rebuilt.")
+    desk.upgrade(desk.first)
+    desk.stop(desk.first)
+    desk.first.run("backup", f"{folder}/backup")
+    shutil.rmtree(desk.first.path / "db")
+    desk.first.run("restore", f"{folder}/backup")
+    desk.serve(desk.first)
+    text = "Tim rang the bell."
+    desk.take_down(desk.publish(text), text)
+    desk.stop(desk.mirror)
+
+
+main([the_first_node_is_upgraded_first, the_mirror_is_upgraded_first,
+      an_older_mirror_follows_a_restored_node])

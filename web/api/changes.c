@@ -5,7 +5,7 @@
 #include "protocol/key.h"
 #include "routes.h"
 #include "store/numbers.h"
-#include "store/teams/restored.h"
+#include "store/teams/mirrored.h"
 #include "system/array.h"
 
 #include <sodium.h>
@@ -130,11 +130,14 @@ static struct landmark landmark_at(struct web_call *call, uint64_t lsn)
     return landmark;
 }
 
-static bool has_landmark(struct web_call *call, const struct landmark *given)
+/* A mirror may not have got that far yet. Its lower next says so. */
+static bool fits_landmark(struct web_call *call, const struct landmark *given)
 {
-    const struct landmark own = landmark_at(call, store_get_u64(given->lsn));
+    const uint64_t lsn = store_get_u64(given->lsn);
+    const struct landmark own = landmark_at(call, lsn);
 
-    return memcmp(&own, given, sizeof(own)) == 0;
+    return lsn > store_view_last_lsn(call->visit->visibility->view) ||
+           memcmp(&own, given, sizeof(own)) == 0;
 }
 
 /* --- Takedowns */
@@ -252,6 +255,8 @@ static enum assay_err put_takedowns(struct changes *changes, size_t limit,
 
 /* --- The page */
 
+/* The LSNs of dropped records may follow the last record. A mirror doesn't know
+ * of them, so next never moves on to one. */
 static enum assay_err put_records(struct changes *changes, size_t limit,
                                   bool *has_more_out)
 {
@@ -261,12 +266,15 @@ static enum assay_err put_records(struct changes *changes, size_t limit,
     struct store_row row;
     enum assay_err err = ASSAY_OK;
 
+    if (changes->lsn > store_view_last_lsn(view)) {
+        changes->lsn = store_view_last_lsn(view);
+    }
     fmt_doc_put_ids(&call->doc, changes->document, "claims");
     for (int count = 0; err == ASSAY_OK && count < SCANNED_MAX &&
                         json_array_size(records) < limit;
          count++) {
         err = store_view_next(view, changes->lsn, &row);
-        changes->lsn = err == ASSAY_OK ? row.lsn : store_view_last_lsn(view);
+        changes->lsn = err == ASSAY_OK ? row.lsn : changes->lsn;
         if (err == ASSAY_OK && web_call_shows(call, &row)) {
             add_claims(changes, &row.record);
             err = web_call_add_record(call, records, &row);
@@ -275,7 +283,7 @@ static enum assay_err put_records(struct changes *changes, size_t limit,
     fmt_doc_put(&call->doc, changes->document, "records", records);
     fmt_doc_put_number(&call->doc, changes->document, "next",
                        cursor_of(changes));
-    *has_more_out = changes->lsn < store_view_last_lsn(view);
+    *has_more_out = store_view_next(view, changes->lsn, &row) == ASSAY_OK;
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
@@ -286,24 +294,29 @@ enum assay_err web_api_changes(struct web_call *call)
     struct place place;
     const bool wants_takedowns = read_place(call, &place);
     struct fmt_doc *doc = &call->doc;
+    struct store_cursor_base base;
     bool has_more = false;
 
     if (call->is_refused) {
         return ASSAY_OK;
     }
-    struct changes changes = {
-        .call = call,
-        .document = fmt_doc_begin(doc, "assay-changes/1"),
-        .seen = fmt_doc_object(doc),
-        .shift = store_restored_shift(call->visit->visibility->view)};
+    enum assay_err err =
+        store_mirrored_base(call->visit->visibility->view, &base);
 
-    if (!has_landmark(call, &place.landmark) || !go_to(&changes, after)) {
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    struct changes changes = {.call = call,
+                              .document = fmt_doc_begin(doc, "assay-changes/1"),
+                              .seen = fmt_doc_object(doc),
+                              .shift = base.shift};
+
+    if (!fits_landmark(call, &place.landmark) || !go_to(&changes, after)) {
         /* An empty page whose next is 0 makes the follower begin again. */
         place = (struct place){.version = {0}};
         limit = 0;
     }
-    enum assay_err err = put_records(&changes, limit, &has_more);
-
+    err = put_records(&changes, limit, &has_more);
     if (err == ASSAY_OK) {
         err = put_takedowns(&changes, limit, wants_takedowns ? &place : NULL,
                             &has_more);
