@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * reconcile_internal.h - the parts of the machine in reconcile.h: what both
- * follow (reconcile_teams.c), what differs (reconcile_compare.c), logs with
- * forks (reconcile_forks.c), and records to send (reconcile_send.c). Not
- * installed.
+ * follow (reconcile_teams.c), when a round begins (reconcile_rounds.c), what
+ * differs (reconcile_compare.c), logs with forks (reconcile_forks.c), and
+ * records to send (reconcile_send.c). Not installed.
  */
 #ifndef ASSAY_PROTOCOL_SYNC_RECONCILE_INTERNAL_H
 #define ASSAY_PROTOCOL_SYNC_RECONCILE_INTERNAL_H
@@ -187,6 +187,11 @@ assay_reconcile_teams_feed(struct assay_reconcile *reconcile,
 void assay_reconcile_teams_produce(struct assay_reconcile *reconcile,
                                    struct assay_cbor_writer *writer);
 void assay_reconcile_teams_clear(struct assay_reconcile *reconcile);
+
+/* reconcile_rounds.c */
+
+/* The roots differ: counts a new round. False if it is time to give up. */
+bool assay_reconcile_rounds_begin(struct assay_reconcile *reconcile);
 
 /* reconcile_compare.c */
 

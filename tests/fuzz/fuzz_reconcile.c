@@ -25,7 +25,7 @@ enum {
     MADE_UP,    /* Two bytes: the length of a message that follows. */
     PEER_SENDS, /* Records, one after the other, until there is none. */
     SUBJECT_SENDS,
-    SETTLE, /* One byte: how many records were new. */
+    SETTLE, /* One byte: how many records were new. It gives turns, too. */
     RENEW,
     FOLLOW, /* One byte: all, or some teams. */
     STEPS
@@ -34,6 +34,7 @@ enum {
 /* Bits of the first byte. */
 #define STAGE_DIALLER 1U
 #define STAGE_OTHER_TEAMS 2U
+#define STAGE_TURNS 4U
 
 struct script {
     const uint8_t *data;
@@ -50,6 +51,7 @@ static struct history *history;
 static struct side subject;
 static struct side peer;
 static struct assay_id teams[2];
+static bool takes_turns;
 static uint8_t buffer[ASSAY_MESSAGE_MAX];
 static struct assay_bytes said; /* By the subject, last; borrows from buffer. */
 
@@ -109,13 +111,15 @@ static void make_machine(struct side *side, bool is_dialler, bool has_all,
                          struct assay_msg_root *root_out)
 {
     struct assay_reconcile_config config = {.is_dialler = is_dialler,
-                                            .follows = follows_of(has_all)};
+                                            .follows = follows_of(has_all),
+                                            .takes_turns = takes_turns};
     enum assay_err err = assay_reconcile_new(&config, &side->machine);
 
     ASSAY_CHECK(err == ASSAY_OK);
     err = assay_reconcile_opening(side->machine, memledger_view(side->ledger),
                                   root_out);
     ASSAY_CHECK(err == ASSAY_OK);
+    root_out->has_portion = takes_turns;
 }
 
 static enum assay_err feed(struct side *side, struct assay_bytes bytes)
@@ -277,6 +281,9 @@ static void take_step(struct script *script)
         break;
     case SETTLE:
         count = take_byte(script);
+        assay_reconcile_set_portion(subject.machine, count % 4);
+        assay_reconcile_give_turn(subject.machine);
+        assay_reconcile_give_turn(peer.machine);
         settle(&subject, count);
         settle(&peer, count);
         break;
@@ -301,6 +308,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t data_len)
         make_ledgers();
     }
     said = ASSAY_BYTES_NONE;
+    takes_turns = (stage & STAGE_TURNS) != 0;
     make_machine(&subject, is_dialler, true, &roots[0]);
     make_machine(&peer, !is_dialler, (stage & STAGE_OTHER_TEAMS) == 0,
                  &roots[1]);

@@ -204,6 +204,10 @@ enum assay_err exchange_turn(struct exchange_side *from,
     struct flight flight = {.bytes = NULL};
     enum assay_err err;
 
+    if (assay_reconcile_turn(from->machine) == ASSAY_TURN_WANTED) {
+        assay_reconcile_set_portion(from->machine, from->portion);
+        assay_reconcile_give_turn(from->machine);
+    }
     do {
         err = say_all(from, &flight);
     } while (err == ASSAY_OK && settle(from));
@@ -212,7 +216,8 @@ enum assay_err exchange_turn(struct exchange_side *from,
         err = take_all(to, &flight);
     }
     (void)settle(to);
-    *said_out = flight.count > 0;
+    *said_out = flight.count > 0 ||
+                assay_reconcile_turn(from->machine) == ASSAY_TURN_WANTED;
     free(flight.bytes);
     free(flight.pieces);
     return err;
@@ -222,7 +227,8 @@ static void begin_side(struct exchange_side *side, bool is_dialler,
                        uint64_t seed, struct assay_msg_root *root_out)
 {
     struct assay_reconcile_config config = {.is_dialler = is_dialler,
-                                            .follows = side->follows};
+                                            .follows = side->follows,
+                                            .takes_turns = side->portion > 0};
     uint64_t begin = now_ns();
     enum assay_err err;
 
@@ -233,6 +239,9 @@ static void begin_side(struct exchange_side *side, bool is_dialler,
     ASSAY_CHECK(err == ASSAY_OK);
     err = assay_reconcile_opening(side->machine, side->view, root_out);
     ASSAY_CHECK(err == ASSAY_OK);
+    /* As its hello would say. */
+    root_out->has_portion = config.takes_turns;
+    root_out->portion = ASSAY_RECONCILE_PORTION_FIRST;
     side->cpu_ns += now_ns() - begin;
 }
 

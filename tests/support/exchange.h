@@ -21,6 +21,7 @@ struct exchange_side {
     struct assay_follows follows;
     exchange_take_fn take;
     void *context;
+    uint64_t portion;                /* With it, the side takes turns. */
     struct assay_reconcile *machine; /* Made by exchange_begin. */
 
     /* What it said and got. */

@@ -16,6 +16,7 @@
 #include <stdlib.h>
 
 #define SEEDS 150
+#define LARGE_SEEDS 6
 #define TEAMS_MAX 8
 
 static uint64_t only_seed;
@@ -32,12 +33,12 @@ struct world {
     struct assay_follows follows[2];
 };
 
-static void grow(struct history *history)
+static void grow(struct history *history, size_t least)
 {
     struct history_mix mix = {.team_max = 1 + history_below(history, 5)};
 
-    mix.count =
-        2 + history_below(history, history_once_in(history, 10) ? 600 : 120);
+    mix.count = least + history_below(history,
+                                      history_once_in(history, 10) ? 600 : 120);
     mix.fork_once_in = history_once_in(history, 3) ? 0 : 3;
     mix.heal_once_in = history_once_in(history, 3) ? 0 : 6;
     mix.end_once_in = history_once_in(history, 2) ? 0 : 12;
@@ -86,6 +87,16 @@ static void deal(struct world *world)
     free(order);
 }
 
+static void give_all(struct world *world, size_t side)
+{
+    for (size_t i = 0; i < history_count(world->history); i++) {
+        if (!world->held[side][i]) {
+            memledger_put(world->ledgers[side], world->history, i);
+            world->held[side][i] = true;
+        }
+    }
+}
+
 static void find_teams(struct world *world)
 {
     for (size_t i = 0; i < history_count(world->history); i++) {
@@ -122,7 +133,7 @@ static void choose_follows(struct world *world)
     }
 }
 
-static struct world *world_new(uint64_t seed)
+static struct world *world_new(uint64_t seed, size_t least)
 {
     struct world *world = calloc(1, sizeof(*world));
     size_t count;
@@ -130,7 +141,7 @@ static struct world *world_new(uint64_t seed)
     assert_non_null(world);
     world->seed = seed;
     world->history = history_new(seed);
-    grow(world->history);
+    grow(world->history, least);
     count = history_count(world->history);
     world->team_of = calloc(count, sizeof(size_t));
     assert_non_null(world->team_of);
@@ -234,6 +245,29 @@ static void check_ended(const struct world *world,
     }
 }
 
+/* Frees the world, and returns the number of rounds. */
+static uint64_t play(struct world *world, uint64_t dialler_portion,
+                     uint64_t listener_portion)
+{
+    const uint64_t seed = world->seed;
+    struct assay_reconcile_stats stats;
+    struct exchange exchange;
+
+    set_sides(&exchange, world, seed % 2);
+    exchange.dialler.portion = dialler_portion;
+    exchange.listener.portion = listener_portion;
+    exchange_begin(&exchange, seed);
+    if (exchange_run(&exchange) != ASSAY_OK) {
+        print_seed(world, "a machine failed");
+        fail();
+    }
+    check_ended(world, &exchange);
+    assay_reconcile_stats(exchange.dialler.machine, &stats);
+    exchange_end(&exchange);
+    world_free(world);
+    return stats.round_count;
+}
+
 static void both_come_to_hold_all_that_both_follow(void **state)
 {
     uint64_t first = only_seed > 0 ? only_seed : 1;
@@ -241,25 +275,36 @@ static void both_come_to_hold_all_that_both_follow(void **state)
     (void)state;
 
     for (uint64_t seed = first; seed < end; seed++) {
-        struct world *world = world_new(seed);
-        struct exchange exchange;
-
-        set_sides(&exchange, world, seed % 2);
-        exchange_begin(&exchange, seed);
-        if (exchange_run(&exchange) != ASSAY_OK) {
-            print_seed(world, "a machine failed");
-            fail();
-        }
-        check_ended(world, &exchange);
-        exchange_end(&exchange);
-        world_free(world);
+        (void)play(world_new(seed, 2), 0, 0);
     }
+}
+
+static void so_they_do_in_portions(void **state)
+{
+    uint64_t first = only_seed > 0 ? only_seed : 1;
+    uint64_t end = only_seed > 0 ? only_seed + 1 : LARGE_SEEDS + 1;
+    uint64_t most_rounds = 0;
+    (void)state;
+
+    for (uint64_t seed = first; seed < end; seed++) {
+        struct world *world = world_new(seed, 2000);
+
+        give_all(world, seed / 2 % 2);
+        world->follows[0] = (struct assay_follows){.is_all = true};
+        world->follows[1] = world->follows[0];
+        /* Every third listener is of a version that takes no turns. */
+        const uint64_t rounds = play(world, 128, seed % 3 == 0 ? 0 : 128);
+
+        most_rounds = rounds > most_rounds ? rounds : most_rounds;
+    }
+    assert_true(only_seed > 0 || most_rounds > 3);
 }
 
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(both_come_to_hold_all_that_both_follow),
+        cmocka_unit_test(so_they_do_in_portions),
     };
 
     if (argc > 1) {
