@@ -20,6 +20,8 @@
 
 #include <stdlib.h>
 
+#define SHORT_LINK_MS 60000
+
 enum reason { FILL, RETRY, SWAP, REASON_COUNT };
 
 static int compare_allies(const void *left, const void *right)
@@ -319,6 +321,18 @@ bool assay_allies_need(const struct assay_membership *membership,
 
 /* --- What became of a dial or a neighbour */
 
+/* A member that accepts and then fails, again and again, would otherwise push
+ * out a good neighbour each time. */
+static uint64_t rest_after_loss_ms(const struct assay_membership_run *run,
+                                   struct assay_known_ally *ally)
+{
+    const bool was_short = run->now_ms < ally->joined_ms + SHORT_LINK_MS;
+
+    ally->short_count = was_short ? ally->short_count + 1 : 0;
+    return assay_membership_doubled(ASSAY_REST_MS, ally->short_count,
+                                    ASSAY_ALLY_SWAP_MS);
+}
+
 void assay_allies_failed(struct assay_membership_run *run,
                          const struct assay_key *key, bool was_neighbour)
 {
@@ -329,7 +343,8 @@ void assay_allies_failed(struct assay_membership_run *run,
     }
     ally->is_away = true;
     ally->turn += was_neighbour ? 0 : 1;
-    ally->rest_until_ms = after(run, ASSAY_REST_MS);
+    ally->rest_until_ms = after(
+        run, was_neighbour ? rest_after_loss_ms(run, ally) : ASSAY_REST_MS);
     for (size_t alliance = 0; alliance < ASSAY_ALLIANCES_MAX; alliance++) {
         struct assay_alliance_clocks *clocks =
             &run->membership->alliances[alliance];
@@ -370,12 +385,17 @@ void assay_allies_full(struct assay_membership_run *run,
 }
 
 /* If one member is back, the others may be, too. */
-void assay_allies_joined(struct assay_membership *membership,
+void assay_allies_joined(struct assay_membership_run *run,
                          const struct assay_link *link)
 {
+    struct assay_membership *membership = run->membership;
     struct assay_known_ally *ally = find(membership, &link->address->key);
 
-    if (ally == NULL || !ally->is_away) {
+    if (ally == NULL) {
+        return;
+    }
+    ally->joined_ms = run->now_ms;
+    if (!ally->is_away) {
         return;
     }
     ally->is_away = false;

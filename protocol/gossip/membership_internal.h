@@ -54,6 +54,8 @@ struct assay_known_ally {
     struct assay_ally given;
     uint64_t tag;
     uint64_t rest_until_ms;
+    uint64_t joined_ms;   /* When it last became a neighbour. */
+    uint32_t short_count; /* Its links in a row that were lost soon. */
     uint32_t turn;
     bool is_away; /* The last dial has failed, or it was lost as a neighbour. */
 };
@@ -331,7 +333,7 @@ void assay_allies_failed(struct assay_membership_run *run,
                          const struct assay_key *key, bool was_neighbour);
 void assay_allies_full(struct assay_membership_run *run,
                        const struct assay_key *key);
-void assay_allies_joined(struct assay_membership *membership,
+void assay_allies_joined(struct assay_membership_run *run,
                          const struct assay_link *link);
 
 /* Puts out the neighbour whose place a newcomer has taken, if one is spare. */

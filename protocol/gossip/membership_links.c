@@ -363,7 +363,7 @@ bool assay_link_activate(struct assay_membership_run *run,
     if (!make_room(run, link)) {
         return false;
     }
-    assay_allies_joined(membership, link);
+    assay_allies_joined(run, link);
     assay_link_move(run, link, ASSAY_LINK_ACTIVE, 0);
     assay_passive_remove(membership, &link->address->key);
     assay_address_is_taken(membership, &link->address->key);
@@ -388,6 +388,7 @@ void assay_link_end_youngest(struct assay_membership_run *run,
 
         if (link->state == ASSAY_LINK_ACTIVE && link != except &&
             !link->is_static && !link->is_partner &&
+            (link->alliances & ~except->alliances) == 0 &&
             (youngest == NULL || link->since_ms > youngest->since_ms)) {
             youngest = link;
         }

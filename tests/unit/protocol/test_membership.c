@@ -217,6 +217,33 @@ static bool check_rests(struct assay_membership *membership,
 }
 
 /* Who was reached and is lost again is dialled as if it had never failed. */
+static void
+an_ally_that_accepts_and_fails_is_dialled_less_and_less(void **state)
+{
+    struct assay_membership *membership = member_machine(0, 0);
+    const struct assay_ally ally = {member_node(1).key, 1, true};
+    const uint64_t hour_ms = 3600000;
+    unsigned dials = 0;
+    (void)state;
+
+    assert_int_equal(assay_membership_set_allies(membership, &ally, 1),
+                     ASSAY_OK);
+    for (uint64_t now_ms = 1000; now_ms < hour_ms;
+         now_ms = assay_membership_deadline_ms(membership)) {
+        member_step(membership, ASSAY_MEMBERSHIP_TICK, now_ms, 0);
+        if (member_dialled() == 1) {
+            dials++;
+            member_connected(membership, now_ms, 1, 1, true);
+            member_say(membership, now_ms, 1, ASSAY_MSG_NEIGHBOR,
+                       ASSAY_NEIGHBOR_ACCEPT, 1);
+            assert_non_null(member_find(ASSAY_MEMBERSHIP_UP, 1));
+            member_step(membership, ASSAY_MEMBERSHIP_LOST, now_ms, 1);
+        }
+    }
+    assert_in_range(dials, 10, 20);
+    assay_membership_free(membership);
+}
+
 static void rests_grow_and_begin_again_after_success(void **state)
 {
     struct assay_membership *membership = member_machine(0, 0);
@@ -463,6 +490,8 @@ int main(void)
         cmocka_unit_test(a_clock_that_jumps_ahead_is_one_tick),
         cmocka_unit_test(silent_strangers_keep_nobody_away),
         cmocka_unit_test(a_static_peer_is_dialled_for_ever),
+        cmocka_unit_test(
+            an_ally_that_accepts_and_fails_is_dialled_less_and_less),
         cmocka_unit_test(rests_grow_and_begin_again_after_success),
         cmocka_unit_test(fifty_static_peers_are_all_neighbours),
         cmocka_unit_test(static_peers_beyond_the_limit_are_not_taken),
