@@ -3,11 +3,20 @@
 
 #include "../process/clock.h"
 #include "store/teams/leaving.h"
+#include "system/array.h"
 
 #include <stdlib.h>
 
 /* By then, a keeper has noticed that the desk is gone. */
 #define TRYING_S ((uint64_t)30 * 86400)
+
+/* A separation that no member is known to have. */
+struct untold {
+    uint64_t lsn;
+    uint64_t began_ms;
+    uint64_t due_ms;
+    size_t turn; /* Which node is next. */
+};
 
 static bool has_heard_since(const struct node_leaving *leaving,
                             const struct store_leaving *left)
@@ -21,70 +30,121 @@ static bool has_heard_since(const struct node_leaving *leaving,
     return false;
 }
 
+/* Moves to the separation after left->lsn. The caller frees its nodes. */
+static bool read_next(const struct node_leaving *leaving,
+                      struct store_leaving *left)
+{
+    return store_leaving_next(leaving->given->ledger,
+                              node_clock_wall_s() - TRYING_S, left) == ASSAY_OK;
+}
+
+static void find_new(struct node_leaving *leaving)
+{
+    struct store_leaving left = {.lsn = leaving->seen_lsn};
+
+    while (read_next(leaving, &left)) {
+        const struct untold untold = {.lsn = left.lsn,
+                                      .began_ms = node_clock_ms()};
+
+        if (!has_heard_since(leaving, &left)) {
+            SYSTEM_ARRAY_ADD(&leaving->untold, untold);
+        }
+        free(left.nodes.list);
+    }
+    leaving->seen_lsn = left.lsn;
+    leaving->has_looked = true;
+}
+
+static struct untold *first_of(const struct node_leaving *leaving)
+{
+    return system_array_items(&leaving->untold);
+}
+
+static void drop_first(struct node_leaving *leaving)
+{
+    struct untold *all = first_of(leaving);
+
+    leaving->untold.len -= sizeof(*all);
+    all[0] = all[leaving->untold.len / sizeof(*all)];
+}
+
+static void rest_first(struct node_leaving *leaving)
+{
+    struct untold *untold = first_of(leaving);
+    const uint64_t now_ms = node_clock_ms();
+
+    untold->due_ms = now_ms + node_known_rest_ms(untold->began_ms, now_ms);
+}
+
+static int compare_due(const void *left, const void *right)
+{
+    return system_array_order(((const struct untold *)left)->due_ms,
+                              ((const struct untold *)right)->due_ms);
+}
+
 /* False if no member has an address. */
 static bool next_address(struct node_leaving *leaving,
-                         const struct store_known_nodes *nodes,
+                         const struct store_leaving *left,
                          struct node_address *address_out)
 {
     const struct node_given *given = leaving->given;
 
-    for (size_t i = 0; i < nodes->count; i++) {
-        const struct store_known_node *node =
-            &nodes->list[leaving->turn++ % nodes->count];
+    for (size_t i = 0; i < left->nodes.count; i++) {
+        const size_t at = first_of(leaving)->turn++ % left->nodes.count;
+        const struct store_known_node *node = &left->nodes.list[at];
 
         if (!assay_key_equal(&node->key, &given->key->pair.key) &&
             node_known_read(node, given->config->allows_private != 0,
                             address_out)) {
+            leaving->asks_keeper = at < left->keeper_count;
             return true;
         }
     }
     return false;
 }
 
-static void rest(struct node_leaving *leaving)
+/* The desk may have joined again or been expelled, or the time may be up. */
+static void tell_first(struct node_leaving *leaving)
 {
-    const uint64_t now_ms = node_clock_ms();
-
-    leaving->due_ms = now_ms + node_known_rest_ms(leaving->began_ms, now_ms);
-}
-
-static void tell(struct node_leaving *leaving, const struct store_leaving *left)
-{
-    const bool is_new = left->lsn != leaving->lsn;
+    const uint64_t lsn = first_of(leaving)->lsn;
+    struct store_leaving left = {.lsn = lsn - 1};
     struct node_address address;
 
-    if (is_new) {
-        leaving->lsn = left->lsn;
-        leaving->began_ms = node_clock_ms();
-        leaving->turn = 0;
+    if (read_next(leaving, &left) && left.lsn == lsn &&
+        next_address(leaving, &left, &address)) {
+        leaving->is_syncing =
+            node_waits_begin(leaving->waits, NODE_LEAVING_CLIENT, &address) ==
+            ASSAY_OK;
+        rest_first(leaving);
+    } else {
+        drop_first(leaving);
     }
-    if ((is_new && has_heard_since(leaving, left)) ||
-        !next_address(leaving, &left->nodes, &address)) {
-        leaving->told_lsn = left->lsn;
-        return;
-    }
-    leaving->is_syncing = node_waits_begin(leaving->waits, NODE_LEAVING_CLIENT,
-                                           &address) == ASSAY_OK;
-    rest(leaving);
+    free(left.nodes.list);
+}
+
+void node_leaving_clear(struct node_leaving *leaving)
+{
+    assay_buffer_clear(&leaving->untold);
 }
 
 void node_leaving_note(struct node_leaving *leaving)
 {
-    if (leaving->due_ms == UINT64_MAX) {
-        leaving->due_ms = 0;
-    }
+    leaving->has_looked = false;
 }
 
-/* A member that refuses this node has a roster without the desk. */
+/* A keeper that refuses this node knows that the desk is gone. Any other member
+ * may have left itself, or may have an older roster. */
 void node_leaving_synced(struct node_leaving *leaving,
                          const struct node_sync_result *result)
 {
+    const struct assay_control_progress *progress = &result->progress;
+    const bool has_taken_it = progress->is_synced && !progress->shares_no_team;
+
     leaving->is_syncing = false;
-    if (result->progress.is_synced || result->refused != NULL) {
-        leaving->told_lsn = leaving->lsn;
-        leaving->due_ms = 0;
+    if (has_taken_it || (result->refused != NULL && leaving->asks_keeper)) {
+        drop_first(leaving);
     } else {
-        rest(leaving);
+        rest_first(leaving);
     }
 }
 
@@ -95,17 +155,16 @@ uint64_t node_leaving_work(struct node_leaving *leaving)
     if (given->is_alone || node_config_is_mirror(given->config)) {
         return UINT64_MAX;
     }
-    while (!leaving->is_syncing && leaving->due_ms <= node_clock_ms()) {
-        struct store_leaving left = {.lsn = leaving->told_lsn};
-
-        if (store_leaving_next(given->ledger, node_clock_wall_s() - TRYING_S,
-                               &left) != ASSAY_OK) {
-            leaving->told_lsn = left.lsn;
-            leaving->due_ms = UINT64_MAX;
-            break;
-        }
-        tell(leaving, &left);
-        free(left.nodes.list);
+    if (!leaving->has_looked) {
+        find_new(leaving);
     }
-    return leaving->is_syncing ? UINT64_MAX : leaving->due_ms;
+    while (!leaving->is_syncing && leaving->untold.len > 0) {
+        qsort(first_of(leaving), leaving->untold.len / sizeof(struct untold),
+              sizeof(struct untold), compare_due);
+        if (first_of(leaving)->due_ms > node_clock_ms()) {
+            return first_of(leaving)->due_ms;
+        }
+        tell_first(leaving);
+    }
+    return UINT64_MAX;
 }

@@ -5,7 +5,8 @@
  * Leaving ends all connections with the members. If the node was off or cut off
  * at that moment, they would go on counting the desk. So it syncs with one of
  * them, trying one after the other, and that one tells the rest. After a
- * restart it does so again, unless it has heard from a member since.
+ * restart it does so again, unless it has heard from a member since. Several
+ * alliances take turns, so a dead one holds up no other.
  */
 #ifndef ASSAY_NODE_PEERS_LEAVING_H
 #define ASSAY_NODE_PEERS_LEAVING_H
@@ -22,13 +23,14 @@ struct node_leaving {
     struct node_waits *waits;
     const struct node_states *states;
 
+    bool has_looked;            /* For separations, since the last note. */
+    uint64_t seen_lsn;          /* The last one that it has found. */
+    struct assay_buffer untold; /* The first is the one of the running sync. */
     bool is_syncing;
-    uint64_t due_ms;   /* UINT64_MAX: all are told. */
-    uint64_t told_lsn; /* The separations up to this one are done with. */
-    uint64_t lsn;      /* The one that is being told, */
-    uint64_t began_ms; /* since when, */
-    size_t turn;       /* and to which node next. */
+    bool asks_keeper;
 };
+
+void node_leaving_clear(struct node_leaving *leaving);
 
 /* The ledger may have a new separation. */
 void node_leaving_note(struct node_leaving *leaving);

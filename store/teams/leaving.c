@@ -9,8 +9,9 @@
 /* ASSAY_E_NOT_FOUND unless the roster lists the desk. */
 static enum assay_err find_nodes(struct store_view *view,
                                  const struct store_partner *left,
-                                 struct store_known_nodes *nodes)
+                                 struct store_leaving *leaving)
 {
+    struct store_known_nodes *nodes = &leaving->nodes;
     struct store_tie tie = {
         .sort = STORE_TIE_KEEPER, .team = left->team, .keeper = left->team};
     struct assay_alliance alliance;
@@ -22,6 +23,7 @@ static enum assay_err find_nodes(struct store_view *view,
                   ? store_known_nodes_add(view, &tie, nodes)
                   : ASSAY_E_NOT_FOUND;
     }
+    leaving->keeper_count = nodes->count;
     for (size_t i = 0; err == ASSAY_OK && i < roster->count; i++) {
         tie.team = roster->entries[i].team;
         tie.node = roster->entries[i].node;
@@ -51,7 +53,7 @@ static enum assay_err read_leaving(struct store_ledger *ledger,
     err = store_own_teams_cached(ledger, view, &own);
     if (err == ASSAY_OK) {
         err = store_teams_have(&own, &separation->ends.desk)
-                  ? find_nodes(view, &separation->ends, &leaving->nodes)
+                  ? find_nodes(view, &separation->ends, leaving)
                   : ASSAY_E_NOT_FOUND;
     }
     store_teams_clear(&own);

@@ -15,6 +15,7 @@ struct store_leaving {
     /* Those of the keeper and the other members, the keeper's first. The caller
      * frees the list. */
     struct store_known_nodes nodes;
+    size_t keeper_count; /* How many are the keeper's. */
 };
 
 /* Moves to the next one after leaving->lsn that came after a time, and whose
