@@ -46,6 +46,10 @@ static const struct {
                       "this node itself or there are too many."},
     {"record-refused",
      "A peer sent an invalid record; rule says what is wrong with it."},
+    {"correction-waits",
+     "A team that the node doesn't follow has corrected or removed a record "
+     "that the node holds, but named-quota is used up for today. Raise it to "
+     "get the correction now."},
     {"capture-refused, peer-sent-false-bytes",
      "A fetched page does not match its hash. There is one line for each node "
      "that sent part of it, and peer-sent-false-bytes if one peer sent all of "

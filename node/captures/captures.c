@@ -5,6 +5,7 @@
 
 #include "../process/clock.h"
 #include "protocol/check.h"
+#include "store/teams/team_list.h"
 
 #include <stdlib.h>
 
@@ -194,6 +195,29 @@ static void after_look(uv_work_t *request, int status)
     }
 }
 
+/* The files of a team that is followed now may have been passed over. */
+static void copy_followed(struct node_captures *captures)
+{
+    const struct node_captures_hooks *hooks = &captures->hooks;
+    const struct store_teams *teams =
+        hooks->followed != NULL ? hooks->followed(hooks->context) : NULL;
+    struct node_look *look = &captures->look;
+    struct store_team_list list = {.ids = NULL};
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; teams != NULL && err == ASSAY_OK && i < teams->count;
+         i++) {
+        if (!store_teams_have(&look->followed, &teams->ids[i])) {
+            look->after_lsn[NODE_LOOK_CAPTURES] = 0;
+        }
+        err = store_team_list_add(&list, &teams->ids[i]);
+    }
+    store_teams_clear(&look->followed);
+    look->follows_all =
+        store_team_list_finish(&list, err, &look->followed) == ASSAY_OK &&
+        teams == NULL;
+}
+
 static void begin_look(struct node_captures *captures)
 {
     if (captures->is_looking || !captures->has_more ||
@@ -216,6 +240,7 @@ static void begin_look(struct node_captures *captures)
         captures->look.after_lsn[NODE_LOOK_CAPTURES] = captures->late_lsn - 1;
     }
     captures->late_lsn = 0;
+    copy_followed(captures);
     captures->look.cited_only = captures->keep == NODE_CAPTURES_CITED;
     captures->look.size_max = captures->size_max;
     captures->look.media_max = captures->media_max;
@@ -458,5 +483,6 @@ void node_captures_free(struct node_captures *captures)
     assay_buffer_clear(&captures->told_teams);
     store_teams_clear(&captures->desks);
     store_teams_clear(&captures->found_desks);
+    store_teams_clear(&captures->look.followed);
     free(captures);
 }

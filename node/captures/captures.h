@@ -84,6 +84,9 @@ struct node_captures_hooks {
 
     /* Whether one more line about a peer may be logged. */
     bool (*may_log)(void *context);
+
+    /* The teams that the node follows; NULL, also as a hook: all. */
+    const struct store_teams *(*followed)(void *context);
 };
 
 struct node_captures_counts {

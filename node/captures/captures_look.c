@@ -71,6 +71,21 @@ static bool is_found(const struct node_look *look, const uint8_t *sha256,
     return false;
 }
 
+/* A correction brings along all that its team has signed before. So of a team
+ * that is not followed, it is not enough that the team cites the file. */
+static bool is_evidence(struct store_view *view,
+                        const struct assay_record *record,
+                        const struct node_look *look)
+{
+    const struct assay_id team = team_of(view, record);
+
+    if (!look->follows_all && !store_teams_have(&look->followed, &team)) {
+        return store_files_is_cited_for(view, record, &look->followed);
+    }
+    return store_files_is_cited(view, record) ||
+           store_files_is_newer_copy(view, record);
+}
+
 /* Notes a capture if its bytes are wanted and missing. */
 static void look_at(struct store_ledger *ledger, struct store_view *view,
                     const struct assay_record *record, struct node_look *look)
@@ -85,8 +100,7 @@ static void look_at(struct store_ledger *ledger, struct store_view *view,
                             : look->size_max) ||
         store_captures_has(ledger, capture.sha256) ||
         is_found(look, capture.sha256, team_of(view, record)) ||
-        (look->cited_only && !store_files_is_cited(view, record) &&
-         !store_files_is_newer_copy(view, record) &&
+        (look->cited_only && !is_evidence(view, record, look) &&
          !is_of_desk(ledger, view, record, look))) {
         return;
     }

@@ -35,10 +35,12 @@ enum node_look_list {
 
 struct node_look {
     uint64_t after_lsn[NODE_LOOK_LIST_COUNT]; /* In and out. */
-    bool cited_only;       /* With their parts, and all of this node's desks. */
-    struct assay_key node; /* This one. */
-    uint64_t size_max;     /* Longer ones are not wanted. */
-    uint64_t media_max;    /* The same for video and sound. */
+    bool cited_only; /* With their parts, and all of this node's desks. */
+    bool follows_all;
+    struct store_teams followed; /* Otherwise these. */
+    struct assay_key node;       /* This one. */
+    uint64_t size_max;           /* Longer ones are not wanted. */
+    uint64_t media_max;          /* The same for video and sound. */
 
     struct node_look_found found[NODE_LOOK_FOUND_MAX]; /* Out. */
     size_t found_count;

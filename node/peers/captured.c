@@ -88,6 +88,16 @@ static bool may_log(void *context)
     return node_links_may_log(peers->links);
 }
 
+/* A mirror shows whatever its first node shows. */
+static const struct store_teams *followed(void *context)
+{
+    const struct node_peers *peers = context;
+
+    return node_config_is_mirror(peers->with.given.config)
+               ? NULL
+               : node_records_followed(peers->records);
+}
+
 enum assay_err node_captured_new(struct node_peers *peers)
 {
     const struct node_given *given = &peers->with.given;
@@ -100,7 +110,8 @@ enum assay_err node_captured_new(struct node_peers *peers)
                                               .taken = taken,
                                               .key = key_of,
                                               .blame = blame,
-                                              .may_log = may_log};
+                                              .may_log = may_log,
+                                              .followed = followed};
 
     return node_captures_new(given->loop, given->ledger, given->log, &hooks,
                              &peers->captures);

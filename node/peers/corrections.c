@@ -2,7 +2,6 @@
 #include "corrections.h"
 
 #include "../process/clock.h"
-#include "missing.h"
 #include "protocol/key.h"
 #include "pump.h"
 #include "store/peers/corrections.h"
@@ -23,6 +22,8 @@
 /* A peer gets a tenth of a thread's time for its searches. */
 #define REST_TIMES 9
 
+#define WARN_PAUSE_MS 3600000
+
 /* A link that offers corrections. */
 struct talk {
     struct talk *next;
@@ -36,10 +37,10 @@ struct talk {
     uint64_t cursor;
     uint64_t answer_ms; /* Until when its answer is awaited; 0: it has come. */
     uint64_t list_ms;   /* The same for the peer's first list. */
+    bool has_list;      /* The peer's last list was not empty. */
 
     /* The peer's list. These belong to the pool during a turn. */
     struct assay_buffer holds;
-    bool has_list;
     bool needs_answer;
     uint64_t searched_lsn;
     uint64_t rest_ms;
@@ -55,6 +56,10 @@ struct node_corrections {
     uint64_t quiet_ms;  /* Until then a peer may ask for what was offered. */
     uint32_t taker;     /* The link whose offer was taken last, and when. */
     uint64_t taken_ms;
+    uint64_t warn_ms; /* From when on it may warn again. */
+    /* The rest that ended links have left. Strangers take it over, so they gain
+     * nothing by connecting again. */
+    uint64_t rest_ms;
 
     /* Of a turn. New talks come before these, so the pool never meets them. */
     struct talk *searched;
@@ -170,6 +175,9 @@ static void drop_ended(struct node_corrections *corrections)
 
         if (node_links_by_number(corrections->links, talk->link) == NULL) {
             *at = talk->next;
+            if (talk->rest_ms > corrections->rest_ms) {
+                corrections->rest_ms = talk->rest_ms;
+            }
             free_talk(talk);
         } else {
             at = &talk->next;
@@ -247,9 +255,36 @@ static bool puts_off(struct node_corrections *corrections, struct talk *talk)
 static bool is_wanted(const struct node_corrections *corrections,
                       const struct assay_id *team, const struct assay_id *head)
 {
-    struct store_ledger *ledger = corrections->given->ledger;
+    struct store_view *view = NULL;
+    struct store_row row;
+    const bool is_wanted =
+        store_view_begin(corrections->given->ledger, STORE_NOW, &view) ==
+            ASSAY_OK &&
+        store_view_by_id(view, team, &row) == ASSAY_OK &&
+        row.record.payload.kind == ASSAY_KIND_FOUND &&
+        store_view_by_id(view, head, &row) == ASSAY_E_NOT_FOUND;
 
-    return node_is_held(ledger, team) && !node_is_held(ledger, head);
+    store_view_end(view);
+    return is_wanted;
+}
+
+/* Says so, once an hour at most, if the team's quota for the day is used up. */
+static bool has_quota(struct node_corrections *corrections,
+                      const struct assay_id *team)
+{
+    const uint64_t now_ms = node_clock_ms();
+    char text[ASSAY_ID_TEXT_MAX];
+
+    if (node_records_expect(corrections->records, team)) {
+        return true;
+    }
+    if (now_ms >= corrections->warn_ms) {
+        corrections->warn_ms = now_ms + WARN_PAUSE_MS;
+        assay_id_format(ASSAY_ID_TEAM, team->hash, text);
+        node_log_event(corrections->given->log, NODE_LOG_WARN,
+                       "correction-waits", "team", text);
+    }
+    return false;
 }
 
 static void take_offer(struct node_corrections *corrections, struct talk *talk,
@@ -260,6 +295,9 @@ static void take_offer(struct node_corrections *corrections, struct talk *talk,
     struct assay_id head;
     bool is_first = true;
 
+    if (talk->answer_ms != 0 && talk->cursor != 0) {
+        set_earlier(&talk->send_ms, node_clock_ms()); /* The list goes on. */
+    }
     talk->answer_ms = 0;
     assay_cbor_reader_init(&offer, data);
     for (size_t i = 0; i < STORE_OFFER_MAX &&
@@ -272,7 +310,7 @@ static void take_offer(struct node_corrections *corrections, struct talk *talk,
          */
         memset(talk->sent, 0, sizeof(talk->sent));
         if ((is_first && puts_off(corrections, talk)) ||
-            (node_records_expect(corrections->records, &team) &&
+            (has_quota(corrections, &team) &&
              assay_session_fetch(session, &head) != ASSAY_OK)) {
             return;
         }
@@ -294,6 +332,7 @@ static struct talk *talk_of(struct node_corrections *corrections,
     if (talk != NULL) {
         talk->next = corrections->talks;
         talk->link = link->number;
+        talk->rest_ms = link->is_listed ? 0 : corrections->rest_ms;
         talk->list_ms = node_clock_ms() + ANSWER_MS;
         corrections->talks = talk;
     }

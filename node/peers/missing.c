@@ -28,18 +28,6 @@ bool node_is_missing(struct store_ledger *ledger, const struct assay_id *id)
     return is_missing;
 }
 
-bool node_is_held(struct store_ledger *ledger, const struct assay_id *id)
-{
-    struct store_view *view = NULL;
-    struct store_row row;
-    const bool is_held =
-        store_view_begin(ledger, STORE_NOW, &view) == ASSAY_OK &&
-        store_view_by_id(view, id, &row) == ASSAY_OK;
-
-    store_view_end(view);
-    return is_held;
-}
-
 void node_missing_ask_next(struct node_links *links,
                            const struct node_link *link,
                            const struct assay_id *ids, size_t count)

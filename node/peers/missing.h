@@ -13,9 +13,6 @@
  * not erased. */
 bool node_is_missing(struct store_ledger *ledger, const struct assay_id *id);
 
-/* Whether the ledger has a record's envelope. */
-bool node_is_held(struct store_ledger *ledger, const struct assay_id *id);
-
 /* Where the last requests to one peer ended. Begins as zeros. */
 struct node_missing_place {
     struct assay_id named; /* The last id that the peer was asked for. */

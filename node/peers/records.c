@@ -694,6 +694,14 @@ void node_records_configure(struct node_records *records)
     }
 }
 
+const struct store_teams *
+node_records_followed(const struct node_records *records)
+{
+    return node_policy_is_open(records->policy)
+               ? NULL
+               : node_policy_teams(records->policy);
+}
+
 bool node_records_expect(struct node_records *records,
                          const struct assay_id *team)
 {

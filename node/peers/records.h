@@ -47,6 +47,10 @@ void node_records_said(struct node_records *records, struct node_link *link,
                        const struct assay_session_event *said);
 void node_records_part(struct node_records *records, struct node_link *link);
 
+/* The teams whose records the node keeps; NULL: all. */
+const struct store_teams *
+node_records_followed(const struct node_records *records);
+
 /* As node_policy_expect. */
 bool node_records_expect(struct node_records *records,
                          const struct assay_id *team);

@@ -16,6 +16,9 @@
 /* Bounds the work for an address that is saved daily. */
 #define EARLIER_COPIES_MAX 256
 
+/* The same for a claim that was reworded again and again. */
+#define WORDINGS_MAX 64
+
 static bool is_named(struct store_view *view, const struct assay_id *id,
                      enum assay_kind kind)
 {
@@ -31,13 +34,89 @@ static size_t count_hashes(struct assay_buffer *hashes)
     return system_array_unique(hashes, ASSAY_HASH_SIZE, store_captures_compare);
 }
 
-static bool is_cited(struct store_view *view, const struct assay_id *id)
+static bool is_followed(struct store_view *view,
+                        const struct assay_record *record,
+                        const struct store_teams *followed)
 {
-    return is_named(view, id, ASSAY_KIND_SOURCE) ||
-           is_named(view, id, ASSAY_KIND_CLAIM);
+    struct store_log log;
+
+    return store_log_find(view, assay_record_log(record), &log) == ASSAY_OK &&
+           store_teams_have(followed, &log.team);
 }
 
-static bool has_cited_post(struct store_view *view, const struct assay_id *id)
+static bool is_named_by(struct store_view *view, const struct assay_id *id,
+                        const struct store_teams *followed)
+{
+    static const enum assay_kind kinds[] = {
+        ASSAY_KIND_VERDICT, ASSAY_KIND_SOURCE, ASSAY_KIND_CLAIM,
+        ASSAY_KIND_LINK, ASSAY_KIND_CHALLENGE};
+    struct assay_record namer;
+
+    for (size_t i = 0; i < sizeof(kinds) / sizeof(kinds[0]); i++) {
+        uint64_t lsn = 0;
+
+        while (store_refs_peek(view, id, kinds[i], &lsn, &namer) == ASSAY_OK) {
+            if (is_followed(view, &namer, followed)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* Goes from a source to its claim, and from a wording to the one before. */
+static bool concerns(struct store_view *view, struct store_row row,
+                     const struct store_teams *followed)
+{
+    for (size_t step = 0; step < WORDINGS_MAX; step++) {
+        const struct assay_id *next = assay_record_about(
+            &row.record, row.record.payload.kind == ASSAY_KIND_SOURCE
+                             ? ASSAY_REL_ON
+                             : ASSAY_REL_REPLACES);
+
+        if (is_followed(view, &row.record, followed) ||
+            is_named_by(view, &row.record.id, followed)) {
+            return true;
+        }
+        if (next == NULL) {
+            return false;
+        }
+        const struct assay_id id = *next;
+
+        if (store_view_by_id(view, &id, &row) != ASSAY_OK) {
+            return false;
+        }
+    }
+    return false;
+}
+
+static bool is_cited_in(struct store_view *view, const struct assay_id *id,
+                        enum assay_kind kind,
+                        const struct store_teams *followed)
+{
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    if (id == NULL || followed == NULL) {
+        return is_named(view, id, kind);
+    }
+    while (store_refs_next(view, id, kind, &lsn, &row) == ASSAY_OK) {
+        if (concerns(view, row, followed)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_cited(struct store_view *view, const struct assay_id *id,
+                     const struct store_teams *followed)
+{
+    return is_cited_in(view, id, ASSAY_KIND_SOURCE, followed) ||
+           is_cited_in(view, id, ASSAY_KIND_CLAIM, followed);
+}
+
+static bool has_cited_post(struct store_view *view, const struct assay_id *id,
+                           const struct store_teams *followed)
 {
     struct store_row row;
     uint64_t lsn = 0;
@@ -45,21 +124,29 @@ static bool has_cited_post(struct store_view *view, const struct assay_id *id)
     while (store_refs_next(view, id, ASSAY_KIND_CAPTURE, &lsn, &row) ==
            ASSAY_OK) {
         if (assay_record_names(&row.record, ASSAY_REL_POST_OF, id) &&
-            is_cited(view, &row.record.id)) {
+            is_cited(view, &row.record.id, followed)) {
             return true;
         }
     }
     return false;
 }
 
-bool store_files_is_cited(struct store_view *view,
-                          const struct assay_record *capture)
+bool store_files_is_cited_for(struct store_view *view,
+                              const struct assay_record *capture,
+                              const struct store_teams *followed)
 {
     const struct assay_id *page =
         assay_record_about(capture, ASSAY_REL_BELONGS_TO);
 
-    return is_cited(view, &capture->id) || is_cited(view, page) ||
-           has_cited_post(view, page != NULL ? page : &capture->id);
+    return is_cited(view, &capture->id, followed) ||
+           is_cited(view, page, followed) ||
+           has_cited_post(view, page != NULL ? page : &capture->id, followed);
+}
+
+bool store_files_is_cited(struct store_view *view,
+                          const struct assay_record *capture)
+{
+    return store_files_is_cited_for(view, capture, NULL);
 }
 
 /* With needs_post, only a quoted post or its thread counts as earlier. */
@@ -88,7 +175,7 @@ static bool has_earlier_copy(struct store_view *view,
 
         if (row.record.payload.time_s <= capture->payload.time_s &&
             ((fits && is_named(view, id, ASSAY_KIND_SOURCE)) ||
-             has_cited_post(view, id))) {
+             has_cited_post(view, id, NULL))) {
             return true;
         }
     }

@@ -6,12 +6,18 @@
 #ifndef ASSAY_STORE_DESK_FILES_H
 #define ASSAY_STORE_DESK_FILES_H
 
-#include "../view.h"
+#include "../teams/follows.h"
 
 /* Whether a claim or source cites a capture, or the page that it is a part of.
  */
 bool store_files_is_cited(struct store_view *view,
                           const struct assay_record *capture);
+
+/* The same, but only a check counts that one of these teams has made or refers
+ * to; with NULL, any does. */
+bool store_files_is_cited_for(struct store_view *view,
+                              const struct assay_record *capture,
+                              const struct store_teams *followed);
 
 /* Whether a source cites an earlier copy of a capture's address. Its text then
  * tells whether the quote is still there. The capture has its body. */

@@ -9,6 +9,14 @@ from driver import check, files_with, main, new_desk, new_ledger, same, until
 NAME = "Mara Voss"
 
 
+def connect(node, other):
+    """Both are closed to all other nodes, so no shorter way opens."""
+    node.ready()
+    other.ready()
+    other.ledger.run("peer", "add", node.id)
+    node.ledger.run("peer", "add", other.address())
+
+
 class Scene:
     def __init__(self, folder, start, *settings):
         self.start, self.author = start, new_desk(folder, "author")
@@ -19,14 +27,14 @@ class Scene:
         self.verdict = self.author.add_verdict(self.claim, "false", "Nobody did.", "--publish",
                                                by="author").split()[0]
         self.middle = new_desk(folder, "middle").trust(self.author.team)
-        start(self.middle, "--allow=open", "--peer", start(self.author, "--allow=open").address())
+        connect(start(self.middle), start(self.author))
         until(lambda: self.middle.has_record(self.verdict), "the check")
         self.middle.add_verdict(self.claim, "false", "We agree.", "--rests-on", self.verdict)
         self.far = self.reader("far", self.middle, *settings)
 
     def reader(self, name, of, *settings):
         ledger = new_ledger(self.author.folder, name).trust(self.middle.team)
-        self.start(ledger, "--allow=open", "--peer", of.node.address(), ledger.configure(*settings))
+        connect(self.start(ledger, ledger.configure(*settings)), of.node)
         until(lambda: ledger.has_record(self.verdict), f"{name} fetches the check")
         return ledger
 
@@ -100,11 +108,39 @@ def the_quota_holds_for_what_comes_with_a_correction(folder, start):
     scene.author.load(by="author", claims=[{"key": f"k{n}", "text": f"Claim {n}."} for n in range(99)])
     scene.author.by("author", "retract", scene.verdict, "--reason", "Wrong.")
     until(lambda: scene.far.json("stats")["records"] >= before + 20, "the day's records")
-    scene.far.run("sync")
+
+    def warns():
+        scene.far.run("sync")
+        return any("correction-waits" in line for line in scene.far.node.drained())
+
+    until(warns, "the warning")
     check(scene.far.json("stats")["records"] <= before + 40, "The quota is passed.")
+
+
+def a_correction_brings_only_the_files_of_its_check(folder, start):
+    scene = Scene(folder, start)
+
+    def cite(claim, text):
+        capture = scene.author.by("author", "capture", scene.author.write("page.txt", text))
+        scene.author.by("author", "source", "add", claim, "--stance", "supports", "--title", "Page",
+                        "--capture", capture.split()[0])
+
+    other = scene.author.add_claim("The gulls have left.", by="author")
+    cite(other, "Unrelated gulls.")
+    scene.author.add_verdict(other, "true", "So.", "--publish", by="author")
+    until(lambda: files_with(scene.middle, "Unrelated gulls."), "the unrelated file")
+    cite(scene.claim, "The pilot's report.")
+    scene.author.by("author", "edit", scene.claim, "--rating", "true", "--correction", "No.",
+                    "--publish")
+    until(lambda: files_with(scene.far, "The pilot's report."), "the correction's file")
+    scene.far.node.end()
+    scene.far.run("sync", scene.middle.node.address())
+    check(scene.far.has_record(other), "The log has a gap.")
+    same(files_with(scene.far, "Unrelated gulls."), [])
 
 
 main([an_erasure_goes_every_way_that_the_words_went, other_work_of_that_team_stays_away,
       a_correction_comes_once_it_is_approved_and_no_draft_does,
       a_revocation_undoes_a_thiefs_retraction, one_sync_without_a_node_brings_it,
-      an_operators_order_stays_in_its_desk, the_quota_holds_for_what_comes_with_a_correction])
+      an_operators_order_stays_in_its_desk, the_quota_holds_for_what_comes_with_a_correction,
+      a_correction_brings_only_the_files_of_its_check])
