@@ -178,12 +178,40 @@ static enum assay_err find_move(struct search *search,
 
 /* What the verdicts that supersede one have come to. */
 struct versions {
-    enum assay_rating rating; /* That is looked for. */
+    enum assay_rating rating; /* That is looked for, */
+    struct assay_id first;    /* and the verdict that has it. */
     size_t count;
     size_t newest_count;   /* Of those that are not superseded themselves. */
     bool has_other_rating; /* One of these has. */
     struct assay_id next;  /* The smallest id of the newest, or else of all. */
 };
+
+/* RECORDS 9.7: "A version without a body has the basis's rating if only minor
+ * edits without bodies lead from it to the basis." */
+static bool has_rating(const struct search *search,
+                       const struct versions *versions)
+{
+    struct assay_record at = search->found;
+
+    for (size_t step = 0; at.body.data == NULL && step < ASSAY_ORIGINALS_MAX;
+         step++) {
+        const struct assay_id *mended =
+            assay_record_about(&at, ASSAY_REL_MINOR_EDIT_OF);
+
+        if (mended == NULL) {
+            return false;
+        }
+        const struct assay_id id = *mended;
+
+        if (assay_id_equal(&id, &versions->first)) {
+            return true;
+        }
+        if (search->view->load(search->view->context, &id, &at) != ASSAY_OK) {
+            return false;
+        }
+    }
+    return assay_review_rating_of(&search->found) == versions->rating;
+}
 
 static enum assay_err add_version(const struct search *search,
                                   struct versions *versions)
@@ -204,8 +232,7 @@ static enum assay_err add_version(const struct search *search,
     versions->count++;
     if (!is_superseded) {
         versions->newest_count++;
-        versions->has_other_rating |=
-            assay_review_rating_of(version) != versions->rating;
+        versions->has_other_rating |= !has_rating(search, versions);
     }
     return err;
 }
@@ -247,7 +274,7 @@ enum assay_err assay_review_follow_rating(const struct assay_log_view *view,
                             .team = &of->team};
 
     for (size_t step = 0; rating != 0 && step < ASSAY_ORIGINALS_MAX; step++) {
-        struct versions versions = {.rating = rating};
+        struct versions versions = {.rating = rating, .first = verdict->id};
         enum assay_err err = find_versions(&search, &versions);
 
         if (err != ASSAY_OK || versions.has_other_rating) {

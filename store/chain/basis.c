@@ -96,6 +96,8 @@ enum assay_err store_basis_find(struct store_view *view,
     whole = *basis_out;
     if (unmasked != view) {
         err = find(unmasked, verdict, &of->team, &whole);
+        /* An edit may be marked as minor, and still change the rating. */
+        basis_out->is_stale |= err == ASSAY_OK && whole.is_stale;
     }
     if (err == ASSAY_OK && whole.is_repeat) {
         err = find_among(unmasked, whole, store_takedown_of_verdict);

@@ -5,6 +5,8 @@
 #include "parts.h"
 #include "protocol/rules/same_words.h"
 #include "store/chain/version.h"
+#include "store/chain/wordings.h"
+#include "store/public/visibility.h"
 
 #define WORDING_LEN_MAX 240
 
@@ -157,4 +159,35 @@ void web_basis_write_in_header(struct web_page *page,
     web_rating_badge(html, finding.verdict.rating, finding.verdict.word);
     write_details(html, whole, &finding);
     WEB_HTML(html, "</li></ul>\n");
+}
+
+bool web_basis_is_corrected_elsewhere(struct web_page *page,
+                                      const struct store_chain *chain)
+{
+    const struct assay_authority *author = chain->item.validity.authority;
+    struct store_view *view = page->visit->visibility->view;
+    struct assay_id at;
+    struct store_row row;
+
+    if (author == NULL || chain->is_replaced || chain->as_of_s != STORE_NOW ||
+        chain->item.row->record.body.data == NULL ||
+        web_visit_shows_team(page->visit, &author->team) ||
+        !web_page_is_ok(page,
+                        store_wordings_public(view, &chain->item.id, &at))) {
+        return false;
+    }
+    /* Minor edits correct nothing. */
+    for (size_t step = 0;
+         step < ASSAY_ORIGINALS_MAX && !assay_id_equal(&at, &chain->item.id) &&
+         web_page_is_ok(page, store_view_by_id(view, &at, &row));
+         step++) {
+        const struct assay_id *mended =
+            assay_record_about(&row.record, ASSAY_REL_MINOR_EDIT_OF);
+
+        if (mended == NULL) {
+            return true;
+        }
+        at = *mended;
+    }
+    return false;
 }

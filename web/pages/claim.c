@@ -4,6 +4,7 @@
 #include "../html/finding.h"
 #include "../html/verdict_walk.h"
 #include "../room/domain.h"
+#include "basis.h"
 #include "changes.h"
 #include "claim_header.h"
 #include "formats/input/reasons.h"
@@ -207,6 +208,10 @@ static void write_notices(struct web_page *page,
         WEB_HTML(html, "<p class='notice'><b>{claim.invalid}</b></p>\n");
     }
     write_rewording(page, chain);
+    if (web_basis_is_corrected_elsewhere(page, chain)) {
+        WEB_HTML(html,
+                 "<p class='notice'><b>{claim.corrected-elsewhere}</b></p>\n");
+    }
     write_blackout(page, chain);
     web_taken_down_notice(page, &item->row->record);
 }

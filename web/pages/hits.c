@@ -233,6 +233,9 @@ static void write_hit(struct web_page *page, const struct search_hit *hit,
         write_teaser(page, hit->chain);
     }
     web_basis_write_in_list(page, hit->chain);
+    if (web_basis_is_corrected_elsewhere(page, hit->chain)) {
+        WEB_HTML(&page->html, "<p><b>{claim.corrected-elsewhere}</b></p>");
+    }
     if (form != WEB_HIT_BRIEF && hit->has_parts) {
         write_parts(page, hit->chain);
     }

@@ -58,10 +58,8 @@ static bool is_on_own(struct making *making, const struct assay_record *record)
     return by != NULL && of != NULL && assay_id_equal(&by->team, &of->team);
 }
 
-/* Whether a verdict is shown, or another one rests on it. */
-static bool matters(struct making *making, const struct store_row *verdict)
+static bool is_basis(struct making *making, const struct assay_id *id)
 {
-    const struct assay_id *id = &verdict->record.id;
     struct store_row row;
     uint64_t cursor = 0;
 
@@ -69,6 +67,31 @@ static bool matters(struct making *making, const struct store_row *verdict)
                                          ASSAY_KIND_VERDICT, &cursor, &row))) {
         if (assay_record_names(&row.record, ASSAY_REL_RESTS_ON, id)) {
             return true;
+        }
+    }
+    return false;
+}
+
+/* Whether a verdict is shown, or another one rests on it or on a version that
+ * it has only mended. */
+static bool matters(struct making *making, const struct store_row *verdict)
+{
+    struct store_row at = *verdict;
+
+    for (size_t step = 0; step < ASSAY_ORIGINALS_MAX; step++) {
+        const struct assay_id *mended =
+            assay_record_about(&at.record, ASSAY_REL_MINOR_EDIT_OF);
+
+        if (is_basis(making, &at.record.id)) {
+            return true;
+        }
+        if (mended == NULL) {
+            break;
+        }
+        const struct assay_id id = *mended;
+
+        if (!is_ok(making, store_view_by_id(making->visit->view, &id, &at))) {
+            break;
         }
     }
     return web_visit_shows(making->visit, verdict);

@@ -19,7 +19,7 @@ import { movedFrom } from "../../../web/assets/verify/rules/publication.js";
 import { ask } from "../../../web/assets/verify/view/opinion.js";
 import { launch, newPage, screenshot } from "../../browser/harness.js";
 import { checkAt } from "../../browser/verify/story.js";
-import { check, scratch, until } from "../../driver/index.js";
+import { check, newLedger, scratch, until } from "../../driver/index.js";
 import { KEYS, hash, isRecord, map, seal } from "../../conformance/verify/making.js";
 import { DAY, chainAt, clock, edited, itemsOf, newDesk, proofAt, publish, verified } from "./desks.js";
 
@@ -407,6 +407,39 @@ await check("the page of a claim that we rated tells of its desk's takedown", as
   assert.match(await shows(claim, "False"), /Far took this check down on/);
   harbor.run("trust", "remove", textOf("team", far));
   assert.match(await shows(claim, "False"), /took this check down on/);
+});
+
+await check("a check that came through a partner follows its author's edits", async () => {
+  const author = newLedger("author");
+  author.newTeam("Author");
+  const pass = (from, to) => {
+    fs.rmSync(join(scratch, "passed.assay"), { force: true });
+    from.run("export", "--all", "-o", "passed.assay");
+    to.run("import", "passed.assay");
+  };
+  const edit = (...words) => {
+    author.run("edit", claim, ...words, "--publish");
+    pass(author, harbor);
+  };
+  const claim = author.run("claim", "add", "--text", "Bob Ray took a bribe.");
+  const verdict = author.run("verdict", "add", claim, "--rating", "false", "--rationale", "No.");
+  pass(author, inland);
+  inland.run("verdict", "add", claim, "--rating", "false", "--rationale", "Agreed.", "--rests-on", verdict);
+  pass(inland, harbor);
+  harbor.run("trust", "add", inland.team);
+  await shows(claim, "False");
+
+  edit("--rationale", "No!", "--minor");
+  edit("--text", "Bob Ray took a bribe!", "--minor");
+  assert.doesNotMatch(await shows(claim, "False"), /corrected|has been changed|No!/);
+
+  edit("--text", "An official took a bribe.", "--correction", "It was another man.");
+  const NOTICE = /has since corrected how it is recorded/;
+  await until("the notice", async () => NOTICE.test(await get(`claim/${claim}/`)));
+  const text = await shows(claim, "");
+  assert.match(text, /rests on has been changed/);
+  assert.doesNotMatch(text, /An official/);
+  await until("the notice in a list", async () => NOTICE.test(await get("list/")));
 });
 
 await browser.close();

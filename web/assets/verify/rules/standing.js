@@ -36,6 +36,23 @@ const currentOn = (rules, { id }) =>
   rules.repliesTo(id, KIND.verdict).filter((each) => rules.isCurrent(each));
 
 /**
+ * Whether only minor edits without bodies lead from a version to a verdict.
+ * @type {(rules: Rules, version: SignedRecord, verdict: SignedRecord) =>
+ *   boolean}
+ */
+function mendsUnseen(rules, version, verdict) {
+  /** @type {SignedRecord | undefined} */
+  let at = version;
+  for (let step = 0; at && !rules.bodyOf(at) && step < VERSIONS_MAX; step++) {
+    /** @type {string[]} */
+    const [id] = named(at, RELATION.minorEditOf);
+    if (id === verdict.id) return true;
+    at = rules.proof.records.get(id);
+  }
+  return false;
+}
+
+/**
  * The newest version of a verdict, if all its newest versions have the rating.
  * @type {(rules: Rules, verdict: SignedRecord, rating?: string) =>
  *   SignedRecord}
@@ -45,7 +62,10 @@ function newestWith(rules, verdict, rating) {
   for (let step = 0; rating && at && step < VERSIONS_MAX; step++) {
     const all = rules.correctionsOf(at).sort(byId);
     const newest = all.filter((each) => rules.correctionsOf(each).length === 0);
-    if (newest.some((each) => rules.bodyOf(each)?.rating !== rating)) break;
+    const differs = newest.some((each) =>
+      rules.bodyOf(each)?.rating !== rating &&
+      !mendsUnseen(rules, each, verdict));
+    if (differs) break;
     if (newest.length > 0) return newest[0];
     [at] = all;
   }

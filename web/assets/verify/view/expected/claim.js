@@ -166,6 +166,8 @@ function notices(page) {
     withdrawal(page, "claim.withdrawn", claim),
     rules.stateOf(claim) !== "stands" && say("claim.invalid"),
     ...rewording(page),
+    // The proof has no wording of a team that the room doesn't show.
+    !rules.isAccepted(claim) && optional([say("claim.corrected-elsewhere")]),
     blackout(page),
     takedown(page),
   ];
