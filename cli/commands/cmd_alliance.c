@@ -222,7 +222,9 @@ static enum cli_exit leave_all(struct cli_context *context, const char *text,
 
 static void tell_effect(const struct leaving *leaving)
 {
-    cli_note("The alliance's members no longer count here.");
+    cli_note("The alliance's members no longer count here. They keep your "
+             "published checks, but get later corrections only through a desk "
+             "that you both still work with.");
     if (leaving->has_signed) {
         cli_note("The leaving is signed. The members stop counting you as soon "
                  "as your node has told one of them. If it is off or cut off "
