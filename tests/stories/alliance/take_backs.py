@@ -122,8 +122,11 @@ def take_back(made, way):
 
 def has_heard(desk, made):
     if made.way in ("correct", "reword"):
-        return (not desk.ledger.has_record(made.verdict)
-                or desk.ledger.json("show", made.verdict)["version"]["state"] != "current")
+        page = desk.get(f"/claim/{made.claim}/")
+        is_told = ("<title>False" not in page if made.way == "correct"
+                   else made.name not in page or "corrected" in page)
+        return is_told and (not desk.ledger.has_record(made.verdict)
+                            or desk.ledger.json("show", made.verdict)["version"]["state"] != "current")
     pages = [desk.get(path) for path in ("/", f"/claim/{made.claim}/", "/feed.atom",
                                          f"/api/v1/claims/{made.claim}/chain.json")]
     return made.name not in "".join(pages) and (
