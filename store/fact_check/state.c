@@ -111,6 +111,7 @@ bool store_state_keeps_rating(const struct store_chain *whole,
                          verdict->part == ASSAY_PART_NONE;
 
     if (!verdict->is_current || verdict->item.is_concurrent ||
+        verdict->item.validity.authority == NULL ||
         (verdict->part != ASSAY_PART_NONE && !whole->is_outdated)) {
         return verdict->is_current;
     }

@@ -38,7 +38,7 @@ static enum assay_err add(const struct search *search,
                                     .is_only_ally = search->is_for_ally,
                                     .alliances = search->alliances};
 
-    if (address.len > 0 && !search->has_left &&
+    if (address.data != NULL && !search->has_left &&
         assay_address_is_right(address)) {
         memcpy(made.address, address.data, address.len);
         made.allows_private = allows_private;
