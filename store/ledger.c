@@ -412,10 +412,25 @@ enum assay_err store_ledger_reopen(struct store_ledger *ledger)
     return err;
 }
 
+/* In a damaged file, it may always look like the race below. */
+#define RACES_MAX 8
+
+/* LMDB takes a reader's id first, and then copies one of two pages that commits
+ * write in turns. After two commits in between, the reader has newer data than
+ * its id says, and must not be given what was cached for that id. */
+static bool may_be_newer_than_id(MDB_env *env, MDB_txn *txn)
+{
+    MDB_envinfo info = {0};
+
+    return mdb_env_info(env, &info) == 0 &&
+           info.me_last_txnid >= mdb_txn_id(txn) + 2;
+}
+
 enum assay_err store_ledger_begin(struct store_ledger *ledger, unsigned flags,
                                   MDB_txn **txn_out)
 {
     bool is_write = (flags & MDB_RDONLY) == 0;
+    unsigned race_count = 0;
     enum assay_err err = ASSAY_OK;
 
     while (err == ASSAY_OK) {
@@ -436,6 +451,10 @@ enum assay_err store_ledger_begin(struct store_ledger *ledger, unsigned flags,
             mdb_txn_abort(*txn_out);
             *txn_out = NULL;
             err = resize(ledger, wanted);
+        } else if (code == 0 && may_be_newer_than_id(ledger->env, *txn_out) &&
+                   race_count++ < RACES_MAX) {
+            mdb_txn_abort(*txn_out);
+            *txn_out = NULL;
         } else {
             return store_err_from_mdb(code);
         }

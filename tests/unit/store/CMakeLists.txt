@@ -38,6 +38,9 @@ target_link_options(test_keyfile PRIVATE
   "LINKER:--wrap=crypto_sign_seed_keypair"
   "LINKER:--wrap=crypto_scalarmult_curve25519_base")
 assay_test(NAME keyring SOURCES test_keyring.c LIBS assay_store assay_folders)
+assay_test(NAME late_reader SOURCES test_late_reader.c LIBS assay_test_ledgers)
+target_link_options(test_late_reader PRIVATE
+  "LINKER:--wrap=mdb_txn_id,--wrap=mdb_txn_abort")
 assay_test(NAME ledger SOURCES test_ledger.c
   LIBS assay_children assay_test_ledgers)
 assay_test(NAME making SOURCES test_making.c
