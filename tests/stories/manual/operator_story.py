@@ -400,8 +400,16 @@ def back_up_and_restore():
     assert holds(SAFE, CONTACT) and not holds(SAFE, "SQLite format")
     assert not sh(f"find {SAFE} -perm /077")
     get_a_new_server()
-    follow("backup", "assay --ledger")
+    follow("backup", f"assay --ledger {LEDGER} restore")
     sh("assay host setup desk.example")
+
+
+def bring_back_a_snapshot():
+    sh("systemctl stop assayd")
+    before = sh("assay --json list claims")
+    follow("backup", f"assay --ledger {LEDGER} backup")
+    assert sh("assay --json list claims") == before
+    sh("rm -r /var/tmp/snapshot.db /var/tmp/db-of-snapshot; systemctl start assayd")
 
 
 def restore_a_folder_by_setup():
@@ -496,7 +504,8 @@ def main():
                  host_a_guest, upgrade,
                  repair_damage, replace_a_stolen_node_key, repair_the_clock,
                  use_the_socket_unit, bring_the_server_back,
-                 back_up_and_restore, restore_a_folder_by_setup):
+                 back_up_and_restore, bring_back_a_snapshot,
+                 restore_a_folder_by_setup):
         step()
         nothing_is_lost_or_shown()
     change_the_host_name()
