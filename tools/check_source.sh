@@ -187,7 +187,7 @@ function check_system(path,    to)
         offence("our own headers are included with \"\"")
     }
     if (path == "lmdb.h" && folder != "store" &&
-        FILENAME !~ /^tests\/.*\/(count_rows|fail_call)\.c$/) {
+        FILENAME !~ /^tests\/.*\/(count_rows|fail_call|test_late_reader)\.c$/) {
         offence("only store/ and the tests that watch LMDB include <lmdb.h>")
     }
     if (path == "microhttpd.h" && FILENAME != "node/operator/http.c" &&
