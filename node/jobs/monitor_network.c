@@ -222,7 +222,7 @@ static enum assay_err look_at_keeper(struct survey *survey,
 }
 
 /* The ties of one alliance come one after the other. A desk that has left
- * refuses this node, and that is no fault. */
+ * refuses connections from this node, which must not raise an alarm. */
 static enum assay_err look_at_tie(void *context, const struct store_tie *tie)
 {
     struct survey *survey = context;

@@ -31,7 +31,7 @@ static bool has_answered(const struct node_overdue *overdue,
            overdue->peers[index].comparisons_left == 0;
 }
 
-/* NULL if there is no room. */
+/* Returns NULL if the node is new and the list is full. */
 static struct node_overdue_peer *find_or_add(struct node_overdue *overdue,
                                              const struct assay_key *node)
 {

@@ -76,7 +76,7 @@ static void ask_for_all(struct job *job, uint32_t link)
 
     assay_cbor_writer_init(&want, space, sizeof(space));
     note(job,
-         store_receipts_write_want(job->signer.ledger, &job->wanted, &want));
+         store_receipts_write_want(job->signer.ledger, &job->wanted, 0, &want));
     say(job, link, ASSAY_DESK_WANT_RECEIPTS, &want);
 }
 
@@ -125,7 +125,7 @@ static void ask_peers(struct job *job)
     struct assay_cbor_writer want;
 
     assay_cbor_writer_init(&want, space, sizeof(space));
-    note(job, store_receipts_write_news(
+    note(job, store_receipts_write_want(
                   job->signer.ledger, &job->wanted,
                   is_whole ? 0 : node_clock_wall_s() - NEWS_S, &want));
     for (size_t i = 0; i < count; i++) {

@@ -185,13 +185,6 @@ static bool has_grown(struct store_view *view,
 
 enum assay_err store_receipts_write_want(struct store_ledger *ledger,
                                          const struct assay_buffer *wanted,
-                                         struct assay_cbor_writer *want)
-{
-    return store_receipts_write_news(ledger, wanted, 0, want);
-}
-
-enum assay_err store_receipts_write_news(struct store_ledger *ledger,
-                                         const struct assay_buffer *wanted,
                                          uint64_t since_s,
                                          struct assay_cbor_writer *want)
 {

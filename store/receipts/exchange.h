@@ -28,20 +28,15 @@ enum assay_err store_receipts_wanted(struct store_ledger *ledger,
                                      uint64_t now_s,
                                      struct assay_buffer *wanted);
 
-/* Writes how far the ledger has these series. */
+/* Writes how far the ledger has these series. With since_s, it lists only the
+ * series that have grown since then. */
 ASSAY_MUST_CHECK
 enum assay_err store_receipts_write_want(struct store_ledger *ledger,
-                                         const struct assay_buffer *wanted,
-                                         struct assay_cbor_writer *want);
-
-/* The same for those of them that have grown since a time; 0: for all. */
-ASSAY_MUST_CHECK
-enum assay_err store_receipts_write_news(struct store_ledger *ledger,
                                          const struct assay_buffer *wanted,
                                          uint64_t since_s,
                                          struct assay_cbor_writer *want);
 
-/* The same for those of which a peer has more, as its want shows. */
+/* Writes a want for the series in which a peer's want shows it to be ahead. */
 ASSAY_MUST_CHECK
 enum assay_err store_receipts_write_lacking(struct store_ledger *ledger,
                                             const struct assay_buffer *wanted,

@@ -10,6 +10,7 @@ one after the other, and prints their figures side by side. It needs root, and a
 import argparse
 import ctypes
 import json
+import os
 import pathlib
 import random
 import statistics
@@ -17,6 +18,7 @@ import subprocess
 import sys
 import time
 
+os.environ.setdefault("ASSAY_TEST_TIMEOUT", "600")  # So many nodes take minutes to settle.
 TESTS = pathlib.Path(__file__).resolve().parents[1]
 sys.path += [str(TESTS / "stories/alliance"), str(TESTS / "conformance/interop")]
 
@@ -39,6 +41,10 @@ def seconds_of(action):
     began = time.monotonic()
     action()
     return time.monotonic() - began
+
+
+def neighbours_of(desk):
+    return [peer for peer in desk.ledger.json("peers")["peers"] if peer["state"] == "neighbour"]
 
 
 class Value(ctypes.Structure):
@@ -171,10 +177,14 @@ class Network:
             self.settle()
 
     def partition(self):
-        """It lasts until both sides have given up their connections, and made new ones."""
+        """It lasts until both sides have given up their connections, and agree among themselves."""
         sides = [self.desks[0::2], self.desks[1::2]]
         mend = Faults().drop(sides[0])
-        time.sleep(150)
+        for side in sides:
+            nodes = {desk.node for desk in side}
+            for desk in side:
+                until(lambda: all(peer["node"] in nodes for peer in neighbours_of(desk)),
+                      f"{desk} gives up the other side", 1)
         earlier, made = self.claims, []
         for side in sides:
             self.claims = list(earlier)
@@ -196,7 +206,7 @@ class Network:
         self.wait_for_count([origin, *others])
         start([late])
         say("20,000 records behind: seconds", seconds_of(lambda: self.wait_for_count([origin, late])))
-        time.sleep(5)
+        until(lambda: all(peer["is_synced"] for peer in neighbours_of(late)), "the comparisons end")
         size = pathlib.Path(late.ledger.export("export", "--all")).stat().st_size - before
         peers = late.ledger.json("peers")["peers"]
         say("20,000 records behind: bytes received for each byte",

@@ -311,8 +311,9 @@ static void fetch(const struct fixture *fixture, const struct node *to,
                                                    sizeof(series)});
     assay_cbor_writer_init(&want, spaces[0], sizeof(spaces[0]));
     assay_cbor_writer_init(&answer, spaces[1], sizeof(spaces[1]));
-    assert_int_equal(store_receipts_write_want(to->test.ledger, &wanted, &want),
-                     ASSAY_OK);
+    assert_int_equal(
+        store_receipts_write_want(to->test.ledger, &wanted, 0, &want),
+        ASSAY_OK);
     assert_int_equal(store_receipts_answer(
                          from->test.ledger,
                          (struct assay_bytes){want.data, want.len}, &answer),

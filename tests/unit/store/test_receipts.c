@@ -190,7 +190,7 @@ static struct assay_bytes answer_to(struct fixture *fixture,
 
     assay_cbor_writer_init(&want, small, sizeof(small));
     assay_cbor_writer_init(&answer, space, ASSAY_DESK_DATA_MAX);
-    assert_int_equal(store_receipts_write_want(asker->ledger, wanted, &want),
+    assert_int_equal(store_receipts_write_want(asker->ledger, wanted, 0, &want),
                      ASSAY_OK);
     assert_int_equal(
         store_receipts_answer(fixture->test.ledger,
@@ -251,7 +251,7 @@ static size_t news_len(struct fixture *fixture,
 
     assay_cbor_writer_init(&want, space, WANT_MAX);
     assert_int_equal(
-        store_receipts_write_news(fixture->test.ledger, wanted, since_s, &want),
+        store_receipts_write_want(fixture->test.ledger, wanted, since_s, &want),
         ASSAY_OK);
     return want.len;
 }
