@@ -86,7 +86,8 @@ struct node_link {
     uint64_t sync_ms; /* waits.c: until when a sync needs the link. UINT64_MAX
                          while somebody waits for one; 0: none does. */
     void *data;       /* records.c. */
-    bool shares_desk; /* desks.c. */
+    struct node_missing_place *missing; /* missing.c. */
+    bool shares_desk;                   /* desks.c. */
     struct {
         uint64_t wanted_ms; /* Since when it waits for one; 0: it doesn't. */
         bool was_slow;

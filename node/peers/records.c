@@ -17,20 +17,10 @@
 #define PUBLISH_MAX 512
 #define ANNOUNCE_MAX 64
 
-/* Between two steps of a pass over the missing bodies. */
-#define CATCH_UP_MS 100
-
-/* After a start or a large publication, the ledger may lack many bodies, behind
- * any number of other desks' drafts. Each comparison is then followed by a
- * whole pass, until one finds nothing. Some bodies are not to be had, so this
- * ends after a while. */
-#define DOUBT_MS 900000
-
 /* What this file remembers of a link. */
 struct source {
     uint64_t lsn; /* The ledger's last one when its session began. */
     struct session_bucket haves;
-    struct node_missing_place missing;
 };
 
 /* The batch whose records are being settled. */
@@ -50,8 +40,7 @@ struct node_records {
     struct node_publishing publishing;
     struct batch batch;
     struct node_records_news news;
-    uint64_t catch_up_ms; /* 0: no link has to. */
-    uint64_t doubt_ms; /* Until when; UINT64_MAX: from the next comparison. */
+    struct node_missing missing;
     bool has_stopped;
 };
 
@@ -135,109 +124,6 @@ static void tell_link(const struct node_records *records,
     }
 }
 
-/* A pass that is under way may be past some bodies, so a whole one follows it.
- */
-static void begin_pass(struct node_records *records, struct source *source)
-{
-    source->missing.passes_due = source->missing.bodiless != 0 ? 2 : 1;
-    source->missing.found_none = false;
-    if (records->catch_up_ms == 0) {
-        records->catch_up_ms = node_clock_ms();
-    }
-}
-
-/* An archive is published with more names than a session has room for. */
-static void fall_behind(struct node_records *records, struct source *source)
-{
-    records->doubt_ms = UINT64_MAX;
-    begin_pass(records, source);
-}
-
-/* One peer makes a step, so that not all are asked for the same bodies. The
- * next one does if that one is slow. */
-static void step_pass(struct node_records *records)
-{
-    struct node_link *link = NULL;
-
-    while ((link = node_links_after(records->links, link)) != NULL) {
-        struct source *source = link->data;
-
-        if (source == NULL || source->missing.passes_due == 0) {
-            continue;
-        }
-        if (node_missing_fetch_bodies(records->given, link, &source->missing)) {
-            if (source->missing.passes_due == 0 && source->missing.found_none) {
-                records->doubt_ms = 0;
-            }
-            break;
-        }
-    }
-}
-
-static bool has_pass(const struct node_records *records)
-{
-    const struct node_link *link = NULL;
-    bool has = false;
-
-    while ((link = node_links_after(records->links, link)) != NULL) {
-        const struct source *source = link->data;
-
-        has |= source != NULL && source->missing.passes_due > 0;
-    }
-    return has;
-}
-
-/* Returns when it is due again. */
-static uint64_t catch_up(struct node_records *records)
-{
-    if (records->catch_up_ms != 0 && records->catch_up_ms <= node_clock_ms()) {
-        step_pass(records);
-        records->catch_up_ms =
-            has_pass(records) ? node_clock_ms() + CATCH_UP_MS : 0;
-    }
-    return records->catch_up_ms != 0 ? records->catch_up_ms : UINT64_MAX;
-}
-
-/* Asks a peer that is in step for what is still missing. */
-static void fetch_missing(struct node_records *records, struct node_link *link)
-{
-    struct source *source = link->data;
-    const uint64_t now_ms = node_clock_ms();
-
-    node_missing_fetch_named(records->given, records->policy, link,
-                             &source->missing);
-    if (records->doubt_ms == UINT64_MAX) {
-        records->doubt_ms = now_ms + DOUBT_MS;
-    }
-    if (now_ms < records->doubt_ms) {
-        begin_pass(records, source);
-    } else if (source->missing.passes_due == 0) {
-        (void)node_missing_fetch_bodies(records->given, link, &source->missing);
-    }
-}
-
-/* Asks the peer that brought a record for the records that it names. */
-static void fetch_named(struct node_records *records, struct node_link *link,
-                        const struct assay_record *record)
-{
-    struct assay_session *session = node_peer_session(link->peer);
-
-    for (size_t i = 0; session != NULL && i < record->payload.about_count;
-         i++) {
-        const struct assay_id *id = &record->payload.about[i].id;
-
-        if (record->payload.about[i].relation != ASSAY_REL_CANCELS &&
-            node_is_missing(records->given->ledger, id) &&
-            assay_session_fetch(session, id) != ASSAY_OK) {
-            if (record->payload.kind == ASSAY_KIND_PUBLISH &&
-                link->data != NULL) {
-                fall_behind(records, link->data);
-            }
-            return; /* There is no room now; the next comparison asks again. */
-        }
-    }
-}
-
 /* Whether a record may change which teams are followed, or their nodes. The
  * first record of a member does when its key is in this ledger: the team is our
  * own then. A retraction may remove a desk node. */
@@ -297,18 +183,6 @@ static void note_late_body(struct node_records *records,
     }
 }
 
-/* A peer that had some of the missing bodies is asked for the next ones. */
-static void fetch_more(const struct node_records *records)
-{
-    struct node_link *link =
-        node_links_by_number(records->links, records->batch.body_source);
-    struct source *source = link == NULL ? NULL : link->data;
-
-    if (source != NULL && source->missing.bodiless != 0) {
-        (void)node_missing_fetch_bodies(records->given, link, &source->missing);
-    }
-}
-
 /* After a large batch, the next comparison asks for all that it names. The
  * drafts that a publish record releases are here without their bodies, also for
  * a team that is not followed. */
@@ -356,7 +230,7 @@ static void on_settled(void *context, const struct store_arrival *arrival,
     records->news.has_named |=
         arrival->is_named && arrival->fate == ASSAY_FATE_ACCEPTED;
     if (link != NULL && needs_named(records, arrival, record, is_new)) {
-        fetch_named(records, link, record);
+        node_missing_fetch_named(&records->missing, link, record);
     }
     if (is_new && changes_teams(record)) {
         node_policy_refresh(records->policy);
@@ -381,7 +255,7 @@ static void on_rested(void *context, uint64_t first_lsn, uint64_t last_lsn)
     if (records->batch.announced > ANNOUNCE_MAX) {
         node_links_compare(records->links, records->batch.source);
     }
-    fetch_more(records);
+    node_missing_fetch_more(&records->missing, records->batch.body_source);
     records->batch = (struct batch){.announced = 0};
     records->news.has_grown |= first_lsn != 0;
     look_for_room(records);
@@ -560,7 +434,7 @@ void node_records_said(struct node_records *records, struct node_link *link,
     } else if (said->type == ASSAY_SESSION_LACKED) {
         node_missing_ask_next(records->links, link, said->ids, said->id_count);
     } else if (said->type == ASSAY_SESSION_SYNCED) {
-        fetch_missing(records, link);
+        node_missing_synced(&records->missing, link);
     } else if (said->type != ASSAY_SESSION_PASS) {
         return;
     } else if (said->message_type == ASSAY_MSG_GOSSIP) {
@@ -578,7 +452,8 @@ void node_records_meet(struct node_records *records, struct node_link *link)
 {
     struct source *source = calloc(1, sizeof(*source));
 
-    if (source == NULL) {
+    if (source == NULL || !node_missing_meet(link)) {
+        free(source);
         node_link_close(link, ASSAY_CLOSE_INTERNAL, "out of memory");
         return;
     }
@@ -610,6 +485,7 @@ void node_records_part(struct node_records *records, struct node_link *link)
 {
     node_records_neighbour(records, link, false);
     node_ingest_forget(records->ingest, link->number);
+    node_missing_part(link);
     free(link->data);
     link->data = NULL;
 }
@@ -665,12 +541,11 @@ enum assay_err node_records_new(const struct node_given *given,
     if (records == NULL) {
         return ASSAY_E_NOMEM;
     }
-    *records = (struct node_records){.given = given,
-                                     .links = links,
-                                     .publishing = {given, links},
-                                     .doubt_ms = UINT64_MAX};
+    *records = (struct node_records){
+        .given = given, .links = links, .publishing = {given, links}};
     err = open_policy(records);
     if (err == ASSAY_OK) {
+        node_missing_init(&records->missing, given, links, records->policy);
         err = open_all(records);
     }
     if (err != ASSAY_OK) {
@@ -710,7 +585,7 @@ bool node_records_expect(struct node_records *records,
 
 bool node_records_are_idle(const struct node_records *records)
 {
-    return records->catch_up_ms == 0;
+    return node_missing_is_idle(&records->missing);
 }
 
 struct node_records_news node_records_take_news(struct node_records *records)
@@ -725,7 +600,7 @@ struct node_records_news node_records_take_news(struct node_records *records)
 uint64_t node_records_work(struct node_records *records)
 {
     uint64_t broadcast_ms = node_broadcast_work(records->broadcast);
-    uint64_t due_ms = catch_up(records);
+    uint64_t due_ms = node_missing_work(&records->missing);
 
     return broadcast_ms < due_ms ? broadcast_ms : due_ms;
 }
