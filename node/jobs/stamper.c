@@ -55,7 +55,7 @@ void node_stamper_prepare(void *state, const struct node_job_shared *shared)
     stamper->signer.key = shared->key;
     stamper->signer.interval_s = config->receipt_s;
     stamper->signer.stamp = stamp;
-    if (stamper->signer.down.to_s == 0) {
+    if (stamper->signer.outages.down.to_s == 0) {
         store_receipts_note_start(&stamper->signer, node_clock_wall_s());
     }
     stamper->pause_ms = config->receipt_s * 1000;

@@ -2,17 +2,23 @@
 #include "outages.h"
 
 #include "../memo.h"
+#include "../teams/peer_state.h"
 #include "protocol/cbor.h"
+#include "protocol/receipts/witness.h"
 
 #include <string.h>
+
+/* A shorter time without peers makes no record late. Clocks may differ by as
+ * much, too. */
+#define OUTAGE_MIN_S 3600
 
 /* The memo is a CBOR array of pairs, whose heads have at most nine bytes. */
 #define MEMO_MAX (9 * (1 + 3 * STORE_OUTAGES_MAX))
 
-void store_outages_load(struct store_ledger *ledger, const char *memo,
-                        struct store_outages *outages_out)
+static void load(struct store_ledger *ledger, const char *memo,
+                 struct store_outage_list *outages_out)
 {
-    struct store_outages outages = {.memo = memo};
+    struct store_outage_list outages = {.memo = memo};
     struct assay_buffer content = {0};
     struct assay_cbor_reader reader;
 
@@ -34,7 +40,7 @@ void store_outages_load(struct store_ledger *ledger, const char *memo,
 }
 
 static void save(struct store_ledger *ledger,
-                 const struct store_outages *outages)
+                 const struct store_outage_list *outages)
 {
     uint8_t space[MEMO_MAX];
     struct assay_cbor_writer writer;
@@ -52,9 +58,9 @@ static void save(struct store_ledger *ledger,
     }
 }
 
-void store_outages_add(struct store_ledger *ledger,
-                       struct store_outages *outages,
-                       struct store_outage outage)
+/* Adds one, or prolongs the newest if both begin together, and saves all. */
+static void add(struct store_ledger *ledger, struct store_outage_list *outages,
+                struct store_outage outage)
 {
     struct store_outage *list = outages->list;
 
@@ -63,4 +69,83 @@ void store_outages_add(struct store_ledger *ledger,
     }
     list[0] = outage;
     save(ledger, outages);
+}
+
+static bool is_long(struct store_outage outage)
+{
+    return outage.from_s != 0 && outage.from_s + OUTAGE_MIN_S < outage.to_s;
+}
+
+static bool was_missed(struct store_outage outage, const struct store_row *row)
+{
+    return outage.from_s != 0 &&
+           row->record.payload.time_s + OUTAGE_MIN_S >= outage.from_s &&
+           !assay_time_is_far_before(outage.to_s, row->received_s);
+}
+
+static bool was_missed_in_any(const struct store_outage_list *outages,
+                              const struct store_row *row)
+{
+    for (size_t i = 0; i < STORE_OUTAGES_MAX; i++) {
+        if (was_missed(outages->list[i], row)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void store_outages_note_start(struct store_outages *outages,
+                              struct store_ledger *ledger, bool is_for_stamps,
+                              uint64_t now_s)
+{
+    struct store_peer_states states;
+
+    if (is_for_stamps) {
+        load(ledger, "stopped-stamps", &outages->stopped);
+    } else {
+        load(ledger, "stopped", &outages->stopped);
+        load(ledger, "cut-off", &outages->cut_off);
+    }
+    outages->down = (struct store_outage){.to_s = now_s};
+    if (store_peer_states_read(ledger, &states) != ASSAY_OK) {
+        return;
+    }
+    for (size_t i = 0; i < states.count; i++) {
+        if (states.list[i].heard_s > outages->down.from_s) {
+            outages->down.from_s = states.list[i].heard_s;
+        }
+    }
+    store_peer_states_clear(&states);
+    if (is_long(outages->down)) {
+        add(ledger, &outages->stopped, outages->down);
+    }
+}
+
+void store_outages_note_peers(struct store_outages *outages,
+                              struct store_ledger *ledger, bool has_peer,
+                              uint64_t now_s)
+{
+    const struct store_outage alone = {outages->alone_since_s, now_s};
+
+    if (is_long(alone)) {
+        add(ledger, &outages->cut_off, alone);
+    }
+    if (has_peer) {
+        outages->alone_since_s = 0;
+    } else if (alone.from_s == 0) {
+        outages->alone_since_s = now_s;
+    }
+}
+
+bool store_outages_was_stopped(const struct store_outages *outages,
+                               const struct store_row *row)
+{
+    return was_missed(outages->down, row) ||
+           was_missed_in_any(&outages->stopped, row);
+}
+
+bool store_outages_was_cut_off(const struct store_outages *outages,
+                               const struct store_row *row)
+{
+    return was_missed_in_any(&outages->cut_off, row);
 }

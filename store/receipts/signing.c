@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "signing.h"
 
-#include "../teams/peer_state.h"
 #include "../teams/ties.h"
 #include "protocol/hash.h"
 #include "protocol/rules/holding.h"
@@ -20,9 +19,6 @@
 /* A new partner's older records take time to arrive, however often this node
  * signs. A receipt that calls them new marks them as backdated for good. */
 #define BACKLOG_MIN_S 600
-/* A shorter time without peers makes no record late. Clocks may differ by as
- * much, too. */
-#define OUTAGE_MIN_S 3600
 /* A record that could have been named so long ago is stale. Stand-ins skip it,
  * so a restart doesn't cost a look at the witnesses of the whole ledger. */
 #define STALE_S ((uint64_t)7 * 86400)
@@ -220,35 +216,16 @@ static bool came_late(const struct store_row *row)
                                     row->received_s);
 }
 
-/* Whether a record is dated within an outage, and came within a day of its end.
- */
-static bool was_missed(struct store_outage outage, const struct store_row *row)
-{
-    return outage.from_s != 0 &&
-           row->record.payload.time_s + OUTAGE_MIN_S >= outage.from_s &&
-           !assay_time_is_far_before(outage.to_s, row->received_s);
-}
-
-static bool was_missed_in_any(const struct store_outages *outages,
-                              const struct store_row *row)
-{
-    for (size_t i = 0; i < STORE_OUTAGES_MAX; i++) {
-        if (was_missed(outages->list[i], row)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* A node with one partner can't tell whether it is cut off, or whether that
  * partner stays away to backdate its work. */
 static bool was_out_of_step(const struct step *step,
                             const struct store_row *row)
 {
-    return came_late(row) && (was_missed(step->signer->down, row) ||
-                              was_missed_in_any(&step->signer->stopped, row) ||
-                              (step->teams.count > 1 &&
-                               was_missed_in_any(&step->signer->cut_off, row)));
+    const struct store_outages *outages = &step->signer->outages;
+
+    return came_late(row) &&
+           (store_outages_was_stopped(outages, row) ||
+            (step->teams.count > 1 && store_outages_was_cut_off(outages, row)));
 }
 
 /* Whether a record came with the work that its team had done before. A stand-in
@@ -547,50 +524,17 @@ static enum assay_err store_due(struct step *step, uint64_t now_s)
     return err;
 }
 
-static bool is_long(struct store_outage outage)
-{
-    return outage.from_s != 0 && outage.from_s + OUTAGE_MIN_S < outage.to_s;
-}
-
 void store_receipts_note_start(struct store_receipt_signer *signer,
                                uint64_t now_s)
 {
-    struct store_peer_states states;
-
-    if (signer->stamp == NULL) {
-        store_outages_load(signer->ledger, "stopped", &signer->stopped);
-        store_outages_load(signer->ledger, "cut-off", &signer->cut_off);
-    } else {
-        store_outages_load(signer->ledger, "stopped-stamps", &signer->stopped);
-    }
-    signer->down = (struct store_outage){.to_s = now_s};
-    if (store_peer_states_read(signer->ledger, &states) != ASSAY_OK) {
-        return;
-    }
-    for (size_t i = 0; i < states.count; i++) {
-        if (states.list[i].heard_s > signer->down.from_s) {
-            signer->down.from_s = states.list[i].heard_s;
-        }
-    }
-    store_peer_states_clear(&states);
-    if (is_long(signer->down)) {
-        store_outages_add(signer->ledger, &signer->stopped, signer->down);
-    }
+    store_outages_note_start(&signer->outages, signer->ledger,
+                             signer->stamp != NULL, now_s);
 }
 
 void store_receipts_note_peers(struct store_receipt_signer *signer,
                                bool has_peer, uint64_t now_s)
 {
-    const struct store_outage alone = {signer->alone_since_s, now_s};
-
-    if (is_long(alone)) {
-        store_outages_add(signer->ledger, &signer->cut_off, alone);
-    }
-    if (has_peer) {
-        signer->alone_since_s = 0;
-    } else if (alone.from_s == 0) {
-        signer->alone_since_s = now_s;
-    }
+    store_outages_note_peers(&signer->outages, signer->ledger, has_peer, now_s);
 }
 
 enum assay_err store_receipts_sign(struct store_receipt_signer *signer,

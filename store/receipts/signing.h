@@ -30,10 +30,7 @@ struct store_receipt_signer {
     uint64_t lsn;                   /* Up to which all was dealt with, */
     uint8_t teams[ASSAY_HASH_SIZE]; /* for the teams and seats of this hash. */
     struct assay_buffer standby;    /* See standby.h. */
-    struct store_outage down;       /* Before the node started. */
-    struct store_outages stopped;   /* The long ones, also of earlier starts. */
-    struct store_outages cut_off;   /* Long times without any peer. */
-    uint64_t alone_since_s;         /* 0: it has a peer. */
+    struct store_outages outages;
 };
 
 /* Notes that the node has been down since it last heard a peer. Call it before
