@@ -145,8 +145,8 @@ static void work(struct node_peers *peers)
         peers->is_stopping ? UINT64_MAX : node_leaving_work(&peers->leaving);
     const bool is_idle = node_captures_are_idle(peers->captures) &&
                          node_records_are_idle(peers->records) &&
-                         node_corrections_are_idle(peers->corrections) &&
                          node_desks_are_idle(peers->desks);
+    const bool is_correcting = !node_corrections_are_idle(peers->corrections);
     /* Without its links, a node that stops would seem to have caught up. */
     const uint64_t catch_up_ms =
         peers->is_stopping ? UINT64_MAX : node_catch_up_work(&peers->catch_up);
@@ -154,19 +154,20 @@ static void work(struct node_peers *peers)
     const uint64_t schedules_ms = peers->is_stopping
                                       ? UINT64_MAX
                                       : node_schedules_work(&peers->schedules);
-    const uint64_t others_ms[] = {desks_ms,
-                                  records_ms,
-                                  corrections_ms,
-                                  leaving_ms,
-                                  catch_up_ms,
-                                  recovery_ms,
-                                  schedules_ms,
-                                  node_mirrors_work(peers->mirrors),
-                                  node_receipts_work(peers->receipts),
-                                  node_neighbours_work(peers->neighbours),
-                                  node_turns_work(&peers->turns),
-                                  node_states_work(peers->states),
-                                  node_waits_work(peers->waits, is_idle)};
+    const uint64_t others_ms[] = {
+        desks_ms,
+        records_ms,
+        corrections_ms,
+        leaving_ms,
+        catch_up_ms,
+        recovery_ms,
+        schedules_ms,
+        node_mirrors_work(peers->mirrors),
+        node_receipts_work(peers->receipts),
+        node_neighbours_work(peers->neighbours),
+        node_turns_work(&peers->turns),
+        node_states_work(peers->states),
+        node_waits_work(peers->waits, is_idle, is_correcting)};
 
     for (size_t i = 0; i < sizeof(others_ms) / sizeof(others_ms[0]); i++) {
         due_ms = others_ms[i] < due_ms ? others_ms[i] : due_ms;
@@ -180,7 +181,7 @@ static void work(struct node_peers *peers)
         }
     }
     if (peers->with.idle != NULL && !peers->is_stopping && is_idle &&
-        node_links_after(peers->links, NULL) == NULL) {
+        !is_correcting && node_links_after(peers->links, NULL) == NULL) {
         peers->with.idle(peers->with.context);
     }
 }

@@ -298,13 +298,12 @@ static bool is_leaving(const struct node_link *link)
 }
 
 /* Whether it still brings records that others name. */
-static bool is_fetching(const struct node_link *link, uint64_t now_ms)
+static bool is_fetching(const struct node_link *link)
 {
     struct assay_session_stats stats;
 
     node_peer_stats(link->peer, &stats);
-    return now_ms < link->sync_ms &&
-           (stats.fetch_count > 0 || stats.request_count > 0);
+    return stats.fetch_count > 0 || stats.request_count > 0;
 }
 
 /* Until when the peer may still be fetching from this node; 0: it is done. */
@@ -320,7 +319,8 @@ static uint64_t serving_until_ms(const struct node_link *link, uint64_t now_ms)
                : 0;
 }
 
-uint64_t node_waits_work(struct node_waits *waits, bool is_idle)
+uint64_t node_waits_work(struct node_waits *waits, bool is_idle,
+                         bool is_correcting)
 {
     uint64_t now_ms = node_clock_ms();
     uint64_t due_ms = UINT64_MAX;
@@ -344,9 +344,12 @@ uint64_t node_waits_work(struct node_waits *waits, bool is_idle)
             continue;
         }
         uint64_t until_ms = serving_until_ms(link, now_ms);
+        const bool is_needed =
+            now_ms < link->sync_ms && (is_correcting || is_fetching(link));
+
         if (until_ms != 0) {
             due_ms = until_ms < due_ms ? until_ms : due_ms;
-        } else if (is_idle && !is_fetching(link, now_ms)) {
+        } else if (is_idle && !is_needed) {
             node_link_close(link, ASSAY_CLOSE_DONE, "in step");
         } else if (now_ms < link->sync_ms && link->sync_ms < due_ms) {
             due_ms = link->sync_ms;

@@ -71,9 +71,11 @@ bool node_waits_take(struct node_waits *waits,
                      struct node_sync_result *result_out);
 
 /* Ends waits that took too long, and closes connections that no sync needs any
- * more. While captured bytes are fetched, they stay. Tells when more will be
- * due; UINT64_MAX: never. */
-uint64_t node_waits_work(struct node_waits *waits, bool is_idle);
+ * more. While captured bytes are fetched, they stay. A peer could ask for
+ * corrections for ever, so these hold a connection for NODE_LEAVE_MS at most.
+ * Tells when more will be due; UINT64_MAX: never. */
+uint64_t node_waits_work(struct node_waits *waits, bool is_idle,
+                         bool is_correcting);
 
 /* Ends all waits: the node is stopping. */
 void node_waits_stop(struct node_waits *waits);

@@ -4,9 +4,20 @@
 The middle desk follows the author, and has rated the author's claim. The far node
 follows only the middle desk, and fetches that claim by name."""
 
+import contextlib
+import os
+import socket
+import time
+
+from channel_client import Channel, public, shake_hands
 from driver import check, files_with, main, new_desk, new_ledger, same, until
+from driver.clock import Clock
+from driver.json_form import hex_of
+from sync_client import CLOSE, HELLO, Session
+from verify_records import bech32m, encode
 
 NAME = "Mara Voss"
+DESK, HOLDS = 49, 8
 
 
 def connect(node, other):
@@ -139,8 +150,42 @@ def a_correction_brings_only_the_files_of_its_check(folder, start):
     same(files_with(scene.far, "Unrelated gulls."), [])
 
 
+class Echo(Session):
+    """Says the other side's hello back, so the two are in step at once."""
+
+    def __init__(self, stream, secret):
+        self.stream, self.channel = stream, Channel(False, secret, os.urandom(32))
+        shake_hands(stream, self.channel)
+        hello = self.hear(HELLO)
+        self.say(*hello[:3], os.urandom(8), *hello[4:])
+
+
+def a_peer_that_asks_for_ever_does_not_hold_up_a_sync(folder, _):
+    desk, clock, secret = new_desk(folder), Clock(folder), os.urandom(32)
+    claim = desk.add_claim("The gulls have left.")
+    seq = desk.json("show", claim)["seq"]
+    desk.run("retract", claim, "--reason", "They are back.")
+    holds = encode(bytes.fromhex(hex_of(desk.team))[:8]) + encode(seq) + encode(seq)
+    with socket.create_server(("127.0.0.1", 0)) as server:
+        address = f"{bech32m('node', public(secret))}@127.0.0.1:{server.getsockname()[1]}"
+        sync = desk.spawn("sync", address, env=clock.env)
+        peer = Echo(server.accept()[0], secret)
+    with peer.stream, contextlib.suppress(ConnectionError):
+        for turn in range(100):
+            peer.say(DESK, bytes(32), HOLDS, 0, 0, b"", holds)
+            if peer.hear(DESK, CLOSE)[0] == CLOSE:
+                break
+            if turn == 10:
+                clock.skip(31)
+            time.sleep(0.05)
+        else:
+            sync.kill()
+    same(sync.wait(), 0)
+
+
 main([an_erasure_goes_every_way_that_the_words_went, other_work_of_that_team_stays_away,
       a_correction_comes_once_it_is_approved_and_no_draft_does,
       a_revocation_undoes_a_thiefs_retraction, one_sync_without_a_node_brings_it,
       an_operators_order_stays_in_its_desk, the_quota_holds_for_what_comes_with_a_correction,
-      a_correction_brings_only_the_files_of_its_check])
+      a_correction_brings_only_the_files_of_its_check,
+      a_peer_that_asks_for_ever_does_not_hold_up_a_sync])
