@@ -436,6 +436,7 @@ static void on_closed(uv_handle_t *handle)
 void node_peers_free(struct node_peers *peers)
 {
     if (peers != NULL) {
+        node_leaving_clear(&peers->leaving);
         node_recovery_free(peers->recovery);
         node_desks_free(peers->desks);
         node_mirrors_free(peers->mirrors);
