@@ -47,8 +47,8 @@ def a_file_that_was_changed_proves_nothing(proof, folder):
     with open(proof, "rb") as file:
         content = file.read()
     bad = os.path.join(folder, "bad.proof")
-    for change in (content[:-9], content[:200] + b"x" + content[201:],
-                   content + b"x"):
+    flipped = content[:200] + bytes([content[200] ^ 1]) + content[201:]
+    for change in (content[:-9], flipped, content + b"x"):
         with open(bad, "wb") as file:
             file.write(change)
         text = assay("verify", bad, code=1)
