@@ -28,9 +28,9 @@
 #     builds a library for LD_PRELOAD, without sanitizers
 #
 # tests/README.md explains the LABELS. TIMEOUT is in seconds, and far from what a
-# slow machine needs. It is doubled because tests share the cores, and is tenfold
-# under an emulator. Tests with a high one begin first, so that none of them is
-# left running alone at the end.
+# slow machine needs. It is doubled because tests share the cores, and is sixfold
+# under the address sanitizer and tenfold under an emulator. Tests with a high one
+# begin first, so that none of them is left running alone at the end.
 
 # Builds what the tests with the label "tsan" need.
 add_custom_target(tsan_tests)
@@ -60,6 +60,8 @@ function(assay_test_environment name labels timeout)
   list(APPEND labels ${folder})
   if(CMAKE_CROSSCOMPILING_EMULATOR)
     math(EXPR timeout "${timeout} * 10")
+  elseif(ASSAY_SANITIZE MATCHES "address")
+    math(EXPR timeout "${timeout} * 6")
   else()
     math(EXPR timeout "${timeout} * 2")
   endif()
