@@ -7,7 +7,6 @@ follows only the middle desk, and fetches that claim by name."""
 import contextlib
 import os
 import socket
-import time
 
 from channel_client import Channel, public, shake_hands
 from driver import check, files_with, main, new_desk, new_ledger, same, until
@@ -17,7 +16,7 @@ from sync_client import CLOSE, HELLO, Session
 from verify_records import bech32m, encode
 
 NAME = "Mara Voss"
-DESK, HOLDS = 49, 8
+DESK, HOLDS, OFFER = 49, 8, 9
 
 
 def connect(node, other):
@@ -170,16 +169,18 @@ def a_peer_that_asks_for_ever_does_not_hold_up_a_sync(folder, _):
         address = f"{bech32m('node', public(secret))}@127.0.0.1:{server.getsockname()[1]}"
         sync = desk.spawn("sync", address, env=clock.env)
         peer = Echo(server.accept()[0], secret)
+
+    def is_closed_after_asking():
+        peer.say(DESK, bytes(32), HOLDS, 0, 0, b"", holds)
+        while (message := peer.hear(DESK, CLOSE))[0] != CLOSE and message[2] != OFFER:
+            pass
+        return message[0] == CLOSE
+
     with peer.stream, contextlib.suppress(ConnectionError):
-        for turn in range(100):
-            peer.say(DESK, bytes(32), HOLDS, 0, 0, b"", holds)
-            if peer.hear(DESK, CLOSE)[0] == CLOSE:
-                break
-            if turn == 10:
-                clock.skip(31)
-            time.sleep(0.05)
-        else:
-            sync.kill()
+        if not is_closed_after_asking():
+            clock.skip(31)
+            # A longer pause would end the sync by itself.
+            until(is_closed_after_asking, "the sync ends", pause_max_s=0.05)
     same(sync.wait(), 0)
 
 
