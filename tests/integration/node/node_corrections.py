@@ -176,11 +176,11 @@ def a_peer_that_asks_for_ever_does_not_hold_up_a_sync(folder, _):
             pass
         return message[0] == CLOSE
 
+    check(not is_closed_after_asking(), "It has left without an offer.")
+    clock.skip(31)
     with peer.stream, contextlib.suppress(ConnectionError):
-        if not is_closed_after_asking():
-            clock.skip(31)
-            # A longer pause would end the sync by itself.
-            until(is_closed_after_asking, "the sync ends", pause_max_s=0.05)
+        # A longer pause would end the sync by itself.
+        until(is_closed_after_asking, "the sync ends", pause_max_s=0.05)
     same(sync.wait(), 0)
 
 
