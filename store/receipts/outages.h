@@ -25,8 +25,8 @@ struct store_outage_list {
 /* Begins as zeros. */
 struct store_outages {
     struct store_outage down; /* Before the node started. */
-    struct store_outage_list
-        stopped; /* The long ones, also of earlier starts. */
+    /* The long ones, also of earlier starts. */
+    struct store_outage_list stopped;
     struct store_outage_list cut_off; /* Long times without any peer. */
     uint64_t alone_since_s;           /* 0: it has a peer. */
 };
