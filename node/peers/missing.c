@@ -258,9 +258,10 @@ void node_missing_fetch_named(struct node_missing *missing,
          session != NULL && has_room && i < record->payload.about_count; i++) {
         const struct assay_about *about = &record->payload.about[i];
 
-        has_room = about->relation == ASSAY_REL_CANCELS ||
-                   !node_is_missing(missing->given->ledger, &about->id) ||
-                   assay_session_fetch(session, &about->id) == ASSAY_OK;
+        if (about->relation != ASSAY_REL_CANCELS &&
+            node_is_missing(missing->given->ledger, &about->id)) {
+            has_room = assay_session_fetch(session, &about->id) == ASSAY_OK;
+        }
     }
     /* An archive is published with more names than a session has room for.
      * What other records name is asked for after the next comparison. */

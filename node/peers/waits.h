@@ -17,7 +17,8 @@
 /* How long a client waits before it hears that the sync is still running. */
 #define NODE_WAIT_MS 120000
 
-/* How long a connection stays after its sync to fetch what records name. */
+/* How long a connection stays to fetch what records name, counted from the end
+ * of its sync. */
 #define NODE_LEAVE_MS 30000
 
 /* How long a peer that got records may be silent before the connection ends. It
