@@ -1,8 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "values.h"
 
+#include "formats/input/ago.h"
 #include "formats/input/typed_value.h"
 #include "formats/text/characters.h"
+#include "formats/text/display.h"
 #include "formats/text/encoding.h"
 #include "options.h"
 #include "report.h"
@@ -13,6 +15,7 @@
 #include <langinfo.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <time.h>
 #include <unistd.h>
 
 /* Room for the name of an option, or for the word that stands for a value. */
@@ -149,6 +152,34 @@ static enum cli_exit convert(struct cli_values *values, const char *subject,
     return CLI_DONE;
 }
 
+/* These take times that count back from now. In a time that is signed or
+ * scheduled, "2h" could mean either direction. */
+static bool looks_back(const char *option_name)
+{
+    return strcmp(option_name, "since") == 0 ||
+           strcmp(option_name, "until") == 0 ||
+           strcmp(option_name, "as-of") == 0;
+}
+
+static enum cli_exit convert_past(struct cli_values *values,
+                                  const char *subject, const char **value)
+{
+    char absolute[FMT_TIME_MAX];
+    uint64_t time_s = 0;
+    const bool is_relative =
+        fmt_ago_read(*value, (uint64_t)time(NULL), &time_s) &&
+        fmt_time_rfc3339(time_s, absolute);
+    const char *text = is_relative ? absolute : *value;
+    const enum cli_exit code = convert(values, subject, FMT_TEXT_TIME, &text);
+
+    if (code == CLI_DONE) {
+        *value = values->items[values->count - 1];
+    } else if (code == CLI_USAGE) {
+        cli_note("You can also give today, yesterday, 30m, 2h, 7d or 4w.");
+    }
+    return code;
+}
+
 static enum cli_exit convert_option(struct cli_values *values,
                                     const struct cli_option *option,
                                     const char **value)
@@ -159,6 +190,9 @@ static enum cli_exit convert_option(struct cli_values *values,
         return CLI_DONE;
     }
     (void)snprintf(subject, sizeof(subject), "--%s", option->name);
+    if (looks_back(option->name)) {
+        return convert_past(values, subject, value);
+    }
     return convert(values, subject,
                    cli_values_is_exact(option->name) ? FMT_TEXT_EXACT
                                                      : form_of(option->value),

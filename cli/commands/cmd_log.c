@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../render/logs.h"
 #include "../team_option.h"
+#include "../write/input.h"
 
 static enum cli_exit take_whose(struct cli_context *context,
                                 struct store_view *view, const char *text,
@@ -22,7 +23,8 @@ static enum cli_exit take_whose(struct cli_context *context,
 
 /* Everything here, the newest first. */
 static enum assay_err write_all(struct cli_page *page,
-                                const struct cli_team_filter *filter)
+                                const struct cli_team_filter *filter,
+                                uint64_t since_s)
 {
     uint64_t lsn = store_view_last_lsn(page->view);
     struct store_row row;
@@ -35,6 +37,9 @@ static enum assay_err write_all(struct cli_page *page,
         bool passes = false;
 
         err = store_view_by_lsn(page->view, lsn, &row);
+        if (err == ASSAY_OK && row.received_s < since_s) {
+            break;
+        }
         if (err == ASSAY_OK) {
             err = cli_team_filter_passes(filter, page->view, &row.record,
                                          &passes);
@@ -46,7 +51,11 @@ static enum assay_err write_all(struct cli_page *page,
         err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
         lsn--;
     }
-    page->next = lsn > 0 ? lsn + 1 : 0;
+    const bool is_at_since =
+        store_view_by_lsn(page->view, lsn, &row) == ASSAY_OK &&
+        row.received_s < since_s;
+
+    page->next = lsn > 0 && !is_at_since ? lsn + 1 : 0;
     return err;
 }
 
@@ -54,12 +63,17 @@ static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     const char *text = cli_args_positional(args, 0);
+    const char *since = cli_args_value(args, "since");
+    uint64_t since_s = 0;
     struct cli_whose whose = {0};
     struct cli_team_filter filter;
     struct cli_page page;
     struct store_view *view = NULL;
     enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
 
+    if (code == CLI_DONE && since != NULL) {
+        code = cli_input_time(since, &since_s);
+    }
     if (code == CLI_DONE && text != NULL) {
         code = take_whose(context, view, text, &whose);
     } else if (code == CLI_DONE) {
@@ -68,10 +82,10 @@ static enum cli_exit run(struct cli_context *context,
     if (code == CLI_DONE) {
         code = cli_page_begin(&page, view, args, context->json);
         if (code == CLI_DONE && text != NULL) {
-            code = cli_logs_show(&page, &whose);
+            code = cli_logs_show(&page, &whose, since_s);
         } else if (code == CLI_DONE) {
-            code =
-                cli_page_end(&page, write_all(&page, &filter), "assay-log/1");
+            code = cli_page_end(&page, write_all(&page, &filter, since_s),
+                                "assay-log/1");
         }
     }
     store_view_end(view);
@@ -79,6 +93,10 @@ static enum cli_exit run(struct cli_context *context,
 }
 
 static const struct cli_option options[] = {
+    {"since", "TIME",
+     "only records that arrived here from this time on, such as yesterday, 2h "
+     "or 2025-10-09",
+     false, false},
     {"limit", "N", "records per page (default: 50)", false, false},
     {"after", "N", "show the next page; the last line of a page gives N", false,
      false},

@@ -9,6 +9,14 @@
 
 #include <inttypes.h>
 
+/* Where the walk over logs is. */
+struct walk {
+    const struct cli_whose *whose;
+    uint64_t since_s;
+    uint64_t after; /* The LSN of the log before the next one. */
+    json_t *logs;   /* NULL: text. */
+};
+
 static bool is_whose(const struct cli_whose *whose, const struct store_log *log)
 {
     return whose->is_key ? assay_id_matches(&whose->key, log->key.bytes)
@@ -96,20 +104,47 @@ static bool is_before(const struct store_row *row,
            (row->record.payload.seq == end->seq && row->lsn < end->lsn);
 }
 
+/*
+ * The part of a log that a page has room for: its last records before end, in
+ * the log's order. Every number up to the last has a record, and no more of
+ * them than a log has heads, so that a page's room bounds what is walked.
+ */
+struct part {
+    uint64_t log_lsn;
+    uint64_t since_s;
+    uint64_t from_seq;
+    uint64_t row_count;  /* Of what has that number and more. */
+    uint64_t skip_count; /* Of these: no room. */
+    struct store_log_cursor end;
+};
+
+/* The next record of a log that has arrived from a time on. */
+static enum assay_err next_row(struct store_view *view, const struct part *part,
+                               struct store_log_cursor *cursor,
+                               struct store_row *row_out)
+{
+    enum assay_err err;
+
+    do {
+        err = store_log_next_row(view, part->log_lsn, cursor, row_out);
+    } while (err == ASSAY_OK && row_out->received_s < part->since_s);
+    return err;
+}
+
 /* How many records of a log there are from a number on, before end. */
-static enum assay_err count_rows(struct store_view *view, uint64_t log_lsn,
-                                 uint64_t from_seq,
+static enum assay_err count_rows(struct store_view *view,
+                                 const struct part *part, uint64_t from_seq,
                                  const struct store_log_cursor *end,
                                  uint64_t *count_out)
 {
     struct store_log_cursor cursor = {from_seq, 0};
     struct store_row row;
     uint64_t count = 0;
-    enum assay_err err = store_log_next_row(view, log_lsn, &cursor, &row);
+    enum assay_err err = next_row(view, part, &cursor, &row);
 
     while (err == ASSAY_OK && is_before(&row, end)) {
         count++;
-        err = store_log_next_row(view, log_lsn, &cursor, &row);
+        err = next_row(view, part, &cursor, &row);
     }
     if (err == ASSAY_OK || err == ASSAY_E_NOT_FOUND) {
         *count_out = count;
@@ -118,31 +153,20 @@ static enum assay_err count_rows(struct store_view *view, uint64_t log_lsn,
     return err;
 }
 
-/*
- * The part of a log that a page has room for: its last records before end, in
- * the log's order. Every number up to the last has a record, and no more of
- * them than a log has heads, so that a page's room bounds what is walked.
- */
-struct part {
-    uint64_t log_lsn;
-    uint64_t from_seq;
-    uint64_t row_count;  /* Of what has that number and more. */
-    uint64_t skip_count; /* Of these: no room. */
-    struct store_log_cursor end;
-};
-
 static enum assay_err find_part(const struct cli_page *page,
+                                const struct walk *walk,
                                 const struct store_log *log,
                                 const struct store_log_cursor *end,
                                 struct part *part_out)
 {
     const uint64_t room = page->limit - page->count;
-    struct part part = {.log_lsn = log->log_lsn, .end = *end};
+    struct part part = {
+        .log_lsn = log->log_lsn, .since_s = walk->since_s, .end = *end};
     enum assay_err err;
 
-    part.from_seq = end->seq > room ? end->seq - room : 0;
-    err = count_rows(page->view, log->log_lsn, part.from_seq, end,
-                     &part.row_count);
+    /* A late branch of a fork may be anywhere in the log. */
+    part.from_seq = walk->since_s == 0 && end->seq > room ? end->seq - room : 0;
+    err = count_rows(page->view, &part, part.from_seq, end, &part.row_count);
     if (err == ASSAY_OK) {
         part.skip_count = part.row_count > room ? part.row_count - room : 0;
         *part_out = part;
@@ -159,8 +183,7 @@ static enum assay_err write_part(struct cli_page *page, const struct part *part,
     uint64_t skip_count = part->skip_count;
     uint64_t older_count = 0;
     bool is_first = true;
-    enum assay_err err =
-        store_log_next_row(page->view, part->log_lsn, &cursor, &row);
+    enum assay_err err = next_row(page->view, part, &cursor, &row);
 
     while (err == ASSAY_OK && is_before(&row, &part->end)) {
         if (skip_count > 0) {
@@ -171,14 +194,14 @@ static enum assay_err write_part(struct cli_page *page, const struct part *part,
             err = cli_page_add(page, &row);
         }
         if (err == ASSAY_OK) {
-            err = store_log_next_row(page->view, part->log_lsn, &cursor, &row);
+            err = next_row(page->view, part, &cursor, &row);
         }
     }
     if (err == ASSAY_OK || err == ASSAY_E_NOT_FOUND) {
         const struct store_log_cursor from = {part->from_seq, 0};
 
-        err = count_rows(page->view, part->log_lsn,
-                         from.seq > 0 ? from.seq - 1 : 0, &from, &older_count);
+        err = count_rows(page->view, part, from.seq > 0 ? from.seq - 1 : 0,
+                         &from, &older_count);
         *has_older_out = part->skip_count > 0 || older_count > 0;
     }
     return err;
@@ -229,13 +252,6 @@ static enum assay_err next_log(struct store_view *view,
     return store_log_next_of(view, &query, after, log_out);
 }
 
-/* Where the walk over logs is. */
-struct walk {
-    const struct cli_whose *whose;
-    uint64_t after; /* The LSN of the log before the next one. */
-    json_t *logs;   /* NULL: text. */
-};
-
 static enum assay_err next_meant(struct cli_page *page, struct walk *walk,
                                  struct store_log *log_out)
 {
@@ -259,17 +275,18 @@ static enum assay_err write_logs(struct cli_page *page, struct walk *walk,
 
     while (err == ASSAY_OK && !has_older) {
         err = next_meant(page, walk, &log);
-        if (err == ASSAY_OK && page->count == page->limit) {
-            return ASSAY_OK; /* There is more. */
-        }
         if (err == ASSAY_OK) {
             const struct store_log_cursor end = {last_seq(&log) + 1, 0};
 
-            err = find_part(page, &log, &end, &part);
+            err = find_part(page, walk, &log, &end, &part);
         }
-        if (err == ASSAY_OK) {
-            err = write_log(page, &log, &part, walk->logs, &has_older);
+        if (err != ASSAY_OK || (walk->since_s != 0 && part.row_count == 0)) {
+            continue;
         }
+        if (page->count == page->limit) {
+            return ASSAY_OK; /* There is more. */
+        }
+        err = write_log(page, &log, &part, walk->logs, &has_older);
     }
     if (err == ASSAY_E_NOT_FOUND) {
         page->next = 0;
@@ -286,7 +303,7 @@ static enum assay_err go_on(struct cli_page *page, struct walk *walk,
 {
     const struct store_log_cursor end = {seq, page->after};
     struct part part;
-    enum assay_err err = find_part(page, log, &end, &part);
+    enum assay_err err = find_part(page, walk, log, &end, &part);
 
     walk->after = log->log_lsn;
     return err == ASSAY_OK && part.row_count > 0
@@ -340,9 +357,9 @@ static enum cli_exit print_logs(struct cli_page *page, json_t *logs)
 }
 
 enum cli_exit cli_logs_show(struct cli_page *page,
-                            const struct cli_whose *whose)
+                            const struct cli_whose *whose, uint64_t since_s)
 {
-    struct walk walk = {.whose = whose};
+    struct walk walk = {.whose = whose, .since_s = since_s};
     enum cli_exit code;
 
     if (page->list == NULL) {

@@ -20,10 +20,10 @@ struct cli_whose {
     struct assay_id team;
 };
 
-/* Writes a page of them, as text or as a document, and ends the page.
- * CLI_USAGE where page->after is no record of these logs; CLI_NO where there
- * were no records. */
+/* Writes a page of their records that arrived from since_s on, as text or as a
+ * document, and ends the page. CLI_USAGE where page->after is no record of
+ * these logs; CLI_NO where there were no records. */
 enum cli_exit cli_logs_show(struct cli_page *page,
-                            const struct cli_whose *whose);
+                            const struct cli_whose *whose, uint64_t since_s);
 
 #endif
