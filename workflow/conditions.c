@@ -243,18 +243,6 @@ static void clean(char *text)
     }
 }
 
-/* WORKFLOW_CONDITION_COUNT for an unknown name. */
-static size_t kind_of(struct assay_bytes name)
-{
-    size_t kind = 0;
-
-    while (kind < WORKFLOW_CONDITION_COUNT &&
-           !assay_bytes_equal(name, assay_bytes_of(kinds[kind].words.name))) {
-        kind++;
-    }
-    return kind;
-}
-
 /* Marks the kinds that a text names. False if it has another word, too. */
 static bool read_names(const char *names, bool *is_named)
 {
@@ -264,7 +252,7 @@ static bool read_names(const char *names, bool *is_named)
          names += strspn(names, SEPARATORS)) {
         const struct assay_bytes word = {(const uint8_t *)names,
                                          strcspn(names, SEPARATORS)};
-        const size_t kind = kind_of(word);
+        const size_t kind = workflow_condition_by_name(word);
 
         if (kind < WORKFLOW_CONDITION_COUNT) {
             is_named[kind] = true;
@@ -279,7 +267,7 @@ static bool read_names(const char *names, bool *is_named)
 static enum assay_err remember(struct board *board, struct memo_entry *entry)
 {
     entry->name[sizeof(entry->name) - 1] = '\0';
-    const size_t kind = kind_of(assay_bytes_of(entry->name));
+    const size_t kind = workflow_condition_by_name(assay_bytes_of(entry->name));
 
     if (kind == WORKFLOW_CONDITION_COUNT) {
         return ASSAY_OK;
@@ -494,6 +482,17 @@ const struct workflow_condition_words *
 workflow_condition_words(enum workflow_condition_kind kind)
 {
     return &kinds[kind].words;
+}
+
+enum workflow_condition_kind workflow_condition_by_name(struct assay_bytes name)
+{
+    enum workflow_condition_kind kind = 0;
+
+    while (kind < WORKFLOW_CONDITION_COUNT &&
+           !assay_bytes_equal(name, assay_bytes_of(kinds[kind].words.name))) {
+        kind++;
+    }
+    return kind;
 }
 
 bool workflow_condition_is_lasting(const struct workflow_condition *condition,

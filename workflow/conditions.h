@@ -123,6 +123,10 @@ bool workflow_conditions_are_names(const char *names);
 const struct workflow_condition_words *
 workflow_condition_words(enum workflow_condition_kind kind);
 
+/* WORKFLOW_CONDITION_COUNT if no kind has this name. */
+enum workflow_condition_kind
+workflow_condition_by_name(struct assay_bytes name);
+
 bool workflow_condition_is_lasting(const struct workflow_condition *condition,
                                    uint64_t now_s);
 bool workflow_condition_has_desk(const struct workflow_condition *condition);

@@ -42,6 +42,7 @@
     X(team_vouch, TEAM, false) \
     X(name_set, TEAM, false) \
     X(name_remove, TEAM, false) \
+    X(inbox, FIND, true) \
     X(search, FIND, true) \
     X(similar, FIND, true) \
     X(thread, FIND, true) \

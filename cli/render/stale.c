@@ -5,7 +5,6 @@
 #include "origin_words.h"
 #include "store/contents.h"
 #include "store/desk/stale.h"
-#include "store/public/changed_checks.h"
 #include "system/array.h"
 #include "system/files.h"
 #include "unsettled.h"
@@ -70,7 +69,7 @@ static const struct {
 static void add_change(struct cli_page *page,
                        const struct store_changed_check *check)
 {
-    char id[ASSAY_ID_TEXT_MAX];
+    char command[CLI_ADVICE_MAX];
 
     if (page->list != NULL) {
         json_t *entry = json_array_get(page->list, page->count - 1);
@@ -82,10 +81,10 @@ static void add_change(struct cli_page *page,
                            ? check->wording.hash
                            : NULL);
     } else if (check->change != STORE_CHECK_UNCHANGED) {
-        fmt_id_short(ASSAY_ID_CLAIM, check->wording.hash, 0, id);
+        const char *what = cli_stale_advise(check, command);
+
         cli_put(&page->term, CLI_WARN, "! changed: ");
-        cli_putf(&page->term, CLI_PLAIN, "%s: assay %s %s",
-                 advice[check->change].what, advice[check->change].command, id);
+        cli_putf(&page->term, CLI_PLAIN, "%s: assay %s", what, command);
         cli_end(&page->term);
     }
 }
@@ -226,6 +225,17 @@ static int open_told(struct store_ledger *ledger)
     }
     system_files_close(folder);
     return fd;
+}
+
+const char *cli_stale_advise(const struct store_changed_check *check,
+                             char command_out[CLI_ADVICE_MAX])
+{
+    char id[ASSAY_ID_TEXT_MAX];
+
+    fmt_id_short(ASSAY_ID_CLAIM, check->wording.hash, 0, id);
+    (void)snprintf(command_out, CLI_ADVICE_MAX, "%s %s",
+                   advice[check->change].command, id);
+    return advice[check->change].what;
 }
 
 enum cli_exit cli_stale_list(struct cli_context *context,

@@ -4,7 +4,6 @@
 #include "formats/text/display.h"
 #include "record_text.h"
 #include "store/chain/version.h"
-#include "store/public/unsettled.h"
 #include "system/array.h"
 #include "web/json/record.h"
 
@@ -33,28 +32,6 @@ static const char *const explanations[] = {
         "the takedown of an earlier version covers this one. Releases before "
         "0.5.0 showed it. See the check"};
 
-static void put_command(struct cli_term *term,
-                        const struct store_unsettled *item)
-{
-    char claim[ASSAY_ID_TEXT_MAX];
-    char verdict[ASSAY_ID_TEXT_MAX];
-
-    fmt_id_short(ASSAY_ID_CLAIM, item->claim.hash, 0, claim);
-    fmt_id_short(ASSAY_ID_VERDICT, item->id.hash, 0, verdict);
-    if (store_unsettled_is_news(item)) {
-        cli_putf(term, CLI_PLAIN, "assay chain %s", claim);
-    } else if (item->cause == STORE_UNSETTLED_SET_ASIDE) {
-        cli_putf(term, CLI_PLAIN, "assay edit %s", claim);
-    } else if (item->cause == STORE_UNSETTLED_CONCURRENT) {
-        cli_putf(term, CLI_PLAIN, "assay edit %s --from %s --correction TEXT",
-                 claim, verdict);
-    } else {
-        cli_putf(term, CLI_PLAIN, "assay edit %s --again%s", verdict,
-                 item->cause == STORE_UNSETTLED_RETRACTED ? " --correction TEXT"
-                                                          : "");
-    }
-}
-
 static enum assay_err put_record(struct cli_page *page,
                                  const struct assay_id *id)
 {
@@ -79,6 +56,8 @@ static bool has_other(const struct store_unsettled *item)
 static enum assay_err put_text(struct cli_page *page,
                                const struct store_unsettled *item)
 {
+    char command[CLI_ADVICE_MAX];
+    const char *explanation = cli_unsettled_advise(item, command);
     enum assay_err err = put_record(page, &item->id);
 
     if (err == ASSAY_OK && item->cause == STORE_UNSETTLED_CONCURRENT &&
@@ -87,8 +66,7 @@ static enum assay_err put_text(struct cli_page *page,
     }
     cli_putf(&page->term, CLI_WARN,
              "! %s: ", store_unsettled_name(item->cause));
-    cli_putf(&page->term, CLI_PLAIN, "%s: ", explanations[item->cause]);
-    put_command(&page->term, item);
+    cli_putf(&page->term, CLI_PLAIN, "%s: assay %s", explanation, command);
     cli_end(&page->term);
     return err;
 }
@@ -116,6 +94,31 @@ static enum assay_err put_json(struct cli_page *page,
                    has_other(found) ? found->other.hash : NULL);
     fmt_doc_add(doc, page->unsettled, entry);
     return doc->has_failed ? ASSAY_E_NOMEM : ASSAY_OK;
+}
+
+const char *cli_unsettled_advise(const struct store_unsettled *item,
+                                 char command_out[CLI_ADVICE_MAX])
+{
+    char claim[ASSAY_ID_TEXT_MAX];
+    char verdict[ASSAY_ID_TEXT_MAX];
+
+    fmt_id_short(ASSAY_ID_CLAIM, item->claim.hash, 0, claim);
+    fmt_id_short(ASSAY_ID_VERDICT, item->id.hash, 0, verdict);
+    if (store_unsettled_is_news(item)) {
+        (void)snprintf(command_out, CLI_ADVICE_MAX, "chain %s", claim);
+    } else if (item->cause == STORE_UNSETTLED_SET_ASIDE) {
+        (void)snprintf(command_out, CLI_ADVICE_MAX,
+                       "edit %s --text TEXT --correction TEXT", claim);
+    } else if (item->cause == STORE_UNSETTLED_CONCURRENT) {
+        (void)snprintf(command_out, CLI_ADVICE_MAX,
+                       "edit %s --from %s --correction TEXT", claim, verdict);
+    } else {
+        (void)snprintf(
+            command_out, CLI_ADVICE_MAX, "edit %s --again%s", verdict,
+            item->cause == STORE_UNSETTLED_RETRACTED ? " --correction TEXT"
+                                                     : "");
+    }
+    return explanations[item->cause];
 }
 
 enum assay_err cli_unsettled_add(struct cli_page *page,

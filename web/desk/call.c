@@ -2,6 +2,7 @@
 #include "call.h"
 
 #include "store/desk/gate.h"
+#include "store/teams/counted.h"
 #include "store/view_rules.h"
 
 #include <sodium.h>
@@ -106,6 +107,18 @@ void web_desk_end_view(struct web_desk_call *call)
     store_view_end(call->unmasked);
     call->view = NULL;
     call->unmasked = NULL;
+}
+
+enum assay_err web_desk_begin_team_view(struct web_desk_call *call)
+{
+    const enum assay_err err = web_desk_begin_view(call);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    web_desk_room_init(&call->own, call->room, call->unmasked, &call->me.team);
+    return store_counted_by_desk(call->unmasked, &call->me.team,
+                                 &call->counted);
 }
 
 enum assay_err web_desk_begin_batch(struct web_desk_call *call)

@@ -91,6 +91,7 @@ struct web_desk_call {
     /* In calls that read, it lacks the drafts and names of other teams. */
     struct store_view *view;
     struct store_view *unmasked;
+    bool counts_root; /* The inbox takes a root key for a member at work. */
     int exit_code; /* Of `assay`, if that made the call fail (run_assay.h). */
 };
 
@@ -116,6 +117,10 @@ static inline enum assay_err web_desk_refuse(struct web_desk_call *call,
 /* Begins and ends the view of a call that reads. Ending twice does no harm. */
 enum assay_err web_desk_begin_view(struct web_desk_call *call);
 void web_desk_end_view(struct web_desk_call *call);
+
+/* Begins the view of a call that has no session, only me.team. It reads as a
+ * member would. The caller also clears counted. */
+enum assay_err web_desk_begin_team_view(struct web_desk_call *call);
 
 /* Begins the call's batch, whose view becomes the call's. */
 enum assay_err web_desk_begin_batch(struct web_desk_call *call);

@@ -231,7 +231,8 @@ bool web_inbox_is_for_anybody(const struct web_desk_call *call,
 
     while (store_view_next_signer(call->view, &query, &after, &member) ==
            ASSAY_OK) {
-        if (!member->is_root && web_inbox_is_for(call->view, item, member)) {
+        if ((!member->is_root || call->counts_root) &&
+            web_inbox_is_for(call->view, item, member)) {
             return true;
         }
     }

@@ -2,13 +2,14 @@
 /*
  * inbox.h - what waits in a desk, and for whom.
  *
- * The desk app and the notices both read this list. It is never stored: each
- * source in inbox_sources.h derives its items from the ledger, so an item is
- * gone as soon as somebody has dealt with it, on whichever node. An item that
- * needs no action is closed by a note of the type "done" that names its key.
+ * The desk app, the notices and `assay inbox` read this list. It is never
+ * stored: each source in inbox_sources.h derives its items from the ledger, so
+ * an item is gone as soon as somebody has dealt with it, on whichever node. An
+ * item that needs no action is closed by a note of the type "done" that names
+ * its key.
  *
- * To add a kind, give it a row in inbox.c, a source, and the message
- * inbox.KIND.
+ * To add a kind, give it a row in inbox.c, a source, the message
+ * inbox.KIND, and its commands in cli/inbox/steps.c.
  */
 #ifndef ASSAY_WEB_DESK_INBOX_H
 #define ASSAY_WEB_DESK_INBOX_H

@@ -2,6 +2,7 @@
 #include "notes.h"
 
 #include "protocol/kinds/team.h"
+#include "store/acts/planner.h"
 #include "store/chain/chain.h"
 #include "store/refs.h"
 #include "store/view_rules.h"
@@ -58,6 +59,18 @@ json_t *web_note_value(struct store_view *view, const struct assay_id *team,
     }
     json_decref(json);
     return value;
+}
+
+void web_note_put_done(struct store_act *act, const struct assay_id *on,
+                       const char *key)
+{
+    struct store_draft note = store_draft_on(ASSAY_KIND_NOTE, on);
+    char text[96];
+
+    (void)snprintf(text, sizeof(text),
+                   "{\"type\":\"done\",\"value\":{\"key\":\"%s\"}}", key);
+    store_act_name(act, &note, ASSAY_REL_HELD_FOR, &act->by.team);
+    act->outcome.id = store_act_put_note(act, &note, assay_bytes_of(text));
 }
 
 const struct assay_authority *web_note_author(struct store_view *view,

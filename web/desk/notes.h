@@ -7,12 +7,17 @@
 #define ASSAY_WEB_DESK_NOTES_H
 
 #include "formats/text/json_writer.h"
+#include "store/acts/acts.h"
 #include "store/fact_check/wordings.h"
 
 /* The value of a note of this type that the team has signed and not withdrawn.
  * The caller frees it. NULL for any other record. */
 json_t *web_note_value(struct store_view *view, const struct assay_id *team,
                        const char *type, struct store_row *row);
+
+/* Signs the note that closes the inbox's item with this key. */
+void web_note_put_done(struct store_act *act, const struct assay_id *on,
+                       const char *key);
 
 /* Who signed a record; NULL if that is not known. Lent by the view. */
 const struct assay_authority *web_note_author(struct store_view *view,

@@ -4,7 +4,6 @@
 #include "inbox_sources.h"
 #include "notes.h"
 #include "notice_text.h"
-#include "store/teams/counted.h"
 
 #include <stdlib.h>
 
@@ -235,7 +234,6 @@ enum assay_err web_notice_next(struct web_desk *desk,
                                const struct web_notice_query *query,
                                struct web_notice *notice)
 {
-    /* It reads as a member would, without other desks' drafts. */
     const struct web_room room = {.ledger = desk->ledger};
     const struct web_request request = {.now_s = query->now_s};
     struct web_desk_call call = {.desk = desk,
@@ -246,11 +244,7 @@ enum assay_err web_notice_next(struct web_desk *desk,
     enum assay_err err = find_work(desk->ledger, query);
 
     if (err == ASSAY_OK) {
-        err = web_desk_begin_view(&call);
-    }
-    if (err == ASSAY_OK) {
-        web_desk_room_init(&call.own, &room, call.unmasked, &query->team);
-        err = store_counted_by_desk(call.unmasked, &query->team, &call.counted);
+        err = web_desk_begin_team_view(&call);
     }
     /* First, so that a condition that returns meanwhile is in either list. */
     if (err == ASSAY_OK) {

@@ -19,6 +19,8 @@ assay_script_test(NAME cli_host_setup
   COMMAND "${ASSAY_PYTHON3}" cli_host_setup.py)
 assay_script_test(NAME cli_hostile
   COMMAND "${ASSAY_PYTHON3}" cli_hostile.py LABELS asan extra TIMEOUT 600)
+assay_script_test(NAME cli_inbox
+  COMMAND "${ASSAY_PYTHON3}" cli_inbox.py LABELS asan TIMEOUT 600)
 assay_script_test(NAME cli_interrupt
   COMMAND "${ASSAY_PYTHON3}" cli_interrupt.py LABELS extra TIMEOUT 600)
 assay_script_test(NAME cli_keys_teams COMMAND sh cli_keys_teams.sh

@@ -30,6 +30,14 @@ async function has(member, ...kinds) {
     return inbox.items.map(({ kind }) => kind).join() === kinds.join() && inbox;
   });
   assert.equal(count, kinds.length);
+  if (items.length > 0) {
+    const { desks } = host.ledger.json("inbox", "--since=0m");
+    const rows = desks.flatMap(({ waiting }) => waiting);
+    for (const { kind, key } of items) {
+      const row = rows.find((each) => each.row === key);
+      assert.ok(row?.title && row.steps.length > 0, `assay inbox has no command for ${kind}`);
+    }
+  }
   return items[0];
 }
 

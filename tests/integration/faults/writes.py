@@ -81,6 +81,8 @@ def fill(desk, start):
     other.run("import", desk.export())
     values["objection"] = other.run("challenge", values["verdict"], "--reason=It is free.")
     desk.trust(other.team).run("import", other.export())
+    values["row"] = next(row["row"] for row in desk.json("inbox")["desks"][0]["waiting"]
+                         if row["kind"] == "objection")
     desk.run("source", "add", claim, "--stance=refutes", "--capture", values["page"])
     desk.run("team", "profile", "--hold=yes")
     chat = desk.write("chat.txt", f"27/03/2026, 21:20 - Ann: My {CHAT.decode()} came back.\n"
@@ -135,6 +137,7 @@ publish {quoted}
 retract {verdict} --reason=Wrong.
 blackout {claim} --words=Reed
 takedown {claim}
+inbox --dismiss={row}
 export --all --captures -o {out}/export
 prove {claim} -o {out}/proof
 trust add {stranger}

@@ -33,6 +33,7 @@ COMMANDS_WITHOUT_MODEL = {
     "It is an operator's choice about whole teams or files, and the model has one room.":
         "trust remove, alliance leave, room show, room omit, room release, host close, "
         "host remove",
+    "It tells members of their work, and changes no check.": "inbox",
     "It is an operator's way round the catching up that the restores here rely on.":
         "resume, erasures import",
 }

@@ -1,0 +1,186 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* assay inbox: what waits for a desk's members, and what is new. */
+#include "../client.h"
+#include "../inbox/conditions.h"
+#include "../inbox/dismiss.h"
+#include "../inbox/news.h"
+#include "../inbox/rows.h"
+#include "../inbox/text.h"
+#include "../render/json.h"
+#include "../report.h"
+#include "../write/input.h"
+#include "formats/input/ago.h"
+#include "store/chain/chain.h"
+
+#define SINCE_DEFAULT "yesterday"
+#define LIMIT_DEFAULT 10
+
+struct listing {
+    struct cli_context *context;
+    struct cli_news_query news;
+    struct fmt_doc doc;
+    json_t *desks;
+};
+
+/* Adds a desk's object to the listing, and lends it. */
+static json_t *begin_desk(struct listing *listing, bool has_key)
+{
+    const struct assay_id *team = listing->news.team;
+    struct fmt_doc *doc = &listing->doc;
+    json_t *desk = fmt_doc_object(doc);
+
+    fmt_doc_put_id(doc, desk, "team", ASSAY_ID_TEAM,
+                   team != NULL ? team->hash : NULL);
+    fmt_doc_put_text(doc, desk, "team_name",
+                     team != NULL ? store_team_name(listing->news.view, team)
+                                  : ASSAY_BYTES_NONE);
+    fmt_doc_put_bool(doc, desk, "has_key", has_key);
+    fmt_doc_add(doc, listing->desks, desk);
+    return doc->has_failed ? NULL : desk;
+}
+
+static enum cli_exit add_desk(void *context, struct cli_inbox *inbox)
+{
+    struct listing *listing = context;
+
+    listing->news.view = inbox->call.unmasked;
+    listing->news.team = &inbox->call.me.team;
+    json_t *desk = begin_desk(listing, inbox->member_count > 0);
+    enum assay_err err = cli_inbox_put_rows(inbox, listing->news.limit, desk);
+
+    if (err == ASSAY_OK) {
+        err = cli_inbox_put_news(&listing->news, &listing->doc, desk);
+    }
+    return cli_context_err(listing->context, err);
+}
+
+/* Somebody who only reads other desks' checks has news, too. */
+static enum cli_exit add_ledger(struct listing *listing)
+{
+    struct fmt_doc *doc = &listing->doc;
+    enum cli_exit code =
+        cli_context_view(listing->context, STORE_NOW, &listing->news.view);
+
+    if (code == CLI_DONE) {
+        json_t *desk = begin_desk(listing, false);
+
+        fmt_doc_put(doc, desk, "waiting", fmt_doc_list(doc));
+        fmt_doc_put_number(doc, desk, "waiting_count", 0);
+        fmt_doc_put_number(doc, desk, "colleagues_count", 0);
+        code = cli_context_err(listing->context,
+                               cli_inbox_put_news(&listing->news, doc, desk));
+    }
+    store_view_end(listing->news.view);
+    return code;
+}
+
+static bool has_anything(const json_t *desks)
+{
+    static const char *const lists[] = {"waiting", "changes", "checks"};
+    size_t count = 0;
+
+    for (size_t i = 0; i < json_array_size(desks); i++) {
+        for (size_t at = 0; at < sizeof(lists) / sizeof(lists[0]); at++) {
+            count += json_array_size(
+                json_object_get(json_array_get(desks, i), lists[at]));
+        }
+    }
+    return count > 0;
+}
+
+static enum cli_exit print(struct listing *listing, bool has_node)
+{
+    struct fmt_doc *doc = &listing->doc;
+    json_t *document = fmt_doc_begin(doc, "assay-inbox/1");
+    enum cli_exit code;
+
+    fmt_doc_put_time(doc, document, "since", listing->news.since_s);
+    fmt_doc_put_bool(doc, document, "has_node", has_node);
+    fmt_doc_put(doc, document, "desks", json_incref(listing->desks));
+    if (listing->context->json || doc->has_failed) {
+        code = cli_doc_print(doc, document);
+    } else {
+        cli_inbox_print(document);
+        json_decref(document);
+        code = cli_report_output();
+    }
+    return code == CLI_DONE && !has_anything(listing->desks) ? CLI_NO : code;
+}
+
+static enum cli_exit list(struct cli_context *context,
+                          const struct cli_args *args, bool has_node)
+{
+    const char *since = cli_args_value(args, "since");
+    struct listing listing = {.context = context,
+                              .news.ledger = context->ledger};
+    uint64_t limit = LIMIT_DEFAULT;
+
+    if (!cli_args_number(args, "limit", 1, UINT32_MAX, &limit)) {
+        return CLI_USAGE;
+    }
+    (void)fmt_ago_read(SINCE_DEFAULT, context->now_s, &listing.news.since_s);
+    listing.news.limit = (size_t)limit;
+    listing.desks = fmt_doc_list(&listing.doc);
+    enum cli_exit code =
+        since != NULL ? cli_input_time(since, &listing.news.since_s) : CLI_DONE;
+
+    if (code == CLI_DONE) {
+        code = cli_inbox_each(context, add_desk, &listing);
+    }
+    if (code == CLI_DONE && json_array_size(listing.desks) == 0) {
+        code = add_ledger(&listing);
+    }
+    if (code == CLI_DONE) {
+        code = print(&listing, has_node);
+    }
+    json_decref(listing.desks);
+    return code;
+}
+
+static enum cli_exit run(struct cli_context *context,
+                         const struct cli_args *args)
+{
+    const bool dismisses = cli_args_has(args, "dismiss");
+    const enum cli_exit code =
+        cli_context_open(context, dismisses ? STORE_WRITE : STORE_READ);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    const bool has_node = cli_inbox_copy_conditions(context, args);
+
+    return dismisses ? cli_inbox_dismiss(context, args)
+                     : list(context, args, has_node);
+}
+
+static const struct cli_option options[] = {
+    {"since", "TIME",
+     "show what has arrived from this time on, such as 2h, 7d or 2025-10-09 "
+     "(default: " SINCE_DEFAULT ")",
+     false, false},
+    {"limit", "N", "rows of each kind (default: 10)", false, false},
+    {"dismiss", "ID", "close a row that needs nothing more", false, true},
+    CLI_CLIENT_OPTION,
+    {0},
+};
+
+const struct cli_command cli_cmd_inbox = {
+    .name = "inbox",
+    .team = CLI_TEAM_HEEDED,
+    .summary = "Show what waits for you, and what is new.",
+    .arguments = "",
+    .options = options,
+    .details =
+        "The first part is the desk app's inbox: drafts to approve, "
+        "objections, requests and more. Each row has the commands that deal "
+        "with it; replace their words in capitals. You get the rows of the "
+        "members whose keys are here, or of the one that --as names. If a row "
+        "needs nothing more, --dismiss closes it for the whole desk.\n\n"
+        "The second part has the corrections and new checks of your desk and "
+        "of those that it shows, by when they arrived in this ledger, whatever "
+        "their dates. A day begins at midnight UTC.\n\n"
+        "The command needs no node, but only a running node reports trouble on "
+        "the server. The exit code is 1 if nothing waits and nothing is new.",
+    .example = "assay inbox --since 2h",
+    .run = run,
+};

@@ -1,0 +1,246 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "desks.h"
+
+#include "../report.h"
+#include "store/teams/trust.h"
+#include "store/view_rules.h"
+#include "system/array.h"
+
+/* What the ledger's keys may sign for, and the desks that follow from it. */
+struct roll {
+    struct cli_inbox_member *grants;
+    size_t grant_count;
+    struct store_teams desks;
+    struct store_key_info as; /* With --as. */
+    struct assay_id team;     /* With --team. */
+};
+
+static enum assay_err add_grants(struct store_view *view,
+                                 const struct store_key_info *key,
+                                 struct roll *roll)
+{
+    const struct store_log_query query = {.key = &key->key};
+    const struct assay_authority *authority = NULL;
+    uint64_t after = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_view_next_signer(view, &query, &after, &authority)) ==
+               ASSAY_OK) {
+        const struct cli_inbox_member grant = {*key, *authority};
+
+        err = SYSTEM_ARRAY_PUSH(roll->grants, roll->grant_count, &grant);
+    }
+    return assay_allow_not_found(err);
+}
+
+/* A new member has signed nothing yet, but trusts the team or names it.
+ * Strangers can admit a key, too. */
+static enum assay_err add_desks(struct store_view *view,
+                                const struct store_teams *own,
+                                struct roll *roll)
+{
+    struct store_teams *desks = &roll->desks;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < own->count; i++) {
+        err = SYSTEM_ARRAY_PUSH(desks->ids, desks->count, &own->ids[i]);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < roll->grant_count; i++) {
+        const struct assay_id *team = &roll->grants[i].authority.team;
+
+        if (!store_teams_have(desks, team) &&
+            (store_trust_has(view, team) ||
+             assay_id_equal(team, &roll->team))) {
+            err = SYSTEM_ARRAY_PUSH(desks->ids, desks->count, team);
+        }
+    }
+    return err;
+}
+
+static enum assay_err fill_roll(struct store_ledger *ledger,
+                                struct store_view *view, struct roll *roll)
+{
+    struct store_teams own = {NULL, 0};
+    struct store_key_info *keys = NULL;
+    size_t count = 0;
+    enum assay_err err = store_keyring_list(ledger, &keys, &count);
+
+    for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
+        err = add_grants(view, &keys[i], roll);
+    }
+    if (err == ASSAY_OK) {
+        err = store_own_teams(ledger, view, &own);
+    }
+    if (err == ASSAY_OK) {
+        err = add_desks(view, &own, roll);
+    }
+    store_teams_clear(&own);
+    free(keys);
+    return err;
+}
+
+static enum cli_exit read_roll(struct cli_context *context, struct roll *roll)
+{
+    struct store_view *view = NULL;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+
+    if (code == CLI_DONE && context->as_option != NULL) {
+        code = cli_context_key(context, context->as_option, &roll->as);
+    }
+    if (code == CLI_DONE && context->team_option != NULL) {
+        code = cli_context_team(view, context->team_option, &roll->team);
+    }
+    if (code == CLI_DONE) {
+        const enum assay_err err = fill_roll(context->ledger, view, roll);
+
+        code = err == ASSAY_OK ? CLI_DONE
+                               : cli_context_keys_err(context, NULL, err);
+    }
+    store_view_end(view);
+    return code;
+}
+
+static enum assay_err take_members(const struct cli_context *context,
+                                   const struct roll *roll,
+                                   struct cli_inbox *inbox)
+{
+    const struct assay_key *first = NULL;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < roll->grant_count; i++) {
+        const struct cli_inbox_member *grant = &roll->grants[i];
+        const struct assay_key *key = &grant->key.key;
+
+        if (!assay_id_equal(&grant->authority.team, &inbox->call.me.team)) {
+            continue;
+        }
+        first = first != NULL ? first : key;
+        inbox->needs_key |= !assay_key_equal(first, key);
+        inbox->call.counts_root |= grant->authority.is_root;
+        if (context->as_option == NULL || assay_key_equal(key, &roll->as.key)) {
+            err = SYSTEM_ARRAY_PUSH(inbox->members, inbox->member_count, grant);
+        }
+    }
+    return err;
+}
+
+static enum assay_err read_items(struct cli_context *context,
+                                 struct cli_inbox *inbox)
+{
+    static const struct assay_key no_node;
+    struct web_desk_call *call = &inbox->call;
+    enum assay_err err = web_desk_new(context->ledger, &no_node, &call->desk);
+
+    inbox->room.ledger = context->ledger;
+    inbox->request.now_s = context->now_s;
+    call->room = &inbox->room;
+    call->request = &inbox->request;
+    if (err == ASSAY_OK) {
+        err = web_desk_begin_team_view(call);
+    }
+    if (err == ASSAY_OK) {
+        /* Only the app keeps the root key out of the daily work. */
+        call->counts_root |= !store_hosted_has(call->view, &call->me.team);
+        err = web_inbox_read(call, &inbox->all);
+    }
+    return err;
+}
+
+static void close_inbox(struct cli_inbox *inbox)
+{
+    free(inbox->all.items);
+    free(inbox->members);
+    store_teams_clear(&inbox->call.counted);
+    web_desk_end_view(&inbox->call);
+    web_desk_free(inbox->call.desk);
+}
+
+/* Who is visited, and how many were. */
+struct tour {
+    cli_inbox_fn visit;
+    void *context;
+    size_t count;
+};
+
+static enum cli_exit visit_desk(struct cli_context *context,
+                                const struct roll *roll,
+                                const struct assay_id *team, struct tour *tour)
+{
+    struct cli_inbox inbox = {.call.me.team = *team,
+                              .needs_team = roll->desks.count > 1 ||
+                                            context->team_option != NULL};
+    enum cli_exit code =
+        cli_context_err(context, take_members(context, roll, &inbox));
+
+    if (code == CLI_DONE &&
+        (context->as_option == NULL || inbox.member_count > 0)) {
+        tour->count++;
+        code = cli_context_err(context, read_items(context, &inbox));
+        code = code == CLI_DONE ? tour->visit(tour->context, &inbox) : code;
+    }
+    close_inbox(&inbox);
+    return code;
+}
+
+static enum cli_exit report_no_desk(const struct cli_context *context)
+{
+    if (context->as_option != NULL) {
+        cli_report("the key %s is not a member of %s. See: assay team list",
+                   context->as_option,
+                   context->team_option != NULL ? context->team_option
+                                                : "a desk of this ledger");
+        return CLI_NO;
+    }
+    if (context->team_option != NULL) {
+        cli_report("%s is not a desk of this ledger. See: assay team list",
+                   context->team_option);
+        return CLI_NO;
+    }
+    return CLI_DONE;
+}
+
+enum cli_exit cli_inbox_each(struct cli_context *context, cli_inbox_fn visit,
+                             void *visit_context)
+{
+    struct tour tour = {visit, visit_context, 0};
+    struct roll roll = {.grants = NULL};
+    enum cli_exit code = read_roll(context, &roll);
+
+    for (size_t i = 0; code == CLI_DONE && i < roll.desks.count; i++) {
+        const struct assay_id *team = &roll.desks.ids[i];
+
+        if (context->team_option == NULL || assay_id_equal(team, &roll.team)) {
+            code = visit_desk(context, &roll, team, &tour);
+        }
+    }
+    store_teams_clear(&roll.desks);
+    free(roll.grants);
+    return code == CLI_DONE && tour.count == 0 ? report_no_desk(context) : code;
+}
+
+const struct cli_inbox_member *
+cli_inbox_member_of(const struct cli_inbox *inbox,
+                    const struct web_inbox_item *item)
+{
+    const struct cli_inbox_member *found = NULL;
+
+    for (size_t i = 0; i < inbox->member_count; i++) {
+        const struct cli_inbox_member *member = &inbox->members[i];
+
+        if (!web_inbox_is_for(inbox->call.view, item, &member->authority)) {
+            continue;
+        }
+        if (member->authority.role == ASSAY_ROLE_EDITOR) {
+            return member;
+        }
+        found = found != NULL ? found : member;
+    }
+    return found;
+}
+
+bool cli_inbox_lists(const struct cli_inbox *inbox,
+                     const struct web_inbox_item *item)
+{
+    return inbox->member_count == 0 || cli_inbox_member_of(inbox, item) != NULL;
+}

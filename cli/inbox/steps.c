@@ -1,0 +1,293 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "steps.h"
+
+#include "../render/stale.h"
+#include "../render/unsettled.h"
+#include "formats/text/display.h"
+#include "web/desk/follow.h"
+
+enum step_flag {
+    SIGNS = 1,        /* The command takes the member's key. */
+    WHOLE_LEDGER = 2, /* It takes no --team. */
+    FOR_EDITORS = 4,
+    WITH_CAUSE = 8, /* Only for an item that has one. */
+    WITHOUT_CAUSE = 16
+};
+
+/* Writes a command, without "assay", and returns its purpose. */
+typedef const char *(*advise_fn)(const struct web_inbox_item *item,
+                                 char command_out[CLI_ADVICE_MAX]);
+
+/* In a command, expand() fills in a name in braces. Words in capitals are for
+ * the user to replace. */
+struct step {
+    enum web_inbox_kind kind;
+    unsigned flags;
+    const char *cause; /* NULL: any. */
+    const char *purpose;
+    const char *command;
+    advise_fn advise; /* In place of the last two. */
+};
+
+struct writer {
+    struct cli_inbox *inbox;
+    const struct web_inbox_item *item;
+    const struct cli_inbox_member *member; /* May be NULL. */
+    struct assay_buffer line;
+    json_t *list;
+};
+
+static const char *settle(const struct web_inbox_item *item,
+                          char command_out[CLI_ADVICE_MAX])
+{
+    struct store_unsettled unsettled = {.claim = item->claim,
+                                        .id = item->subject};
+
+    while (strcmp(store_unsettled_name(unsettled.cause), item->cause) != 0) {
+        unsettled.cause++;
+    }
+    return cli_unsettled_advise(&unsettled, command_out);
+}
+
+static const char *mend(const struct web_inbox_item *item,
+                        char command_out[CLI_ADVICE_MAX])
+{
+    struct store_changed_check check = {.wording = item->claim,
+                                        .change = STORE_CHECK_COPY_WITHHELD};
+
+    while (strcmp(store_check_change_name(check.change), item->cause) != 0) {
+        check.change++;
+    }
+    return cli_stale_advise(&check, command_out);
+}
+
+/* clang-format off */
+static const struct step steps[] = {
+    {WEB_INBOX_TAKE_DOWN, SIGNS, NULL, "to take it down",
+     "takedown {claim}", NULL},
+    {WEB_INBOX_CANCELLED, SIGNS, "public", "to take it down",
+     "takedown {claim}", NULL},
+    {WEB_INBOX_CANCELLED, SIGNS, "withheld", "to publish it after all",
+     "publish {claim}", NULL},
+    {WEB_INBOX_LATE, SIGNS, "editor", "to let the change out",
+     "publish {claim} --late", NULL},
+    {WEB_INBOX_LATE, WHOLE_LEDGER, "operator", "to see what is hidden",
+     "room list", NULL},
+    {WEB_INBOX_CONCURRENT, SIGNS, NULL, NULL, NULL, settle},
+    {WEB_INBOX_OVERTAKEN, SIGNS, NULL, NULL, NULL, settle},
+    {WEB_INBOX_OVERTAKEN, SIGNS, NULL, "to discard it",
+     "retract {subject} --reason TEXT", NULL},
+    {WEB_INBOX_SET_ASIDE, SIGNS, NULL, NULL, NULL, settle},
+    {WEB_INBOX_STOPPED, SIGNS, NULL, "to cancel the schedule",
+     "retract {subject} --reason TEXT", NULL},
+    {WEB_INBOX_JOIN, 0, NULL,
+     "to admit them, ask for the 16 characters on their screen",
+     "team invite --confirm \"CHARACTERS\"", NULL},
+    {WEB_INBOX_SENT_BACK, SIGNS, NULL, "to change it",
+     "edit {claim} --rationale TEXT", NULL},
+    {WEB_INBOX_REWORDED, SIGNS, NULL, "to rate the new words alike",
+     "verdict add {claim}", NULL},
+    {WEB_INBOX_APPROVAL, SIGNS, NULL, "to approve it",
+     "endorse {subject}", NULL},
+    {WEB_INBOX_NO_APPROVER, 0, NULL, "to invite another editor",
+     "team invite --role editor", NULL},
+    {WEB_INBOX_PUBLISH, SIGNS, NULL, "to publish it",
+     "publish {subject}", NULL},
+    {WEB_INBOX_REPORT, SIGNS | FOR_EDITORS, NULL, "to close the report",
+     "room reports --done {report}", NULL},
+    {WEB_INBOX_OBJECTION, SIGNS, NULL, "to answer it in public",
+     "carry {subject} --note TEXT", NULL},
+    {WEB_INBOX_CHANGED, SIGNS, NULL, NULL, NULL, mend},
+    {WEB_INBOX_CONTRADICTION, SIGNS, NULL, "to correct yours",
+     "edit {claim} --rating RATING --correction TEXT", NULL},
+    {WEB_INBOX_CONTRADICTION, SIGNS, NULL, "to object to theirs",
+     "challenge {subject} --reason TEXT", NULL},
+    {WEB_INBOX_STALE, SIGNS | WITH_CAUSE, NULL, "to update it",
+     "edit {claim} --rating RATING --rationale TEXT --update TEXT", NULL},
+    {WEB_INBOX_STALE, SIGNS | WITHOUT_CAUSE, NULL, "to judge it yourself",
+     "verdict add {claim} --rating RATING --rationale TEXT --update TEXT",
+     NULL},
+    {WEB_INBOX_UPGRADED, 0, NULL, NULL, NULL, settle},
+    {WEB_INBOX_PARTNER, SIGNS, "partner",
+     "to accept, if you expect this request", "partner accept {team}", NULL},
+    {WEB_INBOX_PARTNER, SIGNS, "partner", "to decline",
+     "partner remove {team}", NULL},
+    {WEB_INBOX_PARTNER, WHOLE_LEDGER, "alliance",
+     "to admit it to your alliance, open Partners in the app", "desk", NULL},
+    {WEB_INBOX_LEFT, WHOLE_LEDGER, NULL,
+     "to take it off your list, open Partners in the app", "desk", NULL},
+    {WEB_INBOX_WEBSITE, SIGNS, NULL, "to import them", "import {url}", NULL},
+    {WEB_INBOX_UNDELIVERED, WHOLE_LEDGER, NULL,
+     "to change the address, open Settings in the app", "desk", NULL},
+    {WEB_INBOX_CONDITION, WHOLE_LEDGER, NULL, "to see what to do",
+     "status", NULL},
+};
+/* clang-format on */
+
+static const struct step read_check = {.purpose = "to read the check",
+                                       .command = "chain {claim}"};
+static const struct step read_import = {.flags = WHOLE_LEDGER,
+                                        .purpose = "to read its checks",
+                                        .command = "imports show {subject}"};
+static const struct step dismiss = {.flags = SIGNS,
+                                    .purpose = "to dismiss this",
+                                    .command = "inbox --dismiss {row}"};
+
+static void add(struct writer *writer, const char *words)
+{
+    assay_buffer_add(&writer->line, assay_bytes_of(words));
+}
+
+/* A shell must read it as one word. */
+static void add_quoted(struct writer *writer, const char *text)
+{
+    static const char plain[] = "abcdefghijklmnopqrstuvwxyz"
+                                "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./:";
+
+    if (text[strspn(text, plain)] == '\0') {
+        add(writer, text);
+        return;
+    }
+    add(writer, "'");
+    for (; *text != '\0'; text++) {
+        add(writer, *text == '\'' ? "'\\''" : (const char[]){*text, '\0'});
+    }
+    add(writer, "'");
+}
+
+static void add_id(struct writer *writer, enum assay_id_type type,
+                   const struct assay_id *id)
+{
+    char text[ASSAY_ID_TEXT_MAX];
+
+    fmt_id_short(type, id->hash, 0, text);
+    add(writer, text);
+}
+
+static void add_subject(struct writer *writer)
+{
+    const struct assay_id *id = &writer->item->subject;
+    struct store_row row = {.lsn = 0};
+
+    (void)!store_view_by_id(writer->inbox->call.view, id, &row);
+    add_id(writer, assay_id_type_of_kind(row.record.payload.kind), id);
+}
+
+static void add_url(struct writer *writer)
+{
+    const struct web_desk_call *call = &writer->inbox->call;
+    struct web_follow follows[WEB_FOLLOWS_MAX];
+    const size_t count = web_follows_find(call->view, &call->me.team, follows);
+
+    for (size_t i = 0; i < count; i++) {
+        if (follows[i].lsn == writer->item->order) {
+            add_quoted(writer, follows[i].url);
+        }
+    }
+}
+
+static bool begins(const char *text, const char *name)
+{
+    return strncmp(text, name, strlen(name)) == 0;
+}
+
+static void expand(struct writer *writer, const char *name)
+{
+    const struct web_inbox_item *item = writer->item;
+
+    if (begins(name, "{claim}")) {
+        add_id(writer, ASSAY_ID_CLAIM, &item->claim);
+    } else if (begins(name, "{subject}")) {
+        add_subject(writer);
+    } else if (begins(name, "{team}")) {
+        add_id(writer, ASSAY_ID_TEAM, &item->subject);
+    } else if (begins(name, "{report}")) {
+        add(writer, item->report);
+    } else if (begins(name, "{url}")) {
+        add_url(writer);
+    } else if (begins(name, "{row}")) {
+        add(writer, item->key);
+    }
+}
+
+static void write_command(struct writer *writer, const char *command,
+                          unsigned flags)
+{
+    const struct cli_inbox *inbox = writer->inbox;
+
+    writer->line.len = 0;
+    add(writer, "assay ");
+    for (; *command != '\0'; command++) {
+        if (*command == '{') {
+            expand(writer, command);
+            command = strchr(command, '}');
+        } else {
+            assay_buffer_add_byte(&writer->line, (uint8_t)*command);
+        }
+    }
+    if (inbox->needs_team && (flags & WHOLE_LEDGER) == 0) {
+        add(writer, " --team ");
+        add_id(writer, ASSAY_ID_TEAM, &inbox->call.me.team);
+    }
+    if (inbox->needs_key && (flags & SIGNS) != 0) {
+        add(writer, " --as ");
+        add_quoted(writer, writer->member->key.name);
+    }
+}
+
+static void add_step(struct writer *writer, const struct step *step)
+{
+    struct fmt_doc *doc = &writer->inbox->call.doc;
+    json_t *object = fmt_doc_object(doc);
+    char advised[CLI_ADVICE_MAX];
+
+    if (step->advise != NULL) {
+        fmt_doc_put_word(doc, object, "purpose",
+                         step->advise(writer->item, advised));
+        write_command(writer, advised, step->flags);
+    } else {
+        fmt_doc_put_word(doc, object, "purpose", step->purpose);
+        write_command(writer, step->command, step->flags);
+    }
+    fmt_doc_put_text(doc, object, "command", assay_buffer_bytes(&writer->line));
+    fmt_doc_add(doc, writer->list, object);
+}
+
+static bool applies(const struct writer *writer, const struct step *step)
+{
+    const struct web_inbox_item *item = writer->item;
+    const bool is_checker = writer->member != NULL &&
+                            writer->member->authority.role != ASSAY_ROLE_EDITOR;
+    const unsigned unfit = (is_checker ? FOR_EDITORS : 0U) |
+                           (item->cause != NULL ? WITHOUT_CAUSE : WITH_CAUSE);
+
+    return step->kind == item->kind &&
+           (step->cause == NULL || strcmp(step->cause, item->cause) == 0) &&
+           (step->flags & unfit) == 0;
+}
+
+json_t *cli_inbox_steps(struct cli_inbox *inbox,
+                        const struct web_inbox_item *item)
+{
+    struct writer writer = {.inbox = inbox,
+                            .item = item,
+                            .member = cli_inbox_member_of(inbox, item),
+                            .list = fmt_doc_list(&inbox->call.doc)};
+
+    if (item->is_import) {
+        add_step(&writer, &read_import);
+    } else if (web_inbox_has_claim(item) && item->kind != WEB_INBOX_UPGRADED) {
+        add_step(&writer, &read_check);
+    }
+    for (size_t i = 0; i < sizeof(steps) / sizeof(steps[0]); i++) {
+        if (applies(&writer, &steps[i])) {
+            add_step(&writer, &steps[i]);
+        }
+    }
+    if (web_inbox_done_on(item) != NULL) {
+        add_step(&writer, &dismiss);
+    }
+    inbox->call.doc.has_failed |= assay_buffer_err(&writer.line) != ASSAY_OK;
+    assay_buffer_clear(&writer.line);
+    return writer.list;
+}

@@ -1,0 +1,250 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "text.h"
+
+#include "../render/chain_words.h"
+#include "../terminal/lines.h"
+#include "formats/input/date.h"
+#include "formats/text/display.h"
+#include "formats/text/json_writer.h"
+
+/* Columns of a claim or a note: about three lines. */
+#define TEXT_WIDTH 220
+
+/* Columns before the text below a row's first line. */
+#define INDENT 3
+
+static const struct {
+    const char *event;
+    const char *title;
+} events[] = {
+    {"published", "New"},       {"error", "Corrected"},
+    {"new-facts", "Updated"},   {"changed", "Changed"},
+    {"reworded", "Reworded"},   {"review", "Under review"},
+    {"retracted", "Retracted"}, {"withdrawn", "Withdrawn"},
+};
+
+static size_t number_of(const json_t *object, const char *key)
+{
+    return (size_t)json_integer_value(json_object_get(object, key));
+}
+
+static uint64_t time_of(const json_t *object, const char *key)
+{
+    const char *text = json_string_value(json_object_get(object, key));
+
+    return text != NULL ? fmt_date_seconds(text) : number_of(object, key);
+}
+
+static void put_count(struct cli_term *term, enum cli_style style, size_t count,
+                      const char *one, const char *several)
+{
+    char number[FMT_NUMBER_MAX];
+
+    fmt_number(count, number);
+    cli_putf(term, style, "%s %s", count == 0 ? "no" : number,
+             count == 1 ? one : several);
+}
+
+static void put_paragraph(struct cli_term *term, const char *words)
+{
+    cli_put(term, CLI_PLAIN, words);
+    cli_end(term);
+}
+
+/* Adds a rating and a name to a row's first line. */
+static void put_facts(struct cli_term *term, const json_t *row,
+                      const char *name_key)
+{
+    const enum assay_rating rating =
+        assay_rating_by_name(fmt_doc_text(row, "rating"));
+
+    if (rating != 0) {
+        cli_dot(term);
+        cli_rating_heading(term, rating, fmt_doc_text(row, "word"));
+    }
+    if (fmt_doc_text(row, name_key).len > 0) {
+        cli_dot(term);
+        cli_put_text(term, CLI_PLAIN, fmt_doc_text(row, name_key), CLI_LINE);
+    }
+}
+
+static void put_texts(struct cli_term *term, const json_t *row)
+{
+    const struct assay_bytes text = fmt_doc_text(row, "text");
+    const struct assay_bytes note = fmt_doc_text(row, "note");
+
+    if (text.len > 0) {
+        cli_put_cut(term, CLI_PLAIN, text, TEXT_WIDTH);
+    } else if (fmt_doc_text(row, "claim").len > 0) {
+        cli_put(term, CLI_DIM, "(the claim's words are removed or withheld)");
+    }
+    cli_end(term);
+    if (note.len > 0) {
+        cli_put(term, CLI_DIM, "says: ");
+        cli_put_cut(term, CLI_PLAIN, note, TEXT_WIDTH);
+        cli_end(term);
+    }
+}
+
+/* A command is never wrapped, so that it can be copied. */
+static void put_step(struct cli_term *term, const char *purpose,
+                     struct assay_bytes command)
+{
+    cli_putf(term, CLI_DIM, "%s:", purpose);
+    if (cli_text_width(term, command) < cli_room_left(term)) {
+        cli_put(term, CLI_PLAIN, " ");
+        cli_put_text(term, CLI_PLAIN, command, CLI_LINE);
+        cli_end(term);
+        return;
+    }
+    cli_end(term);
+    (void)fprintf(term->out, "%*s", INDENT + 2, "");
+    cli_term_line(term->out, command);
+}
+
+static void put_row(struct cli_term *term, const json_t *row)
+{
+    const json_t *steps = json_object_get(row, "steps");
+    const char *detail = json_string_value(json_object_get(row, "detail"));
+
+    cli_gap_line(term);
+    cli_put_text(term, CLI_BOLD, fmt_doc_text(row, "title"), CLI_LINE);
+    put_facts(term, row, "author");
+    cli_end(term);
+    cli_node_begin(term, true);
+    put_texts(term, row);
+    if (detail != NULL) {
+        put_paragraph(term, detail);
+    }
+    for (size_t i = 0; i < json_array_size(steps); i++) {
+        const json_t *step = json_array_get(steps, i);
+
+        put_step(term, json_string_value(json_object_get(step, "purpose")),
+                 fmt_doc_text(step, "command"));
+    }
+    cli_node_end(term);
+}
+
+static void put_rest(struct cli_term *term, size_t listed, size_t count)
+{
+    if (listed < count) {
+        cli_gap_line(term);
+        put_count(term, CLI_PLAIN, count - listed, "more is", "more are");
+        cli_putf(term, CLI_PLAIN, " not shown. To see all, add --limit %zu.",
+                 count);
+        cli_end(term);
+    }
+}
+
+static void put_waiting(struct cli_term *term, const json_t *desk)
+{
+    const json_t *rows = json_object_get(desk, "waiting");
+    const size_t count = number_of(desk, "waiting_count");
+    const size_t others = number_of(desk, "colleagues_count");
+    const bool has_key = json_is_true(json_object_get(desk, "has_key"));
+    const struct assay_bytes name = fmt_doc_text(desk, "team_name");
+
+    cli_put_text(term, CLI_BOLD,
+                 name.len > 0 ? name : fmt_doc_text(desk, "team"), CLI_LINE);
+    cli_put(term, CLI_BOLD, ": ");
+    if (count == 0) {
+        cli_put(term, CLI_BOLD, "nothing waits");
+    } else {
+        put_count(term, CLI_BOLD, count, "thing waits", "things wait");
+    }
+    cli_put(term, CLI_BOLD, has_key ? " for you" : " for its members");
+    if (others > 0) {
+        cli_putf(term, CLI_PLAIN, " (%zu for colleagues)", others);
+    }
+    cli_end(term);
+    if (!has_key && count > 0) {
+        put_paragraph(term, "No member's key is here, so use the desk app for "
+                            "whatever has to be signed.");
+    }
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        put_row(term, json_array_get(rows, i));
+    }
+    put_rest(term, json_array_size(rows), count);
+}
+
+static void put_entry(struct cli_term *term, const json_t *entry)
+{
+    struct assay_id claim = {{0}};
+
+    for (size_t i = 0; i < sizeof(events) / sizeof(events[0]); i++) {
+        if (assay_bytes_equal(fmt_doc_text(entry, "event"),
+                              assay_bytes_of(events[i].event))) {
+            cli_put(term, CLI_BOLD, events[i].title);
+        }
+    }
+    put_facts(term, entry, "team_name");
+    cli_dot(term);
+    cli_put_time(term, CLI_PLAIN, time_of(entry, "received"));
+    cli_dot(term);
+    (void)fmt_doc_id(entry, "claim", ASSAY_ID_CLAIM, claim.hash);
+    cli_put_id(term, CLI_PLAIN, ASSAY_ID_CLAIM, claim.hash, 0);
+    cli_end(term);
+    cli_node_begin(term, true);
+    put_texts(term, entry);
+    cli_node_end(term);
+}
+
+static void put_group(struct cli_term *term, const json_t *list, size_t count)
+{
+    if (count > 0) {
+        cli_gap_line(term);
+    }
+    for (size_t i = 0; i < json_array_size(list); i++) {
+        put_entry(term, json_array_get(list, i));
+    }
+    put_rest(term, json_array_size(list), count);
+}
+
+static void put_news(struct cli_term *term, const json_t *desk,
+                     uint64_t since_s)
+{
+    const size_t changes = number_of(desk, "change_count");
+    const size_t checks = number_of(desk, "check_count");
+
+    cli_gap_line(term);
+    cli_put(term, CLI_BOLD, "Arrived since ");
+    cli_put_time(term, CLI_BOLD, since_s);
+    cli_put(term, CLI_BOLD, ": ");
+    put_count(term, CLI_BOLD, changes, "changed check", "changed checks");
+    cli_put(term, CLI_BOLD, ", ");
+    put_count(term, CLI_BOLD, checks, "new check", "new checks");
+    cli_end(term);
+    put_group(term, json_object_get(desk, "changes"), changes);
+    put_group(term, json_object_get(desk, "checks"), checks);
+    cli_gap_line(term);
+}
+
+void cli_inbox_print(const json_t *document)
+{
+    const json_t *desks = json_object_get(document, "desks");
+    struct cli_term term;
+    size_t news_count = 0;
+
+    cli_term_open(&term, stdout, NULL);
+    for (size_t i = 0; i < json_array_size(desks); i++) {
+        const json_t *desk = json_array_get(desks, i);
+
+        if (fmt_doc_text(desk, "team").len > 0) {
+            put_waiting(&term, desk);
+        } else {
+            put_paragraph(&term, "This ledger has no desk, so nothing waits.");
+        }
+        put_news(&term, desk, time_of(document, "since"));
+        news_count +=
+            number_of(desk, "change_count") + number_of(desk, "check_count");
+    }
+    if (news_count > 0) {
+        put_paragraph(&term, "To read a check: assay chain CLAIM");
+    }
+    put_paragraph(&term, "For another time, add --since 2h or --since 7d.");
+    if (!json_is_true(json_object_get(document, "has_node"))) {
+        put_paragraph(&term, "No node answers here, so other desks may have "
+                             "more. See: assay help sync");
+    }
+    cli_term_close(&term);
+}

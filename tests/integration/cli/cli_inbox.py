@@ -1,0 +1,328 @@
+# SPDX-License-Identifier: Apache-2.0
+"""assay inbox: who gets which row, that its commands deal with it, and what is
+new. integration/desk/inbox.js compares its rows with the app's."""
+import re
+import shlex
+
+from driver import SOURCE, Clock, check, main, new_desk, new_ledger, same, until
+
+DAY_S = 86400
+FILLED_IN = {"TEXT": "We have looked again.", "RATING": "true"}
+
+
+def inbox(ledger, *options, **more):
+    """That of its only desk."""
+    done = ledger.attempt("--json", "inbox", *options, **more)
+    [desk] = ledger.programs.document(done.stdout)["desks"]
+    same(done.returncode, 0 if desk["waiting"] + desk["changes"] + desk["checks"] else 1)
+    return desk
+
+
+def kinds(ledger, *options, **more):
+    return [row["kind"] for row in inbox(ledger, *options, **more)["waiting"]]
+
+
+def row_of(ledger, kind, *options):
+    return next(row for row in inbox(ledger, *options)["waiting"] if row["kind"] == kind)
+
+
+def follow(ledger, step):
+    """Runs a command as it is printed."""
+    ledger.run(*(FILLED_IN.get(word, word) for word in shlex.split(step["command"])[1:]))
+
+
+def deal_with(ledger, kind, *options, stays=()):
+    """Tries each command of a row on a copy, where it must end the row."""
+    row = row_of(ledger, kind, *options)
+    printed = ledger.run("inbox", *options)
+    for step in row["steps"]:
+        check(step["command"] in printed, printed)
+        copy = ledger.copy("copy")
+        follow(copy, step)
+        rows = [each["row"] for each in inbox(copy, *options)["waiting"]]
+        same((step, row["row"] in rows), (step, step["command"].split()[1] in ("chain", *stays)))
+    return row
+
+
+def send(source, target):
+    target.run("import", source.export("export", "--all", "--unpublished"))
+
+
+def rated(desk, text, rating="false", *options):
+    claim = desk.add_claim(text)
+    return claim, desk.add_verdict(claim, rating, "We asked.", *options)
+
+
+def partners(folder):
+    harbor, inland = new_desk(folder, "harbor"), new_desk(folder, "inland")
+    return harbor.trust(inland.team), inland.trust(harbor.team)
+
+
+def news(ledger, *options):
+    desk = inbox(ledger, *options)
+    return [(each["event"], each["text"], each["rating"])
+            for each in desk["changes"] + desk["checks"]]
+
+
+def every_kind_has_a_command(_folder, _start):
+    def names(path):
+        return set(re.findall(r"^ +\{?(WEB_INBOX_\w+),", (SOURCE / path).read_text(), re.M))
+
+    same(names("cli/inbox/steps.c"), names("web/desk/inbox.h"))
+
+
+def a_draft_waits_for_those_who_can_act(folder, _start):
+    desk = new_desk(folder)
+    desk.run("team", "profile", "--signoffs=1")
+    desk.add_member("ben", "checker", name="Ben Ito")
+    claim = desk.add_claim("The pier is sinking.", by="ben")
+    desk.add_verdict(claim, "false", "It stands.", by="ben")
+    same([kinds(desk, by="ben"), inbox(desk, by="ben")["colleagues_count"]], [[], 1])
+    same(deal_with(desk, "approval")["author"], "Ben Ito")
+    same(news(desk), [])
+
+    desk.by("ben", "claim", "correct", claim, "--text=The old pier is sinking.")
+    same([kinds(desk, by="ben"), kinds(desk, by="desk")], [["reworded"], []])
+    follow(desk, deal_with(desk, "reworded")["steps"][-1])
+    row = row_of(desk, "approval")
+    desk.refuses("can't be dismissed", "inbox", "--dismiss", row["row"], code=3)
+    follow(desk, row["steps"][-1])
+    same(news(desk), [("published", "The old pier is sinking.", "false")])
+
+    desk.add_verdict(desk.add_claim("The quay is new.", by="desk"), "true", "Yes.", by="desk")
+    deal_with(desk, "publish")
+
+
+def a_new_editor_has_an_inbox_before_signing(folder, _start):
+    desk, laptop = new_desk(folder), new_ledger(folder, "laptop")
+    desk.run("team", "profile", "--signoffs=1")
+    desk.run("team", "member", laptop.new_key("cem"), "--name=Cem", "--role=editor")
+    desk.add_member("ben", "checker", by="desk")
+    desk.run("import", desk.write("old.csv", "claim,rating\nIt sank.,false\n"), "--own", by="ben")
+    send(desk, laptop)
+    same(inbox(laptop)["team"], None)
+    deal_with(laptop.trust(desk.team), "approval", stays=["imports"])
+
+
+def what_other_desks_say_waits_until_it_is_answered(folder, _start):
+    harbor, inland = partners(folder)
+    claim, verdict = rated(harbor, "The ferry is free.")
+    send(harbor, inland)
+    inland.add_verdict(claim, "true", "It is.")
+    inland.run("challenge", verdict, "--reason=See the tariff.")
+    send(inland, harbor)
+    same(kinds(harbor), ["objection", "contradiction"])
+    row = deal_with(harbor, "objection")
+    same([row["author"], row["note"]], ["Inland", "See the tariff."])
+    other = deal_with(harbor, "contradiction", stays=["challenge"])
+
+    both = ("inbox", "--dismiss", row["row"], "--dismiss", other["row"])
+    harbor.refuses("has no row", *both, "--dismiss=0123", code=1)
+    same(len(kinds(harbor)), 2)
+    harbor.run(*both)
+    same(kinds(harbor), [])
+    harbor.run("list", "waiting", code=1)
+    check(b"done" not in open(harbor.export(), "rb").read(), "others learn of it")
+
+
+def a_changed_basis_or_claim_waits(folder, _start):
+    harbor, inland = partners(folder)
+    claim, verdict = rated(inland, "The ferry is free.")
+    other, _ = rated(inland, "The pier is long.")
+    send(inland, harbor)
+    own = harbor.add_claim("Ferries cost nothing.")
+    harbor.run("link", own, "same-as", claim)
+    harbor.add_verdict(own, "false", "Inland asked.", "--rests-on", verdict)
+    harbor.add_verdict(other, "false", "It is short.")
+    inland.run("edit", claim, "--rating=mostly-false", "--correction=Children ride free.")
+    inland.run("edit", other, "--text=The old pier is long.", "--correction=Another pier.")
+    send(inland, harbor)
+    deal_with(harbor, "stale")
+    deal_with(harbor, "changed")
+
+
+def an_update_keeps_the_sources_that_are_not_in_doubt(folder, _start):
+    desk = new_desk(folder)
+    claim = desk.add_claim("The lighthouse is dark.")
+    forged, good = [desk.run("source", "add", claim, "--stance=supports", "--url", url)
+                    for url in ("https://b.example/", "https://c.example/")]
+    desk.add_verdict(claim, "true", "It is.", "--cite-all")
+    desk.run("retract", forged, "--reason=Forged.")
+    follow(desk, deal_with(desk, "stale")["steps"][1])
+    same(desk.json("chain", claim)["verdicts"][0]["cites"], [good])
+
+
+def edits_that_have_crossed_wait(folder, _start):
+    desk = new_desk(folder)
+    desk.add_member("cem", "editor")
+    claims = [desk.add_claim(f"Pier {n} is long.", by="desk") for n in range(3)]
+    for claim in claims:
+        desk.add_verdict(claim, "false", "It is short.", by="desk")
+    laptop = desk.copy("laptop")
+    for claim in claims[:2]:
+        desk.by("desk", "edit", claim, "--rating=true", "--correction=We measured.")
+    desk.by("desk", "retract", claims[2], "--all", "--reason=Private.")
+    laptop.by("cem", "edit", claims[0], "--rating=mixed", "--correction=At low tide.")
+    for claim in claims[1:3]:
+        laptop.by("cem", "edit", claim, "--rationale=It is very short.", "--minor")
+    send(laptop, desk)
+    for kind in "concurrent", "overtaken", "late":
+        deal_with(desk, kind)
+
+
+def a_stopped_schedule_is_cancelled(folder, _start):
+    desk = new_desk(folder)
+    desk.run("team", "profile", "--hold=yes")
+    claim, _ = rated(desk, "The zoo is closing.")
+    desk.run("publish", claim, "--at=2200-01-01")
+    desk.run("claim", "correct", claim, "--text=The old zoo is closing.")
+    deal_with(desk, "stopped")
+
+
+def requests_reports_and_trouble_wait(folder, start):
+    harbor, inland = new_desk(folder, "harbor"), new_desk(folder, "inland")
+    claim, _ = rated(harbor, "The ferry is free.")
+    harbor.add_member("ben", "checker")
+    harbor.run("backup", "--failed", "The tape has torn.")
+    settings = ("--http=127.0.0.1:0", harbor.configure("[network]", "private-links = yes"))
+    node = start(harbor, *settings)
+    inland.run("desk", "add", start(inland, *settings).ready()["node"][0])
+    harbor.by("harbor", "desk", "add", node.ready()["node"][0])
+    node.wait_for_condition("backup-failed")
+    inland.run("partner", "add", node.url(), "--allow-private")
+    node.request(f"/claim/{claim}/report/", form={"team": harbor.team, "text": "Not\x1b[2J so."})
+    until(lambda: kinds(harbor) == ["report", "partner", "condition"], "three rows")
+    check("\x1b" not in harbor.run("inbox"), "a reader moves the cursor")
+    [report] = inbox(harbor, by="ben")["waiting"]
+    same(len(report["steps"]), 1)
+
+    row = row_of(harbor, "condition")
+    harbor.refuses("no key here may", "inbox", "--dismiss", row["row"], by="ben", code=3)
+    for step in row["steps"]:
+        follow(harbor, step)
+    same(kinds(harbor), ["report", "partner"])
+    check("No node answers" not in harbor.run("inbox"), "the node is not noticed")
+    node.end()
+    check("No node answers" in harbor.run("inbox"), "no word of the missing node")
+    same(deal_with(harbor, "partner")["author"], "Inland")
+    deal_with(harbor, "report")
+
+
+def each_desk_has_its_own(folder, _start):
+    ledger = new_desk(folder, "harbor")
+    dune = ledger.new_team("Dune")
+    ledger.by("dune", "team", "profile", "--hold=yes")
+    ledger.add_verdict(ledger.add_claim("Sand moves.", by="dune"), "true", "Yes.", by="dune")
+    same({desk["team_name"]: desk["waiting_count"] for desk in ledger.json("inbox")["desks"]},
+         {"Harbor": 0, "Dune": 1})
+    same(inbox(ledger, by="dune")["team"], dune)
+    deal_with(ledger, "publish", "--team=Dune")
+    ledger.refuses("not a member", "inbox", "--team=Dune", by="harbor", code=1)
+
+
+def news_goes_by_arrival(folder, _start):
+    clock = Clock(folder)
+    desk = new_desk(folder)
+    reader = new_ledger(folder, "reader").trust(desk.team)
+    texts = ["Corrected.", "Mended.", "Retracted.", "Withdrawn.", "Reviewed.", "Sam Reed lied."]
+    old = [rated(desk, text, "true", "--published=2020-03-01") for text in texts]
+    send(desk, reader)
+    desk.run("edit", old[0][0], "--rating=mixed", "--correction=First try.")
+    desk.run("edit", old[0][0], "--rating=false", "--correction=We read an old tariff.")
+    desk.run("edit", old[1][0], "--rationale=We asked them.", "--minor")
+    desk.run("retract", old[2][1], "--reason=Unsure.")
+    desk.run("retract", old[3][0], "--all", "--reason=Nobody said it.")
+    desk.run("verdict", "review", old[4][1], "--reason=Doubts.")
+    desk.run("blackout", old[5][0], "--words=Reed")
+    rated(desk, "Fresh.", "true", "--published=2019-01-01")
+    desk.add_claim("Unchecked.")
+
+    reader.env = clock.env
+    clock.set(3 * DAY_S)
+    same(news(reader), [])
+    send(desk, reader)
+    wanted = [("review", "Reviewed.", "true"), ("withdrawn", "Withdrawn.", None),
+              ("retracted", "Retracted.", None), ("error", "Corrected.", "false"),
+              ("published", "Fresh.", "true")]
+    same([news(reader), news(reader, "--since=2h")], [wanted, wanted])
+    same(inbox(reader, "--since=1w")["check_count"], 3)
+    check("We read an old tariff." in reader.run("inbox"), "no note")
+    clock.set(3 * DAY_S + 3 * 3600)
+    same([news(reader, "--since=2h"), news(reader, "--since", "4 hours ago")], [[], wanted])
+
+
+def removed_words_are_no_news(folder, _start):
+    harbor, inland = partners(folder)
+    made = [rated(inland, f"Secret {n}.")[0] for n in range(4)]
+    for claim in made:
+        inland.run("edit", claim, "--rating=true", "--correction=A Secret note.")
+    send(inland, harbor)
+    same(inbox(harbor)["change_count"], 4)
+    inland.run("takedown", made[0])
+    inland.run("retract", made[1], "--all", "--erase", "--reason=Private.")
+    inland.run("blackout", made[2], "--words=Secret")
+    send(inland, harbor)
+    harbor.run("hide", made[3])
+    for form in [], ["--json"]:
+        printed = harbor.run("inbox", *form)
+        check("Secret" not in printed, printed)
+
+
+def an_import_is_counted_and_buries_no_correction(folder, _start):
+    desk = new_desk(folder)
+    claim, _ = rated(desk, "The ferry is free.")
+    desk.run("edit", claim, "--rating=true", "--correction=It is.")
+    desk.run("team", "profile", "--hold=yes")
+    rows = "".join(f"Ferry {n} has sunk.,false\n" for n in range(1200))
+    desk.run("import", desk.write("old.csv", "claim,rating\n" + rows), "--own", "--publish")
+    printed = desk.run("inbox")
+    for words in "1,200 new checks", "The ferry is free.", "--limit 1200":
+        check(words in printed, printed)
+    check(len(printed.splitlines()) < 40, printed)
+    same(len(inbox(desk, "--limit=1200")["checks"]), 1200)
+
+
+def every_since_takes_relative_times(folder, _start):
+    clock = Clock(folder)
+    desk = new_desk(folder)
+    rated(desk, "The old ferry.")
+    desk.add_member("ben", "checker")
+    desk.env = clock.env
+    clock.set(3 * DAY_S)
+    late = [desk.add_claim(f"The new ferry {n}.", by="desk") for n in range(3)]
+    for since in "yesterday", "2h", "90 min", "1 Day ago", "2d":
+        same(desk.ids("claims", "--since", since), late[::-1])
+    same(len(desk.ids("claims", "--since=999999999w", "--until=2d")), 1)
+    desk.run("search", "old ferry", "--since=1w")
+    desk.refuses("yesterday", "log", "--since=2 fortnights", code=2)
+    desk.run("claim", "add", "--text=When?", "--said=yesterday", by="desk", code=2)
+
+    def pages(*words):
+        after, found = [], []
+        while True:
+            page = desk.json("log", *words, "--since=2h", "--limit=1", *after)
+            [log] = page.get("logs", [page])
+            found += [record["id"] for record in log["records"]]
+            if page["next"] is None:
+                return found
+            after = ["--after", str(page["next"])]
+
+    same([pages(), pages(desk.team)], [late[::-1]] * 2)
+
+
+main([
+    every_kind_has_a_command,
+    a_draft_waits_for_those_who_can_act,
+    a_new_editor_has_an_inbox_before_signing,
+    what_other_desks_say_waits_until_it_is_answered,
+    a_changed_basis_or_claim_waits,
+    an_update_keeps_the_sources_that_are_not_in_doubt,
+    edits_that_have_crossed_wait,
+    a_stopped_schedule_is_cancelled,
+    requests_reports_and_trouble_wait,
+    each_desk_has_its_own,
+    news_goes_by_arrival,
+    removed_words_are_no_news,
+    an_import_is_counted_and_buries_no_correction,
+    every_since_takes_relative_times,
+])
