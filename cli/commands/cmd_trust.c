@@ -223,7 +223,9 @@ static enum cli_exit run_remove(struct cli_context *context,
         return CLI_USAGE;
     }
     if (!cli_args_has(args, "drop")) {
-        return change(context, text, remove_trust, "is not a trusted team.");
+        return change(context, text, remove_trust,
+                      "is not on the list of \"assay trust list\". To end a "
+                      "partnership: assay partner remove");
     }
     code = cli_context_open(context, STORE_WRITE);
     if (code == CLI_DONE) {
@@ -307,7 +309,9 @@ static enum cli_exit print_list(struct store_view *view, bool is_json)
         fmt_doc_put(&doc, document, "teams", list);
         code = cli_doc_print(&doc, document);
     } else if (count == 0) {
-        cli_note("No teams are trusted here. Your own teams always count.");
+        cli_note(
+            "No team was added with \"assay trust add\". Your own teams, "
+            "partners and allies count without that. See: assay team list");
     }
     return code == CLI_DONE && count == 0 ? CLI_NO : code;
 }
@@ -371,9 +375,11 @@ const struct cli_command cli_cmd_trust_list = {
     .name = "trust",
     .sub = "list",
     .team = CLI_TEAM_IGNORED,
-    .summary = "List the teams whose verdicts count here.",
+    .summary = "List the teams that were added with \"trust add\".",
     .arguments = "",
     .options = no_options,
+    .details = "The verdicts of your own teams, partners and allies count, "
+               "too. To see all teams that count: assay team list",
     .example = "assay trust list",
     .run = run_list,
 };

@@ -257,7 +257,8 @@ void cli_check_state_words(struct cli_term *term, enum cli_style style,
     static const char *const reasons[STORE_STATE_NONE + 1] = {
         [STORE_STATE_WITHDRAWN] = "no verdict counts",
         [STORE_STATE_REWORDED] = "reworded, and not rated again",
-        [STORE_STATE_BASIS_CHANGED] = "the check that it rests on has changed",
+        [STORE_STATE_BASIS_CHANGED] = "the verdict no longer counts, because "
+                                      "it rests on a check that has changed",
         [STORE_STATE_RETRACTED] = "the verdict was retracted",
         [STORE_STATE_TAKEN_DOWN] = "the verdict was taken down",
         [STORE_STATE_IN_PARTS] = "checked in parts",
@@ -271,8 +272,11 @@ void cli_check_state_words(struct cli_term *term, enum cli_style style,
         cli_put(term, style, "the verdict's text is missing here");
     } else if (joint->standing == ASSAY_STANDING_NONE && reason != NULL) {
         cli_put(term, style, reason);
+    } else if (store_state_is_lost(chain) &&
+               joint->standing == ASSAY_STANDING_SINGLE) {
+        cli_putf(term, style, "%s; one other team has checked this", reason);
     } else if (store_state_is_lost(chain)) {
-        cli_putf(term, style, "%s; other desks: ", reason);
+        cli_putf(term, style, "%s; among the other teams, ", reason);
         cli_joint_words(term, style, joint);
     } else {
         cli_joint_words(term, style, joint);

@@ -256,7 +256,9 @@ void cli_effect_text(FILE *out, struct store_view *view, const json_t *effect,
 
     cli_term_open(&writer.term, out, NULL);
     if (writer.is_planned && web_effect_is_empty(effect)) {
-        say(&writer, "No headline and no stored record would change.");
+        say(&writer,
+            "No public page would show another rating, claim or notice, and no "
+            "earlier record would be published or removed.");
     } else if (writer.is_planned && at != NULL) {
         cli_putf(&writer.term, CLI_PLAIN, "At %s:", at);
         cli_end(&writer.term);

@@ -31,6 +31,13 @@ static void put_signoffs(struct cli_tree *tree,
     if (verdict->is_published) {
         cli_put(term, CLI_GOOD, "\u2713 ");
         cli_put(term, CLI_PLAIN, "published, ");
+    } else if (verdict->is_superseded) {
+        cli_put(term, CLI_WARN, "\u25cb ");
+        cli_put(term, CLI_PLAIN, "an earlier draft");
+        return;
+    } else if (verdict->signoffs_needed == 0) {
+        cli_put(term, CLI_WARN, "\u25cb ");
+        cli_put(term, CLI_PLAIN, "not published yet, ");
     } else {
         cli_put(term, CLI_WARN, "\u25cb ");
         cli_put(term, CLI_PLAIN, "waiting, ");

@@ -151,8 +151,9 @@ static const struct row {
      "the verdict needs {signoffs}, so nothing was saved. The last sign-off "
      "publishes or schedules it. See: assay help endorse"},
     {STORE_REFUSAL_REPLACES_PUBLIC, CLI_REFUSED, NULL,
-     "this verdict can't wait as a draft: it needs no sign-off, so signing it "
-     "replaces the published verdict. Add --publish, or --at TIME."},
+     "this verdict needs no sign-off, so it would replace the published one at "
+     "once. Nothing was saved. Add --publish to replace it now, or --at TIME "
+     "to replace it later."},
     {STORE_REFUSAL_SCHEDULED, CLI_REFUSED, NULL,
      "this check was scheduled for {time}. Cancel that first: assay retract "
      "{id}"},

@@ -43,7 +43,7 @@ struct store_peer_state {
      * two minutes behind. */
     uint64_t heard_s;
     bool shares_no_team; /* While connected: no team is followed by both. */
-    /* The reason as the log has it, in English. The peer may have chosen it. */
+    /* The reason for people, in English. The peer may have chosen it. */
     char text[STORE_PEER_TEXT_SIZE];
 };
 

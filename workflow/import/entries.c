@@ -177,6 +177,17 @@ void import_entries_make(struct import_job *job,
     }
 }
 
+static const char *advice_on_address(const struct fmt_table *table)
+{
+    if (table->separator != 0 && table->columns[FMT_FIELD_URL] == 0) {
+        return "No column is known to have the address of the check. Name it "
+               "with --column url=NAME, or add --own if your desk made the "
+               "check.";
+    }
+    return "The address of the check is missing. Add it, "
+           "or add --own if your desk made the check.";
+}
+
 void import_entries_check(struct import_job *job, struct import_entry *entry)
 {
     const struct fmt_check *check = &entry->check;
@@ -193,9 +204,7 @@ void import_entries_check(struct import_job *job, struct import_entry *entry)
                             "The rating word is missing, and a number alone is "
                             "not trusted. Add the word, such as False.");
     } else if (!check->is_verdict && check->texts[FMT_CHECK_URL].len == 0) {
-        import_entry_refuse(entry,
-                            "The address of the check is missing. Add it, "
-                            "or add --own if your desk made the check.");
+        import_entry_refuse(entry, advice_on_address(&job->table));
     } else if (check->is_verdict && check->rating == 0 &&
                !import_entry_is_asked(entry, IMPORT_DOUBT_UNRATED)) {
         import_entry_refuse(

@@ -103,6 +103,17 @@ def an_unknown_rating_is_refused_and_can_be_corrected(folder, _):
     check(report["refused_file"] != name, "the corrections were overwritten")
 
 
+def an_unknown_column_of_addresses_can_be_named(folder, _):
+    desk = desk_with_site(folder)
+    rows = "The moon is cheese.,False,https://other.example/1\nThe sun is cold.,False,\n"
+    path = desk.write("theirs.csv", "claim,rating,Source link\n" + rows)
+    words = ("import", path, "--dry-run", "--refused", os.path.join(folder, "refused.csv"))
+    desk.refuses("--column url=NAME", *words, code=3)
+    desk.refuses("row 3 is refused. The address of the check is missing. Add it", *words,
+                 "--column", "url=Source link", code=3)
+    check("row 2" not in desk.said, desk.said)
+
+
 def formulas_and_html_stay_text(folder, _):
     desk, other = desk_with_site(folder), desk_with_site(folder, "other")
     formula = '=HYPERLINK("https://a.example/","Click")'
@@ -142,6 +153,7 @@ if __name__ == "__main__":
         a_broken_review_costs_only_itself,
         two_reviews_may_have_one_address,
         an_unknown_rating_is_refused_and_can_be_corrected,
+        an_unknown_column_of_addresses_can_be_named,
         formulas_and_html_stay_text,
         long_values_are_shortened_or_refused,
     ])

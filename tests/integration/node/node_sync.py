@@ -97,6 +97,22 @@ def a_node_that_was_away_catches_up(folder, start):
     first.end()
 
 
+def a_peer_that_has_shut_down_is_called_so(folder, start):
+    a, b = new_ledger(folder, "a"), new_ledger(folder, "b")
+    first = start(a, "--allow", "open")
+    address = first.address()
+    second = start(b)
+    second.ready()
+    a.run("peer", "add", second.id)
+    b.run("peer", "add", address)
+    first.wait("peer-in-step")
+    second.end()
+    # Lists of peers and partners, and conditions, take their words from here.
+    until(lambda: b"the peer has shut down" in (a.path / "peers.state").read_bytes(),
+          "the reason in plain words")
+    first.end()
+
+
 def records_nobody_follows_stay_away(folder, start):
     a, b = new_ledger(folder, "a"), new_ledger(folder, "b")
     team = a.new_team("Desk")
@@ -636,6 +652,7 @@ if __name__ == "__main__":
         two_nodes_sync_and_gossip,
         three_nodes_converge,
         a_node_that_was_away_catches_up,
+          a_peer_that_has_shut_down_is_called_so,
         who_follows_nobody_is_told,
         nodes_that_are_no_neighbours_sync,
         records_come_once_their_team_is_trusted,
