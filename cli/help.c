@@ -214,11 +214,13 @@ void cli_help_print_command(FILE *out, const struct cli_command *command)
     }
     (void)fputs("\nExample:\n", out);
     print_example(out, command->example, "  ", WIDTH, "\\");
-    (void)fputs(
-        "\nExit codes: 0 done; 1 nothing found, or the answer is no; 2 wrong "
-        "usage;\n3 input refused; 4 no ledger, no space or no permission; 130 "
-        "interrupted;\n141 the program that read the output has ended.\n",
-        out);
+    (void)fputs("\nExit codes: 0 done; 1 nothing found, several claims fit, or "
+                "the answer is no;\n"
+                "2 wrong usage, or the words given as CLAIM fit no claim; 3 "
+                "input refused;\n"
+                "4 no ledger, no space or no permission; 130 interrupted;\n141 "
+                "the program that read the output has ended.\n",
+                out);
 }
 
 size_t cli_help_print_named(FILE *out, const struct cli_commands *commands,
@@ -317,8 +319,10 @@ void cli_help_print_scdoc(FILE *out, const struct cli_commands *commands)
         put_scdoc_command(out, commands->all[i].command);
     }
     (void)fputs(
-        "# EXIT STATUS\n\n0 done; 1 nothing found, or the answer is no; 2 "
-        "wrong usage; 3 input refused; 4 no ledger, no space or no permission; "
+        "# EXIT STATUS\n\n0 done; 1 nothing found, several claims fit, or the "
+        "answer is no; 2 "
+        "wrong usage, or the words given as _CLAIM_ fit no claim; 3 input "
+        "refused; 4 no ledger, no space or no permission; "
         "5 rows of an import wait for an answer; "
         "130 interrupted; 141 the program that read the output has ended.\n",
         out);

@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "report.h"
@@ -64,6 +65,19 @@ enum cli_exit cli_output_file_open(struct cli_output_file *file,
     file->fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
     system_user_end_writing();
     return file->fd < 0 ? cannot_write(path, strerror(errno)) : CLI_DONE;
+}
+
+void cli_output_file_make_public(const struct cli_output_file *file)
+{
+    if (file->folder < 0) {
+        return;
+    }
+    const mode_t mask = umask(0077);
+
+    (void)umask(mask);
+    system_user_begin_writing(file->folder);
+    (void)fchmod(file->fd, 0666 & ~mask); /* FAT has no modes. */
+    system_user_end_writing();
 }
 
 enum cli_exit cli_output_file_finish(struct cli_output_file *file,

@@ -32,6 +32,10 @@ struct cli_output_file {
 enum cli_exit cli_output_file_open(struct cli_output_file *file,
                                    const char *path);
 
+/* A file is for its owner alone, since most may hold drafts. This gives one
+ * that is meant for the public the mode that the umask leaves. */
+void cli_output_file_make_public(const struct cli_output_file *file);
+
 /* Puts it in place, or drops it where writing has failed with err, and says
  * what is wrong. ASSAY_E_STOPPED is only answered: the caller knows what to
  * say. */

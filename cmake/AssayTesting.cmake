@@ -69,7 +69,7 @@ function(assay_test_environment name labels timeout)
     LABELS "${labels}"
     TIMEOUT "${timeout}"
     COST "${timeout}"
-    ENVIRONMENT "HOME=${home};LC_ALL=C.UTF-8;TZ=UTC;ASAN_OPTIONS=${ASSAY_ASAN_OPTIONS};UBSAN_OPTIONS=halt_on_error=1:print_stacktrace=1;TSAN_OPTIONS=halt_on_error=1:second_deadlock_stack=1"
+    ENVIRONMENT "HOME=${home};LC_ALL=C.UTF-8;TERM=xterm;TZ=UTC;ASAN_OPTIONS=${ASSAY_ASAN_OPTIONS};UBSAN_OPTIONS=halt_on_error=1:print_stacktrace=1;TSAN_OPTIONS=halt_on_error=1:second_deadlock_stack=1"
     ENVIRONMENT_MODIFICATION "XDG_DATA_HOME=unset:;XDG_CONFIG_HOME=unset:;ASSAY_LEDGER=unset:;ASSAY_PASSPHRASE_FILE=unset:;EDITOR=unset:;VISUAL=unset:")
 endfunction()
 

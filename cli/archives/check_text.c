@@ -13,11 +13,14 @@
 #define NAME_LEN_MAX 60
 #define DAY_LEN 10
 
-static void put_short(struct cli_term *term, struct import_job *job,
-                      struct assay_bytes text, size_t len_max)
+void cli_check_put_cell(struct cli_term *term, struct import_job *job,
+                        struct assay_bytes text, size_t len_max)
 {
-    cli_put_text(term, CLI_PLAIN,
-                 import_cells_shorten(&job->table, text, len_max), CLI_LINE);
+    cli_put_text(
+        term, CLI_PLAIN,
+        import_cells_shorten(&job->table, text,
+                             term->look.keeps_texts ? ASSAY_TEXT_MAX : len_max),
+        CLI_LINE);
 }
 
 static void put_finding(struct cli_term *term, struct import_job *job,
@@ -26,11 +29,11 @@ static void put_finding(struct cli_term *term, struct import_job *job,
     if (finding->rating != 0) {
         cli_putf(term, CLI_BOLD, "%s: ", assay_rating_name(finding->rating));
     } else {
-        put_short(term, job, finding->word, NAME_LEN_MAX);
+        cli_check_put_cell(term, job, finding->word, NAME_LEN_MAX);
         cli_put(term, CLI_PLAIN, finding->word.len > 0 ? ": " : "");
     }
     cli_put(term, CLI_PLAIN, "\"");
-    put_short(term, job, finding->claim, CLAIM_MAX);
+    cli_check_put_cell(term, job, finding->claim, CLAIM_MAX);
     cli_put(term, CLI_PLAIN, "\"");
 }
 
@@ -70,7 +73,7 @@ static void put_fact(struct cli_term *term, struct import_job *job,
     if (value.len > 0) {
         cli_dot(term);
         cli_put(term, CLI_PLAIN, label);
-        put_short(term, job, value, NAME_LEN_MAX);
+        cli_check_put_cell(term, job, value, NAME_LEN_MAX);
     }
 }
 
@@ -82,11 +85,11 @@ static void put_headline(struct cli_term *term, struct import_job *job,
 
     if (entry->check.is_verdict && headline.len > 0) {
         cli_put(term, CLI_PLAIN, "Headline: ");
-        put_short(term, job, headline, CLAIM_MAX);
+        cli_check_put_cell(term, job, headline, CLAIM_MAX);
         cli_end(term);
     } else if (import_entry_has_edited(entry, FMT_FIELD_TITLE)) {
         cli_put(term, CLI_PLAIN, entry->title.len > 0 ? "Title: " : "No title");
-        put_short(term, job, entry->title, CLAIM_MAX);
+        cli_check_put_cell(term, job, entry->title, CLAIM_MAX);
         cli_end(term);
     }
 }
@@ -114,7 +117,7 @@ void cli_check_put(struct cli_term *term, struct import_job *job,
                                              texts[FMT_CHECK_WORD],
                                              entry->check.rating});
     } else {
-        put_short(term, job, entry->title, CLAIM_MAX);
+        cli_check_put_cell(term, job, entry->title, CLAIM_MAX);
     }
     if (has_place) {
         cli_dot(term);
@@ -140,7 +143,7 @@ void cli_check_put(struct cli_term *term, struct import_job *job,
     }
     if (is_word_hidden(entry)) {
         cli_put(term, CLI_WARN, "The rating in full: ");
-        put_short(term, job, texts[FMT_CHECK_WORD], ASSAY_NAME_MAX);
+        cli_check_put_cell(term, job, texts[FMT_CHECK_WORD], ASSAY_NAME_MAX);
         cli_end(term);
     }
     if (entry->earlier != NULL) {

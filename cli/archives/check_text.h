@@ -8,6 +8,11 @@
 #include "../terminal/term.h"
 #include "workflow/import/job.h"
 
+/* Adds at most len_max bytes of a cell. A look that keeps texts gets as much as
+ * a record can hold. */
+void cli_check_put_cell(struct cli_term *term, struct import_job *job,
+                        struct assay_bytes text, size_t len_max);
+
 /* Writes each as a branch below the paragraph before. */
 void cli_checks_put(struct cli_term *term, struct import_job *job,
                     const struct import_entry *const *entries, size_t count);

@@ -2,9 +2,9 @@
 #include "checked_before.h"
 
 #include "../render/hits.h"
+#include "check_text.h"
 #include "search/similar/similar.h"
 #include "store/lists.h"
-#include "workflow/import/cells.h"
 
 #include <stdlib.h>
 
@@ -49,11 +49,8 @@ static void show(struct search *search, const struct import_entry *entry,
     cli_gap_line(term);
     cli_putf(term, CLI_BOLD,
              "Likely checked before, %s: ", fmt_table_place(table, entry->row));
-    cli_put_text(term, CLI_PLAIN,
-                 import_cells_shorten(table,
-                                      entry->check.texts[FMT_CHECK_CLAIM],
-                                      CLAIM_SHOWN_MAX),
-                 CLI_LINE);
+    cli_check_put_cell(term, search->job, entry->check.texts[FMT_CHECK_CLAIM],
+                       CLAIM_SHOWN_MAX);
     cli_end(term);
     cli_node_begin(term, true);
     cli_hit_write(term, hit);

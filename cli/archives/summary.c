@@ -7,7 +7,6 @@
 #include "protocol/reading/ascii.h"
 #include "questions.h"
 #include "workflow/import/articles.h"
-#include "workflow/import/cells.h"
 
 /* What fits on one screen. */
 #define COLUMNS_MAX 6
@@ -31,9 +30,7 @@ struct printer {
 
 static void put_short(struct printer *printer, struct assay_bytes text)
 {
-    cli_put_text(&printer->term, CLI_PLAIN,
-                 import_cells_shorten(&printer->job->table, text, SHOWN_MAX),
-                 CLI_LINE);
+    cli_check_put_cell(&printer->term, printer->job, text, SHOWN_MAX);
 }
 
 static void put_counts(struct printer *printer)

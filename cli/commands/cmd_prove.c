@@ -32,6 +32,7 @@ static enum cli_exit write_file(const struct cli_args *args,
     enum cli_exit code = cli_output_file_open(&file, path);
 
     if (code == CLI_DONE) {
+        cli_output_file_make_public(&file);
         code =
             cli_output_file_finish(&file, system_files_write(file.fd, bytes));
     }

@@ -3,43 +3,22 @@
 
 #include "../hints.h"
 #include "../report.h"
+#include "candidates.h"
 #include "formats/url/claim_page.h"
 #include "resolve_text.h"
 #include "store/fact_check/wordings.h"
 #include "store/refs.h"
 
-/* Claims of one capture that are listed. */
-#define CLAIMS_MAX 10
-
 /* More than from the retraction of a sign-off, over its verdict, to the claim.
  */
 #define STEPS_MAX 8
-
-struct claims {
-    struct assay_id ids[CLAIMS_MAX];
-    size_t count;
-    bool has_more;
-};
-
-static void add_claim(struct claims *claims, const struct assay_id *id)
-{
-    for (size_t i = 0; i < claims->count; i++) {
-        if (assay_id_equal(&claims->ids[i], id)) {
-            return;
-        }
-    }
-    if (claims->count == CLAIMS_MAX) {
-        claims->has_more = true;
-    } else {
-        claims->ids[claims->count++] = *id;
-    }
-}
 
 /* Adds the claims, in their current wording, whose records of a kind quote a
  * capture. */
 static enum assay_err add_quoting(struct store_view *view,
                                   const struct assay_id *capture,
-                                  enum assay_kind kind, struct claims *claims)
+                                  enum assay_kind kind,
+                                  struct cli_candidates *claims)
 {
     struct store_wordings wordings;
     struct store_row row;
@@ -57,7 +36,7 @@ static enum assay_err add_quoting(struct store_view *view,
                                       &wordings);
         }
         if (err == ASSAY_OK) {
-            add_claim(claims, &wordings.current);
+            cli_candidates_add(claims, &wordings.current);
         }
         err = assay_allow_not_found(err);
     }
@@ -66,7 +45,7 @@ static enum assay_err add_quoting(struct store_view *view,
 
 static enum assay_err add_of_capture(struct store_view *view,
                                      const struct assay_id *capture,
-                                     struct claims *claims)
+                                     struct cli_candidates *claims)
 {
     const enum assay_err err =
         add_quoting(view, capture, ASSAY_KIND_CLAIM, claims);
@@ -77,7 +56,8 @@ static enum assay_err add_of_capture(struct store_view *view,
 }
 
 static enum assay_err find_claims(struct store_view *view,
-                                  struct store_row *row, struct claims *claims)
+                                  struct store_row *row,
+                                  struct cli_candidates *claims)
 {
     const struct assay_id id = row->record.id;
     uint64_t cursor = 0;
@@ -86,7 +66,7 @@ static enum assay_err find_claims(struct store_view *view,
     if (row->record.payload.kind != ASSAY_KIND_CAPTURE) {
         err = cli_resolve_subject(view, row);
         if (err == ASSAY_OK) {
-            add_claim(claims, &row->record.id);
+            cli_candidates_add(claims, &row->record.id);
         }
         return assay_allow_not_found(err);
     }
@@ -101,7 +81,8 @@ static enum assay_err find_claims(struct store_view *view,
     return assay_allow_not_found(err);
 }
 
-static void list_claims(struct store_view *view, const struct claims *claims)
+static void list_claims(struct store_view *view,
+                        const struct cli_candidates *claims)
 {
     cli_report(
         "several claims quote this capture. Give the id of the one you mean:");
@@ -117,14 +98,41 @@ static void list_claims(struct store_view *view, const struct claims *claims)
     }
 }
 
+/* Like cli_context_record. Its CLI_NO means that no record or several have the
+ * id, which may be a short one. */
+static enum cli_exit find_by_id(const struct cli_context *context,
+                                struct store_view *view, const char *text,
+                                uint64_t kind, struct assay_id *id_out)
+{
+    const enum cli_exit code = cli_context_record(view, text, kind, id_out);
+    struct cli_candidates records = {.fit = CLI_FIT_NONE};
+    struct assay_id_prefix prefix;
+    size_t count = 0;
+
+    if (code != CLI_NO ||
+        assay_id_parse(assay_bytes_of(text), &prefix, NULL) != ASSAY_OK ||
+        store_view_by_prefix(view, &prefix, records.ids, CLI_CANDIDATES_MAX,
+                             &count) != ASSAY_OK) {
+        return code;
+    }
+    records.fit = count > 0 ? CLI_FIT_SEVERAL : CLI_FIT_NONE;
+    records.has_more = count > CLI_CANDIDATES_MAX;
+    records.count = records.has_more ? CLI_CANDIDATES_MAX : count;
+    return cli_candidates_print(context, view, &records, code);
+}
+
 static enum cli_exit claim_of_record(struct cli_context *context,
                                      struct store_view *view, const char *text,
                                      struct assay_id *id_out)
 {
-    struct claims claims = {.count = 0};
+    struct cli_candidates claims = {.fit = CLI_FIT_NONE};
     struct store_row row;
-    enum cli_exit code = cli_context_row(view, text, 0, &row);
+    struct assay_id id;
+    enum cli_exit code = find_by_id(context, view, text, 0, &id);
 
+    if (code == CLI_DONE) {
+        code = cli_context_err(context, store_view_by_id(view, &id, &row));
+    }
     if (code == CLI_DONE) {
         code = cli_context_err(context, find_claims(view, &row, &claims));
     }
@@ -135,11 +143,12 @@ static enum cli_exit claim_of_record(struct cli_context *context,
         cli_report("%s is not a claim, and belongs to none in this ledger. "
                    "See: assay show %s",
                    text, text);
-        return CLI_USAGE;
+        return cli_candidates_print(context, view, &claims, CLI_USAGE);
     }
     if (claims.count > 1) {
         list_claims(view, &claims);
-        return CLI_NO;
+        claims.fit = CLI_FIT_SEVERAL;
+        return cli_candidates_print(context, view, &claims, CLI_NO);
     }
     *id_out = claims.ids[0];
     return CLI_DONE;
@@ -153,8 +162,8 @@ static enum cli_exit find_silently(struct cli_context *context,
     struct fmt_claim_page page;
 
     if (fmt_claim_page_read(assay_bytes_of(text), &page)) {
-        return cli_context_record(view, page.id, ASSAY_KIND_CLAIM,
-                                  &found_out->id);
+        return find_by_id(context, view, page.id, ASSAY_KIND_CLAIM,
+                          &found_out->id);
     }
     return cli_resolve_text(context, view, text, options, found_out);
 }
@@ -205,7 +214,7 @@ enum cli_exit cli_resolve_record(struct cli_context *context,
                                  struct assay_id *id_out)
 {
     return cli_hint_begins_as_id(text)
-               ? cli_context_record(view, text, 0, id_out)
+               ? find_by_id(context, view, text, 0, id_out)
                : find_named(context, view, text,
                             (struct cli_resolve_options){0}, id_out);
 }
@@ -216,7 +225,7 @@ enum cli_exit cli_resolve_certain(struct cli_context *context,
                                   struct assay_id *id_out)
 {
     return cli_hint_begins_as_id(text)
-               ? cli_context_record(view, text, ASSAY_KIND_CLAIM, id_out)
+               ? find_by_id(context, view, text, ASSAY_KIND_CLAIM, id_out)
                : find_named(context, view, text,
                             (struct cli_resolve_options){.signing_team = team},
                             id_out);

@@ -5,7 +5,8 @@
  *
  * Each function reports its failure. If several claims fit, it is CLI_NO, and
  * they are listed on standard error. Words or an address that name no claim
- * give CLI_USAGE. The view must not be a batch's.
+ * give CLI_USAGE. With --json, both also print an object (candidates.h). The
+ * view must not be a batch's.
  */
 #ifndef ASSAY_CLI_QUERY_RESOLVE_H
 #define ASSAY_CLI_QUERY_RESOLVE_H
@@ -18,7 +19,8 @@
     "To name the claim, give a few of its words, the address of the post or "  \
     "of the claim's page, or an id. If several claims fit, or your words "     \
     "deny the closest one or have another number or name, the claims are "     \
-    "only listed."
+    "only listed. The exit code is then 1 if several fit, and 2 if none "      \
+    "does; --json prints them."
 #define CLI_RESOLVE_CERTAIN_HELP                                               \
     "CLAIM is an id, or something that only one claim has: its text, a piece " \
     "of it if the claim is your team's, or the address where it was said."

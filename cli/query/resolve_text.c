@@ -9,6 +9,7 @@
 #include "../hints.h"
 #include "../render/hits.h"
 #include "../report.h"
+#include "candidates.h"
 #include "formats/text/display.h"
 #include "protocol/text.h"
 #include "search/similar/keywords.h"
@@ -21,9 +22,8 @@
 #include <stdlib.h>
 #include <sys/stat.h>
 
-/* Similar claims whose words are counted, and claims that are listed. */
+/* Similar claims whose words are counted. */
 #define SIMILAR_MAX 50
-#define LISTED_MAX 10
 
 enum fit {
     FIT_NONE,
@@ -287,30 +287,45 @@ static void prefer_whole(struct choice *choice)
     }
 }
 
+static enum cli_exit tell_script(const struct choice *choice,
+                                 const struct cli_candidates *candidates,
+                                 enum cli_exit code)
+{
+    return cli_candidates_print(choice->search.context, choice->search.view,
+                                candidates, code);
+}
+
 static enum cli_exit report_several(const struct choice *choice)
 {
+    struct cli_candidates several = {.fit = CLI_FIT_SEVERAL,
+                                     .has_more =
+                                         choice->count > CLI_CANDIDATES_MAX ||
+                                         choice->is_incomplete};
     struct cli_term term;
 
     cli_report(
         "several claims %s. Add words, or give the id of the one you mean:",
         choice->count > 1 ? "fit" : "may fit");
     cli_term_open(&term, stderr, NULL);
-    for (size_t i = 0; i < choice->count && i < LISTED_MAX; i++) {
+    for (size_t i = 0; i < choice->count && i < CLI_CANDIDATES_MAX; i++) {
+        cli_candidates_add(&several, &choice->best[i]->chain->item.id);
         cli_gap_line(&term);
         cli_hit_write(&term, choice->best[i]);
     }
     cli_term_close(&term);
-    if (choice->count > LISTED_MAX || choice->is_incomplete) {
+    if (several.has_more) {
         cli_note("To see all of them: assay search WORDS");
     }
-    return CLI_NO;
+    return tell_script(choice, &several, CLI_NO);
 }
 
-static void suggest(const struct choice *choice, const struct search_hit *hit)
+static void suggest(const struct choice *choice, const struct search_hit *hit,
+                    struct cli_candidates *near)
 {
     struct search_keywords keywords;
     struct cli_term term;
 
+    cli_candidates_add(near, &hit->chain->item.id);
     cli_resolve_note("Perhaps: ", &hit->chain->item.row->record);
     if (compare(choice, hit, &keywords) == ASSAY_OK) {
         cli_term_open(&term, stderr, NULL);
@@ -332,7 +347,8 @@ static bool is_conflicting(const struct choice *choice,
 }
 
 /* A loose fit that conflicts may be further off than the most similar claim. */
-static void suggest_near(const struct choice *choice)
+static void suggest_near(const struct choice *choice,
+                         struct cli_candidates *near)
 {
     const size_t similar_count =
         choice->similar != NULL ? choice->similar->count : 0;
@@ -341,21 +357,24 @@ static void suggest_near(const struct choice *choice)
 
     for (size_t i = 0; i < similar_count && i < count_max; i++) {
         if (!is_conflicting(choice, &choice->similar->list[i])) {
-            suggest(choice, &choice->similar->list[i]);
+            suggest(choice, &choice->similar->list[i], near);
         }
     }
     for (size_t i = 0; i < choice->conflicting_count; i++) {
-        suggest(choice, choice->conflicting[i]);
+        suggest(choice, choice->conflicting[i], near);
     }
 }
 
 static enum cli_exit report_none(const struct choice *choice)
 {
     const char *text = choice->text;
+    struct cli_candidates near = {.fit = CLI_FIT_NONE};
     struct stat file;
 
     if (stat(text, &file) == 0 && S_ISREG(file.st_mode)) {
-        return cli_hint_id(text, ASSAY_KIND_CLAIM, ASSAY_E_MALFORMED);
+        return tell_script(
+            choice, &near,
+            cli_hint_id(text, ASSAY_KIND_CLAIM, ASSAY_E_MALFORMED));
     }
     if (search_address_is(assay_bytes_of(text))) {
         cli_report("no claim in this ledger was made at that address. To find "
@@ -369,8 +388,8 @@ static enum cli_exit report_none(const struct choice *choice)
                    "of its text, or its id. See: assay list claims",
                    text);
     }
-    suggest_near(choice);
-    return CLI_USAGE;
+    suggest_near(choice, &near);
+    return tell_script(choice, &near, CLI_USAGE);
 }
 
 /* Why the only claim that fits may not be the one that is meant; or NULL. */
@@ -422,10 +441,13 @@ static enum cli_exit accept_for_signing(const struct choice *choice)
     const char *doubt = doubt_of(choice, phrase, &matched);
 
     if (doubt != NULL) {
+        const struct cli_candidates only = {
+            .fit = CLI_FIT_DOUBTFUL, .ids = {hit->chain->item.id}, .count = 1};
+
         cli_report("the only claim that fits %s. If you mean it, give its id:",
                    doubt);
         cli_resolve_note("", &hit->chain->item.row->record);
-        return CLI_USAGE;
+        return tell_script(choice, &only, CLI_USAGE);
     }
     if (choice->search.context->effect.agreed == NULL) {
         cli_resolve_note("The claim: ", &hit->chain->item.row->record);

@@ -207,6 +207,28 @@ void cli_findings_write(struct cli_term *term, const struct store_chain *chain)
     }
 }
 
+/* The whole claim, with the marks of a passage of it. */
+static struct search_snippet uncut(struct search_snippet passage,
+                                   struct assay_bytes claim)
+{
+    struct search_snippet whole = {.text = claim};
+
+    for (size_t at = 0; at + passage.text.len <= claim.len; at++) {
+        if (assay_bytes_equal(
+                passage.text,
+                (struct assay_bytes){claim.data + at, passage.text.len})) {
+            whole.mark_count = passage.mark_count;
+            for (size_t i = 0; i < passage.mark_count; i++) {
+                whole.marks[i] =
+                    (struct search_mark){.begin = at + passage.marks[i].begin,
+                                         .end = at + passage.marks[i].end};
+            }
+            break;
+        }
+    }
+    return whole;
+}
+
 static void write_claim(struct cli_term *term, const struct search_hit *hit)
 {
     struct search_snippet text = {.text = hit->chain->claim.text};
@@ -214,7 +236,10 @@ static void write_claim(struct cli_term *term, const struct search_hit *hit)
     if (hit->snippet.field == SEARCH_FIELD_CLAIM) {
         text = hit->snippet;
     }
-    if (text.mark_count == 0 && text.text.len > CLAIM_LEN_MAX) {
+    if (term->look.keeps_texts && (text.is_cut_before || text.is_cut_after)) {
+        text = uncut(text, hit->chain->claim.text);
+    } else if (!term->look.keeps_texts && text.mark_count == 0 &&
+               text.text.len > CLAIM_LEN_MAX) {
         text.is_cut_after = true;
         text.text = assay_utf8_prefix(text.text, CLAIM_LEN_MAX);
     }

@@ -17,33 +17,18 @@
 #define TEAM_WIDTH 24
 
 /* Columns that a text gets, however little is left of its line. */
-#define TEXT_WIDTH_MIN 8
-
-/* The three dots of what is cut, in ASCII. */
-#define DOTS_WIDTH 3
+#define TEXT_WIDTH_MIN 11
 
 /* Records between an answer and the claim that it is about: an endorsement is
  * on a verdict, a challenge may be on that. */
 #define STEPS_MAX 3
 
-/* The beginning of a text that takes so many columns at most. */
-static struct assay_bytes cut(const struct cli_term *term,
-                              struct assay_bytes text, size_t width_max)
+/* A whole text stays on the line of its id, where grep finds both. */
+static void begin_line(struct cli_term *term)
 {
-    struct cli_cells cells = {
-        .text = text, .form = CLI_LINE, .is_utf8 = term->look.is_utf8};
-    struct cli_cell cell;
-    size_t width = 0;
-    size_t len = 0;
-
-    while (cli_cells_next(&cells, &cell)) {
-        width += cell.width;
-        if (width > width_max) {
-            return (struct assay_bytes){text.data, len};
-        }
-        len = cells.pos;
+    if (term->look.keeps_texts) {
+        cli_unwrap(term);
     }
-    return text;
 }
 
 /* Adds a text behind a mark of ours, as much of it as the line has room for;
@@ -51,19 +36,14 @@ static struct assay_bytes cut(const struct cli_term *term,
 static void put_said(struct cli_term *term, const char *mark,
                      struct assay_bytes text)
 {
-    size_t room;
-    struct assay_bytes shown;
-
     if (text.data == NULL) {
         return;
     }
     cli_put(term, CLI_PLAIN, mark);
-    room = cli_room_left(term);
-    shown = cut(term, text,
-                room < DOTS_WIDTH + TEXT_WIDTH_MIN ? TEXT_WIDTH_MIN
-                                                   : room - DOTS_WIDTH);
-    cli_put_text(term, CLI_PLAIN, shown, CLI_LINE);
-    cli_put(term, CLI_PLAIN, shown.len < text.len ? "\u2026" : "");
+    const size_t room = cli_room_left(term);
+
+    cli_put_cut(term, CLI_PLAIN, text,
+                room > TEXT_WIDTH_MIN ? room : TEXT_WIDTH_MIN);
 }
 
 /* A verdict's rating or a source's stance; NULL for what has neither, and
@@ -174,6 +154,7 @@ void cli_record_subject(struct cli_term *term, struct store_view *view,
     char id[ASSAY_ID_TEXT_MAX];
 
     web_item_id(item, 0, id);
+    begin_line(term);
     cli_put(term, CLI_BOLD, id);
     cli_dot(term);
     cli_put(term, word == NULL ? CLI_PLAIN : CLI_BOLD,
@@ -206,11 +187,7 @@ static void put_team(struct cli_term *term, const struct store_item *item)
         cli_put(term, CLI_WARN, "\u25cb ");
         cli_put(term, CLI_PLAIN, "signer unknown");
     } else if (item->team_name.data != NULL) {
-        struct assay_bytes shown = cut(term, item->team_name, TEAM_WIDTH);
-
-        cli_put_text(term, CLI_PLAIN, shown, CLI_LINE);
-        cli_put(term, CLI_PLAIN,
-                shown.len < item->team_name.len ? "\u2026" : "");
+        cli_put_cut(term, CLI_PLAIN, item->team_name, TEAM_WIDTH);
     } else {
         cli_put_id(term, CLI_PLAIN, ASSAY_ID_TEAM, authority->team.hash, 0);
     }
@@ -241,6 +218,7 @@ void cli_record_lines(struct cli_term *term, struct store_view *view,
 
     cli_record_subject(term, view, item);
     cli_node_begin(term, true);
+    begin_line(term);
     put_team(term, item);
     cli_dot(term);
     put_date(term, item);

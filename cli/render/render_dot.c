@@ -42,7 +42,7 @@ struct box {
 
 static void label_begin(struct label *label)
 {
-    static const struct cli_look look = {LABEL_WIDTH, false, true};
+    static const struct cli_look look = {.width = LABEL_WIDTH, .is_utf8 = true};
 
     memset(label, 0, sizeof(*label));
     label->stream = open_memstream(&label->text, &label->len);

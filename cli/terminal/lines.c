@@ -1,9 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "lines.h"
 
-/* Columns that no text has: no line of it ends. */
-#define UNWRAPPED 1000000
-
 /* Columns that an entry's text begins further in: what a paragraph's later
  * lines have, too. */
 #define INDENT 2
@@ -23,7 +20,7 @@ void cli_term_line(FILE *out, struct assay_bytes text)
     struct cli_term term;
 
     cli_term_open(&term, out, NULL);
-    term.look.width = UNWRAPPED;
+    cli_unwrap(&term);
     put(&term, text);
     cli_term_close(&term);
 }

@@ -8,6 +8,7 @@
 #include <langinfo.h>
 #include <stdarg.h>
 #include <stdlib.h>
+#include <strings.h>
 #include <sys/ioctl.h>
 #include <unistd.h>
 
@@ -23,6 +24,9 @@
 
 /* The text keeps that many columns, however deep the tree. */
 #define TEXT_WIDTH_MIN 20
+
+/* Columns that no text has. */
+#define UNWRAPPED_WIDTH (SIZE_MAX / 2)
 
 /* Our own characters beyond ASCII, and what stands for them without UTF-8. */
 static const struct {
@@ -72,17 +76,50 @@ static size_t width_within(size_t width)
     return width > CLI_WIDTH_MAX ? CLI_WIDTH_MAX : width;
 }
 
-static bool locale_is_utf8(void)
+/* NULL if it is unset or empty. */
+static const char *variable(const char *name)
 {
-    locale_t locale = newlocale(LC_CTYPE_MASK, "", (locale_t)0);
+    const char *value = getenv(name);
+
+    return value != NULL && value[0] != '\0' ? value : NULL;
+}
+
+/* The locale that the user has chosen for characters, or NULL. */
+static const char *locale_name(void)
+{
+    static const char *const names[] = {"LC_ALL", "LC_CTYPE", "LANG"};
+    const char *value = NULL;
+
+    for (size_t i = 0; value == NULL && i < sizeof(names) / sizeof(names[0]);
+         i++) {
+        value = variable(names[i]);
+    }
+    return value;
+}
+
+/* A minimal server lacks the locale that ssh passes on, so its name decides. */
+static bool locale_is_utf8(const char *name)
+{
+    locale_t locale = newlocale(LC_CTYPE_MASK, name, (locale_t)0);
     bool is_utf8;
 
     if (locale == (locale_t)0) {
-        return false;
+        const char *codeset = strchr(name, '.');
+
+        return codeset != NULL && (strcasecmp(codeset, ".UTF-8") == 0 ||
+                                   strcasecmp(codeset, ".utf8") == 0);
     }
     is_utf8 = strcmp(nl_langinfo_l(CODESET, locale), "UTF-8") == 0;
     freelocale(locale);
     return is_utf8;
+}
+
+static bool wants_colour(void)
+{
+    const char *terminal = variable("TERM");
+
+    return variable("NO_COLOR") == NULL &&
+           (terminal == NULL || strcmp(terminal, "dumb") != 0);
 }
 
 bool cli_is_terminal(FILE *out)
@@ -94,16 +131,17 @@ bool cli_is_terminal(FILE *out)
 
 struct cli_look cli_look_of(FILE *out)
 {
+    const bool is_terminal = cli_is_terminal(out);
+    const char *locale = locale_name();
     struct cli_look look = {.width = CLI_WIDTH_DEFAULT,
-                            .is_utf8 = locale_is_utf8()};
-    const char *no_color = getenv("NO_COLOR");
+                            .has_colour = is_terminal && wants_colour(),
+                            .is_utf8 = locale != NULL ? locale_is_utf8(locale)
+                                                      : !is_terminal,
+                            .keeps_texts = !is_terminal};
     struct winsize size;
 
-    if (!cli_is_terminal(out)) {
-        return look;
-    }
-    look.has_colour = no_color == NULL || no_color[0] == '\0';
-    if (ioctl(fileno(out), TIOCGWINSZ, &size) == 0 && size.ws_col > 0) {
+    if (is_terminal && ioctl(fileno(out), TIOCGWINSZ, &size) == 0 &&
+        size.ws_col > 0) {
         look.width = width_within(size.ws_col);
     }
     return look;
@@ -184,6 +222,9 @@ static void end_line(struct cli_term *term)
 /* Columns of text that fit on a line which begins so far in. */
 static size_t room_behind(const struct cli_term *term, size_t begin_width)
 {
+    if (term->is_unwrapped) {
+        return UNWRAPPED_WIDTH;
+    }
     if (term->look.width < begin_width + TEXT_WIDTH_MIN) {
         return TEXT_WIDTH_MIN;
     }
@@ -463,7 +504,8 @@ void cli_put_cut(struct cli_term *term, enum cli_style style,
                  struct assay_bytes text, size_t width)
 {
     const size_t dots_width = term->look.is_utf8 ? 1 : strlen("...");
-    const bool is_cut = cli_text_width(term, text) > width;
+    const bool is_cut =
+        !term->look.keeps_texts && cli_text_width(term, text) > width;
 
     if (is_cut) {
         text.len = fitting_len(term, text,
@@ -483,6 +525,11 @@ size_t cli_text_width(const struct cli_term *term, struct assay_bytes text)
         width += cell.width;
     }
     return width;
+}
+
+void cli_unwrap(struct cli_term *term)
+{
+    term->is_unwrapped = true;
 }
 
 void cli_next_line(struct cli_term *term)
@@ -517,6 +564,7 @@ void cli_end(struct cli_term *term)
     }
     term->is_foreign = false;
     term->has_line = false;
+    term->is_unwrapped = false;
 }
 
 void cli_gap_line(struct cli_term *term)

@@ -18,7 +18,8 @@
 struct cli_look {
     size_t width; /* Columns. */
     bool has_colour;
-    bool is_utf8; /* Else everything is written in ASCII. */
+    bool is_utf8;     /* Else everything is written in ASCII. */
+    bool keeps_texts; /* None is cut short to fit the width. */
 };
 
 enum cli_style { CLI_PLAIN, CLI_BOLD, CLI_DIM, CLI_GOOD, CLI_BAD, CLI_WARN };
@@ -58,8 +59,9 @@ struct cli_term {
     size_t hang;        /* Columns that it begins further in. */
 
     /* The paragraph. */
-    bool is_foreign; /* It has text that is not ours: later lines hang. */
-    bool has_line;   /* The first one has begun. */
+    bool is_foreign;   /* It has text that is not ours: later lines hang. */
+    bool has_line;     /* The first one has begun. */
+    bool is_unwrapped; /* No line of it ends for lack of room. */
 
     /* The word. */
     enum cli_gap gap;
@@ -72,9 +74,10 @@ struct cli_term {
 };
 
 /*
- * How out is best written: width from the terminal (80 where it is none),
- * colours only on a terminal and while NO_COLOR is not set, UTF-8 where the
- * user's locale says so.
+ * How out is best written. A terminal has its own width, and colours unless
+ * NO_COLOR is set or TERM is "dumb". A pipe or file has 80 columns, and gets
+ * whole texts. Both get UTF-8 where the user's locale says so; a pipe or file
+ * also where no locale is set.
  */
 struct cli_look cli_look_of(FILE *out);
 
@@ -111,13 +114,16 @@ void cli_put_time(struct cli_term *term, enum cli_style style, uint64_t time_s);
 void cli_put_text(struct cli_term *term, enum cli_style style,
                   struct assay_bytes text, enum cli_text_form form);
 
-/* Adds a text as CLI_LINE, or if it takes more than width columns, its first
- * words and an ellipsis. */
+/* Adds a text as CLI_LINE. If it takes more than width columns, and the look
+ * doesn't keep texts, adds only its first words and an ellipsis. */
 void cli_put_cut(struct cli_term *term, enum cli_style style,
                  struct assay_bytes text, size_t width);
 
 /* The columns that a text takes as CLI_LINE. */
 size_t cli_text_width(const struct cli_term *term, struct assay_bytes text);
+
+/* Keeps the rest of the paragraph on its line, however long that becomes. */
+void cli_unwrap(struct cli_term *term);
 
 /* Goes on with the paragraph on a new line. */
 void cli_next_line(struct cli_term *term);

@@ -40,6 +40,7 @@ assay_script_test(NAME cli_records COMMAND sh cli_records.sh
   LABELS extra TIMEOUT 300)
 assay_script_test(NAME cli_rotate_kill
   COMMAND "${ASSAY_PYTHON3}" cli_rotate_kill.py LABELS extra TIMEOUT 600)
+assay_script_test(NAME cli_scripts COMMAND "${ASSAY_PYTHON3}" cli_scripts.py)
 assay_script_test(NAME cli_secrets
   COMMAND "${ASSAY_PYTHON3}" cli_secrets.py LABELS extra TIMEOUT 300)
 assay_script_test(NAME cli_short_ways

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """A terminal is shown colours; a pipe never, nor whoever sets NO_COLOR
-(https://no-color.org). With or without, the words are the same."""
+(https://no-color.org) or TERM=dumb. With or without, the words are the same."""
 import os
 import pty
 import re
@@ -17,7 +17,7 @@ COLOUR = re.compile(rb"\x1b\[[0-9;]*m")
 def environment(**more):
     plain = {name: value for name, value in os.environ.items()
              if name != "NO_COLOR"}
-    return dict(plain, TERM="xterm-256color", **more)
+    return plain | {"TERM": "xterm-256color"} | more
 
 
 def on_terminal(words, **more):
@@ -60,6 +60,7 @@ def main():
             # An empty NO_COLOR is none.
             assert on_terminal(words, NO_COLOR="") == coloured, words
             assert on_terminal(words, NO_COLOR="1") == plain, words
+            assert on_terminal(words, TERM="dumb") == plain, words
             assert into_pipe(words) == plain, words
             assert into_pipe(words, NO_COLOR="1") == plain, words
 

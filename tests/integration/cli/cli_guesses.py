@@ -48,8 +48,9 @@ def desk_with_claims(folder):
 def conflicting_words_only_list(folder, _):
     desk, _ = desk_with_claims(folder)
     for words, difference in CONFLICTS.items():
-        for command in ["chain"], ["--json", "chain"], ["show"]:
-            same(desk.run(*command, "--", words, code=2), "")
+        same(desk.json("chain", "--", words, code=2)["claims"], [])
+        for command in "chain", "show":
+            same(desk.run(command, "--", words, code=2), "")
             said = " ".join(desk.said.split())
             check("Perhaps: claim1" in said and difference in said, f"{words}: {said}")
 

@@ -18,22 +18,22 @@ static enum assay_err write_with(const struct store_chain *chain, FILE *out,
 
 static enum assay_err write_plain(const struct store_chain *chain, FILE *out)
 {
-    return write_with(chain, out, (struct cli_look){80, false, true});
+    return write_with(chain, out, (struct cli_look){80, false, true, false});
 }
 
 static enum assay_err write_ascii(const struct store_chain *chain, FILE *out)
 {
-    return write_with(chain, out, (struct cli_look){80, false, false});
+    return write_with(chain, out, (struct cli_look){80, false, false, false});
 }
 
 static enum assay_err write_colour(const struct store_chain *chain, FILE *out)
 {
-    return write_with(chain, out, (struct cli_look){80, true, true});
+    return write_with(chain, out, (struct cli_look){80, true, true, false});
 }
 
 static enum assay_err write_narrow(const struct store_chain *chain, FILE *out)
 {
-    return write_with(chain, out, (struct cli_look){40, false, true});
+    return write_with(chain, out, (struct cli_look){40, false, true, false});
 }
 
 static enum assay_err write_whole_ids(const struct store_chain *chain,
