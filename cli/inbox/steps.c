@@ -262,7 +262,9 @@ static bool applies(const struct writer *writer, const struct step *step)
                            (item->cause != NULL ? WITHOUT_CAUSE : WITH_CAUSE);
 
     return step->kind == item->kind &&
-           (step->cause == NULL || strcmp(step->cause, item->cause) == 0) &&
+           (step->cause == NULL ||
+            assay_bytes_equal(assay_bytes_of(step->cause),
+                              assay_bytes_of(item->cause))) &&
            (step->flags & unfit) == 0;
 }
 

@@ -313,6 +313,7 @@ def every_object_is_as_documented(folder, start):
         folder, f"assay verdict add {ids['claim1']} --rating true --rationale "
         f"D. --beside --rests-on {basis} --as editor"))
     shell(folder, "echo Gulls >gulls.txt && assay capture gulls.txt --as ivo")
+    json("inbox")
     json("search gulls")
     json("search")
     shell(folder, "assay link $(assay claim add --text 'Gulls fly backwards.' --as ivo) "
