@@ -2,16 +2,12 @@
 #include "text.h"
 
 #include "../render/chain_words.h"
-#include "../terminal/lines.h"
 #include "formats/input/date.h"
 #include "formats/text/display.h"
 #include "formats/text/json_writer.h"
 
 /* Columns of a claim or a note: about three lines. */
 #define TEXT_WIDTH 220
-
-/* Columns before the text below a row's first line. */
-#define INDENT 3
 
 static const struct {
     const char *event;
@@ -93,13 +89,12 @@ static void put_step(struct cli_term *term, const char *purpose,
     cli_putf(term, CLI_DIM, "%s:", purpose);
     if (cli_text_width(term, command) < cli_room_left(term)) {
         cli_put(term, CLI_PLAIN, " ");
-        cli_put_text(term, CLI_PLAIN, command, CLI_LINE);
+    } else {
         cli_end(term);
-        return;
     }
+    cli_unwrap(term);
+    cli_put_text(term, CLI_PLAIN, command, CLI_LINE);
     cli_end(term);
-    (void)fprintf(term->out, "%*s", INDENT + 2, "");
-    cli_term_line(term->out, command);
 }
 
 static void put_row(struct cli_term *term, const json_t *row)
