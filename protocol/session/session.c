@@ -303,8 +303,9 @@ typedef struct assay_bytes (*say_fn)(struct session_call *call,
 
 /* What is small and holds others up goes before everything. */
 static const say_fn first[] = {
-    assay_session_say_alive, assay_session_say_compare, assay_session_say_sync,
-    assay_session_say_request, assay_session_say_blob_want};
+    assay_session_say_alive, assay_session_say_compare,
+    assay_session_say_sync,  assay_session_say_request,
+    assay_session_say_probe, assay_session_say_blob_want};
 
 /* Then news and what was asked for take turns, and so do the latter. */
 static const say_fn live[] = {assay_session_say_control,
@@ -405,6 +406,7 @@ bool assay_session_has_output(const struct assay_session *session,
                session->news.count > 0 ||
                assay_session_serves(session, now_ms) ||
                assay_session_fetches(session) ||
+               assay_session_probes(session) ||
                assay_session_blob_may_ask(session) ||
                assay_session_blob_may_speak(session, now_ms);
     case SESSION_CLOSING:
@@ -673,7 +675,9 @@ void assay_session_stats(const struct assay_session *session,
     stats_out->score = session->score;
     stats_out->job_count = session->job_count;
     stats_out->request_count = session->request_count;
-    stats_out->fetch_count = session->fetch_count;
+    stats_out->fetch_count =
+        session->fetch_count + (session->probe.state == PROBE_READY);
+    stats_out->is_exchanging = session->is_exchanging;
     stats_out->unjudged_count = session->unjudged_count;
     stats_out->turn = assay_reconcile_turn(session->reconcile);
 }

@@ -90,7 +90,14 @@ enum assay_session_event_type {
     ASSAY_SESSION_BLOB,        /* Captured bytes: blob, in order of offset. */
     ASSAY_SESSION_BLOB_LACKED, /* This peer has not blob.sha256 (any more),
                                   or takes too long. */
-    ASSAY_SESSION_CLOSED       /* It is over: close, by_peer. The last one. */
+    ASSAY_SESSION_CLOSED,      /* It is over: close, by_peer. The last one. */
+    ASSAY_SESSION_PROBED       /* The answer to assay_session_probe: probed. */
+};
+
+/* A bit for each id that was asked about, the lowest for the first. */
+struct assay_session_probed {
+    uint32_t held;
+    uint32_t with_body;
 };
 
 struct assay_session_event {
@@ -113,6 +120,7 @@ struct assay_session_event {
     struct assay_close close; /* Its text: as long as the session. */
     bool by_peer;
     bool shares_no_team; /* Of SYNCED: no team is followed by both sides. */
+    struct assay_session_probed probed;
 };
 
 /* What happened, in order. The caller's memory, overwritten by each call. */
@@ -181,6 +189,7 @@ struct assay_session_stats {
     size_t gossip_dropped; /* Records not told, as the queue was full. */
     size_t unjudged_count; /* Records that were handed out and not judged. */
     enum assay_turn turn;
+    bool is_exchanging; /* Frontiers are being compared. */
 };
 
 /* ASSAY_E_NOMEM, ASSAY_E_LIMIT (too many teams). All but blobs is copied. */
@@ -260,6 +269,13 @@ enum assay_err assay_session_follow(struct assay_session *session,
 ASSAY_MUST_CHECK
 enum assay_err assay_session_fetch(struct assay_session *session,
                                    const struct assay_id *id);
+
+/* Asks which of some different records the peer has. PROBED answers, and the
+ * records are not handed out. ASSAY_E_BUSY: the session is not open, or the
+ * last probe has no answer yet. ASSAY_E_LIMIT: not 1 to ASSAY_WANT_MAX ids. */
+ASSAY_MUST_CHECK
+enum assay_err assay_session_probe(struct assay_session *session,
+                                   const struct assay_id *ids, size_t count);
 
 /* Asks for captured bytes from offset to their end: BLOB events until
  * offset and length reach total. ASSAY_E_BUSY: as many as can be are under

@@ -108,6 +108,9 @@ static bool take_records(struct session_call *call,
                               "a record came that was not requested");
             return false;
         }
+        if (assay_session_is_probe(call->session, request->number)) {
+            assay_session_probe_note(call->session, &record);
+        }
     }
     return true;
 }
@@ -162,7 +165,8 @@ void assay_session_on_records(struct session_call *call,
                               "records came that were not requested");
             return;
         }
-        if (!take_records(call, request, records)) {
+        if (!take_records(call, request, records) ||
+            assay_session_is_probe(session, request->number)) {
             return;
         }
         origin = request->origin;
@@ -204,6 +208,9 @@ void assay_session_on_lack(struct session_call *call,
             return;
         }
     }
+    if (assay_session_is_probe(session, list.request)) {
+        return;
+    }
     for (size_t index = 0; index < list.count; index++) {
         assay_session_fetch_lacked(call, &list.ids[index]);
     }
@@ -224,7 +231,11 @@ void assay_session_on_done(struct session_call *call, uint64_t number)
         return;
     }
     end_request(session, request);
-    assay_session_fetch_ended(session, number, true);
+    if (assay_session_is_probe(session, number)) {
+        assay_session_probe_end(call);
+    } else {
+        assay_session_fetch_ended(session, number, true);
+    }
 }
 
 /* A request waits as long as the peer says something else: it may have other

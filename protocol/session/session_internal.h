@@ -8,6 +8,7 @@
  *   session_serve.c  what the peer asked
  *   session_fetch.c  what is lacking, and in which order it is asked for
  *   session_ask.c    requests of ours, and whether an answer belongs to one
+ *   session_probe.c  asking whether the peer has records that we hold
  *   session_blob.c   captures' bytes, both ways
  *   session_queue.c  what others want said: gossip and membership
  *   session_bucket.c rates with room for bursts
@@ -92,6 +93,16 @@ struct session_request {
             size_t count;
         } want;
     };
+};
+
+enum session_probe_state { PROBE_NONE, PROBE_READY, PROBE_ASKED };
+
+struct session_probe {
+    enum session_probe_state state;
+    uint64_t request; /* While ASKED. */
+    struct assay_id ids[ASSAY_WANT_MAX];
+    size_t count;
+    struct assay_session_probed found;
 };
 
 /* ------------------------------------------------------ what is lacking */
@@ -235,6 +246,7 @@ struct assay_session {
     uint64_t request_number;
     size_t request_count;
     struct session_request requests[ASSAY_SYNC_REQUESTS_MAX];
+    struct session_probe probe;
     size_t fetch_count;
     bool may_ask;     /* One of them may be ready. */
     uint64_t look_ms; /* When they are looked at again. */
@@ -372,6 +384,20 @@ void assay_session_request_begin(struct assay_session *session,
                                  enum session_request_kind kind);
 uint64_t assay_session_ask_deadline(const struct assay_session *session);
 void assay_session_ask_tick(struct session_call *call);
+
+/* ----------------------------------------------------- session_probe.c */
+
+/* Whether a probe can be sent now. */
+bool assay_session_probes(const struct assay_session *session);
+struct assay_bytes assay_session_say_probe(struct session_call *call,
+                                           uint8_t *buffer);
+/* Whether a request is the probe. */
+bool assay_session_is_probe(const struct assay_session *session,
+                            uint64_t number);
+/* The probe has brought a record, or has ended. */
+void assay_session_probe_note(struct assay_session *session,
+                              const struct assay_record *record);
+void assay_session_probe_end(struct session_call *call);
 
 /* ----------------------------------------------------- session_fetch.c */
 

@@ -252,6 +252,10 @@ static void on_event(struct side *side, const struct assay_session_event *event)
     case ASSAY_SESSION_BLOB_LACKED:
         side->blob_lacked_count++;
         break;
+    case ASSAY_SESSION_PROBED:
+        side->probed = event->probed;
+        side->probed_count++;
+        break;
     case ASSAY_SESSION_CLOSED:
         on_closed(side, event);
         break;

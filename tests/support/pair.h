@@ -56,6 +56,8 @@ struct side {
     size_t early_count;
     size_t unwanted_count;
     size_t lacked_count;
+    struct assay_session_probed probed;
+    size_t probed_count;
     struct assay_id lacked[PAIR_LACKED_MAX];
     size_t passed_count;
     uint64_t passed[PAIR_PASSED_MAX]; /* Types. */

@@ -499,6 +499,62 @@ static void records_without_a_basis_are_an_offence(void **state)
     assert_int_equal(memledger_count(scene->poor->ledger), 0);
 }
 
+/* ---------------------------------------------------------------- probes */
+
+static void a_probe_tells_what_the_peer_has_and_brings_nothing(void **state)
+{
+    struct scene *scene = *state;
+    struct history *history = scene->history;
+    size_t root = history_found(history);
+    size_t whole = history_claim(history, root);
+
+    memledger_put(scene->poor->ledger, history, root);
+    begin(scene);
+    size_t bare = history_claim(history, root);
+    const struct assay_id ids[] = {
+        {{1, 2, 3}}, *id_of(scene, whole), *id_of(scene, bare)};
+
+    (void)memledger_take(scene->rich->ledger,
+                         history_item(history, bare)->envelope,
+                         ASSAY_BYTES_NONE);
+    assert_int_equal(assay_session_probe(scene->poor->session, ids, 3),
+                     ASSAY_OK);
+    pair_run(scene->pair);
+
+    assert_int_equal(scene->poor->probed_count, 1);
+    assert_int_equal(scene->poor->probed.held, 6);
+    assert_int_equal(scene->poor->probed.with_body, 2);
+    assert_int_equal(scene->poor->lacked_count, 0);
+    assert_int_equal(memledger_count(scene->poor->ledger), 1);
+    assert_false(scene->poor->is_closed);
+}
+
+static void there_is_one_probe_at_a_time(void **state)
+{
+    struct scene *scene = *state;
+    struct assay_id ids[ASSAY_WANT_MAX + 1];
+
+    for (size_t index = 0; index <= ASSAY_WANT_MAX; index++) {
+        ids[index] = (struct assay_id){{0xff, (uint8_t)index}};
+    }
+    begin(scene);
+    struct assay_session *session = scene->poor->session;
+
+    assert_int_equal(assay_session_probe(session, ids, 0), ASSAY_E_LIMIT);
+    assert_int_equal(assay_session_probe(session, ids, ASSAY_WANT_MAX + 1),
+                     ASSAY_E_LIMIT);
+    assert_int_equal(assay_session_probe(session, ids, ASSAY_WANT_MAX),
+                     ASSAY_OK);
+    assert_int_equal(assay_session_probe(session, ids, 1), ASSAY_E_BUSY);
+    pair_run(scene->pair);
+    assert_int_equal(assay_session_probe(session, ids, 1), ASSAY_OK);
+    pair_run(scene->pair);
+
+    assert_int_equal(scene->poor->probed_count, 2);
+    assert_int_equal(scene->poor->probed.held, 0);
+    assert_false(scene->poor->is_closed);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -521,6 +577,8 @@ int main(void)
         TEST(the_number_of_fetches_is_bounded),
         TEST(what_is_not_answered_is_given_up),
         TEST(records_without_a_basis_are_an_offence),
+        TEST(a_probe_tells_what_the_peer_has_and_brings_nothing),
+        TEST(there_is_one_probe_at_a_time),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
