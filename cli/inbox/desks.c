@@ -49,7 +49,7 @@ static enum assay_err add_desks(struct store_view *view,
     for (size_t i = 0; err == ASSAY_OK && i < roll->grant_count; i++) {
         const struct assay_id *team = &roll->grants[i].authority.team;
 
-        if (!store_teams_have(desks, team) &&
+        if (!system_array_has_id(desks->ids, desks->count, team) &&
             (store_trust_has(view, team) ||
              assay_id_equal(team, &roll->team))) {
             err = SYSTEM_ARRAY_PUSH(desks->ids, desks->count, team);
