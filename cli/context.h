@@ -20,8 +20,9 @@ struct cli_publishing {
     uint64_t at_s; /* --at, or 0. */
     size_t held_count;
     size_t released_count;
-    bool has_public; /* A part of a check was public at once. */
-    bool is_warned;  /* The ledger's owner knows that records stay public. */
+    bool has_public;  /* A part of a check was public at once. */
+    bool has_removal; /* So was a retraction or a takedown. */
+    bool is_warned;   /* The ledger's owner knows that records stay public. */
 };
 
 /* What a person has said about the command's local file. */

@@ -52,6 +52,7 @@ static void answer_peers(struct node *node, uint64_t client)
     struct assay_control answer = {.type = ASSAY_CONTROL_PEER};
     size_t index = 0;
 
+    node_peers_refresh(node->peers);
     while (node_peers_at(node->peers, index++, &answer.as.peer)) {
         node_control_answer(node->control, client, &answer);
     }
@@ -262,7 +263,9 @@ void node_requests_synced(void *context, const struct node_sync_result *result)
     struct assay_control answer = {.type = ASSAY_CONTROL_PROGRESS,
                                    .as.progress = result->progress};
 
-    node_control_answer(node->control, result->client, &answer);
+    if (!result->is_left_out) {
+        node_control_answer(node->control, result->client, &answer);
+    }
     if (result->is_last && result->are_all_synced) {
         node_control_done(node->control, result->client);
     } else if (result->is_last) {

@@ -7,6 +7,7 @@
 #include "../query/resolve.h"
 #include "../query/search_options.h"
 #include "../render/brief.h"
+#include "../render/delivery.h"
 #include "../render/hits.h"
 #include "../render/render_dot.h"
 #include "../render/render_tree.h"
@@ -211,6 +212,35 @@ static void tell_takedowns(const struct cli_context *context,
     }
 }
 
+/* The full chain may go into a file for others, so there it is a note. */
+static enum cli_exit tell_delivery(const struct request *request,
+                                   struct store_view *view,
+                                   const struct assay_id *claim)
+{
+    struct cli_context *context = request->context;
+    const struct assay_id *chosen = cli_context_desk(context);
+    const bool is_brief = request->form == FORM_BRIEF;
+    struct store_delivery_question question = {
+        .ledger = context->ledger, .view = view, .now_s = context->now_s};
+    struct assay_id *own = NULL;
+    struct cli_term term;
+    size_t count = 0;
+    enum cli_exit code = cli_context_own_teams(context, view, &own, &count);
+
+    (void)fflush(stdout);
+    cli_term_open(&term, is_brief ? stdout : stderr, NULL);
+    for (size_t i = 0; code == CLI_DONE && i < count; i++) {
+        question.desk = &own[i];
+        if (chosen == NULL || assay_id_equal(chosen, &own[i])) {
+            code = cli_context_err(
+                context, cli_delivery_write(&term, &question, claim, is_brief));
+        }
+    }
+    cli_term_close(&term);
+    free(own);
+    return code;
+}
+
 /* The short chain shows a check as it is now, from any of its wordings. */
 static enum assay_err find_chain(const struct request *request,
                                  struct store_view *view,
@@ -258,6 +288,9 @@ static enum cli_exit walk(const struct request *request,
     }
     if (err == ASSAY_OK && code == CLI_DONE &&
         (request->form == FORM_FULL || request->form == FORM_BRIEF)) {
+        if (store_view_as_of(view) == STORE_NOW) {
+            code = tell_delivery(request, view, &chain->item.id);
+        }
         write_original(view, chain, *options);
         tell_takedowns(context, view, chain);
     }
@@ -430,7 +463,8 @@ const struct cli_command cli_cmd_chain = {
         "sources, and what is not in order. The full chain adds where "
         "the claim was said, the reasons and sign-offs, and each record. "
         "Both check every signature, and every quote but those of "
-        "parts.\n\n" CLI_RESOLVE_HELP
+        "parts. Once you have corrected or removed a check, both say which "
+        "other desks have that.\n\n" CLI_RESOLVE_HELP
         "\n\nFor a claim's page at any room, you need no ledger. The "
         "proof is fetched and checked; in full and with --json, it is shown as "
         "by "

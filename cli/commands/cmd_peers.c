@@ -4,15 +4,12 @@
 #include <stdlib.h>
 
 #include "../client.h"
-#include "../optional_ledger.h"
 #include "../partners/rooms.h"
+#include "../peer_list.h"
 #include "../render/json.h"
 #include "../report.h"
 #include "../terminal/lines.h"
 #include "formats/text/display.h"
-#include "protocol/rules/holding.h"
-#include "store/chain/chain.h"
-#include "store/teams/follows.h"
 
 #define VERSION_SIZE 32
 
@@ -22,8 +19,7 @@ struct listing {
     json_t *list; /* NULL: for people. */
     json_t *refused;
     size_t count;
-    struct store_view *view; /* NULL if the ledger can't be read. */
-    struct store_teams teams;
+    struct cli_node_names names;
 };
 
 static const char *state_name(uint64_t state)
@@ -93,6 +89,7 @@ static void add_json(struct listing *listing,
     fmt_doc_put_text(doc, object, "reason", or_none(peer->reason));
     fmt_doc_put_text(doc, object, "why", or_none(peer->why));
     fmt_doc_put_bool(doc, object, "shares_no_team", peer->shares_no_team);
+    fmt_doc_put_bool(doc, object, "skips_own_team", peer->has_unfollowed);
     fmt_doc_add(doc, listing->list, object);
 }
 
@@ -123,29 +120,31 @@ static struct assay_bytes without_port_0(struct assay_bytes at)
     return at;
 }
 
-/* The followed teams that call a node their own. */
 static void print_desks(const struct listing *listing,
                         const struct assay_key *node)
 {
-    for (size_t i = 0; i < listing->teams.count; i++) {
-        const struct assay_id *team = &listing->teams.ids[i];
-        struct assay_validity *validity = NULL;
-        bool has = false;
+    struct assay_bytes name;
+    size_t cursor = 0;
 
-        if (store_view_validity(listing->view, &validity) == ASSAY_OK &&
-            assay_desk_has_node(store_view_logs(listing->view), validity, team,
-                                node, &has) == ASSAY_OK &&
-            has) {
-            (void)printf("  desk: ");
-            cli_term_line(stdout, store_team_name(listing->view, team));
-        }
+    while (cli_node_names_next(&listing->names, node, &cursor, &name)) {
+        (void)printf("  desk: ");
+        cli_term_line(stdout, name);
     }
+}
+
+static const char *step_words(const struct assay_control_peer *peer)
+{
+    if (peer->is_comparing) {
+        return ", still comparing";
+    }
+    return peer->is_synced ? ", in step" : "";
 }
 
 static void print_peer(const struct assay_control_peer *peer)
 {
     const bool is_away = peer->state == ASSAY_CONTROL_PEER_AWAY;
     char node[ASSAY_ID_TEXT_MAX] = "an unknown node";
+    char team[ASSAY_ID_TEXT_MAX];
     char version[VERSION_SIZE];
     char in[FMT_NUMBER_MAX];
     char out[FMT_NUMBER_MAX];
@@ -157,8 +156,7 @@ static void print_peer(const struct assay_control_peer *peer)
     fmt_number(peer->records_out, out);
     (void)printf("%s\n  %s%s%s, ", node,
                  is_away ? "not connected" : state_name(peer->state),
-                 peer->is_static ? ", permanent" : "",
-                 peer->is_synced ? ", in step" : "");
+                 peer->is_static ? ", permanent" : "", step_words(peer));
     if (!is_away) {
         (void)printf("%s records in, %s out, ", in, out);
     }
@@ -172,6 +170,11 @@ static void print_peer(const struct assay_control_peer *peer)
     if (peer->shares_no_team) {
         (void)printf("  no team in common, so no records pass. See: assay "
                      "trust add --help\n");
+    } else if (peer->has_unfollowed) {
+        assay_id_format(ASSAY_ID_TEAM, peer->unfollowed.hash, team);
+        (void)printf("  takes none of your checks. Become partners, or ask its "
+                     "operator to run:\n    assay trust add %s\n",
+                     team);
     }
 }
 
@@ -217,49 +220,35 @@ static void note_kept(const struct cli_context *context)
     free(kept.list);
 }
 
-static enum cli_exit list(struct cli_client *client, struct listing *listing)
+static void show(void *context, const struct assay_control_peer *peer)
 {
-    struct assay_control request = {.type = ASSAY_CONTROL_ASK_PEERS};
-    struct assay_control answer = {.type = ASSAY_CONTROL_FAILED};
-    enum cli_exit code = cli_client_ask(client, &request);
+    struct listing *listing = context;
 
-    while (cli_client_more(client, &answer, &code)) {
-        if (answer.type != ASSAY_CONTROL_PEER) {
-            continue;
-        }
-        if (answer.as.peer.state == ASSAY_CONTROL_PEER_REFUSED) {
-            show_refused(listing, &answer.as.peer);
-        } else {
-            listing->count++;
-            if (listing->list != NULL) {
-                add_json(listing, &answer.as.peer);
-            } else {
-                print_peer(&answer.as.peer);
-                print_desks(listing, &answer.as.peer.node);
-            }
-        }
+    if (peer->state == ASSAY_CONTROL_PEER_REFUSED) {
+        show_refused(listing, peer);
+        return;
     }
-    return code;
+    listing->count++;
+    if (listing->list != NULL) {
+        add_json(listing, peer);
+    } else {
+        print_peer(peer);
+        print_desks(listing, &peer->node);
+    }
 }
 
-static enum cli_exit list_with_desks(const struct cli_context *context,
-                                     struct cli_client *client,
-                                     struct listing *listing)
+static enum cli_exit list(const struct cli_context *context,
+                          struct cli_client *client, struct listing *listing)
 {
-    const struct store_teams none = {NULL, 0};
-    struct store_ledger *ledger = cli_optional_ledger_open(context);
+    enum cli_exit code = cli_peers_await(client, NULL);
 
-    if (ledger == NULL ||
-        store_view_begin(ledger, STORE_NOW, &listing->view) != ASSAY_OK ||
-        store_followed_teams(ledger, listing->view, &none, 0,
-                             &listing->teams) != ASSAY_OK) {
-        listing->teams.count = 0;
+    if (code == CLI_DONE && !context->json) {
+        cli_node_names_read(context, &listing->names);
     }
-    const enum cli_exit code = list(client, listing);
-
-    store_teams_clear(&listing->teams);
-    store_view_end(listing->view);
-    store_ledger_close(ledger);
+    if (code == CLI_DONE) {
+        code = cli_peers_each(client, show, listing);
+    }
+    cli_node_names_clear(&listing->names);
     return code;
 }
 
@@ -280,8 +269,7 @@ static enum cli_exit run(struct cli_context *context,
         listing.list = fmt_doc_list(&listing.doc);
         listing.refused = fmt_doc_list(&listing.doc);
     }
-    code = context->json ? list(client, &listing)
-                         : list_with_desks(context, client, &listing);
+    code = list(context, client, &listing);
     cli_client_close(client);
     if (context->json && code == CLI_DONE) {
         json_t *document = fmt_doc_begin(&listing.doc, "assay-peers/1");
@@ -308,6 +296,9 @@ const struct cli_command cli_cmd_peers = {
     .summary = "List connected and configured peers.",
     .arguments = "",
     .options = options,
+    .details = "A peer is \"in step\" if it has all that this ledger has for "
+               "it. If the ledger has grown, the node first compares again, "
+               "which the command awaits for two seconds at most.",
     .example = "assay peers",
     .run = run,
 };

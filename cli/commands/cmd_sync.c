@@ -5,18 +5,27 @@
 
 #include "../client.h"
 #include "../partners/rooms.h"
+#include "../peer_list.h"
 #include "../render/json.h"
 #include "../report.h"
 #include "../run_assayd.h"
 #include "../terminal/term.h"
 #include "formats/text/display.h"
 #include "formats/url/split.h"
+#include "system/array.h"
 
 /* What takes longer is explained to a person. */
 #define PATIENCE_MS 2000
 
 /* NODE@URL */
 #define ADDRESS_SIZE (ASSAY_ID_TEXT_MAX + 1 + ASSAY_ADDRESS_MAX + 1)
+
+/* What the node has said of its peers so far. */
+struct outcome {
+    struct cli_node_names names;
+    struct assay_buffer reached; /* Of struct assay_key. */
+    struct assay_control_progress worst;
+};
 
 static enum cli_exit print_json(const struct assay_control_progress *progress)
 {
@@ -53,8 +62,9 @@ static void print_plain(const struct assay_control_progress *progress)
 /* Where nobody is followed, being in step means nothing, and looks as if the
  * other side had nothing. */
 static enum cli_exit tell_if_alone(struct cli_client *client,
-                                   const struct assay_control_progress *worst)
+                                   const struct outcome *outcome)
 {
+    const struct assay_control_progress *worst = &outcome->worst;
     char team[ASSAY_ID_TEXT_MAX];
     struct assay_control request = {.type = ASSAY_CONTROL_ASK_STATUS};
     struct assay_control answer = {.type = ASSAY_CONTROL_FAILED};
@@ -76,10 +86,82 @@ static enum cli_exit tell_if_alone(struct cli_client *client,
     return code;
 }
 
+/* Begins a note with a node's desks, and its id. */
+static void begin_note(struct cli_term *term, const struct outcome *outcome,
+                       const struct assay_key *node)
+{
+    struct assay_bytes name;
+    size_t cursor = 0;
+    size_t count = 0;
+
+    (void)fflush(stdout);
+    cli_term_open(term, stderr, NULL);
+    while (cli_node_names_next(&outcome->names, node, &cursor, &name)) {
+        cli_put(term, CLI_PLAIN, count++ > 0 ? ", " : "");
+        cli_put_text(term, CLI_PLAIN, name, CLI_LINE);
+    }
+    cli_put(term, CLI_PLAIN, count > 0 ? " (" : "");
+    cli_put_id(term, CLI_PLAIN, ASSAY_ID_NODE, node->bytes, 0);
+    cli_put(term, CLI_PLAIN, count > 0 ? ")" : "");
+}
+
+static void end_note(struct cli_term *term)
+{
+    cli_end(term);
+    cli_term_close(term);
+}
+
+static void note_progress(struct outcome *outcome,
+                          const struct assay_control_progress *progress)
+{
+    struct cli_term term;
+
+    SYSTEM_ARRAY_ADD(&outcome->reached, progress->node);
+    if (progress->has_unfollowed) {
+        begin_note(&term, outcome, &progress->node);
+        cli_put(&term, CLI_WARN, " takes none of your checks.");
+        end_note(&term);
+    }
+    if (!outcome->worst.shares_no_team &&
+        (progress->shares_no_team || progress->has_unfollowed)) {
+        outcome->worst = *progress;
+    }
+}
+
+static bool was_reached(const struct outcome *outcome,
+                        const struct assay_key *node)
+{
+    const struct assay_key *reached = system_array_items(&outcome->reached);
+
+    for (size_t i = 0; i < outcome->reached.len / sizeof(*reached); i++) {
+        if (assay_key_equal(&reached[i], node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void note_absent(void *context, const struct assay_control_peer *peer)
+{
+    struct cli_term term;
+
+    if (peer->reason.len == 0 || was_reached(context, &peer->node)) {
+        return;
+    }
+    begin_note(&term, context, &peer->node);
+    cli_put(&term, CLI_WARN, " could not be reached");
+    if (peer->heard_s > 0) {
+        cli_put(&term, CLI_PLAIN, ", and was last heard on ");
+        cli_put_time(&term, CLI_PLAIN, peer->heard_s);
+    }
+    cli_put(&term, CLI_PLAIN, ". For the reason: assay peers");
+    end_note(&term);
+}
+
 /* What the node says of each peer; the last word is its DONE or FAILED. */
 static enum cli_exit ask_node(struct cli_context *context,
                               struct cli_client *client, const char *address,
-                              struct assay_control_progress *worst)
+                              struct outcome *outcome)
 {
     struct assay_control request = {.type = ASSAY_CONTROL_SYNC,
                                     .as.address = assay_bytes_of(address)};
@@ -92,17 +174,37 @@ static enum cli_exit ask_node(struct cli_context *context,
                  "but the sync goes on.");
     }
     while (cli_client_more(client, &answer, &code)) {
-        if (answer.type == ASSAY_CONTROL_PROGRESS && !worst->shares_no_team &&
-            (answer.as.progress.shares_no_team ||
-             answer.as.progress.has_unfollowed)) {
-            *worst = answer.as.progress;
+        if (answer.type != ASSAY_CONTROL_PROGRESS) {
+            continue;
         }
-        if (answer.type == ASSAY_CONTROL_PROGRESS && context->json) {
+        if (context->json) {
             code = print_json(&answer.as.progress);
-        } else if (answer.type == ASSAY_CONTROL_PROGRESS) {
+        } else {
             print_plain(&answer.as.progress);
         }
+        note_progress(outcome, &answer.as.progress);
     }
+    return code;
+}
+
+/* Peers that are absent change no exit code. */
+static enum cli_exit sync_through_node(struct cli_context *context,
+                                       struct cli_client *client,
+                                       const char *address)
+{
+    struct outcome outcome = {.worst.shares_no_team = false};
+
+    cli_node_names_read(context, &outcome.names);
+    enum cli_exit code = ask_node(context, client, address, &outcome);
+
+    if (address == NULL && (code == CLI_DONE || code == CLI_NO)) {
+        (void)cli_peers_each(client, note_absent, &outcome);
+    }
+    if (code == CLI_DONE) {
+        code = tell_if_alone(client, &outcome);
+    }
+    cli_node_names_clear(&outcome.names);
+    assay_buffer_clear(&outcome.reached);
     return code;
 }
 
@@ -143,7 +245,6 @@ static enum cli_exit sync_with(struct cli_context *context,
                                const struct cli_args *args, const char *address)
 {
     struct cli_client *client = NULL;
-    struct assay_control_progress worst = {.shares_no_team = false};
     size_t room_count = 0;
     enum cli_exit code = cli_client_open(context, args, true, &client);
 
@@ -159,10 +260,7 @@ static enum cli_exit sync_with(struct cli_context *context,
         code = cli_client_open(context, args, false, &client);
     }
     if (code == CLI_DONE) {
-        code = ask_node(context, client, address, &worst);
-    }
-    if (code == CLI_DONE) {
-        code = tell_if_alone(client, &worst);
+        code = sync_through_node(context, client, address);
     }
     cli_client_close(client);
     return code;
@@ -210,10 +308,11 @@ const struct cli_command cli_cmd_sync = {
         "offers to trust the room's teams, remembers the room, and creates a "
         "ledger if there is none. Any other node is named as NODE@HOST:PORT or "
         "NODE@https://HOST/.\n\nIf a node is running for this ledger, the node "
-        "does the work; without an address, it syncs with all its peers. If no "
+        "does the work; without an address, it syncs with all its peers, dials "
+        "the absent ones again, and names those that it could not reach. If no "
         "node is running, leaving out the address syncs with the remembered "
         "rooms. The exit code is 1 if the ledgers still differ, and 4 if the "
-        "other node cannot be reached.",
+        "node that you name cannot be reached.",
     .example = "assay sync node1qxy...@desk.example.org:7117",
     .run = run,
 };

@@ -5,8 +5,10 @@
 #include "store/public/visibility.h"
 #include "store/teams/partners.h"
 #include "web/assets.h"
+#include "web/desk/inbox_sources.h"
 #include "web/desk/invitations.h"
 #include "web/desk/notes.h"
+#include "web/json/delivery.h"
 #include "web/json/fields.h"
 #include "web/room/reports.h"
 #include "workflow/conditions.h"
@@ -93,12 +95,11 @@ static bool is_covered(struct listing *listing, const struct store_row *row)
 }
 
 static struct assay_bytes claim_text(struct listing *listing,
-                                     const struct web_inbox_item *item)
+                                     const struct assay_id *claim)
 {
     struct store_row row;
 
-    if (store_view_by_id(listing->inbox->call.view, &item->claim, &row) !=
-            ASSAY_OK ||
+    if (store_view_by_id(listing->inbox->call.view, claim, &row) != ASSAY_OK ||
         is_covered(listing, &row)) {
         return ASSAY_BYTES_NONE;
     }
@@ -169,6 +170,44 @@ static struct facts facts_of(struct listing *listing,
     return facts;
 }
 
+static void put_checks(struct listing *listing,
+                       const struct store_delivery *overdue, json_t *delivery)
+{
+    struct web_desk_call *call = &listing->inbox->call;
+    json_t *list = web_desk_list(call, delivery, "checks");
+    struct assay_id claims[STORE_TRACKED_MAX];
+    const size_t count = store_delivery_checks(call->unmasked, overdue, claims);
+
+    for (size_t i = 0; i < count; i++) {
+        json_t *check = fmt_doc_object(&call->doc);
+
+        fmt_doc_put_id(&call->doc, check, "claim", ASSAY_ID_CLAIM,
+                       claims[i].hash);
+        fmt_doc_put_text(&call->doc, check, "text",
+                         claim_text(listing, &claims[i]));
+        fmt_doc_add(&call->doc, list, check);
+    }
+}
+
+static json_t *delivery_of(struct listing *listing,
+                           const struct web_inbox_item *item)
+{
+    struct web_desk_call *call = &listing->inbox->call;
+    struct store_delivery overdue;
+
+    if (item->kind != WEB_INBOX_NOT_ARRIVED) {
+        return json_null();
+    }
+    call->doc.has_failed |= web_inbox_find_overdue(call, &overdue) != ASSAY_OK;
+    json_t *delivery = web_delivery_json(&call->doc, call->view, &overdue);
+
+    if (json_is_object(delivery)) {
+        put_checks(listing, &overdue, delivery);
+    }
+    store_delivery_clear(&overdue);
+    return delivery;
+}
+
 static json_t *row_of(struct listing *listing,
                       const struct web_inbox_item *item)
 {
@@ -184,12 +223,13 @@ static json_t *row_of(struct listing *listing,
     fmt_doc_put_word(doc, row, "detail", detail_of(listing, item));
     fmt_doc_put_id(doc, row, "claim", ASSAY_ID_CLAIM,
                    web_inbox_has_claim(item) ? item->claim.hash : NULL);
-    fmt_doc_put_text(doc, row, "text", claim_text(listing, item));
+    fmt_doc_put_text(doc, row, "text", claim_text(listing, &item->claim));
     fmt_doc_put_text(doc, row, "author", facts.by);
     fmt_doc_put_word(doc, row, "rating",
                      facts.rating != 0 ? assay_rating_name(facts.rating)
                                        : NULL);
     fmt_doc_put_text(doc, row, "note", facts.words);
+    fmt_doc_put(doc, row, "delivery", delivery_of(listing, item));
     fmt_doc_put(doc, row, "steps", cli_inbox_steps(listing->inbox, item));
     json_decref(facts.owner);
     return row;

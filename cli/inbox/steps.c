@@ -108,6 +108,8 @@ static const struct step steps[] = {
      "verdict add {claim} --rating RATING --rationale TEXT --update TEXT",
      NULL},
     {WEB_INBOX_UPGRADED, 0, NULL, NULL, NULL, settle},
+    {WEB_INBOX_NOT_ARRIVED, WHOLE_LEDGER, NULL, "to try again now",
+     "sync", NULL},
     {WEB_INBOX_PARTNER, SIGNS, "partner",
      "to accept, if you expect this request", "partner accept {team}", NULL},
     {WEB_INBOX_PARTNER, SIGNS, "partner", "to decline",

@@ -2,12 +2,16 @@
 #include "text.h"
 
 #include "../render/chain_words.h"
+#include "../render/delivery.h"
 #include "formats/input/date.h"
 #include "formats/text/display.h"
 #include "formats/text/json_writer.h"
 
 /* Columns of a claim or a note: about three lines. */
 #define TEXT_WIDTH 220
+
+/* Desks, and checks, that the row about corrections names. */
+#define NAMED_MAX 5
 
 static const struct {
     const char *event;
@@ -97,9 +101,63 @@ static void put_step(struct cli_term *term, const char *purpose,
     cli_end(term);
 }
 
+static void put_lacking(struct cli_term *term, const json_t *desks)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < json_array_size(desks); i++) {
+        const json_t *desk = json_array_get(desks, i);
+        const char *state = json_string_value(json_object_get(desk, "state"));
+        const bool has_answered = strcmp(state, "lacks") == 0;
+        const struct assay_bytes name = fmt_doc_text(desk, "name");
+
+        if ((has_answered || strcmp(state, "unreached") == 0) &&
+            count++ < NAMED_MAX) {
+            cli_put_text(term, CLI_PLAIN,
+                         name.len > 0 ? name : fmt_doc_text(desk, "id"),
+                         CLI_LINE);
+            cli_put(term, CLI_PLAIN, " lacks one or more");
+            cli_delivery_put_grounds(term,
+                                     has_answered ? STORE_ANSWER_LACKS
+                                                  : STORE_ANSWER_UNREACHED,
+                                     time_of(desk, "heard"));
+            cli_end(term);
+        }
+    }
+    if (count == 0) {
+        put_paragraph(term, "No other desk is known to have them.");
+    } else if (count > NAMED_MAX) {
+        put_count(term, CLI_PLAIN, count - NAMED_MAX, "more desk lacks",
+                  "more desks lack");
+        put_paragraph(term, " one or more.");
+    }
+}
+
+static void put_delivery(struct cli_term *term, const json_t *delivery)
+{
+    const json_t *checks = json_object_get(delivery, "checks");
+    const size_t count = json_array_size(checks);
+    struct assay_id claim = {{0}};
+
+    put_lacking(term, json_object_get(delivery, "desks"));
+    for (size_t i = 0; i < count && i < NAMED_MAX; i++) {
+        (void)fmt_doc_id(json_array_get(checks, i), "claim", ASSAY_ID_CLAIM,
+                         claim.hash);
+        cli_put_id(term, CLI_PLAIN, ASSAY_ID_CLAIM, claim.hash, 0);
+        cli_dot(term);
+        put_texts(term, json_array_get(checks, i));
+    }
+    if (count > NAMED_MAX) {
+        put_count(term, CLI_PLAIN, count - NAMED_MAX, "more check is",
+                  "more checks are");
+        put_paragraph(term, " listed with --json.");
+    }
+}
+
 static void put_row(struct cli_term *term, const json_t *row)
 {
     const json_t *steps = json_object_get(row, "steps");
+    const json_t *delivery = json_object_get(row, "delivery");
     const char *detail = json_string_value(json_object_get(row, "detail"));
 
     cli_gap_line(term);
@@ -110,6 +168,9 @@ static void put_row(struct cli_term *term, const json_t *row)
     put_texts(term, row);
     if (detail != NULL) {
         put_paragraph(term, detail);
+    }
+    if (json_is_object(delivery)) {
+        put_delivery(term, delivery);
     }
     for (size_t i = 0; i < json_array_size(steps); i++) {
         const json_t *step = json_array_get(steps, i);

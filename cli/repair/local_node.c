@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
+#include "../peer_list.h"
 #include "../report.h"
 #include "../run_assayd.h"
 #include "store/contents.h"
@@ -61,22 +62,20 @@ static bool is_listening(const struct cli_local_node *node)
     return code == CLI_DONE;
 }
 
+static void note_connected(void *is_connected,
+                           const struct assay_control_peer *peer)
+{
+    *(bool *)is_connected |= peer->state == ASSAY_CONTROL_PEER_OPEN ||
+                             peer->state == ASSAY_CONTROL_PEER_ACTIVE;
+}
+
 static bool has_peers(const struct cli_local_node *node)
 {
-    const struct assay_control request = {.type = ASSAY_CONTROL_ASK_PEERS};
-    struct assay_control answer = {.type = ASSAY_CONTROL_FAILED};
     struct cli_client *client = NULL;
     bool is_connected = false;
-    enum cli_exit code =
-        cli_client_open(node->context, node->args, true, &client);
 
-    if (code == CLI_DONE) {
-        code = cli_client_ask(client, &request);
-    }
-    while (cli_client_more(client, &answer, &code)) {
-        is_connected |= answer.type == ASSAY_CONTROL_PEER &&
-                        (answer.as.peer.state == ASSAY_CONTROL_PEER_OPEN ||
-                         answer.as.peer.state == ASSAY_CONTROL_PEER_ACTIVE);
+    if (cli_client_open(node->context, node->args, true, &client) == CLI_DONE) {
+        (void)cli_peers_each(client, note_connected, &is_connected);
     }
     cli_client_close(client);
     return is_connected;

@@ -71,6 +71,7 @@ enum cli_exit cli_act_check(struct cli_context *context, struct store_act *act,
         context->effect.has_subject = true;
     }
     publishing->has_public |= outcome->has_public_check;
+    publishing->has_removal |= outcome->has_public_removal;
     publishing->held_count += outcome->draft_count;
     publishing->released_count += outcome->released_count;
     outcome->draft_count = 0;

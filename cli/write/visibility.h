@@ -16,7 +16,8 @@ enum cli_exit cli_visibility_check_public(struct store_view *view,
 /* Says that records are public and stay so, once for each ledger. */
 void cli_visibility_warn(struct cli_context *context);
 
-/* After a command: says who can read what it wrote. */
-void cli_visibility_tell(const struct cli_context *context);
+/* After a command: says who can read what it wrote, and whether that has
+ * reached no other node. The context's ledger must be closed. */
+void cli_visibility_tell(struct cli_context *context);
 
 #endif

@@ -84,6 +84,10 @@ static const struct {
     {"assayd_backup_timestamp_seconds", "gauge",
      "When the last whole backup was made, in Unix time; 0 if none is known.",
      AT(backup_s)},
+    {"assayd_desks_lacking_corrections", "gauge",
+     "Other desks that still lack one of this node's corrections or removals "
+     "after an hour.",
+     AT(desks_lacking)},
 };
 
 #define NAME_SIZE 64

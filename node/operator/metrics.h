@@ -20,6 +20,7 @@ struct node_metrics_values {
     uint64_t neighbours;
     uint64_t in_reserve;
     uint64_t teams;
+    uint64_t desks_lacking;
     uint64_t queued;
     uint64_t waiting;
     uint64_t is_blocked;

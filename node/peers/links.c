@@ -32,6 +32,8 @@ struct own_link {
     struct own_link *next_due; /* NULL: it has nothing to do. */
     struct node_reach *dial;   /* While dialling. */
     enum node_link_state told; /* As the last event said. */
+    uint64_t seen_lsn;         /* The last LSN of the view that it had last, */
+    bool is_seen_fixed; /* or of the first one in the running comparison. */
 };
 
 struct node_links {
@@ -159,8 +161,14 @@ static const struct assay_sync_view *view_begin(void *context)
 
 static void view_end(void *context)
 {
-    const struct own_link *link = context;
+    struct own_link *link = context;
+    struct assay_session_stats stats;
 
+    if (!link->is_seen_fixed) {
+        node_peer_stats(link->shown.peer, &stats);
+        link->seen_lsn = store_sync_view_last_lsn(link->links->view);
+        link->is_seen_fixed = stats.is_exchanging || !link->shown.is_compared;
+    }
     store_sync_view_end(link->links->view);
 }
 
@@ -397,6 +405,8 @@ static void on_synced(struct own_link *link,
                   is_equal ? "peer-in-step" : "peer-differs", NULL);
     link->shown.is_compared = true;
     link->shown.is_in_step = is_equal;
+    link->shown.compared_lsn = link->seen_lsn;
+    link->is_seen_fixed = false;
     link->shown.shares_no_team = said->shares_no_team && !is_for_mirror(link);
 }
 

@@ -73,9 +73,10 @@ struct node_link {
     const struct assay_key *node; /* In address; NULL: not known yet. */
     bool is_compared;             /* Its first exchange has ended. */
     bool is_in_step; /* Nothing differed when frontiers were last compared. */
-    bool shares_no_team;            /* Then no team was followed by both. */
-    bool knows_desks;               /* Its hello has feature 4. */
-    bool offers_corrections;        /* Both hellos have feature 6. */
+    uint64_t compared_lsn;   /* That comparison saw the records up to this. */
+    bool shares_no_team;     /* Then no team was followed by both. */
+    bool knows_desks;        /* Its hello has feature 4. */
+    bool offers_corrections; /* Both hellos have feature 6. */
     struct store_shown_pages pages; /* Its audience is for records, too. */
     char agent[ASSAY_HELLO_AGENT_MAX + 1];
     enum store_peer_reason reason; /* Why it is over, and in words. */
@@ -92,6 +93,15 @@ struct node_link {
         uint64_t wanted_ms; /* Since when it waits for one; 0: it doesn't. */
         bool was_slow;
     } turn; /* turns.c. */
+    struct {
+        uint64_t began_ms;
+        uint64_t due_ms;
+        size_t desk; /* Where it goes on: which desk, which tracked record. */
+        size_t index;
+        bool has_asked;
+        uint64_t records_out; /* After the last comparison. */
+        struct node_probe *probe;
+    } round; /* delivery_round.c. */
 };
 
 struct node_link_event {

@@ -78,6 +78,15 @@ uint64_t node_neighbours_work(struct node_neighbours *neighbours);
 bool node_neighbours_kept_at(const struct node_neighbours *neighbours,
                              size_t index, struct node_address *address_out);
 
+/* Ends the pauses after which absent peers are dialled again. */
+void node_neighbours_redial(struct node_neighbours *neighbours);
+
+/* Where to dial a node that the ledger names; its addresses take turns. False
+ * if it has none. */
+bool node_neighbours_address(const struct node_neighbours *neighbours,
+                             const struct assay_key *node, size_t turn,
+                             struct node_address *address_out);
+
 bool node_neighbours_is_kept(const struct node_neighbours *neighbours,
                              const struct assay_key *node);
 

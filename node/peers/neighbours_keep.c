@@ -106,9 +106,9 @@ static void keep(struct node_neighbours *neighbours,
     node_log_end(&line);
 }
 
-static bool learnt_address(const struct node_neighbours *neighbours,
-                           const struct assay_key *node, size_t turn,
-                           struct node_address *address_out)
+bool node_neighbours_address(const struct node_neighbours *neighbours,
+                             const struct assay_key *node, size_t turn,
+                             struct node_address *address_out)
 {
     return node_known_address(&neighbours->known, node, turn,
                               neighbours->given->config->allows_private != 0,
@@ -122,7 +122,7 @@ static void keep_learnt(struct node_neighbours *neighbours,
     const size_t turn = kept != NULL ? kept->turn : 0;
     struct node_address address;
 
-    if (!learnt_address(neighbours, node, turn, &address) ||
+    if (!node_neighbours_address(neighbours, node, turn, &address) ||
         (kept != NULL &&
          (!kept->is_learnt || node_address_equal(&kept->address, &address)))) {
         return;
@@ -227,7 +227,8 @@ bool node_neighbours_kept_at(const struct node_neighbours *neighbours,
     index -= neighbours->kept.count;
     for (size_t i = 0;
          assay_membership_kept_ally_at(neighbours->membership, i, &ally); i++) {
-        if (learnt_address(neighbours, &ally, 0, address_out) && index-- == 0) {
+        if (node_neighbours_address(neighbours, &ally, 0, address_out) &&
+            index-- == 0) {
             return true;
         }
     }
@@ -334,7 +335,8 @@ static void dial_next(struct node_neighbours *neighbours,
     struct node_address next;
 
     if (kept->is_learnt &&
-        learnt_address(neighbours, &kept->address.node, ++kept->turn, &next) &&
+        node_neighbours_address(neighbours, &kept->address.node, ++kept->turn,
+                                &next) &&
         !node_address_equal(&kept->address, &next)) {
         node_neighbours_step_address(neighbours, ASSAY_MEMBERSHIP_REMOVE_STATIC,
                                      &kept->address);
@@ -342,6 +344,17 @@ static void dial_next(struct node_neighbours *neighbours,
     }
     node_neighbours_step_address(neighbours, ASSAY_MEMBERSHIP_ADD_STATIC,
                                  &kept->address);
+}
+
+void node_neighbours_redial(struct node_neighbours *neighbours)
+{
+    for (size_t i = 0; i < neighbours->kept.count; i++) {
+        struct node_kept_peer *kept = &neighbours->kept.list[i];
+
+        if (node_links_to(neighbours->links, &kept->address.node) == NULL) {
+            dial_next(neighbours, kept);
+        }
+    }
 }
 
 /* Returns when it is due again. */

@@ -30,6 +30,7 @@ static void on_changed(struct node_peers *peers, struct node_link *link,
             node_neighbours_open(peers->neighbours, link);
             node_captures_peer_open(peers->captures);
             node_desks_note(peers->desks, link);
+            node_delivery_note(&peers->delivery, link);
         }
         break;
     case NODE_LINK_NEIGHBOUR:
@@ -38,6 +39,7 @@ static void on_changed(struct node_peers *peers, struct node_link *link,
     case NODE_LINK_OVER:
         node_records_part(peers->records, link);
         node_desks_note(peers->desks, link);
+        node_delivery_note(&peers->delivery, link);
         node_captures_peer_gone(peers->captures, link->number);
         node_neighbours_over(peers->neighbours, link, before);
         if (link->node != NULL) {
@@ -83,7 +85,10 @@ static void on_said(struct node_peers *peers, struct node_link *link,
                                              : "the records still differ");
         }
         node_corrections_synced(peers->corrections, link);
+        node_delivery_compared(&peers->delivery, link);
         node_neighbours_synced(link);
+    } else if (said->type == ASSAY_SESSION_PROBED) {
+        node_delivery_probed(&peers->delivery, link, said->probed);
     } else if (said->type == ASSAY_SESSION_BLOB) {
         node_captures_blob(peers->captures, link->number, &said->blob);
     } else if (said->type == ASSAY_SESSION_BLOB_LACKED) {
@@ -106,6 +111,7 @@ static void tell(struct node_peers *peers)
     if (news.has_nodes) {
         node_neighbours_learn(peers->neighbours, news.nodes);
         node_leaving_note(&peers->leaving);
+        node_delivery_learn(&peers->delivery);
     }
     if (news.has_schedules) {
         node_schedules_note(&peers->schedules);
@@ -116,11 +122,14 @@ static void tell(struct node_peers *peers)
     if (news.has_grown) {
         node_captures_news(peers->captures);
         node_corrections_news(peers->corrections, news.has_named);
+        node_delivery_news(&peers->delivery);
         peers->with.news(peers->with.context);
     }
     while (node_waits_take(peers->waits, &result)) {
         if (result.client == NODE_LEAVING_CLIENT) {
             node_leaving_synced(&peers->leaving, &result);
+        } else if (result.client == NODE_DELIVERY_CLIENT) {
+            node_delivery_synced(&peers->delivery, &result);
         } else {
             peers->with.synced(peers->with.context, &result);
         }
@@ -143,6 +152,8 @@ static void work(struct node_peers *peers)
     const uint64_t corrections_ms = node_corrections_work(peers->corrections);
     const uint64_t leaving_ms =
         peers->is_stopping ? UINT64_MAX : node_leaving_work(&peers->leaving);
+    const uint64_t delivery_ms =
+        peers->is_stopping ? UINT64_MAX : node_delivery_work(&peers->delivery);
     const bool is_idle = node_captures_are_idle(peers->captures) &&
                          node_records_are_idle(peers->records) &&
                          node_desks_are_idle(peers->desks);
@@ -159,6 +170,7 @@ static void work(struct node_peers *peers)
         records_ms,
         corrections_ms,
         leaving_ms,
+        delivery_ms,
         catch_up_ms,
         recovery_ms,
         schedules_ms,
@@ -248,7 +260,8 @@ static enum assay_err open_all(struct node_peers *peers)
         err = node_neighbours_new(given, peers->links, &peers->neighbours);
     }
     if (err == ASSAY_OK) {
-        err = node_waits_new(given, peers->links, &peers->waits);
+        err = node_waits_new(given, peers->links, peers->neighbours,
+                             &peers->waits);
     }
     if (err == ASSAY_OK) {
         err = node_states_new(given, peers->links, peers->neighbours,
@@ -302,6 +315,11 @@ enum assay_err node_peers_new(const struct node_peers_config *config,
     peers->leaving = (struct node_leaving){.given = &peers->with.given,
                                            .waits = peers->waits,
                                            .states = peers->states};
+    peers->delivery = (struct node_delivery){.given = &peers->with.given,
+                                             .links = peers->links,
+                                             .neighbours = peers->neighbours,
+                                             .states = peers->states,
+                                             .waits = peers->waits};
     node_peers_configure(peers);
     ASSAY_CHECK(uv_prepare_start(&peers->before_sleep, before_sleep) == 0);
     *peers_out = peers;
@@ -396,8 +414,13 @@ enum assay_err node_peers_remove(struct node_peers *peers,
 enum assay_err node_peers_sync(struct node_peers *peers, uint64_t client,
                                const struct node_address *address)
 {
-    return peers->is_stopping ? ASSAY_E_STOPPED
-                              : node_waits_begin(peers->waits, client, address);
+    if (peers->is_stopping) {
+        return ASSAY_E_STOPPED;
+    }
+    if (address == NULL) {
+        node_delivery_hurry(&peers->delivery);
+    }
+    return node_waits_begin(peers->waits, client, address);
 }
 
 void node_peers_sync_forget(struct node_peers *peers, uint64_t client)
@@ -437,6 +460,7 @@ void node_peers_free(struct node_peers *peers)
 {
     if (peers != NULL) {
         node_leaving_clear(&peers->leaving);
+        node_delivery_clear(&peers->delivery);
         node_recovery_free(peers->recovery);
         node_desks_free(peers->desks);
         node_mirrors_free(peers->mirrors);

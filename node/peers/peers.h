@@ -74,9 +74,9 @@ ASSAY_MUST_CHECK
 enum assay_err node_peers_remove(struct node_peers *peers,
                                  const struct assay_key *node);
 
-/* Compares and exchanges records with a node, or with all that are connected
- * where address is NULL. synced is called for each. ASSAY_E_NOT_FOUND: none is
- * connected; ASSAY_E_BUSY: too many syncs are waited for. */
+/* Compares and exchanges records with a node, or where address is NULL with
+ * all that are connected or kept. synced is called for each. ASSAY_E_NOT_FOUND:
+ * there is none; ASSAY_E_BUSY: too many syncs are waited for. */
 ASSAY_MUST_CHECK
 enum assay_err node_peers_sync(struct node_peers *peers, uint64_t client,
                                const struct node_address *address);
@@ -97,6 +97,10 @@ void node_peers_status(const struct node_peers *peers,
                        struct assay_control_status *status);
 void node_peers_measure(const struct node_peers *peers,
                         struct node_metrics_values *values);
+
+/* Call this before listing the peers. It compares again with those that were in
+ * step when the ledger had less. */
+void node_peers_refresh(struct node_peers *peers);
 
 /* The index-th connection, or listed peer without one; false behind the last.
  * Texts are valid until the next call. */

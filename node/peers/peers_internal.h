@@ -8,6 +8,7 @@
 
 #include "../captures/captures.h"
 #include "corrections.h"
+#include "delivery.h"
 #include "desks.h"
 #include "leaving.h"
 #include "mirrors.h"
@@ -41,6 +42,8 @@ struct node_peers {
     struct node_corrections *corrections;
     struct node_turns turns;
     struct node_leaving leaving;
+    struct node_delivery delivery;
+    uint64_t last_lsn; /* Of the ledger, at node_peers_refresh. */
     bool is_stopping;
     void (*done)(void *context);
     char text[NODE_PLACE_TEXT_MAX]; /* Both are lent by node_peers_at. */

@@ -237,6 +237,12 @@ uint64_t node_states_work(struct node_states *states)
                                                          : UINT64_MAX;
 }
 
+const struct store_peer_states *
+node_states_all(const struct node_states *states)
+{
+    return &states->all;
+}
+
 struct store_peer_state node_states_get(const struct node_states *states,
                                         const struct assay_key *node)
 {

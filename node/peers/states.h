@@ -27,6 +27,9 @@ void node_states_note(struct node_states *states, const struct node_link *link,
 /* Does what is due, and tells when more will be; UINT64_MAX: never. */
 uint64_t node_states_work(struct node_states *states);
 
+const struct store_peer_states *
+node_states_all(const struct node_states *states);
+
 struct store_peer_state node_states_get(const struct node_states *states,
                                         const struct assay_key *node);
 

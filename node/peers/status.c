@@ -3,6 +3,7 @@
 #include "peers_internal.h"
 
 #include "../process/clock.h"
+#include "in_step.h"
 
 void node_peers_status(const struct node_peers *peers,
                        struct assay_control_status *status)
@@ -50,6 +51,7 @@ void node_peers_measure(const struct node_peers *peers,
     values->connections = status.connections;
     values->neighbours = status.active;
     values->in_reserve = status.passive;
+    values->desks_lacking = node_delivery_count_lacking(&peers->delivery);
     values->teams = status.teams;
     values->queued = status.queued;
     values->waiting = status.waiting;
@@ -76,6 +78,7 @@ static void show_link(struct node_peers *peers, const struct node_link *link,
         [NODE_LINK_OPEN] = ASSAY_CONTROL_PEER_OPEN,
         [NODE_LINK_NEIGHBOUR] = ASSAY_CONTROL_PEER_ACTIVE};
     const struct assay_key *key = node_peer_key(link->peer);
+    const bool is_stale = node_link_is_stale(link, peers->last_lsn);
     struct assay_session_stats stats;
 
     node_peer_stats(link->peer, &stats);
@@ -91,7 +94,9 @@ static void show_link(struct node_peers *peers, const struct node_link *link,
         .is_dialled = link->purpose != NODE_FROM_OUTSIDE,
         .is_static =
             key != NULL && node_neighbours_is_kept(peers->neighbours, key),
-        .is_synced = link->is_in_step,
+        .is_synced = link->is_in_step && !is_stale,
+        .is_comparing =
+            is_stale || (link->state >= NODE_LINK_OPEN && !link->is_compared),
         .connected_s =
             (node_clock_ms() - node_peer_since_ms(link->peer)) / 1000,
         .records_in = stats.records_accepted,
@@ -103,6 +108,10 @@ static void show_link(struct node_peers *peers, const struct node_link *link,
         .shares_no_team = link->shares_no_team};
     if (link->state >= NODE_LINK_OPEN) {
         peer->heard_s = node_link_heard_s(link);
+    }
+    if (link->is_compared) {
+        peer->has_unfollowed = node_link_find_unfollowed(
+            &peers->with.given, link, &peer->unfollowed);
     }
     if (key != NULL) {
         peer->node = *key;
@@ -142,6 +151,12 @@ static bool show_away(struct node_peers *peers, size_t index,
         return true;
     }
     return false;
+}
+
+void node_peers_refresh(struct node_peers *peers)
+{
+    peers->last_lsn =
+        node_links_compare_stale(&peers->with.given, peers->links);
 }
 
 bool node_peers_at(struct node_peers *peers, size_t index,

@@ -2,7 +2,7 @@
 #include "waits.h"
 
 #include "../process/clock.h"
-#include "store/teams/follows.h"
+#include "in_step.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -11,7 +11,10 @@ enum wait_state { FREE, WAITING, ENDED };
 
 struct wait {
     enum wait_state state;
-    bool has_failed; /* Another sync for this client has. */
+    bool is_optional; /* If the node is absent, the client's sync doesn't fail.
+                       */
+    bool has_failed;  /* Another sync for this client has. */
+    bool has_reached; /* Another node of this client's was not absent. */
     uint64_t limit_ms;
     uint32_t link; /* The link's number at the beginning, and its sums then. */
     struct assay_session_stats before;
@@ -22,6 +25,7 @@ struct node_waits {
     const struct node_given *given;
     const struct assay_key *own;
     struct node_links *links;
+    struct node_neighbours *neighbours;
     uint64_t wait_ms;
     struct wait list[NODE_WAITS_MAX];
 };
@@ -55,46 +59,41 @@ static bool is_awaited(const struct node_waits *waits,
 
 /* --- How a wait ends */
 
-/* Whether the client waits for other nodes, too. They note a failure. */
-static bool tell_others(struct node_waits *waits, uint64_t client,
-                        bool has_failed)
+/* Whether the client waits for other nodes, too. They note how it has gone. */
+static bool tell_others(struct node_waits *waits, const struct wait *ended)
 {
     bool is_waiting = false;
 
     for (size_t i = 0; i < NODE_WAITS_MAX; i++) {
         struct wait *wait = &waits->list[i];
 
-        if (wait->state == WAITING && wait->result.client == client) {
-            wait->has_failed |= has_failed;
+        if (wait->state == WAITING &&
+            wait->result.client == ended->result.client) {
+            wait->has_failed |= ended->has_failed;
+            wait->has_reached |= ended->has_reached;
             is_waiting = true;
         }
     }
     return is_waiting;
 }
 
-/* Mirrors exchange records in another way. */
-static void find_unfollowed(const struct node_given *given,
-                            const struct node_link *link,
-                            struct assay_control_progress *progress)
+/* What the client's sync amounts to so far. */
+static void sum_up(struct node_waits *waits, struct wait *wait)
 {
-    const struct assay_session *session = node_peer_session(link->peer);
-    struct store_teams own = {NULL, 0};
-    struct store_view *view = NULL;
+    struct node_sync_result *result = &wait->result;
 
-    if (session == NULL || node_config_is_mirror(given->config) ||
-        node_config_has_mirror(given->config, link->node) ||
-        store_view_begin(given->ledger, STORE_NOW, &view) != ASSAY_OK) {
-        return;
+    result->is_left_out = wait->is_optional && result->is_absent;
+    wait->has_reached |= !result->is_left_out;
+    wait->has_failed |= !result->is_left_out && result->why != NULL;
+    result->are_all_synced = wait->has_reached && !wait->has_failed;
+    result->is_last = !tell_others(waits, wait);
+    if (result->is_left_out) {
+        result->is_unreached = false;
+        result->refused = NULL;
+        result->why = wait->has_reached
+                          ? NULL
+                          : "no peer could be reached. See: assay peers";
     }
-    if (store_own_teams(given->ledger, view, &own) == ASSAY_OK) {
-        for (size_t i = 0; !progress->has_unfollowed && i < own.count; i++) {
-            progress->has_unfollowed =
-                !assay_session_shares_team(session, &own.ids[i]);
-            progress->unfollowed = own.ids[i];
-        }
-    }
-    free(own.ids);
-    store_view_end(view);
 }
 
 static void end(struct node_waits *waits, struct wait *wait,
@@ -118,15 +117,14 @@ static void end(struct node_waits *waits, struct wait *wait,
     progress->is_synced = why == NULL;
     progress->shares_no_team = link != NULL && link->shares_no_team;
     if (link != NULL && why == NULL) {
-        find_unfollowed(waits->given, link, progress);
+        progress->has_unfollowed = node_link_find_unfollowed(
+            waits->given, link, &progress->unfollowed);
     }
     wait->state = ENDED;
     result->why = why;
     result->refused =
         link != NULL && link->reason == STORE_PEER_REFUSED ? waits->own : NULL;
-    result->are_all_synced = why == NULL && !wait->has_failed;
-    result->is_last =
-        !tell_others(waits, result->client, !result->are_all_synced);
+    sum_up(waits, wait);
 }
 
 bool node_waits_take(struct node_waits *waits,
@@ -223,10 +221,13 @@ void node_waits_over(struct node_waits *waits, const struct node_link *link,
         return;
     }
     for (size_t i = 0; i < NODE_WAITS_MAX; i++) {
-        if (before == NODE_LINK_DIALLING &&
-            is_for(&waits->list[i], link->node)) {
-            waits->list[i].result.is_unreached = true;
-            waits->list[i].result.reason = link->reason;
+        struct node_sync_result *result = &waits->list[i].result;
+
+        if (is_for(&waits->list[i], link->node)) {
+            result->is_absent =
+                before < NODE_LINK_OPEN || link->reason == STORE_PEER_REFUSED;
+            result->is_unreached = before == NODE_LINK_DIALLING;
+            result->reason = link->reason;
         }
     }
     node_waits_synced(waits, link, link->why);
@@ -234,7 +235,7 @@ void node_waits_over(struct node_waits *waits, const struct node_link *link,
 
 /* Waits for a node that is connected or being dialled. */
 static enum assay_err wait_for(struct node_waits *waits, uint64_t client,
-                               const struct assay_key *node)
+                               const struct assay_key *node, bool is_optional)
 {
     struct wait *wait = find_free(waits);
     struct node_link *link = node_links_to(waits->links, node);
@@ -244,6 +245,7 @@ static enum assay_err wait_for(struct node_waits *waits, uint64_t client,
     }
     *wait = (struct wait){
         .state = WAITING,
+        .is_optional = is_optional,
         .limit_ms = node_clock_ms() + waits->wait_ms,
         .result = {.client = client, .progress = {.node = *node}}};
     if (link != NULL) { /* Else the dial has failed, and an event comes. */
@@ -252,6 +254,47 @@ static enum assay_err wait_for(struct node_waits *waits, uint64_t client,
         want(link);
     }
     return ASSAY_OK;
+}
+
+static enum assay_err dial_and_wait(struct node_waits *waits, uint64_t client,
+                                    const struct node_address *address,
+                                    bool is_optional)
+{
+    if (find_free(waits) == NULL) {
+        return ASSAY_E_BUSY;
+    }
+    if (node_links_to(waits->links, &address->node) == NULL &&
+        !node_links_dial(waits->links, address, NODE_FOR_SYNC)) {
+        return ASSAY_E_NOMEM;
+    }
+    return wait_for(waits, client, &address->node, is_optional);
+}
+
+static bool waits_for(const struct node_waits *waits, uint64_t client,
+                      const struct assay_key *node)
+{
+    for (size_t i = 0; i < NODE_WAITS_MAX; i++) {
+        if (is_for(&waits->list[i], node) &&
+            waits->list[i].result.client == client) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Those for which there is no room keep their own pace. */
+static bool wait_for_absent(struct node_waits *waits, uint64_t client)
+{
+    struct node_address address;
+    bool is_waiting = false;
+
+    node_neighbours_redial(waits->neighbours);
+    for (size_t i = 0; node_neighbours_kept_at(waits->neighbours, i, &address);
+         i++) {
+        is_waiting |= !waits_for(waits, client, &address.node) &&
+                      dial_and_wait(waits, client, &address, true) == ASSAY_OK;
+    }
+    return is_waiting;
 }
 
 static enum assay_err wait_for_all(struct node_waits *waits, uint64_t client)
@@ -263,29 +306,20 @@ static enum assay_err wait_for_all(struct node_waits *waits, uint64_t client)
         if (node_peer_session(link->peer) == NULL) {
             continue;
         }
-        err = wait_for(waits, client, link->node);
+        err = wait_for(waits, client, link->node, false);
         if (err != ASSAY_OK) {
             node_waits_forget(waits, client);
             return err;
         }
     }
-    return err;
+    return wait_for_absent(waits, client) ? ASSAY_OK : err;
 }
 
 enum assay_err node_waits_begin(struct node_waits *waits, uint64_t client,
                                 const struct node_address *address)
 {
-    if (address == NULL) {
-        return wait_for_all(waits, client);
-    }
-    if (find_free(waits) == NULL) {
-        return ASSAY_E_BUSY;
-    }
-    if (node_links_to(waits->links, &address->node) == NULL &&
-        !node_links_dial(waits->links, address, NODE_FOR_SYNC)) {
-        return ASSAY_E_NOMEM;
-    }
-    return wait_for(waits, client, &address->node);
+    return address == NULL ? wait_for_all(waits, client)
+                           : dial_and_wait(waits, client, address, false);
 }
 
 /* --- Time */
@@ -362,6 +396,7 @@ uint64_t node_waits_work(struct node_waits *waits, bool is_idle,
 
 enum assay_err node_waits_new(const struct node_given *given,
                               struct node_links *links,
+                              struct node_neighbours *neighbours,
                               struct node_waits **waits_out)
 {
     struct node_waits *waits = calloc(1, sizeof(*waits));
@@ -372,6 +407,7 @@ enum assay_err node_waits_new(const struct node_given *given,
     waits->given = given;
     waits->own = &given->key->pair.key;
     waits->links = links;
+    waits->neighbours = neighbours;
     waits->wait_ms =
         given->sync_wait_ms == 0 ? NODE_WAIT_MS : given->sync_wait_ms;
     *waits_out = waits;

@@ -8,7 +8,7 @@
 #ifndef ASSAY_NODE_PEERS_WAITS_H
 #define ASSAY_NODE_PEERS_WAITS_H
 
-#include "links.h"
+#include "neighbours.h"
 #include "protocol/messages/control.h"
 
 /* Syncs that are waited for at a time. */
@@ -32,6 +32,9 @@ struct node_sync_result {
     uint64_t client;
     bool is_last;        /* No further result follows for the client. */
     bool are_all_synced; /* Of the last: with all nodes. */
+    bool is_absent;      /* The node has not answered, or has refused us. */
+    bool is_left_out;    /* It was absent before, too, so it fails no sync with
+                            all. */
     bool is_unreached;   /* The node could not be connected with. */
     enum store_peer_reason reason; /* Why not. */
     const char *why;               /* What went wrong; NULL: nothing. */
@@ -49,6 +52,7 @@ const char *node_sync_why(const struct node_sync_result *result,
 ASSAY_MUST_CHECK
 enum assay_err node_waits_new(const struct node_given *given,
                               struct node_links *links,
+                              struct node_neighbours *neighbours,
                               struct node_waits **waits_out);
 void node_waits_free(struct node_waits *waits);
 

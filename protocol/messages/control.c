@@ -10,6 +10,7 @@
 
 /* Those behind them, which an older node leaves out. */
 #define PEER_FIELDS_ADDED 4
+#define COMPARING_FIELDS 1 /* Behind those of a peer. */
 #define PROGRESS_FIELDS_ADDED 1
 #define UNFOLLOWED_FIELDS 1 /* Behind those, and only if there is one. */
 
@@ -179,22 +180,48 @@ static size_t read_fields(struct assay_cbor_reader *reader,
     }
 }
 
-static size_t read_progress_added(struct assay_cbor_reader *reader, size_t left,
-                                  struct assay_control_progress *progress)
+/* The last known field of a peer or a progress; anything else is skipped. */
+static size_t read_unfollowed(struct assay_cbor_reader *reader, size_t left,
+                              bool *has_out, struct assay_id *team_out)
 {
-    progress->shares_no_team = assay_cbor_read_bool(reader);
-    if (left == PROGRESS_FIELDS_ADDED) {
-        return PROGRESS_FIELDS_ADDED;
+    if (left == 0) {
+        return 0;
     }
     struct assay_cbor_reader team = *reader;
     const struct assay_bytes id = assay_cbor_read_bytes(&team, ASSAY_ID_SIZE);
 
-    progress->has_unfollowed = team.err == ASSAY_OK && id.len == ASSAY_ID_SIZE;
-    if (progress->has_unfollowed) {
-        memcpy(progress->unfollowed.hash, id.data, ASSAY_ID_SIZE);
+    *has_out = team.err == ASSAY_OK && id.len == ASSAY_ID_SIZE;
+    if (*has_out) {
+        memcpy(team_out->hash, id.data, ASSAY_ID_SIZE);
     }
     (void)assay_cbor_skip(reader);
-    return PROGRESS_FIELDS_ADDED + UNFOLLOWED_FIELDS;
+    return UNFOLLOWED_FIELDS;
+}
+
+static size_t read_progress_added(struct assay_cbor_reader *reader, size_t left,
+                                  struct assay_control_progress *progress)
+{
+    progress->shares_no_team = assay_cbor_read_bool(reader);
+    return PROGRESS_FIELDS_ADDED +
+           read_unfollowed(reader, left - PROGRESS_FIELDS_ADDED,
+                           &progress->has_unfollowed, &progress->unfollowed);
+}
+
+static size_t read_peer_added(struct assay_cbor_reader *reader, size_t left,
+                              struct assay_control_peer *peer)
+{
+    const size_t count = PEER_FIELDS_ADDED + COMPARING_FIELDS;
+
+    peer->heard_s = assay_cbor_read_uint(reader);
+    peer->shares_no_team = assay_cbor_read_bool(reader);
+    peer->reason = read_text(reader);
+    peer->why = assay_cbor_read_bytes(reader, ASSAY_CONTROL_TEXT_MAX);
+    if (left < count) {
+        return PEER_FIELDS_ADDED;
+    }
+    peer->is_comparing = assay_cbor_read_bool(reader);
+    return count + read_unfollowed(reader, left - count, &peer->has_unfollowed,
+                                   &peer->unfollowed);
 }
 
 /* Reads the added fields if so many are left; returns how many it read. */
@@ -202,12 +229,7 @@ static size_t read_added(struct assay_cbor_reader *reader, size_t left,
                          struct assay_control *control)
 {
     if (control->type == ASSAY_CONTROL_PEER && left >= PEER_FIELDS_ADDED) {
-        control->as.peer.heard_s = assay_cbor_read_uint(reader);
-        control->as.peer.shares_no_team = assay_cbor_read_bool(reader);
-        control->as.peer.reason = read_text(reader);
-        control->as.peer.why =
-            assay_cbor_read_bytes(reader, ASSAY_CONTROL_TEXT_MAX);
-        return PEER_FIELDS_ADDED;
+        return read_peer_added(reader, left, &control->as.peer);
     }
     if (control->type == ASSAY_CONTROL_PROGRESS &&
         left >= PROGRESS_FIELDS_ADDED) {
@@ -300,6 +322,11 @@ static void write_peer(struct assay_cbor_writer *writer,
     assay_cbor_write_bool(writer, peer->shares_no_team);
     assay_cbor_write_text(writer, peer->reason);
     assay_cbor_write_bytes(writer, peer->why);
+    assay_cbor_write_bool(writer, peer->is_comparing);
+    if (peer->has_unfollowed) {
+        assay_cbor_write_bytes(
+            writer, (struct assay_bytes){peer->unfollowed.hash, ASSAY_ID_SIZE});
+    }
 }
 
 static void write_record(struct assay_cbor_writer *writer,
@@ -378,7 +405,9 @@ static void write_message(struct assay_cbor_writer *writer,
         write_status(writer, &control->as.status);
         break;
     case ASSAY_CONTROL_PEER:
-        begin(writer, control->type, PEER_FIELDS + PEER_FIELDS_ADDED);
+        begin(writer, control->type,
+              PEER_FIELDS + PEER_FIELDS_ADDED + COMPARING_FIELDS +
+                  (control->as.peer.has_unfollowed ? UNFOLLOWED_FIELDS : 0));
         write_peer(writer, &control->as.peer);
         break;
     case ASSAY_CONTROL_RECORD:

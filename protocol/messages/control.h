@@ -124,7 +124,7 @@ struct assay_control_peer {
     struct assay_bytes at; /* HOST:PORT or a URL; none where it is not known. */
     bool is_dialled;
     bool is_static; /* It is to be kept connected. */
-    bool is_synced; /* The last comparison found no difference. */
+    bool is_synced; /* It has all that the ledger has for it. */
     uint64_t connected_s;
     uint64_t records_in;
     uint64_t records_out;
@@ -137,6 +137,9 @@ struct assay_control_peer {
     bool shares_no_team;
     struct assay_bytes reason; /* Why it is not connected, as one word. */
     struct assay_bytes why;    /* The same as the log has it; any bytes. */
+    bool is_comparing;         /* is_synced may soon become true. */
+    bool has_unfollowed; /* The peer doesn't follow this team of our own: */
+    struct assay_id unfollowed;
 };
 
 struct assay_control_record {

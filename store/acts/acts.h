@@ -70,7 +70,8 @@ struct store_outcome {
     size_t released_count;
     uint64_t first_release_lsn; /* Of the record with which that count began. */
     bool has_public;            /* Some record is public at once, */
-    bool has_public_check;      /* even a part of a check. */
+    bool has_public_check;      /* even a part of a check, */
+    bool has_public_removal;    /* or a retraction or takedown. */
 
     unsigned hints;                /* Bits of enum store_hint. */
     struct assay_id newer_wording; /* Of STORE_HINT_OTHER_WORDING. */

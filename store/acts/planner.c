@@ -262,6 +262,9 @@ struct assay_id store_act_put(struct store_act *act, struct store_draft *draft)
                        mark_refusals[mark], NULL)) {
         outcome->has_public |= mark != STORE_MARKED_DRAFT;
         outcome->has_public_check |= mark == STORE_MARKED_PUBLIC_CHECK;
+        outcome->has_public_removal |=
+            mark != STORE_MARKED_DRAFT && (draft->kind == ASSAY_KIND_RETRACT ||
+                                           draft->kind == ASSAY_KIND_TAKEDOWN);
         outcome->draft_count += mark == STORE_MARKED_DRAFT &&
                                 draft->kind != ASSAY_KIND_RETRACT &&
                                 !is_private;

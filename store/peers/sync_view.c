@@ -291,6 +291,11 @@ store_sync_view_of(const struct store_sync_view *view)
     return &view->face;
 }
 
+uint64_t store_sync_view_last_lsn(const struct store_sync_view *view)
+{
+    return store_view_last_lsn(view->view);
+}
+
 void store_sync_view_end(struct store_sync_view *view)
 {
     if (view == NULL) {

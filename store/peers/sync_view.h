@@ -41,6 +41,9 @@ void store_sync_view_withhold(struct store_sync_view *view, uint64_t last_lsn);
 const struct assay_sync_view *
 store_sync_view_of(const struct store_sync_view *view);
 
+/* The last LSN that it shows. */
+uint64_t store_sync_view_last_lsn(const struct store_sync_view *view);
+
 /* Ends it; accepts NULL. */
 void store_sync_view_end(struct store_sync_view *view);
 

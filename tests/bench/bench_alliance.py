@@ -28,7 +28,7 @@ from driver import RELEASED, TODAY, until  # noqa: E402
 from driver.router import Faults, Meter, enter  # noqa: E402
 
 BOTH_WAYS = ["idle", "spread"]
-STEPS = [*BOTH_WAYS, "half", "partition", "receipts", "backlog"]
+STEPS = [*BOTH_WAYS, "delivery", "half", "partition", "receipts", "backlog"]
 RECEIPTS_SETTLE_S = 75
 RECEIPT_TAGS = (24, 25, 26)
 
@@ -163,6 +163,34 @@ class Network:
 
         say("seconds until a check is everywhere (median of 7)",
             statistics.median(once() for _ in range(7)))
+
+    def delivery(self):
+        """One desk corrects a check, and finds out who has the correction."""
+        def asked():
+            return pathlib.Path(f"{origin.ledger}.log").read_text().count("event=peer-asked")
+
+        def has_all():
+            has, count, _ = origin.delivery(self.claims[-1])
+            return has == count == len(self.desks) - 1
+
+        origin = self.new[len(self.new) // 2]
+        stop([origin])
+        origin.settings = ["[node]", "log = debug"]
+        start([origin])
+        self.publish(origin)
+        self.settle()
+        say("delivery: questions before the correction", asked())
+        meter = Meter([origin])
+        origin.ledger.run("edit", self.claims[-1], "--rating", "true", "--correction", "We misread it.",
+                          "--publish")
+        say("delivery: seconds until all are known to have it",
+            seconds_of(lambda: until(has_all, "all have answered", 1)))
+        count, (sent, dials) = asked(), meter.read()
+        say("delivery: questions for each desk", count / (len(self.desks) - 1))
+        say("delivery: connections for each desk", dials / (len(self.desks) - 1))
+        say("delivery: KB sent for each desk", sent / 1000 / (len(self.desks) - 1))
+        origin.run("sync", code=None)
+        say("delivery: questions afterwards, even on a sync", asked() - count)
 
     def half(self):
         """First the earliest members, and then any."""

@@ -2,9 +2,11 @@
 #include "check_view.h"
 
 #include "../json/chain.h"
+#include "../json/delivery.h"
 #include "../room/reports.h"
 #include "entries.h"
 #include "protocol/kinds/ratings.h"
+#include "store/delivery/cut_off.h"
 #include "store/public/check_chain.h"
 #include "store/publish/same_verdict.h"
 #include "store/teams/profile.h"
@@ -139,6 +141,26 @@ static enum assay_err put_closed_reports(struct web_desk_call *call,
     return err;
 }
 
+static enum assay_err put_delivery(struct web_desk_call *call,
+                                   const struct assay_id *claim)
+{
+    const struct store_delivery_question question = {
+        .ledger = call->desk->ledger,
+        .view = call->unmasked,
+        .desk = &call->me.team,
+        .now_s = call->request->now_s};
+    struct store_delivery delivery;
+    const enum assay_err err =
+        store_delivery_of_check(&question, claim, &delivery);
+
+    fmt_doc_put(&call->doc, call->out, "delivery",
+                web_delivery_json(&call->doc, call->view, &delivery));
+    fmt_doc_put_bool(&call->doc, call->out, "is_cut_off",
+                     store_check_is_cut_off(&question, claim));
+    store_delivery_clear(&delivery);
+    return err;
+}
+
 static enum assay_err find_wordings(struct web_desk_call *call,
                                     struct store_wordings *wordings_out)
 {
@@ -186,6 +208,9 @@ enum assay_err web_desk_chain(struct web_desk_call *call)
     }
     if (err == ASSAY_OK) {
         err = put_closed_reports(call, &wordings);
+    }
+    if (err == ASSAY_OK) {
+        err = put_delivery(call, &wordings.current);
     }
     /* The client of 0.1.0 refuses what waits on another wording. */
     if (!json_is_true(json_object_get(call->in, "all_wordings"))) {

@@ -59,6 +59,7 @@ static json_t *json_of(struct web_desk_call *call,
     fmt_doc_put(doc, object, "subject", web_entry_of(call, &item->subject));
     fmt_doc_put(doc, object, "other", web_entry_of(call, &item->other));
     fmt_doc_put(doc, object, "late", web_inbox_late_records(call, item));
+    fmt_doc_put(doc, object, "delivery", web_inbox_not_arrived(call, item));
     fmt_doc_put(doc, object, "report", find_report(reports, item->report));
     fmt_doc_put_id(doc, object, "member", ASSAY_ID_KEY,
                    has_member ? item->subject.hash : NULL);

@@ -7,6 +7,7 @@
 #define ASSAY_WEB_DESK_INBOX_SOURCES_H
 
 #include "inbox.h"
+#include "store/delivery/report.h"
 
 /* From colleagues: inbox_inside.c. */
 enum assay_err web_inbox_add_drafts(struct web_desk_call *call,
@@ -35,6 +36,19 @@ json_t *web_inbox_late_records(struct web_desk_call *call,
 /* From the versions of a check: inbox_versions.c. */
 enum assay_err web_inbox_add_unsettled(struct web_desk_call *call,
                                        struct web_inbox *inbox);
+
+/* What other desks still lack: inbox_not_arrived.c. */
+enum assay_err web_inbox_add_not_arrived(struct web_desk_call *call,
+                                         struct web_inbox *inbox);
+
+/* What such an item sums up. Clear it also after a failure. */
+ASSAY_MUST_CHECK
+enum assay_err web_inbox_find_overdue(const struct web_desk_call *call,
+                                      struct store_delivery *overdue_out);
+
+/* The desks and checks of such an item; else JSON's null. */
+json_t *web_inbox_not_arrived(struct web_desk_call *call,
+                              const struct web_inbox_item *item);
 
 /* From outside the desk: inbox_outside.c. */
 enum assay_err web_inbox_add_objections(struct web_desk_call *call,

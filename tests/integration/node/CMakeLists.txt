@@ -21,6 +21,8 @@ assay_script_test(NAME node_catch_up
   COMMAND "${ASSAY_PYTHON3}" node_catch_up.py TIMEOUT 600 LABELS tsan)
 assay_script_test(NAME node_corrections
   COMMAND "${ASSAY_PYTHON3}" node_corrections.py TIMEOUT 600 LABELS asan tsan)
+assay_script_test(NAME node_delivery
+  COMMAND "${ASSAY_PYTHON3}" node_delivery.py TIMEOUT 600 LABELS asan)
 assay_script_test(NAME node_websocket
   COMMAND "${ASSAY_PYTHON3}" node_websocket.py TIMEOUT 300 LABELS asan)
 assay_script_test(NAME outgoing_http

@@ -32,10 +32,11 @@ class Desk(Host):
         super().__init__(number)
         self.ledger = Ledger(FOLDER, self.name, programs)
         self.link = f"http://{self.host}:8420/"
+        self.title = f"Desk {number}"
         self.has_room = True
         self.settings = []
         self.process = None
-        self.team = self.ledger.run("init", "--name", f"Desk {number}",
+        self.team = self.ledger.run("init", "--name", self.title,
                                     "--no-passphrase").split()[-1]
         self.ledger.run("team", "profile", "--hold", "yes")
         self.start()
@@ -86,6 +87,15 @@ class Desk(Host):
     def rate(self, claim, reasons, *options):
         return self.ledger.run("verdict", "add", claim, "--rating", "false", "--rationale",
                                reasons, "--publish", *options).split()[0]
+
+    def delivery(self, claim):
+        """How many desks have the check's last change and how many should, and the others' names."""
+        self.ledger.run("chain", claim, "--full")
+        said = " ".join(self.ledger.said.split())
+        found = re.search(r"(\d+) of (\d+) desks? ha(.*)", said)
+        if not found:
+            return 0, 0, set()
+        return int(found[1]), int(found[2]), set(re.findall(r"Desk \d+", found[3]))
 
     def add_partner(self, other):
         self.run("partner", "add", other.link, "--allow-private")

@@ -5,16 +5,18 @@ Builds a random network of two alliances and of partners. Desks publish, borrow 
 other's checks, leave and end partnerships. Some are cut off, and then checks are
 corrected, blacked out, taken down or erased. After the heal, no node that has a path
 to the desk, through nodes that hold the check, may show what was taken back, and no
-node may have another desk's draft.
+node may have another desk's draft. The desk is never told that another has what it
+lacks, and after the heal it is told that all its partners and allies have it.
 """
 
 import argparse
 import dataclasses
+import json
 import random
 
 from desks import Alliance, Desk, start, stop
 
-from driver import check, files_with, until
+from driver import check, files_with, same, until
 from driver.router import Faults, enter
 
 WAYS = ["correct", "reword", "black out", "take down", "erase"]
@@ -34,6 +36,7 @@ class World:
         self.chance, self.faults = chance, Faults()
         self.desks = [Desk(number) for number in range(count)]
         self.checks, self.partners, self.alliances = [], set(), []
+        self.dropped_by = {}  # Such a desk still lists its former partner.
         for desk in self.desks:
             desk.run("desk", "add")
         self.found("Coast", self.desks[:count * 5 // 8])
@@ -91,6 +94,7 @@ class World:
         one, other = sorted(pair, key=repr)
         one.run("partner", "remove", other.team)
         self.partners.remove(pair)
+        self.dropped_by[other] = [one]
 
     def reached(self, made):
         """The desks that have a path to a check's desk, through those that hold it."""
@@ -133,6 +137,27 @@ def has_heard(desk, made):
         made.way == "take down" or not has_words(desk, made.claim))
 
 
+def check_delivery(world, made):
+    """Returns whether all partners and allies are said to have it."""
+    has, count, others = made.desk.delivery(made.claim)
+    ties = world.ties_of(made.desk)
+    listed = {*ties, *world.dropped_by.get(made.desk, [])}
+    same([count, has], [len(listed), len(listed) - len(others)])
+    for desk in listed:
+        check(desk.title in others or has_records(desk, made), f"{desk} is said to have {made}")
+    return not any(desk.title in others for desk in ties)
+
+
+def has_records(desk, made):
+    """Pages may lag behind the ledger, so this asks the ledger."""
+    if made.way in ("correct", "reword"):
+        state = desk.ledger.attempt("--json", "show", made.verdict)
+        return state.returncode == 0 and json.loads(state.stdout)["version"]["state"] != "current"
+    if made.way == "take down":
+        return "taken down" in " ".join(desk.ledger.attempt("chain", made.claim).stderr.split())
+    return desk.ledger.has_record(made.claim) and not has_words(desk, made.claim)
+
+
 def play(seed, count):
     chance = random.Random(seed)
     world = World(chance, count)
@@ -147,7 +172,10 @@ def play(seed, count):
     mend = world.faults.refuse(chance.sample(world.desks, count // 3))
     for number, made in enumerate(taken):
         take_back(made, WAYS[(seed + number) % len(WAYS)])
+    cut_count = sum(not check_delivery(world, made) for made in taken)
     mend()
+    for made in taken:
+        until(lambda: check_delivery(world, made), f"all desks are said to have {made}")
     far_count = 0
     for made in taken:
         for desk in world.reached(made):
@@ -157,6 +185,7 @@ def play(seed, count):
         for other in world.desks:
             check(desk is other or not files_with(desk.ledger, f"Unpublished-{other.name}-"),
                   f"{desk} has a draft of {other}")
+    check(cut_count > 0, "No desk was said to lack anything.")
     check(far_count > 0, "No check went beyond its desk's partners and allies.")
     print(f"Seed {seed}: {len(taken)} checks were taken back, {far_count} times at a node "
           "that doesn't follow their desk.")

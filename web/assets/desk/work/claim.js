@@ -13,6 +13,7 @@ import { aside } from "../show/verdict.js";
 import { leadingEntry, sentBack, undecided, waitsFor } from "./approve.js";
 import { blackoutButton } from "./blackout.js";
 import { loadCheck, mayReword, publicId, publicWording } from "./check.js";
+import { deliverySection } from "./delivery.js";
 import { sharedDraft, unsentDrafts } from "./draft.js";
 import { editForm } from "./edit-form.js";
 import {
@@ -97,6 +98,7 @@ function rail(session, check) {
   // A check with a draft wording is still published in an earlier one.
   const shown = publicWording(check) ?? check.chain.claim;
   return [
+    deliverySection(check.chain),
     elsewhere(check),
     section("remarks", remarkList(check), acts(remarkButton(desk, check))),
     check.published.length === 0 && onItSection(session, check),

@@ -10,6 +10,7 @@ import { has, section, t, when } from "../page/words.js";
 import { admit } from "../people/admit.js";
 import { membersOf } from "../session.js";
 import { authorOf, deskOf, excerpt, finding, quoted } from "../show/finding.js";
+import { allView, lackingView } from "./delivery.js";
 import { objectionView } from "./objections.js";
 import { staleWords } from "./origins.js";
 import { reportRow } from "./reports.js";
@@ -125,6 +126,20 @@ function undeliveredRow({ overview }, item) {
   return linkRow(item, !isOfAll && channel, cause);
 }
 
+/** @type {Row} */
+function notArrivedRow(_, { kind, route, delivery }) {
+  const checks = delivery?.checks.slice(0, UNFOLDED_CHECKS_MAX) ?? [];
+  const count = (delivery?.check_count ?? 0) - checks.length;
+  return [
+    link(`inbox.${kind}`, `#${route}`),
+    byline(
+      ...checks.map((/** @type {Json} */ claim) => claimLink(claim)),
+      count > 0 && t("inbox.more", { count }),
+    ),
+    delivery && [lackingView(delivery), allView(delivery)],
+  ];
+}
+
 /** @type {Record<string, string | undefined>} Those that an editor can see. */
 const CONDITION_SCREENS = {
   "alliance-away": "#partners",
@@ -178,6 +193,7 @@ const ROWS = {
     const words = staleWords({ stale_source: doubt });
     return headOf(item, finding([item.subject]), words);
   },
+  "not-arrived": notArrivedRow,
   partner: (_, item) => linkRow(item),
   left: (_, item) => linkRow(item, item.subject && said(deskOf(item.subject))),
   website: (_, item) => linkRow(item),
