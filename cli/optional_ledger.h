@@ -13,4 +13,8 @@
 struct store_ledger *
 cli_optional_ledger_open(const struct cli_context *context);
 
+/* The same for writing; a mirror's ledger gives NULL. */
+struct store_ledger *
+cli_optional_ledger_write(const struct cli_context *context);
+
 #endif

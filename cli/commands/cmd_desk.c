@@ -10,6 +10,7 @@
 #include "protocol/rules/holding.h"
 #include "store/keys/node_key.h"
 #include "store/teams/access_entries.h"
+#include "store/teams/grants.h"
 #include "store/write/batch_end.h"
 
 #include <stdlib.h>
@@ -32,18 +33,6 @@ static enum cli_exit take_node(struct cli_context *context, const char *text,
     return CLI_DONE;
 }
 
-static enum assay_err next_node(struct store_view *view,
-                                const struct assay_id *team,
-                                struct assay_desk_node *node)
-{
-    struct assay_validity *validity = NULL;
-    enum assay_err err = store_view_validity(view, &validity);
-
-    return err == ASSAY_OK
-               ? assay_desk_next(store_view_logs(view), validity, team, node)
-               : err;
-}
-
 static enum cli_exit read_node(struct cli_statement *statement)
 {
     const struct cli_signer *signer = &statement->signer;
@@ -53,7 +42,8 @@ static enum cli_exit read_node(struct cli_statement *statement)
                   statement->request);
 
     while (code == CLI_DONE &&
-           next_node(statement->view, &signer->team, &node) == ASSAY_OK) {
+           store_team_next_node(statement->view, &signer->team, &node) ==
+               ASSAY_OK) {
         if (assay_key_equal(&node.key, statement->request) &&
             assay_id_equal(&node.by->grant, &signer->grant)) {
             cli_report(
@@ -102,7 +92,7 @@ static enum cli_exit find_naming(struct store_view *view,
         return code;
     }
     while (err == ASSAY_OK) {
-        err = next_node(view, &signer->team, &node);
+        err = store_team_next_node(view, &signer->team, &node);
         if (err != ASSAY_OK || !assay_key_equal(&node.key, key)) {
             continue;
         }
@@ -192,7 +182,7 @@ static enum assay_err put_desks(struct cli_page *page,
         struct assay_desk_node node = {.cursor = 0};
 
         do {
-            err = next_node(page->view, &teams[i], &node);
+            err = store_team_next_node(page->view, &teams[i], &node);
             err = err == ASSAY_OK ? put_node(page, &node, &own.key) : err;
         } while (err == ASSAY_OK);
     }

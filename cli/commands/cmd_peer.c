@@ -4,10 +4,12 @@
 #include <string.h>
 
 #include "../client.h"
+#include "../partners/desk_peers.h"
 #include "../partners/rooms.h"
 #include "../report.h"
 #include "formats/url/split.h"
 #include "protocol/rules/holding.h"
+#include "store/teams/desk_peers.h"
 
 static enum cli_exit begin_batch(struct cli_context *context,
                                  struct store_batch **batch_out)
@@ -47,13 +49,27 @@ static enum cli_exit dial(struct cli_context *context,
     if (code == CLI_DONE) {
         code = cli_client_order(client, &request);
     }
-    if (code == CLI_DONE) {
-        cli_note("The node is connecting now. To see if it succeeds: assay "
-                 "peers. To keep this peer after a restart, add it to peers in "
-                 "the node's configuration.");
-    }
     cli_client_close(client);
-    return code;
+    if (code != CLI_DONE) {
+        return code;
+    }
+    cli_note("The node is connecting now. To see if it succeeds: assay peers");
+    switch (cli_desk_peers_remember(context, cli_args_positional(args, 0))) {
+    case CLI_PEER_REMEMBERED:
+        cli_note("It is a node of your desk, so it is remembered until: assay "
+                 "peer remove NODE");
+        break;
+    case CLI_PEER_NOTED:
+        cli_note("It is remembered once it is a node of your desk. To keep any "
+                 "other peer after a restart, add it to peers in the node's "
+                 "configuration; see assayd.conf(5).");
+        break;
+    case CLI_PEER_NOT_NOTED:
+        cli_note("To keep this peer after a restart, add it to peers in the "
+                 "node's configuration; see assayd.conf(5).");
+        break;
+    }
+    return CLI_DONE;
 }
 
 static enum cli_exit run_add(struct cli_context *context,
@@ -104,17 +120,30 @@ static bool is_kept(const struct cli_context *context,
     return is_found;
 }
 
-/* A running node sees the change, and disconnects. */
-static enum cli_exit forget(struct cli_context *context,
-                            const struct assay_key *key)
+static enum cli_exit erase_entries(struct cli_context *context,
+                                   const struct assay_key *key)
 {
     struct store_batch *batch = NULL;
     enum cli_exit code = begin_batch(context, &batch);
 
-    if (code == CLI_DONE) {
-        code = cli_context_err(context, store_known_nodes_forget(batch, key));
+    if (code != CLI_DONE) {
+        return code;
     }
-    code = cli_context_batch_end(context, batch, code);
+    enum assay_err err =
+        assay_allow_not_found(store_known_nodes_forget(batch, key));
+
+    if (err == ASSAY_OK) {
+        err = store_desk_peers_forget(batch, key);
+    }
+    return cli_context_batch_end(context, batch, cli_context_err(context, err));
+}
+
+/* A running node sees the change, and disconnects. */
+static enum cli_exit forget(struct cli_context *context,
+                            const struct assay_key *key)
+{
+    const enum cli_exit code = erase_entries(context, key);
+
     if (code == CLI_DONE) {
         cli_note("The ledger has forgotten this node. Trusted teams stay. See: "
                  "assay trust list");
@@ -138,11 +167,29 @@ static enum cli_exit remove_if_running(struct cli_context *context,
     return code;
 }
 
+static enum cli_exit disconnect(struct cli_context *context,
+                                const struct cli_args *args,
+                                const struct assay_control *request)
+{
+    struct cli_client *client = NULL;
+    enum cli_exit code = cli_client_open(context, args, false, &client);
+
+    if (code == CLI_DONE) {
+        code = cli_client_order(client, request);
+    }
+    if (code == CLI_DONE) {
+        cli_note(
+            "The node no longer connects to this peer. The peer can still "
+            "connect to the node if allow in the configuration permits it.");
+    }
+    cli_client_close(client);
+    return code;
+}
+
 static enum cli_exit run_remove(struct cli_context *context,
                                 const struct cli_args *args)
 {
     struct assay_control request = {.type = ASSAY_CONTROL_PEER_REMOVE};
-    struct cli_client *client = NULL;
     const char *text = cli_args_positional(args, 0);
     enum cli_exit code = find_node(context, text, &request.as.node);
 
@@ -152,22 +199,16 @@ static enum cli_exit run_remove(struct cli_context *context,
     if (fmt_url_begins(assay_bytes_of(text), 0)) {
         return forget(context, &request.as.node);
     }
-    if (is_kept(context, &request.as.node)) {
+    if (is_kept(context, &request.as.node) ||
+        cli_desk_peers_have(context, &request.as.node, true)) {
         code = forget(context, &request.as.node);
         return code == CLI_DONE ? remove_if_running(context, args, &request)
                                 : code;
     }
-    code = cli_client_open(context, args, false, &client);
-    if (code == CLI_DONE) {
-        code = cli_client_order(client, &request);
+    if (cli_desk_peers_have(context, &request.as.node, false)) {
+        code = erase_entries(context, &request.as.node);
     }
-    if (code == CLI_DONE) {
-        cli_note(
-            "The node no longer connects to this peer. The peer can still "
-            "connect to the node if allow in the configuration permits it.");
-    }
-    cli_client_close(client);
-    return code;
+    return code == CLI_DONE ? disconnect(context, args, &request) : code;
 }
 
 static const struct cli_option options[] = {CLI_CLIENT_OPTION, {0}};
@@ -181,9 +222,10 @@ const struct cli_command cli_cmd_peer_add = {
     .positional_min = 1,
     .positional_max = 1,
     .options = options,
-    .details = "With an address, this lasts until the node stops. To keep the "
-               "peer, add it to "
-               "peers in the configuration; see assayd.conf(5). From now on, "
+    .details = "With an address, another node of your desk is remembered until "
+               "you remove it, also if it joins the desk later. Any other peer "
+               "lasts until the node stops; to keep it, add it to peers in the "
+               "configuration; see assayd.conf(5). From now on, "
                "the peer may connect here, too.\n\nA whole id without an "
                "address lets that node connect, until you remove it. assay "
                "peers shows who was refused.",
@@ -201,7 +243,8 @@ const struct cli_command cli_cmd_peer_remove = {
     .positional_max = 1,
     .options = options,
     .details = "The removal is permanent for a reading room that this ledger "
-               "syncs from, and for a node that was added without an "
+               "syncs from, for a remembered node of your desk, and for a node "
+               "that was added without an "
                "address.\n\nOtherwise this lasts until assay peer add names "
                "the peer again, or until the node reads a configuration that "
                "names it. To stop the peer from connecting here, remove it "

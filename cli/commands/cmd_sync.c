@@ -221,7 +221,7 @@ static void write_address(const struct store_known_node *node,
 static enum cli_exit sync_rooms(const struct cli_context *context,
                                 size_t *count_out)
 {
-    const struct store_known_nodes kept = cli_rooms_kept(context);
+    const struct store_known_nodes kept = cli_rooms_to_sync(context);
     char address[ADDRESS_SIZE];
     enum cli_exit worst = CLI_DONE;
 
@@ -311,8 +311,8 @@ const struct cli_command cli_cmd_sync = {
         "does the work; without an address, it syncs with all its peers, dials "
         "the absent ones again, and names those that it could not reach. If no "
         "node is running, leaving out the address syncs with the remembered "
-        "rooms. The exit code is 1 if the ledgers still differ, and 4 if the "
-        "node that you name cannot be reached.",
+        "rooms and desk nodes. The exit code is 1 if the ledgers still differ, "
+        "and 4 if the node that you name cannot be reached.",
     .example = "assay sync node1qxy...@desk.example.org:7117",
     .run = run,
 };

@@ -148,7 +148,8 @@ enum cli_exit cli_rooms_add(struct cli_context *context,
     return code;
 }
 
-struct store_known_nodes cli_rooms_kept(const struct cli_context *context)
+static struct store_known_nodes read_nodes(const struct cli_context *context,
+                                           bool with_desk_peers)
 {
     struct store_known_nodes kept = {NULL, 0};
     struct store_ledger *ledger = cli_optional_ledger_open(context);
@@ -156,12 +157,24 @@ struct store_known_nodes cli_rooms_kept(const struct cli_context *context)
 
     if (ledger == NULL ||
         store_view_begin(ledger, STORE_NOW, &view) != ASSAY_OK ||
-        store_known_nodes_add_kept(view, &kept) != ASSAY_OK) {
+        store_known_nodes_add_kept(view, &kept) != ASSAY_OK ||
+        (with_desk_peers &&
+         store_known_nodes_add_remembered(ledger, view, &kept) != ASSAY_OK)) {
         kept.count = 0;
     }
     store_view_end(view);
     store_ledger_close(ledger);
     return kept;
+}
+
+struct store_known_nodes cli_rooms_kept(const struct cli_context *context)
+{
+    return read_nodes(context, false);
+}
+
+struct store_known_nodes cli_rooms_to_sync(const struct cli_context *context)
+{
+    return read_nodes(context, true);
 }
 
 static bool find_address(const struct store_known_nodes *kept,

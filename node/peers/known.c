@@ -29,6 +29,7 @@ static bool is_same(const struct store_known_node *a,
     return assay_key_equal(&a->key, &b->key) &&
            strcmp(a->address, b->address) == 0 &&
            a->allows_private == b->allows_private &&
+           a->is_remembered == b->is_remembered &&
            a->is_only_ally == b->is_only_ally && a->alliances == b->alliances;
 }
 
@@ -94,6 +95,22 @@ bool node_known_is_partner(const struct node_known *known,
     const struct store_known_node *found = find(&known->nodes, node);
 
     return found != NULL && !found->is_only_ally;
+}
+
+/* The remembered entries come last. */
+bool node_known_is_only_remembered(const struct node_known *known,
+                                   const struct assay_key *node,
+                                   bool needs_address)
+{
+    for (size_t i = 0; i < known->nodes.count; i++) {
+        const struct store_known_node *entry = &known->nodes.list[i];
+
+        if (assay_key_equal(&entry->key, node) &&
+            (!needs_address || entry->address[0] != '\0')) {
+            return entry->is_remembered;
+        }
+    }
+    return false;
 }
 
 /* If a node has any address, its first entry has one. */

@@ -249,6 +249,37 @@ bool node_neighbours_is_kept(const struct node_neighbours *neighbours,
     return has_place(neighbours, node);
 }
 
+static bool is_given_by_operator(const struct node_neighbours *neighbours,
+                                 const struct assay_key *node)
+{
+    for (size_t i = 0; i < neighbours->kept.count; i++) {
+        const struct node_kept_peer *kept = &neighbours->kept.list[i];
+
+        if (assay_key_equal(&kept->address.node, node)) {
+            return !kept->is_learnt;
+        }
+    }
+    return false;
+}
+
+bool node_neighbours_dials_from_memory(const struct node_neighbours *neighbours,
+                                       const struct assay_key *node)
+{
+    return node_known_is_only_remembered(&neighbours->known, node, true) &&
+           !is_given_by_operator(neighbours, node);
+}
+
+bool node_neighbours_is_only_remembered(
+    const struct node_neighbours *neighbours, const struct assay_key *node)
+{
+    const struct node_config *config = neighbours->given->config;
+
+    return node_known_is_only_remembered(&neighbours->known, node, false) &&
+           !is_given_by_operator(neighbours, node) &&
+           !node_list_has_key(&config->allow, node) &&
+           !node_config_has_mirror(config, node);
+}
+
 bool node_neighbours_is_known(const struct node_neighbours *neighbours,
                               const struct assay_key *node)
 {

@@ -6,6 +6,7 @@
 #include "protocol/kinds/roster.h"
 #include "protocol/rules/holding.h"
 #include "store/desk/schedule.h"
+#include "store/teams/grants.h"
 #include "store/teams/hosted.h"
 #include "store/view_rules.h"
 
@@ -38,25 +39,16 @@ static enum rank rank_of(const struct assay_desk_node *node)
     return node->by->is_root ? BY_ROOT : BY_MEMBER;
 }
 
-static enum assay_err next_node(struct store_view *view,
-                                const struct assay_id *team,
-                                struct assay_desk_node *node)
-{
-    struct assay_validity *validity = NULL;
-    const enum assay_err err = store_view_validity(view, &validity);
-
-    return err == ASSAY_OK
-               ? assay_desk_next(store_view_logs(view), validity, team, node)
-               : err;
-}
-
-/* A node that lives for one sync has no list of peers, and may dial any. */
+/* A node that lives for one sync has no list of peers, and may dial any. A
+ * node that is only remembered may be a laptop that is shut. */
 static bool dials(const struct node_schedules *schedules,
                   const struct assay_desk_node *node)
 {
     return !assay_key_equal(&node->key, &schedules->given->key->pair.key) &&
            (schedules->given->is_alone || rank_of(node) == WITH_ADDRESS ||
-            node_neighbours_is_kept(schedules->neighbours, &node->key));
+            (node_neighbours_is_kept(schedules->neighbours, &node->key) &&
+             !node_neighbours_dials_from_memory(schedules->neighbours,
+                                                &node->key)));
 }
 
 static enum assay_err add_servers(const struct node_schedules *schedules,
@@ -68,7 +60,7 @@ static enum assay_err add_servers(const struct node_schedules *schedules,
     struct assay_desk_node node = {.cursor = 0};
     enum assay_err err;
 
-    while ((err = next_node(view, team, &node)) == ASSAY_OK) {
+    while ((err = store_team_next_node(view, team, &node)) == ASSAY_OK) {
         if (assay_key_equal(&node.key, &schedules->given->key->pair.key) &&
             rank_of(&node) > own) {
             own = rank_of(&node);
@@ -79,7 +71,7 @@ static enum assay_err add_servers(const struct node_schedules *schedules,
         return assay_allow_not_found(err);
     }
     node.cursor = 0;
-    while ((err = next_node(view, team, &node)) == ASSAY_OK) {
+    while ((err = store_team_next_node(view, team, &node)) == ASSAY_OK) {
         if (rank_of(&node) >= own && dials(schedules, &node) &&
             servers->count < SERVERS_MAX) {
             servers->keys[servers->count++] = node.key;

@@ -46,3 +46,42 @@ enum assay_err store_team_grants_root(struct store_view *view,
     free(roots);
     return err == ASSAY_OK && *root_out == NULL ? ASSAY_E_NOT_FOUND : err;
 }
+
+const struct assay_authority *
+store_team_newest_grant(struct store_view *view, const struct assay_id *team,
+                        const struct assay_key *key)
+{
+    const struct store_log_query query = {team, key};
+    const struct assay_authority *newest = NULL;
+    const struct assay_authority *next = NULL;
+    uint64_t after = 0;
+
+    while (store_view_next_signer(view, &query, &after, &next) == ASSAY_OK) {
+        newest = next;
+    }
+    return newest;
+}
+
+enum assay_err store_team_next_node(struct store_view *view,
+                                    const struct assay_id *team,
+                                    struct assay_desk_node *node)
+{
+    struct assay_validity *validity = NULL;
+    const enum assay_err err = store_view_validity(view, &validity);
+
+    return err == ASSAY_OK
+               ? assay_desk_next(store_view_logs(view), validity, team, node)
+               : err;
+}
+
+bool store_team_has_node(struct store_view *view, const struct assay_id *team,
+                         const struct assay_key *node)
+{
+    struct assay_validity *validity = NULL;
+    bool has = false;
+
+    return store_view_validity(view, &validity) == ASSAY_OK &&
+           assay_desk_has_node(store_view_logs(view), validity, team, node,
+                               &has) == ASSAY_OK &&
+           has;
+}

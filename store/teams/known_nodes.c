@@ -3,6 +3,7 @@
 
 #include "../local.h"
 #include "access_entries.h"
+#include "desk_peers.h"
 #include "hosted.h"
 #include "moves.h"
 #include "own_teams_cache.h"
@@ -249,6 +250,30 @@ static enum assay_err add_introduced(const struct search *search)
     return assay_allow_not_found(err);
 }
 
+/* It gets an entry of its own, so that what else names the node stays apart. */
+static enum assay_err add_desk_peer(struct store_known_nodes *nodes,
+                                    const struct store_desk_peer *peer)
+{
+    struct store_known_node made = {.key = peer->node,
+                                    .allows_private = peer->allows_private,
+                                    .is_remembered = true};
+    bool is_there = false;
+
+    memcpy(made.address, peer->place, sizeof(made.address));
+    for (size_t i = 0; i < nodes->count; i++) {
+        struct store_known_node *node = &nodes->list[i];
+
+        if (assay_key_equal(&node->key, &made.key)) {
+            node->is_only_ally = false;
+            is_there |= made.address[0] == '\0' ||
+                        (strcmp(node->address, made.address) == 0 &&
+                         node->allows_private >= made.allows_private);
+        }
+    }
+    return is_there ? ASSAY_OK
+                    : SYSTEM_ARRAY_PUSH(nodes->list, nodes->count, &made);
+}
+
 static struct store_access entry_of(enum store_access_kind sort,
                                     const struct assay_key *key)
 {
@@ -313,6 +338,24 @@ enum assay_err store_known_nodes_add_kept(struct store_view *view,
     return assay_allow_not_found(err);
 }
 
+enum assay_err store_known_nodes_add_remembered(struct store_ledger *ledger,
+                                                struct store_view *view,
+                                                struct store_known_nodes *nodes)
+{
+    struct assay_id cursor = {{0}};
+    struct store_desk_peer peer;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        err = store_desk_peers_next(view, &cursor, &peer);
+        if (err == ASSAY_OK &&
+            store_desk_peer_is_in_force(ledger, view, &peer)) {
+            err = add_desk_peer(nodes, &peer);
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
 enum assay_err store_known_nodes_find(struct store_ledger *ledger,
                                       struct store_view *view,
                                       struct store_known_nodes *nodes_out)
@@ -339,6 +382,9 @@ enum assay_err store_known_nodes_find(struct store_ledger *ledger,
     }
     if (err == ASSAY_OK) {
         err = store_known_nodes_add_kept(view, &nodes);
+    }
+    if (err == ASSAY_OK) {
+        err = store_known_nodes_add_remembered(ledger, view, &nodes);
     }
     store_teams_clear(&own);
     assay_buffer_clear(&search.keepers);

@@ -18,6 +18,7 @@ struct store_known_node {
     char address[ASSAY_ADDRESS_MAX + 1]; /* Of its room; empty: it calls us. */
     bool allows_private; /* The address need not be a public one. */
     bool is_only_ally;   /* No partnership, move or own desk needs it. */
+    bool is_remembered;  /* From desk_peers.h; the address may be HOST:PORT. */
     uint32_t alliances;  /* A bit for each one in which it is, as in struct
                             assay_ally. Only store_known_nodes_find sets it. */
 };
@@ -63,8 +64,15 @@ ASSAY_MUST_CHECK
 enum assay_err store_known_nodes_add_kept(struct store_view *view,
                                           struct store_known_nodes *nodes);
 
-/* The kept nodes, those of all ties of the own teams, and the own teams' other
- * servers. */
+/* Adds the desk peers that are in force (desk_peers.h). */
+ASSAY_MUST_CHECK
+enum assay_err
+store_known_nodes_add_remembered(struct store_ledger *ledger,
+                                 struct store_view *view,
+                                 struct store_known_nodes *nodes);
+
+/* The kept nodes, those of all ties of the own teams, the own teams' other
+ * servers, and last the desk peers. */
 ASSAY_MUST_CHECK
 enum assay_err store_known_nodes_find(struct store_ledger *ledger,
                                       struct store_view *view,

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "request.h"
 
-#include "protocol/rules/holding.h"
+#include "store/teams/grants.h"
 #include "store/teams/hosted.h"
 #include "store/teams/known_nodes.h"
 #include "store/teams/restored.h"
@@ -115,18 +115,6 @@ static enum assay_err read_request(const json_t *request,
                : err;
 }
 
-static bool is_desk_node(struct store_view *view,
-                         const struct store_partner *request)
-{
-    struct assay_validity *validity = NULL;
-    bool has = false;
-
-    return store_view_validity(view, &validity) == ASSAY_OK &&
-           assay_desk_has_node(store_view_logs(view), validity, &request->team,
-                               &request->node, &has) == ASSAY_OK &&
-           has;
-}
-
 /* A desk that was restored elsewhere asks from a node that only its contact
  * proves. Only the keeper's signature can put that on a roster. */
 static enum assay_err is_member(struct store_view *view,
@@ -142,8 +130,9 @@ static enum assay_err is_member(struct store_view *view,
             : NULL;
 
     *is_member_out =
-        entry != NULL && (assay_key_equal(&entry->node, &request->node) ||
-                          is_desk_node(view, request));
+        entry != NULL &&
+        (assay_key_equal(&entry->node, &request->node) ||
+         store_team_has_node(view, &request->team, &request->node));
     return err;
 }
 
@@ -162,7 +151,7 @@ static enum assay_err grant(struct store_batch *batch,
     *is_granted_out = request->sort == STORE_ASKS_PARTNER &&
                       store_partner_find(view, 0, &old) == ASSAY_OK;
     if (*is_granted_out && !assay_key_equal(&old.node, &request->node) &&
-        !is_desk_node(view, request)) {
+        !store_team_has_node(view, &request->team, &request->node)) {
         /* The partnership keeps its age, by which receipts judge older work. */
         partner.time_s = old.time_s + 1;
         return store_partner_merge(batch, &partner);

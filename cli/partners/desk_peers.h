@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * desk_peers.h - the remembered nodes of a desk (store/teams/desk_peers.h), for
+ * commands that also work through a node's socket alone. Nothing is said, and
+ * the context's ledger must not be open.
+ */
+#ifndef ASSAY_CLI_PARTNERS_DESK_PEERS_H
+#define ASSAY_CLI_PARTNERS_DESK_PEERS_H
+
+#include "../context.h"
+
+enum cli_peer_memory {
+    CLI_PEER_NOT_NOTED, /* There is no ledger to write in, or it has no room. */
+    CLI_PEER_NOTED,     /* It counts once the node has joined the desk. */
+    CLI_PEER_REMEMBERED
+};
+
+/* Notes a NODE@PLACE that the running node has accepted. */
+enum cli_peer_memory cli_desk_peers_remember(const struct cli_context *context,
+                                             const char *address);
+
+/* Whether the ledger has an entry for a node. */
+bool cli_desk_peers_have(const struct cli_context *context,
+                         const struct assay_key *node, bool must_be_in_force);
+
+#endif
