@@ -3,23 +3,9 @@
 
 #include "session.h"
 #include "store/chain/chain.h"
-#include "store/teams/access_entries.h"
+#include "store/teams/desk_peers.h"
 #include "store/teams/hosted.h"
-
-#define WEEK_S (UINT64_C(7) * 24 * 3600)
-
-static struct store_access request_of(const struct assay_id *team,
-                                      const struct assay_key *key)
-{
-    uint8_t both[ASSAY_ID_SIZE + ASSAY_KEY_SIZE];
-
-    memcpy(both, team->hash, ASSAY_ID_SIZE);
-    memcpy(both + ASSAY_ID_SIZE, key->bytes, ASSAY_KEY_SIZE);
-    struct store_access access = store_access_named(
-        STORE_ACCESS_REQUEST, (struct assay_bytes){both, sizeof(both)});
-    access.team = *team;
-    return access;
-}
+#include "workflow/partners/joining.h"
 
 static enum assay_err find_invitation(struct web_desk_call *call,
                                       struct store_access *access_out)
@@ -54,16 +40,35 @@ static enum assay_err next_grant(struct web_desk_call *call,
     return err;
 }
 
-/* A member may ask for another device. Anybody else uses up an invitation. */
+/* The command line names its node, which may connect once the key is admitted.
+ */
+static enum assay_err use_invitation(struct web_desk_call *call,
+                                     const struct store_access *invitation,
+                                     const json_t *said)
+{
+    struct store_desk_peer peer = {.member = call->caller.key,
+                                   .team = invitation->team};
+    const enum assay_err err = store_access_remove(call->batch, invitation);
+
+    if (err == ASSAY_OK &&
+        fmt_doc_id(said, "node", ASSAY_ID_NODE, peer.node.bytes)) {
+        return store_desk_peers_put(call->batch, &peer);
+    }
+    return err;
+}
+
+/* A member may ask for another device. Anybody else uses up an invitation, and
+ * so does a member who names a node. */
 static enum assay_err entitle(struct web_desk_call *call,
-                              const struct assay_id *team,
+                              const struct assay_id *team, const json_t *said,
                               enum assay_role *role_out)
 {
     const struct store_log_query query = {team, &call->caller.key};
     struct store_log log = {.log_lsn = 0};
     struct store_access invitation;
 
-    if (next_grant(call, &query, &log) == ASSAY_OK) {
+    if (json_object_get(said, "node") == NULL &&
+        next_grant(call, &query, &log) == ASSAY_OK) {
         *role_out = log.role;
         return ASSAY_OK;
     }
@@ -72,7 +77,7 @@ static enum assay_err entitle(struct web_desk_call *call,
         return err == ASSAY_OK ? ASSAY_E_MALFORMED : err;
     }
     *role_out = assay_role_by_name(invitation.text);
-    return store_access_remove(call->batch, &invitation);
+    return use_invitation(call, &invitation, said);
 }
 
 static enum assay_err keep_request(struct web_desk_call *call,
@@ -93,93 +98,68 @@ static enum assay_err keep_request(struct web_desk_call *call,
                        store_view_last_lsn(call->view));
     access.text.data = (const uint8_t *)text;
     access.text.len = json_dumpb(request, text, sizeof(text), JSON_COMPACT);
-    access.until_s = call->request->now_s + WEEK_S;
+    access.until_s = partners_join_until_s(call->request->now_s);
     json_decref(request);
     return access.text.len == 0 ? ASSAY_E_NOMEM
                                 : store_access_put(call->batch, &access);
 }
 
-/* Hands over a request as JSON; NULL if the key was admitted since, on another
- * node or on the command line. */
-static json_t *open_request(struct web_desk_call *call,
-                            const struct store_access *access)
+static enum assay_err take_request(struct web_desk_call *call,
+                                   const json_t *said)
 {
-    json_t *request =
-        json_loadb((const char *)access->text.data, access->text.len, 0, NULL);
-    uint64_t after =
-        (uint64_t)json_integer_value(json_object_get(request, "after_lsn"));
-    struct assay_key key;
-    const struct store_log_query query = {&access->team, &key};
-    struct store_log log;
+    const struct assay_key *key = &call->caller.key;
+    enum assay_role role = ASSAY_ROLE_CHECKER;
+    struct assay_id team;
 
-    if (web_desk_id(json_object_get(request, "key"), key.bytes) != ASSAY_OK ||
-        store_log_next_of(call->view, &query, &after, &log) == ASSAY_OK) {
-        json_decref(request);
-        return NULL;
+    if (web_desk_id(json_object_get(said, "team"), team.hash) != ASSAY_OK ||
+        fmt_doc_text(said, "name").len == 0) {
+        return ASSAY_E_MALFORMED;
     }
-    return request;
-}
+    if (partners_join_has_asked(call->view, call->request->now_s, &team, key)) {
+        return ASSAY_OK;
+    }
+    const enum assay_err err = entitle(call, &team, said, &role);
 
-static bool has_asked(struct web_desk_call *call, struct store_access access)
-{
-    json_t *request =
-        store_access_find(call->view, call->request->now_s, &access) == ASSAY_OK
-            ? open_request(call, &access)
-            : NULL;
-    const bool is_open = request != NULL;
-
-    json_decref(request);
-    return is_open;
+    return err == ASSAY_OK
+               ? keep_request(call, partners_join_entry(&team, key), role)
+               : err;
 }
 
 enum assay_err web_invitations_list_requests(struct web_desk_call *call,
                                              json_t *list)
 {
-    struct store_access access = {.sort = STORE_ACCESS_REQUEST};
-    enum assay_err err;
-
-    while ((err = store_access_next(call->view, call->request->now_s,
-                                    &access)) == ASSAY_OK) {
-        json_t *request = assay_id_equal(&access.team, &call->me.team)
-                              ? open_request(call, &access)
-                              : NULL;
-
-        if (request != NULL) {
-            fmt_doc_add(&call->doc, list, request);
-        }
-    }
-    return assay_allow_not_found(err);
+    return partners_join_list(call->view, call->request->now_s, &call->me.team,
+                              list);
 }
 
 enum assay_err web_invitations_close(struct web_desk_call *call,
                                      const struct assay_key *key)
 {
-    const struct store_access access = request_of(&call->me.team, key);
-
-    return store_access_remove(call->batch, &access);
+    return partners_join_close(call->batch, &call->me.team, key);
 }
 
 enum assay_err web_desk_invite(struct web_desk_call *call)
 {
-    struct store_access access = {.sort = STORE_ACCESS_INVITATION,
-                                  .team = call->me.team,
-                                  .until_s = call->request->now_s + WEEK_S,
-                                  .text = fmt_doc_text(call->in, "role")};
+    const enum assay_role role =
+        assay_role_by_name(fmt_doc_text(call->in, "role"));
+    const uint64_t now_s = call->request->now_s;
     char secret[STORE_SECRET_SIZE];
 
-    if (assay_role_by_name(access.text) == 0) {
+    if (role == 0) {
         return web_desk_refuse(
             call, WEB_INVALID,
             "The role must be checker, editor or archivist.");
     }
-    enum assay_err err = store_access_issue(call->batch, &access, secret);
+    enum assay_err err =
+        partners_join_invite(call->batch, &call->me.team, role, now_s, secret);
     if (err == ASSAY_E_LIMIT) {
         return web_desk_refuse(
             call, WEB_BUSY,
             "The desk has too many open invitations. Use one of those.");
     }
     fmt_doc_put_word(&call->doc, call->out, "secret", secret);
-    fmt_doc_put_number(&call->doc, call->out, "until", access.until_s);
+    fmt_doc_put_number(&call->doc, call->out, "until",
+                       partners_join_until_s(now_s));
     return err;
 }
 
@@ -201,22 +181,11 @@ enum assay_err web_desk_invitation(struct web_desk_call *call)
 enum assay_err web_desk_join(struct web_desk_call *call)
 {
     json_t *said =
-        web_session_statement(call, "assay-join/1", &call->caller.key);
-    const bool has_name = fmt_doc_text(said, "name").len > 0;
-    enum assay_role role = ASSAY_ROLE_CHECKER;
-    struct assay_id team;
-    enum assay_err err = web_desk_id(json_object_get(said, "team"), team.hash);
+        web_session_statement(call, PARTNERS_JOIN_PURPOSE, &call->caller.key);
+    const enum assay_err err = take_request(call, said);
 
     json_decref(said);
-    if (err != ASSAY_OK || !has_name) {
-        return ASSAY_E_MALFORMED;
-    }
-    struct store_access access = request_of(&team, &call->caller.key);
-    if (has_asked(call, access)) {
-        return ASSAY_OK;
-    }
-    err = entitle(call, &team, &role);
-    return err == ASSAY_OK ? keep_request(call, access, role) : err;
+    return err;
 }
 
 enum assay_err web_desk_decline(struct web_desk_call *call)
@@ -244,7 +213,8 @@ enum assay_err web_desk_grants(struct web_desk_call *call)
     }
     if (web_desk_id(json_object_get(call->in, "team"), team.hash) == ASSAY_OK) {
         fmt_doc_put_bool(doc, call->out, "has_asked",
-                         has_asked(call, request_of(&team, &key)));
+                         partners_join_has_asked(
+                             call->view, call->request->now_s, &team, &key));
     }
     while ((err = next_grant(call, &query, &log)) == ASSAY_OK) {
         json_t *grant = fmt_doc_object(doc);

@@ -8,14 +8,12 @@
 #include "protocol/kinds/roster.h"
 #include "store/teams/access_entries.h"
 #include "store/teams/hosted.h"
+#include "workflow/partners/joining.h"
 
 #include <sodium.h>
 
 #define CHALLENGE_S 120
 #define SESSION_S 3600
-
-/* The Sig_structure of a few ids and a name. */
-#define STATEMENT_MAX 2048
 
 /* Only this process reads a token, so its bytes need no portable form. */
 struct token {
@@ -144,13 +142,9 @@ enum assay_err web_session_enter(struct web_desk_call *call,
 json_t *web_session_statement(const struct web_desk_call *call, const char *aad,
                               struct assay_key *key_out)
 {
-    /* { 1: -8, 4: key }, as in a record. */
-    uint8_t header[6 + ASSAY_KEY_SIZE] = {0xa2, 0x01, 0x27, 0x04, 0x58, 0x20};
     const struct assay_bytes text = fmt_doc_text(call->in, "text");
     uint8_t signature[ASSAY_SIGNATURE_SIZE];
-    uint8_t room[STATEMENT_MAX];
-    struct assay_cbor_writer writer;
-    struct assay_bytes message;
+    uint8_t room[PARTNERS_STATEMENT_MAX];
 
     if (text.len == 0 ||
         web_desk_id(json_object_get(call->in, "key"), key_out->bytes) !=
@@ -160,15 +154,10 @@ json_t *web_session_statement(const struct web_desk_call *call, const char *aad,
                 .len != sizeof(signature)) {
         return NULL;
     }
-    memcpy(header + 6, key_out->bytes, ASSAY_KEY_SIZE);
-    assay_cbor_writer_init(&writer, room, sizeof(room));
-    assay_cbor_write_array(&writer, 4);
-    assay_cbor_write_text(&writer, assay_bytes_of("Signature1"));
-    assay_cbor_write_bytes(&writer,
-                           (struct assay_bytes){header, sizeof(header)});
-    assay_cbor_write_bytes(&writer, assay_bytes_of(aad));
-    assay_cbor_write_bytes(&writer, text);
-    if (assay_cbor_writer_finish(&writer, &message) != ASSAY_OK ||
+    const struct assay_bytes message =
+        partners_statement_bytes(key_out, aad, text, room);
+
+    if (message.data == NULL ||
         assay_key_verify(key_out, message, signature) != ASSAY_OK) {
         return NULL;
     }

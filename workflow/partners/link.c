@@ -352,26 +352,13 @@ static enum partners_reason fetch_teams(struct partners_link *link,
 /* The desk app's first call is open to anybody, and names the node. */
 static bool ask_for_node(struct partners_link *link, struct assay_key *node_out)
 {
-    static const char *const fields[] = {"Assay-Session: none", NULL};
-    const struct capture_terms terms = {.fields = fields,
-                                        .size_max = ANSWER_MAX};
-    const size_t root_len = assay_ascii_find(assay_bytes_of(link->room), 0,
-                                             STORE_DESKS_FOLDER "team1");
-    struct capture_visit visit = {0};
-    struct answer answer = {0, NULL};
-    char url[2 * ASSAY_URL_MAX];
-
-    (void)snprintf(url, sizeof(url), "%.*sdesk/api/hello", (int)root_len,
-                   link->room);
-    link->job.post = "{}";
+    json_t *answer = NULL;
     const bool has_node =
-        capture_fetch_on_terms(&link->job, url, &terms, &visit) == CAPTURE_OK &&
-        take_visit(link, &visit, &answer) == PARTNERS_OK &&
-        fmt_doc_id(answer.document, "node", ASSAY_ID_NODE, node_out->bytes);
+        partners_link_call(link, "hello", json_object(), &answer) ==
+            PARTNERS_OK &&
+        fmt_doc_id(answer, "node", ASSAY_ID_NODE, node_out->bytes);
 
-    link->job.post = NULL;
-    json_decref(answer.document);
-    capture_visit_clear(&visit);
+    json_decref(answer);
     return has_node;
 }
 
@@ -473,6 +460,41 @@ enum partners_reason partners_link_send(struct partners_link *link,
 
     json_decref(request);
     return reason;
+}
+
+enum partners_reason partners_link_call(struct partners_link *link,
+                                        const char *name, json_t *body,
+                                        json_t **answer_out)
+{
+    static const char *const fields[] = {"Assay-Session: none", NULL};
+    const struct capture_terms terms = {.fields = fields,
+                                        .size_max = ANSWER_MAX};
+    const size_t root_len = assay_ascii_find(assay_bytes_of(link->room), 0,
+                                             STORE_DESKS_FOLDER "team1");
+    struct capture_visit visit = {0};
+    struct answer answer = {0, NULL};
+    char url[2 * ASSAY_URL_MAX];
+    char *text = json_dumps(body, JSON_COMPACT);
+
+    json_decref(body);
+    if (text == NULL) {
+        return fail(link, ASSAY_E_NOMEM);
+    }
+    (void)snprintf(url, sizeof(url), "%.*sdesk/api/%s", (int)root_len,
+                   link->room, name);
+    link->job.post = text;
+    enum partners_reason reason = reason_of(
+        &link->job, capture_fetch_on_terms(&link->job, url, &terms, &visit));
+
+    if (reason == PARTNERS_OK) {
+        reason = take_visit(link, &visit, &answer);
+    }
+    link->job.post = NULL;
+    free(text);
+    capture_visit_clear(&visit);
+    *answer_out = answer.document;
+    return reason == PARTNERS_OK && answer.status != 200 ? PARTNERS_REFUSED
+                                                         : reason;
 }
 
 void partners_link_clear(struct partners_link *link)

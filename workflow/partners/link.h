@@ -67,6 +67,13 @@ enum partners_reason partners_link_read_room(struct partners_link *link,
 enum partners_reason partners_link_send(struct partners_link *link,
                                         json_t *request, bool *is_granted_out);
 
+/* Makes a call of the desk app that needs no session, at the link's node. Takes
+ * the body (NULL fails), and needs no ledger. The caller frees the answer,
+ * which is a problem after PARTNERS_REFUSED, and NULL unless it is JSON. */
+enum partners_reason partners_link_call(struct partners_link *link,
+                                        const char *name, json_t *body,
+                                        json_t **answer_out);
+
 void partners_link_clear(struct partners_link *link);
 
 #endif
