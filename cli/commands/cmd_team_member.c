@@ -2,9 +2,10 @@
 #include <string.h>
 
 #include "../report.h"
+#include "../write/admission.h"
+#include "../write/confirm.h"
 #include "../write/team.h"
 #include "protocol/key.h"
-#include "protocol/rules/holding.h"
 #include "store/log.h"
 #include "store/view_rules.h"
 
@@ -32,112 +33,94 @@ static enum cli_exit take_key(struct cli_context *context, const char *text,
     return CLI_DONE;
 }
 
-static bool take_role(const struct cli_args *args, enum assay_role *role_out)
+static void tell_of_grant(const struct store_admission *admission,
+                          const struct assay_authority *old)
 {
-    const char *text = cli_args_value(args, "role");
-
-    *role_out = assay_role_by_name(assay_bytes_of(text));
-    if (*role_out == 0) {
-        cli_report("\"%s\" is not a role. Use checker, editor or archivist.",
-                   text);
+    if (store_admission_replaces(admission, old)) {
+        cli_note("This changes the member's sign-offs as %s from %u to %u. "
+                 "Their work and nodes stay. If they work on another computer, "
+                 "what it has not synced with this ledger becomes invalid.",
+                 assay_role_name(old->role), (unsigned)old->signoffs,
+                 (unsigned)admission->signoffs);
+    } else if (old->is_root || old->role != admission->role) {
+        cli_note("This key already signs for the team, as %s. Both roles "
+                 "are valid now. To end the old one: assay team revoke",
+                 old->is_root ? "its root" : assay_role_name(old->role));
+    } else {
+        cli_note("This key already signs for the team on these terms.");
     }
-    return *role_out != 0;
 }
 
-/* Says which grants the key has already: a second one does not end them. */
-static enum assay_err warn_of_others(struct store_view *view,
+/* Says what becomes of the grants that the key has already. */
+static enum assay_err tell_of_grants(struct store_view *view,
                                      const struct assay_id *team,
-                                     const struct assay_key *key)
+                                     const struct store_admission *admission,
+                                     bool *replaces_out)
 {
-    const struct store_log_query query = {team, key};
-    const struct assay_authority *authority = NULL;
+    const struct store_log_query query = {team, &admission->key};
+    const struct assay_authority *old = NULL;
     uint64_t after = 0;
     enum assay_err err;
 
-    while ((err = store_view_next_signer(view, &query, &after, &authority)) ==
+    while ((err = store_view_next_signer(view, &query, &after, &old)) ==
            ASSAY_OK) {
-        cli_note("This key already signs for the team, as %s. Both roles "
-                 "are valid now. To end the old one: assay team revoke",
-                 authority->is_root ? "its root"
-                                    : assay_role_name(authority->role));
+        tell_of_grant(admission, old);
+        *replaces_out |= store_admission_replaces(admission, old);
     }
-    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
-}
-
-/* How many sign-offs: as given, else as the team's profile says. */
-static enum assay_err default_signoffs(struct store_view *view,
-                                       const struct assay_id *team,
-                                       uint32_t *signoffs)
-{
-    struct assay_profile profile;
-    enum assay_err err = store_team_profile(view, team, &profile);
-
-    if (err == ASSAY_OK) {
-        *signoffs = profile.has_signoffs ? profile.signoffs : 0;
-    }
-    return err;
+    return assay_allow_not_found(err);
 }
 
 static enum cli_exit prepare(struct cli_context *context,
-                             const struct cli_signer *signer, bool has_signoffs,
-                             struct assay_grant *grant)
+                             const struct cli_args *args,
+                             const struct assay_id *team,
+                             struct store_admission *admission)
 {
     struct store_view *view = NULL;
+    bool replaces = false;
     enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
     enum assay_err err = ASSAY_OK;
 
-    if (code == CLI_DONE) {
-        err = warn_of_others(view, &signer->team, &grant->key);
+    if (code == CLI_DONE && !cli_args_has(args, "signoffs")) {
+        err = cli_admission_signoffs(view, team, &admission->signoffs);
     }
-    if (code == CLI_DONE && err == ASSAY_OK && !has_signoffs) {
-        err = default_signoffs(view, &signer->team, &grant->signoffs);
+    if (code == CLI_DONE && err == ASSAY_OK) {
+        err = tell_of_grants(view, team, admission, &replaces);
     }
     if (err != ASSAY_OK) {
         code = cli_report_err("the team", err, NULL);
     }
     store_view_end(view);
-    return code;
+    return code == CLI_DONE && replaces && cli_confirm_asks(args)
+               ? cli_confirm_ask()
+               : code;
 }
 
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    struct store_draft draft = {.kind = ASSAY_KIND_MEMBER};
+    struct store_admission admission = {
+        .name = assay_bytes_of(cli_args_value(args, "name")),
+        .is_name_public = cli_args_has(args, "public-name")};
     struct cli_signer signer = {.secret = NULL};
-    struct assay_grant grant = {.signoffs = 0};
     bool has_signoffs = false;
-    enum cli_exit code;
+    enum cli_exit code = cli_admission_role(args, &admission.role);
 
-    if (!take_role(args, &grant.role) ||
-        !cli_team_signoffs(args, &has_signoffs, &grant.signoffs)) {
+    if (code != CLI_DONE ||
+        !cli_team_signoffs(args, &has_signoffs, &admission.signoffs)) {
         return CLI_USAGE;
     }
     code = cli_context_open(context, STORE_WRITE);
     if (code == CLI_DONE) {
-        code = take_key(context, cli_args_positional(args, 0), &grant.key);
+        code = take_key(context, cli_args_positional(args, 0), &admission.key);
     }
     if (code == CLI_DONE) {
         code = cli_signer_choose(context, true, &signer);
     }
     if (code == CLI_DONE) {
-        code = prepare(context, &signer, has_signoffs, &grant);
+        code = prepare(context, args, &signer.team, &admission);
     }
     if (code == CLI_DONE) {
-        code = cli_signer_unlock(context, &signer);
-    }
-    if (code == CLI_DONE) {
-        draft.grant = &grant;
-        if (!cli_args_has(args, "public-name")) {
-            draft.about[draft.about_count++] =
-                (struct assay_about){ASSAY_REL_HELD_FOR, signer.team};
-        }
-        if (!assay_holding_may_release(&(struct assay_authority){
-                .role = grant.role, .signoffs = grant.signoffs})) {
-            draft.about[draft.about_count++] =
-                (struct assay_about){ASSAY_REL_SUPERVISED_BY, signer.team};
-        }
-        code = cli_team_write_note(context, &signer, &draft,
-                                   cli_args_value(args, "name"));
+        code = cli_admission_write(context, &signer, &admission);
     }
     cli_signer_clear(&signer);
     return code;
@@ -152,6 +135,7 @@ static const struct cli_option options[] = {
      "sign-offs that the member's verdicts need (default: as in the team's "
      "profile)",
      false, false},
+    CLI_YES_OPTION,
     {0},
 };
 
@@ -170,7 +154,11 @@ const struct cli_command cli_cmd_team_member = {
         "The command prints the id of the membership.\n\nOn another computer, "
         "the new member then runs \"assay trust add\" with the team's id, and "
         "can sign as soon as the team's records are there. To get drafts and "
-        "names as well, the member runs: assay desk add",
+        "names as well, the member runs \"assay desk add\". A link does all "
+        "this in one step; see: assay help team invite\n\nAdmitting a member "
+        "again in the same role replaces the sign-offs of that role. Their "
+        "work and nodes stay, as far as this ledger has them, so let them sync "
+        "first.",
     .example = "assay team member ben --name \"Ben Ito\" --role editor",
     .run = run,
 };

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "../report.h"
+#include "../write/admission.h"
 #include "../write/profile.h"
 #include "../write/site.h"
 #include "../write/team.h"
@@ -92,6 +93,9 @@ static enum cli_exit run(struct cli_context *context,
     if (code == CLI_DONE && cli_site_is_given(args)) {
         code = cli_signer_write(context, &signer, &site.store, NULL);
     }
+    if (code == CLI_DONE && profile.has_signoffs) {
+        code = cli_admission_tell_unbound(context, &signer, profile.signoffs);
+    }
     cli_signer_clear(&signer);
     return code;
 }
@@ -128,7 +132,9 @@ const struct cli_command cli_cmd_team_profile = {
     .options = options,
     .details = "Details that you leave out stay as they are. The team's root "
                "key must sign. --signoffs applies to members who are added "
-               "later, not to current ones.",
+               "later. The command names the current members whom it doesn't "
+               "bind, each with the command that binds them. The root key "
+               "never needs a sign-off.",
     .example = "assay team profile --url https://harbor.example/ --signoffs 1",
     .run = run,
 };

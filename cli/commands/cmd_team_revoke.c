@@ -6,7 +6,9 @@
 #include "../terminal/lines.h"
 #include "../write/statement.h"
 #include "../write/team.h"
+#include "store/acts/admit.h"
 #include "store/log.h"
+#include "store/teams/grants.h"
 #include "store/view_rules.h"
 #include "system/array.h"
 
@@ -204,6 +206,37 @@ static enum cli_exit take_lasts(struct store_view *view,
     return code;
 }
 
+/* A member's nodes leave with them, also those that the root has added in their
+ * place. */
+static enum cli_exit drop_carried_nodes(struct cli_context *context,
+                                        struct store_batch *batch,
+                                        const struct cli_signer *signer,
+                                        const struct assay_key *member)
+{
+    struct assay_desk_node node = {.cursor = 0};
+    enum cli_exit code = CLI_DONE;
+    enum assay_err err = ASSAY_OK;
+
+    if (store_team_newest_grant(store_batch_view(batch), &signer->team,
+                                member) != NULL) {
+        return CLI_DONE;
+    }
+    while (code == CLI_DONE && (err = store_admission_next_carried(
+                                    store_batch_view(batch), &signer->team,
+                                    member, &node)) == ASSAY_OK) {
+        struct store_draft draft = {.kind = ASSAY_KIND_RETRACT,
+                                    .about = {{ASSAY_REL_ON, node.record.id}},
+                                    .about_count = 1};
+        struct assay_id id;
+
+        code = cli_team_put_note(context, batch, signer, &draft,
+                                 "The node has left the desk.", &id);
+    }
+    return code == CLI_DONE
+               ? cli_context_err(context, assay_allow_not_found(err))
+               : code;
+}
+
 /* All endings in one batch: a stolen key loses every grant at once. */
 static enum cli_exit write_all(struct cli_context *context,
                                const struct cli_signer *signer,
@@ -219,6 +252,10 @@ static enum cli_exit write_all(struct cli_context *context,
 
         code =
             cli_team_put_ending(context, batch, signer, &draft, note, &ids[i]);
+    }
+    if (code == CLI_DONE) {
+        code = drop_carried_nodes(context, batch, signer,
+                                  &endings->items[0].log.key);
     }
     code = cli_context_batch_end(context, batch, code);
     if (code != CLI_DONE) {

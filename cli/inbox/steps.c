@@ -3,6 +3,7 @@
 
 #include "../render/stale.h"
 #include "../render/unsettled.h"
+#include "../terminal/lines.h"
 #include "formats/text/display.h"
 #include "web/desk/follow.h"
 
@@ -140,23 +141,6 @@ static void add(struct writer *writer, const char *words)
     assay_buffer_add(&writer->line, assay_bytes_of(words));
 }
 
-/* A shell must read it as one word. */
-static void add_quoted(struct writer *writer, const char *text)
-{
-    static const char plain[] = "abcdefghijklmnopqrstuvwxyz"
-                                "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./:";
-
-    if (text[strspn(text, plain)] == '\0') {
-        add(writer, text);
-        return;
-    }
-    add(writer, "'");
-    for (; *text != '\0'; text++) {
-        add(writer, *text == '\'' ? "'\\''" : (const char[]){*text, '\0'});
-    }
-    add(writer, "'");
-}
-
 static void add_id(struct writer *writer, enum assay_id_type type,
                    const struct assay_id *id)
 {
@@ -183,7 +167,7 @@ static void add_url(struct writer *writer)
 
     for (size_t i = 0; i < count; i++) {
         if (follows[i].lsn == writer->item->order) {
-            add_quoted(writer, follows[i].url);
+            cli_shell_quote(&writer->line, assay_bytes_of(follows[i].url));
         }
     }
 }
@@ -233,7 +217,8 @@ static void write_command(struct writer *writer, const char *command,
     }
     if (inbox->needs_key && (flags & SIGNS) != 0) {
         add(writer, " --as ");
-        add_quoted(writer, writer->member->key.name);
+        cli_shell_quote(&writer->line,
+                        assay_bytes_of(writer->member->key.name));
     }
 }
 

@@ -48,3 +48,26 @@ void cli_term_entry(FILE *out, const char *head, struct assay_bytes text)
     put(&term, text);
     cli_term_close(&term);
 }
+
+void cli_shell_quote(struct assay_buffer *command, struct assay_bytes text)
+{
+    static const char plain[] = "abcdefghijklmnopqrstuvwxyz"
+                                "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./:";
+    size_t len = 0;
+
+    while (len < text.len &&
+           memchr(plain, text.data[len], sizeof(plain) - 1) != NULL) {
+        len++;
+    }
+    if (len > 0 && len == text.len) {
+        assay_buffer_add(command, text);
+        return;
+    }
+    assay_buffer_add(command, assay_bytes_of("'"));
+    for (size_t i = 0; i < text.len; i++) {
+        assay_buffer_add(command, text.data[i] == '\''
+                                      ? assay_bytes_of("'\\''")
+                                      : (struct assay_bytes){text.data + i, 1});
+    }
+    assay_buffer_add(command, assay_bytes_of("'"));
+}

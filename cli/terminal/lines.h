@@ -8,6 +8,7 @@
 
 #include <stdio.h>
 
+#include "protocol/buffer.h"
 #include "term.h"
 
 /* Writes text, made harmless (cells.h) and unwrapped, and ends the line. No
@@ -23,5 +24,9 @@ void cli_print_id(enum assay_id_type type, const uint8_t *bytes);
  * goes behind head on the same line, however long, for programs.
  */
 void cli_term_entry(FILE *out, const char *head, struct assay_bytes text);
+
+/* Adds a text to a suggested command, quoted so that a shell reads it as it is.
+ */
+void cli_shell_quote(struct assay_buffer *command, struct assay_bytes text);
 
 #endif
