@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../archives/import_commands.h"
+#include "../query/waiting_verdict.h"
 #include "../report.h"
+#include "../write/confirm.h"
 #include "../write/statement.h"
 
 static const struct cli_option options[] = {
@@ -10,15 +12,38 @@ static const struct cli_option options[] = {
     CLI_EFFECT_OPTIONS,
     {NULL, NULL, NULL, false, false}};
 
+/* Words are looked up in the dry run that comes before the question. The real
+ * run then signs the verdict that was shown. */
+static enum cli_exit read_words(struct cli_statement *statement,
+                                const char *words)
+{
+    struct cli_effect *effect = &statement->context->effect;
+    struct assay_id *verdict = statement->request;
+    enum cli_exit code = CLI_DONE;
+
+    if (!effect->has_shown) {
+        code =
+            cli_waiting_verdict_find(statement->context, statement->view,
+                                     &statement->signer, words, &effect->shown);
+        effect->has_shown = code == CLI_DONE;
+    }
+    *verdict = effect->shown;
+    return code;
+}
+
 /* Only an id that says so is looked for among the claims. */
 static enum cli_exit read_request(struct cli_statement *statement)
 {
     const char *text = cli_args_positional(statement->args, 0);
     struct assay_id_prefix prefix;
-    const bool is_claim =
-        assay_id_parse(assay_bytes_of(text), &prefix, NULL) == ASSAY_OK &&
-        prefix.type == ASSAY_ID_CLAIM;
+    const bool is_id =
+        assay_id_parse(assay_bytes_of(text), &prefix, NULL) == ASSAY_OK;
+    const bool is_claim = is_id && prefix.type == ASSAY_ID_CLAIM;
 
+    if (!is_id && strncmp(text, "verdict1", strlen("verdict1")) != 0 &&
+        cli_confirm_asks(statement->args)) {
+        return read_words(statement, text);
+    }
     return cli_context_record(statement->view, text,
                               is_claim ? ASSAY_KIND_CLAIM : ASSAY_KIND_VERDICT,
                               statement->request);
@@ -72,7 +97,10 @@ const struct cli_command cli_cmd_endorse = {
     .details = "An editor's approval is a sign-off. The verdict is published "
                "once it has as many sign-offs as your team requires. Its "
                "claim, sources, saved pages and the notes of its approvals go "
-               "out with it. See: assay help publish\n\nWith the id of an "
+               "out with it. See: assay help publish\n\nOn a terminal, you can "
+               "give a few words of the claim in place of the id. The command "
+               "then shows the verdict, and asks. Scripts and --yes need the "
+               "id.\n\nWith the id of an "
                "import, the command approves all its verdicts. With a claim "
                "that was split, it approves the verdicts of all parts, and "
                "publishes the claim with them.",

@@ -92,8 +92,10 @@ static enum cli_exit agree(struct cli_context *context,
     struct cli_effect *effect = &context->effect;
     enum cli_exit code = dry_run(context, command, args);
 
-    if (code == CLI_TRIED) {
-        code = web_effect_is_empty(effect->found) ? CLI_DONE : ask(context);
+    if (code == CLI_TRIED && !web_effect_is_empty(effect->found)) {
+        code = ask(context);
+    } else if (code == CLI_TRIED) {
+        code = effect->has_shown ? cli_confirm_ask() : CLI_DONE;
     }
     effect->agreed = effect->found;
     effect->found = NULL;
