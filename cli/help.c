@@ -323,7 +323,7 @@ void cli_help_print_scdoc(FILE *out, const struct cli_commands *commands)
         "answer is no; 2 "
         "wrong usage, or the words given as _CLAIM_ fit no claim; 3 input "
         "refused; 4 no ledger, no space or no permission; "
-        "5 rows of an import wait for an answer; "
+        "5 rows of an import, or a request to join, wait for an answer; "
         "130 interrupted; 141 the program that read the output has ended.\n",
         out);
 }

@@ -67,7 +67,9 @@ static const struct {
      {"delete remove revoke",
       "To remove a member or a key from your team: assay team revoke KEY"}},
     {"team", {"create new init", "To create a team: assay team found"}},
-    {"team", {"add invite join", "To add a member: assay team member KEY"}},
+    {"team",
+     {"add", "To add a member by a link: assay team invite. By their key: "
+             "assay team member KEY"}},
     {"team", {"edit rename", "To change a team: assay team profile"}},
     {"peer", {"list ls show", "To list peers: assay peers"}},
 };

@@ -26,14 +26,16 @@
     X(desk_backup, DESK, false) \
     X(desk_restore, DESK, false) \
     X(init, TEAM, true) \
-    X(key_new, TEAM, true) \
+    X(key_new, TEAM, false) \
     X(key_list, TEAM, false) \
     X(key_show, TEAM, false) \
     X(key_export, TEAM, false) \
     X(key_import, TEAM, false) \
     X(key_passphrase, TEAM, false) \
     X(team_found, TEAM, true) \
-    X(team_member, TEAM, true) \
+    X(team_invite, TEAM, true) \
+    X(team_join, TEAM, true) \
+    X(team_member, TEAM, false) \
     X(team_list, TEAM, false) \
     X(team_show, TEAM, false) \
     X(team_profile, TEAM, false) \

@@ -58,7 +58,8 @@ static const struct {
                           "its link again."},
 };
 
-static enum cli_exit report(struct cli_link *link, enum partners_reason reason)
+enum cli_exit cli_link_report(struct cli_link *link,
+                              enum partners_reason reason)
 {
     const char *text = cli_args_positional(link->args, 0);
     const struct capture_job *job = &link->link.job;
@@ -161,7 +162,7 @@ enum cli_exit cli_link_follow(struct cli_link *link,
                                           .now_s = context->now_s,
                                           .allows_private = allows_private,
                                           .timeout_s = TIMEOUT_S};
-    enum cli_exit code = report(
+    enum cli_exit code = cli_link_report(
         link, partners_link_follow(&link->link, cli_args_positional(args, 0)));
 
     code = code == CLI_DONE ? check_revoked(link) : code;
@@ -188,7 +189,8 @@ enum cli_exit cli_link_read_room(struct cli_link *link,
     link->link.job = (struct capture_job){
         .allows_private = cli_args_has(args, "allow-private"),
         .timeout_s = TIMEOUT_S};
-    return report(link, partners_link_read_room(&link->link, text, room_out));
+    return cli_link_report(
+        link, partners_link_read_room(&link->link, text, room_out));
 }
 
 enum cli_exit cli_link_refuse(struct cli_link *link, const char *problem)
@@ -199,8 +201,8 @@ enum cli_exit cli_link_refuse(struct cli_link *link, const char *problem)
 
 enum cli_exit cli_link_send(struct cli_link *link, json_t *request)
 {
-    return report(link,
-                  partners_link_send(&link->link, request, &link->is_granted));
+    return cli_link_report(
+        link, partners_link_send(&link->link, request, &link->is_granted));
 }
 
 enum cli_exit cli_link_ask(struct cli_link *link, const struct assay_id *desk,

@@ -47,6 +47,10 @@ enum cli_exit cli_link_read_room(struct cli_link *link,
                                  const struct cli_args *args,
                                  struct partners_room *room_out);
 
+/* Reports what went wrong with the link, and returns the exit code. */
+enum cli_exit cli_link_report(struct cli_link *link,
+                              enum partners_reason reason);
+
 /* Notes a problem that the caller has said, and returns CLI_REFUSED. */
 enum cli_exit cli_link_refuse(struct cli_link *link, const char *problem);
 

@@ -2,8 +2,10 @@
 #include "own_node.h"
 
 #include "../report.h"
+#include "../terminal/lines.h"
 #include "../write/record_builder.h"
 #include "store/keys/node_key.h"
+#include "store/teams/grants.h"
 #include "store/teams/hosted.h"
 #include "workflow/partners/contact.h"
 
@@ -36,12 +38,39 @@ static bool has_keys(struct cli_context *context)
     return err != ASSAY_OK || count > 0;
 }
 
+static enum cli_exit sign_node(struct cli_context *context,
+                               struct cli_signer *signer,
+                               const struct assay_key *node,
+                               struct assay_id *id_out)
+{
+    struct store_batch *batch = NULL;
+    struct cli_builder builder;
+
+    cli_builder_begin(&builder, ASSAY_KIND_DESK);
+    assay_desk_write(node, ASSAY_BYTES_NONE, builder.salt, &builder.writer);
+    enum cli_exit code =
+        cli_builder_about(&builder, ASSAY_REL_ON, &signer->team);
+    if (code == CLI_DONE) {
+        code = cli_builder_end(&builder);
+    }
+    if (code == CLI_DONE) {
+        code = cli_signer_unlock(context, signer);
+    }
+    if (code == CLI_DONE) {
+        code = cli_context_batch(context, &batch);
+    }
+    if (code == CLI_DONE) {
+        code = cli_signer_put(context, batch, signer, &builder.store, id_out);
+    }
+    return cli_context_batch_end(context, batch, code);
+}
+
 static enum cli_exit add_node(struct cli_context *context,
                               const struct assay_id *team,
                               const struct assay_key *node)
 {
     struct cli_signer signer = {.secret = NULL};
-    struct cli_builder builder;
+    struct assay_id record;
     char id[ASSAY_ID_TEXT_MAX];
 
     if (!has_keys(context)) {
@@ -50,20 +79,14 @@ static enum cli_exit add_node(struct cli_context *context,
         return CLI_REFUSED;
     }
     assay_id_format(ASSAY_ID_TEAM, team->hash, id);
-    cli_builder_begin(&builder, ASSAY_KIND_DESK);
-    assay_desk_write(node, ASSAY_BYTES_NONE, builder.salt, &builder.writer);
-    enum cli_exit code = cli_builder_about(&builder, ASSAY_REL_ON, team);
+    enum cli_exit code =
+        cli_signer_choose_for(context, id, context->as_option, &signer);
     if (code == CLI_DONE) {
-        code = cli_builder_end(&builder);
+        code = sign_node(context, &signer, node, &record);
     }
     if (code == CLI_DONE) {
-        code = cli_signer_choose_for(context, id, context->as_option, &signer);
-    }
-    if (code == CLI_DONE) {
-        code = cli_signer_unlock(context, &signer);
-    }
-    if (code == CLI_DONE) {
-        code = cli_signer_write(context, &signer, &builder.store, NULL);
+        cli_print_id(ASSAY_ID_RECORD, record.hash);
+        (void)fflush(stdout);
     }
     cli_signer_clear(&signer);
     return code;
@@ -87,6 +110,26 @@ enum cli_exit cli_own_node_find(struct cli_context *context,
     }
     store_node_key_free(made);
     return err == ASSAY_OK ? CLI_DONE : cli_report_err("node.key", err, NULL);
+}
+
+enum cli_exit cli_own_node_add(struct cli_context *context,
+                               struct cli_signer *signer)
+{
+    struct store_view *view = NULL;
+    struct assay_key node;
+    struct assay_id record;
+    enum cli_exit code = cli_own_node_find(context, &node);
+
+    if (code == CLI_DONE) {
+        code = cli_context_view(context, STORE_NOW, &view);
+    }
+    const bool is_missing =
+        code == CLI_DONE && !store_team_has_node(view, &signer->team, &node);
+
+    store_view_end(view);
+    /* The warning about public records is kept for the user's first check. */
+    context->publishing.is_warned = true;
+    return is_missing ? sign_node(context, signer, &node, &record) : code;
 }
 
 enum cli_exit cli_own_node_contact(struct cli_context *context,

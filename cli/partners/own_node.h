@@ -6,11 +6,16 @@
 #ifndef ASSAY_CLI_PARTNERS_OWN_NODE_H
 #define ASSAY_CLI_PARTNERS_OWN_NODE_H
 
-#include "../context.h"
+#include "../write/signer.h"
 
 /* Its key is made now if no node has run here. */
 enum cli_exit cli_own_node_find(struct cli_context *context,
                                 struct assay_key *key_out);
+
+/* Makes the node a desk node of the signer's team, unless it is one. The signer
+ * is unlocked if that is needed. No view may be open. */
+enum cli_exit cli_own_node_add(struct cli_context *context,
+                               struct cli_signer *signer);
 
 /* The contact of an own team. If the team has not added the node, a key of this
  * ledger signs that first. No view may be open. */

@@ -17,9 +17,10 @@ enum cli_exit cli_found_passphrase(const struct cli_args *args,
                                 CLI_PASSPHRASE_NEW, passphrase_out, len_out);
 }
 
-enum cli_exit cli_found_key(struct cli_context *context, const char *name,
-                            struct assay_bytes passphrase,
-                            struct store_key_info *info_out)
+enum cli_exit cli_found_key_quietly(struct cli_context *context,
+                                    const char *name,
+                                    struct assay_bytes passphrase,
+                                    struct store_key_info *info_out)
 {
     const enum assay_err err = store_keyring_new(
         context->ledger, name, passphrase, context->now_s, info_out);
@@ -27,12 +28,24 @@ enum cli_exit cli_found_key(struct cli_context *context, const char *name,
     if (err != ASSAY_OK) {
         return cli_context_keys_err(context, name, err);
     }
-    cli_print_id(ASSAY_ID_KEY, info_out->key.bytes);
     if (!info_out->is_encrypted) {
         cli_note("The key has no passphrase. Anyone who can read its file can "
                  "sign with it.");
     }
     return CLI_DONE;
+}
+
+enum cli_exit cli_found_key(struct cli_context *context, const char *name,
+                            struct assay_bytes passphrase,
+                            struct store_key_info *info_out)
+{
+    const enum cli_exit code =
+        cli_found_key_quietly(context, name, passphrase, info_out);
+
+    if (code == CLI_DONE) {
+        cli_print_id(ASSAY_ID_KEY, info_out->key.bytes);
+    }
+    return code;
 }
 
 /* The key that will replace the root is made before the record that commits to

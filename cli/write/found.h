@@ -17,6 +17,12 @@ enum cli_exit cli_found_key(struct cli_context *context, const char *name,
                             struct assay_bytes passphrase,
                             struct store_key_info *info_out);
 
+/* The same without the id. */
+enum cli_exit cli_found_key_quietly(struct cli_context *context,
+                                    const char *name,
+                                    struct assay_bytes passphrase,
+                                    struct store_key_info *info_out);
+
 /* Makes the spare key, signs the draft, and prints the team's id. The signer is
  * unlocked. */
 enum cli_exit cli_found_team(struct cli_context *context,

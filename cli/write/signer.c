@@ -12,6 +12,7 @@
 #include "input.h"
 #include "protocol/check.h"
 #include "store/log.h"
+#include "store/teams/desk_peers.h"
 #include "store/teams/follows.h"
 #include "store/teams/profile.h"
 #include "store/teams/trust.h"
@@ -32,6 +33,9 @@ struct search {
     bool needs_root;
     struct store_teams own;
     bool has_unasked; /* A key is a member where nobody asked for it. */
+    bool is_joining;  /* A key has sent a request with assay team join. */
+    bool lacks_team;  /* A trusted team's records have not arrived. */
+    bool has_trusted; /* Those of another one have. */
     struct choice best;
     size_t teams;    /* Different teams that could be meant. */
     size_t people;   /* Different keys that could be. */
@@ -112,6 +116,66 @@ static enum assay_err search_keys(struct store_view *view,
     return err;
 }
 
+/* Revoked grants count, too. */
+static bool has_any_grant(struct store_view *view, const struct search *search)
+{
+    struct store_log log;
+
+    for (size_t i = 0; i < search->key_count; i++) {
+        const struct store_log_query query = {search->team,
+                                              &search->keys[i].key};
+
+        if (store_log_next_of(view, &query, &(uint64_t){0}, &log) == ASSAY_OK) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Looks for signs that the user waits to be admitted to a team. */
+static void search_admission(struct store_view *view, struct search *search)
+{
+    struct assay_id cursor = {{0}};
+    struct store_desk_peer peer;
+    struct store_log log;
+    uint64_t since_s = 0;
+
+    while (store_desk_peers_next(view, &cursor, &peer) == ASSAY_OK) {
+        const struct store_log_query query = {&peer.team, &peer.member};
+
+        search->is_joining |=
+            store_desk_peer_is_invited(&peer) && peer.place[0] != '\0' &&
+            store_log_next_of(view, &query, &(uint64_t){0}, &log) != ASSAY_OK;
+    }
+    cursor = (struct assay_id){{0}};
+    while (store_trust_next(view, &cursor, &since_s) == ASSAY_OK) {
+        const bool is_held = store_log_find(view, &cursor, &log) == ASSAY_OK;
+
+        search->lacks_team |= !is_held;
+        search->has_trusted |= is_held;
+    }
+}
+
+static bool tell_of_admission(const struct search *search)
+{
+    if (search->is_joining) {
+        cli_report("you have asked to join a team, and can sign once you are "
+                   "admitted. To go on, give the same link to: assay team join "
+                   "LINK");
+    } else if (search->lacks_team) {
+        cli_report("the records of a team that you trust have not arrived, so "
+                   "your key can't sign for it yet. Once you are admitted, "
+                   "fetch them: assay sync NODE@HOST:PORT");
+    } else if (search->has_trusted) {
+        cli_report(
+            "your key can't sign yet: this ledger has no record that "
+            "admits it to a team. If a colleague is admitting you, fetch "
+            "that record afterwards: assay sync. To start a team of your "
+            "own: assay team found --name NAME");
+    }
+    return search->is_joining || search->lacks_team || search->has_trusted;
+}
+
 static enum cli_exit judge(const struct search *search, const char *team)
 {
     if (search->people == 0 && search->has_unasked) {
@@ -124,6 +188,9 @@ static enum cli_exit judge(const struct search *search, const char *team)
         cli_report("there is no key here to sign with. To create one: assay "
                    "key new --name NAME. If you have a copy of yours: assay "
                    "key import FILE");
+        return CLI_REFUSED;
+    }
+    if (search->people == 0 && tell_of_admission(search)) {
         return CLI_REFUSED;
     }
     if (search->people == 0) {
@@ -207,6 +274,10 @@ static enum cli_exit find(struct cli_context *context, const char *team,
                                : cli_context_keys_err(context, NULL, err);
         if (code == CLI_DONE && search->people == 0) {
             code = name_unusable(context, search);
+        }
+        if (search->people == 0 && !search->needs_root &&
+            !has_any_grant(view, search)) {
+            search_admission(view, search);
         }
         code = code == CLI_DONE ? judge(search, team) : code;
     }

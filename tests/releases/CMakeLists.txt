@@ -40,6 +40,8 @@ assay_released_test(NAME release_added_keys
     "${PROJECT_SOURCE_DIR}/tests/vectors/bodies/added_keys.json")
 assay_released_test(NAME release_exchange
   COMMAND "${ASSAY_PYTHON3}" exchange.py)
+assay_released_test(NAME release_joining SINCE 88bb042
+  COMMAND "${ASSAY_PYTHON3}" joining.py)
 assay_released_test(NAME release_peers COMMAND "${ASSAY_PYTHON3}" peers.py)
 assay_released_test(NAME release_records
   COMMAND "${ASSAY_PYTHON3}" story.py)

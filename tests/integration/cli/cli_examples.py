@@ -141,7 +141,7 @@ BEFORE = {
 SAYS_NO = {"room confirm", "room reports", "alliance leave"}
 NEEDS_NODE = {"follow", "open", "peer add", "peer remove", "peers", "status",
               "sync", "desk open", "partner accept", "partner add",
-              "partner remove"}
+              "partner remove", "team invite"}
 HTTP = ("--http", "127.0.0.1:0")
 
 
@@ -195,6 +195,8 @@ def every_example_runs(folder, start):
             line = line.replace(ids["record1"], "$id")
         if command in ("host adopt", "host invite"):  # A home has no public address.
             line += " 2>&1 | grep 'no public address'"
+        if command == "team join":  # cli_join.py has invitations.
+            line += " 2>&1 | grep 'cut or mistyped'"
         if command == "imports visit":  # tests/integration/website/ has websites.
             line = re.sub(r"https://\S+", ids["link"], line)
             line += " 2>&1 | grep 'add --allow-private'"
@@ -205,7 +207,7 @@ def every_example_runs(folder, start):
         if command == "follow":
             line = first_line(line)
         if command in NEEDS_NODE:
-            more = HTTP if command == "partner accept" else ()
+            more = HTTP if command in ("partner accept", "team invite") else ()
             node = start(Ledger(home, ".local/share/assay"), *more)
             node.ready()
             ids["own"] = more and link_of(node)

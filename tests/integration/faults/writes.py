@@ -20,7 +20,7 @@ NOT_SWEPT = {
     "It needs a person, a browser, root or another server.":
         "desk open, open, matches, imports visit, imports prepare, partner add, partner accept, "
         "partner remove, alliance join, alliance leave, room confirm, host setup, host adopt, "
-        "host remove, "
+        "host remove, team invite, team join, "
         "key passphrase, model use, files move, peer add, peer remove, desk restore, resume",
     "It has a job of its own in sweep.py.": "init, restore, import, load, sync, backup, check",
 }

@@ -22,7 +22,7 @@ COMMANDS_WITHOUT_MODEL = {
         "files status, erasures list, erasures export, check, help, completion",
     "It sets up a ledger, a key or a desk, before there is a check.":
         "init, key new, key export, key import, key passphrase, team found, desk code, "
-        "host setup, host invite, partner accept, alliance join, trust add",
+        "team invite, team join, host setup, host invite, partner accept, alliance join, trust add",
     "It starts a browser, or asks a web site.": "desk open, open, imports visit, room confirm",
     "It changes where data is kept or how it travels, and no check.":
         "sync, peer add, peer remove, desk remove, files move, model off",
