@@ -10,6 +10,7 @@
 #include "../report.h"
 #include "../terminal/lines.h"
 #include "formats/text/display.h"
+#include "store/teams/peer_state.h"
 
 #define VERSION_SIZE 32
 
@@ -97,11 +98,8 @@ static void print_absence(const struct assay_control_peer *peer)
 {
     char heard[FMT_TIME_MAX];
 
-    if (assay_bytes_equal(peer->why, assay_bytes_of("peer: done: stopping"))) {
-        cli_term_entry(stdout,
-                       "  reason:", assay_bytes_of("the peer has shut down"));
-    } else if (peer->why.len > 0) {
-        cli_term_entry(stdout, "  reason:", peer->why);
+    if (peer->why.len > 0) {
+        cli_term_entry(stdout, "  reason:", store_peer_text_plain(peer->why));
     }
     if (peer->heard_s > 0) {
         fmt_time_words(peer->heard_s, heard);

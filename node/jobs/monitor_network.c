@@ -55,6 +55,12 @@ static void add(struct workflow_conditions *conditions,
     (void)err;
 }
 
+static const char *words_of(const struct store_peer_state *state)
+{
+    return (const char *)store_peer_text_plain(assay_bytes_of(state->text))
+        .data;
+}
+
 /* The time counts from the last contact, so that a restart doesn't reset it. */
 static struct workflow_condition away(const struct survey *survey,
                                       const struct store_peer_state *state)
@@ -63,7 +69,7 @@ static struct workflow_condition away(const struct survey *survey,
         .since_s = state->heard_s != 0 ? state->heard_s : survey->now_s};
 
     (void)snprintf(condition.detail, sizeof(condition.detail), "%s",
-                   state->text);
+                   words_of(state));
     return condition;
 }
 
@@ -161,7 +167,7 @@ static void add_team(struct survey *survey, enum workflow_condition_kind kind,
     if (name.len > 0) {
         (void)snprintf(condition.detail, sizeof(condition.detail),
                        "%.*s: %.100s", (int)name.len, (const char *)name.data,
-                       state->text);
+                       words_of(state));
     }
     add(&survey->found[kind], &condition);
 }

@@ -117,47 +117,17 @@ static void forget_displaced(struct node_states *states)
     }
 }
 
-/* The log names a close by its code. People get a sentence for those that are
- * nobody's fault. */
-static const char *in_plain_words(const char *why)
-{
-    static const struct {
-        const char *why;
-        const char *words;
-    } endings[] = {
-        {"peer: done: stopping", "the peer has shut down"},
-        {"peer: done: removed",
-         "the peer has removed this node from its peers"},
-        {"peer: done: in step", "the peer has finished its sync"},
-        {"peer: done", "the peer has closed the connection"},
-        {"peer: full: enough neighbours", "the peer has enough connections"},
-        {"done: stopping", "this node was shut down"},
-        {"done: removed", "this node has removed the peer"},
-        {"done: in step", "the last sync has finished"},
-        {"done", "this node has closed the connection"},
-        {"full: enough neighbours", "this node has enough connections"},
-    };
-
-    for (size_t i = 0; i < sizeof(endings) / sizeof(endings[0]); i++) {
-        if (strcmp(why, endings[i].why) == 0) {
-            return endings[i].words;
-        }
-    }
-    return why;
-}
-
 static void note_over(struct node_states *states, const struct node_link *link,
                       enum node_link_state before)
 {
     struct store_peer_state *entry = entry_of(states, link->node);
-    const char *text = in_plain_words(link->why);
 
     if (link->purpose != NODE_FROM_OUTSIDE &&
         strcmp(link->why, DISPLACED_WHY) == 0) {
         note_displaced(states, entry);
     }
     if (before < NODE_LINK_OPEN && entry->reason == link->reason &&
-        strcmp(entry->text, text) == 0) {
+        strcmp(entry->text, link->why) == 0) {
         return;
     }
     if (before >= NODE_LINK_OPEN) {
@@ -165,7 +135,7 @@ static void note_over(struct node_states *states, const struct node_link *link,
     }
     entry->reason = link->reason;
     entry->shares_no_team = false;
-    (void)snprintf(entry->text, sizeof(entry->text), "%s", text);
+    (void)snprintf(entry->text, sizeof(entry->text), "%s", link->why);
     states->has_changed = true;
 }
 

@@ -203,6 +203,33 @@ static enum assay_err replace(int folder, struct assay_bytes bytes,
     return err;
 }
 
+struct assay_bytes store_peer_text_plain(struct assay_bytes text)
+{
+    static const struct {
+        const char *text;
+        const char *words;
+    } endings[] = {
+        {"peer: done: stopping", "the peer has shut down"},
+        {"peer: done: removed",
+         "the peer has removed this node from its peers"},
+        {"peer: done: in step", "the peer has finished its sync"},
+        {"peer: done", "the peer has closed the connection"},
+        {"peer: full: enough neighbours", "the peer has enough connections"},
+        {"done: stopping", "this node was shut down"},
+        {"done: removed", "this node has removed the peer"},
+        {"done: in step", "the last sync has finished"},
+        {"done", "this node has closed the connection"},
+        {"full: enough neighbours", "this node has enough connections"},
+    };
+
+    for (size_t i = 0; i < sizeof(endings) / sizeof(endings[0]); i++) {
+        if (assay_bytes_equal(text, assay_bytes_of(endings[i].text))) {
+            return assay_bytes_of(endings[i].words);
+        }
+    }
+    return text;
+}
+
 enum assay_err store_peer_states_write(const struct store_ledger *ledger,
                                        const struct store_peer_states *states,
                                        int *lock_fd)

@@ -43,7 +43,7 @@ struct store_peer_state {
      * two minutes behind. */
     uint64_t heard_s;
     bool shares_no_team; /* While connected: no team is followed by both. */
-    /* The reason for people, in English. The peer may have chosen it. */
+    /* The reason as the log has it, in English. The peer may have chosen it. */
     char text[STORE_PEER_TEXT_SIZE];
 };
 
@@ -67,6 +67,10 @@ store_peer_states_get(const struct store_peer_states *states,
 
 /* A word that never changes, such as "name-not-found". */
 const char *store_peer_reason_word(enum store_peer_reason reason);
+
+/* The log names a close by its code. This gives a C string with plain words
+ * for the closes that are nobody's fault, and any other text as it is. */
+struct assay_bytes store_peer_text_plain(struct assay_bytes text);
 
 /* For the node: replaces the file. *lock_fd begins as -1, and the node counts
  * as running until it is closed. The errors of system/files.h. */

@@ -145,7 +145,10 @@ static void put_connection(const struct network *network, json_t *object,
     fmt_doc_put_word(doc, object, "state",
                      best.is_here ? "here"
                                   : store_peer_reason_word(best.state.reason));
-    fmt_doc_put_word(doc, object, "detail", has_text ? best.state.text : NULL);
+    fmt_doc_put_text(
+        doc, object, "detail",
+        has_text ? store_peer_text_plain(assay_bytes_of(best.state.text))
+                 : ASSAY_BYTES_NONE);
     fmt_doc_put_bool(doc, object, "is_indirect",
                      !best.is_here &&
                          best.state.reason != STORE_PEER_CONNECTED &&

@@ -13,7 +13,7 @@ import sys
 import threading
 
 from driver import (TIMEOUT_S, Clock, Ledger, check, document, main, new_ledger,
-                    until)
+                    same, until)
 from integration.node.hostile import bech32m, id_of, long_log, node_id, write_file
 
 
@@ -98,19 +98,14 @@ def a_node_that_was_away_catches_up(folder, start):
 
 
 def a_peer_that_has_shut_down_is_called_so(folder, start):
+    """Our timers all but stand still, so no new attempt replaces the reason."""
     a, b = new_ledger(folder, "a"), new_ledger(folder, "b")
     first = start(a, "--allow", "open")
-    address = first.address()
-    second = start(b)
-    second.ready()
-    a.run("peer", "add", second.id)
-    b.run("peer", "add", address)
-    first.wait("peer-in-step")
-    second.end()
-    # Lists of peers and partners, and conditions, take their words from here.
-    until(lambda: b"the peer has shut down" in (a.path / "peers.state").read_bytes(),
-          "the reason in plain words")
+    second = start(b, "--peer", first.address(), env=Clock(folder, slowdown=1000).env)
+    second.wait("peer-in-step")
     first.end()
+    until(lambda: "reason: the peer has shut down" in b.run("peers"), "the reason in plain words")
+    same(b.json("peers")["peers"][0]["why"], "peer: done: stopping")
 
 
 def records_nobody_follows_stay_away(folder, start):

@@ -61,7 +61,10 @@ static size_t make_all(struct assay_control *out)
                                                26,
                                                true,
                                                a_text(),
-                                               a_text()};
+                                               a_text(),
+                                               true,
+                                               true,
+                                               {{27}}};
     record.as.record = (struct assay_control_record){30, {{7}}, 17, 31};
     out[count++] = (struct assay_control){.type = ASSAY_CONTROL_ASK_STATUS};
     out[count++] = (struct assay_control){.type = ASSAY_CONTROL_ASK_PEERS};
@@ -78,6 +81,7 @@ static size_t make_all(struct assay_control *out)
     out[count++] = status;
     out[count++] = peer;
     peer.as.peer.has_key = false;
+    peer.as.peer.has_unfollowed = false;
     out[count++] = peer;
     out[count++] = record;
     out[count++] = (struct assay_control){
