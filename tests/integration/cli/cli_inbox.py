@@ -5,6 +5,7 @@ import re
 import shlex
 
 from driver import SOURCE, Clock, check, main, new_desk, new_ledger, same, until
+from integration.cli.cli_join import Team
 
 DAY_S = 86400
 FILLED_IN = {"TEXT": "We have looked again.", "RATING": "true"}
@@ -26,9 +27,10 @@ def row_of(ledger, kind, *options):
     return next(row for row in inbox(ledger, *options)["waiting"] if row["kind"] == kind)
 
 
-def follow(ledger, step):
+def follow(ledger, step, **given):
     """Runs a command as it is printed."""
-    ledger.run(*(FILLED_IN.get(word, word) for word in shlex.split(step["command"])[1:]))
+    words = shlex.split(step["command"])[1:]
+    ledger.run(*((FILLED_IN | given).get(word, word) for word in words))
 
 
 def deal_with(ledger, kind, *options, stays=()):
@@ -208,6 +210,15 @@ def requests_reports_and_trouble_wait(folder, start):
     deal_with(harbor, "report")
 
 
+def a_colleague_who_asks_to_join_waits(folder, start):
+    team = Team(folder, start)
+    characters = team.join(team.ann.run("team", "invite"), 5)
+    row = row_of(team.ann, "join")
+    same(row["author"], "Ben O'Ito")
+    follow(team.ann, row["steps"][0], CHARACTERS=characters)
+    same(kinds(team.ann), [])
+
+
 def each_desk_has_its_own(folder, _start):
     ledger = new_desk(folder, "harbor")
     dune = ledger.new_team("Dune")
@@ -320,6 +331,7 @@ main([
     edits_that_have_crossed_wait,
     a_stopped_schedule_is_cancelled,
     requests_reports_and_trouble_wait,
+    a_colleague_who_asks_to_join_waits,
     each_desk_has_its_own,
     news_goes_by_arrival,
     removed_words_are_no_news,
