@@ -221,16 +221,21 @@ static enum cli_exit drop_carried_nodes(struct cli_context *context,
                                 member) != NULL) {
         return CLI_DONE;
     }
-    while (code == CLI_DONE && (err = store_admission_next_carried(
-                                    store_batch_view(batch), &signer->team,
-                                    member, &node)) == ASSAY_OK) {
+    while (code == CLI_DONE &&
+           (err = store_team_next_node(store_batch_view(batch), &signer->team,
+                                       &node)) == ASSAY_OK) {
         struct store_draft draft = {.kind = ASSAY_KIND_RETRACT,
                                     .about = {{ASSAY_REL_ON, node.record.id}},
                                     .about_count = 1};
+        struct assay_key owner;
         struct assay_id id;
 
-        code = cli_team_put_note(context, batch, signer, &draft,
-                                 "The node has left the desk.", &id);
+        if (store_admission_carried_for(store_batch_view(batch), &node,
+                                        &owner) &&
+            assay_key_equal(&owner, member)) {
+            code = cli_team_put_note(context, batch, signer, &draft,
+                                     "The node has left the desk.", &id);
+        }
     }
     return code == CLI_DONE
                ? cli_context_err(context, assay_allow_not_found(err))

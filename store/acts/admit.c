@@ -120,34 +120,6 @@ static bool has_named(struct store_view *view, const struct store_log *log,
     return false;
 }
 
-/* The root signs a carried node just before it ends the grant that named it. */
-static bool is_carried(struct store_view *view,
-                       const struct assay_desk_node *node,
-                       const struct assay_key *member)
-{
-    struct store_log_cursor cursor = {node->record.payload.seq + 1, 0};
-    struct assay_grant ending;
-    struct store_log log;
-    struct store_row row;
-
-    if (!node->by->is_root ||
-        store_log_find(view, &node->by->grant, &log) != ASSAY_OK) {
-        return false;
-    }
-    do {
-        if (store_log_next_row(view, log.log_lsn, &cursor, &row) != ASSAY_OK) {
-            return false;
-        }
-    } while (row.record.payload.kind == ASSAY_KIND_DESK);
-    return row.record.payload.kind == ASSAY_KIND_REVOKE &&
-           row.record.payload.time_s == node->record.payload.time_s &&
-           assay_grant_read(ASSAY_KIND_REVOKE, row.record.payload.grant,
-                            &ending, NULL) == ASSAY_OK &&
-           store_log_find(view, &ending.target, &log) == ASSAY_OK &&
-           assay_key_equal(&log.key, member) &&
-           has_named(view, &log, &node->key);
-}
-
 bool store_admission_replaces(const struct store_admission *admission,
                               const struct assay_authority *old)
 {
@@ -175,15 +147,32 @@ void store_act_admit(struct store_act *act,
     act->outcome.id = first;
 }
 
-enum assay_err store_admission_next_carried(struct store_view *view,
-                                            const struct assay_id *team,
-                                            const struct assay_key *member,
-                                            struct assay_desk_node *node)
+/* The root signs a carried node just before it ends the grant that named it. */
+bool store_admission_carried_for(struct store_view *view,
+                                 const struct assay_desk_node *node,
+                                 struct assay_key *member_out)
 {
-    enum assay_err err;
+    struct store_log_cursor cursor = {node->record.payload.seq + 1, 0};
+    struct assay_grant ending;
+    struct store_log log;
+    struct store_row row;
 
+    if (!node->by->is_root ||
+        store_log_find(view, &node->by->grant, &log) != ASSAY_OK) {
+        return false;
+    }
     do {
-        err = store_team_next_node(view, team, node);
-    } while (err == ASSAY_OK && !is_carried(view, node, member));
-    return err;
+        if (store_log_next_row(view, log.log_lsn, &cursor, &row) != ASSAY_OK) {
+            return false;
+        }
+    } while (row.record.payload.kind == ASSAY_KIND_DESK);
+    if (row.record.payload.kind != ASSAY_KIND_REVOKE ||
+        row.record.payload.time_s != node->record.payload.time_s ||
+        assay_grant_read(ASSAY_KIND_REVOKE, row.record.payload.grant, &ending,
+                         NULL) != ASSAY_OK ||
+        store_log_find(view, &ending.target, &log) != ASSAY_OK) {
+        return false;
+    }
+    *member_out = log.key;
+    return has_named(view, &log, &node->key);
 }

@@ -30,13 +30,10 @@ bool store_admission_replaces(const struct store_admission *admission,
 void store_act_admit(struct store_act *act,
                      const struct store_admission *admission);
 
-/* Moves to the next desk record that the root has signed in a member's place
- * when it changed their terms. Begin with a cursor of 0. ASSAY_E_NOT_FOUND at
- * the end; the view's errors. */
-ASSAY_MUST_CHECK
-enum assay_err store_admission_next_carried(struct store_view *view,
-                                            const struct assay_id *team,
-                                            const struct assay_key *member,
-                                            struct assay_desk_node *node);
+/* Whether the root has signed a desk record in a member's place, when it
+ * changed their terms. Such a node has to leave the desk with that member. */
+bool store_admission_carried_for(struct store_view *view,
+                                 const struct assay_desk_node *node,
+                                 struct assay_key *member_out);
 
 #endif

@@ -10,6 +10,7 @@
 #include "protocol/kinds/roster.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/names.h"
+#include "store/acts/admit.h"
 #include "store/chain/answer.h"
 #include "store/lists.h"
 #include "store/refs.h"
@@ -185,6 +186,19 @@ static enum assay_err put_requests(struct web_desk_call *call)
         call, web_desk_list(call, call->out, "requests"));
 }
 
+static json_t *node_entry(struct web_desk_call *call,
+                          const struct assay_desk_node *node)
+{
+    json_t *entry = web_entry_of(call, &node->record.id);
+    struct assay_key member;
+    const bool is_carried =
+        store_admission_carried_for(call->view, node, &member);
+
+    fmt_doc_put_id(&call->doc, entry, "carried_for", ASSAY_ID_KEY,
+                   is_carried ? member.bytes : NULL);
+    return entry;
+}
+
 static enum assay_err put_nodes(struct web_desk_call *call)
 {
     json_t *list = web_desk_list(call, call->out, "nodes");
@@ -200,7 +214,7 @@ static enum assay_err put_nodes(struct web_desk_call *call)
         err = assay_desk_next(store_view_logs(call->view), validity,
                               &call->me.team, &node);
         if (err == ASSAY_OK) {
-            fmt_doc_add(&call->doc, list, web_entry_of(call, &node.record.id));
+            fmt_doc_add(&call->doc, list, node_entry(call, &node));
         }
         if (err == ASSAY_OK && assay_key_equal(&node.key, &call->desk->node)) {
             announced = assay_desk_address(&node.record);

@@ -66,7 +66,7 @@ await check("wider terms end no grant, and each device has its successor", async
   await refuses("forbidden", promoted.approve(verdict));
 });
 
-await check("narrower terms end the grant, but keep drafts, schedules and nodes", async () => {
+await check("narrower terms end the grant, but keep drafts, schedules, and nodes until she leaves", async () => {
   const cyd = await hire(harbor, "Cyd", "editor", 0);
   const { verdict } = await draft(cyd, "The pier is old.");
   const at = Math.floor(Date.now() / 1000) + 9000;
@@ -78,6 +78,8 @@ await check("narrower terms end the grant, but keep drafts, schedules and nodes"
   assert.ok((await stands(verdict)) && (await stands(schedule)));
   await refuses("scheduled", ann.publish(verdict));
   assert.equal((await ann.overview()).nodes.length, before.nodes.length);
+  await ann.revoke(root, cyd.key);
+  assert.equal((await ann.overview()).nodes.length, before.nodes.length - 1);
 });
 
 await check("the spare key replaces the root key, and voids a thief's member", async () => {

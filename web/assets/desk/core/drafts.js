@@ -225,6 +225,10 @@ export function node(team, text, room) {
   return room ? { ...draft, body: { ...draft.body, 2: room } } : draft;
 }
 
+/** @param {string} id Of the desk record that has added the node. */
+export const nodeRemoval = (id) =>
+  reply(KIND.retract, id, "The node has left the desk.");
+
 /** @type {(profile: Profile) => Draft} */
 export function profile(said) {
   const own = Object.entries(said.words ?? {}).map(([rating, word]) => [

@@ -158,6 +158,20 @@ export async function signEnd(batch, { key, grant }, last, note) {
 }
 
 /**
+ * A member's nodes leave with them, also those that the root has added in their
+ * place when it changed their terms.
+ * @type {(batch: Batch, key: string) => Promise<void>}
+ */
+async function dropCarriedNodes(batch, key) {
+  for (const entry of (await overview(batch.member)).nodes) {
+    if (entry.carried_for && hex(entry.carried_for) === hex(key)) {
+      expect(provenRecordOf(entry).kind === KIND.desk);
+      await batch.sign(drafts.nodeRemoval(entry.id));
+    }
+  }
+}
+
+/**
  * A lost key loses all its grants in one write.
  * @param {Member} root
  * @param {string} key
@@ -173,6 +187,7 @@ export const revoke = (root, key, { last = {}, note } = {}) =>
       const chosen = Object.keys(last).find((id) => hex(id) === hex(grant));
       await signEnd(batch, { key, grant }, chosen && last[chosen], note);
     }
+    await dropCarriedNodes(batch, key);
     return batch.records[0].id;
   });
 
