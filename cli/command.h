@@ -67,13 +67,14 @@ struct cli_command {
 struct cli_listed {
     const struct cli_command *command;
     const char *group; /* The heading above it in the help. */
-    bool is_common;    /* assay --help explains it. */
 };
 
 /* All commands; those of one group, and of one name, stand side by side. */
 struct cli_commands {
     const struct cli_listed *all;
     size_t count;
+    const struct cli_command *const *daily; /* Those of the short help. */
+    size_t daily_count;
 };
 
 #endif

@@ -5,10 +5,17 @@
 #include <string.h>
 
 #include "options.h"
+#include "terminal/term.h"
 
 /* Columns of what help prints. */
 #define WIDTH 79
 #define INDENT 26
+
+/* Where a summary begins in the two lists of commands. */
+#define DAILY_INDENT 15
+#define ALL_INDENT 22
+
+#define USAGE "assay [--ledger DIR] COMMAND ..."
 
 /* Columns of an example in the manual page, which is indented twice. */
 #define MAN_WIDTH 66
@@ -103,41 +110,36 @@ static void print_option(FILE *out, const struct cli_option *option)
     print_wrapped(out, option->help, INDENT, INDENT);
 }
 
-static void print_groups(FILE *out, const struct cli_commands *commands,
-                         bool only_common)
+static void print_row(FILE *out, const struct cli_command *command,
+                      size_t indent)
 {
-    const char *group = "";
+    char name[NAME_SIZE];
 
-    (void)fputs("assay - a ledger of signed fact-checks\n\n"
-                "Usage: assay [--ledger DIR] COMMAND ...\n"
-                "To begin, open the desk app in your browser: assay desk\n",
-                out);
-    for (size_t i = 0; i < commands->count; i++) {
-        const struct cli_listed *row = &commands->all[i];
-        char name[NAME_SIZE];
-
-        if (only_common && !row->is_common) {
-            continue;
-        }
-        if (strcmp(group, row->group) != 0) {
-            group = row->group;
-            (void)fprintf(out, "\n%s:\n", group);
-        }
-        (void)fprintf(out, "  %-18s  ", name_of(row->command, name));
-        print_wrapped(out, row->command->summary, 22, 22);
-    }
+    (void)fprintf(out, "  %-*s  ", (int)indent - 4, name_of(command, name));
+    print_wrapped(out, command->summary, indent, indent);
 }
 
-/* The names of the commands that are not common; none is split. */
+static bool is_daily(const struct cli_commands *commands,
+                     const struct cli_command *command)
+{
+    for (size_t i = 0; i < commands->daily_count; i++) {
+        if (commands->daily[i] == command) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The names of the commands that are not daily work; none is split. */
 static void print_others(FILE *out, const struct cli_commands *commands)
 {
-    const char *before = "\nOther commands, which \"assay help\" describes:";
+    const char *before = "\nOther commands:";
     size_t column = WIDTH;
 
     for (size_t i = 0; i < commands->count; i++) {
         char name[NAME_SIZE];
 
-        if (commands->all[i].is_common) {
+        if (is_daily(commands, commands->all[i].command)) {
             continue;
         }
         const size_t len = strlen(name_of(commands->all[i].command, name)) + 2;
@@ -147,18 +149,45 @@ static void print_others(FILE *out, const struct cli_commands *commands)
         column = (fits ? column : 1) + len;
         before = ",";
     }
-    (void)fputc('\n', out);
+    (void)fputs("\n\n", out);
 }
 
-void cli_help_print(FILE *out, const struct cli_commands *commands,
-                    bool is_short)
+void cli_help_print_daily(FILE *out, const struct cli_commands *commands)
 {
-    print_groups(out, commands, is_short);
-    if (is_short) {
+    (void)fputs("The commands of the day's work (" USAGE "):\n", out);
+    for (size_t i = 0; i < commands->daily_count; i++) {
+        print_row(out, commands->daily[i], DAILY_INDENT);
+    }
+    if (!cli_is_terminal(out)) {
         print_others(out, commands);
     }
-    (void)fputs("\nFor details and an example, type: assay help COMMAND\nFor "
-                "the version, type: assay --version\n",
+    (void)fputs(
+        "All commands: assay help --all    Details and an example: assay help "
+        "COMMAND\n"
+        "To compare the five ways to remove something: assay help remove\n",
+        out);
+}
+
+void cli_help_print_all(FILE *out, const struct cli_commands *commands)
+{
+    const char *group = "";
+
+    (void)fputs("assay - a ledger of signed fact-checks\n\nUsage: " USAGE "\n"
+                "To begin, open the desk app in your browser: assay desk\n",
+                out);
+    for (size_t i = 0; i < commands->count; i++) {
+        const struct cli_listed *row = &commands->all[i];
+
+        if (strcmp(group, row->group) != 0) {
+            group = row->group;
+            (void)fprintf(out, "\n%s:\n", group);
+        }
+        print_row(out, row->command, ALL_INDENT);
+    }
+    (void)fputs("\nFor details and an example, type: assay help COMMAND\n"
+                "To compare the five ways to remove something, type: assay "
+                "help remove\n"
+                "For the version, type: assay --version\n",
                 out);
 }
 

@@ -9,9 +9,16 @@
 
 #include "command.h"
 
-/* The commands in groups. If is_short, the rarer ones are only named. */
-void cli_help_print(FILE *out, const struct cli_commands *commands,
-                    bool is_short);
+/* The last paragraph in the help of each command that removes something. */
+#define CLI_HELP_REMOVING                                                      \
+    "\n\nTo compare the five ways to remove something: assay help remove"
+
+/* The commands of the day's work. On a terminal they fit one screen of 24
+ * lines; a pipe also gets the names of all others. */
+void cli_help_print_daily(FILE *out, const struct cli_commands *commands);
+
+/* All commands, in groups. */
+void cli_help_print_all(FILE *out, const struct cli_commands *commands);
 
 /* One command: usage, options, an example, exit codes. */
 void cli_help_print_command(FILE *out, const struct cli_command *command);

@@ -11,6 +11,8 @@
 #include "protocol/limits.h"
 #include "report.h"
 
+#define OTHER_WAYS "To compare all five ways: assay help remove"
+
 /* Words that people try, and what does the job here. */
 struct hint {
     const char *words; /* Separated by blanks. */
@@ -25,10 +27,14 @@ static const struct hint record_hints[] = {
      "withdraw "
      "a record: assay retract RECORD"},
     {"undo withdraw revert",
-     "To withdraw a record of your team: assay retract RECORD"},
+     "To withdraw a record of your team: assay retract RECORD. " OTHER_WAYS},
     {"delete remove rm del",
      "To withdraw a record of your team: assay retract RECORD. To remove a "
-     "record's text from this ledger: assay erase RECORD"},
+     "record's text from this ledger: assay erase RECORD. " OTHER_WAYS},
+    {"unpublish depublish",
+     "To keep a check from readers: assay takedown CLAIM. " OTHER_WAYS},
+    {"redact",
+     "To remove words from a check: assay blackout CLAIM. " OTHER_WAYS},
     {"share send push",
      "To approve a colleague's verdict for publication: assay endorse VERDICT. "
      "To send records to another node: assay sync NODE@HOST:PORT"},

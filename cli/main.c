@@ -188,7 +188,7 @@ static enum cli_exit run(struct cli_context *context, struct line *line,
         return CLI_DONE;
     }
     if (at == argc) {
-        cli_help_print(stdout, &cli_commands, true);
+        cli_help_print_daily(stdout, &cli_commands);
         return cli_args_has(&args, "help") ? CLI_DONE : CLI_USAGE;
     }
     const char *sub = at + 1 < argc ? argv[at + 1] : NULL;

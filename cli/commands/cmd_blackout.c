@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../archives/sign_blackout.h"
 #include "../erasing.h"
+#include "../help.h"
 #include "../report.h"
 #include "../terminal/lines.h"
 #include "../write/confirm.h"
@@ -104,7 +105,8 @@ const struct cli_command cli_cmd_blackout = {
         "it are blacked out, too.\n\nAn editor can do this at any time, and "
         "other members in "
         "their own drafts. It can't be undone. The command lists where the "
-        "words may remain, and prints the id of the current wording.",
+        "words may remain, and prints the id of the current "
+        "wording." CLI_HELP_REMOVING,
     .example = "assay blackout claim1qqqqqqqq --words \"Ann Lee\" --dry-run",
     .run = run,
 };

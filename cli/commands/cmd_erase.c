@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../erasing.h"
+#include "../help.h"
 #include "../report.h"
 #include "../write/covers.h"
 #include "../write/statement.h"
@@ -194,6 +195,6 @@ const struct cli_command cli_cmd_erase = {
         "has added this node, the desk's other nodes erase the text, too, but "
         "keep a hidden copy for seven days. Other ledgers keep it. To erase it "
         "in your other ledgers, see assay erasures. To ask all ledgers to "
-        "erase it, use assay retract --erase.",
+        "erase it, use assay retract --erase." CLI_HELP_REMOVING,
     .example = "assay erase claim1qqqqqqqq --reason \"Court order 12/34\"",
     .run = run};

@@ -2,7 +2,38 @@
 /* assay help: how commands are used. */
 #include "../help.h"
 #include "../hints.h"
+#include "../terminal/term.h"
 #include "table.h"
+
+#include <string.h>
+
+/* "assay help remove". It fits one screen. */
+/* clang-format off */
+static const char removing[] =
+"There are five ways to remove something. To mend a check instead: assay edit\n"
+"\n"
+"retract   It was wrong. Readers still see it, marked as retracted. With --all,\n"
+"          the whole check is withdrawn. With --erase, its text is deleted here,\n"
+"          and all other ledgers are asked to delete it, too.\n"
+"takedown  Readers must not see it; this is how you unpublish. An editor takes\n"
+"          a check off your pages and your partners'. Ledgers keep the text.\n"
+"blackout  A name or a few other words must go, and the verdict stays. A black\n"
+"          bar replaces them in the whole check.\n"
+"hide      Your reading room must not show it, whoever wrote it. The ledger\n"
+"          keeps the text, and partners still get and show it.\n"
+"erase     Your ledger must not hold it, as after a court order. The text is\n"
+"          deleted here. Other desks keep their copies.\n"
+"\n"
+"          reaches            readers see     ledgers keep the text  --undo\n"
+"retract   all desks          it, marked      yes, unless --erase    no\n"
+"takedown  all desks          nothing of it   yes                    yes\n"
+"blackout  all desks          a black bar     without the words      no\n"
+"hide      your desk's nodes  nothing of it   yes                    yes\n"
+"erase     your desk's nodes  nothing of it   only other desks'      from a copy\n"
+"\n"
+"Other desks follow when they next sync. Nothing recalls a reader's own copy.\n"
+"All but hide take --dry-run. For details, type for example: assay help erase\n";
+/* clang-format on */
 
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
@@ -15,7 +46,15 @@ static enum cli_exit run(struct cli_context *context,
         return CLI_DONE;
     }
     if (name == NULL) {
-        cli_help_print(stdout, &cli_commands, false);
+        if (cli_args_has(args, "all") || !cli_is_terminal(stdout)) {
+            cli_help_print_all(stdout, &cli_commands);
+        } else {
+            cli_help_print_daily(stdout, &cli_commands);
+        }
+        return CLI_DONE;
+    }
+    if (strcmp(name, "remove") == 0 || strcmp(name, "unpublish") == 0) {
+        (void)fputs(removing, stdout);
         return CLI_DONE;
     }
     if (cli_help_print_named(stdout, &cli_commands, name,
@@ -27,6 +66,7 @@ static enum cli_exit run(struct cli_context *context,
 }
 
 static const struct cli_option options[] = {
+    {"all", NULL, "list all commands (the default in a pipe)", false, false},
     {"scdoc", NULL, "print the manual page's source", false, false},
     {0},
 };
@@ -34,10 +74,13 @@ static const struct cli_option options[] = {
 const struct cli_command cli_cmd_help = {
     .name = "help",
     .team = CLI_TEAM_NEEDLESS,
-    .summary = "Show how to use a command, or list all commands.",
+    .summary = "Show how to use a command, or list the commands.",
     .arguments = "[COMMAND [WORD]]",
     .positional_max = 2,
     .options = options,
+    .details =
+        "On a terminal, the list has the commands of the day's work. \"assay "
+        "help remove\" compares the five ways to remove something.",
     .example = "assay help verdict add",
     .run = run,
 };

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "../help.h"
 #include "../report.h"
 #include "../write/covers.h"
 #include "../write/room_choice.h"
@@ -234,7 +235,8 @@ const struct cli_command cli_cmd_hide = {
                "an editor of its desk has added this node, the desk's other "
                "nodes hide it, too. It stays in the ledger, and peers still "
                "get it. To delete its text, use assay erase. For a signed "
-               "decision that partners follow, use assay takedown.",
+               "decision that partners follow, use assay "
+               "takedown." CLI_HELP_REMOVING,
     .example = "assay hide claim1qqqqqqqq --reason 'names a minor'",
     .run = run,
 };

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "../archives/import_commands.h"
 #include "../erasing.h"
+#include "../help.h"
 #include "../render/stale.h"
 #include "../report.h"
 #include "../write/covers.h"
@@ -244,6 +245,6 @@ const struct cli_command cli_cmd_retract = {
         "later waits for an editor (see assay room list). The command shows "
         "what changes for readers, and what stays. With the id of an import, "
         "the command withdraws all its checks; --all then adds their later "
-        "wordings and corrections.",
+        "wordings and corrections." CLI_HELP_REMOVING,
     .example = "assay retract claim1qqqqqqqq --reason \"Entered twice.\"",
     .run = run};

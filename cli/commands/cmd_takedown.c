@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "../help.h"
 #include "../report.h"
 #include "../terminal/lines.h"
 #include "../write/statement.h"
@@ -166,6 +167,7 @@ const struct cli_command cli_cmd_takedown = {
         "leave every reading room that receives the takedown; another desk's "
         "leave only yours. It is not sent to former partners. Anybody can see "
         "that there is a takedown, but the reason stays in your desk. Ledgers "
-        "keep the text. To remove it, use assay retract --erase.",
+        "keep the text. To remove it, use assay retract "
+        "--erase." CLI_HELP_REMOVING,
     .example = "assay takedown claim1qqqqqqqq --reason \"It names a minor.\"",
     .run = run};

@@ -14,126 +14,137 @@
 #define UPKEEP "Look after a ledger and its node"
 #define HELP "Get help"
 
-/* In the order of the help: name, group, is_common. Each is defined in
+/* In the order of the help: name and group. Each is defined in
  * cmd_<name>.c, or in cmd_<name>_<sub>.c where those of one name are long. */
 /* clang-format off */
 #define CLI_COMMAND_MAP(X) \
-    X(desk_open, DESK, true) \
-    X(desk_code, DESK, false) \
-    X(desk_add, DESK, false) \
-    X(desk_list, DESK, false) \
-    X(desk_remove, DESK, false) \
-    X(desk_backup, DESK, false) \
-    X(desk_restore, DESK, false) \
-    X(init, TEAM, true) \
-    X(key_new, TEAM, false) \
-    X(key_list, TEAM, false) \
-    X(key_show, TEAM, false) \
-    X(key_export, TEAM, false) \
-    X(key_import, TEAM, false) \
-    X(key_passphrase, TEAM, false) \
-    X(team_found, TEAM, true) \
-    X(team_invite, TEAM, true) \
-    X(team_join, TEAM, true) \
-    X(team_member, TEAM, false) \
-    X(team_list, TEAM, false) \
-    X(team_show, TEAM, false) \
-    X(team_profile, TEAM, false) \
-    X(team_revoke, TEAM, false) \
-    X(team_rotate, TEAM, false) \
-    X(team_vouch, TEAM, false) \
-    X(name_set, TEAM, false) \
-    X(name_remove, TEAM, false) \
-    X(inbox, FIND, true) \
-    X(search, FIND, true) \
-    X(similar, FIND, true) \
-    X(thread, FIND, true) \
-    X(chain, FIND, true) \
-    X(list, FIND, true) \
-    X(show, FIND, false) \
-    X(log, FIND, false) \
-    X(stats, FIND, false) \
-    X(capture, WRITE, true) \
-    X(claim_add, WRITE, true) \
-    X(claim_correct, WRITE, false) \
-    X(source_add, WRITE, true) \
-    X(verdict_add, WRITE, true) \
-    X(verdict_review, WRITE, false) \
-    X(edit, WRITE, false) \
-    X(endorse, WRITE, true) \
-    X(publish, WRITE, true) \
-    X(retract, WRITE, true) \
-    X(blackout, WRITE, false) \
-    X(takedown, WRITE, false) \
-    X(import, FILES, true) \
-    X(imports_list, FILES, false) \
-    X(imports_show, FILES, false) \
-    X(imports_visit, FILES, false) \
-    X(imports_prepare, FILES, false) \
-    X(export, FILES, false) \
-    X(load, FILES, false) \
-    X(prove, FILES, true) \
-    X(verify, FILES, true) \
-    X(partner_add, OTHERS, true) \
-    X(partner_show, OTHERS, false) \
-    X(partner_list, OTHERS, false) \
-    X(partner_accept, OTHERS, false) \
-    X(partner_remove, OTHERS, false) \
-    X(alliance_join, OTHERS, false) \
-    X(alliance_leave, OTHERS, false) \
-    X(trust_add, OTHERS, true) \
-    X(trust_list, OTHERS, false) \
-    X(trust_remove, OTHERS, false) \
-    X(sync, OTHERS, true) \
-    X(matches, OTHERS, false) \
-    X(link, OTHERS, false) \
-    X(challenge, OTHERS, false) \
-    X(carry, OTHERS, false) \
-    X(open, ROOM, true) \
-    X(site, ROOM, false) \
-    X(hide, ROOM, false) \
-    X(room_list, ROOM, false) \
-    X(room_show, ROOM, false) \
-    X(room_omit, ROOM, false) \
-    X(room_release, ROOM, false) \
-    X(room_confirm, ROOM, false) \
-    X(room_reports, ROOM, false) \
-    X(host_setup, HOST, false) \
-    X(host_invite, HOST, false) \
-    X(host_adopt, HOST, false) \
-    X(host_list, HOST, false) \
-    X(host_close, HOST, false) \
-    X(host_open, HOST, false) \
-    X(host_remove, HOST, false) \
-    X(status, UPKEEP, false) \
-    X(peers, UPKEEP, false) \
-    X(peer_add, UPKEEP, false) \
-    X(peer_remove, UPKEEP, false) \
-    X(follow, UPKEEP, false) \
-    X(model_use, UPKEEP, false) \
-    X(model_status, UPKEEP, false) \
-    X(model_off, UPKEEP, false) \
-    X(files_move, UPKEEP, false) \
-    X(files_status, UPKEEP, false) \
-    X(backup, UPKEEP, false) \
-    X(restore, UPKEEP, false) \
-    X(resume, UPKEEP, false) \
-    X(check, UPKEEP, false) \
-    X(erase, UPKEEP, false) \
-    X(erasures_list, UPKEEP, false) \
-    X(erasures_export, UPKEEP, false) \
-    X(erasures_import, UPKEEP, false) \
-    X(help, HELP, false) \
-    X(completion, HELP, false)
+    X(desk_open, DESK) \
+    X(desk_code, DESK) \
+    X(desk_add, DESK) \
+    X(desk_list, DESK) \
+    X(desk_remove, DESK) \
+    X(desk_backup, DESK) \
+    X(desk_restore, DESK) \
+    X(init, TEAM) \
+    X(key_new, TEAM) \
+    X(key_list, TEAM) \
+    X(key_show, TEAM) \
+    X(key_export, TEAM) \
+    X(key_import, TEAM) \
+    X(key_passphrase, TEAM) \
+    X(team_found, TEAM) \
+    X(team_invite, TEAM) \
+    X(team_join, TEAM) \
+    X(team_member, TEAM) \
+    X(team_list, TEAM) \
+    X(team_show, TEAM) \
+    X(team_profile, TEAM) \
+    X(team_revoke, TEAM) \
+    X(team_rotate, TEAM) \
+    X(team_vouch, TEAM) \
+    X(name_set, TEAM) \
+    X(name_remove, TEAM) \
+    X(inbox, FIND) \
+    X(search, FIND) \
+    X(similar, FIND) \
+    X(thread, FIND) \
+    X(chain, FIND) \
+    X(list, FIND) \
+    X(show, FIND) \
+    X(log, FIND) \
+    X(stats, FIND) \
+    X(capture, WRITE) \
+    X(claim_add, WRITE) \
+    X(claim_correct, WRITE) \
+    X(source_add, WRITE) \
+    X(verdict_add, WRITE) \
+    X(verdict_review, WRITE) \
+    X(edit, WRITE) \
+    X(endorse, WRITE) \
+    X(publish, WRITE) \
+    X(retract, WRITE) \
+    X(blackout, WRITE) \
+    X(takedown, WRITE) \
+    X(import, FILES) \
+    X(imports_list, FILES) \
+    X(imports_show, FILES) \
+    X(imports_visit, FILES) \
+    X(imports_prepare, FILES) \
+    X(export, FILES) \
+    X(load, FILES) \
+    X(prove, FILES) \
+    X(verify, FILES) \
+    X(partner_add, OTHERS) \
+    X(partner_show, OTHERS) \
+    X(partner_list, OTHERS) \
+    X(partner_accept, OTHERS) \
+    X(partner_remove, OTHERS) \
+    X(alliance_join, OTHERS) \
+    X(alliance_leave, OTHERS) \
+    X(trust_add, OTHERS) \
+    X(trust_list, OTHERS) \
+    X(trust_remove, OTHERS) \
+    X(sync, OTHERS) \
+    X(matches, OTHERS) \
+    X(link, OTHERS) \
+    X(challenge, OTHERS) \
+    X(carry, OTHERS) \
+    X(open, ROOM) \
+    X(site, ROOM) \
+    X(hide, ROOM) \
+    X(room_list, ROOM) \
+    X(room_show, ROOM) \
+    X(room_omit, ROOM) \
+    X(room_release, ROOM) \
+    X(room_confirm, ROOM) \
+    X(room_reports, ROOM) \
+    X(host_setup, HOST) \
+    X(host_invite, HOST) \
+    X(host_adopt, HOST) \
+    X(host_list, HOST) \
+    X(host_close, HOST) \
+    X(host_open, HOST) \
+    X(host_remove, HOST) \
+    X(status, UPKEEP) \
+    X(peers, UPKEEP) \
+    X(peer_add, UPKEEP) \
+    X(peer_remove, UPKEEP) \
+    X(follow, UPKEEP) \
+    X(model_use, UPKEEP) \
+    X(model_status, UPKEEP) \
+    X(model_off, UPKEEP) \
+    X(files_move, UPKEEP) \
+    X(files_status, UPKEEP) \
+    X(backup, UPKEEP) \
+    X(restore, UPKEEP) \
+    X(resume, UPKEEP) \
+    X(check, UPKEEP) \
+    X(erase, UPKEEP) \
+    X(erasures_list, UPKEEP) \
+    X(erasures_export, UPKEEP) \
+    X(erasures_import, UPKEEP) \
+    X(help, HELP) \
+    X(completion, HELP)
 /* clang-format on */
 
 #define DECLARE(name, ...) extern const struct cli_command cli_cmd_##name;
 CLI_COMMAND_MAP(DECLARE)
 
-#define ROW(name, group, is_common) {&cli_cmd_##name, group, is_common},
+#define ROW(name, group) {&cli_cmd_##name, group},
 static const struct cli_listed all[] = {CLI_COMMAND_MAP(ROW)};
 
-const struct cli_commands cli_commands = {all, sizeof(all) / sizeof(all[0])};
+/* The day's work, then setting up. One screen has no room for more. */
+static const struct cli_command *const daily[] = {
+    &cli_cmd_inbox,      &cli_cmd_search,      &cli_cmd_chain,
+    &cli_cmd_list,       &cli_cmd_capture,     &cli_cmd_claim_add,
+    &cli_cmd_source_add, &cli_cmd_verdict_add, &cli_cmd_edit,
+    &cli_cmd_endorse,    &cli_cmd_publish,     &cli_cmd_retract,
+    &cli_cmd_import,     &cli_cmd_sync,        &cli_cmd_open,
+    &cli_cmd_desk_open,  &cli_cmd_init,        &cli_cmd_team_invite,
+    &cli_cmd_team_join,  &cli_cmd_partner_add};
+
+const struct cli_commands cli_commands = {
+    all, sizeof(all) / sizeof(all[0]), daily, sizeof(daily) / sizeof(daily[0])};
 
 const struct cli_command *cli_commands_find(const char *name, const char *sub)
 {

@@ -7,7 +7,7 @@ import re
 import shutil
 import subprocess
 
-from driver import ASSAY, check, main, new_desk, new_ledger
+from driver import ASSAY, Ledger, check, main, new_desk, new_ledger, same
 
 
 def message(desk, *words, code=2):
@@ -40,6 +40,23 @@ def the_first_help_is_short_and_names_everything(folder, start):
     check(max(map(len, (short + whole).splitlines())) <= 80, "too wide")
 
 
+def help_on_a_terminal_fits_one_screen(folder, start):
+    ledger = Ledger(folder)
+    short = ledger.on_terminal("help")
+    same((ledger.on_terminal("--help"), ledger.on_terminal(code=2)), (short, short))
+    check("assay help --all" in short and "assay help remove" in short, short)
+    same(ledger.on_terminal("help", "--all").strip(), ledger.run("help"))
+    removing = ledger.on_terminal("help", "remove")
+    same(ledger.on_terminal("help", "unpublish"), removing)
+    for text in short, removing:
+        lines = text.splitlines()
+        # The prompt takes the last line.
+        check(len(lines) < 24 and max(map(len, lines)) < 80, text)
+    for way in "retract", "takedown", "blackout", "hide", "erase":
+        check(f"\n{way} " in removing, way)
+        check("assay help remove" in ledger.run("help", way), way)
+
+
 def a_word_for_another_command_leads_there(folder, start):
     desk = new_desk(folder)
     for words, command in (
@@ -55,6 +72,8 @@ def a_word_for_another_command_leads_there(folder, start):
             ("claim show", "assay chain"), ("add claim", "assay claim add"),
             ("team create", "assay team found"), ("peer list", "assay peers"),
             ("team add", "assay team member"), ("key create", "assay key new"),
+            ("unpublish", "assay help remove"), ("verdict unpublish", "assay takedown"),
+            ("delete", "assay help remove"),
             ("help undo", "assay retract")):
         said = message(desk, *words.split())
         check(command in said, f"{words}: {said}")
@@ -122,6 +141,7 @@ def a_refused_node_knows_whom_to_ask(folder, start):
 if __name__ == "__main__":
     main([
         the_first_help_is_short_and_names_everything,
+        help_on_a_terminal_fits_one_screen,
         a_word_for_another_command_leads_there,
         a_misspelt_command_is_recognised,
         a_wrong_id_is_explained,

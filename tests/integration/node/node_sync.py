@@ -647,7 +647,7 @@ if __name__ == "__main__":
         two_nodes_sync_and_gossip,
         three_nodes_converge,
         a_node_that_was_away_catches_up,
-          a_peer_that_has_shut_down_is_called_so,
+        a_peer_that_has_shut_down_is_called_so,
         who_follows_nobody_is_told,
         nodes_that_are_no_neighbours_sync,
         records_come_once_their_team_is_trusted,
