@@ -267,6 +267,7 @@ def every_object_is_as_documented(folder, start):
     json("chain " + ids["claim1"])
     check(json(f"chain {ids['claim1']} --team Harbor")["lead"], "no verdict leads")
     json("verify " + ids["claim1"])
+    json("chain purple zebras", code=2)
     json("verify proof.assay")
     json("verify --all")
     json("key list")
