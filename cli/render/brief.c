@@ -372,7 +372,8 @@ enum assay_err cli_brief_write(struct cli_term *term,
     const enum assay_err err = store_source_tree_init(&tree, chain);
 
     if (err == ASSAY_OK) {
-        term->cuts_urls = !term->look.keeps_texts;
+        term->cuts_urls = true;
+        term->look.keeps_texts = false; /* A pipe gets it only on request. */
         write_claim(term, chain);
         write_post(term, chain);
         cli_gap_line(term);

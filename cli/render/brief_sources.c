@@ -57,8 +57,7 @@ static void put_name(struct cli_term *term, const struct store_place *place,
         cli_put_cut(term, CLI_PLAIN, title, room);
         cli_dot(term);
         cli_put_text(term, CLI_PLAIN, site, CLI_LINE);
-    } else if (site.len > 0 && (term->look.keeps_texts ||
-                                room > site_width + TITLE_WIDTH_MIN)) {
+    } else if (site.len > 0 && room > site_width + TITLE_WIDTH_MIN) {
         cli_put_cut(term, CLI_PLAIN, address_of(place), room);
     } else if (site.len > 0) {
         cli_put_text(term, CLI_PLAIN, site, CLI_LINE);

@@ -74,8 +74,7 @@ def the_samples_fit_a_screen(folder, start):
             ("asml-magnets", "ASML magnet usage", "for ANP's report"),
             ("ai-roi-95", "95% AI ROI statistic", "3 sources, and all lead to one"),
             ("mountain-pass", "Mountain Pass permit story", "3 parts, rated by Harbor")):
-        both_say(ledger, ids[key], part, "✓ All signatures hold")
-        text = seen(ledger, ids[key])
+        text = both_say(ledger, ids[key], part, "✓ All signatures hold")
         fits(text, 24)
         check(seen(ledger, words).endswith(f'"{words.split()[-1]}":\n{text}'), words)
 
@@ -338,7 +337,7 @@ def a_large_check_fits(folder, _):
         for key in (others.path / "keys").iterdir():
             key.unlink()
     ledger.run("import", others.export("export", "--all"))
-    text = seen(ledger, ids["claim"])
+    text = brief(ledger, ids["claim"])
     fits(text, 40)
     says(text, "1 TRUE · 199 FALSE", "TRUE · Desk 199", "2,999 sources",
          "at site2999.example: The last one is wrong.")

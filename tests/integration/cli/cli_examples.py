@@ -331,6 +331,8 @@ def every_object_is_as_documented(folder, start):
 NOT_SEEN = {"body of unknown", "fault"}
 # tests/integration/publishing/unsettled.py and whole_edits.py have these.
 NOT_SEEN |= {"unsettled", "drafter"}
+# tests/integration/node/node_delivery.py has these.
+NOT_SEEN |= {"delivery", "recipient", "undelivered check"}
 # tests/integration/search/marks.py has these.
 NOT_SEEN |= {"assay-thread/1", "post", "part of a post", "mark"}
 # tests/integration/threads/origins.py has this.

@@ -26,7 +26,7 @@ def a_pipe_gets_whole_texts(folder, _start):
         lines = desk.run(*words).splitlines()
         check(any(line.startswith(record[:14]) and line.endswith(LONG) for line in lines), lines)
     check(name in desk.run("list", "claims"), "the team's name")
-    for words, text in ((("chain", claim, "--brief"), LONG), (("verify", desk.export()), LONG),
+    for words, text in ((("chain", claim), LONG), (("verify", desk.export()), LONG),
                         (("list", "claims", "--sort=newest"), LONG),
                         (("search", "casino"), LONG.replace("casino", "[casino]"))):
         check(text in " ".join(desk.run(*words).split()), words)
