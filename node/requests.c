@@ -52,7 +52,6 @@ static void answer_peers(struct node *node, uint64_t client)
     struct assay_control answer = {.type = ASSAY_CONTROL_PEER};
     size_t index = 0;
 
-    node_peers_refresh(node->peers);
     while (node_peers_at(node->peers, index++, &answer.as.peer)) {
         node_control_answer(node->control, client, &answer);
     }

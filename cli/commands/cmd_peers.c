@@ -90,7 +90,7 @@ static void add_json(struct listing *listing,
     fmt_doc_put_text(doc, object, "reason", or_none(peer->reason));
     fmt_doc_put_text(doc, object, "why", or_none(peer->why));
     fmt_doc_put_bool(doc, object, "shares_no_team", peer->shares_no_team);
-    fmt_doc_put_bool(doc, object, "skips_own_team", peer->has_unfollowed);
+    fmt_doc_put_bool(doc, object, "takes_no_checks", peer->has_unfollowed);
     fmt_doc_add(doc, listing->list, object);
 }
 
@@ -294,9 +294,10 @@ const struct cli_command cli_cmd_peers = {
     .summary = "List connected and configured peers.",
     .arguments = "",
     .options = options,
-    .details = "A peer is \"in step\" if it has all that this ledger has for "
-               "it. If the ledger has grown, the node first compares again, "
-               "which the command awaits for two seconds at most.",
+    .details =
+        "A peer is \"in step\" if it has all records that this ledger has for "
+        "it. If the ledger has grown, the node first compares again, "
+        "which the command awaits for two seconds at most.",
     .example = "assay peers",
     .run = run,
 };

@@ -119,7 +119,13 @@ static void note_progress(struct outcome *outcome,
     SYSTEM_ARRAY_ADD(&outcome->reached, progress->node);
     if (progress->has_unfollowed) {
         begin_note(&term, outcome, &progress->node);
-        cli_put(&term, CLI_WARN, " takes none of your checks.");
+        cli_put(&term, CLI_WARN, " takes none of your checks");
+        if (outcome->names.own_count > 1) {
+            cli_put(&term, CLI_PLAIN, " from the desk ");
+            cli_put_id(&term, CLI_PLAIN, ASSAY_ID_TEAM,
+                       progress->unfollowed.hash, 0);
+        }
+        cli_put(&term, CLI_PLAIN, ".");
         end_note(&term);
     }
     if (!outcome->worst.shares_no_team &&
@@ -145,7 +151,11 @@ static void note_absent(void *context, const struct assay_control_peer *peer)
 {
     struct cli_term term;
 
-    if (peer->reason.len == 0 || was_reached(context, &peer->node)) {
+    const bool is_absent =
+        peer->is_static && (peer->state == ASSAY_CONTROL_PEER_AWAY ||
+                            peer->state == ASSAY_CONTROL_PEER_DIALLING);
+
+    if (!is_absent || was_reached(context, &peer->node)) {
         return;
     }
     begin_note(&term, context, &peer->node);
@@ -309,7 +319,8 @@ const struct cli_command cli_cmd_sync = {
         "ledger if there is none. Any other node is named as NODE@HOST:PORT or "
         "NODE@https://HOST/.\n\nIf a node is running for this ledger, the node "
         "does the work; without an address, it syncs with all its peers, dials "
-        "the absent ones again, and names those that it could not reach. If no "
+        "the absent ones again, waits three seconds for them, and names those "
+        "that it could not reach. If no "
         "node is running, leaving out the address syncs with the remembered "
         "rooms and desk nodes. The exit code is 1 if the ledgers still differ, "
         "and 4 if the node that you name cannot be reached.",

@@ -58,9 +58,9 @@ static void tell_if_cut_off(struct cli_context *context)
     const enum store_contact contact = find_contact(context);
 
     if (contact == STORE_CONTACT_NOT_RUNNING) {
-        cli_note(
-            "This has reached no other node yet, since your node is not "
-            "running. It goes out when you start assayd, or with: assay sync");
+        cli_note("This has reached no other node yet, since your node is not "
+                 "running. It goes out when you start assayd, or sync with "
+                 "another node. See: assay help sync");
     } else if (contact == STORE_CONTACT_NONE) {
         cli_note("This has reached no other node yet. It goes out when one "
                  "connects. See: assay peers");

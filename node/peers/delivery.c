@@ -181,8 +181,8 @@ static struct node_delivery_rest *rest_of(struct node_delivery *delivery,
                : NULL;
 }
 
-/* The pause is half as long as the newest open record was old at the last dial.
- */
+/* The pause is half of the age that the newest open record had at the last
+ * dial. */
 static uint64_t next_dial_s(const struct node_delivery_rest *rest,
                             uint64_t newest_s)
 {

@@ -28,27 +28,29 @@ uint64_t node_links_compare_stale(const struct node_given *given,
 }
 
 /* Mirrors exchange records in another way. */
-bool node_link_find_unfollowed(const struct node_given *given,
-                               const struct node_link *link,
-                               struct assay_id *team_out)
+struct node_unfollowed node_link_unfollowed(const struct node_given *given,
+                                            const struct node_link *link)
 {
     const struct assay_session *session = node_peer_session(link->peer);
     struct store_teams own = {NULL, 0};
     struct store_view *view = NULL;
-    bool is_found = false;
+    struct node_unfollowed found = {.count = 0};
 
     if (session == NULL || node_config_is_mirror(given->config) ||
         node_config_has_mirror(given->config, link->node) ||
         store_view_begin(given->ledger, STORE_NOW, &view) != ASSAY_OK) {
-        return false;
+        return found;
     }
     if (store_own_teams_cached(given->ledger, view, &own) == ASSAY_OK) {
-        for (size_t i = 0; !is_found && i < own.count; i++) {
-            is_found = !assay_session_shares_team(session, &own.ids[i]);
-            *team_out = own.ids[i];
+        for (size_t i = 0; i < own.count; i++) {
+            if (!assay_session_shares_team(session, &own.ids[i]) &&
+                found.count++ == 0) {
+                found.first = own.ids[i];
+            }
         }
+        found.is_all = found.count > 0 && found.count == own.count;
     }
     store_teams_clear(&own);
     store_view_end(view);
-    return is_found;
+    return found;
 }

@@ -24,9 +24,15 @@ static inline bool node_link_is_stale(const struct node_link *link,
 uint64_t node_links_compare_stale(const struct node_given *given,
                                   struct node_links *links);
 
-/* Finds an own team that the peer doesn't follow. No view may be open. */
-bool node_link_find_unfollowed(const struct node_given *given,
-                               const struct node_link *link,
-                               struct assay_id *team_out);
+/* The own teams that a peer doesn't follow. */
+struct node_unfollowed {
+    size_t count;
+    struct assay_id first;
+    bool is_all; /* It takes no checks from here at all. */
+};
+
+/* No view may be open. */
+struct node_unfollowed node_link_unfollowed(const struct node_given *given,
+                                            const struct node_link *link);
 
 #endif

@@ -98,12 +98,9 @@ void node_peers_status(const struct node_peers *peers,
 void node_peers_measure(const struct node_peers *peers,
                         struct node_metrics_values *values);
 
-/* Call this before listing the peers. It compares again with those that were in
- * step when the ledger had less. */
-void node_peers_refresh(struct node_peers *peers);
-
 /* The index-th connection, or listed peer without one; false behind the last.
- * Texts are valid until the next call. */
+ * Texts are valid until the next call. Begin with 0, which also compares again
+ * with the peers that were in step when the ledger had less. */
 bool node_peers_at(struct node_peers *peers, size_t index,
                    struct assay_control_peer *peer_out);
 

@@ -43,7 +43,7 @@ struct node_peers {
     struct node_turns turns;
     struct node_leaving leaving;
     struct node_delivery delivery;
-    uint64_t last_lsn; /* Of the ledger, at node_peers_refresh. */
+    uint64_t last_lsn; /* Of the ledger, when the peers were listed. */
     bool is_stopping;
     void (*done)(void *context);
     char text[NODE_PLACE_TEXT_MAX]; /* Both are lent by node_peers_at. */

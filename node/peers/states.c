@@ -2,6 +2,7 @@
 #include "states.h"
 
 #include "../process/clock.h"
+#include "in_step.h"
 #include "system/files.h"
 #include "workflow/conditions.h"
 
@@ -74,18 +75,20 @@ static void note_open(struct node_states *states, const struct node_link *link)
 {
     struct store_peer_state *entry = entry_of(states, link->node);
     const uint64_t heard_s = node_link_heard_s(link);
+    const bool takes_nothing =
+        link->shares_no_team ||
+        (link->is_compared && node_link_unfollowed(states->given, link).is_all);
 
     if (link->purpose == NODE_FROM_OUTSIDE) {
         states->displaced[entry - states->list] = 0;
     }
     if (entry->reason != STORE_PEER_CONNECTED ||
-        entry->shares_no_team != link->shares_no_team ||
+        entry->takes_nothing != takes_nothing ||
         heard_s >= entry->heard_s + HEARD_S) {
-        *entry =
-            (struct store_peer_state){.node = *link->node,
-                                      .reason = STORE_PEER_CONNECTED,
-                                      .heard_s = heard_s,
-                                      .shares_no_team = link->shares_no_team};
+        *entry = (struct store_peer_state){.node = *link->node,
+                                           .reason = STORE_PEER_CONNECTED,
+                                           .heard_s = heard_s,
+                                           .takes_nothing = takes_nothing};
         states->has_changed = true;
     }
 }
@@ -134,7 +137,6 @@ static void note_over(struct node_states *states, const struct node_link *link,
         entry->heard_s = node_link_heard_s(link);
     }
     entry->reason = link->reason;
-    entry->shares_no_team = false;
     (void)snprintf(entry->text, sizeof(entry->text), "%s", link->why);
     states->has_changed = true;
 }

@@ -77,7 +77,7 @@ static void show_link(struct node_peers *peers, const struct node_link *link,
         [NODE_LINK_GREETING] = ASSAY_CONTROL_PEER_OPEN,
         [NODE_LINK_OPEN] = ASSAY_CONTROL_PEER_OPEN,
         [NODE_LINK_NEIGHBOUR] = ASSAY_CONTROL_PEER_ACTIVE};
-    const struct assay_key *key = node_peer_key(link->peer);
+    const struct assay_key *key = link->node;
     const bool is_stale = node_link_is_stale(link, peers->last_lsn);
     struct assay_session_stats stats;
 
@@ -110,8 +110,11 @@ static void show_link(struct node_peers *peers, const struct node_link *link,
         peer->heard_s = node_link_heard_s(link);
     }
     if (link->is_compared) {
-        peer->has_unfollowed = node_link_find_unfollowed(
-            &peers->with.given, link, &peer->unfollowed);
+        const struct node_unfollowed unfollowed =
+            node_link_unfollowed(&peers->with.given, link);
+
+        peer->has_unfollowed = unfollowed.is_all;
+        peer->unfollowed = unfollowed.first;
     }
     if (key != NULL) {
         peer->node = *key;
@@ -153,17 +156,15 @@ static bool show_away(struct node_peers *peers, size_t index,
     return false;
 }
 
-void node_peers_refresh(struct node_peers *peers)
-{
-    peers->last_lsn =
-        node_links_compare_stale(&peers->with.given, peers->links);
-}
-
 bool node_peers_at(struct node_peers *peers, size_t index,
                    struct assay_control_peer *peer_out)
 {
     const struct node_link *link = NULL;
 
+    if (index == 0) {
+        peers->last_lsn =
+            node_links_compare_stale(&peers->with.given, peers->links);
+    }
     while ((link = node_links_after(peers->links, link)) != NULL) {
         if (link->state == NODE_LINK_OVER ||
             link->state == NODE_LINK_DIALLING || index-- > 0) {

@@ -11,11 +11,12 @@ enum wait_state { FREE, WAITING, ENDED };
 
 struct wait {
     enum wait_state state;
-    bool is_optional; /* If the node is absent, the client's sync doesn't fail.
-                       */
+    bool is_optional; /* The node was absent, and may stay so. */
     bool has_failed;  /* Another sync for this client has. */
     bool has_reached; /* Another node of this client's was not absent. */
     uint64_t limit_ms;
+    uint64_t
+        hello_ms;  /* Until when an optional node may answer; or UINT64_MAX. */
     uint32_t link; /* The link's number at the beginning, and its sums then. */
     struct assay_session_stats before;
     struct node_sync_result result;
@@ -117,8 +118,11 @@ static void end(struct node_waits *waits, struct wait *wait,
     progress->is_synced = why == NULL;
     progress->shares_no_team = link != NULL && link->shares_no_team;
     if (link != NULL && why == NULL) {
-        progress->has_unfollowed = node_link_find_unfollowed(
-            waits->given, link, &progress->unfollowed);
+        const struct node_unfollowed unfollowed =
+            node_link_unfollowed(waits->given, link);
+
+        progress->has_unfollowed = unfollowed.count > 0;
+        progress->unfollowed = unfollowed.first;
     }
     wait->state = ENDED;
     result->why = why;
@@ -246,6 +250,7 @@ static enum assay_err wait_for(struct node_waits *waits, uint64_t client,
     *wait = (struct wait){
         .state = WAITING,
         .is_optional = is_optional,
+        .hello_ms = is_optional ? node_clock_ms() + NODE_ABSENT_MS : UINT64_MAX,
         .limit_ms = node_clock_ms() + waits->wait_ms,
         .result = {.client = client, .progress = {.node = *node}}};
     if (link != NULL) { /* Else the dial has failed, and an event comes. */
@@ -353,6 +358,39 @@ static uint64_t serving_until_ms(const struct node_link *link, uint64_t now_ms)
                : 0;
 }
 
+/* The attempt to connect goes on. */
+static void end_if_absent(struct node_waits *waits, struct wait *wait)
+{
+    const struct assay_key *node = &wait->result.progress.node;
+    const struct node_link *link = node_links_to(waits->links, node);
+
+    wait->hello_ms = UINT64_MAX;
+    if (link == NULL || link->state < NODE_LINK_OPEN) {
+        wait->result.is_absent = true;
+        end(waits, wait, NULL, "the node has not answered");
+        leave(waits, node);
+    }
+}
+
+/* Returns when it is due again. */
+static uint64_t end_if_late(struct node_waits *waits, struct wait *wait,
+                            uint64_t now_ms)
+{
+    if (wait->state == WAITING && now_ms >= wait->hello_ms) {
+        end_if_absent(waits, wait);
+    }
+    if (wait->state == WAITING && now_ms >= wait->limit_ms) {
+        /* The sync goes on, and its connection stays. */
+        end(waits, wait,
+            node_links_to(waits->links, &wait->result.progress.node),
+            "the sync is still running");
+    }
+    if (wait->state != WAITING) {
+        return wait->state == ENDED ? now_ms : UINT64_MAX;
+    }
+    return wait->hello_ms < wait->limit_ms ? wait->hello_ms : wait->limit_ms;
+}
+
 uint64_t node_waits_work(struct node_waits *waits, bool is_idle,
                          bool is_correcting)
 {
@@ -361,17 +399,9 @@ uint64_t node_waits_work(struct node_waits *waits, bool is_idle,
     struct node_link *link = NULL;
 
     for (size_t i = 0; i < NODE_WAITS_MAX; i++) {
-        struct wait *wait = &waits->list[i];
+        const uint64_t late_ms = end_if_late(waits, &waits->list[i], now_ms);
 
-        if (wait->state == WAITING && now_ms >= wait->limit_ms) {
-            /* The sync goes on, and its connection stays. */
-            end(waits, wait,
-                node_links_to(waits->links, &wait->result.progress.node),
-                "the sync is still running");
-        }
-        if (wait->state != FREE && wait->limit_ms < due_ms) {
-            due_ms = wait->limit_ms; /* Of one that has ended: at once. */
-        }
+        due_ms = late_ms < due_ms ? late_ms : due_ms;
     }
     while ((link = node_links_after(waits->links, link)) != NULL) {
         if (!is_leaving(link)) {

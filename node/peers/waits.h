@@ -17,6 +17,9 @@
 /* How long a client waits before it hears that the sync is still running. */
 #define NODE_WAIT_MS 120000
 
+/* How long a sync with all peers waits for the hello of one that was absent. */
+#define NODE_ABSENT_MS 3000
+
 /* How long a connection stays to fetch what records name, counted from the end
  * of its sync. */
 #define NODE_LEAVE_MS 30000

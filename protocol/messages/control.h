@@ -138,7 +138,7 @@ struct assay_control_peer {
     struct assay_bytes reason; /* Why it is not connected, as one word. */
     struct assay_bytes why;    /* The same as the log has it; any bytes. */
     bool is_comparing;         /* is_synced may soon become true. */
-    bool has_unfollowed; /* The peer doesn't follow this team of our own: */
+    bool has_unfollowed;       /* It follows none of our teams, such as this: */
     struct assay_id unfollowed;
 };
 

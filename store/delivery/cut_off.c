@@ -16,7 +16,7 @@ static bool has_heard(const struct store_peer_states *peers, uint64_t since_s)
         const bool is_connected =
             peers->is_running && peer->reason == STORE_PEER_CONNECTED;
 
-        if (!peer->shares_no_team &&
+        if (!peer->takes_nothing &&
             (is_connected || peer->heard_s >= since_s)) {
             return true;
         }

@@ -2,6 +2,7 @@
 #include "recipients.h"
 
 #include "../keys/node_key.h"
+#include "../teams/hosted.h"
 #include "../teams/trust.h"
 #include "system/array.h"
 
@@ -118,7 +119,7 @@ enum assay_err store_recipients_find(struct store_ledger *ledger,
     }
     enum assay_err err = store_ties_walk(view, desk, add_tie, &search);
 
-    if (err == ASSAY_OK) {
+    if (err == ASSAY_OK && !store_hosted_is_guest(view, desk)) {
         err = add_trusted(&search, peers);
     }
     if (err != ASSAY_OK) {

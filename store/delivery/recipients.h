@@ -26,7 +26,7 @@ struct store_recipients {
 };
 
 /* Finds the partners, the allies that have not left, and the trusted teams with
- * a node among the peers, each once. */
+ * a node among the peers, each once. The host's trust is not a guest's. */
 ASSAY_MUST_CHECK
 enum assay_err store_recipients_find(struct store_ledger *ledger,
                                      struct store_view *view,

@@ -78,22 +78,25 @@ static enum assay_err list_wordings(struct store_view *view,
                                STORE_EVER_PUBLIC, wordings_out);
 }
 
-/* Nobody asks about last month's correction, so it must not spoil the answer
- * about today's. */
+/* An earlier record that nobody asks about any more must not spoil the answer
+ * about the newest act. */
 static void choose_check(struct facts *facts,
                          const struct store_lineage *wordings)
 {
     const struct store_delivery_question *question = facts->question;
-    bool has_asked = false;
+    uint64_t newest_s = 0;
 
     for (size_t i = facts->answers.count; i-- > 0;) {
         const struct store_tracked *tracked = &facts->answers.tracked[i];
-        const bool is_asked = store_tracked_is_asked(tracked, question->now_s);
 
-        facts->is_chosen[i] = (is_asked || !has_asked) &&
-                              store_lineage_has(wordings, &tracked->claim) &&
-                              still_holds(question->view, tracked);
-        has_asked |= facts->is_chosen[i] && is_asked;
+        facts->is_chosen[i] =
+            (tracked->since_s >= newest_s ||
+             store_tracked_is_asked(tracked, question->now_s)) &&
+            store_lineage_has(wordings, &tracked->claim) &&
+            still_holds(question->view, tracked);
+        if (facts->is_chosen[i] && newest_s == 0) {
+            newest_s = tracked->since_s;
+        }
     }
 }
 

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "tracked.h"
 
+#include "../chain/wordings.h"
 #include "../desk/gate.h"
 #include "../desk/stage.h"
 #include "../log.h"
 #include "../public/removal.h"
+#include "../refs.h"
 #include "protocol/kinds/verdict.h"
 #include "system/array.h"
 
@@ -55,9 +57,64 @@ static bool find_public(struct look *look, const struct assay_record *record,
     return false;
 }
 
+/* Whether it stands for the team, is public, and has its sign-offs. */
+static bool counts(struct look *look, const struct assay_record *record)
+{
+    struct assay_validity *validity = NULL;
+    struct assay_validity_result result;
+    struct store_approvals approvals;
+
+    if (!is_ok(look, store_view_validity(look->view, &validity)) ||
+        !is_ok(look, assay_validity_of(validity, record, &result)) ||
+        result.state != ASSAY_STANDS ||
+        !assay_id_equal(&result.authority->team, look->search->team) ||
+        !is_public(look, record)) {
+        return false;
+    }
+    return record->payload.kind != ASSAY_KIND_VERDICT ||
+           (is_ok(look, store_stage_approvals(look->view, &record->id,
+                                              result.authority, &approvals)) &&
+            approvals.lacking == 0);
+}
+
 static bool is_minor(const struct assay_record *record)
 {
     return assay_record_about(record, ASSAY_REL_MINOR_EDIT_OF) != NULL;
+}
+
+static bool has_earlier_on(struct look *look, const struct assay_id *claim,
+                           const struct assay_record *verdict)
+{
+    struct store_row row;
+    uint64_t cursor = 0;
+
+    while (is_ok(look, store_refs_next(look->view, claim, ASSAY_KIND_VERDICT,
+                                       &cursor, &row)) &&
+           !assay_id_equal(&row.record.id, &verdict->id)) {
+        if (counts(look, &row.record)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A verdict that follows a retracted one needn't name it. */
+static bool follows_another(struct look *look,
+                            const struct assay_record *verdict)
+{
+    const struct assay_id *claim = assay_record_about(verdict, ASSAY_REL_ON);
+    struct store_lineage wordings = {NULL, 0};
+    bool follows = false;
+
+    if (claim != NULL &&
+        is_ok(look, store_wordings_list(look->view, claim, STORE_EVER_EARLIER,
+                                        &wordings))) {
+        for (size_t i = 0; !follows && i < wordings.count; i++) {
+            follows = has_earlier_on(look, &wordings.entries[i].id, verdict);
+        }
+    }
+    store_lineage_clear(&wordings);
+    return follows;
 }
 
 static bool is_new_verdict(struct look *look, const struct assay_record *record)
@@ -65,7 +122,8 @@ static bool is_new_verdict(struct look *look, const struct assay_record *record)
     struct store_row earlier;
 
     return !is_minor(record) &&
-           find_public(look, record, ASSAY_REL_SUPERSEDES, &earlier);
+           (find_public(look, record, ASSAY_REL_SUPERSEDES, &earlier) ||
+            follows_another(look, record));
 }
 
 static bool is_new_wording(struct look *look, const struct assay_record *link)
@@ -98,6 +156,15 @@ static bool is_removal(struct look *look, const struct assay_record *record)
     }
 }
 
+static bool puts_back(struct look *look, const struct assay_record *record)
+{
+    struct store_row row;
+
+    return record->payload.kind == ASSAY_KIND_RETRACT &&
+           find_public(look, record, ASSAY_REL_ON, &row) &&
+           row.record.payload.kind == ASSAY_KIND_TAKEDOWN;
+}
+
 static bool is_correction(const struct assay_record *record)
 {
     struct assay_verdict verdict;
@@ -123,31 +190,15 @@ static bool find_sort(struct look *look, const struct assay_record *record,
         return is_new_wording(look, record);
     case ASSAY_KIND_RETRACT:
     case ASSAY_KIND_TAKEDOWN:
+        if (puts_back(look, record)) {
+            *sort_out = STORE_TRACKED_VERSION;
+            return true;
+        }
         *sort_out = STORE_TRACKED_REMOVAL;
         return is_removal(look, record);
     default:
         return false;
     }
-}
-
-/* Whether it stands for the team, is public, and has its sign-offs. */
-static bool counts(struct look *look, const struct assay_record *record)
-{
-    struct assay_validity *validity = NULL;
-    struct assay_validity_result result;
-    struct store_approvals approvals;
-
-    if (!is_ok(look, store_view_validity(look->view, &validity)) ||
-        !is_ok(look, assay_validity_of(validity, record, &result)) ||
-        result.state != ASSAY_STANDS ||
-        !assay_id_equal(&result.authority->team, look->search->team) ||
-        !is_public(look, record)) {
-        return false;
-    }
-    return record->payload.kind != ASSAY_KIND_VERDICT ||
-           (is_ok(look, store_stage_approvals(look->view, &record->id,
-                                              result.authority, &approvals)) &&
-            approvals.lacking == 0);
 }
 
 static void add_if_tracked(struct look *look, const struct assay_record *record,

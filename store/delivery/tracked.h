@@ -25,7 +25,7 @@
 
 /* The numbers are stored. If one act has several sorts, the last names it. */
 enum store_tracked_sort {
-    STORE_TRACKED_VERSION, /* An update, or a new wording. */
+    STORE_TRACKED_VERSION, /* An update, a new wording, or a comeback. */
     STORE_TRACKED_CORRECTION,
     STORE_TRACKED_REMOVAL
 };

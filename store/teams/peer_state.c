@@ -31,7 +31,7 @@ static void read_entry(struct assay_cbor_reader *reader,
                         ? (enum store_peer_reason)reason
                         : STORE_PEER_LOST;
     state->heard_s = assay_cbor_read_uint(reader);
-    state->shares_no_team = assay_cbor_read_bool(reader);
+    state->takes_nothing = assay_cbor_read_bool(reader);
     const struct assay_bytes text =
         assay_cbor_read_bytes(reader, STORE_PEER_TEXT_SIZE - 1);
 
@@ -170,7 +170,7 @@ static void write_list(struct assay_cbor_writer *writer,
             writer, (struct assay_bytes){state->node.bytes, ASSAY_KEY_SIZE});
         assay_cbor_write_uint(writer, state->reason);
         assay_cbor_write_uint(writer, state->heard_s);
-        assay_cbor_write_bool(writer, state->shares_no_team);
+        assay_cbor_write_bool(writer, state->takes_nothing);
         assay_cbor_write_bytes(writer, assay_bytes_of(state->text));
     }
 }

@@ -42,7 +42,8 @@ struct store_peer_state {
     /* When it was last heard; 0: never. While it is connected, this is up to
      * two minutes behind. */
     uint64_t heard_s;
-    bool shares_no_team; /* While connected: no team is followed by both. */
+    bool takes_nothing; /* When it was last heard, it followed no team of ours.
+                         */
     /* The reason as the log has it, in English. The peer may have chosen it. */
     char text[STORE_PEER_TEXT_SIZE];
 };

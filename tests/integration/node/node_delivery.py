@@ -5,7 +5,7 @@ import re
 import signal
 import time
 
-from driver import Clock, Ledger, check, free_port, main, request, same, until
+from driver import RELEASED, TODAY, Clock, Ledger, check, free_port, main, request, same, until
 
 HOUR, DAY = 3600, 86400
 
@@ -13,8 +13,8 @@ HOUR, DAY = 3600, 86400
 class Desk(Ledger):
     """With drafts and a room, as the manual sets a desk up."""
 
-    def __init__(self, folder, start, name, env=None):
-        super().__init__(folder, name.split()[0].lower(), env=env)
+    def __init__(self, folder, start, name, env=None, programs=TODAY):
+        super().__init__(folder, name.split()[0].lower(), programs, env)
         self.starter, self.port, self.metrics = start, free_port(), f"127.0.0.1:{free_port()}"
         self.link = f"http://127.0.0.1:{self.port}/"
         self.team = self.run("init", "--name", name, "--no-passphrase").split()[-1]
@@ -122,6 +122,35 @@ def every_way_to_remove_is_reported(folder, start):
         scene.own.reports(claim, r"2 of 2 desks have this removal\.")
 
 
+def a_check_that_comes_back_is_reported(folder, start):
+    scene = Scene(folder, start)
+    own = scene.own
+    taken, _ = own.publish("A pupil was late.")
+    own.run("retract", scene.verdict, "--reason", "A mistake.")
+    own.run("takedown", taken, "--reason", "A minor.")
+    for claim in (scene.claim, taken):
+        own.reports(claim, r"2 of 2 desks have this removal\.")
+    scene.stop(scene.coast)
+    scene.clock.set(60)
+    own.add_verdict(scene.claim, "true", "We looked again.", "--publish")
+    own.run("takedown", taken, "--undo")
+    for claim in (scene.claim, taken):
+        own.reports(claim, rf"1 of 2 desks has this version\. {AWAY}")
+
+
+def an_old_correction_does_not_spoil_the_report_on_a_newer_one(folder, start):
+    scene = Scene(folder, start)
+    scene.stop(scene.coast)
+    scene.own.correct(scene.claim)
+    scene.own.reports(scene.claim, rf"1 of 2 desks has this correction\. {AWAY}")
+    scene.clock.set(8 * DAY)
+    scene.coast.start()
+    scene.own.correct(scene.claim, "false")
+    scene.own.reports(scene.claim, r"2 of 2 desks have this correction\.")
+    scene.clock.set(16 * DAY)
+    same(scene.own.report(scene.claim), "2 of 2 desks have this correction.")
+
+
 def nobody_is_asked_about_drafts_new_checks_or_minor_edits(folder, start):
     scene = Scene(folder, start)
     own = scene.own
@@ -158,16 +187,22 @@ def a_desk_that_takes_nothing_says_so_itself(folder, start):
     own.trust(coast.team)
     coast.run("peer", "add", own.node.id)
     own.run("peer", "add", coast.node.address())
-    claim, _ = own.publish("The ferry sank.")
+    own.run("sync")
+
+    def publish():
+        made, _ = own.publish("The ferry sank.")
+        return "This has reached no other node yet" in own.said and made
+
+    claim = until(publish, "the warning")
     own.run("sync")
     check(re.search(r"Coast Desk \(node1\w+\) takes none of your checks", own.said), own.said)
-    check(own.peer(coast)["skips_own_team"] and "takes none of your checks" in own.run("peers"), own.said)
+    check(own.peer(coast)["takes_no_checks"] and "takes none of your checks" in own.run("peers"), own.said)
     own.correct(claim)
     own.reports(claim, r"0 of 1 desk has this correction\. Coast Desk lacks it, by its own answer\.")
 
     coast.trust(own.team)
     own.reports(claim, r"1 of 1 desk has this correction\.")
-    check(not own.peer(coast)["skips_own_team"], "The peer still takes nothing.")
+    check(not own.peer(coast)["takes_no_checks"], "The peer still takes nothing.")
 
 
 def the_metric_counts_from_an_hour_to_a_week(folder, start):
@@ -258,12 +293,14 @@ def a_laptop_without_a_node_learns_it_by_a_sync(folder, start):
 
 def a_peer_is_in_step_only_if_it_has_the_newest_records(folder, start):
     scene = Scene(folder, start)
-    until(lambda: scene.own.peer(scene.coast)["is_synced"], "in step")
+    page = "/" + scene.own.run("open", "--operator", "--no-browser").split("/", 3)[3]
+    until(lambda: scene.own.node.get(page)[1].count(b": in step") == 2, "in step")
     for desk in (scene.coast, scene.hill):
         desk.node.process.send_signal(signal.SIGSTOP)
     seen = scene.own.on_terminal("edit", scene.claim, "--rating", "true", "--correction", "We misread it.",
                                  "--publish", "--yes")
     check("No other node has confirmed this yet" in seen, seen)
+    check(b": in step" not in scene.own.node.get(page)[1], "The operator's page has a frozen peer in step.")
     check(not scene.own.peer(scene.coast)["is_synced"], "A frozen peer is in step.")
     same(scene.own.report(scene.claim), "0 of 2 desks have this correction. 2 are unknown.")
     scene.coast.node.process.send_signal(signal.SIGCONT)
@@ -279,6 +316,16 @@ def sync_dials_absent_peers_and_names_the_unreached(folder, start):
     scene.stop(scene.hill)
     own.refuses("no peer could be reached", "sync", code=1)
     check("Coast Desk" in own.said and "Hill Desk" in own.said, own.said)
+
+
+def sync_gives_up_on_a_peer_that_does_not_answer(folder, start):
+    own = Desk(folder, start, "Harbor Desk")
+    own.node.end()
+    frozen = start(Ledger(folder, "frozen").init(), "--allow=open")
+    address = frozen.address()
+    frozen.process.send_signal(signal.SIGSTOP)
+    start(own, "--peer", address, own.configure("[network]", "handshake-seconds = 300")).ready()
+    own.refuses(f"{frozen.id[:13]} could not be reached", "sync", code=1)
 
 
 def sync_does_not_wait_for_the_next_attempt(folder, start):
@@ -319,10 +366,25 @@ def a_publication_that_reaches_nobody_says_so(folder, start):
     own.reports(scene.claim, "")
 
 
-main([
+def a_released_partner_answers(folder, start):
+    own, coast = Desk(folder, start, "Harbor Desk"), Desk(folder, start, "Coast Desk", programs=RELEASED)
+    claim, verdict = own.publish("The ferry sank.")
+    own.add_partner(coast)
+    until(lambda: coast.has_record(verdict), "the check arrives")
+    own.correct(claim)
+    own.reports(claim, r"1 of 1 desk has this correction\.")
+    until(lambda: own.peer(coast)["is_synced"], "in step")
+    until(lambda: Ledger(folder, "harbor", RELEASED).json("peers")["peers"][0]["is_synced"],
+          "the released command reads the list of peers")
+    check(not [line for line in coast.node.drained() if "level=warn" in line and "peer" in line], coast.node.seen)
+
+
+main([a_released_partner_answers] if RELEASED else [
     a_desk_that_is_off_is_named_until_it_has_the_correction,
     a_second_correction_is_asked_about_anew,
     every_way_to_remove_is_reported,
+    a_check_that_comes_back_is_reported,
+    an_old_correction_does_not_spoil_the_report_on_a_newer_one,
     nobody_is_asked_about_drafts_new_checks_or_minor_edits,
     a_correction_is_asked_about_once_it_is_approved,
     a_desk_that_takes_nothing_says_so_itself,
@@ -333,6 +395,7 @@ main([
     a_laptop_without_a_node_learns_it_by_a_sync,
     a_peer_is_in_step_only_if_it_has_the_newest_records,
     sync_dials_absent_peers_and_names_the_unreached,
+    sync_gives_up_on_a_peer_that_does_not_answer,
     sync_does_not_wait_for_the_next_attempt,
     a_publication_that_reaches_nobody_says_so,
 ])
