@@ -11,6 +11,7 @@
 #include "../write/input.h"
 #include "formats/input/ago.h"
 #include "store/chain/chain.h"
+#include "store/delivery/cut_off.h"
 
 #define SINCE_DEFAULT "yesterday"
 #define LIMIT_DEFAULT 10
@@ -21,6 +22,15 @@ struct listing {
     struct fmt_doc doc;
     json_t *desks;
 };
+
+static bool is_cut_off(const struct cli_news_query *query)
+{
+    const struct store_delivery_question question = {
+        .ledger = query->ledger, .view = query->view, .desk = query->team};
+
+    return query->team != NULL &&
+           store_contact_since(&question, UINT64_MAX) == STORE_CONTACT_NONE;
+}
 
 /* Adds a desk's object to the listing, and lends it. */
 static json_t *begin_desk(struct listing *listing, bool has_key)
@@ -35,6 +45,7 @@ static json_t *begin_desk(struct listing *listing, bool has_key)
                      team != NULL ? store_team_name(listing->news.view, team)
                                   : ASSAY_BYTES_NONE);
     fmt_doc_put_bool(doc, desk, "has_key", has_key);
+    fmt_doc_put_bool(doc, desk, "is_cut_off", is_cut_off(&listing->news));
     fmt_doc_add(doc, listing->desks, desk);
     return doc->has_failed ? NULL : desk;
 }

@@ -213,6 +213,10 @@ static void put_waiting(struct cli_term *term, const json_t *desk)
         cli_putf(term, CLI_PLAIN, " (%zu for colleagues)", others);
     }
     cli_end(term);
+    if (json_is_true(json_object_get(desk, "is_cut_off"))) {
+        put_paragraph(term, "No colleague or partner is connected, so there "
+                            "may be more. See: assay peers");
+    }
     if (!has_key && count > 0) {
         put_paragraph(term, "No member's key is here, so use the desk app for "
                             "whatever has to be signed.");

@@ -58,7 +58,7 @@ static void put_unknown(const struct words *words)
     const size_t end = delivery->count - delivery->has_count;
     const size_t count = end - delivery->lacking_count;
 
-    if (count == 0) {
+    if (count == 0 || (count == delivery->count && words->is_brief)) {
         return;
     }
     if (count == 1) {
@@ -82,7 +82,13 @@ static void put_report(const struct words *words)
     if (words->is_brief && named_count > BRIEF_NAMES_MAX) {
         named_count = BRIEF_NAMES_MAX - 1;
     }
-    put_count(words);
+    if (delivery->has_count + delivery->lacking_count == 0) {
+        cli_putf(words->term, CLI_WARN,
+                 "This node doesn't know which desks have this %s.",
+                 store_tracked_word(delivery->sort));
+    } else {
+        put_count(words);
+    }
     for (size_t i = 0; i < named_count; i++) {
         put_lacking(words, &delivery->desks[i]);
     }

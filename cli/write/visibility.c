@@ -1,74 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "visibility.h"
 
-#include "../optional_ledger.h"
-#include "../peer_list.h"
 #include "../report.h"
 #include "../terminal/term.h"
+#include "departure.h"
 #include "formats/text/display.h"
 #include "store/contents.h"
-#include "store/delivery/cut_off.h"
 #include "store/desk/stage.h"
-#include "store/teams/follows.h"
 #include "system/files.h"
 
 #include <fcntl.h>
-
-static enum store_contact find_contact(const struct cli_context *context)
-{
-    const struct assay_id *chosen = cli_context_desk(context);
-    struct store_delivery_question question = {
-        .ledger = cli_optional_ledger_open(context)};
-    enum store_contact contact = STORE_CONTACT_NEEDLESS;
-    struct store_teams own = {NULL, 0};
-
-    if (question.ledger != NULL &&
-        store_view_begin(question.ledger, STORE_NOW, &question.view) ==
-            ASSAY_OK &&
-        store_own_teams(question.ledger, question.view, &own) == ASSAY_OK) {
-        for (size_t i = 0; contact == STORE_CONTACT_NEEDLESS && i < own.count;
-             i++) {
-            question.desk = chosen != NULL ? chosen : &own.ids[i];
-            contact = store_contact_since(&question, UINT64_MAX);
-        }
-    }
-    store_teams_clear(&own);
-    store_view_end(question.view);
-    store_ledger_close(question.ledger);
-    return contact;
-}
-
-/* A connection can be dead for a minute before the node notices. */
-static bool is_confirmed(struct cli_context *context)
-{
-    const struct cli_args none = {.option_count = 0};
-    struct cli_client *client = NULL;
-    bool is_taken = true;
-
-    if (cli_client_open(context, &none, true, &client) == CLI_DONE) {
-        (void)cli_peers_await(client, &is_taken);
-    }
-    cli_client_close(client);
-    return is_taken;
-}
-
-/* Scripts don't wait for a confirmation. */
-static void tell_if_cut_off(struct cli_context *context)
-{
-    const enum store_contact contact = find_contact(context);
-
-    if (contact == STORE_CONTACT_NOT_RUNNING) {
-        cli_note("This has reached no other node yet, since your node is not "
-                 "running. It goes out when you start assayd, or sync with "
-                 "another node. See: assay help sync");
-    } else if (contact == STORE_CONTACT_NONE) {
-        cli_note("This has reached no other node yet. It goes out when one "
-                 "connects. See: assay peers");
-    } else if (contact == STORE_CONTACT_MADE && cli_is_terminal(stderr) &&
-               !is_confirmed(context)) {
-        cli_note("No other node has confirmed this yet. See: assay peers");
-    }
-}
 
 enum cli_exit cli_visibility_check_public(struct store_view *view,
                                           const char *text,
@@ -133,6 +74,6 @@ void cli_visibility_tell(struct cli_context *context)
     }
     if (publishing->at_s == 0 &&
         (count > 0 || publishing->has_public || publishing->has_removal)) {
-        tell_if_cut_off(context);
+        cli_departure_tell(context);
     }
 }

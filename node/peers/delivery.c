@@ -155,6 +155,12 @@ static void find_recipients(struct node_delivery *delivery,
 
 /* --- Nodes that are not connected */
 
+/* This node may not ask, which says nothing about the desk's other nodes. */
+static bool is_barred(enum store_peer_reason reason)
+{
+    return reason == STORE_PEER_REFUSED || reason == STORE_PEER_PRIVATE_ADDRESS;
+}
+
 static void note_away(struct node_delivery_desk *desk,
                       const struct assay_key *node)
 {
@@ -229,13 +235,12 @@ static uint64_t dial_if_due(struct node_delivery *delivery,
 static bool is_away(const struct node_delivery *delivery,
                     const struct assay_key *node)
 {
-    const bool is_untried =
-        node_neighbours_is_kept(delivery->neighbours, node) &&
-        node_states_get(delivery->states, node).reason ==
-            STORE_PEER_NEVER_TRIED;
+    const struct store_peer_state state =
+        node_states_get(delivery->states, node);
 
-    return !is_untried &&
-           !node_neighbours_is_only_ally(delivery->neighbours, node);
+    return !node_neighbours_is_only_ally(delivery->neighbours, node) &&
+           !is_barred(state.reason) &&
+           (state.reason != STORE_PEER_NEVER_TRIED || state.heard_s != 0);
 }
 
 /* Returns when to look again. */
@@ -406,12 +411,13 @@ void node_delivery_synced(struct node_delivery *delivery,
 {
     const struct assay_key *node = &result->progress.node;
     struct node_delivery_rest *rest = rest_of(delivery, node);
+    const bool was_away = result->is_absent && !is_barred(result->reason);
 
     if (rest != NULL) {
         rest->dialled_s = node_clock_wall_s();
         rest->turn += result->is_absent;
     }
-    for (size_t i = 0; result->is_absent && i < delivery->desk_count; i++) {
+    for (size_t i = 0; was_away && i < delivery->desk_count; i++) {
         note_away(&delivery->desks[i], node);
     }
     delivery->dial_count--;

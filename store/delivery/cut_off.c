@@ -9,21 +9,6 @@
 
 #include <stdlib.h>
 
-static bool has_heard(const struct store_peer_states *peers, uint64_t since_s)
-{
-    for (size_t i = 0; i < peers->count; i++) {
-        const struct store_peer_state *peer = &peers->list[i];
-        const bool is_connected =
-            peers->is_running && peer->reason == STORE_PEER_CONNECTED;
-
-        if (!peer->takes_nothing &&
-            (is_connected || peer->heard_s >= since_s)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Peers of the configuration show only as the running node's attempts. */
 static bool has_tried(const struct store_peer_states *peers)
 {
@@ -108,7 +93,7 @@ store_contact_since(const struct store_delivery_question *question,
     if (store_peer_states_read(question->ledger, &peers) != ASSAY_OK) {
         return STORE_CONTACT_NEEDLESS;
     }
-    if (has_heard(&peers, since_s)) {
+    if (store_peers_have_heard(&peers, since_s)) {
         contact = STORE_CONTACT_MADE;
     } else if (has_tried(&peers) || has_further_node(question) ||
                has_recipient(question, &peers)) {

@@ -119,6 +119,14 @@ static bool is_lacking(enum store_answer answer)
     return answer == STORE_ANSWER_LACKS || answer == STORE_ANSWER_UNREACHED;
 }
 
+/* A laptop may reach only its desk's server, which then knows more. */
+static bool has_left_here(const struct facts *facts, size_t index)
+{
+    return facts->is_chosen[index] &&
+           store_peers_have_heard(&facts->peers,
+                                  facts->answers.tracked[index].since_s);
+}
+
 static void keep_undelivered(struct facts *facts)
 {
     bool is_lacked[STORE_TRACKED_MAX] = {false};
@@ -134,7 +142,8 @@ static void keep_undelivered(struct facts *facts)
         }
     }
     for (size_t at = 0; at < STORE_TRACKED_MAX; at++) {
-        facts->is_chosen[at] &= is_lacked[at] || !is_had[at];
+        facts->is_chosen[at] &=
+            is_lacked[at] || (!is_had[at] && !has_left_here(facts, at));
     }
 }
 
@@ -279,6 +288,27 @@ store_delivery_overdue(const struct store_delivery_question *question,
     }
     clear_facts(&facts);
     return err;
+}
+
+bool store_delivery_has_new(const struct store_delivery_question *question,
+                            struct assay_id *claim_out)
+{
+    static const struct assay_id none;
+    struct facts facts = {.question = question};
+    bool is_found = false;
+
+    if (load_recipients(&facts) == ASSAY_OK && facts.recipients.count > 0 &&
+        load_answers(&facts) == ASSAY_OK) {
+        for (size_t i = facts.answers.count; !is_found && i-- > 0;) {
+            const struct store_tracked *tracked = &facts.answers.tracked[i];
+
+            is_found = tracked->since_s >= question->now_s &&
+                       !assay_id_equal(&tracked->claim, &none);
+            *claim_out = tracked->claim;
+        }
+    }
+    clear_facts(&facts);
+    return is_found;
 }
 
 size_t store_delivery_checks(struct store_view *view,

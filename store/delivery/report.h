@@ -47,12 +47,17 @@ store_delivery_of_check(const struct store_delivery_question *question,
                         const struct assay_id *claim,
                         struct store_delivery *delivery_out);
 
-/* The same for all that is overdue: a desk lacks it, or no desk is known to
- * have it. */
+/* The same for all that is overdue: a desk lacks it, or it is not known to have
+ * left this node. */
 ASSAY_MUST_CHECK
 enum assay_err
 store_delivery_overdue(const struct store_delivery_question *question,
                        struct store_delivery *delivery_out);
+
+/* Whether a check has got a tracked record at the question's time or later, and
+ * there are desks to ask. False after an error. */
+bool store_delivery_has_new(const struct store_delivery_question *question,
+                            struct assay_id *claim_out);
 
 /* Lists the reported checks by their current wordings, the newest first, and
  * returns how many there are. */

@@ -203,6 +203,22 @@ static enum assay_err replace(int folder, struct assay_bytes bytes,
     return err;
 }
 
+bool store_peers_have_heard(const struct store_peer_states *peers,
+                            uint64_t since_s)
+{
+    for (size_t i = 0; i < peers->count; i++) {
+        const struct store_peer_state *peer = &peers->list[i];
+        const bool is_connected =
+            peers->is_running && peer->reason == STORE_PEER_CONNECTED;
+
+        if (!peer->takes_nothing &&
+            (is_connected || peer->heard_s >= since_s)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 struct assay_bytes store_peer_text_plain(struct assay_bytes text)
 {
     static const struct {

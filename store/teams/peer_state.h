@@ -69,6 +69,11 @@ store_peer_states_get(const struct store_peer_states *states,
 /* A word that never changes, such as "name-not-found". */
 const char *store_peer_reason_word(enum store_peer_reason reason);
 
+/* Whether a peer that takes records from here is connected, or was heard at a
+ * time or later. */
+bool store_peers_have_heard(const struct store_peer_states *peers,
+                            uint64_t since_s);
+
 /* The log names a close by its code. This gives a C string with plain words
  * for the closes that are nobody's fault, and any other text as it is. */
 struct assay_bytes store_peer_text_plain(struct assay_bytes text);

@@ -71,6 +71,7 @@ class Scene:
         until(lambda: self.own.peer(desk)["reason"], "the desk is away")
 
 
+UNKNOWN = "This node doesn't know which desks have this correction."
 AWAY = r"Coast Desk lacks it as far as Assay knows, and was last heard on \d.* UTC\."
 
 
@@ -273,7 +274,7 @@ def a_damaged_memo_is_made_again(folder, start):
     whole = memo.read_bytes()
     for damaged in (whole[:-1], whole[:40], whole[:-1] + b"\x07", b""):
         memo.write_bytes(damaged)
-        scene.own.reports(scene.claim, r"0 of 2 desks have this correction\. 2 are unknown\. .*")
+        scene.own.reports(scene.claim, rf"{UNKNOWN} Your node is not running, .*")
     scene.own.start()
     scene.own.reports(scene.claim, r"2 of 2 desks have this correction\.")
 
@@ -291,6 +292,23 @@ def a_laptop_without_a_node_learns_it_by_a_sync(folder, start):
     until(has_it, "the answer")
 
 
+def a_colleagues_laptop_does_not_guess(folder, start):
+    """It reaches its desk's server, but may not dial the partners' private addresses."""
+    scene = Scene(folder, start)
+    own, ben = scene.own, Ledger(folder, "ben", env=scene.clock.env)
+    join = ["team", "join", own.run("team", "invite", "--role", "editor"), "--name=Ben", "--allow-private"]
+    own.run("team", "invite", "--confirm", ben.run(*join, code=5))
+    ben.run(*join)
+    start(ben).ready()
+    own.correct(scene.claim)
+    own.reports(scene.claim, r"2 of 2 desks have this correction\.")
+    until(lambda: Desk.report(ben, scene.claim), "the laptop has the correction and the partners")
+    ben.run("sync")
+    same(Desk.report(ben, scene.claim), UNKNOWN)
+    scene.clock.set(HOUR + 60)
+    same(ben.json("inbox")["desks"][0]["waiting"], [])
+
+
 def a_peer_is_in_step_only_if_it_has_the_newest_records(folder, start):
     scene = Scene(folder, start)
     page = "/" + scene.own.run("open", "--operator", "--no-browser").split("/", 3)[3]
@@ -300,9 +318,10 @@ def a_peer_is_in_step_only_if_it_has_the_newest_records(folder, start):
     seen = scene.own.on_terminal("edit", scene.claim, "--rating", "true", "--correction", "We misread it.",
                                  "--publish", "--yes")
     check("No other node has confirmed this yet" in seen, seen)
+    check(f"To see which desks have it: assay chain {scene.claim[:14]}" in seen, seen)
     check(b": in step" not in scene.own.node.get(page)[1], "The operator's page has a frozen peer in step.")
     check(not scene.own.peer(scene.coast)["is_synced"], "A frozen peer is in step.")
-    same(scene.own.report(scene.claim), "0 of 2 desks have this correction. 2 are unknown.")
+    same(scene.own.report(scene.claim), UNKNOWN)
     scene.coast.node.process.send_signal(signal.SIGCONT)
     until(lambda: scene.own.peer(scene.coast)["is_synced"], "in step again")
 
@@ -359,6 +378,7 @@ def a_publication_that_reaches_nobody_says_so(folder, start):
 
     until(is_told, "the warning")
     same(own.report(scene.claim), "This check has reached no other node yet. See: assay peers")
+    check("No colleague or partner is connected" in own.run("inbox"), own.run("inbox"))
     taken, _ = own.publish("A pupil was late.")
     own.run("takedown", taken, "--reason", "A minor.")
     check("This has reached no other node yet" in own.said, own.said)
@@ -393,6 +413,7 @@ main([a_released_partner_answers] if RELEASED else [
     many_corrections_take_several_questions,
     a_damaged_memo_is_made_again,
     a_laptop_without_a_node_learns_it_by_a_sync,
+    a_colleagues_laptop_does_not_guess,
     a_peer_is_in_step_only_if_it_has_the_newest_records,
     sync_dials_absent_peers_and_names_the_unreached,
     sync_gives_up_on_a_peer_that_does_not_answer,

@@ -94,7 +94,8 @@ class Desk(Host):
         said = " ".join(self.ledger.said.split())
         found = re.search(r"(\d+) of (\d+) desks? ha(.*)", said)
         if not found:
-            return 0, 0, set()
+            names = set(re.findall(r"Desk \d+", said.partition("know which desks")[2]))
+            return 0, len(names), names
         return int(found[1]), int(found[2]), set(re.findall(r"Desk \d+", found[3]))
 
     def add_partner(self, other):

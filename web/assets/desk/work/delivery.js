@@ -47,10 +47,12 @@ export function deliverySection({ delivery, is_cut_off: isCutOff }) {
   }
   const count = delivery.desks.length;
   const has = countOf(delivery.desks, "has");
+  const isKnown = countOf(delivery.desks, "unknown") < count;
+  const summary = t(`delivery.${isKnown ? delivery.of : "none"}`, { has, count });
   return section(
     "delivery",
-    h("p", "", h("b", "", t(`delivery.${delivery.of}`, { has, count }))),
-    lackingView(delivery),
+    h("p", "", h("b", "", summary)),
+    isKnown && lackingView(delivery),
     has < count && !delivery.is_asking && h("p", "small", t("delivery.ended")),
     has > 0 && h("p", "small", t("delivery.no-promise")),
     allView(delivery),
