@@ -4,10 +4,13 @@
 #include "../render/render_tree.h"
 #include "../report.h"
 #include "../subfolder.h"
+#include "../terminal/lines.h"
 #include "../write/retractions.h"
 #include "../write/statement.h"
+#include "formats/text/display.h"
 #include "protocol/kinds/team.h"
 #include "protocol/rules/holding.h"
+#include "store/acts/admit.h"
 #include "store/keys/node_key.h"
 #include "store/teams/access_entries.h"
 #include "store/teams/grants.h"
@@ -189,6 +192,36 @@ static enum assay_err put_desks(struct cli_page *page,
     return err;
 }
 
+/* An older "assay team revoke" leaves the nodes that were carried for a member.
+ */
+static enum assay_err tell_left_behind(const struct cli_context *context,
+                                       struct store_view *view,
+                                       const struct assay_id *team)
+{
+    struct assay_desk_node node = {.cursor = 0};
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_team_next_node(view, team, &node)) == ASSAY_OK) {
+        struct assay_buffer command = {0};
+        char id[ASSAY_ID_TEXT_MAX];
+
+        if (!store_admission_is_left_behind(view, &node)) {
+            continue;
+        }
+        (void)fflush(stdout);
+        cli_note(
+            "A removed member's node still gets your drafts. To remove it:");
+        cli_shell_begin(&command, context->ledger_option);
+        assay_id_format(ASSAY_ID_NODE, node.key.bytes, id);
+        cli_shell_add(&command, " desk remove ", assay_bytes_of(id));
+        fmt_id_short(ASSAY_ID_TEAM, team->hash, 0, id);
+        cli_shell_add(&command, " --team ", assay_bytes_of(id));
+        err = cli_shell_print(&command);
+    }
+    return assay_allow_not_found(err);
+}
+
 static enum cli_exit run_list(struct cli_context *context,
                               const struct cli_args *args)
 {
@@ -214,6 +247,11 @@ static enum cli_exit run_list(struct cli_context *context,
             &page,
             put_desks(&page, context->ledger, own != NULL ? own : &team, count),
             "assay-list/1");
+    }
+    for (size_t i = 0; code == CLI_DONE && i < count; i++) {
+        code = cli_context_err(
+            context,
+            tell_left_behind(context, view, own != NULL ? &own[i] : &team));
     }
     free(own);
     store_view_end(view);

@@ -48,7 +48,11 @@ static enum assay_err host(struct store_batch *batch, struct opening *opening)
                              : ASSAY_OK;
 
     for (size_t i = 0; err == ASSAY_OK && i < teams->count; i++) {
-        if (!store_hosted_has(store_batch_view(batch), &teams->ids[i])) {
+        struct store_view *view = store_batch_view(batch);
+        struct assay_id record;
+
+        if (!store_hosted_has(view, &teams->ids[i]) ||
+            store_hosted_only_invites(view, &teams->ids[i], &record)) {
             err = store_hosted_add(batch, &teams->ids[i]);
         }
     }

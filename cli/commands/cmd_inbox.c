@@ -3,6 +3,7 @@
 #include "../client.h"
 #include "../inbox/conditions.h"
 #include "../inbox/dismiss.h"
+#include "../inbox/fallen.h"
 #include "../inbox/news.h"
 #include "../inbox/rows.h"
 #include "../inbox/text.h"
@@ -61,6 +62,9 @@ static enum cli_exit add_desk(void *context, struct cli_inbox *inbox)
 
     if (err == ASSAY_OK) {
         err = cli_inbox_put_news(&listing->news, &listing->doc, desk);
+    }
+    if (err == ASSAY_OK) {
+        err = cli_inbox_tell_fallen(inbox);
     }
     return cli_context_err(listing->context, err);
 }

@@ -5,6 +5,7 @@
 #include "../report.h"
 #include "../room_node.h"
 #include "../team_option.h"
+#include "../terminal/lines.h"
 #include "../write/admission.h"
 #include "../write/confirm.h"
 #include "formats/url/split.h"
@@ -31,6 +32,7 @@ struct inviting {
     struct cli_signer signer;
     char room[ASSAY_ADDRESS_MAX + 1]; /* Ends in a slash. */
     char secret[STORE_SECRET_SIZE];
+    struct assay_id node_record; /* Zeros, unless this run has signed it. */
 };
 
 static bool has_key(struct store_ledger *ledger, const struct assay_key *key)
@@ -112,6 +114,33 @@ static enum cli_exit take_room(struct inviting *inviting, const char *url)
     return CLI_DONE;
 }
 
+static bool is_loopback(const char *url)
+{
+    const struct assay_bytes host = fmt_url_host(assay_bytes_of(url));
+
+    return assay_ascii_has(host, 0, "127.") ||
+           assay_ascii_has(host, 0, "[::1]");
+}
+
+/* A node that has opened its room on request looks like one behind a proxy. */
+static void warn_of_room(const struct inviting *inviting,
+                         const struct cli_room_node *node)
+{
+    if (strcmp(inviting->room, node->url) == 0) {
+        return;
+    }
+    if (node->is_new) {
+        cli_note("The link leads nowhere yet, because your node runs without "
+                 "--http. Start it again so that it answers at %s, as "
+                 "in: " START_NODE,
+                 inviting->room);
+    } else if (is_loopback(node->url) && cli_args_has(inviting->args, "url")) {
+        cli_note("Check that %s leads to your node. If the node runs without "
+                 "--http, start it again, as in: " START_NODE,
+                 inviting->room);
+    }
+}
+
 /* The node takes the colleague's request, so it has to run and serve HTTP. */
 static enum cli_exit find_room(struct inviting *inviting)
 {
@@ -134,7 +163,24 @@ static enum cli_exit find_room(struct inviting *inviting)
     if (code == CLI_DONE && (url != NULL || inviting->room[0] == '\0')) {
         code = take_room(inviting, url != NULL ? url : node.url);
     }
-    return code == CLI_DONE ? cli_context_open(context, STORE_WRITE) : code;
+    if (code != CLI_DONE) {
+        return code;
+    }
+    warn_of_room(inviting, &node);
+    return cli_context_open(context, STORE_WRITE);
+}
+
+static void tell_of_setup(const struct inviting *inviting, bool was_hosted)
+{
+    const char *app = "serves the desk app to your team on its HTTP address";
+
+    if (!assay_id_equal(&inviting->node_record, &(struct assay_id){{0}})) {
+        cli_note(
+            "From now on, this node is a desk node, which gets drafts%s%s.",
+            was_hosted ? "" : ", and ", was_hosted ? "" : app);
+    } else if (!was_hosted) {
+        cli_note("From now on, this node %s.", app);
+    }
 }
 
 static enum cli_exit issue(struct inviting *inviting)
@@ -147,8 +193,12 @@ static enum cli_exit issue(struct inviting *inviting)
     if (code != CLI_DONE) {
         return code;
     }
-    if (!store_hosted_has(store_batch_view(batch), &inviting->team)) {
-        err = store_hosted_add(batch, &inviting->team);
+    const bool was_hosted =
+        store_hosted_has(store_batch_view(batch), &inviting->team);
+
+    if (!was_hosted) {
+        err = store_hosted_add_inviter(batch, &inviting->team,
+                                       &inviting->node_record);
     }
     if (err == ASSAY_OK) {
         err = partners_join_invite(batch, &inviting->team, inviting->role,
@@ -158,13 +208,16 @@ static enum cli_exit issue(struct inviting *inviting)
         cli_report("the desk has too many open invitations. Use one of those.");
     }
     code = err == ASSAY_E_LIMIT ? CLI_REFUSED : cli_context_err(context, err);
-    return cli_context_batch_end(context, batch, code);
+    code = cli_context_batch_end(context, batch, code);
+    if (code == CLI_DONE) {
+        tell_of_setup(inviting, was_hosted);
+    }
+    return code;
 }
 
 static enum cli_exit print_link(const struct inviting *inviting)
 {
     const struct assay_bytes room = assay_bytes_of(inviting->room);
-    const struct assay_bytes host = fmt_url_host(room);
 
     (void)printf("%s" PARTNERS_JOIN_PATH "%s\n", inviting->room,
                  inviting->secret);
@@ -173,7 +226,7 @@ static enum cli_exit print_link(const struct inviting *inviting)
              "days. They run: assay team join LINK%s",
              assay_role_name(inviting->role), PARTNERS_JOIN_DAYS,
              assay_ascii_has(room, 0, "https:") ? "" : " --allow-private");
-    if (assay_ascii_has(host, 0, "127.") || assay_ascii_has(host, 0, "[::1]")) {
+    if (is_loopback(inviting->room)) {
         cli_note("The link works only on this computer. For another one, give "
                  "--url, or start the node with this computer's address in "
                  "your network: " START_NODE);
@@ -246,12 +299,25 @@ static enum cli_exit await_colleague(struct inviting *inviting)
     return code;
 }
 
+static enum cli_exit suggest_confirm(struct cli_context *context)
+{
+    struct assay_buffer command = {0};
+
+    cli_note("They then see 16 characters. To admit them:");
+    cli_shell_begin(&command, context->ledger_option);
+    assay_buffer_add(&command,
+                     assay_bytes_of(" team invite --confirm \"CHARACTERS\""));
+    cli_shell_add(&command, " --team ", assay_bytes_of(context->team_option));
+    return cli_context_err(context, cli_shell_print(&command));
+}
+
 static enum cli_exit invite(struct inviting *inviting)
 {
     enum cli_exit code = find_room(inviting);
 
     if (code == CLI_DONE && inviting->has_root) {
-        code = cli_own_node_add(inviting->context, &inviting->signer);
+        code = cli_own_node_add(inviting->context, &inviting->signer,
+                                &inviting->node_record);
     }
     if (code == CLI_DONE) {
         code = issue(inviting);
@@ -265,13 +331,11 @@ static enum cli_exit invite(struct inviting *inviting)
     if (!inviting->has_root) {
         cli_note("The root key is not in this ledger. Its holder admits your "
                  "colleague in this node's desk app, under People.");
-    } else if (cli_confirm_asks(inviting->args)) {
-        return await_colleague(inviting);
-    } else {
-        cli_note("They then see 16 characters. To admit them: assay team "
-                 "invite --confirm \"CHARACTERS\"");
+        return CLI_DONE;
     }
-    return CLI_DONE;
+    return cli_confirm_asks(inviting->args)
+               ? await_colleague(inviting)
+               : suggest_confirm(inviting->context);
 }
 
 static enum cli_exit confirm(struct inviting *inviting)
@@ -318,7 +382,9 @@ static enum cli_exit run(struct cli_context *context,
 
 static const struct cli_option options[] = {
     {"role", "checker|editor|archivist",
-     "the colleague's role (default: checker)", false, false},
+     "the colleague's role (default: checker; with --confirm, that of the "
+     "invitation)",
+     false, false},
     {"url", "URL", "the address at which the colleague reaches your node",
      false, false},
     {"confirm", "CHARACTERS",
@@ -347,7 +413,8 @@ const struct cli_command cli_cmd_team_invite = {
         "it begins with https. On a terminal, the command waits for that, and "
         "asks whether both screens show the same characters. If a request is "
         "waiting already, it asks about that instead. Without a terminal, run "
-        "it again with --confirm. The team's root key signs the admission.",
+        "it again with --confirm, which also takes --role. The team's root key "
+        "signs the admission.",
     .example = "assay team invite --role checker",
     .run = run,
 };

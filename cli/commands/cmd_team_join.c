@@ -7,6 +7,7 @@
 #include "../partners/join_link.h"
 #include "../partners/own_node.h"
 #include "../report.h"
+#include "../write/admission.h"
 #include "../write/confirm.h"
 #include "../write/found.h"
 #include "formats/input/typed_value.h"
@@ -94,12 +95,30 @@ static enum cli_exit take_key(struct joining *joining)
                             : code;
 }
 
+/* Any server can name any team, and a member's entry would count at once. */
+static enum cli_exit check_node(struct store_view *view,
+                                const struct store_desk_peer *peer)
+{
+    if (store_team_newest_grant(view, &peer->team, &peer->member) == NULL ||
+        store_team_has_node(view, &peer->team, &peer->node)) {
+        return CLI_DONE;
+    }
+    cli_report("you are a member of the team that this link names, but the "
+               "link's node is not one of that desk's. Don't use the link "
+               "unless a colleague has sent it. If one has, fetch the desk's "
+               "records and try again: assay sync");
+    return CLI_REFUSED;
+}
+
 static enum cli_exit remember(const struct joining *joining)
 {
     struct cli_context *context = joining->context;
     struct store_batch *batch = NULL;
     enum cli_exit code = cli_context_batch(context, &batch);
 
+    if (code == CLI_DONE) {
+        code = check_node(store_batch_view(batch), &joining->link.peer);
+    }
     if (code == CLI_DONE) {
         code = cli_context_err(
             context, store_desk_peers_put(batch, &joining->link.peer));
@@ -194,8 +213,7 @@ static enum cli_exit report_declined(const struct joining *joining)
     enum cli_exit code = cli_context_batch(context, &batch);
 
     if (code == CLI_DONE) {
-        code = cli_context_err(context, store_desk_peers_forget_request(
-                                            batch, &peer->team, &peer->member));
+        code = cli_context_err(context, store_desk_peers_remove(batch, peer));
     }
     cli_report("the desk has not admitted you: your request was declined or "
                "has expired, or your key was removed. Ask your colleague for a "
@@ -245,11 +263,10 @@ static enum cli_exit welcome(const struct joining *joining)
     }
     const struct assay_bytes name = store_team_name(view, &signer->team);
 
-    cli_note("You have joined %.*s as %s, and your verdicts need %u "
-             "sign-off%s.",
+    cli_note("You have joined %.*s as %s, and your verdicts need %s.",
              (int)name.len, name.len > 0 ? (const char *)name.data : "",
-             assay_role_name(signer->role), (unsigned)signer->signoffs,
-             signer->signoffs == 1 ? "" : "s");
+             assay_role_name(signer->role),
+             cli_admission_needs(signer->signoffs).text);
     if (!store_team_has_node(view, &signer->team, &joining->link.peer.node)) {
         cli_note("Drafts don't travel yet, because the desk has not added its "
                  "own node. An editor does that there, under Settings or with: "

@@ -6,6 +6,7 @@
 #include "../write/confirm.h"
 #include "../write/team.h"
 #include "protocol/key.h"
+#include "store/acts/successors.h"
 #include "store/log.h"
 #include "store/view_rules.h"
 
@@ -33,15 +34,24 @@ static enum cli_exit take_key(struct cli_context *context, const char *text,
     return CLI_DONE;
 }
 
-static void tell_of_grant(const struct store_admission *admission,
+/* Returns whether the grant ends. */
+static bool tell_of_grant(struct store_view *view,
+                          const struct store_admission *admission,
                           const struct assay_authority *old)
 {
-    if (store_admission_replaces(admission, old)) {
-        cli_note("This changes the member's sign-offs as %s from %u to %u. "
-                 "Their work and nodes stay. If they work on another computer, "
-                 "what it has not synced with this ledger becomes invalid.",
-                 assay_role_name(old->role), (unsigned)old->signoffs,
-                 (unsigned)admission->signoffs);
+    const bool is_replaced = store_admission_replaces(view, admission, old);
+    const bool ends = is_replaced && old->signoffs < admission->signoffs;
+
+    if (ends) {
+        cli_note("If the member works on another computer, let them sync "
+                 "first: what this ledger lacks of their work becomes invalid. "
+                 "The rest stays, and so do their nodes.");
+    }
+    if (is_replaced) {
+        cli_note("Their verdicts as %s will need %s. So far they need %s.",
+                 assay_role_name(old->role),
+                 cli_admission_needs(admission->signoffs).text,
+                 cli_admission_needs(old->signoffs).text);
     } else if (old->is_root || old->role != admission->role) {
         cli_note("This key already signs for the team, as %s. Both roles "
                  "are valid now. To end the old one: assay team revoke",
@@ -49,13 +59,14 @@ static void tell_of_grant(const struct store_admission *admission,
     } else {
         cli_note("This key already signs for the team on these terms.");
     }
+    return ends;
 }
 
 /* Says what becomes of the grants that the key has already. */
 static enum assay_err tell_of_grants(struct store_view *view,
                                      const struct assay_id *team,
                                      const struct store_admission *admission,
-                                     bool *replaces_out)
+                                     bool *ends_out)
 {
     const struct store_log_query query = {team, &admission->key};
     const struct assay_authority *old = NULL;
@@ -64,8 +75,9 @@ static enum assay_err tell_of_grants(struct store_view *view,
 
     while ((err = store_view_next_signer(view, &query, &after, &old)) ==
            ASSAY_OK) {
-        tell_of_grant(admission, old);
-        *replaces_out |= store_admission_replaces(admission, old);
+        if (store_successor_is_current(view, old)) {
+            *ends_out |= tell_of_grant(view, admission, old);
+        }
     }
     return assay_allow_not_found(err);
 }
@@ -76,7 +88,7 @@ static enum cli_exit prepare(struct cli_context *context,
                              struct store_admission *admission)
 {
     struct store_view *view = NULL;
-    bool replaces = false;
+    bool ends = false;
     enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
     enum assay_err err = ASSAY_OK;
 
@@ -84,13 +96,13 @@ static enum cli_exit prepare(struct cli_context *context,
         err = cli_admission_signoffs(view, team, &admission->signoffs);
     }
     if (code == CLI_DONE && err == ASSAY_OK) {
-        err = tell_of_grants(view, team, admission, &replaces);
+        err = tell_of_grants(view, team, admission, &ends);
     }
     if (err != ASSAY_OK) {
         code = cli_report_err("the team", err, NULL);
     }
     store_view_end(view);
-    return code == CLI_DONE && replaces && cli_confirm_asks(args)
+    return code == CLI_DONE && ends && cli_confirm_asks(args)
                ? cli_confirm_ask()
                : code;
 }
@@ -156,9 +168,9 @@ const struct cli_command cli_cmd_team_member = {
         "can sign as soon as the team's records are there. To get drafts and "
         "names as well, the member runs \"assay desk add\". A link does all "
         "this in one step; see: assay help team invite\n\nAdmitting a member "
-        "again in the same role replaces the sign-offs of that role. Their "
-        "work and nodes stay, as far as this ledger has them, so let them sync "
-        "first.",
+        "again in the same role replaces the sign-offs of that role. Before "
+        "you ask for more, let them sync: of their work, only what this ledger "
+        "has stays valid.",
     .example = "assay team member ben --name \"Ben Ito\" --role editor",
     .run = run,
 };

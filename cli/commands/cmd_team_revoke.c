@@ -7,6 +7,7 @@
 #include "../write/statement.h"
 #include "../write/team.h"
 #include "store/acts/admit.h"
+#include "store/acts/successors.h"
 #include "store/log.h"
 #include "store/teams/grants.h"
 #include "store/view_rules.h"
@@ -19,6 +20,9 @@
 struct ending {
     struct store_log log;
     struct assay_grant grant;
+    struct assay_id successor; /* Zeros if it has none. */
+    bool is_earlier;           /* A change of terms has ended it already. */
+    bool is_kept;              /* Such a grant needs no second revocation. */
 };
 
 struct endings {
@@ -63,15 +67,41 @@ static bool is_meant(const struct target *target, const struct store_log *log)
                              : assay_key_equal(&log->key, &target->key);
 }
 
-static enum assay_err add_ending(struct endings *endings,
-                                 const struct store_log *log)
+static struct ending *ending_of(const struct endings *endings,
+                                const struct assay_id *grant)
 {
-    const struct ending ending = {.log = *log, .grant = {.target = log->grant}};
+    for (size_t i = 0; i < endings->count; i++) {
+        if (assay_id_equal(&endings->items[i].log.grant, grant)) {
+            return &endings->items[i];
+        }
+    }
+    return NULL;
+}
 
+static enum assay_err add_ending(struct endings *endings,
+                                 const struct store_log *log,
+                                 const struct assay_authority *successor,
+                                 bool is_earlier)
+{
+    struct ending ending = {
+        .log = *log, .grant = {.target = log->grant}, .is_earlier = is_earlier};
+
+    if (successor != NULL) {
+        ending.successor = successor->grant;
+    }
     if (endings->count == ENDINGS_MAX) {
         return ASSAY_E_LIMIT;
     }
     return SYSTEM_ARRAY_PUSH(endings->items, endings->count, &ending);
+}
+
+/* By its id, a grant that a change of terms has ended can be cut further. */
+static bool can_end(struct store_view *view, const struct target *target,
+                    const struct assay_authority *authority)
+{
+    return store_authority_may_sign(authority) ||
+           (target->is_record && authority != NULL &&
+            store_successor_of(view, authority) != NULL);
 }
 
 /* Collects the members' grants that are meant and stand; a root's is only
@@ -94,16 +124,50 @@ static enum assay_err collect(struct store_view *view,
             continue;
         }
         err = store_view_authority(view, &log.grant, &authority);
-        if (err != ASSAY_OK || !store_authority_may_sign(authority)) {
+        if (err != ASSAY_OK || !can_end(view, target, authority)) {
             continue;
         }
         if (log.is_root) {
             ++*root_count;
         } else {
-            err = add_ending(endings, &log);
+            err = add_ending(endings, &log, store_successor_of(view, authority),
+                             false);
         }
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+/* Adds the grant whose place an ending's has taken. A record stands for one
+ * role. */
+static enum assay_err add_predecessor(struct store_view *view,
+                                      const struct target *target,
+                                      const struct store_log *later,
+                                      struct endings *endings)
+{
+    const struct store_log_query query = {&later->team, &later->key};
+    struct store_log log;
+    uint64_t after = 0;
+    enum assay_err err;
+
+    while ((err = store_log_next_of(view, &query, &after, &log)) == ASSAY_OK) {
+        const struct assay_authority *old = NULL;
+
+        err = store_view_authority(view, &log.grant, &old);
+        if (err != ASSAY_OK) {
+            return err;
+        }
+        if (old == NULL || ending_of(endings, &old->grant) != NULL ||
+            (target->is_record && old->role != later->role)) {
+            continue;
+        }
+        const struct assay_authority *next = store_successor_of(view, old);
+
+        if (next != NULL && assay_id_equal(&next->grant, &later->grant)) {
+            return add_ending(endings, &log, next,
+                              !store_authority_may_sign(old));
+        }
+    }
+    return assay_allow_not_found(err);
 }
 
 static enum cli_exit find_endings(struct store_view *view,
@@ -114,6 +178,11 @@ static enum cli_exit find_endings(struct store_view *view,
     size_t root_count = 0;
     enum assay_err err = collect(view, target, team, endings, &root_count);
 
+    for (size_t i = 0; err == ASSAY_OK && i < endings->count; i++) {
+        const struct store_log later = endings->items[i].log;
+
+        err = add_predecessor(view, target, &later, endings);
+    }
     if (err != ASSAY_OK) {
         return cli_report_err(text, err, NULL);
     }
@@ -129,17 +198,6 @@ static enum cli_exit find_endings(struct store_view *view,
         return CLI_NO;
     }
     return CLI_DONE;
-}
-
-static struct ending *ending_of(struct endings *endings,
-                                const struct assay_id *grant)
-{
-    for (size_t i = 0; i < endings->count; i++) {
-        if (assay_id_equal(&endings->items[i].log.grant, grant)) {
-            return &endings->items[i];
-        }
-    }
-    return NULL;
 }
 
 /* A last good record names the log that it is in. */
@@ -182,6 +240,41 @@ static void advise(const struct store_log *log)
     cli_note("To keep none of it, add: --nothing-good");
 }
 
+static bool leads_to(const struct endings *endings, const struct ending *from,
+                     const struct ending *to)
+{
+    for (size_t i = 0; i < endings->count && from != NULL && from != to; i++) {
+        from = ending_of(endings, &from->successor);
+    }
+    return from == to;
+}
+
+/* A grant that a change of terms has ended and its successor hold one run of
+ * work, so a last good record in one answers for the other. False if the user
+ * still has to choose. */
+static bool settle(const struct endings *endings, struct ending *ending,
+                   bool is_nothing_good)
+{
+    bool is_before_last = false;
+    bool is_after_last = false;
+
+    for (size_t i = 0; i < endings->count; i++) {
+        const struct ending *other = &endings->items[i];
+
+        if (other->grant.last_count > 0) {
+            is_before_last |= leads_to(endings, ending, other);
+            is_after_last |=
+                other->is_earlier && leads_to(endings, other, ending);
+        }
+    }
+    const bool falls = is_nothing_good || is_after_last;
+    const bool is_empty = ending->log.head_count == 0;
+
+    ending->is_kept =
+        ending->is_earlier && (is_empty || is_before_last || !falls);
+    return falls || is_empty || ending->is_earlier;
+}
+
 static enum cli_exit take_lasts(struct store_view *view,
                                 const struct cli_args *args,
                                 struct endings *endings)
@@ -192,13 +285,14 @@ static enum cli_exit take_lasts(struct store_view *view,
     for (size_t i = 0; code == CLI_DONE && i < count; i++) {
         code = take_last(view, cli_args_value_at(args, "last", i), endings);
     }
-    if (code != CLI_DONE || cli_args_has(args, "nothing-good")) {
+    if (code != CLI_DONE) {
         return code;
     }
     for (size_t i = 0; i < endings->count; i++) {
-        const struct ending *ending = &endings->items[i];
+        struct ending *ending = &endings->items[i];
 
-        if (ending->grant.last_count == 0 && ending->log.head_count > 0) {
+        if (ending->grant.last_count == 0 &&
+            !settle(endings, ending, cli_args_has(args, "nothing-good"))) {
             advise(&ending->log);
             code = CLI_USAGE;
         }
@@ -217,10 +311,6 @@ static enum cli_exit drop_carried_nodes(struct cli_context *context,
     enum cli_exit code = CLI_DONE;
     enum assay_err err = ASSAY_OK;
 
-    if (store_team_newest_grant(store_batch_view(batch), &signer->team,
-                                member) != NULL) {
-        return CLI_DONE;
-    }
     while (code == CLI_DONE &&
            (err = store_team_next_node(store_batch_view(batch), &signer->team,
                                        &node)) == ASSAY_OK) {
@@ -232,7 +322,8 @@ static enum cli_exit drop_carried_nodes(struct cli_context *context,
 
         if (store_admission_carried_for(store_batch_view(batch), &node,
                                         &owner) &&
-            assay_key_equal(&owner, member)) {
+            assay_key_equal(&owner, member) &&
+            store_admission_is_left_behind(store_batch_view(batch), &node)) {
             code = cli_team_put_note(context, batch, signer, &draft,
                                      "The node has left the desk.", &id);
         }
@@ -240,6 +331,19 @@ static enum cli_exit drop_carried_nodes(struct cli_context *context,
     return code == CLI_DONE
                ? cli_context_err(context, assay_allow_not_found(err))
                : code;
+}
+
+static void tell_of_kept(const struct store_log *log)
+{
+    char grant[ASSAY_ID_TEXT_MAX];
+
+    if (log->head_count > 0) {
+        assay_id_format(ASSAY_ID_RECORD, log->grant.hash, grant);
+        cli_note("What the key signed under its earlier terms stays valid. If "
+                 "some of that is not good, run this command with %s in place "
+                 "of the key.",
+                 grant);
+    }
 }
 
 /* All endings in one batch: a stolen key loses every grant at once. */
@@ -255,8 +359,10 @@ static enum cli_exit write_all(struct cli_context *context,
         struct store_draft draft = {.kind = ASSAY_KIND_REVOKE,
                                     .grant = &endings->items[i].grant};
 
-        code =
-            cli_team_put_ending(context, batch, signer, &draft, note, &ids[i]);
+        if (!endings->items[i].is_kept) {
+            code = cli_team_put_ending(context, batch, signer, &draft, note,
+                                       &ids[i]);
+        }
     }
     if (code == CLI_DONE) {
         code = drop_carried_nodes(context, batch, signer,
@@ -267,7 +373,11 @@ static enum cli_exit write_all(struct cli_context *context,
         return code;
     }
     for (size_t i = 0; i < endings->count; i++) {
-        cli_print_id(assay_id_type_of_kind(ASSAY_KIND_REVOKE), ids[i].hash);
+        if (endings->items[i].is_kept) {
+            tell_of_kept(&endings->items[i].log);
+        } else {
+            cli_print_id(assay_id_type_of_kind(ASSAY_KIND_REVOKE), ids[i].hash);
+        }
     }
     return CLI_DONE;
 }
@@ -340,7 +450,8 @@ const struct cli_command cli_cmd_team_revoke = {
         "The key can no longer sign for the team. To end only one of its "
         "roles, give the id of that member record. Records up to the last good "
         "one stay valid; all later ones become invalid, whatever date they "
-        "carry. Records that one command wrote stay valid together, and so do "
+        "carry. This includes work from before a change of the member's "
+        "terms. Records that one command wrote stay valid together, and so do "
         "a scheduled publication and its check. This cannot be undone; "
         "--dry-run shows which checks would change.",
     .example = "assay team revoke ben --last verdict1qxyz9k2m",

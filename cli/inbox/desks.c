@@ -168,6 +168,7 @@ static enum cli_exit visit_desk(struct cli_context *context,
                                 const struct assay_id *team, struct tour *tour)
 {
     struct cli_inbox inbox = {.call.me.team = *team,
+                              .ledger_option = context->ledger_option,
                               .needs_team = roll->desks.count > 1 ||
                                             context->team_option != NULL};
     enum cli_exit code =

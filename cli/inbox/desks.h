@@ -24,8 +24,9 @@ struct cli_inbox {
      * keys in browsers. */
     struct cli_inbox_member *members;
     size_t member_count;
-    bool needs_team; /* A command has to name the desk with --team, */
-    bool needs_key;  /* and the member with --as. */
+    const char *ledger_option; /* For suggested commands; may be NULL. */
+    bool needs_team;           /* A command has to name the desk with --team, */
+    bool needs_key;            /* and the member with --as. */
 };
 
 typedef enum cli_exit (*cli_inbox_fn)(void *context, struct cli_inbox *inbox);

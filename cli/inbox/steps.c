@@ -202,7 +202,8 @@ static void write_command(struct writer *writer, const char *command,
     const struct cli_inbox *inbox = writer->inbox;
 
     writer->line.len = 0;
-    add(writer, "assay ");
+    cli_shell_begin(&writer->line, inbox->ledger_option);
+    add(writer, " ");
     for (; *command != '\0'; command++) {
         if (*command == '{') {
             expand(writer, command);

@@ -143,7 +143,7 @@ enum cli_exit cli_first_sync(struct cli_context *context,
         code = choose_grant(context, &peer->team, signer);
     }
     if (code == CLI_DONE) {
-        code = cli_own_node_add(context, signer);
+        code = cli_own_node_add(context, signer, &(struct assay_id){{0}});
     }
     if (code == CLI_DONE) {
         /* Any later sync does the same. */

@@ -2,6 +2,7 @@
 #include "join_link.h"
 
 #include "../report.h"
+#include "formats/input/typed_value.h"
 #include "protocol/key.h"
 #include "workflow/partners/joining.h"
 
@@ -95,7 +96,7 @@ static enum partners_reason fetch_invitation(struct cli_join_link *join)
         reason == PARTNERS_OK &&
         fmt_doc_id(answer, "team", ASSAY_ID_TEAM, join->peer.team.hash);
     (void)snprintf(join->team_name, sizeof(join->team_name), "%s",
-                   name != NULL ? name : "the desk");
+                   cli_join_is_name(name) ? name : "a desk");
     json_decref(answer);
     return is_bad ? PARTNERS_OK : reason;
 }
@@ -138,6 +139,14 @@ static enum cli_join_answer read_answer(const json_t *answer,
         }
     }
     return CLI_JOIN_DECLINED;
+}
+
+bool cli_join_is_name(const char *text)
+{
+    struct fmt_remark remark = {0};
+
+    return text != NULL && strpbrk(text, "\r\n") == NULL &&
+           fmt_typed_fits(text, FMT_TEXT_NAME, &remark);
 }
 
 enum cli_exit cli_join_link_follow(struct cli_join_link *join,

@@ -25,6 +25,9 @@ struct cli_join_link {
 
 enum cli_join_answer { CLI_JOIN_WAITING, CLI_JOIN_ADMITTED, CLI_JOIN_DECLINED };
 
+/* Whether a stranger's text, which may be NULL, is a name of one line. */
+bool cli_join_is_name(const char *text);
+
 /* Follows the link that is the command's argument. It needs no ledger. */
 enum cli_exit cli_join_link_follow(struct cli_join_link *join,
                                    const struct cli_args *args);

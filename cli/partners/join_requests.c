@@ -3,12 +3,16 @@
 
 #include "../report.h"
 #include "../write/admission.h"
-#include "../write/confirm.h"
-#include "formats/input/typed_value.h"
+#include "join_link.h"
+#include "protocol/reading/ascii.h"
+#include "store/acts/successors.h"
 #include "store/teams/grants.h"
+#include "store/view_rules.h"
 #include "workflow/partners/joining.h"
 
 #include <ctype.h>
+#include <termios.h>
+#include <unistd.h>
 
 struct request {
     struct store_admission admission; /* Its name is the one below. */
@@ -17,25 +21,57 @@ struct request {
 };
 
 /* The node has checked the signature. A stranger has chosen the name, so one
- * that no record can hold gives way to the role. */
+ * that is not a short line gives way to the role. */
 static void read_request(const json_t *kept, struct request *request)
 {
     const struct assay_bytes text = fmt_doc_text(kept, "text");
     json_t *said = json_loadb((const char *)text.data, text.len, 0, NULL);
     const char *name = json_string_value(json_object_get(said, "name"));
     struct store_admission *admission = &request->admission;
-    struct fmt_remark remark = {0};
 
     *admission = (struct store_admission){
         .role = assay_role_by_name(fmt_doc_text(kept, "role"))};
     (void)fmt_doc_id(kept, "key", ASSAY_ID_KEY, admission->key.bytes);
-    if (name == NULL || !fmt_typed_fits(name, FMT_TEXT_NAME, &remark)) {
+    if (!cli_join_is_name(name)) {
         name = assay_role_name(admission->role);
     }
     (void)snprintf(request->name, sizeof(request->name), "%s", name);
     admission->name = assay_bytes_of(request->name);
     partners_join_fingerprint(&admission->key, request->fingerprint);
     json_decref(said);
+}
+
+/* The grant with which a key signs in a role, or since it had that role. */
+static const struct assay_authority *
+find_in_role(struct store_view *view, const struct assay_id *team,
+             const struct store_admission *admission)
+{
+    const struct store_log_query query = {team, &admission->key};
+    const struct assay_authority *found = NULL;
+    const struct assay_authority *next = NULL;
+    uint64_t after = 0;
+
+    while (store_view_next_signer(view, &query, &after, &next) == ASSAY_OK) {
+        found = next->role == admission->role ? next : found;
+    }
+    return store_successor_latest(view, found);
+}
+
+static enum cli_exit refuse_role(struct cli_context *context,
+                                 const struct assay_authority *member,
+                                 const struct store_admission *admission)
+{
+    const char *role = assay_role_name(member->role);
+
+    cli_report("%.*s is a member already, as %s, and an invitation changes no "
+               "role. To add their computer on those terms, give --confirm "
+               "with --role %s. To admit them as %s:",
+               (int)admission->name.len, (const char *)admission->name.data,
+               role, role, assay_role_name(admission->role));
+    const enum cli_exit code =
+        cli_admission_suggest(context, &member->team, admission);
+
+    return code == CLI_DONE ? CLI_REFUSED : code;
 }
 
 /* A member who asks for another device keeps their terms. */
@@ -51,14 +87,18 @@ static enum cli_exit find_terms(struct cli_context *context,
     }
     const struct assay_authority *member =
         store_team_newest_grant(view, team, &admission->key);
+    const struct assay_authority *in_role = find_in_role(view, team, admission);
 
-    if (member != NULL) {
+    if (in_role != NULL) {
         admission->is_for_device = true;
-        admission->role = member->role;
-        admission->signoffs = member->signoffs;
+        admission->role = in_role->role;
+        admission->signoffs = in_role->signoffs;
     } else {
         code = cli_context_err(
             context, cli_admission_signoffs(view, team, &admission->signoffs));
+    }
+    if (code == CLI_DONE && member != NULL && in_role == NULL) {
+        code = refuse_role(context, member, admission);
     }
     store_view_end(view);
     return code;
@@ -71,11 +111,10 @@ static enum cli_exit admit(struct cli_context *context, struct cli_signer *root,
     const enum cli_exit code = cli_admission_write(context, root, admission);
 
     if (code == CLI_DONE) {
-        cli_note("%s is admitted as %s, and their verdicts need %u sign-off%s. "
+        cli_note("%s is admitted as %s, and their verdicts need %s. "
                  "Keep your node running, so that their drafts reach you.",
                  request->name, assay_role_name(admission->role),
-                 (unsigned)admission->signoffs,
-                 admission->signoffs == 1 ? "" : "s");
+                 cli_admission_needs(admission->signoffs).text);
     }
     return code;
 }
@@ -99,6 +138,29 @@ static enum cli_exit decline(struct cli_context *context,
     return CLI_NO;
 }
 
+/* Either answer uses up the link, so it has to be a clear one. */
+static enum cli_exit take_answer(struct cli_context *context,
+                                 struct cli_signer *root,
+                                 const struct request *request)
+{
+    char line[64];
+
+    do {
+        (void)fputs("Does their screen show the same (y/n)? ", stderr);
+        const struct assay_bytes answer =
+            assay_ascii_trim(assay_bytes_of(fgets(line, sizeof(line), stdin)));
+
+        if (assay_ascii_is(answer, "y") || assay_ascii_is(answer, "yes")) {
+            return admit(context, root, request);
+        }
+        if (assay_ascii_is(answer, "n") || assay_ascii_is(answer, "no")) {
+            return decline(context, &root->team, &request->admission.key);
+        }
+    } while (!feof(stdin) && !ferror(stdin));
+    cli_note("\nThe request still waits.");
+    return CLI_NO;
+}
+
 static enum cli_exit ask(struct cli_context *context, struct cli_signer *root,
                          const json_t *kept)
 {
@@ -112,18 +174,16 @@ static enum cli_exit ask(struct cli_context *context, struct cli_signer *root,
     if (code != CLI_DONE) {
         return code;
     }
+    /* What was typed before the characters appeared is no answer. */
+    (void)tcflush(STDIN_FILENO, TCIFLUSH);
     cli_note(
-        "%s asks to %s as %s, whose verdicts need %u sign-off%s. Anybody with "
+        "%s asks to %s as %s, whose verdicts need %s. Anybody with "
         "the link can give any name, so compare these characters with them, in "
         "person or by phone. Ctrl-C leaves the request for later.\n\n    %s\n",
         request.name, admission->is_for_device ? "add a device" : "join",
-        assay_role_name(admission->role), (unsigned)admission->signoffs,
-        admission->signoffs == 1 ? "" : "s", request.fingerprint);
-    if (cli_confirm_ask_that("Does their screen show the same") == CLI_DONE) {
-        return admit(context, root, &request);
-    }
-    return feof(stdin) ? CLI_NO
-                       : decline(context, &root->team, &admission->key);
+        assay_role_name(admission->role),
+        cli_admission_needs(admission->signoffs).text, request.fingerprint);
+    return take_answer(context, root, &request);
 }
 
 /* Spaces, hyphens and capitals don't count. */

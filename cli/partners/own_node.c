@@ -113,11 +113,11 @@ enum cli_exit cli_own_node_find(struct cli_context *context,
 }
 
 enum cli_exit cli_own_node_add(struct cli_context *context,
-                               struct cli_signer *signer)
+                               struct cli_signer *signer,
+                               struct assay_id *record_out)
 {
     struct store_view *view = NULL;
     struct assay_key node;
-    struct assay_id record;
     enum cli_exit code = cli_own_node_find(context, &node);
 
     if (code == CLI_DONE) {
@@ -129,7 +129,7 @@ enum cli_exit cli_own_node_add(struct cli_context *context,
     store_view_end(view);
     /* The warning about public records is kept for the user's first check. */
     context->publishing.is_warned = true;
-    return is_missing ? sign_node(context, signer, &node, &record) : code;
+    return is_missing ? sign_node(context, signer, &node, record_out) : code;
 }
 
 enum cli_exit cli_own_node_contact(struct cli_context *context,

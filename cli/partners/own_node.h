@@ -12,10 +12,12 @@
 enum cli_exit cli_own_node_find(struct cli_context *context,
                                 struct assay_key *key_out);
 
-/* Makes the node a desk node of the signer's team, unless it is one. The signer
- * is unlocked if that is needed. No view may be open. */
+/* Makes the node a desk node of the signer's team, unless it is one; then
+ * *record_out stays. The signer is unlocked if that is needed. No view may be
+ * open. */
 enum cli_exit cli_own_node_add(struct cli_context *context,
-                               struct cli_signer *signer);
+                               struct cli_signer *signer,
+                               struct assay_id *record_out);
 
 /* The contact of an own team. If the team has not added the node, a key of this
  * ledger signs that first. No view may be open. */

@@ -71,3 +71,29 @@ void cli_shell_quote(struct assay_buffer *command, struct assay_bytes text)
     }
     assay_buffer_add(command, assay_bytes_of("'"));
 }
+
+void cli_shell_begin(struct assay_buffer *command, const char *ledger)
+{
+    assay_buffer_add(command, assay_bytes_of("assay"));
+    cli_shell_add(command, " --ledger ", assay_bytes_of(ledger));
+}
+
+void cli_shell_add(struct assay_buffer *command, const char *words,
+                   struct assay_bytes value)
+{
+    if (value.data != NULL) {
+        assay_buffer_add(command, assay_bytes_of(words));
+        cli_shell_quote(command, value);
+    }
+}
+
+enum assay_err cli_shell_print(struct assay_buffer *command)
+{
+    const enum assay_err err = assay_buffer_err(command);
+
+    if (err == ASSAY_OK) {
+        cli_term_line(stderr, assay_buffer_bytes(command));
+    }
+    assay_buffer_clear(command);
+    return err;
+}

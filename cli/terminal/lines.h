@@ -29,4 +29,17 @@ void cli_term_entry(FILE *out, const char *head, struct assay_bytes text);
  */
 void cli_shell_quote(struct assay_buffer *command, struct assay_bytes text);
 
+/* Begins a suggested command with "assay", and with the --ledger that this
+ * command was given, which may be NULL. */
+void cli_shell_begin(struct assay_buffer *command, const char *ledger);
+
+/* Adds words such as " --name " and a quoted value; nothing without a value. */
+void cli_shell_add(struct assay_buffer *command, const char *words,
+                   struct assay_bytes value);
+
+/* Writes a command as a line of standard error, and clears it. ASSAY_E_NOMEM.
+ */
+ASSAY_MUST_CHECK
+enum assay_err cli_shell_print(struct assay_buffer *command);
+
 #endif

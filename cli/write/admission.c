@@ -4,6 +4,7 @@
 #include "../report.h"
 #include "../terminal/lines.h"
 #include "act.h"
+#include "formats/text/display.h"
 #include "store/teams/grants.h"
 #include "store/teams/profile.h"
 #include "store/view_rules.h"
@@ -11,7 +12,7 @@
 
 /* The rule that a profile has just set. */
 struct rule {
-    const struct cli_context *context;
+    struct cli_context *context;
     struct store_view *view;
     const struct cli_signer *root;
     uint32_t signoffs;
@@ -34,67 +35,71 @@ static bool is_unbound(const struct rule *rule,
     const struct assay_authority *later = NULL;
     uint64_t after = grant->log.log_lsn;
 
-    if (!store_authority_may_sign(grant->authority) ||
-        !store_admission_replaces(&admission, grant->authority)) {
+    if (!store_admission_replaces(rule->view, &admission, grant->authority)) {
         return false;
     }
     while (store_view_next_signer(rule->view, &query, &after, &later) ==
            ASSAY_OK) {
-        if (store_admission_replaces(&admission, later)) {
+        if (store_admission_replaces(rule->view, &admission, later)) {
             return false;
         }
     }
     return true;
 }
 
-static void add_option(struct assay_buffer *command, const char *option,
-                       struct assay_bytes value)
-{
-    if (value.data != NULL) {
-        assay_buffer_add(command, assay_bytes_of(option));
-        cli_shell_quote(command, value);
-    }
-}
-
-static void print_command(const struct rule *rule,
-                          const struct store_team_grant *grant,
-                          struct assay_bytes name)
-{
-    struct assay_buffer command = {0};
-    struct store_row row;
-    char key[ASSAY_ID_TEXT_MAX];
-    char head[sizeof(key) + 96];
-
-    assay_id_format(ASSAY_ID_KEY, grant->log.key.bytes, key);
-    (void)snprintf(head, sizeof(head),
-                   "assay team member %s --role %s --signoffs %u", key,
-                   assay_role_name(grant->log.role), (unsigned)rule->signoffs);
-    assay_buffer_add(&command, assay_bytes_of(head));
-    add_option(&command, " --name ", name);
-    if (store_view_by_id(rule->view, &grant->log.grant, &row) == ASSAY_OK &&
-        !assay_holding_is_marked(&row.record)) {
-        assay_buffer_add(&command, assay_bytes_of(" --public-name"));
-    }
-    add_option(&command, " --team ",
-               assay_bytes_of(rule->context->team_option));
-    add_option(&command, " --as ", assay_bytes_of(rule->context->as_option));
-    cli_term_line(stderr, assay_buffer_bytes(&command));
-    assay_buffer_clear(&command);
-}
-
-static void tell_member(const struct rule *rule,
-                        const struct store_team_grant *grant)
+static enum cli_exit tell_member(const struct rule *rule,
+                                 const struct store_team_grant *grant)
 {
     const char *role = assay_role_name(grant->log.role);
-    const struct assay_bytes name =
-        grant->name.data != NULL ? grant->name : assay_bytes_of(role);
-    const unsigned count = grant->log.signoffs;
+    struct store_admission admission = under_rule(rule, grant);
+    struct store_row row;
 
-    cli_note("The rule doesn't bind %.*s (%s), whose verdicts still need %u "
-             "sign-off%s. To apply it:",
-             (int)name.len, (const char *)name.data, role, count,
-             count == 1 ? "" : "s");
-    print_command(rule, grant, name);
+    admission.name =
+        grant->name.data != NULL ? grant->name : assay_bytes_of(role);
+    admission.is_name_public =
+        store_view_by_id(rule->view, &grant->log.grant, &row) == ASSAY_OK &&
+        !assay_holding_is_marked(&row.record);
+    cli_note("The rule doesn't bind %.*s (%s), whose verdicts need %s. %s",
+             (int)admission.name.len, (const char *)admission.name.data, role,
+             cli_admission_needs(grant->log.signoffs).text,
+             grant->log.signoffs < rule->signoffs
+                 ? "Let them sync first, since work that this ledger lacks "
+                   "becomes invalid. Then apply the rule:"
+                 : "To apply it:");
+    return cli_admission_suggest(rule->context, &rule->root->team, &admission);
+}
+
+struct cli_needs cli_admission_needs(uint32_t signoffs)
+{
+    struct cli_needs needs = {"no sign-off"};
+
+    if (signoffs > 0) {
+        (void)snprintf(needs.text, sizeof(needs.text), "%u sign-off%s",
+                       (unsigned)signoffs, signoffs == 1 ? "" : "s");
+    }
+    return needs;
+}
+
+enum cli_exit cli_admission_suggest(struct cli_context *context,
+                                    const struct assay_id *team,
+                                    const struct store_admission *admission)
+{
+    struct assay_buffer command = {0};
+    char id[ASSAY_ID_TEXT_MAX];
+    char words[sizeof(id) + 96];
+
+    assay_id_format(ASSAY_ID_KEY, admission->key.bytes, id);
+    (void)snprintf(
+        words, sizeof(words), " team member %s --role %s --signoffs %u%s", id,
+        assay_role_name(admission->role), (unsigned)admission->signoffs,
+        admission->is_name_public ? " --public-name" : "");
+    cli_shell_begin(&command, context->ledger_option);
+    assay_buffer_add(&command, assay_bytes_of(words));
+    cli_shell_add(&command, " --name ", admission->name);
+    fmt_id_short(ASSAY_ID_TEAM, team->hash, 0, id);
+    cli_shell_add(&command, " --team ", assay_bytes_of(id));
+    cli_shell_add(&command, " --as ", assay_bytes_of(context->as_option));
+    return cli_context_err(context, cli_shell_print(&command));
 }
 
 enum cli_exit cli_admission_role(const struct cli_args *args,
@@ -165,18 +170,21 @@ enum cli_exit cli_admission_tell_unbound(struct cli_context *context,
     struct rule rule = {.context = context, .root = root, .signoffs = signoffs};
     struct store_team_grant grant;
     uint64_t after = 0;
-    const enum cli_exit code = cli_context_view(context, STORE_NOW, &rule.view);
-    enum assay_err err;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &rule.view);
+    enum assay_err err = ASSAY_OK;
 
     if (code != CLI_DONE) {
         return code;
     }
-    while ((err = store_team_grants_next(rule.view, &root->team, &after,
+    while (code == CLI_DONE &&
+           (err = store_team_grants_next(rule.view, &root->team, &after,
                                          &grant)) == ASSAY_OK) {
         if (is_unbound(&rule, &grant)) {
-            tell_member(&rule, &grant);
+            code = tell_member(&rule, &grant);
         }
     }
     store_view_end(rule.view);
-    return cli_context_err(context, assay_allow_not_found(err));
+    return code == CLI_DONE
+               ? cli_context_err(context, assay_allow_not_found(err))
+               : code;
 }

@@ -9,6 +9,18 @@
 #include "signer.h"
 #include "store/acts/admit.h"
 
+struct cli_needs {
+    char text[24];
+};
+
+/* "no sign-off", "1 sign-off", "2 sign-offs" and so on. */
+struct cli_needs cli_admission_needs(uint32_t signoffs);
+
+/* Prints the "assay team member" for an admission, as a line to be copied. */
+enum cli_exit cli_admission_suggest(struct cli_context *context,
+                                    const struct assay_id *team,
+                                    const struct store_admission *admission);
+
 /* Reads --role, and leaves *role_out if it is not given. */
 enum cli_exit cli_admission_role(const struct cli_args *args,
                                  enum assay_role *role_out);

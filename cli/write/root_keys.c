@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "../report.h"
+#include "../terminal/lines.h"
 #include "input.h"
 #include "store/log.h"
 #include "store/view_rules.h"
@@ -168,6 +169,7 @@ static enum assay_err give_name(struct store_ledger *ledger, const char *from,
 void cli_root_keys_keep(struct cli_context *context, const char *base,
                         const struct assay_id *team, const char *after)
 {
+    struct assay_buffer program = {0};
     char name[CLI_KEY_NAME_SIZE];
     enum assay_err err = join_team(base, ".next-", team, name);
 
@@ -178,13 +180,14 @@ void cli_root_keys_keep(struct cli_context *context, const char *base,
         (void)cli_report_err("a key file cannot be renamed", err, NULL);
         memcpy(name, after, strlen(after) + 1);
     }
+    cli_shell_begin(&program, context->ledger_option);
     cli_note("%s is the team's spare key. With it, you can replace the root "
              "key if that is lost or stolen. Move it off this computer, into a "
              "new file:\n  "
-             "assay%s%s key export %s -o FILE &&\n  rm %s/keys/%s.key",
-             name, context->ledger_option != NULL ? " --ledger " : "",
-             context->ledger_option != NULL ? context->ledger_option : "", name,
+             "%.*s key export %s -o FILE &&\n  rm %s/keys/%s.key",
+             name, (int)program.len, (const char *)program.data, name,
              store_ledger_dir(context->ledger), name);
+    assay_buffer_clear(&program);
 }
 
 /* Whether a key may speak for any team. */

@@ -11,6 +11,7 @@
 #include "act.h"
 #include "input.h"
 #include "protocol/check.h"
+#include "store/acts/successors.h"
 #include "store/log.h"
 #include "store/teams/desk_peers.h"
 #include "store/teams/follows.h"
@@ -92,7 +93,7 @@ static enum assay_err search_key(struct store_view *view,
             continue;
         }
         if (is_meant(view, search, &authority->team)) {
-            consider(search, key, authority);
+            consider(search, key, store_successor_latest(view, authority));
         } else {
             search->has_unasked = true;
         }

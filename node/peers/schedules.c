@@ -5,6 +5,7 @@
 #include "../process/clock_watch.h"
 #include "protocol/kinds/roster.h"
 #include "protocol/rules/holding.h"
+#include "store/acts/admit.h"
 #include "store/desk/schedule.h"
 #include "store/teams/grants.h"
 #include "store/teams/hosted.h"
@@ -31,12 +32,23 @@ struct servers {
     size_t count;
 };
 
-static enum rank rank_of(const struct assay_desk_node *node)
+static bool has_address(const struct assay_desk_node *node)
 {
-    if (assay_desk_address(&node->record).len > 0) {
+    return assay_desk_address(&node->record).len > 0;
+}
+
+static enum rank rank_of(struct store_view *view,
+                         const struct assay_desk_node *node)
+{
+    struct assay_key member;
+
+    if (has_address(node)) {
         return WITH_ADDRESS;
     }
-    return node->by->is_root ? BY_ROOT : BY_MEMBER;
+    return node->by->is_root &&
+                   !store_admission_carried_for(view, node, &member)
+               ? BY_ROOT
+               : BY_MEMBER;
 }
 
 /* A node that lives for one sync has no list of peers, and may dial any. A
@@ -45,7 +57,7 @@ static bool dials(const struct node_schedules *schedules,
                   const struct assay_desk_node *node)
 {
     return !assay_key_equal(&node->key, &schedules->given->key->pair.key) &&
-           (schedules->given->is_alone || rank_of(node) == WITH_ADDRESS ||
+           (schedules->given->is_alone || has_address(node) ||
             (node_neighbours_is_kept(schedules->neighbours, &node->key) &&
              !node_neighbours_dials_from_memory(schedules->neighbours,
                                                 &node->key)));
@@ -56,14 +68,20 @@ static enum assay_err add_servers(const struct node_schedules *schedules,
                                   const struct assay_id *team,
                                   struct servers *servers)
 {
-    enum rank own = store_hosted_has(view, team) ? HOSTING : BY_MEMBER;
+    /* Inviting a colleague makes no server of a laptop. */
+    struct assay_id own_record = {{0}};
+    const bool only_invites =
+        store_hosted_only_invites(view, team, &own_record);
+    enum rank own =
+        store_hosted_has(view, team) && !only_invites ? HOSTING : BY_MEMBER;
     struct assay_desk_node node = {.cursor = 0};
     enum assay_err err;
 
     while ((err = store_team_next_node(view, team, &node)) == ASSAY_OK) {
         if (assay_key_equal(&node.key, &schedules->given->key->pair.key) &&
-            rank_of(&node) > own) {
-            own = rank_of(&node);
+            !assay_id_equal(&node.record.id, &own_record) &&
+            rank_of(view, &node) > own) {
+            own = rank_of(view, &node);
         }
     }
     /* Of several servers with an address, each stands in for the others. */
@@ -72,7 +90,7 @@ static enum assay_err add_servers(const struct node_schedules *schedules,
     }
     node.cursor = 0;
     while ((err = store_team_next_node(view, team, &node)) == ASSAY_OK) {
-        if (rank_of(&node) >= own && dials(schedules, &node) &&
+        if (rank_of(view, &node) >= own && dials(schedules, &node) &&
             servers->count < SERVERS_MAX) {
             servers->keys[servers->count++] = node.key;
         }

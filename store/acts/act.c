@@ -8,6 +8,7 @@
 #include "../view_rules.h"
 #include "../write/batch_end.h"
 #include "../write/trial.h"
+#include "successors.h"
 #include "system/array.h"
 
 #include <string.h>
@@ -120,7 +121,7 @@ static enum assay_err find_grant(struct store_view *view,
     while ((err = store_view_next_signer(view, query, &after, &signer)) ==
            ASSAY_OK) {
         if (result != ASSAY_OK || signer->is_root) {
-            *grant_out = signer->grant;
+            *grant_out = store_successor_latest(view, signer)->grant;
             result = ASSAY_OK;
         }
     }

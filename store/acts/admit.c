@@ -6,8 +6,8 @@
 #include "../view_rules.h"
 #include "planner.h"
 #include "protocol/kinds/roster.h"
+#include "successors.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 
 static struct assay_id put_grant(struct store_act *act,
@@ -26,25 +26,6 @@ static struct assay_id put_grant(struct store_act *act,
         store_act_name(act, &draft, ASSAY_REL_SUPERVISED_BY, &act->by.team);
     }
     return store_act_put_note(act, &draft, admission->name);
-}
-
-/* By this note, a browser with the old grant finds its new one
- * (web/assets/desk/core/regrant.js). */
-static void note_successor(struct store_act *act, const struct store_log *old,
-                           const struct assay_id *successor)
-{
-    struct store_draft draft = store_draft_on(ASSAY_KIND_NOTE, &act->by.team);
-    char from[ASSAY_ID_TEXT_MAX];
-    char to[ASSAY_ID_TEXT_MAX];
-    char text[sizeof(from) + sizeof(to) + 64];
-
-    assay_id_format(ASSAY_ID_RECORD, old->grant.hash, from);
-    assay_id_format(ASSAY_ID_RECORD, successor->hash, to);
-    (void)snprintf(text, sizeof(text),
-                   "{\"type\":\"successors\",\"value\":{\"%s\":\"%s\"}}", from,
-                   to);
-    store_act_name(act, &draft, ASSAY_REL_HELD_FOR, &act->by.team);
-    (void)store_act_put_note(act, &draft, assay_bytes_of(text));
 }
 
 /* A node leaves the desk with the grant that added it (RECORDS 12.2). */
@@ -88,19 +69,29 @@ static void end_grant(struct store_act *act, const struct store_log *old)
     }
 }
 
-/* Moves to the next log that the admission ends. */
-static bool next_replaced(struct store_act *act,
-                          const struct store_admission *admission,
-                          uint64_t *after, struct store_log *log_out)
+static bool changes_terms(const struct store_admission *admission,
+                          const struct assay_authority *old)
 {
+    return !admission->is_for_device && !old->is_root &&
+           old->role == admission->role && old->signoffs != admission->signoffs;
+}
+
+/* Moves to the next log whose terms the admission changes. */
+static bool next_changed(struct store_act *act,
+                         const struct store_admission *admission,
+                         uint64_t *after, struct store_log *log_out,
+                         bool *is_replaced_out)
+{
+    struct store_view *view = store_act_view(act);
     const struct store_log_query query = {&act->by.team, &admission->key};
     const struct assay_authority *old = NULL;
 
-    while (store_act_found(act, store_view_next_signer(store_act_view(act),
-                                                       &query, after, &old))) {
-        if (store_admission_replaces(admission, old)) {
-            return store_act_ok(
-                act, store_log_find(store_act_view(act), &old->grant, log_out));
+    while (store_act_found(act,
+                           store_view_next_signer(view, &query, after, &old))) {
+        if (changes_terms(admission, old)) {
+            *is_replaced_out = store_admission_replaces(view, admission, old);
+            return store_act_ok(act,
+                                store_log_find(view, &old->grant, log_out));
         }
     }
     return false;
@@ -120,37 +111,10 @@ static bool has_named(struct store_view *view, const struct store_log *log,
     return false;
 }
 
-bool store_admission_replaces(const struct store_admission *admission,
-                              const struct assay_authority *old)
-{
-    return !admission->is_for_device && !old->is_root &&
-           old->role == admission->role && old->signoffs != admission->signoffs;
-}
-
-void store_act_admit(struct store_act *act,
-                     const struct store_admission *admission)
-{
-    const struct assay_id first = put_grant(act, admission);
-    struct store_log old;
-    uint64_t after = 0;
-
-    for (size_t i = 0; next_replaced(act, admission, &after, &old); i++) {
-        /* Each grant is one device's, and each device keeps a log of its own.
-         */
-        const struct assay_id successor =
-            i == 0 ? first : put_grant(act, admission);
-
-        note_successor(act, &old, &successor);
-        carry_nodes(act, &old.grant);
-        end_grant(act, &old);
-    }
-    act->outcome.id = first;
-}
-
 /* The root signs a carried node just before it ends the grant that named it. */
-bool store_admission_carried_for(struct store_view *view,
-                                 const struct assay_desk_node *node,
-                                 struct assay_key *member_out)
+static bool find_carried(struct store_view *view,
+                         const struct assay_desk_node *node,
+                         struct store_log *ended_out)
 {
     struct store_log_cursor cursor = {node->record.payload.seq + 1, 0};
     struct assay_grant ending;
@@ -170,9 +134,65 @@ bool store_admission_carried_for(struct store_view *view,
         row.record.payload.time_s != node->record.payload.time_s ||
         assay_grant_read(ASSAY_KIND_REVOKE, row.record.payload.grant, &ending,
                          NULL) != ASSAY_OK ||
-        store_log_find(view, &ending.target, &log) != ASSAY_OK) {
+        store_log_find(view, &ending.target, ended_out) != ASSAY_OK) {
         return false;
     }
-    *member_out = log.key;
-    return has_named(view, &log, &node->key);
+    return has_named(view, ended_out, &node->key);
+}
+
+bool store_admission_replaces(struct store_view *view,
+                              const struct store_admission *admission,
+                              const struct assay_authority *old)
+{
+    return changes_terms(admission, old) &&
+           store_successor_is_current(view, old);
+}
+
+void store_act_admit(struct store_act *act,
+                     const struct store_admission *admission)
+{
+    const struct assay_id first = put_grant(act, admission);
+    struct store_log old;
+    bool is_replaced = false;
+    size_t count = 0;
+    uint64_t after = 0;
+
+    while (next_changed(act, admission, &after, &old, &is_replaced)) {
+        if (is_replaced) {
+            /* Each device has a grant, and so a log of its own. */
+            const struct assay_id successor =
+                count++ == 0 ? first : put_grant(act, admission);
+
+            store_successor_put(act, &old.grant, &successor);
+        }
+        if (old.signoffs < admission->signoffs) {
+            carry_nodes(act, &old.grant);
+            end_grant(act, &old);
+        }
+    }
+    act->outcome.id = first;
+}
+
+bool store_admission_carried_for(struct store_view *view,
+                                 const struct assay_desk_node *node,
+                                 struct assay_key *member_out)
+{
+    struct store_log ended;
+
+    if (!find_carried(view, node, &ended)) {
+        return false;
+    }
+    *member_out = ended.key;
+    return true;
+}
+
+bool store_admission_is_left_behind(struct store_view *view,
+                                    const struct assay_desk_node *node)
+{
+    const struct assay_authority *grant = NULL;
+    struct store_log ended;
+
+    return find_carried(view, node, &ended) &&
+           store_view_authority(view, &ended.grant, &grant) == ASSAY_OK &&
+           store_successor_latest(view, grant) == NULL;
 }

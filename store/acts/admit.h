@@ -18,14 +18,15 @@ struct store_admission {
     bool is_for_device; /* It adds a grant, and replaces none. */
 };
 
-/* Whether an admission ends a grant of the same key. */
-bool store_admission_replaces(const struct store_admission *admission,
+/* Whether an admission takes the place of a grant of the same key. */
+bool store_admission_replaces(struct store_view *view,
+                              const struct store_admission *admission,
                               const struct assay_authority *old);
 
 /*
  * Signs a grant, whose id is the outcome's. The act must be the root's. The
- * key's grants for the same role with other sign-offs end after their last
- * records, and their nodes stay in the desk.
+ * key's grants for the same role with other sign-offs get successors. Those
+ * with fewer end after their last records, and their nodes stay in the desk.
  */
 void store_act_admit(struct store_act *act,
                      const struct store_admission *admission);
@@ -35,5 +36,9 @@ void store_act_admit(struct store_act *act,
 bool store_admission_carried_for(struct store_view *view,
                                  const struct assay_desk_node *node,
                                  struct assay_key *member_out);
+
+/* Whether a node is carried for a membership that has ended since. */
+bool store_admission_is_left_behind(struct store_view *view,
+                                    const struct assay_desk_node *node);
 
 #endif

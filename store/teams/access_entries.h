@@ -22,10 +22,11 @@ enum store_access_kind {
     STORE_ACCESS_CONFIGURED, /* Named by a team in [http] write. */
     STORE_ACCESS_PEER,       /* The text is an address for `assay desk`. */
     STORE_ACCESS_ADDRESS,    /* Named by zeros; the text is [http] url. */
-    STORE_ACCESS_PRIVATE,  /* Named by a team or node whose link may be private.
-                            */
-    STORE_ACCESS_NODE,     /* Named by a node; the text is its room, if any. */
-    STORE_ACCESS_DESK_PEER /* See desk_peers.h. */
+    STORE_ACCESS_PRIVATE, /* Named by a team or node whose link may be private.
+                           */
+    STORE_ACCESS_NODE,    /* Named by a node; the text is its room, if any. */
+    STORE_ACCESS_DESK_PEER, /* See desk_peers.h. */
+    STORE_ACCESS_INVITER    /* Named by a team; see hosted.h. */
 };
 
 struct store_access {

@@ -13,6 +13,16 @@
 #define PRIVATE_AT (MEMBER_AT + ASSAY_KEY_SIZE)
 #define PLACE_AT (PRIVATE_AT + 1)
 
+static struct store_access entry_of(const struct store_desk_peer *peer)
+{
+    uint8_t both[PRIVATE_AT];
+
+    memcpy(both, peer->node.bytes, ASSAY_KEY_SIZE);
+    memcpy(both + MEMBER_AT, peer->member.bytes, ASSAY_KEY_SIZE);
+    return store_access_named(STORE_ACCESS_DESK_PEER,
+                              (struct assay_bytes){both, sizeof(both)});
+}
+
 static enum assay_err remove_entry(struct store_batch *batch,
                                    const struct assay_id *name)
 {
@@ -58,8 +68,7 @@ enum assay_err store_desk_peers_put(struct store_batch *batch,
     memcpy(text + MEMBER_AT, peer->member.bytes, ASSAY_KEY_SIZE);
     text[PRIVATE_AT] = peer->allows_private;
     memcpy(text + PLACE_AT, peer->place, place_len);
-    struct store_access access = store_access_named(
-        STORE_ACCESS_DESK_PEER, (struct assay_bytes){text, PRIVATE_AT});
+    struct store_access access = entry_of(peer);
 
     access.team = peer->team;
     access.until_s = UINT64_MAX;
@@ -89,6 +98,14 @@ enum assay_err store_desk_peers_next(struct store_view *view,
     memcpy(peer_out->member.bytes, text.data + MEMBER_AT, ASSAY_KEY_SIZE);
     memcpy(peer_out->place, text.data + PLACE_AT, text.len - PLACE_AT);
     return ASSAY_OK;
+}
+
+enum assay_err store_desk_peers_remove(struct store_batch *batch,
+                                       const struct store_desk_peer *peer)
+{
+    const struct store_access access = entry_of(peer);
+
+    return assay_allow_not_found(store_access_remove(batch, &access));
 }
 
 enum assay_err store_desk_peers_forget(struct store_batch *batch,

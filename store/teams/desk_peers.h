@@ -34,6 +34,11 @@ enum assay_err store_desk_peers_next(struct store_view *view,
                                      struct assay_id *cursor,
                                      struct store_desk_peer *peer_out);
 
+/* Removes the entry for the same node and member, if there is one. */
+ASSAY_MUST_CHECK
+enum assay_err store_desk_peers_remove(struct store_batch *batch,
+                                       const struct store_desk_peer *peer);
+
 /* Removes all entries of a node, if it has any. */
 ASSAY_MUST_CHECK
 enum assay_err store_desk_peers_forget(struct store_batch *batch,

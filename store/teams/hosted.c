@@ -47,11 +47,45 @@ enum assay_err store_hosted_add(struct store_batch *batch,
 {
     const struct store_access access =
         access_of(STORE_ACCESS_HOSTED, team->hash);
+    const struct store_access inviter =
+        access_of(STORE_ACCESS_INVITER, team->hash);
     enum assay_err err = store_trust_add(batch, team);
 
-    return err == ASSAY_OK || err == ASSAY_E_EXISTS
-               ? store_access_put(batch, &access)
-               : err;
+    if (err == ASSAY_OK || err == ASSAY_E_EXISTS) {
+        err = assay_allow_not_found(store_access_remove(batch, &inviter));
+    }
+    return err == ASSAY_OK ? store_access_put(batch, &access) : err;
+}
+
+enum assay_err store_hosted_add_inviter(struct store_batch *batch,
+                                        const struct assay_id *team,
+                                        const struct assay_id *node_record)
+{
+    struct store_access access = access_of(STORE_ACCESS_INVITER, team->hash);
+    const enum assay_err err = store_hosted_add(batch, team);
+
+    access.text = (struct assay_bytes){node_record->hash, ASSAY_ID_SIZE};
+    return err == ASSAY_OK ? store_access_put(batch, &access) : err;
+}
+
+bool store_hosted_only_invites(struct store_view *view,
+                               const struct assay_id *team,
+                               struct assay_id *node_record_out)
+{
+    struct store_access inviter = access_of(STORE_ACCESS_INVITER, team->hash);
+    struct store_access configured =
+        access_of(STORE_ACCESS_CONFIGURED, team->hash);
+    struct store_hosting hosting;
+
+    if (store_hosting_find(view, team, &hosting) != ASSAY_OK ||
+        !hosting.ends_with_trust ||
+        store_access_find(view, 0, &configured) == ASSAY_OK ||
+        store_access_find(view, 0, &inviter) != ASSAY_OK ||
+        inviter.text.len != ASSAY_ID_SIZE) {
+        return false;
+    }
+    memcpy(node_record_out->hash, inviter.text.data, ASSAY_ID_SIZE);
+    return true;
 }
 
 enum assay_err store_hosting_put(struct store_batch *batch,

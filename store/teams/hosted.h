@@ -37,6 +37,20 @@ ASSAY_MUST_CHECK
 enum assay_err store_hosted_add(struct store_batch *batch,
                                 const struct assay_id *team);
 
+/* The same, but only so that invitations work. `node_record` is the desk record
+ * that was signed for them, or zeros. A later store_hosted_add ends the limit.
+ */
+ASSAY_MUST_CHECK
+enum assay_err store_hosted_add_inviter(struct store_batch *batch,
+                                        const struct assay_id *team,
+                                        const struct assay_id *node_record);
+
+/* Whether that is the only reason why a team is hosted; then gives the record.
+ */
+bool store_hosted_only_invites(struct store_view *view,
+                               const struct assay_id *team,
+                               struct assay_id *node_record_out);
+
 /* Writes how a team is hosted, whatever the trusted teams are. ASSAY_E_LIMIT.
  */
 ASSAY_MUST_CHECK

@@ -1,5 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Joining and new terms, beside a released version."""
+import shlex
+
 from driver import RELEASED, Ledger, check, main, same, until
 from integration.cli.cli_join import Team, is_published
 
@@ -35,6 +37,22 @@ def a_released_program_follows_new_terms(folder, start):
     for ledger in old, team.ann:
         same([is_published(ledger, first), is_published(ledger, second)], [True, False])
     check(old.attempt("check").returncode == 0, old.said)
+    team.ann.run("team", "revoke", key, "--nothing-good")
+    shown = Ledger(folder, "ann", RELEASED).json("show", verdict)
+    check(not shown["state"]["stands"], "the second revocation doesn't count")
 
 
-main([a_released_node_takes_the_request, a_released_program_follows_new_terms])
+def a_node_that_a_released_program_leaves_is_named(folder, start):
+    team = Team(folder, start, signoffs=0)
+    team.admit_ben()
+    key = team.ben.json("key", "list")["keys"][0]["key"]
+    team.ann.run("team", "member", key, "--name", "Ben", "--role", "checker", "--signoffs", 1)
+    team.ann.node.end()
+    Ledger(folder, "ann", RELEASED).run("team", "revoke", key, "--nothing-good")
+    team.ann.run("desk", "list")
+    team.ann.run(*shlex.split(team.ann.said.splitlines()[-1])[3:])
+    same([len(team.ann.json("desk", "list")["records"]), team.ann.said], [1, ""])
+
+
+main([a_released_node_takes_the_request, a_released_program_follows_new_terms,
+      a_node_that_a_released_program_leaves_is_named])

@@ -29,8 +29,9 @@ def row_of(ledger, kind, *options):
 
 def follow(ledger, step, **given):
     """Runs a command as it is printed."""
-    words = shlex.split(step["command"])[1:]
-    ledger.run(*((FILLED_IN | given).get(word, word) for word in words))
+    words = shlex.split(step["command"])
+    same(words[:2], ["assay", "--ledger"])
+    ledger.run(*((FILLED_IN | given).get(word, word) for word in words[3:]))
 
 
 def deal_with(ledger, kind, *options, stays=()):
@@ -42,7 +43,7 @@ def deal_with(ledger, kind, *options, stays=()):
         copy = ledger.copy("copy")
         follow(copy, step)
         rows = [each["row"] for each in inbox(copy, *options)["waiting"]]
-        same((step, row["row"] in rows), (step, step["command"].split()[1] in ("chain", *stays)))
+        same((step, row["row"] in rows), (step, step["command"].split()[3] in ("chain", *stays)))
     return row
 
 

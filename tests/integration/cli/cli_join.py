@@ -1,5 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """A colleague joins by a link, and the nodes of a desk remember each other."""
+import http.server
+import json
+import threading
 import time
 
 from driver import Clock, Ledger, check, free_port, main, new_desk, new_ledger, same, until
@@ -139,6 +142,69 @@ def both_go_on_after_ctrl_c_and_after_a_no(folder, start):
         check(("was declined" in ben.end(code)) == (answer == "n"), ben.text())
 
 
+def only_a_clear_answer_after_the_characters_counts(folder, start):
+    team = Team(folder, start)
+    ann = Session(team.ann.command("team", "invite"))
+    link = ann.expect(LINK)
+    ann.expect("Waiting for your")
+    ann.type("y")
+    team.join(link, 5)
+    ann.expect(FINGERPRINT)
+    ann.type("")
+    ann.expect(r"\(y/n\).*\(y/n\)")
+    ann.type("n")
+    seen = ann.end(1)
+    check("is declined" in seen and "Nothing was saved" not in seen, seen)
+
+
+def inviting_says_what_it_sets_up_and_what_is_missing(folder, start):
+    team = Team(folder, start)
+    team.ann.run("team", "invite")
+    check("is a desk node" in team.ann.said and "serves the desk app" in team.ann.said,
+          team.ann.said)
+    team.ann.run("team", "invite", "--url", f"http://{team.http}")
+    check("From now on" not in team.ann.said and "without --http" not in team.ann.said,
+          team.ann.said)
+    team.ann.node.end()
+    start(team.ann).ready()
+    for _ in range(2):
+        team.ann.run("team", "invite", "--url", f"http://{team.http}")
+        check("runs without --http" in team.ann.said, team.ann.said)
+
+
+def a_foreign_link_makes_no_peer(folder, start):
+    team = Team(folder, start)
+    team.admit_ben()
+    stranger = start(new_desk(folder, "eve"))
+    stranger.ready()
+    answer = {"team": team.ann.json("team", "list")["teams"][0]["id"],
+              "team_name": "Coast Desk\nRun this", "has_asked": False, "grants": []}
+
+    class Handler(http.server.BaseHTTPRequestHandler):
+        def do_POST(self):
+            self.rfile.read(int(self.headers["Content-Length"]))
+            self.send_response(200)
+            self.send_header("Content-Type", "application/json")
+            self.end_headers()
+            self.wfile.write(json.dumps(answer).encode())
+
+        def log_message(self, *_words):
+            pass
+
+    with http.server.HTTPServer(("127.0.0.1", 0), Handler) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        link = f"http://127.0.0.1:{server.server_port}/desk/#join={'a' * 32}"
+        answer["node"] = stranger.id
+        team.join(link, 3)
+        check("not one of that desk's" in team.ben.said and "Run this" not in team.ben.said,
+              team.ben.said)
+        team.ben.run("desk", "add", stranger.id)
+        team.join(link, 1)
+        server.shutdown()
+    start(team.ben).wait("peer-in-step")
+    same(kept_peers(team.ben), [team.ann.node.id])
+
+
 def a_removed_member_loses_the_connection(folder, start):
     team = Team(folder, start)
     team.admit_ben()
@@ -203,4 +269,5 @@ if __name__ == "__main__":
           bad_links_leave_nothing_behind, a_link_works_for_one_person,
           both_go_on_after_ctrl_c_and_after_a_no, a_removed_member_loses_the_connection,
           a_remembered_node_makes_no_schedule_wait, a_desk_peer_is_remembered_until_it_is_removed,
-          a_newcomer_is_told_to_wait])
+          only_a_clear_answer_after_the_characters_counts, a_foreign_link_makes_no_peer,
+          inviting_says_what_it_sets_up_and_what_is_missing, a_newcomer_is_told_to_wait])

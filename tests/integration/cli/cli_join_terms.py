@@ -4,12 +4,22 @@ import re
 import shlex
 import time
 
-from driver import check, main, new_desk, same, until
+from driver import Clock, check, main, new_desk, new_ledger, same, until
 from integration.cli.cli_join import HOUR, Team, is_published
 
 
 def commands_in(said):
-    return [shlex.split(line)[1:] for line in re.findall(r"^ *(assay team member .*)", said, re.M)]
+    """The suggested commands, without "assay --ledger FOLDER"."""
+    return [shlex.split(line)[3:] for line in re.findall(r"^ *(assay --ledger .*)", said, re.M)]
+
+
+def set_terms(desk, key, signoffs, role="checker", **more):
+    return desk.run("team", "member", key, "--name", "Cy", "--role", role,
+                    "--signoffs", signoffs, **more)
+
+
+def bens_key(team):
+    return team.ben.json("key", "list")["keys"][0]["key"]
 
 
 def publishes_alone(desk, key, text):
@@ -27,6 +37,8 @@ def a_rule_names_whom_it_misses_and_the_command_binds_them(folder, start):
     desk.by("harbor", "team", "profile", "--signoffs", 1)
     check(name in desk.said and "Di Bound" not in desk.said, desk.said)
     (command,) = commands_in(desk.said)
+    check("need no sign-off. Let them sync first" in desk.said, desk.said)
+    check("--team" in command, command)
     check(name in command and "--public-name" in command, command)
     check(publishes_alone(desk, "cy", "The pier is long."), "the old terms are gone")
     same(len(desk.run(*command).split()), 1)
@@ -71,6 +83,120 @@ def new_terms_keep_work_and_nodes_until_the_member_leaves(folder, start):
     check(ann.node.id in ann.run("desk", "list"), "the editor's node has left")
 
 
+def revoking_reaches_work_under_earlier_terms(folder, start):
+    desk = new_desk(folder, "harbor")
+    desk.add_member("cy", "checker")
+    claims, verdicts = [], []
+    for thing in "pier", "ferry", "bridge":
+        if thing == "bridge":
+            set_terms(desk, "cy", 1, by="harbor")
+            latest = set_terms(desk, "cy", 0, by="harbor")
+        claims.append(desk.add_claim(f"The {thing} is long.", by="cy"))
+        verdicts.append(desk.add_verdict(claims[-1], "false", "No.", by="cy"))
+
+    def left_after(*words):
+        ledger = desk.copy("copy")
+        ledger.by("harbor", "team", "revoke", *words)
+        return [ledger.json("show", each)["state"]["stands"] for each in verdicts]
+
+    same(left_after("cy", "--nothing-good"), [False] * 3)
+    same(left_after(latest, "--nothing-good"), [False] * 3)
+    same(left_after("cy", "--last", verdicts[0], "--nothing-good"), [True, False, False])
+    same(left_after("cy", "--last", verdicts[2], "--nothing-good"), [True] * 3)
+    desk.by("harbor", "team", "revoke", "cy", "--last", verdicts[2])
+    (first,) = re.findall(r"with (\w+) in place", desk.said)
+    same(left_after(first, "--last", verdicts[0]), [True, False, True])
+
+
+def a_last_record_under_earlier_terms_cuts_all_later_work(folder, start):
+    desk = new_desk(folder, "harbor")
+    desk.add_member("cy", "checker")
+    good, bad = (desk.add_claim(f"The {thing} is long.", by="cy") for thing in ("pier", "ferry"))
+    set_terms(desk, "cy", 1, by="harbor")
+    later = desk.add_claim("The bridge is long.", by="cy")
+    desk.by("harbor", "team", "revoke", "cy", "--last", good)
+    same([desk.json("show", each)["state"]["stands"] for each in (good, bad, later)],
+         [True, False, False])
+
+
+def a_carried_node_leaves_with_its_role(folder, start):
+    team = Team(folder, start, signoffs=0)
+    team.admit_ben()
+    set_terms(team.ann, bens_key(team), 0, "archivist")
+    grant = set_terms(team.ann, bens_key(team), 1)
+    same(len(team.ann.json("desk", "list")["records"]), 2)
+    same(team.ann.said, "")
+    team.ann.run("team", "revoke", grant, "--nothing-good")
+    same(len(team.ann.json("desk", "list")["records"]), 1)
+
+
+def only_stricter_terms_void_unsynced_work_and_the_member_is_told(folder, start):
+    team = Team(folder, start, signoffs=1)
+    ann, ben = team.ann, team.ben
+    team.admit_ben()
+    kept = ben.add_claim("The pier is long.")
+    set_terms(ann, bens_key(team), 0)
+    check("sync first" not in ann.said, ann.said)
+    ben.run("sync")
+    check(publishes_alone(ben, None, "The tide is high."), "the successor doesn't sign")
+    ben.run("sync")
+    ben.attempt("inbox")
+    same(ben.said, "")
+    ann.run("team", "profile", "--signoffs", 0)
+    same(commands_in(ann.said), [])
+
+    fallen = ben.add_claim("The ferry is free.")
+    set_terms(ann, bens_key(team), 2)
+    check(ann.said.startswith("If the member works on another computer, let them sync"), ann.said)
+    ben.run("sync")
+    ben.attempt("inbox")
+    check("changed your terms" in ben.said, ben.said)
+    (command,) = commands_in(ben.said)
+    same(ben.json(*command, code=(0, 1))["id"], fallen)
+    check(ann.json("show", kept)["state"]["stands"], "relaxing has voided work")
+    check(not publishes_alone(ben, None, "The quay is new."), "the stricter terms don't bind")
+    clock = Clock(folder)
+    clock.set(8 * 24 * HOUR)
+    ben.attempt("inbox", env=clock.env)
+    same(ben.said, "")
+
+
+def neither_new_terms_nor_inviting_make_a_server(folder, start):
+    team = Team(folder, start, signoffs=0)
+    ann, ben = team.ann, team.ben
+    ann.run("team", "profile", "--hold", "yes")
+    server = start(new_ledger(folder, "server"))
+    address = server.address()
+    server.end()
+    ann.run("team", "member", ann.new_key("ed"), "--name", "Ed", "--role", "editor")
+    ann.by("ed", "desk", "add", server.id)
+    (ann.path / "keys" / "ed.key").unlink()
+    team.admit_ben()
+    set_terms(ann, bens_key(team), 1)
+    set_terms(ann, bens_key(team), 0)
+    ben.run("sync")
+    ann.node.end()
+    clock = Clock(folder)
+    clock.set(2 * HOUR)
+    for ledger in ann, ben:
+        claim = ledger.add_claim(f"The ferry of {ledger.path.name} is free.")
+        ledger.add_verdict(claim, "false", "It is not.")
+        schedule = ledger.run("publish", claim, "--at", int(time.time()) + HOUR)
+        start(ledger, "--peer", address, env=clock.env).wait("publish-waiting", schedule=schedule)
+        ledger.node.kill()
+
+
+def an_invitation_changes_no_role(folder, start):
+    team = Team(folder, start)
+    team.admit_ben()
+    link = team.ann.run("team", "invite", "--role", "editor")
+    team.ann.refuses("member already", "team", "invite", "--confirm", team.join(link, 5), code=3)
+    (command,) = commands_in(team.ann.said)
+    same(command[:5], ["team", "member", bens_key(team), "--role", "editor"])
+    team.ann.run(*command)
+    team.join(link, 0)
+
+
 def endorse_takes_words_only_on_a_terminal(folder, start):
     desk = new_desk(folder, "harbor")
     desk.run("team", "profile", "--signoffs", 2)
@@ -96,4 +222,8 @@ def endorse_takes_words_only_on_a_terminal(folder, start):
 
 
 main([a_rule_names_whom_it_misses_and_the_command_binds_them, another_role_stands_beside_the_first,
-      new_terms_keep_work_and_nodes_until_the_member_leaves, endorse_takes_words_only_on_a_terminal])
+      new_terms_keep_work_and_nodes_until_the_member_leaves, revoking_reaches_work_under_earlier_terms,
+      a_last_record_under_earlier_terms_cuts_all_later_work, a_carried_node_leaves_with_its_role,
+      only_stricter_terms_void_unsynced_work_and_the_member_is_told,
+      neither_new_terms_nor_inviting_make_a_server, an_invitation_changes_no_role,
+      endorse_takes_words_only_on_a_terminal])

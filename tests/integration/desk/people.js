@@ -82,6 +82,15 @@ await check("narrower terms end the grant, but keep drafts, schedules, and nodes
   assert.equal((await ann.overview()).nodes.length, before.nodes.length - 1);
 });
 
+await check("a lost key's work under earlier terms can be voided", async () => {
+  const dee = await hire(harbor, "Dee", "editor", 0);
+  const [good, bad] = [await draft(dee, "The quay is old."), await draft(dee, "The quay is new.")];
+  await ann.regrant(root, dee.key, { role: "checker", signoffs: 1 });
+  assert.ok((await ann.signedBy(dee.grant)).some(({ id }) => id === good.verdict));
+  await ann.revoke(root, dee.key, { last: { [dee.grant]: good.verdict } });
+  assert.deepEqual([await stands(good.verdict), await stands(bad.verdict)], [true, false]);
+});
+
 await check("the spare key replaces the root key, and voids a thief's member", async () => {
   const [{ id: last }] = await ann.signedBy(team);
   const thief = await hire(harbor, "Thief", "editor");

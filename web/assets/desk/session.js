@@ -108,5 +108,11 @@ export function membersOf(team) {
       byKey.set(grant.key, { ...grant, grants: [], isActive: false });
     }
   }
-  return [...byKey.values()];
+  /** @type {(key: string) => string[]} */
+  const endedOf = (key) =>
+    team.grants
+      .filter((/** @type {Json} */ one) => one.key === key && !one.is_root)
+      .filter((/** @type {Json} */ one) => one.state === "ended")
+      .map((/** @type {Json} */ one) => one.grant);
+  return [...byKey.values()].map((it) => ({ ...it, ended: endedOf(it.key) }));
 }

@@ -172,7 +172,8 @@ async function dropCarriedNodes(batch, key) {
 }
 
 /**
- * A lost key loses all its grants in one write.
+ * A lost key loses all its grants in one write. One that has ended already, as
+ * by a change of terms, is cut further if `last` names it.
  * @param {Member} root
  * @param {string} key
  * @param {Ending} ending
@@ -183,7 +184,15 @@ export const revoke = (root, key, { last = {}, note } = {}) =>
       (one) => !one.is_root && one.team === root.me.team,
     );
     need(grants.length > 0, "already", "This key is not a member.");
-    for (const { grant } of grants) {
+    const named = Object.keys(last).map(hex);
+    const earlier = (await overview(root)).team.grants.filter(
+      (/** @type {Json} */ one) =>
+        one.state === "ended" &&
+        !one.is_root &&
+        hex(one.key) === hex(key) &&
+        named.includes(hex(one.grant)),
+    );
+    for (const { grant } of [...grants, ...earlier]) {
       const chosen = Object.keys(last).find((id) => hex(id) === hex(grant));
       await signEnd(batch, { key, grant }, chosen && last[chosen], note);
     }

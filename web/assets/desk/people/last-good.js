@@ -11,6 +11,8 @@ import { effectView, kindWord, wordsOf } from "../show/effect.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 
+const ALL = "all"; // The work under a grant that has ended stays as it is.
+
 /** @param {Json} entry */
 const describe = (entry) =>
   [when(entry.time), kindWord(entry.kind), wordsOf(entry)]
@@ -43,7 +45,8 @@ export async function lastGoodOptions(desk, grant) {
 
 /**
  * One field for each device, to choose its last genuine record. The choice is
- * always a record that was shown, so what a thief signs meanwhile falls.
+ * always a record that was shown, so what a thief signs meanwhile falls. Work
+ * under earlier terms has fields of its own.
  * @param {import("../session.js").Desk} desk
  * @param {Json} member Of membersOf().
  */
@@ -54,17 +57,29 @@ function lastGoodFields(desk, member) {
     options.push(["", t("revoke.nothing")]);
     return options.length > 1 && select(grant, "revoke.last", options);
   }
-  return Promise.all(member.grants.map(field));
+  /** @param {string} grant */
+  async function earlierField(grant) {
+    const options = await lastGoodOptions(desk, grant);
+    if (options.length === 0) return false;
+    options[0][0] = ALL;
+    options.push(["", t("revoke.nothing")]);
+    return select(grant, "revoke.earlier", options);
+  }
+  const earlier = member.ended.map(earlierField);
+  return Promise.all([...member.grants.map(field), ...earlier]);
 }
 
 /** @type {(member: Json, values: Json) => Record<string, string[]>} */
-export const lastGood = (member, values) =>
-  Object.fromEntries(
-    member.grants.map((/** @type {string} */ grant) => [
+export function lastGood(member, values) {
+  /** @param {string} grant */
+  const isCut = (grant) => (values[grant] ?? ALL) !== ALL;
+  return Object.fromEntries(
+    [...member.grants, ...member.ended.filter(isCut)].map((grant) => [
       grant,
       values[grant] ? values[grant].split(" ") : [],
     ]),
   );
+}
 
 /**
  * The fields, with the effect of what is chosen in them. The revocation is not

@@ -1,0 +1,29 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * successors.h - which grant has taken the place of another when a member's
+ * terms changed. The root says so in a note, here as in the desk app
+ * (web/assets/desk/core/regrant.js). The view lends the results. Not installed.
+ */
+#ifndef ASSAY_STORE_ACTS_SUCCESSORS_H
+#define ASSAY_STORE_ACTS_SUCCESSORS_H
+
+#include "acts.h"
+
+/* Signs the note. The act must be the root's. */
+void store_successor_put(struct store_act *act, const struct assay_id *old,
+                         const struct assay_id *successor);
+
+/* The grant that has replaced this one, ended or not; NULL if none has. */
+const struct assay_authority *
+store_successor_of(struct store_view *view, const struct assay_authority *old);
+
+/* Of a grant and its successors, the last that may sign; NULL if none may. */
+const struct assay_authority *
+store_successor_latest(struct store_view *view,
+                       const struct assay_authority *grant);
+
+/* Whether a grant may sign, and no successor does in its place. */
+bool store_successor_is_current(struct store_view *view,
+                                const struct assay_authority *grant);
+
+#endif
