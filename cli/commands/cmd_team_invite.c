@@ -51,10 +51,17 @@ static bool has_key(struct store_ledger *ledger, const struct assay_key *key)
 }
 
 static enum cli_exit check_hosting(struct store_view *view,
-                                   const struct assay_id *team)
+                                   const struct inviting *inviting)
 {
+    const struct assay_id *team = &inviting->team;
     struct store_hosting hosting;
 
+    if (!inviting->has_root && !store_hosted_has(view, team)) {
+        cli_report(
+            "the team's root key is not in this ledger, so nobody could admit "
+            "your colleague here. Ask its holder to run: assay team invite");
+        return CLI_REFUSED;
+    }
     if (store_hosting_find(view, team, &hosting) == ASSAY_OK &&
         hosting.state != STORE_HOSTING_OPEN) {
         cli_report("the desk is closed here, or moves to another server. See: "
@@ -89,7 +96,7 @@ static enum cli_exit find_desk(struct inviting *inviting)
             store_team_grants_root(view, &inviting->team, &root, &rotations) ==
                 ASSAY_OK &&
             has_key(context->ledger, &root->key);
-        code = check_hosting(view, &inviting->team);
+        code = check_hosting(view, inviting);
     }
     store_view_end(view);
     return code == CLI_DONE && inviting->has_root
@@ -234,8 +241,21 @@ static enum cli_exit print_link(const struct inviting *inviting)
     return cli_report_output();
 }
 
-/* Waits until the link is used or has expired. The ledger stays closed
- * meanwhile, so that it can be repaired. */
+static bool has_request(const struct inviting *inviting,
+                        struct store_view *view)
+{
+    json_t *requests = json_array();
+    const bool has =
+        partners_join_list(view, inviting->context->now_s, &inviting->team,
+                           requests) == ASSAY_OK &&
+        json_array_size(requests) > 0;
+
+    json_decref(requests);
+    return has;
+}
+
+/* Waits until this or an earlier link is used, or this one has expired. The
+ * ledger stays closed meanwhile, so that it can be repaired. */
 static enum cli_exit await_use(struct inviting *inviting)
 {
     struct cli_context *context = inviting->context;
@@ -256,7 +276,9 @@ static enum cli_exit await_use(struct inviting *inviting)
             code = cli_context_view(context, STORE_NOW, &view);
         }
         if (code == CLI_DONE) {
-            err = store_access_find(view, context->now_s, &invitation);
+            err = has_request(inviting, view)
+                      ? ASSAY_E_NOT_FOUND
+                      : store_access_find(view, context->now_s, &invitation);
         }
         store_view_end(view);
     }
@@ -283,16 +305,16 @@ static enum cli_exit ask_waiting(struct inviting *inviting, bool *has_any_out)
 
 static enum cli_exit await_colleague(struct inviting *inviting)
 {
-    bool has_request = false;
+    bool was_asked = false;
 
     cli_note("Waiting for your colleague. After Ctrl-C the link still works; "
              "run this command again when they have used it.");
     enum cli_exit code = await_use(inviting);
 
     if (code == CLI_DONE) {
-        code = ask_waiting(inviting, &has_request);
+        code = ask_waiting(inviting, &was_asked);
     }
-    if (code == CLI_DONE && !has_request) {
+    if (code == CLI_DONE && !was_asked) {
         cli_note("The link has expired, or somebody else has answered the "
                  "request. See: assay team show TEAM");
     }
@@ -351,14 +373,14 @@ static enum cli_exit confirm(struct inviting *inviting)
 
 static enum cli_exit answer_or_invite(struct inviting *inviting)
 {
-    bool has_request = false;
+    bool was_asked = false;
     enum cli_exit code = find_desk(inviting);
 
     if (code == CLI_DONE && inviting->has_root &&
         cli_confirm_asks(inviting->args)) {
-        code = ask_waiting(inviting, &has_request);
+        code = ask_waiting(inviting, &was_asked);
     }
-    if (code == CLI_DONE && has_request) {
+    if (code == CLI_DONE && was_asked) {
         cli_note("To invite somebody else, run this command again.");
         return CLI_DONE;
     }

@@ -5,6 +5,8 @@
 #include "../report.h"
 #include "../write/statement.h"
 #include "formats/text/display.h"
+#include "protocol/kinds/source.h"
+#include "protocol/kinds/verdict.h"
 #include "resolve.h"
 #include "store/chain/wordings.h"
 #include "store/desk/stage.h"
@@ -53,7 +55,66 @@ static enum cli_exit gather(struct store_view *view,
     return code;
 }
 
-/* One verdict is shown whole, and several as a list. */
+static void put_field(struct cli_term *term, const char *label,
+                      struct assay_bytes text)
+{
+    if (text.len > 0) {
+        cli_putf(term, CLI_DIM, "%s: ", label);
+        cli_put_text(term, CLI_PLAIN, text, CLI_PROSE);
+        cli_end(term);
+    }
+}
+
+static void put_source(struct cli_term *term, const struct assay_record *record)
+{
+    struct assay_source source;
+
+    cli_put_id(term, CLI_DIM, ASSAY_ID_SOURCE, record->id.hash, 0);
+    if (record->body.data != NULL &&
+        assay_source_read(record->body, &source, NULL) == ASSAY_OK) {
+        const struct assay_bytes texts[] = {
+            assay_bytes_of(assay_stance_name(source.stance)), source.title,
+            source.place.url};
+
+        for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++) {
+            if (texts[i].len > 0) {
+                cli_dot(term);
+                cli_put_text(term, CLI_PLAIN, texts[i], CLI_LINE);
+            }
+        }
+    }
+    cli_end(term);
+}
+
+/* What an editor has to read, without the ids and the log of "assay show". */
+static void put_verdict(struct cli_term *term, struct store_view *view,
+                        const struct store_item *item)
+{
+    const struct assay_record *record = &item->row->record;
+    struct assay_verdict verdict;
+    struct store_row row;
+
+    cli_record_subject(term, view, item);
+    put_field(term, "by", item->member_name);
+    if (record->body.data != NULL &&
+        assay_verdict_read(record->body, &verdict, NULL) == ASSAY_OK) {
+        put_field(term, "headline", verdict.headline);
+        put_field(term, "what has changed", verdict.change.what);
+        put_field(term, "reasons", verdict.rationale);
+        put_field(term, "article", verdict.review_url);
+        put_field(term, "dated", verdict.published);
+    }
+    for (size_t i = 0; i < record->payload.about_count; i++) {
+        const struct assay_about *about = &record->payload.about[i];
+
+        if (about->relation == ASSAY_REL_CITES &&
+            store_view_by_id(view, &about->id, &row) == ASSAY_OK) {
+            put_source(term, &row.record);
+        }
+    }
+}
+
+/* One verdict is shown with its reasons, and several as a list. */
 static enum cli_exit show(struct store_view *view,
                           const struct cli_ids *verdicts)
 {
@@ -69,7 +130,7 @@ static enum cli_exit show(struct store_view *view,
             err = store_item_fill(view, &row, true, &item);
         }
         if (err == ASSAY_OK && verdicts->count == 1) {
-            err = cli_record_text(&term, view, &item);
+            put_verdict(&term, view, &item);
         } else if (err == ASSAY_OK) {
             cli_record_lines(&term, view, &item);
         }

@@ -4,6 +4,7 @@
 #include "../optional_ledger.h"
 #include "../peer_list.h"
 #include "../report.h"
+#include "../terminal/lines.h"
 #include "../terminal/term.h"
 #include "formats/text/display.h"
 #include "store/delivery/cut_off.h"
@@ -57,13 +58,25 @@ static bool is_confirmed(struct cli_context *context)
     return is_taken;
 }
 
+static void suggest_chain(const struct cli_context *context,
+                          const struct assay_id *claim)
+{
+    struct assay_buffer command = {0};
+    char id[ASSAY_ID_TEXT_MAX];
+
+    fmt_id_short(ASSAY_ID_CLAIM, claim->hash, 0, id);
+    assay_buffer_add(&command, assay_bytes_of("To see which desks have it: "));
+    cli_shell_begin(&command, context->ledger_option);
+    cli_shell_add(&command, " chain ", assay_bytes_of(id));
+    (void)!cli_shell_print(&command);
+}
+
 /* Scripts don't wait for a confirmation. */
 void cli_departure_tell(struct cli_context *context)
 {
     const bool is_for_person = cli_is_terminal(stderr);
     const struct departure found = find_departure(context, is_for_person);
     const enum store_contact contact = found.contact;
-    char claim[ASSAY_ID_TEXT_MAX];
 
     if (contact == STORE_CONTACT_NOT_RUNNING) {
         cli_note("This has reached no other node yet, since your node is not "
@@ -77,7 +90,6 @@ void cli_departure_tell(struct cli_context *context)
         cli_note("No other node has confirmed this yet. See: assay peers");
     }
     if (found.is_tracked) {
-        fmt_id_short(ASSAY_ID_CLAIM, found.claim.hash, 0, claim);
-        cli_note("To see which desks have it: assay chain %s", claim);
+        suggest_chain(context, &found.claim);
     }
 }

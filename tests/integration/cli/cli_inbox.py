@@ -40,6 +40,8 @@ def deal_with(ledger, kind, *options, stays=()):
     printed = ledger.run("inbox", *options)
     for step in row["steps"]:
         check(step["command"] in printed, printed)
+        if step["command"].endswith(" desk"):  # It would open a browser.
+            continue
         copy = ledger.copy("copy")
         follow(copy, step)
         rows = [each["row"] for each in inbox(copy, *options)["waiting"]]

@@ -97,6 +97,23 @@ def a_script_joins_beside_a_running_node(folder, start):
     team.check_that_a_draft_arrives("The ferry is free.")
 
 
+def an_earlier_link_ends_the_wait_too(folder, start):
+    team = Team(folder, start)
+    earlier = team.ann.run("team", "invite")
+    ann = Session(team.ann.command("team", "invite"))
+    ann.expect("Waiting for your colleague")
+    same(team.join(earlier, 5), ann.expect(FINGERPRINT))
+    ann.type("y")
+    check("is admitted" in ann.end(), ann.text())
+
+
+def a_member_without_the_root_key_cannot_invite(folder, start):
+    team = Team(folder, start)
+    team.admit_ben()
+    start(team.ben).ready()
+    team.ben.refuses("Ask its holder", "team", "invite", code=3)
+
+
 def bad_links_leave_nothing_behind(folder, start):
     team = Team(folder, start)
     link = team.ann.run("team", "invite")
@@ -266,6 +283,7 @@ def a_newcomer_is_told_to_wait(folder, start):
 
 if __name__ == "__main__":
     main([a_team_of_two_takes_six_commands_and_no_id, a_script_joins_beside_a_running_node,
+          an_earlier_link_ends_the_wait_too, a_member_without_the_root_key_cannot_invite,
           bad_links_leave_nothing_behind, a_link_works_for_one_person,
           both_go_on_after_ctrl_c_and_after_a_no, a_removed_member_loses_the_connection,
           a_remembered_node_makes_no_schedule_wait, a_desk_peer_is_remembered_until_it_is_removed,

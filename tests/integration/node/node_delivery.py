@@ -318,7 +318,7 @@ def a_peer_is_in_step_only_if_it_has_the_newest_records(folder, start):
     seen = scene.own.on_terminal("edit", scene.claim, "--rating", "true", "--correction", "We misread it.",
                                  "--publish", "--yes")
     check("No other node has confirmed this yet" in seen, seen)
-    check(f"To see which desks have it: assay chain {scene.claim[:14]}" in seen, seen)
+    check("To see which desks have it:" in seen and f" chain {scene.claim[:14]}" in seen, seen)
     check(b": in step" not in scene.own.node.get(page)[1], "The operator's page has a frozen peer in step.")
     check(not scene.own.peer(scene.coast)["is_synced"], "A frozen peer is in step.")
     same(scene.own.report(scene.claim), UNKNOWN)
