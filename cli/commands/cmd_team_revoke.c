@@ -26,6 +26,7 @@ struct ending {
 };
 
 struct endings {
+    bool is_one_grant; /* It was named by its id. */
     struct ending *items;
     size_t count;
 };
@@ -138,7 +139,7 @@ static enum assay_err collect(struct store_view *view,
 }
 
 /* Adds the grant whose place an ending's has taken. A record stands for one
- * role. */
+ * grant, so an earlier one that is in force stays. */
 static enum assay_err add_predecessor(struct store_view *view,
                                       const struct target *target,
                                       const struct store_log *later,
@@ -157,7 +158,8 @@ static enum assay_err add_predecessor(struct store_view *view,
             return err;
         }
         if (old == NULL || ending_of(endings, &old->grant) != NULL ||
-            (target->is_record && old->role != later->role)) {
+            (target->is_record &&
+             (old->role != later->role || store_authority_may_sign(old)))) {
             continue;
         }
         const struct assay_authority *next = store_successor_of(view, old);
@@ -267,7 +269,8 @@ static bool settle(const struct endings *endings, struct ending *ending,
                 other->is_earlier && leads_to(endings, other, ending);
         }
     }
-    const bool falls = is_nothing_good || is_after_last;
+    const bool is_named = !ending->is_earlier || !endings->is_one_grant;
+    const bool falls = (is_nothing_good && is_named) || is_after_last;
     const bool is_empty = ending->log.head_count == 0;
 
     ending->is_kept =
@@ -382,6 +385,26 @@ static enum cli_exit write_all(struct cli_context *context,
     return CLI_DONE;
 }
 
+static void tell_of_successor(struct store_view *view,
+                              const struct assay_id *grant)
+{
+    const struct assay_authority *old = NULL;
+    char id[ASSAY_ID_TEXT_MAX];
+
+    if (store_view_authority(view, grant, &old) != ASSAY_OK || old == NULL) {
+        return;
+    }
+    const struct assay_authority *latest =
+        store_successor_latest(view, store_successor_of(view, old));
+
+    if (latest != NULL) {
+        assay_id_format(ASSAY_ID_RECORD, latest->grant.hash, id);
+        cli_note("The key goes on signing as %s, under newer terms. To end "
+                 "those too, give the key, or this record: %s",
+                 assay_role_name(latest->role), id);
+    }
+}
+
 static enum cli_exit find(struct cli_context *context,
                           const struct cli_args *args,
                           const struct assay_id *team, struct endings *endings)
@@ -395,10 +418,14 @@ static enum cli_exit find(struct cli_context *context,
         code = take_target(context, view, text, &target);
     }
     if (code == CLI_DONE) {
+        endings->is_one_grant = target.is_record;
         code = find_endings(view, &target, team, text, endings);
     }
     if (code == CLI_DONE) {
         code = take_lasts(view, args, endings);
+    }
+    if (code == CLI_DONE && target.is_record) {
+        tell_of_successor(view, &endings->items[0].log.grant);
     }
     store_view_end(view);
     return code;
@@ -408,7 +435,7 @@ static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
     struct cli_signer signer = {.secret = NULL};
-    struct endings endings = {NULL, 0};
+    struct endings endings = {.items = NULL};
     struct cli_text note = {.option = "note"};
     enum cli_exit code = cli_signer_choose(context, true, &signer);
 

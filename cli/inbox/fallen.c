@@ -5,6 +5,7 @@
 #include "../terminal/lines.h"
 #include "formats/text/display.h"
 #include "store/acts/successors.h"
+#include "store/refs.h"
 #include "store/view_rules.h"
 
 /* Work that is entered again has new ids, so nothing shows that it is done. */
@@ -13,6 +14,8 @@
 /* Records that the note names. */
 #define NAMED_MAX 10
 
+/* The change of terms is the grant's first revocation. A later one was meant.
+ */
 static bool has_just_fallen(const struct cli_inbox *inbox,
                             struct assay_validity *validity,
                             const struct store_row *row)
@@ -22,8 +25,10 @@ static bool has_just_fallen(const struct cli_inbox *inbox,
 
     return assay_validity_of(validity, &row->record, &result) == ASSAY_OK &&
            result.state == ASSAY_CUT_BY_REVOKE &&
-           store_view_by_id(inbox->call.unmasked, &result.cut_by, &ending) ==
-               ASSAY_OK &&
+           store_refs_next(inbox->call.unmasked, assay_record_log(&row->record),
+                           ASSAY_KIND_REVOKE, &(uint64_t){0},
+                           &ending) == ASSAY_OK &&
+           assay_id_equal(&ending.record.id, &result.cut_by) &&
            ending.received_s + TOLD_FOR_S > inbox->request.now_s;
 }
 

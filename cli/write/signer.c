@@ -87,13 +87,13 @@ static enum assay_err search_key(struct store_view *view,
     uint64_t after = 0;
     enum assay_err err;
 
-    while ((err = store_view_next_signer(view, &query, &after, &authority)) ==
-           ASSAY_OK) {
+    while ((err = store_successor_next_signer(view, &query, &after,
+                                              &authority)) == ASSAY_OK) {
         if (search->needs_root && !authority->is_root) {
             continue;
         }
         if (is_meant(view, search, &authority->team)) {
-            consider(search, key, store_successor_latest(view, authority));
+            consider(search, key, authority);
         } else {
             search->has_unasked = true;
         }

@@ -118,10 +118,10 @@ static enum assay_err find_grant(struct store_view *view,
     uint64_t after = 0;
     enum assay_err err;
 
-    while ((err = store_view_next_signer(view, query, &after, &signer)) ==
+    while ((err = store_successor_next_signer(view, query, &after, &signer)) ==
            ASSAY_OK) {
         if (result != ASSAY_OK || signer->is_root) {
-            *grant_out = store_successor_latest(view, signer)->grant;
+            *grant_out = signer->grant;
             result = ASSAY_OK;
         }
     }

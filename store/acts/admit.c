@@ -111,12 +111,14 @@ static bool has_named(struct store_view *view, const struct store_log *log,
     return false;
 }
 
-/* The root signs a carried node just before it ends the grant that named it. */
+/* The root signs a carried node just before it ends the grant that named it,
+ * which has a successor. */
 static bool find_carried(struct store_view *view,
                          const struct assay_desk_node *node,
                          struct store_log *ended_out)
 {
     struct store_log_cursor cursor = {node->record.payload.seq + 1, 0};
+    const struct assay_authority *ended = NULL;
     struct assay_grant ending;
     struct store_log log;
     struct store_row row;
@@ -137,7 +139,9 @@ static bool find_carried(struct store_view *view,
         store_log_find(view, &ending.target, ended_out) != ASSAY_OK) {
         return false;
     }
-    return has_named(view, ended_out, &node->key);
+    return store_view_authority(view, &ending.target, &ended) == ASSAY_OK &&
+           ended != NULL && store_successor_of(view, ended) != NULL &&
+           has_named(view, ended_out, &node->key);
 }
 
 bool store_admission_replaces(struct store_view *view,

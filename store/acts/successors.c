@@ -69,6 +69,20 @@ static bool is_noted(struct store_view *view, const struct assay_authority *old,
     return false;
 }
 
+static const struct assay_authority *
+latest_in_role(struct store_view *view, const struct assay_authority *first)
+{
+    const struct assay_authority *latest = NULL;
+    const struct assay_authority *grant = first;
+
+    for (size_t i = 0;
+         grant != NULL && grant->role == first->role && i < CHANGES_MAX; i++) {
+        latest = store_authority_may_sign(grant) ? grant : latest;
+        grant = store_successor_of(view, grant);
+    }
+    return latest;
+}
+
 void store_successor_put(struct store_act *act, const struct assay_id *old,
                          const struct assay_id *successor)
 {
@@ -112,6 +126,27 @@ store_successor_latest(struct store_view *view,
         grant = store_successor_of(view, grant);
     }
     return latest;
+}
+
+enum assay_err store_successor_next_signer(
+    struct store_view *view, const struct store_log_query *query,
+    uint64_t *after_log_lsn, const struct assay_authority **signer_out)
+{
+    const struct assay_authority *signer = NULL;
+    struct store_log log;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK && signer == NULL) {
+        err = store_log_next_of(view, query, after_log_lsn, &log);
+        if (err == ASSAY_OK) {
+            err = store_view_authority(view, &log.grant, &signer);
+        }
+        signer = latest_in_role(view, signer);
+    }
+    if (err == ASSAY_OK) {
+        *signer_out = signer;
+    }
+    return err;
 }
 
 bool store_successor_is_current(struct store_view *view,

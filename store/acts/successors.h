@@ -7,6 +7,7 @@
 #ifndef ASSAY_STORE_ACTS_SUCCESSORS_H
 #define ASSAY_STORE_ACTS_SUCCESSORS_H
 
+#include "../log.h"
 #include "acts.h"
 
 /* Signs the note. The act must be the root's. */
@@ -21,6 +22,13 @@ store_successor_of(struct store_view *view, const struct assay_authority *old);
 const struct assay_authority *
 store_successor_latest(struct store_view *view,
                        const struct assay_authority *grant);
+
+/* As store_view_next_signer, but new terms for a role take the place of the old
+ * ones, in their order too. A grant may come twice. */
+ASSAY_MUST_CHECK
+enum assay_err store_successor_next_signer(
+    struct store_view *view, const struct store_log_query *query,
+    uint64_t *after_log_lsn, const struct assay_authority **signer_out);
 
 /* Whether a grant may sign, and no successor does in its place. */
 bool store_successor_is_current(struct store_view *view,

@@ -100,7 +100,7 @@ def revoking_reaches_work_under_earlier_terms(folder, start):
         return [ledger.json("show", each)["state"]["stands"] for each in verdicts]
 
     same(left_after("cy", "--nothing-good"), [False] * 3)
-    same(left_after(latest, "--nothing-good"), [False] * 3)
+    same(left_after(latest, "--nothing-good"), [True, True, False])
     same(left_after("cy", "--last", verdicts[0], "--nothing-good"), [True, False, False])
     same(left_after("cy", "--last", verdicts[2], "--nothing-good"), [True] * 3)
     desk.by("harbor", "team", "revoke", "cy", "--last", verdicts[2])
@@ -117,6 +117,49 @@ def a_last_record_under_earlier_terms_cuts_all_later_work(folder, start):
     desk.by("harbor", "team", "revoke", "cy", "--last", good)
     same([desk.json("show", each)["state"]["stands"] for each in (good, bad, later)],
          [True, False, False])
+
+
+def stricter_terms_keep_their_place_among_double_roles(folder, start):
+    desk = new_desk(folder, "harbor")
+    desk.add_member("cy", "checker", "--signoffs", 1)
+    set_terms(desk, "cy", 0, "editor", by="harbor")
+    set_terms(desk, "cy", 2, by="harbor")
+    check(not publishes_alone(desk, "cy", "The pier is long."), "the later role signs")
+
+
+def an_id_ends_only_its_own_grant(folder, start):
+    desk = new_desk(folder, "harbor")
+    desk.new_key("cy")
+    first = set_terms(desk, "cy", 1, by="harbor")
+    claim = desk.add_claim("The pier is long.", by="cy")
+    second = set_terms(desk, "cy", 0, by="harbor")
+    other = desk.copy("other")
+    desk.by("harbor", "team", "revoke", second, "--nothing-good")
+    check(desk.state(claim)["stands"] and not publishes_alone(desk, "cy", "The quay is long."), desk.said)
+    other.by("harbor", "team", "revoke", first, "--nothing-good")
+    check("goes on signing as checker" in other.said and second in other.said, other.said)
+
+
+def work_that_the_root_has_voided_is_not_asked_for_again(folder, start):
+    desk = new_desk(folder, "harbor")
+    desk.new_key("cy")
+    first = set_terms(desk, "cy", 0, by="harbor")
+    desk.add_claim("The pier is long.", by="cy")
+    set_terms(desk, "cy", 1, by="harbor")
+    desk.by("harbor", "team", "revoke", first, "--nothing-good")
+    desk.attempt("inbox", by="cy")
+    check("Enter it again" not in desk.said, desk.said)
+
+
+def a_server_that_the_root_takes_over_stays(folder, start):
+    """Both commands mostly run within one second."""
+    desk = new_desk(folder, "harbor")
+    desk.add_member("ed", "editor")
+    server = start(new_ledger(folder, "server")).ready()["node"][0]
+    added = desk.by("ed", "desk", "add", server)
+    desk.by("harbor", "desk", "add", server)
+    desk.by("harbor", "team", "revoke", "ed", "--last", added)
+    check(server in desk.run("desk", "list") and "removed member" not in desk.said, desk.said)
 
 
 def a_carried_node_leaves_with_its_role(folder, start):
@@ -228,4 +271,6 @@ main([a_rule_names_whom_it_misses_and_the_command_binds_them, another_role_stand
       a_last_record_under_earlier_terms_cuts_all_later_work, a_carried_node_leaves_with_its_role,
       only_stricter_terms_void_unsynced_work_and_the_member_is_told,
       neither_new_terms_nor_inviting_make_a_server, an_invitation_changes_no_role,
+      stricter_terms_keep_their_place_among_double_roles, an_id_ends_only_its_own_grant,
+      work_that_the_root_has_voided_is_not_asked_for_again, a_server_that_the_root_takes_over_stays,
       endorse_takes_words_only_on_a_terminal])
