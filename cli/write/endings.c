@@ -1,0 +1,329 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "endings.h"
+
+#include "../report.h"
+#include "../terminal/lines.h"
+#include "store/acts/successors.h"
+#include "store/view_rules.h"
+#include "system/array.h"
+
+#include <string.h>
+
+/* What is to end: a member record, or every grant of a key. */
+struct target {
+    bool is_record;
+    struct assay_id record;
+    struct assay_key key;
+};
+
+/* A key that is no longer held is known from the grants themselves. */
+static enum cli_exit take_target(struct cli_context *context,
+                                 struct store_view *view, const char *text,
+                                 struct target *target)
+{
+    struct assay_id_prefix prefix;
+    struct store_key_info info;
+    enum cli_exit code = CLI_DONE;
+    bool is_id =
+        assay_id_parse(assay_bytes_of(text), &prefix, NULL) == ASSAY_OK;
+
+    target->is_record = false;
+    if (is_id && prefix.type != ASSAY_ID_KEY) {
+        target->is_record = true;
+        code = cli_context_record(view, text, 0, &target->record);
+    } else if (is_id && prefix.bit_count == 8 * ASSAY_KEY_SIZE) {
+        memcpy(target->key.bytes, prefix.bytes, ASSAY_KEY_SIZE);
+    } else {
+        code = cli_context_key(context, text, &info);
+        target->key = info.key;
+    }
+    return code;
+}
+
+static bool is_meant(const struct target *target, const struct store_log *log)
+{
+    return target->is_record ? assay_id_equal(&log->grant, &target->record)
+                             : assay_key_equal(&log->key, &target->key);
+}
+
+static struct cli_ending *ending_of(const struct cli_endings *endings,
+                                    const struct assay_id *grant)
+{
+    for (size_t i = 0; i < endings->count; i++) {
+        if (assay_id_equal(&endings->items[i].log.grant, grant)) {
+            return &endings->items[i];
+        }
+    }
+    return NULL;
+}
+
+static enum assay_err add_ending(struct cli_endings *endings,
+                                 const struct store_log *log,
+                                 const struct assay_authority *successor,
+                                 bool is_earlier)
+{
+    struct cli_ending ending = {
+        .log = *log, .grant = {.target = log->grant}, .is_earlier = is_earlier};
+
+    if (successor != NULL) {
+        ending.successor = successor->grant;
+    }
+    if (endings->count == CLI_ENDINGS_MAX) {
+        return ASSAY_E_LIMIT;
+    }
+    return SYSTEM_ARRAY_PUSH(endings->items, endings->count, &ending);
+}
+
+/* By its id, a grant that a change of terms has ended can be cut further. */
+static bool can_end(struct store_view *view, const struct target *target,
+                    const struct assay_authority *authority)
+{
+    return store_authority_may_sign(authority) ||
+           (target->is_record && authority != NULL &&
+            store_successor_of(view, authority) != NULL);
+}
+
+/* Collects the members' grants that are meant and stand; a root's is only
+ * counted, as it ends otherwise. */
+static enum assay_err collect(struct store_view *view,
+                              const struct target *target,
+                              const struct assay_id *team,
+                              struct cli_endings *endings, size_t *root_count)
+{
+    const struct store_log_query query = {.team = team};
+    struct store_log log;
+    uint64_t after = 0;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK) {
+        const struct assay_authority *authority = NULL;
+
+        err = store_log_next_of(view, &query, &after, &log);
+        if (err != ASSAY_OK || !is_meant(target, &log)) {
+            continue;
+        }
+        err = store_view_authority(view, &log.grant, &authority);
+        if (err != ASSAY_OK || !can_end(view, target, authority)) {
+            continue;
+        }
+        if (log.is_root) {
+            ++*root_count;
+        } else {
+            err = add_ending(endings, &log, store_successor_of(view, authority),
+                             false);
+        }
+    }
+    return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+}
+
+/* Adds the grant whose place an ending's has taken. A record stands for one
+ * grant, so an earlier one that is in force stays. */
+static enum assay_err add_predecessor(struct store_view *view,
+                                      const struct target *target,
+                                      const struct store_log *later,
+                                      struct cli_endings *endings)
+{
+    const struct store_log_query query = {&later->team, &later->key};
+    struct store_log log;
+    uint64_t after = 0;
+    enum assay_err err;
+
+    while ((err = store_log_next_of(view, &query, &after, &log)) == ASSAY_OK) {
+        const struct assay_authority *old = NULL;
+
+        err = store_view_authority(view, &log.grant, &old);
+        if (err != ASSAY_OK) {
+            return err;
+        }
+        if (old == NULL || ending_of(endings, &old->grant) != NULL ||
+            (target->is_record &&
+             (old->role != later->role || store_authority_may_sign(old)))) {
+            continue;
+        }
+        const struct assay_authority *next = store_successor_of(view, old);
+
+        if (next != NULL && assay_id_equal(&next->grant, &later->grant)) {
+            return add_ending(endings, &log, next,
+                              !store_authority_may_sign(old));
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
+static enum cli_exit find_endings(struct store_view *view,
+                                  const struct target *target,
+                                  const struct assay_id *team, const char *text,
+                                  struct cli_endings *endings)
+{
+    size_t root_count = 0;
+    enum assay_err err = collect(view, target, team, endings, &root_count);
+
+    for (size_t i = 0; err == ASSAY_OK && i < endings->count; i++) {
+        const struct store_log later = endings->items[i].log;
+
+        err = add_predecessor(view, target, &later, endings);
+    }
+    if (err != ASSAY_OK) {
+        return cli_report_err(text, err, NULL);
+    }
+    if (endings->count == 0 && root_count > 0) {
+        cli_report(
+            "%s is the team's root key. To replace it: assay team rotate",
+            text);
+        return CLI_REFUSED;
+    }
+    if (endings->count == 0) {
+        cli_report("%s is not a member of this team. See: assay team show TEAM",
+                   text);
+        return CLI_NO;
+    }
+    return CLI_DONE;
+}
+
+/* A last good record names the log that it is in. */
+static enum cli_exit take_last(struct store_view *view, const char *text,
+                               struct cli_endings *endings)
+{
+    struct store_row row;
+    struct cli_ending *ending;
+    enum cli_exit code = cli_context_row(view, text, 0, &row);
+
+    if (code != CLI_DONE) {
+        return code;
+    }
+    ending = ending_of(endings, assay_record_log(&row.record));
+    if (ending == NULL) {
+        cli_report("%s was not signed by this member.", text);
+        return CLI_REFUSED;
+    }
+    if (ending->grant.last_count == ASSAY_LAST_MAX) {
+        return cli_report_err("--last", ASSAY_E_LIMIT, NULL);
+    }
+    ending->grant.last[ending->grant.last_count++] = row.record.id;
+    return CLI_DONE;
+}
+
+/* Names what a log ends with now, to choose from. */
+static void advise(const struct store_log *log)
+{
+    char text[ASSAY_ID_TEXT_MAX];
+
+    assay_id_format(ASSAY_ID_KEY, log->key.bytes, text);
+    cli_report("say which record of the %s is the last good one, because "
+               "everything after it becomes invalid. To see what the key "
+               "signed: assay log %s\nTo keep all of it, add:",
+               assay_role_name(log->role), text);
+    for (size_t i = 0; i < log->head_count; i++) {
+        assay_id_format(ASSAY_ID_RECORD, log->heads[i].id.hash, text);
+        cli_note("  --last %s", text);
+    }
+    cli_note("To keep none of it, add: --nothing-good");
+}
+
+static bool leads_to(const struct cli_endings *endings,
+                     const struct cli_ending *from, const struct cli_ending *to)
+{
+    for (size_t i = 0; i < endings->count && from != NULL && from != to; i++) {
+        from = ending_of(endings, &from->successor);
+    }
+    return from == to;
+}
+
+/* A grant that a change of terms has ended and its successor hold one run of
+ * work, so a last good record in one answers for the other. False if the user
+ * still has to choose. */
+static bool settle(const struct cli_endings *endings, struct cli_ending *ending,
+                   bool is_nothing_good)
+{
+    bool is_before_last = false;
+    bool is_after_last = false;
+
+    for (size_t i = 0; i < endings->count; i++) {
+        const struct cli_ending *other = &endings->items[i];
+
+        if (other->grant.last_count > 0) {
+            is_before_last |= leads_to(endings, ending, other);
+            is_after_last |=
+                other->is_earlier && leads_to(endings, other, ending);
+        }
+    }
+    const bool is_named = !ending->is_earlier || !endings->is_one_grant;
+    const bool falls = (is_nothing_good && is_named) || is_after_last;
+    const bool is_empty = ending->log.head_count == 0;
+
+    ending->is_kept =
+        ending->is_earlier && (is_empty || is_before_last || !falls);
+    return falls || is_empty || ending->is_earlier;
+}
+
+static enum cli_exit take_lasts(struct store_view *view,
+                                const struct cli_args *args,
+                                struct cli_endings *endings)
+{
+    size_t count = cli_args_count(args, "last");
+    enum cli_exit code = CLI_DONE;
+
+    for (size_t i = 0; code == CLI_DONE && i < count; i++) {
+        code = take_last(view, cli_args_value_at(args, "last", i), endings);
+    }
+    if (code != CLI_DONE) {
+        return code;
+    }
+    for (size_t i = 0; i < endings->count; i++) {
+        struct cli_ending *ending = &endings->items[i];
+
+        if (ending->grant.last_count == 0 &&
+            !settle(endings, ending, cli_args_has(args, "nothing-good"))) {
+            advise(&ending->log);
+            code = CLI_USAGE;
+        }
+    }
+    return code;
+}
+
+static void tell_of_successor(struct store_view *view,
+                              const struct assay_id *grant)
+{
+    const struct assay_authority *old = NULL;
+    char id[ASSAY_ID_TEXT_MAX];
+
+    if (store_view_authority(view, grant, &old) != ASSAY_OK || old == NULL) {
+        return;
+    }
+    const struct assay_authority *latest =
+        store_successor_latest(view, store_successor_of(view, old));
+
+    if (latest != NULL) {
+        assay_id_format(ASSAY_ID_RECORD, latest->grant.hash, id);
+        cli_note("The key goes on signing as %s, under newer terms. To end "
+                 "those too, give the key, or this record: %s",
+                 assay_role_name(latest->role), id);
+    }
+}
+
+enum cli_exit cli_endings_find(struct cli_context *context,
+                               const struct cli_args *args,
+                               const struct assay_id *team,
+                               struct cli_endings *endings)
+{
+    const char *text = cli_args_positional(args, 0);
+    struct store_view *view = NULL;
+    struct target target;
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+
+    if (code == CLI_DONE) {
+        code = take_target(context, view, text, &target);
+    }
+    if (code == CLI_DONE) {
+        endings->is_one_grant = target.is_record;
+        code = find_endings(view, &target, team, text, endings);
+    }
+    if (code == CLI_DONE) {
+        code = take_lasts(view, args, endings);
+    }
+    if (code == CLI_DONE && target.is_record) {
+        tell_of_successor(view, &endings->items[0].log.grant);
+    }
+    store_view_end(view);
+    return code;
+}
