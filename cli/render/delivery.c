@@ -138,7 +138,7 @@ cli_delivery_write(struct cli_term *term,
     if (err == ASSAY_OK && delivery.count > 0) {
         put_report(&(struct words){term, question->view, &delivery, is_brief});
     } else if (err == ASSAY_OK && store_check_is_cut_off(question, claim)) {
-        cli_put(term, CLI_WARN, "This check has reached no other node yet.");
+        cli_put(term, CLI_WARN, "This version has reached no other node yet.");
         cli_put(term, CLI_PLAIN, " See: assay peers");
     }
     cli_end(term);

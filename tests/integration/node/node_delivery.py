@@ -377,7 +377,7 @@ def a_publication_that_reaches_nobody_says_so(folder, start):
         return "This has reached no other node yet" in own.said
 
     until(is_told, "the warning")
-    same(own.report(scene.claim), "This check has reached no other node yet. See: assay peers")
+    same(own.report(scene.claim), "This version has reached no other node yet. See: assay peers")
     check("No colleague or partner is connected" in own.run("inbox"), own.run("inbox"))
     taken, _ = own.publish("A pupil was late.")
     own.run("takedown", taken, "--reason", "A minor.")
