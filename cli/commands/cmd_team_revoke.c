@@ -16,25 +16,25 @@ static enum cli_exit drop_carried_nodes(struct cli_context *context,
                                         const struct cli_signer *signer,
                                         const struct assay_key *member)
 {
+    struct store_view *view = store_batch_view(batch);
     struct assay_desk_node node = {.cursor = 0};
     enum cli_exit code = CLI_DONE;
     enum assay_err err = ASSAY_OK;
 
-    while (code == CLI_DONE &&
-           (err = store_team_next_node(store_batch_view(batch), &signer->team,
-                                       &node)) == ASSAY_OK) {
+    while (code == CLI_DONE && (err = store_team_next_node(
+                                    view, &signer->team, &node)) == ASSAY_OK) {
         struct store_draft draft = {.kind = ASSAY_KIND_RETRACT,
                                     .about = {{ASSAY_REL_ON, node.record.id}},
                                     .about_count = 1};
         struct assay_key owner;
         struct assay_id id;
 
-        if (store_admission_carried_for(store_batch_view(batch), &node,
-                                        &owner) &&
+        if (store_admission_carried_for(view, &node, &owner) &&
             assay_key_equal(&owner, member) &&
-            store_admission_is_left_behind(store_batch_view(batch), &node)) {
+            store_admission_is_left_behind(view, &node)) {
             code = cli_team_put_note(context, batch, signer, &draft,
                                      "The node has left the desk.", &id);
+            view = store_batch_view(batch);
         }
     }
     return code == CLI_DONE

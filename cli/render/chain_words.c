@@ -257,8 +257,8 @@ void cli_check_state_words(struct cli_term *term, enum cli_style style,
     static const char *const reasons[STORE_STATE_NONE + 1] = {
         [STORE_STATE_WITHDRAWN] = "no verdict counts",
         [STORE_STATE_REWORDED] = "reworded, and not rated again",
-        [STORE_STATE_BASIS_CHANGED] = "the verdict no longer counts, because "
-                                      "it rests on a check that has changed",
+        [STORE_STATE_BASIS_CHANGED] = ("the verdict no longer counts, because "
+                                       "it rests on a check that has changed"),
         [STORE_STATE_RETRACTED] = "the verdict was retracted",
         [STORE_STATE_TAKEN_DOWN] = "the verdict was taken down",
         [STORE_STATE_IN_PARTS] = "checked in parts",

@@ -48,7 +48,8 @@ export function deliverySection({ delivery, is_cut_off: isCutOff }) {
   const count = delivery.desks.length;
   const has = countOf(delivery.desks, "has");
   const isKnown = countOf(delivery.desks, "unknown") < count;
-  const summary = t(`delivery.${isKnown ? delivery.of : "none"}`, { has, count });
+  const key = isKnown ? delivery.of : "none";
+  const summary = t(`delivery.${key}`, { has, count });
   return section(
     "delivery",
     h("p", "", h("b", "", summary)),
