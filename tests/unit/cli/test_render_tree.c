@@ -39,7 +39,7 @@ static enum assay_err write_narrow(const struct store_chain *chain, FILE *out)
 static enum assay_err write_whole_ids(const struct store_chain *chain,
                                       FILE *out)
 {
-    struct cli_tree_options options = {.look = {80, false, true},
+    struct cli_tree_options options = {.look = {.width = 80, .is_utf8 = true},
                                        .id_chars = 52};
 
     return cli_render_tree(chain, out, &options);
@@ -230,7 +230,8 @@ static void no_line_ends_in_a_mark(void **state)
     (void)state;
 
     for (size_t width = CLI_WIDTH_MIN; width <= CLI_WIDTH_MAX; width++) {
-        struct cli_tree_options options = {.look = {width, false, true}};
+        struct cli_tree_options options = {
+            .look = {.width = width, .is_utf8 = true}};
         char *text = NULL;
         size_t len = 0;
         FILE *out = open_memstream(&text, &len);

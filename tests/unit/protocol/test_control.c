@@ -18,6 +18,31 @@ static struct assay_key a_key(uint8_t byte)
     return key;
 }
 
+static struct assay_control_peer a_peer(void)
+{
+    return (struct assay_control_peer){ASSAY_CONTROL_PEER_ACTIVE,
+                                       true,
+                                       a_key(2),
+                                       a_text(),
+                                       true,
+                                       false,
+                                       true,
+                                       20,
+                                       21,
+                                       22,
+                                       23,
+                                       24,
+                                       25,
+                                       a_text(),
+                                       26,
+                                       true,
+                                       a_text(),
+                                       a_text(),
+                                       true,
+                                       true,
+                                       {{27}}};
+}
+
 /* One message of every type, each field with a value of its own. */
 static size_t make_all(struct assay_control *out)
 {
@@ -44,27 +69,7 @@ static size_t make_all(struct assay_control *out)
     status.as.status.listen[0] = a_text();
     status.as.status.listen[1] = assay_bytes_of("[::1]:7117");
     status.as.status.listen_count = 2;
-    peer.as.peer = (struct assay_control_peer){ASSAY_CONTROL_PEER_ACTIVE,
-                                               true,
-                                               a_key(2),
-                                               a_text(),
-                                               true,
-                                               false,
-                                               true,
-                                               20,
-                                               21,
-                                               22,
-                                               23,
-                                               24,
-                                               25,
-                                               a_text(),
-                                               26,
-                                               true,
-                                               a_text(),
-                                               a_text(),
-                                               true,
-                                               true,
-                                               {{27}}};
+    peer.as.peer = a_peer();
     record.as.record = (struct assay_control_record){30, {{7}}, 17, 31};
     out[count++] = (struct assay_control){.type = ASSAY_CONTROL_ASK_STATUS};
     out[count++] = (struct assay_control){.type = ASSAY_CONTROL_ASK_PEERS};
