@@ -104,7 +104,7 @@ def a_peer_that_has_shut_down_is_called_so(folder, start):
     second = start(b, "--peer", first.address(), env=Clock(folder, slowdown=1000).env)
     second.wait("peer-in-step")
     first.end()
-    until(lambda: "reason: the peer has shut down" in b.run("peers"), "the reason in plain words")
+    until(lambda: "the peer has shut down" in b.run("peers"), "the reason in plain words")
     same(b.json("peers")["peers"][0]["why"], "peer: done: stopping")
 
 

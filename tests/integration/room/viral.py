@@ -77,8 +77,12 @@ class Counter:
 
 
 def rows_of(start, desk, claim):
-    """Each request is the first of a new node."""
+    """Each request is the first of a new node. The very first node reads the desk's new
+    records as it starts, and would then answer from a warm cache."""
     desk.run("search", "bridge")
+    start(desk).ready()
+    until(lambda: list(desk.path.glob("cache/memos/delivery-*")), "the node has read them")
+    desk.node.end()
     counter, rows = Counter(desk), {}
     for name, request in requests_for(claim).items():
         node = start(desk, desk.configure("[http]", "listen = 127.0.0.1:0"), env=counter.env)
