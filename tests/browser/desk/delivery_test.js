@@ -17,7 +17,8 @@ const node = await startHost(ledger, { config: "[network]\nprivate-links = yes",
 const harbor = { name: "Harbor Desk", ledger };
 const coast = await newDesk(await newServer("coast"), "Coast <b>Desk</b>");
 const hill = await newDesk(await newServer("hill"), "Hill Desk");
-const ann = await Person.arrive(await launch(), "Ann Lee");
+const browser = await launch();
+const ann = await Person.arrive(browser, "Ann Lee");
 const asDan = (...words) => ledger.run("--as=dan", ...words);
 const ROW = ann.t("inbox.not-arrived");
 let claim;
@@ -85,3 +86,7 @@ await step("a check that has reached nobody says so, until a partner is back", a
   await ann.open(`claim=${lone}`);
   assert.ok(!(await ann.page.locator("main").innerText()).includes(ann.t("delivery.nobody")));
 });
+
+await browser.close();
+await node.stop();
+await coast.server.node.stop();
