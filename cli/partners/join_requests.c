@@ -20,8 +20,8 @@ struct request {
     char fingerprint[PARTNERS_FINGERPRINT_SIZE];
 };
 
-/* The node has checked the signature. A stranger has chosen the name, so one
- * that is not a short line gives way to the role. */
+/* The node has checked the signature. A stranger has chosen the name. If it is
+ * not one short line, the role is used as the name. */
 static void read_request(const json_t *kept, struct request *request)
 {
     const struct assay_bytes text = fmt_doc_text(kept, "text");
@@ -174,7 +174,7 @@ static enum cli_exit ask(struct cli_context *context, struct cli_signer *root,
     if (code != CLI_DONE) {
         return code;
     }
-    /* What was typed before the characters appeared is no answer. */
+    /* Discard input that was typed before the characters appeared. */
     (void)tcflush(STDIN_FILENO, TCIFLUSH);
     cli_note(
         "%s asks to %s as %s, whose verdicts need %s. Anybody with "

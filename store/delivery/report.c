@@ -78,8 +78,8 @@ static enum assay_err list_wordings(struct store_view *view,
                                STORE_EVER_PUBLIC, wordings_out);
 }
 
-/* An earlier record that nobody asks about any more must not spoil the answer
- * about the newest act. */
+/* Chooses the check's newest records, and earlier ones that the node still asks
+ * about. The answers about any others are out of date. */
 static void choose_check(struct facts *facts,
                          const struct store_lineage *wordings)
 {

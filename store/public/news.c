@@ -23,7 +23,7 @@ struct search {
     struct assay_buffer found;
 };
 
-/* 0 for what is no news. */
+/* Returns 0 for events that are not listed. */
 static int weight_of(enum store_event_kind kind)
 {
     static const int weights[STORE_EVENT_BLACKED_OUT + 1] = {

@@ -12,7 +12,7 @@
 
 /* What has happened to one team's check. Of several events, a change goes
  * before the first publication, and a later one before an earlier. Moves, minor
- * edits and black-outs are no news. The view lends the texts. */
+ * edits and black-outs are left out. The view lends the texts. */
 struct store_news {
     enum store_event_kind kind;
     uint64_t arrived_lsn; /* Of the last record that the event needed. */
