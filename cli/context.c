@@ -128,7 +128,6 @@ enum cli_exit cli_context_open(struct cli_context *context,
     return code;
 }
 
-/* If the ledger can't be made, opening it says why. */
 enum cli_exit cli_context_open_or_make(struct cli_context *context)
 {
     struct assay_fault fault = {0, NULL};
@@ -137,11 +136,16 @@ enum cli_exit cli_context_open_or_make(struct cli_context *context)
     if (folder == NULL) {
         return CLI_ENVIRONMENT;
     }
-    if (store_ledger_init(folder, &fault) == ASSAY_OK) {
+    const enum assay_err err = store_ledger_init(folder, &fault);
+    enum cli_exit code = CLI_DONE;
+
+    if (err == ASSAY_OK) {
         cli_note("Created a ledger in %s.", folder);
+    } else if (err != ASSAY_E_EXISTS) {
+        code = cli_report_err(folder, err, &fault);
     }
     free(folder);
-    return cli_context_open(context, STORE_WRITE);
+    return code == CLI_DONE ? cli_context_open(context, STORE_WRITE) : code;
 }
 
 enum cli_exit cli_context_err(const struct cli_context *context,

@@ -243,6 +243,8 @@ int main(int argc, char **argv)
     /* Writing to a closed pipe is an error first, so that what is open is
      * closed, and then ends the program as the signal would have. */
     (void)signal(SIGPIPE, SIG_IGN);
+    /* A limit on the size of files is reported like a full disk. */
+    (void)signal(SIGXFSZ, SIG_IGN);
     json_set_alloc_funcs(allocate_for_json, free);
     store_guard_begin("assay");
     capture_newer_copy_attach();

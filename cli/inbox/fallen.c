@@ -5,6 +5,7 @@
 #include "../terminal/lines.h"
 #include "formats/text/display.h"
 #include "store/acts/successors.h"
+#include "store/chain/chain.h"
 #include "store/refs.h"
 #include "store/view_rules.h"
 
@@ -33,7 +34,9 @@ static bool has_just_fallen(const struct cli_inbox *inbox,
 }
 
 static enum assay_err print_command(const struct cli_inbox *inbox,
-                                    const struct assay_record *record)
+                                    const char *verb,
+                                    const struct assay_record *record,
+                                    const char *rest)
 {
     struct assay_buffer command = {0};
     char id[ASSAY_ID_TEXT_MAX];
@@ -41,13 +44,50 @@ static enum assay_err print_command(const struct cli_inbox *inbox,
     fmt_id_short(assay_id_type_of_kind(record->payload.kind), record->id.hash,
                  0, id);
     cli_shell_begin(&command, inbox->ledger_option);
-    cli_shell_add(&command, " show ", assay_bytes_of(id));
+    cli_shell_add(&command, verb, assay_bytes_of(id));
+    assay_buffer_add(&command, assay_bytes_of(rest));
     return cli_shell_print(&command);
 }
 
+/* What a fallen retraction has taken back counts again, which is worse than
+ * work that is missing. */
+static enum assay_err tell_of_retraction(const struct cli_inbox *inbox,
+                                         const struct assay_record *retraction)
+{
+    struct store_view *view = inbox->call.unmasked;
+    const struct assay_id *id = assay_record_about(retraction, ASSAY_REL_ON);
+    struct store_item item;
+    struct store_row row;
+
+    if (id == NULL || store_view_by_id(view, id, &row) != ASSAY_OK ||
+        store_item_fill(view, &row, false, &item) != ASSAY_OK ||
+        item.is_retracted || item.validity.state != ASSAY_STANDS) {
+        return ASSAY_OK;
+    }
+    cli_note("A %s that was retracted stands again: the desk changed a "
+             "member's terms before it had the retraction. To retract it:",
+             assay_kind_name(row.record.payload.kind));
+    return print_command(inbox, " retract ", &row.record, " --reason TEXT");
+}
+
+static enum assay_err tell_of_work(const struct cli_inbox *inbox,
+                                   const struct assay_record *record,
+                                   size_t earlier_count)
+{
+    if (earlier_count == 0) {
+        cli_note("Some work is invalid: the desk changed a member's terms "
+                 "before it had that work. Enter it again, beginning with the "
+                 "claim, unless that is done. To read it:");
+    }
+    return earlier_count < NAMED_MAX
+               ? print_command(inbox, " show ", record, "")
+               : ASSAY_OK;
+}
+
+/* Tells either of the retractions in a log, or of its other records. */
 static enum assay_err tell_of_log(const struct cli_inbox *inbox,
-                                  const struct cli_inbox_member *member,
-                                  const struct store_log *log)
+                                  const struct store_log *log,
+                                  bool of_retractions)
 {
     struct store_view *view = inbox->call.unmasked;
     struct assay_validity *validity = NULL;
@@ -59,17 +99,10 @@ static enum assay_err tell_of_log(const struct cli_inbox *inbox,
     while (err == ASSAY_OK &&
            (err = store_log_next_row(view, log->log_lsn, &cursor, &row)) ==
                ASSAY_OK) {
-        if (!has_just_fallen(inbox, validity, &row)) {
-            continue;
-        }
-        if (count++ == 0) {
-            cli_note("Some work that you signed as %s is invalid: the desk "
-                     "changed your terms before it had that work. Enter it "
-                     "again, unless you have. To read it:",
-                     member->key.name);
-        }
-        if (count <= NAMED_MAX) {
-            err = print_command(inbox, &row.record);
+        if ((row.record.payload.kind == ASSAY_KIND_RETRACT) == of_retractions &&
+            has_just_fallen(inbox, validity, &row)) {
+            err = of_retractions ? tell_of_retraction(inbox, &row.record)
+                                 : tell_of_work(inbox, &row.record, count++);
         }
     }
     if (count > NAMED_MAX) {
@@ -78,38 +111,29 @@ static enum assay_err tell_of_log(const struct cli_inbox *inbox,
     return assay_allow_not_found(err);
 }
 
-static enum assay_err tell_member(const struct cli_inbox *inbox,
-                                  const struct cli_inbox_member *member)
+static bool has_new_terms(struct store_view *view, const struct store_log *log)
+{
+    const struct assay_authority *old = NULL;
+
+    return store_view_authority(view, &log->grant, &old) == ASSAY_OK &&
+           old != NULL && old->is_ended &&
+           store_successor_latest(view, old) != NULL;
+}
+
+enum assay_err cli_inbox_tell_fallen(const struct cli_inbox *inbox)
 {
     struct store_view *view = inbox->call.unmasked;
-    const struct assay_authority *now = &member->authority;
-    const struct store_log_query query = {&now->team, &now->key};
+    const struct store_log_query query = {&inbox->call.me.team, NULL};
     struct store_log log;
     uint64_t after = 0;
     enum assay_err err = ASSAY_OK;
 
     while (err == ASSAY_OK &&
            (err = store_log_next_of(view, &query, &after, &log)) == ASSAY_OK) {
-        const struct assay_authority *old = NULL;
-
-        err = store_view_authority(view, &log.grant, &old);
-        const struct assay_authority *latest =
-            store_successor_latest(view, old);
-
-        if (latest != NULL && old->is_ended &&
-            assay_id_equal(&latest->grant, &now->grant)) {
-            err = tell_of_log(inbox, member, &log);
+        if (has_new_terms(view, &log)) {
+            err = tell_of_log(inbox, &log, true);
+            err = err == ASSAY_OK ? tell_of_log(inbox, &log, false) : err;
         }
     }
     return assay_allow_not_found(err);
-}
-
-enum assay_err cli_inbox_tell_fallen(const struct cli_inbox *inbox)
-{
-    enum assay_err err = ASSAY_OK;
-
-    for (size_t i = 0; err == ASSAY_OK && i < inbox->member_count; i++) {
-        err = tell_member(inbox, &inbox->members[i]);
-    }
-    return err;
 }

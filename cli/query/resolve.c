@@ -219,16 +219,35 @@ enum cli_exit cli_resolve_record(struct cli_context *context,
                             (struct cli_resolve_options){0}, id_out);
 }
 
+static void warn_if_fallen(struct store_view *view, const struct assay_id *id)
+{
+    struct store_item claim;
+    struct store_row row;
+
+    if (store_view_by_id(view, id, &row) == ASSAY_OK &&
+        store_item_fill(view, &row, false, &claim) == ASSAY_OK &&
+        claim.validity.state == ASSAY_CUT_BY_REVOKE) {
+        cli_note("This claim is invalid, since the grant under which it was "
+                 "signed had ended. Work on it can't be approved. Enter the "
+                 "claim again with: assay claim add");
+    }
+}
+
 enum cli_exit cli_resolve_certain(struct cli_context *context,
                                   struct store_view *view,
                                   const struct assay_id *team, const char *text,
                                   struct assay_id *id_out)
 {
-    return cli_hint_begins_as_id(text)
-               ? find_by_id(context, view, text, ASSAY_KIND_CLAIM, id_out)
-               : find_named(context, view, text,
-                            (struct cli_resolve_options){.signing_team = team},
-                            id_out);
+    const struct cli_resolve_options options = {.signing_team = team};
+    const enum cli_exit code =
+        cli_hint_begins_as_id(text)
+            ? find_by_id(context, view, text, ASSAY_KIND_CLAIM, id_out)
+            : find_named(context, view, text, options, id_out);
+
+    if (code == CLI_DONE) {
+        warn_if_fallen(view, id_out);
+    }
+    return code;
 }
 
 enum assay_err cli_resolve_subject(struct store_view *view,

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "waiting_verdict.h"
 
+#include "../render/brief_words.h"
 #include "../render/record_text.h"
 #include "../report.h"
 #include "../write/statement.h"
@@ -65,8 +66,9 @@ static void put_field(struct cli_term *term, const char *label,
     }
 }
 
-static void put_source(struct cli_term *term, const struct assay_record *record)
+static void put_source(struct cli_term *term, const struct store_item *item)
 {
+    const struct assay_record *record = &item->row->record;
     struct assay_source source;
 
     cli_put_id(term, CLI_DIM, ASSAY_ID_SOURCE, record->id.hash, 0);
@@ -83,7 +85,29 @@ static void put_source(struct cli_term *term, const struct assay_record *record)
             }
         }
     }
+    cli_brief_tags(term, item);
     cli_end(term);
+}
+
+static void put_basis(struct cli_term *term, struct store_view *view,
+                      const struct assay_about *about)
+{
+    struct store_item item;
+    struct store_row row;
+
+    if ((about->relation != ASSAY_REL_CITES &&
+         about->relation != ASSAY_REL_RESTS_ON) ||
+        store_view_by_id(view, &about->id, &row) != ASSAY_OK ||
+        store_item_fill(view, &row, true, &item) != ASSAY_OK) {
+        return;
+    }
+    if (about->relation == ASSAY_REL_CITES) {
+        put_source(term, &item);
+    } else {
+        cli_put(term, CLI_DIM, "rests on:");
+        cli_end(term);
+        cli_record_lines(term, view, &item);
+    }
 }
 
 /* What an editor has to read, without the ids and the log of "assay show". */
@@ -92,7 +116,6 @@ static void put_verdict(struct cli_term *term, struct store_view *view,
 {
     const struct assay_record *record = &item->row->record;
     struct assay_verdict verdict;
-    struct store_row row;
 
     cli_record_subject(term, view, item);
     put_field(term, "by", item->member_name);
@@ -105,12 +128,7 @@ static void put_verdict(struct cli_term *term, struct store_view *view,
         put_field(term, "dated", verdict.published);
     }
     for (size_t i = 0; i < record->payload.about_count; i++) {
-        const struct assay_about *about = &record->payload.about[i];
-
-        if (about->relation == ASSAY_REL_CITES &&
-            store_view_by_id(view, &about->id, &row) == ASSAY_OK) {
-            put_source(term, &row.record);
-        }
+        put_basis(term, view, &record->payload.about[i]);
     }
 }
 

@@ -193,7 +193,11 @@ static enum cli_exit take_last(struct store_view *view, const char *text,
     }
     ending = ending_of(endings, assay_record_log(&row.record));
     if (ending == NULL) {
-        cli_report("%s was not signed by this member.", text);
+        cli_report(endings->is_one_grant
+                       ? "%s was not signed under that grant. To end all of "
+                         "a member's grants, give their key."
+                       : "%s was not signed by this member.",
+                   text);
         return CLI_REFUSED;
     }
     if (ending->grant.last_count == ASSAY_LAST_MAX) {
@@ -281,23 +285,22 @@ static enum cli_exit take_lasts(struct store_view *view,
     return code;
 }
 
-static void tell_of_successor(struct store_view *view,
-                              const struct assay_id *grant)
+/* An id ends one grant, and the key may have others. */
+static void tell_of_other_terms(struct store_view *view,
+                                const struct store_log *ended)
 {
-    const struct assay_authority *old = NULL;
+    const struct store_log_query query = {&ended->team, &ended->key};
+    const struct assay_authority *other = NULL;
     char id[ASSAY_ID_TEXT_MAX];
+    uint64_t after = 0;
 
-    if (store_view_authority(view, grant, &old) != ASSAY_OK || old == NULL) {
-        return;
-    }
-    const struct assay_authority *latest =
-        store_successor_latest(view, store_successor_of(view, old));
-
-    if (latest != NULL) {
-        assay_id_format(ASSAY_ID_RECORD, latest->grant.hash, id);
-        cli_note("The key goes on signing as %s, under newer terms. To end "
-                 "those too, give the key, or this record: %s",
-                 assay_role_name(latest->role), id);
+    while (store_view_next_signer(view, &query, &after, &other) == ASSAY_OK) {
+        if (!assay_id_equal(&other->grant, &ended->grant)) {
+            assay_id_format(ASSAY_ID_RECORD, other->grant.hash, id);
+            cli_note("The key goes on signing as %s, under another grant. To "
+                     "end that too, give the key, or this record: %s",
+                     assay_role_name(other->role), id);
+        }
     }
 }
 
@@ -322,7 +325,7 @@ enum cli_exit cli_endings_find(struct cli_context *context,
         code = take_lasts(view, args, endings);
     }
     if (code == CLI_DONE && target.is_record) {
-        tell_of_successor(view, &endings->items[0].log.grant);
+        tell_of_other_terms(view, &endings->items[0].log);
     }
     store_view_end(view);
     return code;

@@ -100,6 +100,7 @@ const struct assay_authority *
 store_successor_of(struct store_view *view, const struct assay_authority *old)
 {
     const struct store_log_query query = {&old->team, &old->key};
+    const struct assay_authority *last = NULL;
     const struct assay_authority *successor = NULL;
     struct store_log log;
     uint64_t after = 0;
@@ -109,10 +110,10 @@ store_successor_of(struct store_view *view, const struct assay_authority *old)
         if (!assay_id_equal(&log.grant, &old->grant) &&
             is_noted(view, old, &log.grant) &&
             store_view_authority(view, &log.grant, &successor) == ASSAY_OK) {
-            return successor;
+            last = successor;
         }
     }
-    return NULL;
+    return last;
 }
 
 const struct assay_authority *

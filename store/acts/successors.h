@@ -14,7 +14,8 @@
 void store_successor_put(struct store_act *act, const struct assay_id *old,
                          const struct assay_id *successor);
 
-/* The grant that has replaced this one, ended or not; NULL if none has. */
+/* The grant that has replaced this one, ended or not; NULL if none has. A grant
+ * whose successor was revoked can be replaced again: the last one counts. */
 const struct assay_authority *
 store_successor_of(struct store_view *view, const struct assay_authority *old);
 

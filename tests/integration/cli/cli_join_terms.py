@@ -5,6 +5,7 @@ import shlex
 import time
 
 from driver import Clock, check, main, new_desk, new_ledger, same, until
+from driver.programs import execute
 from integration.cli.cli_join import HOUR, Team, is_published
 
 
@@ -140,6 +141,46 @@ def an_id_ends_only_its_own_grant(folder, start):
     check("goes on signing as checker" in other.said and second in other.said, other.said)
 
 
+def terms_change_again_after_a_successor_was_revoked(folder, start):
+    desk = new_desk(folder, "harbor")
+    desk.new_key("cy")
+    first = set_terms(desk, "cy", 1, by="harbor")
+    claim = desk.add_claim("The pier is long.", by="cy")
+    second = set_terms(desk, "cy", 0, by="harbor")
+    desk.refuses("not signed under that grant", "team", "revoke", second, "--last", claim,
+                 by="harbor", code=3)
+    desk.by("harbor", "team", "revoke", second, "--nothing-good")
+    check("goes on signing as checker" in desk.said and first in desk.said, desk.said)
+    relaxed = desk.copy("relaxed")
+    set_terms(relaxed, "cy", 0, by="harbor")
+    check(publishes_alone(relaxed, "cy", "The quay is long."), "the terms were not relaxed")
+    set_terms(desk, "cy", 0, "editor", by="harbor")
+    set_terms(desk, "cy", 2, by="harbor")
+    check(not publishes_alone(desk, "cy", "The quay is long."), "the later role signs")
+    desk.by("harbor", "team", "revoke", "cy", "--nothing-good")
+    check(not desk.state(claim)["stands"], "the revocation has missed earlier work")
+
+
+def both_are_told_of_a_retraction_that_has_fallen(folder, start):
+    team = Team(folder, start, signoffs=0)
+    ann, ben = team.ann, team.ben
+    team.admit_ben()
+    claim = ben.add_claim("The pier is long.")
+    verdict = ben.add_verdict(claim, "true", "It looks long.")
+    ben.run("sync")
+    ben.run("retract", verdict, "--reason", "We were wrong.")
+    set_terms(ann, bens_key(team), 1)
+    ben.run("sync")
+    for ledger in ben, ann:
+        ledger.attempt("inbox")
+        check("A verdict that was retracted stands again" in ledger.said, ledger.said)
+    (command,) = commands_in(ann.said)
+    ann.run(*command)
+    same(ann.json("chain", claim, code=(0, 1))["standing"]["name"], "none")
+    ann.attempt("inbox")
+    same(ann.said, "")
+
+
 def work_that_the_root_has_voided_is_not_asked_for_again(folder, start):
     desk = new_desk(folder, "harbor")
     desk.new_key("cy")
@@ -193,9 +234,11 @@ def only_stricter_terms_void_unsynced_work_and_the_member_is_told(folder, start)
     check(ann.said.startswith("If the member works on another computer, let them sync"), ann.said)
     ben.run("sync")
     ben.attempt("inbox")
-    check("changed your terms" in ben.said, ben.said)
+    check("changed a member's terms" in ben.said, ben.said)
     (command,) = commands_in(ben.said)
     same(ben.json(*command, code=(0, 1))["id"], fallen)
+    ben.add_verdict(fallen, "false", "It is not.")
+    check("Enter the claim again" in ben.said, ben.said)
     check(ann.json("show", kept)["state"]["stands"], "relaxing has voided work")
     check(not publishes_alone(ben, None, "The quay is new."), "the stricter terms don't bind")
     clock = Clock(folder)
@@ -266,6 +309,28 @@ def endorse_takes_words_only_on_a_terminal(folder, start):
     check(is_published(desk, claim), "two approvals have not published it")
 
 
+def endorse_shows_what_a_verdict_rests_on(folder, start):
+    desk, inland = new_desk(folder, "harbor"), new_desk(folder, "inland")
+    claim = inland.add_claim("The pier is long.")
+    basis = inland.add_verdict(claim, "false", "We measured 20 metres.")
+    desk.trust(inland.team)
+    desk.run("import", inland.export())
+    desk.add_member("cy", "checker", "--signoffs", 1)
+    source = desk.by("cy", "source", "add", claim, "--url", "https://port.example/plan", "--stance", "refutes")
+    desk.add_verdict(claim, "false", "No.", "--cite", source, "--rests-on", basis, by="cy")
+    desk.by("harbor", "retract", source, "--reason", "It is forged.")
+    seen = desk.on_terminal("--as=harbor", "endorse", "The pier is long.", typed=b"n\n", code=1)
+    check("withdrawn" in seen and "rests on" in seen and basis[:16] in seen, seen)
+
+
+def joining_names_why_no_ledger_can_be_made(folder, start):
+    team = Team(folder, start)
+    link = team.ann.run("team", "invite")
+    done = execute(["sh", "-c", 'ulimit -f 1; exec "$@"', "sh",
+                    *team.ben.command("team", "join", link, "--allow-private", "--name", "Ben")], 4)
+    check("no ledger" not in done.stderr and "full" in done.stderr, done.stderr)
+
+
 main([a_rule_names_whom_it_misses_and_the_command_binds_them, another_role_stands_beside_the_first,
       new_terms_keep_work_and_nodes_until_the_member_leaves, revoking_reaches_work_under_earlier_terms,
       a_last_record_under_earlier_terms_cuts_all_later_work, a_carried_node_leaves_with_its_role,
@@ -273,4 +338,6 @@ main([a_rule_names_whom_it_misses_and_the_command_binds_them, another_role_stand
       neither_new_terms_nor_inviting_make_a_server, an_invitation_changes_no_role,
       stricter_terms_keep_their_place_among_double_roles, an_id_ends_only_its_own_grant,
       work_that_the_root_has_voided_is_not_asked_for_again, a_server_that_the_root_takes_over_stays,
-      endorse_takes_words_only_on_a_terminal])
+      terms_change_again_after_a_successor_was_revoked, both_are_told_of_a_retraction_that_has_fallen,
+      endorse_takes_words_only_on_a_terminal, endorse_shows_what_a_verdict_rests_on,
+      joining_names_why_no_ledger_can_be_made])
