@@ -12,6 +12,7 @@
 #include "../render/render_dot.h"
 #include "../render/render_tree.h"
 #include "../report.h"
+#include "../terminal/lines.h"
 #include "../verify/undecided.h"
 #include "../verify/verify_proof.h"
 #include "../write/covers.h"
@@ -80,14 +81,21 @@ static enum assay_err write_json(const struct request *request,
     return fmt_doc_write(&doc, document, stdout);
 }
 
-static enum assay_err write_brief(const struct store_chain *chain)
+static enum assay_err write_brief(const struct cli_context *context,
+                                  const struct store_chain *chain)
 {
+    struct assay_buffer program = {0};
     struct cli_term term;
 
-    cli_term_open(&term, stdout, NULL);
-    const enum assay_err err = cli_brief_write(&term, chain);
+    cli_shell_begin(&program, context->ledger_option);
+    enum assay_err err = assay_buffer_err(&program);
 
-    cli_term_close(&term);
+    if (err == ASSAY_OK) {
+        cli_term_open(&term, stdout, NULL);
+        err = cli_brief_write(&term, chain, assay_buffer_bytes(&program));
+        cli_term_close(&term);
+    }
+    assay_buffer_clear(&program);
     return err == ASSAY_OK && ferror(stdout) != 0 ? ASSAY_E_IO : err;
 }
 
@@ -102,7 +110,7 @@ static enum assay_err render(const struct request *request,
     case FORM_DOT:
         return cli_render_dot(chain, stdout);
     case FORM_BRIEF:
-        return write_brief(chain);
+        return write_brief(request->context, chain);
     case FORM_FULL:
         break;
     }
@@ -460,7 +468,8 @@ const struct cli_command cli_cmd_chain = {
     .options = options,
     .details =
         "The short chain has the claim, each desk's finding, the tree of "
-        "sources, and what is not in order. The full chain adds where "
+        "sources with their quotes, and what is not in order. The full chain "
+        "adds where "
         "the claim was said, the reasons and sign-offs, and each record. "
         "Both check every signature, and every quote but those of "
         "parts. Once you have corrected or removed a check, both say which "

@@ -13,10 +13,10 @@ static void put_quoted(struct cli_term *term, struct assay_bytes word)
 static void put_guess(struct cli_term *term,
                       const struct search_keywords *keywords)
 {
-    cli_put(term, CLI_WARN, "No claim has all of these words. ");
-    cli_put(term, CLI_PLAIN, "The closest ");
+    cli_put(term, CLI_WARN, "Closest claim, ");
     cli_put(term, CLI_PLAIN,
-            keywords->lacking_count > 0 ? "lacks " : "has them in other forms");
+            keywords->lacking_count > 0 ? "without "
+                                        : "with your words in other forms");
     for (size_t i = 0; i < keywords->lacking_count; i++) {
         cli_put(term, CLI_PLAIN, i > 0 ? ", " : "");
         put_quoted(term, keywords->lacking[i]);

@@ -16,7 +16,7 @@
 #define VERDICTS_MAX 4
 #define REPORTED_MAX 2
 #define PARTS_MAX 4
-#define SOURCES_MAX 6
+#define SOURCES_MAX CLI_TOLD_MAX
 #define SOURCES_BESIDE_PARTS_MAX 4
 
 #define CLAIM_LINES_MAX 4
@@ -366,9 +366,11 @@ static void write_findings(struct cli_term *term,
 }
 
 enum assay_err cli_brief_write(struct cli_term *term,
-                               const struct store_chain *chain)
+                               const struct store_chain *chain,
+                               struct assay_bytes program)
 {
     struct store_source_tree tree;
+    struct cli_told told;
     const enum assay_err err = store_source_tree_init(&tree, chain);
 
     if (err == ASSAY_OK) {
@@ -381,10 +383,13 @@ enum assay_err cli_brief_write(struct cli_term *term,
         cli_gap_line(term);
         cli_brief_sources(term, &tree,
                           chain->part_count > 0 ? SOURCES_BESIDE_PARTS_MAX
-                                                : SOURCES_MAX);
+                                                : SOURCES_MAX,
+                          &told);
         cli_gap_line(term);
-        cli_brief_problems(term, chain);
-        cli_brief_copies(term, &tree);
+        cli_brief_problems(term, chain, &told);
+        if (program.len > 0) {
+            cli_brief_open_command(term, program, chain, &told);
+        }
         cli_put(term, CLI_DIM, "Reasons and records: --full");
         cli_end(term);
     }

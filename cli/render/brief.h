@@ -13,10 +13,12 @@
 #include "../terminal/term.h"
 #include "store/chain/chain.h"
 
-/* Writes the short chain. Its signatures must have been checked. ASSAY_E_NOMEM.
- */
+/* Writes the short chain. Its signatures must have been checked. program is
+ * how a command for the chain's ledger begins; none if there is no ledger.
+ * ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err cli_brief_write(struct cli_term *term,
-                               const struct store_chain *chain);
+                               const struct store_chain *chain,
+                               struct assay_bytes program);
 
 #endif

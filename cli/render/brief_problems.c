@@ -5,7 +5,6 @@
 #include "chain_words.h"
 #include "formats/text/display.h"
 #include "formats/url/split.h"
-#include "problems.h"
 
 #define TEXT_LINES_MAX 2
 
@@ -208,20 +207,22 @@ static void write_sound(struct cli_term *term,
                 ? "The signatures that were checked hold"
                 : "All signatures hold");
     if (count == 1) {
-        cli_put(term, CLI_PLAIN, ", and the quote is in the saved copy");
+        cli_put(term, CLI_PLAIN,
+                ", and the claim's own quote is in its saved copy");
     } else if (count > 1) {
         cli_putf(term, CLI_PLAIN,
-                 ", and the %zu quotes are in the saved copies", count);
+                 ", and the claim's own %zu quotes are in saved copies", count);
     }
     cli_put(term, CLI_PLAIN, ".");
     cli_end(term);
 }
 
-void cli_brief_problems(struct cli_term *term, const struct store_chain *chain)
+void cli_brief_problems(struct cli_term *term, const struct store_chain *chain,
+                        const struct cli_told *told)
 {
     struct cli_problems problems;
 
-    cli_problems_find(chain, &problems);
+    cli_problems_find(chain, told, &problems);
     for (enum cli_problem_kind kind = 0; kind < CLI_PROBLEM_COUNT; kind++) {
         if (problems.of[kind].count > 0) {
             write_problem(term, kind, &problems.of[kind]);

@@ -7,10 +7,11 @@
 #define ASSAY_CLI_RENDER_BRIEF_PROBLEMS_H
 
 #include "../terminal/term.h"
-#include "store/chain/chain.h"
+#include "problems.h"
 
 /* Writes a paragraph for each kind of problem, with its first case and the
  * number of the others, and then one for what holds. */
-void cli_brief_problems(struct cli_term *term, const struct store_chain *chain);
+void cli_brief_problems(struct cli_term *term, const struct store_chain *chain,
+                        const struct cli_told *told);
 
 #endif

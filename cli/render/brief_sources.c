@@ -7,11 +7,29 @@
 #include "formats/text/display.h"
 #include "formats/url/split.h"
 #include "post_notes.h"
+#include "protocol/check.h"
 #include "protocol/reading/ascii.h"
+#include "web/item_id.h"
 
 /* Of " \u00b7 ". */
 #define DOT_WIDTH 3
 #define TITLE_WIDTH_MIN 20
+
+/* Lines that the quotes of all sources may take, with their states. */
+#define QUOTE_LINES_MAX 9
+
+/* A quote takes two lines, and its state may take a third. */
+#define LINES_OF_QUOTE_MAX 3
+
+/* About as many columns as the state of a quote takes, with its copy's id. */
+#define STATE_WIDTH 45
+
+#define NO_COPY "no copy"
+
+struct state {
+    enum cli_style style;
+    const char *words;
+};
 
 static void put_stance(struct cli_term *term,
                        const struct store_source_entry *entry)
@@ -43,7 +61,7 @@ static struct assay_bytes address_of(const struct store_place *place)
 
 /* A site is never cut: its beginning can be a famous site's name. */
 static void put_name(struct cli_term *term, const struct store_place *place,
-                     size_t reserved)
+                     size_t reserved, bool shows_quote)
 {
     const struct assay_bytes title = store_place_title(place);
     const struct assay_bytes site = fmt_url_site(store_place_url(place));
@@ -61,7 +79,7 @@ static void put_name(struct cli_term *term, const struct store_place *place,
         cli_put_cut(term, CLI_PLAIN, address_of(place), room);
     } else if (site.len > 0) {
         cli_put_text(term, CLI_PLAIN, site, CLI_LINE);
-    } else if (cli_place_is_quoted(place)) {
+    } else if (!shows_quote && cli_place_is_quoted(place)) {
         cli_put(term, CLI_PLAIN, "a saved file: ");
         cli_brief_text(term, CLI_PLAIN, cli_place_words(&place->place).exact,
                        1);
@@ -71,6 +89,94 @@ static void put_name(struct cli_term *term, const struct store_place *place,
     }
 }
 
+static struct state state_of(const struct store_chain_source *source)
+{
+    const struct store_place *place = &source->place;
+    const enum cli_problem_kind problem =
+        cli_problem_of_place(&source->item, place);
+
+    if (problem == CLI_PROBLEM_SOURCE_COPY_CHANGED) {
+        return (struct state){
+            CLI_BAD, "\u2717 the saved copy is damaged or was changed"};
+    }
+    if (problem == CLI_PROBLEM_QUOTE_ABSENT) {
+        return (struct state){CLI_BAD, "\u2717 NOT in the saved copy"};
+    }
+    if (problem == CLI_PROBLEM_QUOTE_UNSURE) {
+        return (struct state){CLI_WARN, "! in the saved copy, but ambiguous, "
+                                        "cutting a word, or hidden"};
+    }
+    if (place->state == STORE_PLACE_URL_ONLY) {
+        return (struct state){CLI_WARN, "\u25cb no copy was saved"};
+    }
+    if (place->state == STORE_PLACE_NO_BYTES ||
+        place->state == STORE_PLACE_UNKNOWN) {
+        return (struct state){CLI_WARN, "\u25cb the saved copy is not here"};
+    }
+    /* Never a tick: another version of the PDF reader may find other words. */
+    if (place->pdf.is_found) {
+        return (struct state){CLI_WARN,
+                              "\u25cb in the saved PDF, as it is read here"};
+    }
+    if (cli_place_words(&place->place).exact.len == 0) {
+        return (struct state){CLI_DIM, "Nothing is quoted from the saved copy"};
+    }
+    if (problem == CLI_PROBLEM_UNCHECKED) {
+        return (struct state){CLI_WARN, "\u25cb not checked in the saved copy"};
+    }
+    return cli_copy_is_withdrawn(place)
+               ? (struct state){CLI_WARN, "! in a withdrawn copy"}
+               : (struct state){CLI_GOOD, "\u2713 in the saved copy"};
+}
+
+/* Only words that stand in a saved page get quotation marks. */
+static void put_quote(struct cli_term *term, const struct store_place *place)
+{
+    const struct assay_bytes words = cli_place_words(&place->place).exact;
+    const bool has_marks = cli_place_is_quoted(place);
+
+    if (words.len > 0) {
+        cli_put(term, has_marks ? CLI_PLAIN : CLI_DIM,
+                has_marks ? "\u201c" : "Quoted: ");
+        cli_put_two_lines(term, CLI_PLAIN, words, has_marks);
+        cli_put(term, CLI_PLAIN, has_marks ? "\u201d " : " ");
+    }
+}
+
+/* The state follows the quote on its last line only if all of it fits there. */
+static void put_evidence(struct cli_term *term,
+                         const struct store_chain_source *source)
+{
+    const struct store_item *copy = source->place.capture;
+    const struct state state = state_of(source);
+    char id[ASSAY_ID_TEXT_MAX] = "";
+
+    if (copy != NULL) {
+        web_item_id(copy, 0, id);
+    }
+    cli_next_line(term);
+    put_quote(term, &source->place);
+    if (term->is_open &&
+        cli_room_left(term) < strlen(state.words) + DOT_WIDTH + strlen(id)) {
+        cli_next_line(term);
+    }
+    cli_put(term, state.style, state.words);
+    cli_dot(term);
+    cli_put(term, CLI_DIM, id);
+}
+
+/* If no source is cited, the quotes of all are shown. */
+static bool is_evidence(const struct store_source_entry *entry, bool has_cited)
+{
+    return entry->is_cited || !has_cited;
+}
+
+static bool is_bare_link(const struct store_place *place)
+{
+    return place->state == STORE_PLACE_URL_ONLY &&
+           cli_place_words(&place->place).exact.len == 0;
+}
+
 /* That a source is not cited is news only if others are. */
 static void write_source(struct cli_term *term,
                          const struct store_source_entry *entry, bool has_cited)
@@ -78,17 +184,20 @@ static void write_source(struct cli_term *term,
     const struct store_chain_source *source = entry->source;
     const struct assay_interview *interview = &source->place.place.interview;
     const bool is_interview = interview->how != ASSAY_INTERVIEW_NONE;
+    const bool is_told = is_evidence(entry, has_cited);
+    const bool is_link = is_told && is_bare_link(&source->place);
+    size_t reserved = is_link ? strlen(" [" NO_COPY "]") : 0;
     char date[FMT_DATE_WORDS_SIZE];
 
     fmt_date_in_words(
         is_interview ? interview->date : source->place.about.published, date);
+    reserved += date[0] != '\0' ? DOT_WIDTH + strlen(date) : 0;
     put_stance(term, entry);
     if (is_interview) {
         cli_put(term, CLI_PLAIN, "Interview with ");
         cli_brief_text(term, CLI_PLAIN, interview->who, 1);
     } else {
-        put_name(term, &source->place,
-                 date[0] != '\0' ? DOT_WIDTH + strlen(date) : 0);
+        put_name(term, &source->place, reserved, is_told);
     }
     if (date[0] != '\0') {
         cli_dot(term);
@@ -96,13 +205,39 @@ static void write_source(struct cli_term *term,
     }
     cli_brief_tags(term, &source->item);
     cli_brief_tag(term, source->doubt != STORE_DOUBT_NONE, "in doubt");
-    cli_brief_tag(term, source->place.state == STORE_PLACE_BAD_BYTES,
-                  "copy changed");
-    cli_brief_tag(term, source->place.state == STORE_PLACE_ABSENT,
-                  "quote not found");
     cli_post_notes_tag(term, &source->place);
-    cli_brief_tag(term, has_cited && !entry->is_cited, "not cited");
+    cli_brief_tag(term, !is_told, "not cited");
+    cli_brief_tag(term, is_link, NO_COPY);
+    if (is_told && !is_link) {
+        put_evidence(term, source);
+    }
     cli_end(term);
+}
+
+/* The sources that are shown before the quotes have used up their lines. */
+static size_t count_shown(const struct cli_term *term,
+                          const struct store_source_tree *tree,
+                          size_t shown_max, bool has_cited)
+{
+    size_t line_count = 0;
+    size_t count = 0;
+
+    for (; count < tree->live_count && count < shown_max; count++) {
+        const struct store_source_entry *entry = &tree->entries[count];
+        const struct store_place *place = &entry->source->place;
+        const size_t width =
+            cli_text_width(term, cli_place_words(&place->place).exact);
+        const size_t lines = 1 + (width + STATE_WIDTH) / term->look.width;
+
+        if (is_evidence(entry, has_cited) && !is_bare_link(place)) {
+            line_count +=
+                lines < LINES_OF_QUOTE_MAX ? lines : LINES_OF_QUOTE_MAX;
+        }
+        if (line_count > QUOTE_LINES_MAX) {
+            break;
+        }
+    }
+    return count;
 }
 
 static void write_heading(struct cli_term *term,
@@ -128,49 +263,72 @@ static void write_heading(struct cli_term *term,
     cli_end(term);
 }
 
-void cli_brief_sources(struct cli_term *term,
-                       const struct store_source_tree *tree, size_t shown_max)
+static bool can_open(const struct store_place *place)
 {
-    const size_t count =
-        tree->live_count < shown_max ? tree->live_count : shown_max;
+    return place->capture != NULL && place->capture->body == STORE_BODY_HELD &&
+           place->state != STORE_PLACE_NO_BYTES &&
+           place->state != STORE_PLACE_BAD_BYTES;
+}
+
+static void write_command(struct cli_term *term, const char *label,
+                          struct assay_bytes program,
+                          const struct store_item *copy)
+{
+    cli_unwrap(term);
+    cli_put(term, CLI_DIM, label);
+    cli_put_text(term, CLI_PLAIN, program, CLI_LINE);
+    cli_put(term, CLI_PLAIN, " capture --open ");
+    cli_put_id(term, CLI_PLAIN, ASSAY_ID_CAPTURE, copy->id.hash, 0);
+    cli_end(term);
+}
+
+void cli_brief_sources(struct cli_term *term,
+                       const struct store_source_tree *tree, size_t shown_max,
+                       struct cli_told *told_out)
+{
     bool has_cited = false;
 
+    ASSAY_CHECK(shown_max <= CLI_TOLD_MAX);
     for (size_t i = 0; i < tree->live_count; i++) {
         has_cited |= tree->entries[i].is_cited;
     }
+    const size_t count = count_shown(term, tree, shown_max, has_cited);
+
+    told_out->count = 0;
     write_heading(term, tree, count);
     for (size_t i = 0; i < count; i++) {
-        if (tree->entries[i].is_resting) {
+        const struct store_source_entry *entry = &tree->entries[i];
+
+        if (entry->is_resting) {
             cli_node_begin(term,
                            i + 1 == count || !tree->entries[i + 1].is_resting);
-            write_source(term, &tree->entries[i], has_cited);
+            write_source(term, entry, has_cited);
             cli_node_end(term);
         } else {
-            write_source(term, &tree->entries[i], has_cited);
+            write_source(term, entry, has_cited);
+        }
+        if (is_evidence(entry, has_cited)) {
+            told_out->list[told_out->count++] = entry->source;
         }
     }
 }
 
-void cli_brief_copies(struct cli_term *term,
-                      const struct store_source_tree *tree)
+void cli_brief_open_command(struct cli_term *term, struct assay_bytes program,
+                            const struct store_chain *chain,
+                            const struct cli_told *told)
 {
-    size_t count = 0;
-    char number[FMT_NUMBER_MAX];
-
-    for (size_t i = 0; i < tree->live_count; i++) {
-        count += tree->entries[i].source->place.state == STORE_PLACE_URL_ONLY;
+    for (size_t i = 0; i < told->count; i++) {
+        if (can_open(&told->list[i]->place)) {
+            write_command(term, "Open a source's copy: ", program,
+                          told->list[i]->place.capture);
+            return;
+        }
     }
-    if (count == 0) {
-        return;
-    }
-    cli_put(term, CLI_WARN, "\u25cb ");
-    fmt_number(count, number);
-    if (count == 1) {
-        cli_putf(term, CLI_PLAIN, "%s source is a link, without a saved copy. ",
-                 tree->live_count == 1 ? "The" : "One");
-    } else {
-        cli_putf(term, CLI_PLAIN,
-                 "%s sources are links, without saved copies. ",
-                 count == tree->live_count ? "The" : number);
+    for (size_t i = 0; i < chain->place_count; i++) {
+        if (can_open(&chain->places[i])) {
+            write_command(term, "Open the claim's copy: ", program,
+                          chain->places[i].capture);
+            return;
+        }
     }
 }

@@ -10,6 +10,7 @@
 
 struct survey {
     struct cli_problems *problems;
+    const struct cli_told *told;
     const struct store_chain *asked;
     const struct store_chain *whole; /* The claim, or the part at hand. */
     bool is_of_part;
@@ -107,52 +108,36 @@ static void look_at_replies(const struct survey *survey,
     add_if(survey, replies->more.count > 0, CLI_PROBLEM_CUT, NULL);
 }
 
-/* CLI_PROBLEM_COUNT if the place has none. */
-static enum cli_problem_kind problem_of_place(const struct store_item *item,
-                                              const struct store_place *place,
-                                              bool has_quote)
+static bool has_quote(const struct store_place *place)
 {
-    if (place->pdf.reader[0] != '\0' && !place->pdf.is_found) {
-        return CLI_PROBLEM_QUOTE_ABSENT;
-    }
-    switch (place->state) {
-    case STORE_PLACE_BAD_BYTES:
-        return item->row->record.payload.kind == ASSAY_KIND_CLAIM
-                   ? CLI_PROBLEM_CLAIM_COPY_CHANGED
-                   : CLI_PROBLEM_SOURCE_COPY_CHANGED;
-    case STORE_PLACE_ABSENT:
-        return CLI_PROBLEM_QUOTE_ABSENT;
-    case STORE_PLACE_AMBIGUOUS:
-        return CLI_PROBLEM_QUOTE_UNSURE;
-    case STORE_PLACE_FOUND:
-        return place->sight == ASSAY_UNSEEN || fmt_edges_cut(place->edges)
-                   ? CLI_PROBLEM_QUOTE_UNSURE
-                   : CLI_PROBLEM_COUNT;
-    case STORE_PLACE_NO_BYTES:
-        return CLI_PROBLEM_COPY_MISSING;
-    case STORE_PLACE_UNCHECKED:
-        return CLI_PROBLEM_UNCHECKED;
-    case STORE_PLACE_URL_ONLY:
-    case STORE_PLACE_UNKNOWN:
-    case STORE_PLACE_NOT_TEXT:
-    case STORE_PLACE_NO_QUOTE:
-        break;
-    }
-    return has_quote ? CLI_PROBLEM_UNCHECKED : CLI_PROBLEM_COUNT;
+    return assay_trace_quote(&place->place).len > 0;
 }
 
-static bool is_copy_withdrawn(const struct store_place *place)
+static bool is_in_copy(const struct store_place *place,
+                       const struct store_item *capture)
 {
-    return place->capture != NULL && store_item_is_withdrawn(place->capture) &&
-           place->capture->body == STORE_BODY_HELD;
+    return place->capture != NULL &&
+           assay_id_equal(&place->capture->id, &capture->id);
 }
 
 static bool has_copy(const struct store_chain *chain,
                      const struct store_item *capture)
 {
+    bool has = false;
+
     for (size_t i = 0; i < chain->place_count; i++) {
-        if (chain->places[i].capture != NULL &&
-            assay_id_equal(&chain->places[i].capture->id, &capture->id)) {
+        has |= is_in_copy(&chain->places[i], capture);
+    }
+    for (size_t i = 0; i < chain->source_count && !has; i++) {
+        has = is_in_copy(&chain->sources[i].place, capture);
+    }
+    return has;
+}
+
+static bool is_told(const struct cli_told *told, const struct store_item *item)
+{
+    for (size_t i = 0; i < told->count; i++) {
+        if (assay_id_equal(&told->list[i]->item.id, &item->id)) {
             return true;
         }
     }
@@ -165,8 +150,7 @@ static void look_at_place(const struct survey *survey,
                           const struct store_item *item,
                           const struct store_place *place, bool tells_reason)
 {
-    const bool has_quote = assay_trace_quote(&place->place).len > 0;
-    const enum cli_problem_kind kind = problem_of_place(item, place, has_quote);
+    const enum cli_problem_kind kind = cli_problem_of_place(item, place);
 
     if (place->capture != NULL) {
         (void)look_at_record(survey, place->capture);
@@ -174,7 +158,7 @@ static void look_at_place(const struct survey *survey,
     if (!store_item_is_live(item)) {
         return;
     }
-    if (place->capture != NULL && is_copy_withdrawn(place)) {
+    if (cli_copy_is_withdrawn(place)) {
         add(survey, CLI_PROBLEM_COPY_WITHDRAWN,
             (struct cli_problem){.item = item,
                                  .text = tells_reason
@@ -188,10 +172,14 @@ static void look_at_place(const struct survey *survey,
                CLI_PROBLEM_UNCHECKED, item);
         return;
     }
-    add_if(survey, kind != CLI_PROBLEM_COUNT, kind, item);
-    survey->problems->quote_count += has_quote;
-    survey->problems->found_count +=
-        has_quote && kind == CLI_PROBLEM_COUNT && !is_copy_withdrawn(place);
+    add_if(survey, kind != CLI_PROBLEM_COUNT && !is_told(survey->told, item),
+           kind, item);
+    if (has_quote(place) &&
+        item->row->record.payload.kind == ASSAY_KIND_CLAIM) {
+        survey->problems->quote_count++;
+        survey->problems->found_count +=
+            kind == CLI_PROBLEM_COUNT && !cli_copy_is_withdrawn(place);
+    }
 }
 
 static void look_at_doubt(const struct survey *survey,
@@ -413,13 +401,52 @@ static void look_at_check(struct survey survey)
     store_history_each(whole, on_event, &survey);
 }
 
+enum cli_problem_kind cli_problem_of_place(const struct store_item *item,
+                                           const struct store_place *place)
+{
+    if (place->pdf.reader[0] != '\0' && !place->pdf.is_found) {
+        return CLI_PROBLEM_QUOTE_ABSENT;
+    }
+    switch (place->state) {
+    case STORE_PLACE_BAD_BYTES:
+        return item->row->record.payload.kind == ASSAY_KIND_CLAIM
+                   ? CLI_PROBLEM_CLAIM_COPY_CHANGED
+                   : CLI_PROBLEM_SOURCE_COPY_CHANGED;
+    case STORE_PLACE_ABSENT:
+        return CLI_PROBLEM_QUOTE_ABSENT;
+    case STORE_PLACE_AMBIGUOUS:
+        return CLI_PROBLEM_QUOTE_UNSURE;
+    case STORE_PLACE_FOUND:
+        return place->sight == ASSAY_UNSEEN || fmt_edges_cut(place->edges)
+                   ? CLI_PROBLEM_QUOTE_UNSURE
+                   : CLI_PROBLEM_COUNT;
+    case STORE_PLACE_NO_BYTES:
+        return CLI_PROBLEM_COPY_MISSING;
+    case STORE_PLACE_UNCHECKED:
+        return CLI_PROBLEM_UNCHECKED;
+    case STORE_PLACE_URL_ONLY:
+    case STORE_PLACE_UNKNOWN:
+    case STORE_PLACE_NOT_TEXT:
+    case STORE_PLACE_NO_QUOTE:
+        break;
+    }
+    return has_quote(place) ? CLI_PROBLEM_UNCHECKED : CLI_PROBLEM_COUNT;
+}
+
+bool cli_copy_is_withdrawn(const struct store_place *place)
+{
+    return place->capture != NULL && store_item_is_withdrawn(place->capture) &&
+           place->capture->body == STORE_BODY_HELD;
+}
+
 void cli_problems_find(const struct store_chain *whole,
+                       const struct cli_told *told,
                        struct cli_problems *problems_out)
 {
     *problems_out = (struct cli_problems){.quote_count = 0};
-    look_at_check((struct survey){problems_out, whole, whole, false});
+    look_at_check((struct survey){problems_out, told, whole, whole, false});
     for (size_t i = 0; i < whole->part_count; i++) {
         look_at_check(
-            (struct survey){problems_out, whole, whole->parts[i], true});
+            (struct survey){problems_out, told, whole, whole->parts[i], true});
     }
 }

@@ -77,11 +77,29 @@ struct cli_problem {
 
 struct cli_problems {
     struct cli_problem of[CLI_PROBLEM_COUNT];
-    size_t quote_count; /* Without those of parts. */
+    size_t quote_count; /* Of where the claim was made. */
     size_t found_count; /* Of these: in their saved copies, beyond doubt. */
 };
 
+#define CLI_TOLD_MAX 6
+
+/* The sources below which the state of their saved copy stands already. */
+struct cli_told {
+    const struct store_chain_source *list[CLI_TOLD_MAX];
+    size_t count;
+};
+
+/* What is wrong with the saved copy or the quote of a record's place;
+ * CLI_PROBLEM_COUNT if nothing is. */
+enum cli_problem_kind cli_problem_of_place(const struct store_item *item,
+                                           const struct store_place *place);
+
+/* Whether the desk that saved a place's copy has withdrawn it. */
+bool cli_copy_is_withdrawn(const struct store_place *place);
+
+/* Leaves out the cli_problem_of_place of the sources that are told. */
 void cli_problems_find(const struct store_chain *whole,
+                       const struct cli_told *told,
                        struct cli_problems *problems_out);
 
 #endif

@@ -210,7 +210,7 @@ static enum assay_err write_brief(const struct store_chain *chain)
     struct cli_term term;
 
     cli_term_open(&term, stdout, NULL);
-    const enum assay_err err = cli_brief_write(&term, chain);
+    const enum assay_err err = cli_brief_write(&term, chain, ASSAY_BYTES_NONE);
 
     cli_put(&term, CLI_WARN, "\u25cb ");
     cli_put(

@@ -4,14 +4,16 @@ same for an id, for words and for a room's link."""
 import hashlib
 import os
 import re
+import subprocess
 
-from driver import check, main, new_desk, new_ledger, same, until
+from driver import ASSAY, check, main, new_desk, new_ledger, same, until
 from integration.cli.sample import load_sample
 from integration.erasure.removing import withdraw_newer
 
 CLAIM = "The ferry takes 20 minutes."
 ENV = {"LC_ALL": "C.UTF-8", "NO_COLOR": "1"}
 LINK_NOTE = "○ This is one room's proof."
+OPEN_LINE = re.compile(r"^Open .*'s copy: (.*)\n", re.M)
 
 
 def brief(ledger, *words):
@@ -32,8 +34,18 @@ def says(text, *parts):
 
 
 def fits(text, line_count):
-    lines = text.splitlines()
+    """A command that names the ledger's folder is never wrapped."""
+    lines = re.sub(r" --ledger \S+", "", text).splitlines()
     check(len(lines) <= line_count and max(map(len, lines)) <= 80, text)
+
+
+def opened(folder, text):
+    """Types the command that a chain suggests, and reads the copy."""
+    path = subprocess.run(
+        OPEN_LINE.search(text)[1], shell=True, capture_output=True, text=True, check=True,
+        env={"PATH": os.path.dirname(ASSAY), "TMPDIR": str(folder)}).stdout.strip()
+    with open(path, encoding="utf-8") as copy:
+        return copy.read()
 
 
 def serve(start, ledger):
@@ -51,7 +63,7 @@ def both_say(ledger, claim, *parts):
     text = brief(ledger, claim)
     says(text, *parts)
     linked = by_link(ledger, claim)
-    check(linked == text, f"the ledger gives:\n{text}\nand the link:\n{linked}")
+    check(linked == OPEN_LINE.sub("", text), f"the ledger gives:\n{text}\nand the link:\n{linked}")
     return text
 
 
@@ -75,13 +87,22 @@ def the_samples_fit_a_screen(folder, start):
             ("ai-roi-95", "95% AI ROI statistic", "3 sources, and all lead to one"),
             ("mountain-pass", "Mountain Pass permit story", "3 parts, rated by Harbor")):
         text = both_say(ledger, ids[key], part, "✓ All signatures hold")
-        fits(text, 24)
-        check(seen(ledger, words).endswith(f'"{words.split()[-1]}":\n{text}'), words)
+        guessed = seen(ledger, words)
+        check(guessed.endswith(f'Closest claim, without "{words.split()[-1]}":\n{text}'), guessed)
+        fits(guessed[guessed.index("Closest"):], 30 if "parts, rated" in text else 24)
+    for claim in ids.values():
+        if claim.startswith("claim1"):
+            text = brief(ledger, claim)
+            fits(text, 30 if "parts, rated" in text else 24)
+    text = brief(ledger, ids["mountain-pass"])
+    says(text, "“Mountain Pass, 2015: ore mined", "$2 a kilogram.” ✓ in the saved copy")
+    check("○" not in text and "typed from the Survey's" in opened(folder, text), text)
 
 
 def only_a_terminal_gets_it_unasked(folder, _):
     desk, claim, _, _ = checked(folder)
-    same(seen(desk, claim).splitlines(), [
+    same(opened(folder, seen(desk, claim)), f"Hello. {CLAIM}")
+    same(OPEN_LINE.sub("", seen(desk, claim)).splitlines(), [
         f"“{CLAIM}”",
         f"Said by The mayor, 4 March 2025 · {claim[:14]}",
         "",
@@ -89,10 +110,10 @@ def only_a_terminal_gets_it_unasked(folder, _):
         "  It takes 35 minutes",
         "",
         "1 source",
-        "against  Timetable · port.example",
+        "against  Timetable · port.example [no copy]",
         "",
-        "✓ All signatures hold, and the quote is in the saved copy.",
-        "○ The source is a link, without a saved copy. Reasons and records: --full"])
+        "✓ All signatures hold, and the claim's own quote is in its saved copy.",
+        "Reasons and records: --full"])
     same(brief(desk, claim), seen(desk, claim))
     same(desk.run("chain", claim), desk.run("chain", claim, "--full"))
     for option in "--full", "--limit=5":
@@ -299,14 +320,47 @@ def a_source_from_a_file_tells_its_state(folder, _):
     desk, claim, _, _ = checked(folder)
     source = desk.run("source", "add", claim, "--stance", "refutes", "--quote", "takes 35 minutes",
                       "--capture", desk.write("times.txt", "It takes 35 minutes."))
-    says(brief(desk, claim), "a saved file: takes 35 minutes [not cited]", "the 2 quotes are")
+    says(brief(desk, claim), "a saved file: takes 35 minutes [not cited]", "own quote is in")
     saved = desk.saved_file(hashlib.sha256(b"It takes 35 minutes.").hexdigest())
     saved.chmod(0o600)
     saved.write_text("It takes 20 minutes.")
-    says(brief(desk, claim), "a saved file [copy changed]", "✓ All signatures hold.",
+    says(brief(desk, claim), "a saved file [not cited]",
          "✗ The saved copy of a source of Harbor is damaged")
     desk.run("takedown", source, "--reason", "An order.")
     says(seen(desk, claim), f"{source[:15]} is taken down")
+
+
+def a_cited_source_shows_its_quote_and_state_once(folder, start):
+    desk = new_desk(folder, "harbor")
+    claim, page = desk.add_claim(CLAIM), "It takes 35 minutes."
+    desk.run("source", "add", claim, "--stance", "refutes", "--quote", "takes 35 minutes",
+             "--capture", desk.write("times.txt", page))
+    says(brief(desk, claim), "a saved file “takes 35 minutes” ✓ in the saved copy · capture1")
+    desk.add_verdict(claim, "false", "No.", "--cite-all")
+    serve(start, desk)
+    same(opened(folder, both_say(desk, claim, "“takes 35 minutes” ✓ in the saved copy")), page)
+    saved = desk.saved_file(hashlib.sha256(page.encode()).hexdigest())
+    saved.chmod(0o600)
+    for change, state in (
+            (lambda: saved.write_text("It takes 20 minutes."), "✗ the saved copy is damaged"),
+            (saved.unlink, "○ the saved copy is not here")):
+        change()
+        text = brief(desk, claim)
+        says(text, f"Quoted: takes 35 minutes {state}")
+        check(text.count("saved copy") == 1 and not OPEN_LINE.search(text), text)
+
+
+def long_quotes_are_cut(folder, _):
+    for number, words in enumerate(("word " * 150 + "end", "字" * 300, "x" * 300)):
+        desk = new_desk(folder, f"desk{number}")
+        claim = desk.add_claim(CLAIM)
+        for at in range(6):
+            desk.run("source", "add", claim, "--stance", "refutes", "--quote", f"{at} {words}",
+                     "--capture", desk.write(f"{at}.txt", f"{at} {words}"))
+        text = brief(desk, claim)
+        fits(text, 24)
+        says(text, "6 sources · 3 shown")
+        same(len(re.findall(r"^  “.*\n  .*…”\s+✓ in the saved copy", text, re.M)), 3)
 
 
 def a_joined_claims_sources_are_told(folder, _):
@@ -365,4 +419,5 @@ main([the_samples_fit_a_screen, only_a_terminal_gets_it_unasked, changes_are_tol
       a_withdrawn_copy_gets_no_tick, parts_are_all_counted,
       a_proof_that_unfolds_is_told_in_full, drafts_are_marked, damage_is_told,
       a_source_from_a_file_tells_its_state, a_joined_claims_sources_are_told,
+      a_cited_source_shows_its_quote_and_state_once, long_quotes_are_cut,
       a_large_check_fits, a_desks_words_stay_its_own])
