@@ -302,6 +302,14 @@ make_site()
     quietly "$1" team profile --site-name "Harbor Desk (sample)" >/dev/null
 }
 
+# Lets readers open the sample's saved files: release_copies NEWSROOM IDS-FILE
+release_copies()
+{
+    for key in thread usgs-table; do
+        quietly "$1" room release "$(sed -n "s/^$key  *//p" "$2")" >/dev/null
+    done
+}
+
 # Whatever somebody has added to an earlier sample stays.
 leave_sample()
 {
@@ -313,7 +321,9 @@ leave_sample()
         quietly sample team found --name "$name Desk (sample)" --as "$key" \
             >/dev/null
     done
-    quietly sample load "$here/rare-earths-thread/manifest.json" >/dev/null
+    quietly sample load "$here/rare-earths-thread/manifest.json" \
+        >"$scratch/sample.ids"
+    release_copies sample "$scratch/sample.ids"
     make_site sample
     rm -rf -- "$sample.new"
     mv "$scratch/sample" "$sample.new"

@@ -59,7 +59,7 @@ at harbor load "$here/rare-earths-thread/manifest.json" \
 }
 cat "$scratch/ids"
 thread=$(sed -n 's/^thread  *//p' "$scratch/ids")
-quietly harbor room release "$thread" >/dev/null
+release_copies harbor "$scratch/ids"
 await_count "$(count_records harbor)"
 tell "All three newsrooms now have the thread, the claims, their sources and" \
     "the verdicts. Each has checked every signature itself."

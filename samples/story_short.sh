@@ -4,11 +4,15 @@
 #
 # The short story. What follows a command is all that the command has printed.
 
-# The same as try, with the command's notes.
+# The same as try, with the command's notes. Without --ledger, the commands that
+# it suggests are as short as those shown here.
 show()
 {
     print_command "$@"
-    at "$@" 2>&1 || fail "that command was refused"
+    where=$1
+    shift
+    ASSAY_LEDGER=$scratch/$where "$assay" "$@" 2>&1 ||
+        fail "that command was refused"
 }
 
 # chain_has NEWSROOM CLAIM PATTERN
@@ -57,4 +61,5 @@ no_search=$(at valley search magnets 2>&1 | grep 'search is unavailable' || :)
 [ -z "$no_search" ] || tell "Ids name the claims, because ${no_search#assay: }"
 show_chain harbor asml-magnets "ASML magnet usage"
 show_chain valley ai-roi-95 "95% AI ROI statistic"
+await "coast did not get the table" chain_has coast mountain-pass '✓ in the'
 show_chain coast mountain-pass "Mountain Pass permit story"

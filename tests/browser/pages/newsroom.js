@@ -191,7 +191,7 @@ export function makeNewsroom() {
   }
   const sample = join(source, "samples/rare-earths-thread");
   const thread = JSON.parse(fs.readFileSync(join(sample, "manifest.json")));
-  fs.copyFileSync(join(sample, "thread.txt"), join(scratch, "thread.txt"));
+  for (const { file } of thread.captures) fs.copyFileSync(join(sample, file), join(scratch, file));
   thread.claims.unshift(...inOtherScripts(), usualClaim());
   Object.assign(ids, load(ledger, thread));
   addCorrection({ as, ids });

@@ -78,8 +78,9 @@ shows 'Not published'
 shows 'MISLEADING · Coast Desk (sample)'
 shows '├─ MOSTLY FALSE · California refused'
 shows '3 sources, and all lead to one origin The GenAI Divide'
+shows '$2 a kilogram.” ✓ in the saved copy'
 shows '/thread/capture1'
-test "$(grep -c '^✓ All signatures hold, and the quote' "$scratch/out")" -eq 3 ||
+test "$(grep -c '^✓ All signatures hold, and the claim' "$scratch/out")" -eq 3 ||
     fail "a chain lacks its signatures or its quote"
 
 if [ -n "$(ls -A "$TMPDIR")" ]; then

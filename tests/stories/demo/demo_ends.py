@@ -187,11 +187,11 @@ def the_short_story_is_short(folder, start):
     demo = start(folder, ASSAY, ASSAYD)
     out, _ = demo.end(0)
     lines = out.splitlines()
-    check(len(lines) <= 90 and max(map(len, lines)) <= 80, out)
+    check(len(lines) <= 100 and max(map(len, lines)) <= 80, out)
     story = ["valley +node1", "Not published", "Published 2 records", "ASML magnet usage",
-             "ASML uses", "TRUE", "for .*kringen.nl", "quote is in the saved copy",
+             "ASML uses", "TRUE", "for .*kringen.nl", "quote is in its saved copy",
              "95% of US", "MISLEADING · Coast", "against .*allarddewinter.net",
-             "Mountain Pass", "MOSTLY FALSE", "MIXED", "/desk/"]
+             "Mountain Pass", "MOSTLY FALSE", "MIXED", "✓ in the saved copy", "/desk/"]
     check(re.search(".*".join(story), out, re.DOTALL), out)
     demo.check_gone()
 

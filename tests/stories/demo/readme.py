@@ -37,19 +37,26 @@ def the_examples_work_as_typed(folder, _):
     line = run_demo(folder, home)
     same(os.listdir(home), [])
 
-    def typed(command):
-        code, seen = terminal.run(["sh", "-ec", f'cd "$0"\n{line}\n{command}', str(SOURCE)],
-                                  HOME=home, LC_ALL="C.UTF-8", NO_COLOR="1")
-        check(code == 0, f"{command}: {seen}")
+    clone = f"{folder}/clone"
+    os.makedirs(f"{clone}/build")
+    os.symlink(SOURCE / "samples", f"{clone}/samples")
+
+    def typed(command, expected_code=0):
+        code, seen = terminal.run(["sh", "-ec", f'cd "$0"\n{line}\n{command}', clone],
+                                  HOME=home, TMPDIR=str(folder), LC_ALL="C.UTF-8", NO_COLOR="1")
+        check(code == expected_code, f"{command}: {seen}")
         return plain(seen)
 
     examples = EXAMPLE.findall((SOURCE / "README.md").read_text())
-    same(len(examples), 4)
-    check(any("..." not in shown and "lead to one" in shown for _, shown in examples),
-          "no chain is shown whole")
+    same(len(examples), 7)
+    check(any("..." not in shown and "✓ in the saved copy" in shown for _, shown in examples),
+          "no chain with a quote is shown whole")
     for command, shown in examples:
-        seen = typed(command)
+        seen = typed(command, int("✗" in shown))
         check(re.fullmatch(pattern_of(shown), seen), f"{command} prints:\n{seen}")
+
+    opened = typed(examples[0][0] + " --brief | sed -n 's/^Open.*: //p' | sh")
+    check("/capture.txt" in opened, opened)
 
     typed('assay claim add --text "Somebody has added this."')
     same(run_demo(folder, home), line)
