@@ -381,8 +381,7 @@ show_addresses()
     setup_code=$(quietly harbor desk code)
     say "$1"
     echo "  room      $room"
-    # shellcheck disable=SC2154 # story_setup.sh sets it.
-    echo "  thread    ${room}thread/$(short "$thread")/"
+    echo "  thread    ${room}thread/$(id_of thread)/"
     echo "  desk app  ${room}desk/#token=$setup_code"
 }
 

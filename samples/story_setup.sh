@@ -58,7 +58,6 @@ at harbor load "$here/rare-earths-thread/manifest.json" \
     fail "the thread was refused"
 }
 cat "$scratch/ids"
-thread=$(sed -n 's/^thread  *//p' "$scratch/ids")
 release_copies harbor "$scratch/ids"
 await_count "$(count_records harbor)"
 tell "All three newsrooms now have the thread, the claims, their sources and" \
