@@ -169,7 +169,7 @@ bool fmt_turn_label_read(struct assay_bytes line,
     head_out->words = part(line, end, line.len);
     return colon < start.len && is_name(head_out->name) &&
            (wide < narrow || end == line.len ||
-            assay_ascii_is_space(assay_ascii_at(line, end)));
+            uc_is_property_white_space(char_at(line, end)));
 }
 
 /* "(Bob [Green]: words)", "(BEGIN VIDEO CLIP)", or the end of that clip. */
@@ -198,21 +198,73 @@ static bool has_name_and_dash(struct assay_bytes line)
     return end < line.len && is_proper_name(part(line, 0, end));
 }
 
-bool fmt_turn_line_may_be_head(struct assay_bytes line)
+/* Briefings and depositions write "Q", "Q." or "Q:" before a question. */
+static bool is_question(struct assay_bytes line)
 {
-    const struct assay_bytes start = part(line, 0, 2 * NAME_LEN_MAX);
-    const size_t colon = assay_ascii_find(start, 0, ": ");
-    const struct assay_bytes name =
-        part(start, 0, assay_ascii_until(start, 0, ",(:"));
+    const size_t end = 1 + fmt_chars_is_one_of(assay_ascii_at(line, 1), ".:");
+    const struct assay_bytes words = part(line, end, line.len);
+
+    return assay_ascii_at(line, 0) == 'Q' &&
+           (words.len == 0 || uc_is_property_white_space(char_at(line, end)));
+}
+
+/* The bytes of "van der ", "al-" or "d'" at the beginning of a name. */
+static size_t particles_len(struct assay_bytes name)
+{
+    static const char *const particles[] = {
+        "van ", "von ", "de ", "der ", "den ", "del ", "della ", "di ",
+        "da ",  "dos ", "du ", "la ",  "le ",  "ter ", "ten ",   "zu ",
+        "bin ", "ben ", "al ", "al-",  "el ",  "el-",  "d'",     "d\u2019"};
+    size_t len = 0;
+
+    for (size_t i = 0; i < sizeof(particles) / sizeof(particles[0]);) {
+        const bool is_here = assay_ascii_has(name, len, particles[i]);
+
+        len += is_here ? strlen(particles[i]) : 0;
+        i = is_here ? 0 : i + 1;
+    }
+    return len;
+}
+
+/* The first colon before a space or the line's end; text.len without one. */
+static size_t find_label_colon(struct assay_bytes text)
+{
+    size_t colon = assay_ascii_until(text, 0, ":");
+
+    while (colon + 1 < text.len &&
+           !uc_is_property_white_space(char_at(text, colon + 1))) {
+        colon = assay_ascii_until(text, colon + 1, ":");
+    }
+    return colon;
+}
+
+/* One word with a capital, such as "Fact", is not enough. */
+static bool is_surely_name(struct assay_bytes name)
+{
+    const size_t len = particles_len(name);
     const struct assay_bytes rest =
         part(name, assay_ascii_until(name, 0, " "), name.len);
 
-    if (is_insertion(start) || has_name_and_dash(start)) {
+    if (len > 0 && is_proper_name(part(name, len, name.len))) {
         return true;
     }
-    return colon < start.len && is_proper_name(name) &&
-           assay_ascii_until(start, name.len, ".?!") > colon &&
-           (fmt_turn_name_is_capitals(name) || uc_is_upper(char_at(rest, 0)));
+    return is_proper_name(name) &&
+           (fmt_turn_name_is_capitals(name) || uc_is_upper(char_at(rest, 0)) ||
+            uc_is_upper(char_at(rest, particles_len(rest))));
+}
+
+bool fmt_turn_line_may_be_head(struct assay_bytes line)
+{
+    const struct assay_bytes start = part(line, 0, 2 * NAME_LEN_MAX);
+    const size_t colon = find_label_colon(start);
+    const struct assay_bytes name =
+        part(start, 0, assay_ascii_until(start, 0, ",(:"));
+
+    if (is_insertion(start) || has_name_and_dash(start) || is_question(start)) {
+        return true;
+    }
+    return colon < start.len && is_surely_name(name) &&
+           assay_ascii_until(start, name.len, ".?!") > colon;
 }
 
 /* The stamp in the brackets at pos. Returns where they end; 0 without them. */

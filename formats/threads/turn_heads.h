@@ -42,8 +42,8 @@ bool fmt_turn_head_read(enum fmt_turn_form form, struct assay_bytes line,
 bool fmt_turn_label_read(struct assay_bytes line,
                          struct fmt_turn_head *head_out);
 
-/* Whether a line begins as "Bob Lind, once our mayor: words" does, or
- * is a remark in brackets with somebody's words. */
+/* Whether a line begins as "Bob Lind, once our mayor: words", "van der Berg:
+ * words" or "Q  words" do, or is a remark in brackets with somebody's words. */
 bool fmt_turn_line_may_be_head(struct assay_bytes line);
 
 /* Whether a stamp is only a time such as "12:03", without a day or "PM". */

@@ -233,6 +233,10 @@ def no_words_go_to_the_speaker_before(folder, _):
     for text, author in ((debate.format(f".\nBOB CEDAR, ONCE MAYOR OF THE TOWN: {TWO}"),
                           "BOB CEDAR, ONCE MAYOR OF THE TOWN"),
                          (debate.format(f".\nBob Cedar, once mayor of the town: {TWO}"), None),
+                         *((debate.format(f".\n{head}{TWO}"), None) for head in (
+                             "Q    ", "Q ", "Q\t", "Q.\u00a0", "Q\n", "van der Berg: ",
+                             "al-Amin: ", "de la Cruz (by phone):\n")),
+                         (debate.format(f".\nBOB CEDAR:\u00a0 {TWO}"), "BOB CEDAR"),
                          (debate.format(f" and we\nBOB CEDAR: {TWO}"), None),
                          (debate.format(f". HOST: {TWO}"), None),
                          (debate.format(f".\nHOST:{TWO}"), None),
