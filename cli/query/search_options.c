@@ -12,6 +12,7 @@
 #include "formats/text/display.h"
 #include "search/index/maintenance.h"
 #include "search/marks/long_text.h"
+#include "speakers.h"
 #include "system/files.h"
 #include "system/library.h"
 #include "web/json/fields.h"
@@ -340,6 +341,7 @@ enum cli_exit cli_search_print(const struct cli_search *search,
                      "again in a minute.");
         } else if (hits->count == 0) {
             cli_note("%s", if_empty);
+            cli_speakers_suggest(search);
         }
         explain(hits);
     }

@@ -2,6 +2,7 @@
 #include "split.h"
 
 #include "../words/words.h"
+#include "byline.h"
 #include "protocol/key.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
@@ -259,6 +260,34 @@ static struct end find_end(struct assay_bytes text, bool is_in_list)
     return end_without_stop(text, (struct end){text.len, SEARCH_ENDING_LIKELY});
 }
 
+/* Whether the first word from pos on is the first of its line. */
+static bool begins_line(struct assay_bytes text, size_t pos)
+{
+    const size_t next = assay_ascii_skip_space(text, pos);
+
+    return pos == 0 || assay_ascii_until(assay_ascii_slice(text, 0, next), pos,
+                                         "\n\f") < next;
+}
+
+/* The text with ordinary spaces for each byte of any other space, so that all
+ * offsets stay. Only a text that has such spaces is copied. */
+static struct assay_bytes with_plain_spaces(struct assay_bytes text,
+                                            struct assay_buffer *copy)
+{
+    for (size_t pos = 0; pos < text.len && !copy->has_failed; pos++) {
+        const size_t len =
+            text.data[pos] < 0x80 ? 0 : search_space_len(text, pos);
+
+        if (len > 0 && copy->len == 0) {
+            assay_buffer_add(copy, text);
+        }
+        if (len > 0 && !copy->has_failed) {
+            memset(copy->data + pos, ' ', len);
+        }
+    }
+    return copy->len > 0 ? assay_buffer_bytes(copy) : text;
+}
+
 /* Goes through a text. Begin with zeros and the text. */
 struct splitter {
     struct assay_bytes text;
@@ -278,7 +307,11 @@ static bool next_sentence(struct splitter *splitter)
     }
     splitter->is_in_list |=
         bullet_len(rest) > 0 && splitter->ending != SEARCH_ENDING_CUT;
-    const struct end end = find_end(rest, splitter->is_in_list);
+    const size_t byline_len =
+        begins_line(text, splitter->range.end) ? search_byline_len(rest) : 0;
+    const struct end end = byline_len > 0
+                               ? (struct end){byline_len, SEARCH_ENDING_LIKELY}
+                               : find_end(rest, splitter->is_in_list);
 
     splitter->range = (struct fmt_range){begin, begin + end.pos};
     splitter->ending = end.ending;
@@ -374,8 +407,11 @@ static bool has_quote_mark(struct assay_bytes text, struct fmt_range range)
 enum assay_err search_sentences_split(struct search_sentences *sentences,
                                       struct assay_bytes text)
 {
+    struct assay_buffer copy = {0};
+
+    text = with_plain_spaces(text, &copy);
     struct splitter splitter = {.text = text};
-    enum assay_err err = ASSAY_OK;
+    enum assay_err err = assay_buffer_err(&copy);
 
     sentences->count = 0;
     while (err == ASSAY_OK && next_sentence(&splitter)) {
@@ -396,6 +432,7 @@ enum assay_err search_sentences_split(struct search_sentences *sentences,
                 SYSTEM_ARRAY_PUSH(sentences->list, sentences->count, &sentence);
         }
     }
+    assay_buffer_clear(&copy);
     return err;
 }
 
@@ -408,12 +445,14 @@ void search_sentences_clear(struct search_sentences *sentences)
 
 size_t search_sentences_count(struct assay_bytes text, size_t max)
 {
-    struct splitter splitter = {.text = text};
+    struct assay_buffer copy = {0};
+    struct splitter splitter = {.text = with_plain_spaces(text, &copy)};
     size_t count = 0;
 
     while (count < max && next_sentence(&splitter)) {
         count++;
     }
+    assay_buffer_clear(&copy);
     return count;
 }
 

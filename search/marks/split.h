@@ -4,7 +4,8 @@
  *
  * A sentence ends at its punctuation, or with its paragraph or list item. A
  * mere line break is a space, so wrapping a text doesn't change its sentences.
- * A form feed or an empty line ends a paragraph (fmt_post's layout).
+ * A form feed or an empty line ends a paragraph (fmt_post's layout). A byline
+ * (byline.h) is a sentence of its own. A no-break space is an ordinary one.
  *
  * Unicode's rules (UAX 29) don't fit: they end a sentence at each line end, and
  * none before a small letter. Wrapped text and chats need the opposite.

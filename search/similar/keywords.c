@@ -2,6 +2,7 @@
 #include "keywords.h"
 
 #include "../index/fields.h"
+#include "../words/spellings.h"
 #include "../words/terms.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
@@ -309,6 +310,27 @@ static bool is_elsewhere(struct claim_words *claim, const struct tokens *typed,
     return search_word_next(text, &word) && has_word(claim, &word);
 }
 
+static bool is_joined_unit(const struct tokens *tokens, size_t index)
+{
+    return search_unit_begins(tokens->text, tokens->list[index].mark.begin);
+}
+
+/* Whether the claim has the number before a typed word, too, but another unit
+ * with it: "14mm" is not "14 nm". */
+static bool has_other_unit(const struct tokens *own, const struct tokens *typed,
+                           size_t index)
+{
+    for (size_t i = 1; i < own->count && index > 0; i++) {
+        if (own->list[i - 1].stem == typed->list[index - 1].stem &&
+            (is_joined_unit(own, i) || is_joined_unit(typed, index)) &&
+            !has_token(typed, &own->list[i]) &&
+            !has_token(own, &typed->list[index])) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void find_stand_in(struct claim_words *claim, const struct tokens *typed,
                           const struct tokens *own,
                           struct search_keywords *keywords)
@@ -316,11 +338,17 @@ static void find_stand_in(struct claim_words *claim, const struct tokens *typed,
     for (size_t i = 0; keywords->conflict == 0 && i < typed->count; i++) {
         const unsigned kind = typed->list[i].kind;
 
-        if ((kind == SEARCH_DIFFERS_NUMBER || kind == SEARCH_DIFFERS_NAME) &&
-            !has_token(own, &typed->list[i]) &&
-            !is_elsewhere(claim, typed, i) &&
-            (has_untyped(own, typed, i) ||
-             (kind == SEARCH_DIFFERS_NAME && claim->has_speaker))) {
+        if (has_other_unit(own, typed, i)) {
+            keywords->conflict = SEARCH_DIFFERS_NUMBER;
+            keywords->typed_word =
+                assay_ascii_slice(typed->text, typed->list[i - 1].mark.begin,
+                                  typed->list[i].mark.end);
+        } else if ((kind == SEARCH_DIFFERS_NUMBER ||
+                    kind == SEARCH_DIFFERS_NAME) &&
+                   !has_token(own, &typed->list[i]) &&
+                   !is_elsewhere(claim, typed, i) &&
+                   (has_untyped(own, typed, i) ||
+                    (kind == SEARCH_DIFFERS_NAME && claim->has_speaker))) {
             keywords->conflict = kind;
             keywords->typed_word = written(typed, i);
         }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "sentence.h"
 
+#include "../words/spellings.h"
 #include "../words/terms.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
@@ -106,7 +107,15 @@ static size_t minus_before(struct assay_bytes text, size_t pos)
     if (pos >= 3 && assay_ascii_has(text, pos - 3, "\u2212")) {
         len = 3;
     }
-    return pos == len || text.data[pos - len - 1] <= ' ' ? len : 0;
+    if (len == 0 || pos == len) {
+        return len;
+    }
+    size_t before = pos - len - 1;
+
+    while (before > 0 && (text.data[before] & 0xc0U) == 0x80) {
+        before--;
+    }
+    return search_space_len(text, before) > 0 ? len : 0;
 }
 
 /* Takes the rest of 2.5 or 2,5 into the word, and returns its hash. */
@@ -124,13 +133,18 @@ static uint64_t take_fraction(struct assay_bytes text, struct search_word *word)
     return search_words_mix(0, rest.folded, rest.len);
 }
 
+static size_t space_in_line(struct assay_bytes text, size_t pos)
+{
+    return assay_ascii_at(text, pos) >= ' ' ? search_space_len(text, pos) : 0;
+}
+
 /* Takes the sign of "$40", "40$" or "40 €" into the mark. */
 static void take_currency(struct assay_bytes text, struct search_token *token)
 {
     struct search_mark *mark = &token->mark;
     const uint8_t *before =
         u8_prev(&token->currency, text.data + mark->begin, text.data);
-    size_t end = mark->end + (assay_ascii_at(text, mark->end) == ' ');
+    size_t end = mark->end + space_in_line(text, mark->end);
 
     if (before != NULL && uc_is_property_currency_symbol(token->currency)) {
         mark->begin = (size_t)(before - text.data);
@@ -186,6 +200,10 @@ static struct search_token token_of(struct search_stemmers *stemmers,
         token.form = search_words_mix(0, word->folded, word->len);
         memcpy(token.letters, word->folded,
                word->len < sizeof(token.letters) ? word->len : 0);
+        /* "14mm" is another number than "14nm". */
+        if (search_unit_begins(text, word->begin)) {
+            token.kind = SEARCH_DIFFERS_NUMBER;
+        }
     }
     return token;
 }

@@ -2,6 +2,7 @@
 #include "stems.h"
 
 #include "assay_features.h"
+#include "spellings.h"
 #include "system/library.h"
 
 #include <pthread.h>
@@ -143,6 +144,7 @@ struct assay_bytes search_stem_bytes(struct search_stemmers *stemmers,
                                      unsigned language,
                                      struct assay_bytes letters)
 {
+    letters = search_month_in_full(languages[language], letters);
     if (stemmers->cache == NULL && stemmers->word_count++ > UNCACHED_WORDS) {
         stemmers->cache = calloc(CACHE_SLOTS, sizeof(*stemmers->cache));
     }

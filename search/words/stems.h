@@ -27,8 +27,9 @@ unsigned search_stems_language(struct assay_bytes tag);
 /* Whether a language writes its compounds as one word. */
 bool search_stems_has_compounds(unsigned language);
 
-/* The stem of the folded word, which is the same if accents are left out. It is
- * lent until the next call. None if memory ran out. */
+/* The stem of the folded word, which is the same if accents are left out. A
+ * month's abbreviation has the month's stem. It is lent until the next call.
+ * None if memory ran out. */
 struct assay_bytes search_stem(struct search_stemmers *stemmers,
                                unsigned language,
                                const struct search_word *word);

@@ -246,14 +246,16 @@ static void add_text(struct reading *reading, struct assay_bytes text)
     size_t begin = 0;
 
     for (size_t pos = 0; pos <= text.len; pos++) {
-        if (pos < text.len && text.data[pos] > ' ') {
+        const size_t space_len = search_space_len(text, pos);
+
+        if (pos < text.len && space_len == 0) {
             continue;
         }
         if (pos > begin) {
             add_run(reading,
                     (struct assay_bytes){text.data + begin, pos - begin});
         }
-        begin = pos + 1;
+        begin = pos + space_len;
     }
     reading->terms->is_cut =
         reading->letter_count >= (size_t)WORDS_MAX * WORD_LETTERS;

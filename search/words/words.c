@@ -2,6 +2,7 @@
 #include "words.h"
 
 #include "protocol/text.h"
+#include "spellings.h"
 
 #include <unicase.h>
 #include <unictype.h>
@@ -11,6 +12,9 @@
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 #define ZERO_WIDTH_SPACE 0x200b
 #define TATWEEL 0x640
+
+/* In UTF-8, lower bytes are ASCII or continue a character. */
+#define FIRST_LEADING_BYTE 0xc2
 
 enum role { SEPARATOR, LETTER, UNSPACED, MARK, IGNORED };
 
@@ -165,6 +169,21 @@ static bool ends_before(const struct search_word *word, enum role role)
            (role == LETTER && word->is_unspaced);
 }
 
+/* Only a number can have a unit: "H5m" is one word. */
+static bool is_before_unit(struct assay_bytes text, size_t pos,
+                           const struct search_word *word)
+{
+    if (!search_unit_begins(text, pos)) {
+        return false;
+    }
+    for (size_t i = 0; i < word->len; i++) {
+        if (word->folded[i] < '0' || word->folded[i] > '9') {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* Most words are only ASCII letters, between a space and a space or a sign. */
 static bool take_plain_word(struct assay_bytes text, struct search_word *word)
 {
@@ -211,7 +230,7 @@ bool search_word_next(struct assay_bytes text, struct search_word *word)
         if (word->len == 0) {
             word->begin = at;
             word->is_unspaced = role == UNSPACED;
-        } else if (ends_before(word, role)) {
+        } else if (ends_before(word, role) || is_before_unit(text, at, word)) {
             break;
         }
         if (code < 0x80) {
@@ -225,6 +244,17 @@ bool search_word_next(struct assay_bytes text, struct search_word *word)
     }
     word->folded[word->len] = '\0';
     return word->len > 0;
+}
+
+size_t search_space_len(struct assay_bytes text, size_t pos)
+{
+    size_t end = pos;
+
+    if (pos >= text.len || text.data[pos] < FIRST_LEADING_BYTE) {
+        return pos < text.len && text.data[pos] <= ' ';
+    }
+    return uc_is_property_white_space(assay_text_next(text, &end)) ? end - pos
+                                                                   : 0;
 }
 
 /* The space before the word is tested apart: strstr is slow if a text begins

@@ -3,6 +3,7 @@
  * words.h - splits a text into words, and folds them: capitals, accents, Arabic
  * and Hebrew vowel signs, and the forms of letters and digits make no
  * difference. In scripts without spaces, each letter with its marks is a word.
+ * A number and its unit are two words, also without a space (spellings.h).
  *
  * A change of any result in this folder needs a new SEARCH_INDEX_FORMAT.
  */
@@ -26,6 +27,10 @@ struct search_word {
 
 /* Moves to the first word from word->end on. False at the end of the text. */
 bool search_word_next(struct assay_bytes text, struct search_word *word);
+
+/* The bytes of the space at pos, such as a no-break space or a line's end; 0
+ * without one. */
+size_t search_space_len(struct assay_bytes text, size_t pos);
 
 /* Whether a word is in a list that has a space before and after each entry. */
 bool search_word_is_in(const struct search_word *word, const char *list);

@@ -8,6 +8,9 @@ from integration.search.searching import SearchCorpus, ask, claim, marked, verdi
 FORMS = [
     ("en", "[COVID-19] [vaccines] made [10 000] sailors sick",
      "covid19 vaccine 10000"),
+    ("en", "Wafers of [14 nm] are banned from [November]", "14nm Nov"),
+    ("en", "Drones lift [25kg] since [Sept].", "25 kg September"),
+    ("de", "Die Fähre ruht ab [Oktober]", "Okt"),
     ("en", "[Sars2] cost [25,000] jobs", "sars 2 25 000"),
     ("en", "Join #Save[Our]Pier and #[lighthousekeepers]", "our keepers"),
     ("ar", "[اللقاح] الجديد يسبب الصداع [للأطفال]", "لقاح الأطفال"),
@@ -36,7 +39,7 @@ def other_forms_are_found_and_marked(folder, _):
     for n, (_, text, typed) in enumerate(FORMS):
         hit, = corpus.finds(f"c{n}", typed)
         same(marked(hit).replace("]-[", "-"), text)
-    for nothing in ("10001", "sich", "水热病毒", "benguins"):
+    for nothing in ("10001", "sich", "水热病毒", "benguins", "14mm", "14nm Dec"):
         corpus.finds("", nothing)
 
 

@@ -93,6 +93,30 @@ def only_the_same_words_get_a_rating(folder, _):
     same(degrees(desk, "The weather in Eastport is fine."), "")
 
 
+def any_space_is_an_ordinary_one(folder, _):
+    desk = new_desk(folder)
+    claim = rate(desk, FERRY)
+    for gap in "\u00a0", "\u00a0 ", " \u202f", "\u2003", "\u3000":
+        same(marks(desk, f"I heard this.{gap}{FERRY}{gap}Good.{gap}"), [("same", FERRY, claim)])
+        same(degrees(desk, FERRY.replace(" ", gap)), "same")
+        same(degrees(desk, f"Ask Dr.{gap}{FERRY}"), "related")
+
+
+def a_byline_is_no_part_of_the_next_sentence(folder, _):
+    desk = new_desk(folder)
+    claim = rate(desk, FERRY)
+    for line in ("Ann Lee · 3 March 2026", "Ann Lee @ann_lee · Mar 3", "Ann, 03.03.2026",
+                 "Ann Lee\n@ann\n·\n2h", "Ann Lee\nYesterday at 9:20 PM ·", "@ann · 3 days ago",
+                 "Posted by Ann van Dam on March 3rd, 2026", "Theresa May – 3. März 2026\r",
+                 "Ann Lee 2026-03-03", "Ann Lee @ann", "Hello.\nThe Harbor Post | 3 March",
+                 "Harbour Watch (Facebook), 12 October 2025", "ليلى حسن · 3 مارس 2026"):
+        same((line, marks(desk, f"{line}\n{FERRY}")), (line, [("same", FERRY, claim)]))
+    for line in ("Until March 3 2026", "Ann Lee denied on 3 March 2026", "On Monday, 3 March",
+                 "Ann Lee, 3 March 2026:", "Ann Lee, 3 March 2026,", "Not True · 3 March 2026",
+                 "Ann Lee", "Unlike @ann", "Fewer Than 40", "Myth: 3 March 2026"):
+        same((line, degrees(desk, f"{line}\n{FERRY}")), (line, "related"))
+
+
 def a_pages_paragraphs_are_boundaries_and_its_line_breaks_are_not(folder, _):
     desk = new_desk(folder)
     rate(desk, FERRY)
@@ -311,6 +335,8 @@ main([
     a_quote_from_a_chat_is_rated_in_that_chat,
     a_part_of_a_number_is_not_the_same_words,
     a_long_text_has_similar_claims,
+    any_space_is_an_ordinary_one,
+    a_byline_is_no_part_of_the_next_sentence,
     a_mark_has_the_date_of_its_check,
     marks_follow_what_the_desk_takes_back,
     a_stale_verdict_is_shown_as_stale,

@@ -11,6 +11,12 @@ const VIDEO =
 const TRACKING = new RegExp(
   "^($|utm_|igsh|__cft__|__xts__|(fbclid|gclid|mibextid|ref_src|__tn__|" +
     "mc_[ce]id|is_from_webapp|sender_device)=)", "i");
+// As in formats/url/posts.c.
+const IDLE = new RegExp(
+  "^(_bhlid|_hsenc|_hsmi|__hs(tc|sc|fp)|mkt_tok|ck_subscriber_id|vero_id|" +
+    "oly_(anon|enc)_id|_g[al]|[gw]braid|(d|tw|tt|y)clid|gad_source|srsltid|" +
+    "msclkid|li_fat_id|ref_url|smid|smtyp|ocid|cmpid|ncid|xtor|wt_mc|" +
+    "at_(medium|campaign)|guccounter|guce_referrer(_sig)?)=", "i");
 // As in formats/url/posts.c. A short number alone is a footnote.
 const ANCHOR = new RegExp(
   "^(?:p|m|c|r|pid|posts?|postid|msg|message|comment|commentid|entry|reply|" +
@@ -31,7 +37,8 @@ export function pageKey(text) {
   const post = (POST.exec(plain) ?? VIDEO.exec(plain))?.[1];
   const [, host = "", path = "", query = "", route = ""] =
     PARTS.exec(plain) ?? [];
-  const kept = query.split("&").filter((pair) => !TRACKING.test(pair));
+  const kept = query.split("&")
+    .filter((pair) => !TRACKING.test(pair) && !IDLE.test(pair));
   const parts = [host.toLowerCase(), path.replace(/\/+$/, ""), route];
   const pairs = kept.map(decoded).sort();
   return post ?? [...parts.map(decoded), ...pairs].join("\n");

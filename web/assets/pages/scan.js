@@ -32,7 +32,9 @@ function matcher(text) {
       const places = entry.querySelector("[hidden]")?.textContent ?? "";
       return places.split(" ").some(isAsked);
     }
-    const all = wordsOf(entry.textContent).join(" ");
+    const spaced = wordsOf(entry.textContent).join(" ");
+    // "14nm" finds "14 nm".
+    const all = `${spaced} ${spaced.replace(/(\d) (?=\D)/g, "$1")}`;
     if (words.every((word) => all.includes(word))) return words.length > 0;
     if (words.length < POST_WORDS) return false;
     const claim = wordsOf(entry.querySelector(".claim")?.textContent);
