@@ -20,6 +20,7 @@ set(ASSAY_PROTOCOL_HEADERS
   kinds/claim.h
   kinds/source.h
   kinds/team.h
+  kinds/team_texts.h
   kinds/verdict.h
   limits.h
   messages/blob.h

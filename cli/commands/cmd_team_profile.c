@@ -6,6 +6,7 @@
 #include "../write/profile.h"
 #include "../write/site.h"
 #include "../write/team.h"
+#include "../write/team_texts.h"
 
 /* Reads one --word RATING=WORD. */
 static bool take_word(const char *text, struct assay_profile *profile)
@@ -55,11 +56,13 @@ static bool has_details(const struct cli_args *args)
 
 static bool is_change(const struct cli_args *args)
 {
-    if (has_details(args) || cli_site_is_given(args)) {
+    if (has_details(args) || cli_site_is_given(args) ||
+        cli_team_texts_are_given(args)) {
         return true;
     }
     cli_report("nothing to change. Use --name, --url, --contact, --lang, "
-               "--word, --hold, --signoffs, --site-name, --colour or --logo.");
+               "--word, --hold, --signoffs, --about, --method, --corrections, "
+               "--site-name, --colour or --logo.");
     return false;
 }
 
@@ -68,6 +71,7 @@ static enum cli_exit run(struct cli_context *context,
 {
     struct cli_signer signer = {.secret = NULL};
     struct assay_profile profile = {0};
+    struct assay_team_texts texts;
     struct cli_builder builder;
     struct cli_builder site;
     enum cli_exit code = CLI_USAGE;
@@ -77,6 +81,9 @@ static enum cli_exit run(struct cli_context *context,
     }
     if (code == CLI_DONE) {
         code = cli_profile_options(args, &profile);
+    }
+    if (code == CLI_DONE) {
+        code = cli_team_texts_read(args, &texts);
     }
     if (code == CLI_DONE) {
         code = cli_team_draft(&profile, ASSAY_KIND_PROFILE, &builder);
@@ -92,6 +99,9 @@ static enum cli_exit run(struct cli_context *context,
     }
     if (code == CLI_DONE && cli_site_is_given(args)) {
         code = cli_signer_write(context, &signer, &site.store, NULL);
+    }
+    if (code == CLI_DONE) {
+        code = cli_team_texts_write(context, &signer, &texts);
     }
     if (code == CLI_DONE && profile.has_signoffs) {
         code = cli_admission_tell_unbound(context, &signer, profile.signoffs);
@@ -113,6 +123,10 @@ static const struct cli_option options[] = {
      false, false},
     {"signoffs", "K", "sign-offs that a new member's verdicts need", false,
      false},
+    {"about", "TEXT", "who you are and who pays you (- reads standard input)",
+     false, false},
+    {"method", "TEXT", "how you choose and check claims", false, false},
+    {"corrections", "TEXT", "your corrections policy", false, false},
     {"site-name", "NAME", "the name at the top of your reading room", false,
      false},
     {"colour", "RRGGBB", "the room's colour, such as 1f4e79", false, false},
@@ -134,7 +148,10 @@ const struct cli_command cli_cmd_team_profile = {
                "key must sign. --signoffs applies to members who are added "
                "later. The command names the current members whom it doesn't "
                "bind, each with the command that binds them. The root key "
-               "never needs a sign-off.",
+               "never needs a sign-off. --about, --method and --corrections "
+               "are shown on the team's page. Each is CommonMark of at most "
+               "16,384 bytes, and an empty one removes the text. To give a "
+               "file, write: --method - < method.md",
     .example = "assay team profile --url https://harbor.example/ --signoffs 1",
     .run = run,
 };

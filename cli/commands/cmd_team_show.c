@@ -3,20 +3,23 @@
 #include <string.h>
 
 #include "../render/json.h"
+#include "../render/team_texts.h"
 #include "../report.h"
 #include "../terminal/term.h"
 #include "../write/team.h"
 #include "store/teams/grants.h"
 #include "store/teams/site.h"
+#include "store/teams/texts.h"
 #include "store/view_rules.h"
 #include "system/array.h"
 #include "web/json/team.h"
 
-/* What is shown of a team before its members. */
+/* What is shown of a team besides its members. */
 struct portrait {
     struct assay_id team;
     struct assay_profile profile;
     struct store_site site;
+    struct assay_team_texts texts;
     const struct assay_authority *root; /* The one in force. */
     size_t rotation_count;
     const char *counts_as; /* "own", "trusted" or "other". */
@@ -222,6 +225,9 @@ static enum cli_exit paint(struct cli_context *context, struct store_view *view,
         err = store_team_site(view, &portrait->team, &portrait->site);
     }
     if (err == ASSAY_OK) {
+        err = store_team_texts(view, &portrait->team, &portrait->texts);
+    }
+    if (err == ASSAY_OK) {
         err = store_team_grants_root(view, &portrait->team, &portrait->root,
                                      &portrait->rotation_count);
     }
@@ -250,6 +256,7 @@ static enum cli_exit print_text(struct store_view *view,
     cli_term_open(&term, stdout, NULL);
     put_portrait(&term, portrait);
     err = show_seats(view, &portrait->team, &term);
+    cli_team_texts_show(&term, &portrait->texts);
     cli_term_close(&term);
     return err == ASSAY_OK ? CLI_DONE : cli_report_err("the team", err, NULL);
 }

@@ -37,6 +37,9 @@ void cli_verify_put_report(struct fmt_doc *doc, json_t *document,
                            const char *kind,
                            const struct store_import_report *report);
 
+/* Puts the members that only a claim's proof fills, as empty ones. */
+void cli_verify_put_no_extras(struct fmt_doc *doc, json_t *document);
+
 /* CLI_DONE where everything about the record is right and it stands. */
 enum cli_exit cli_verify_record(struct store_view *view,
                                 const struct assay_id *id, bool is_json);

@@ -122,6 +122,7 @@ void cli_verify_put_report(struct fmt_doc *doc, json_t *document,
                            const struct store_import_report *report)
 {
     fmt_doc_put_word(doc, document, "kind", kind);
+    fmt_doc_put_null(doc, document, "desk");
     fmt_doc_put_bool(doc, document, "is_good", is_good(report));
     fmt_doc_put_number(doc, document, "records", report->records);
     fmt_doc_put_number(doc, document, "verified", report->added);
@@ -134,6 +135,14 @@ void cli_verify_put_report(struct fmt_doc *doc, json_t *document,
     } else {
         fmt_doc_put_null(doc, document, "cut_offset");
     }
+}
+
+void cli_verify_put_no_extras(struct fmt_doc *doc, json_t *document)
+{
+    cli_receipts_put(&(struct cli_receipts){.proof = NULL}, doc, document);
+    fmt_doc_put(doc, document, "passages", fmt_doc_list(doc));
+    fmt_doc_put_null(doc, document, "saved_files");
+    fmt_doc_put_null(doc, document, "second_opinion");
 }
 
 /* The teams in the file, up to TEAMS_MAX. */
@@ -504,11 +513,7 @@ static enum cli_exit verify_as_json(int fd, const char *path, uint64_t now_s)
     output.claims = fmt_doc_list(doc);
     fmt_doc_put(doc, output.document, "faults", output.faults);
     fmt_doc_put(doc, output.document, "claims", output.claims);
-    cli_receipts_put(&(struct cli_receipts){.proof = NULL}, doc,
-                     output.document);
-    fmt_doc_put(doc, output.document, "passages", fmt_doc_list(doc));
-    fmt_doc_put_null(doc, output.document, "saved_files");
-    fmt_doc_put_null(doc, output.document, "second_opinion");
+    cli_verify_put_no_extras(doc, output.document);
     code = doc->has_failed ? cli_report_err(path, ASSAY_E_NOMEM, NULL)
                            : read_apart(&output, fd, path, now_s);
     if (code != CLI_DONE && code != CLI_NO) {

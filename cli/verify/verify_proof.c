@@ -21,6 +21,7 @@
 #include "store/transfer/transfer.h"
 #include "system/files.h"
 #include "verify.h"
+#include "verify_team.h"
 #include "web/json/chain.h"
 #include "web/json/check.h"
 #include "web/json/fields.h"
@@ -497,6 +498,7 @@ static enum cli_exit verify_bytes(struct assay_bytes file,
 {
     const char *path = cli_args_positional(checking->args, 0);
     struct assay_fault fault = {0, ""};
+    struct assay_team_proof team;
     enum cli_exit code = CLI_NO;
     const enum assay_err err = open_proof(file, checking, &fault);
 
@@ -504,6 +506,9 @@ static enum cli_exit verify_bytes(struct assay_bytes file,
         code = tell_sound(checking, is_json);
     } else if (!is_of_file(err)) {
         code = cli_report_err(path, err, NULL);
+    } else if (checking->folder < 0 && !checking->is_fetched &&
+               assay_team_proof_open(file, &team) == ASSAY_OK) {
+        code = cli_verify_team(&team, checking->args, is_json);
     } else if (is_json) {
         code = print_json(checking, &fault, err);
         code = code == CLI_DONE ? CLI_NO : code;

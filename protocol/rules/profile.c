@@ -18,6 +18,7 @@ struct origins {
     struct place hold;
     struct place site;
     struct place words[ASSAY_RATING_COUNT + 1];
+    struct place texts[ASSAY_TEAM_TEXT_COUNT];
     struct place missing; /* The last record without its body. */
 };
 
@@ -28,6 +29,7 @@ struct search {
     size_t root; /* As in a place. */
     struct origins origins;
     struct assay_profile profile;
+    struct assay_team_texts *texts; /* NULL if they are not asked for. */
 };
 
 /* RECORDS 6.1: "Profiles are applied in order: first by root log, in the order
@@ -85,6 +87,20 @@ static void lay_over(const struct assay_profile *said,
     }
 }
 
+static void lay_texts(struct search *search, struct assay_bytes body,
+                      const struct place *place)
+{
+    if (search->texts == NULL) {
+        return;
+    }
+    const struct assay_team_texts said = assay_team_texts_read(body);
+
+    for (size_t i = 0; i < ASSAY_TEAM_TEXT_COUNT; i++) {
+        lay_text(said.items[i], place, &search->origins.texts[i],
+                 &search->texts->items[i]);
+    }
+}
+
 static void lay_record(struct search *search, const struct assay_record *record)
 {
     const struct place place = {search->root, record->payload.seq, record->id};
@@ -94,6 +110,7 @@ static void lay_record(struct search *search, const struct assay_record *record)
         (void)follows(&place, &search->origins.missing);
     } else if (assay_profile_read(record->body, &said, NULL) == ASSAY_OK) {
         lay_over(&said, &place, &search->origins, &search->profile);
+        lay_texts(search, record->body, &place);
     }
 }
 
@@ -180,6 +197,28 @@ enum assay_err assay_profile_find_at(const struct assay_log_view *view,
     then_out->site_from = search.origins.site.id;
     for (size_t i = 0; i <= ASSAY_RATING_COUNT; i++) {
         then_out->word_from[i] = search.origins.words[i].id;
+    }
+    return ASSAY_OK;
+}
+
+enum assay_err assay_profile_find_texts(const struct assay_log_view *view,
+                                        struct assay_validity *validity,
+                                        const struct assay_id *team,
+                                        struct assay_team_texts_now *now_out)
+{
+    struct assay_team_texts texts = {0};
+    struct search search = {.view = view,
+                            .validity = validity,
+                            .until_s = UINT64_MAX,
+                            .texts = &texts};
+    const enum assay_err err = lay_team(&search, team);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    now_out->texts = texts;
+    for (size_t i = 0; i < ASSAY_TEAM_TEXT_COUNT; i++) {
+        now_out->from[i] = search.origins.texts[i].id;
     }
     return ASSAY_OK;
 }

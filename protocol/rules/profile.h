@@ -6,6 +6,7 @@
 #define ASSAY_PROTOCOL_RULES_PROFILE_H
 
 #include "../kinds/team.h"
+#include "../kinds/team_texts.h"
 #include "validity.h"
 
 #ifdef __cplusplus
@@ -39,6 +40,20 @@ enum assay_err assay_profile_find_at(const struct assay_log_view *view,
                                      const struct assay_id *team,
                                      uint64_t time_s,
                                      struct assay_profile_now *then_out);
+
+struct assay_team_texts_now {
+    struct assay_team_texts texts;
+    /* The record that gives or removes each text. */
+    struct assay_id from[ASSAY_TEAM_TEXT_COUNT];
+};
+
+/* Like assay_profile_find, for the team's texts. One that was removed is
+ * empty, and one that was never given has no data. */
+ASSAY_MUST_CHECK
+enum assay_err assay_profile_find_texts(const struct assay_log_view *view,
+                                        struct assay_validity *validity,
+                                        const struct assay_id *team,
+                                        struct assay_team_texts_now *now_out);
 
 /* Finds the last founding or profile record that lacks its body and may have
  * set hold as of time_s. ASSAY_E_NOT_FOUND if hold is known. */

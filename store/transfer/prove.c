@@ -331,6 +331,22 @@ static enum assay_err add_contact(struct maker *maker,
     return err == ASSAY_OK ? add_id(maker, desk) : err;
 }
 
+/* Adds a found record, and the records that give or remove its team's texts. */
+static enum assay_err add_texts(struct maker *maker,
+                                const struct assay_id *team)
+{
+    struct assay_team_texts_now now;
+    enum assay_err err = assay_profile_find_texts(store_view_logs(maker->view),
+                                                  maker->validity, team, &now);
+
+    for (size_t i = 0; err == ASSAY_OK && i < ASSAY_TEAM_TEXT_COUNT; i++) {
+        if (now.texts.items[i].data != NULL) {
+            err = add_id(maker, &now.from[i]);
+        }
+    }
+    return err == ASSAY_OK ? add_id(maker, team) : err;
+}
+
 /* ASSAY_E_NOT_FOUND unless a claim's own team has a takedown in force on it. */
 static enum assay_err find_own_takedown(struct maker *maker,
                                         const struct assay_id *claim)
@@ -608,6 +624,17 @@ enum assay_err store_prove_contact(struct store_view *view,
         .add_subject = add_contact, .options = &options, .view = view};
 
     return prove(maker, desk, proof_out);
+}
+
+enum assay_err store_prove_team(struct store_view *view,
+                                const struct assay_id *team,
+                                struct store_proof *proof_out)
+{
+    const struct store_prove_options options = {0};
+    const struct maker maker = {
+        .add_subject = add_texts, .options = &options, .view = view};
+
+    return prove(maker, team, proof_out);
 }
 
 enum assay_err store_prove_takedown(struct store_view *view,

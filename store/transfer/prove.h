@@ -53,6 +53,12 @@ enum assay_err store_prove_contact(struct store_view *view,
                                    const struct assay_id *desk,
                                    struct store_proof *proof_out);
 
+/* The same for a team's name and texts (records.md, section 10.6). */
+ASSAY_MUST_CHECK
+enum assay_err store_prove_team(struct store_view *view,
+                                const struct assay_id *team,
+                                struct store_proof *proof_out);
+
 /* Proves only that a claim's own team has taken it down; ASSAY_E_NOT_FOUND if
  * it has not. It has the bodies that the view gives, so pass a room's. */
 ASSAY_MUST_CHECK

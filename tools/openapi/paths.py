@@ -114,6 +114,8 @@ OPERATIONS = [
      "as_of", "assay-teams/1"),
     ("teams/{id}/team.json", "getTeam", "A team with its past and present keys",
      "id as_of", "assay-team/1"),
+    ("teams/{id}/proof", "getTeamProof", "The proof of a team's name and texts",
+     "id as_of", ["application/cbor-seq"]),
     ("teams/{id}/keys.json", "listKeyRecords",
      "The records that granted, rotated and revoked a team's keys",
      "id limit after as_of", "assay-list/1"),

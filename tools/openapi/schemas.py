@@ -15,6 +15,7 @@ LISTS = ("unsettled|origins|resting|traces|traced_sources|"
          "records|witnesses|about|prev|last|langs|words|topics|places|verdicts|sources|"
          "quotes|links|challenges|endorsements|missing|cites|cited|joined|teams|"
          "grants|claims|hits|parts|differences|other_checks|posts|marks|assay-thread/1/checks|takedowns")
+NOT_LISTS = "(assay-team/1|body of found|body of profile)/about"
 TYPES = {
     "is_.*|has_.*|stands|counts": ["boolean"],
     ".*_(count|more|total|number|needed)|lsn|seq|spread": ["integer"],
@@ -79,7 +80,8 @@ class Schemas:
 
     def properties(self, owner, member, kind):
         """Those of one member: an id has two spellings."""
-        is_list = fits(LISTS, owner, member)
+        is_list = (fits(LISTS, owner, member) and
+                   not fits(NOT_LISTS, owner, member))
         if member == "format":
             return {member: {"const": owner}}
         if kind and is_list:

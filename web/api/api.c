@@ -32,6 +32,7 @@ static const struct route routes[] = {
     {V1 "verdicts/{}/claimreview.json", ASSAY_ID_VERDICT, web_api_review},
     {V1 "teams.json", ASSAY_ID_RECORD, web_api_teams},
     {V1 "teams/{}/team.json", ASSAY_ID_TEAM, web_api_team},
+    {V1 "teams/{}/proof", ASSAY_ID_TEAM, web_api_team_proof},
     {V1 "teams/{}/keys.json", ASSAY_ID_TEAM, web_api_keys},
     {V1 "teams/{}/feed.json", ASSAY_ID_TEAM, web_api_datafeed},
     {V1 "records/{}/record.json", ASSAY_ID_RECORD, web_api_record},

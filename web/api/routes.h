@@ -26,6 +26,7 @@ enum assay_err web_api_datafeed(struct web_call *call);
 /* teams.c */
 enum assay_err web_api_teams(struct web_call *call);
 enum assay_err web_api_team(struct web_call *call);
+enum assay_err web_api_team_proof(struct web_call *call);
 enum assay_err web_api_keys(struct web_call *call);
 
 /* records.c */

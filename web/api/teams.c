@@ -3,6 +3,7 @@
 #include "routes.h"
 
 #include "../json/team.h"
+#include "../room/proof.h"
 #include "../room/reports.h"
 #include "store/refs.h"
 #include "store/teams/grants.h"
@@ -72,6 +73,18 @@ enum assay_err web_api_team(struct web_call *call)
                             counts_as(call->visit, &call->id), &document);
     }
     return web_call_json(call, document, err);
+}
+
+enum assay_err web_api_team_proof(struct web_call *call)
+{
+    struct store_row row;
+    const enum assay_err err = web_call_row(call, ASSAY_KIND_FOUND, &row);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    call->response->media_type = WEB_PROOF_MEDIA_TYPE;
+    return web_proof_make_team(call->visit, &call->id, &call->response->body);
 }
 
 enum assay_err web_api_keys(struct web_call *call)

@@ -8,6 +8,7 @@
 #include "protocol/kinds/claim.h"
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/team.h"
+#include "protocol/kinds/team_texts.h"
 #include "protocol/kinds/verdict.h"
 #include "protocol/rules/holding.h"
 
@@ -246,6 +247,11 @@ static enum assay_err read_profile(const struct assay_record *record,
             add_text(&word, "word", profile.words[i]);
             count++;
         }
+    }
+    const struct assay_team_texts texts = assay_team_texts_read(record->body);
+
+    for (enum assay_team_text i = 0; i < ASSAY_TEAM_TEXT_COUNT; i++) {
+        add_text(&in, assay_team_text_name(i), texts.items[i]);
     }
     return ASSAY_OK;
 }

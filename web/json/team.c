@@ -4,6 +4,7 @@
 #include "store/chain/chain.h"
 #include "store/teams/grants.h"
 #include "store/teams/profile.h"
+#include "store/teams/texts.h"
 #include "store/teams/trust.h"
 
 static const char *state_of(const struct assay_authority *authority)
@@ -68,6 +69,17 @@ static void put_profile(struct fmt_doc *doc, json_t *document,
     fmt_doc_put(doc, document, "words", words);
 }
 
+void web_team_put_texts(struct fmt_doc *doc, json_t *object,
+                        const struct assay_team_texts *texts)
+{
+    for (enum assay_team_text i = 0; i < ASSAY_TEAM_TEXT_COUNT; i++) {
+        const struct assay_bytes text = texts->items[i];
+
+        fmt_doc_put_text(doc, object, assay_team_text_name(i),
+                         text.len > 0 ? text : ASSAY_BYTES_NONE);
+    }
+}
+
 json_t *web_team_brief(struct fmt_doc *doc, struct store_view *view,
                        const struct assay_id *team, const char *counts_as)
 {
@@ -85,11 +97,15 @@ enum assay_err web_team_json(struct fmt_doc *doc, struct store_view *view,
 {
     const struct assay_authority *root = NULL;
     struct assay_profile profile;
+    struct assay_team_texts texts;
     struct store_team_grant seat;
     size_t rotation_count = 0;
     uint64_t after = 0;
     enum assay_err err = store_team_profile(view, team, &profile);
 
+    if (err == ASSAY_OK) {
+        err = store_team_texts(view, team, &texts);
+    }
     if (err == ASSAY_OK) {
         err = store_team_grants_root(view, team, &root, &rotation_count);
     }
@@ -101,6 +117,7 @@ enum assay_err web_team_json(struct fmt_doc *doc, struct store_view *view,
 
     fmt_doc_put_id(doc, document, "id", ASSAY_ID_TEAM, team->hash);
     put_profile(doc, document, &profile);
+    web_team_put_texts(doc, document, &texts);
     fmt_doc_put_word(doc, document, "counts_as", counts_as);
     fmt_doc_put_id(doc, document, "root_key", ASSAY_ID_KEY, root->key.bytes);
     fmt_doc_put_number(doc, document, "rotation_count", rotation_count);

@@ -7,6 +7,7 @@
 #define ASSAY_WEB_JSON_TEAM_H
 
 #include "formats/text/json_writer.h"
+#include "protocol/kinds/team_texts.h"
 #include "store/teams/follows.h"
 
 /* An entry of assay-teams/1. */
@@ -24,5 +25,9 @@ const char *web_team_counts_as(struct store_view *view,
                                const struct store_teams *own,
                                const struct store_teams *counted,
                                const struct assay_id *team);
+
+/* Puts a member for each text, which is null if the text is empty. */
+void web_team_put_texts(struct fmt_doc *doc, json_t *object,
+                        const struct assay_team_texts *texts);
 
 #endif

@@ -7,7 +7,7 @@
 
 struct writing {
     struct web_page *page;
-    const struct store_chain *whole;
+    const struct store_chain *whole; /* NULL for a text without pictures. */
     bool counts;
 };
 
@@ -28,7 +28,8 @@ static void write_picture(const struct writing *writing,
     struct web_page *page = writing->page;
     struct web_shown shown;
 
-    if (!web_shown_find_picture(page->visit, writing->whole, &event->capture,
+    if (writing->whole == NULL ||
+        !web_shown_find_picture(page->visit, writing->whole, &event->capture,
                                 event->moment_s, &shown) ||
         (shown.is_checked && !writing->counts) ||
         !web_evidence_write_picture(page, writing->whole, &shown,
@@ -70,5 +71,14 @@ void web_reasons_write(struct web_page *page, const struct store_chain *whole,
     web_page_is_ok(page,
                    fmt_reasons_read(verdict->rationale, verdict->is_commonmark,
                                     write_part, &writing));
+    WEB_HTML(&page->html, "</div>\n");
+}
+
+void web_reasons_write_text(struct web_page *page, struct assay_bytes text)
+{
+    struct writing writing = {.page = page};
+
+    WEB_HTML(&page->html, "<div class='prose reasons' dir='auto' lang=''>");
+    web_page_is_ok(page, fmt_reasons_read(text, true, write_part, &writing));
     WEB_HTML(&page->html, "</div>\n");
 }

@@ -10,4 +10,8 @@
 void web_reasons_write(struct web_page *page, const struct store_chain *whole,
                        const struct store_chain_verdict *of);
 
+/* Writes CommonMark in the same way. Its language is not known, and a picture
+ * leaves its description. */
+void web_reasons_write_text(struct web_page *page, struct assay_bytes text);
+
 #endif

@@ -8,12 +8,15 @@
 #include "parts.h"
 #include "store/teams/grants.h"
 #include "store/teams/profile.h"
+#include "store/teams/texts.h"
+#include "team_texts.h"
 
 /* More than a newsroom has had. The API lists all. */
 #define KEYS_MAX 300
 
 static void write_heading(struct web_page *page, const struct assay_id *team,
-                          const struct assay_profile *profile)
+                          const struct assay_profile *profile,
+                          const struct assay_team_texts *texts)
 {
     struct web_html *html = &page->html;
     struct web_domain domain = web_domain_of(page->visit->view, team);
@@ -35,7 +38,9 @@ static void write_heading(struct web_page *page, const struct assay_id *team,
     }
     WEB_HTML(html, "<span><b>{team.contact}</b> ");
     web_part_contact(page, team);
-    WEB_HTML(html, "</span></p></header>\n");
+    WEB_HTML(html, "</span></p>");
+    web_team_texts_link(page, texts);
+    WEB_HTML(html, "</header>\n");
 }
 
 static void write_about(struct web_page *page, const struct assay_id *team,
@@ -147,17 +152,20 @@ static void write_keys(struct web_page *page, const struct assay_id *team)
 
 bool web_team_page(struct web_page *page, const struct assay_id *team)
 {
+    struct store_view *view = page->visit->view;
     struct assay_profile profile;
-    if (!web_page_is_ok(
-            page, store_team_profile(page->visit->view, team, &profile))) {
+    struct assay_team_texts texts;
+    if (!web_page_is_ok(page, store_team_profile(view, team, &profile)) ||
+        !web_page_is_ok(page, store_team_texts(view, team, &texts))) {
         return false;
     }
     web_page_begin(
         page, &(struct web_head){.title = web_desk_name(page, profile.name),
                                  .team = team});
-    write_heading(page, team, &profile);
+    write_heading(page, team, &profile, &texts);
     WEB_HTML(&page->html, "<div class='columns'><div><h2>{list.checks}</h2>\n");
     web_list_checks(page, team);
+    web_team_texts_write(page, team, &texts);
     write_keys(page, team);
     WEB_HTML(&page->html, "</div>\n<aside>");
     write_about(page, team, &profile);

@@ -302,6 +302,18 @@ static bool picks_nothing(void *context, const struct store_row *row)
     return false;
 }
 
+/* Adds a proof to out, unless its making has failed with err, and clears it. */
+static enum assay_err hand_over(enum assay_err err, struct store_proof *proof,
+                                struct assay_buffer *out)
+{
+    if (err == ASSAY_OK) {
+        assay_buffer_add(out, (struct assay_bytes){proof->bytes, proof->len});
+        err = assay_buffer_err(out);
+    }
+    store_proof_clear(proof);
+    return err;
+}
+
 static enum assay_err
 make(struct making *making, const struct assay_id *claim,
      bool (*is_given)(struct making *making, const struct store_row *claim),
@@ -324,12 +336,7 @@ make(struct making *making, const struct assay_id *claim,
     if (!is_ok(making, web_visit_err(visit)) || making->err != ASSAY_OK) {
         err = making->err;
     }
-    if (err == ASSAY_OK) {
-        assay_buffer_add(out, (struct assay_bytes){proof.bytes, proof.len});
-        err = assay_buffer_err(out);
-    }
-    store_proof_clear(&proof);
-    return err;
+    return hand_over(err, &proof, out);
 }
 
 enum assay_err web_proof_make(struct web_visit *visit,
@@ -370,10 +377,18 @@ enum assay_err web_proof_make_takedown(struct web_visit *visit,
     if (web_visit_err(visit) != ASSAY_OK) {
         err = web_visit_err(visit);
     }
-    if (err == ASSAY_OK) {
-        assay_buffer_add(out, (struct assay_bytes){proof.bytes, proof.len});
-        err = assay_buffer_err(out);
+    return hand_over(err, &proof, out);
+}
+
+enum assay_err web_proof_make_team(struct web_visit *visit,
+                                   const struct assay_id *team,
+                                   struct assay_buffer *out)
+{
+    struct store_proof proof = {0};
+    enum assay_err err = store_prove_team(visit->view, team, &proof);
+
+    if (web_visit_err(visit) != ASSAY_OK) {
+        err = web_visit_err(visit);
     }
-    store_proof_clear(&proof);
-    return err;
+    return hand_over(err, &proof, out);
 }

@@ -32,4 +32,10 @@ enum assay_err web_proof_make_takedown(struct web_visit *visit,
                                        const struct assay_id *claim,
                                        struct assay_buffer *out);
 
+/* The same for the name and the texts of a team. */
+ASSAY_MUST_CHECK
+enum assay_err web_proof_make_team(struct web_visit *visit,
+                                   const struct assay_id *team,
+                                   struct assay_buffer *out);
+
 #endif

@@ -97,6 +97,7 @@ def a_team_has_the_history_of_its_keys(api, team):
     grants = api.get(f"teams/{team}/team.json")["grants"]
     same([(grant["state"], grant["name"]) for grant in grants],
          [("ended", None), ("ended", None), ("in-force", None)])
+    api.room.run("verify", api.room.write("desk.proof", api.get(f"teams/{team}/proof")))
     first = api.get(f"teams/{team}/keys.json", limit=2)
     rest = api.get(f"teams/{team}/keys.json", after=first["next"])
     same([record["kind"] for record in first["records"] + rest["records"]],

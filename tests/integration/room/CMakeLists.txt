@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # What a reading room shows, from a node and as static files.
-foreach(name choices evidence following own_site owner pictures static_files)
+foreach(name choices desk_texts evidence following own_site owner pictures
+    static_files)
   assay_script_test(NAME room_${name}
     COMMAND "${ASSAY_PYTHON3}" -B ${name}.py)
 endforeach()
@@ -12,3 +13,5 @@ assay_needs(ffmpeg room_evidence)
 assay_needs(haproxy room_mirrors)
 assay_script_test(NAME room_viral LABELS extra TIMEOUT 900
   COMMAND env ASSAY_TEST_TIMEOUT=480 "${ASSAY_PYTHON3}" -B viral.py)
+assay_released_test(NAME room_desk_texts_released
+  COMMAND "${ASSAY_PYTHON3}" -B desk_texts_released.py)

@@ -26,6 +26,9 @@ const rating = (value) => asWord(value, RATINGS);
 const ownWords = (value) =>
   Object.fromEntries([...asMap(value)].map(([n, w]) => [rating(n), name(w)]));
 
+// An empty text removes the earlier one.
+const teamText = added((value) => (value === "" ? value : longText(value)));
+
 /** @type {Table} */
 const PROFILE = {
   1: ["name", name],
@@ -34,6 +37,9 @@ const PROFILE = {
   4: ["contact", name],
   5: ["words", ownWords],
   6: ["signoffs", (value) => asNumber(value, 0, 16)],
+  9: ["about", teamText],
+  10: ["method", teamText],
+  11: ["corrections", teamText],
 };
 
 /** @type {Read} */

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// "Check it yourself" on a claim's page of a reading room. A room serves this
-// file joined with its imports. It lies beside quotes.js, so that the path of
-// the import() there stays right.
+// "Check it yourself" on a claim's or a desk's page. A room serves this file
+// joined with its imports. It lies beside quotes.js, so that the path of the
+// import() there stays right.
 import { PROOF_MAX } from "./proof.js";
 import { check } from "./view/check.js";
+import { checkDesk } from "./view/desk.js";
 import { download, proofUrl } from "./view/download.js";
 import { translator } from "./view/messages.js";
 import { element } from "./view/words.js";
@@ -44,7 +45,7 @@ function captureUrl(root, { id, isReleased }) {
 
 /**
  * Rejects if the proof cannot be fetched.
- * @param {HTMLElement} section Has data-claim and data-root.
+ * @param {HTMLElement} section Has data-root, and data-claim or data-team.
  */
 export async function show(section) {
   const { root = "" } = section.dataset;
@@ -55,9 +56,13 @@ export async function show(section) {
     addStyle(`${root}assets/verify/view/view.css`),
   ]);
   if (!proof) {
-    throw new Error("The room no longer shows this claim.");
+    throw new Error("The room no longer has this proof.");
   }
   const say = translator(lang, words);
+  if (section.dataset.team) {
+    checkDesk(section, say, proof).focus();
+    return;
+  }
 
   /** @param {number} allowance */
   const run = async (allowance) => {

@@ -6,12 +6,11 @@ import { entriesOf } from "./entries.js";
 import { headlineOf } from "./headline.js";
 import { idOf, parseId } from "./id.js";
 import {
-  problemsOfQuotes, problemsOfReceipts, problemsOfRecords,
+  problemOfRefusal, problemsOfQuotes, problemsOfReceipts, problemsOfRecords,
 } from "./problems.js";
 import { readProof } from "./proof.js";
 import { checkQuotes } from "./quotes.js";
 import { checkRecord } from "./record.js";
-import { Refusal } from "./refusal.js";
 import { Rules } from "./rules/counting.js";
 import { jointOf, standingOf } from "./rules/standing.js";
 import { historiesOf, witnessesOf } from "./rules/witnesses.js";
@@ -108,10 +107,6 @@ export async function verify(bytes, options = {}) {
       ? refused({ code: "other-claim" })
       : await judge(proof, options);
   } catch (error) {
-    if (!(error instanceof Refusal)) {
-      throw error;
-    }
-    const { code, message, record } = error;
-    return refused({ code, rule: message, record: record && idOf(record) });
+    return refused(problemOfRefusal(error));
   }
 }

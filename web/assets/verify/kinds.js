@@ -100,3 +100,6 @@ export const isAuthorityKind = (kind) => kind < KIND.capture;
 
 /** @param {number | bigint} relation */
 export const isLink = (relation) => relation >= 16 && relation <= 31;
+
+/** A team's texts, in the order of their keys in a profile. */
+export const TEAM_TEXTS = ["about", "method", "corrections"];

@@ -3,6 +3,7 @@
 // Lists what is wrong with a proof that could be read, and what it leaves open.
 import { idOf } from "./id.js";
 import { RELATION } from "./kinds.js";
+import { Refusal } from "./refusal.js";
 import { subjectOf } from "./rules/counting.js";
 
 /** @import { Capture, Quote } from "./quotes.js" */
@@ -13,7 +14,7 @@ import { subjectOf } from "./rules/counting.js";
  * @property {RefusalCode | "other-claim" | "no-authority" | "root-fork" |
  *   "names-missing" | "capture-changed" | "passage-changed" | "quote-absent" |
  *   "quote-unseen" | "quote-unchecked" | "quote-cut" | "receipt" |
- *   "stamp"} code
+ *   "stamp" | "other-desk"} code
  * @property {boolean} isFailure If not, something is only left open.
  * @property {string} [record]
  * @property {string} [rule] The rule of the format that was broken.
@@ -23,6 +24,18 @@ import { subjectOf } from "./rules/counting.js";
 const BUILDS_ON = [
   RELATION.on, RELATION.capture, RELATION.cites, RELATION.restsOn,
 ];
+
+/**
+ * Throws any other error again, since it is a bug.
+ * @type {(error: unknown) => Problem}
+ */
+export function problemOfRefusal(error) {
+  if (!(error instanceof Refusal)) {
+    throw error;
+  }
+  const { code, message: rule, record } = error;
+  return { code, rule, record: record && idOf(record), isFailure: true };
+}
 
 /**
  * @param {Rules} rules

@@ -14,7 +14,7 @@ import { asBytes, asHex, asList, asText, asTuple, passOver } from "./shapes.js";
 /** @import { SignedRecord } from "./record.js" */
 /**
  * @typedef {object} Proof
- * @property {string} claim
+ * @property {string} claim Its subject; in a desk's proof, the found record.
  * @property {Map<string, SignedRecord>} records
  * @property {Map<string, Payload>} steps They only show the way through a log.
  * @property {{word: string, value: unknown}[]} extras Passages and the like.
@@ -69,8 +69,9 @@ function addItem(proof, [first, value]) {
  * Decodes a proof and computes all ids, but checks no signature. Throws a
  * Refusal.
  * @param {Uint8Array} bytes
+ * @param {number} kind Of its subject.
  */
-export function readProof(bytes) {
+export function readProof(bytes, kind = KIND.claim) {
   insist(bytes.length <= PROOF_MAX, "a proof is 8 MiB at most");
   insist((bytes[0] ?? 0x82) === 0x82, "the file is not a proof");
   const reader = new Reader(bytes);
@@ -86,7 +87,7 @@ export function readProof(bytes) {
   }
   insist(item[1] === proof.records.size, "the number of records is wrong");
   insist(reader.isAtEnd, "nothing follows the end mark");
-  insist(proof.records.get(claim)?.kind === KIND.claim, "the claim is missing");
+  insist(proof.records.get(claim)?.kind === kind, "the claim is missing");
   return proof;
 }
 

@@ -41,7 +41,8 @@ import * as input from "./input.js";
  *   supersedes?: Ids, restsOn?: Ids, headline?: Typed, format?: Typed,
  *   change?: {cause: string, what: string} | null}} Verdict
  * @typedef {{name?: Typed, url?: Typed, contact?: Typed, signoffs?: number,
- *   words?: Record<string, string>}} Profile
+ *   words?: Record<string, string>, about?: Typed, method?: Typed,
+ *   corrections?: Typed}} Profile
  * @typedef {{name?: Typed, colour?: Typed, logo?: Typed}} Site
  * @typedef {Typed | Typed[]} Ids
  */

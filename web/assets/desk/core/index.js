@@ -18,6 +18,7 @@ import { lostKeyCalls } from "./lost-keys.js";
 import { entryOf, readGrant } from "./member.js";
 import { moveTo, stopMove } from "./moving.js";
 import { networking } from "./network.js";
+import { changeProfile } from "./profile.js";
 import { place } from "./quotes.js";
 import { regrant } from "./regrant.js";
 import { keyOf } from "./seal.js";
@@ -157,7 +158,7 @@ const managing = (member) => ({
   rotate: rotate.bind(null, member),
   /** @type {(root: Signer, said: drafts.Profile) => Promise<string>} */
   profile: async (root, said) =>
-    say(await asRoot(member, root), drafts.profile(said)),
+    changeProfile(await asRoot(member, root), said),
   /** @type {(root: Signer, said: drafts.Site) => Promise<string>} */
   setSite: async (root, said) =>
     say(await asRoot(member, root), drafts.site(said)),

@@ -15,6 +15,7 @@ import { badge, ownWord } from "../show/finding.js";
 import { roomAddress } from "../show/share.js";
 import { applyRule, askAndReopen, ruleField, ruleOf } from "./approval-rule.js";
 import { bylineSection } from "./byline.js";
+import { changedTexts, textFields, textValues } from "./desk-texts.js";
 import { downloadSection } from "./download.js";
 import { deletionNotice, syncNotice } from "./key-risks.js";
 import { fileCard, keyCard, recoveryFileCard } from "./keyforms.js";
@@ -33,17 +34,21 @@ import { siteSection } from "./site.js";
 function editProfile(session) {
   const { team } = session.overview;
   /** @type {(...given: Parameters<Send>) => Promise<void>} */
-  const send = async (root, { name, url, contact, rule }) => {
-    await session.desk.profile(root.signer, { name, url, contact });
+  const send = async (root, values) => {
+    const { name, url, contact, rule } = values;
+    const texts = changedTexts(team, values);
+    await session.desk.profile(root.signer, { name, url, contact, ...texts });
     await applyRule(session, root, rule);
   };
+  const values = { ...team, ...textValues(team), rule: ruleOf(team) };
   return askAndReopen(
     session,
     "profile",
-    { send, values: { ...team, rule: ruleOf(team) }, news: t("profile.saved") },
+    { send, values, news: t("profile.saved") },
     input("name", "create.desk", FIRST),
     input("url", "profile.url", { type: "url" }),
     input("contact", "profile.contact"),
+    textFields(),
     ruleField(team),
     syncNotice(session),
   );

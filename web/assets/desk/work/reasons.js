@@ -105,7 +105,7 @@ export function roomFor(text) {
 }
 
 /** @param {ClipboardEvent} event */
-function paste(event) {
+export function paste(event) {
   const box = /** @type {HTMLTextAreaElement} */ (event.target);
   const text = fromHtml(event.clipboardData?.getData("text/html") ?? "");
   if (!text) return;

@@ -8,6 +8,7 @@ import { KIND, RELATION } from "../kinds.js";
 import { named } from "../payload.js";
 import { originOf } from "./publication.js";
 
+/** @import { Body } from "../body.js" */
 /** @import { SignedRecord } from "../record.js" */
 /** @import { Author, Team } from "./authority.js" */
 /** @import { Rules } from "./counting.js" */
@@ -23,17 +24,25 @@ const inLog = (rules, { id }, kind) =>
     .sort((a, b) => Number(BigInt(a.seq) - BigInt(b.seq)) || byId(a, b));
 
 /**
+ * What a team's found record and profiles say, the latest last.
+ * @type {(rules: Rules, team: Team, time?: number) => Body[]}
+ */
+export function profilesOf(rules, { roots }, time = Infinity) {
+  const later = roots
+    .flatMap((root) => inLog(rules, root, KIND.profile))
+    .filter((profile) => profile.time <= time);
+  return [roots[0], ...later].map((each) => fieldsOf(each) ?? {});
+}
+
+/**
  * A team's name, and its own words for ratings.
  * @param {Rules} rules
  * @param {Team} team
  * @param {number} [time] As they were then.
  * @returns {{name?: string, words: Record<string, string>}}
  */
-export function profileOf(rules, { roots }, time = Infinity) {
-  const later = roots
-    .flatMap((root) => inLog(rules, root, KIND.profile))
-    .filter((profile) => profile.time <= time);
-  const profiles = [roots[0], ...later].map((each) => fieldsOf(each) ?? {});
+export function profileOf(rules, team, time) {
+  const profiles = profilesOf(rules, team, time);
   return {
     name: profiles.findLast((profile) => profile.name)?.name,
     words: profiles.reduce((all, each) => ({ ...all, ...each.words }), {}),

@@ -4,26 +4,17 @@
 import { verify } from "../index.js";
 import { comparer } from "./compare.js";
 import { offerOpinion } from "./opinion.js";
-import { badge, listSteps, outcomeOf } from "./steps.js";
+import { beginResult, pageOf, raiseAlarm, showResult } from "./result.js";
+import { badge, listSteps } from "./steps.js";
 import { element } from "./words.js";
 
 /** @import { LoadCapture } from "../quotes.js" */
-/** @import { Difference } from "./match.js" */
 /** @import { Say } from "./words.js" */
 
 // A long proof lets the browser paint after so many signatures.
 const BATCH = 100;
-
-/**
- * A failure also shows at the top of the page, and at each changed text.
- * @type {(say: Say, page: Element, problems: Difference[]) => void}
- */
-function raiseAlarm(say, page, problems) {
-  const link = element("a", { href: "#check" }, say("result.details"));
-  const attributes = { class: "check-alarm", role: "alert" };
-  page.prepend(element("p", attributes, `${say("result.failed")} `, link));
-  problems.forEach(({ at }) => at?.classList.add("check-wrong"));
-}
+const SUBJECT =
+  { passed: "result.passed", covered: "result.covered", file: "claim.proof" };
 
 /**
  * @param {HTMLElement} section Gets the result, in place of an earlier one.
@@ -34,15 +25,10 @@ function raiseAlarm(say, page, problems) {
  * @param {boolean} [given.isFile] The page is that of `assay prove --html`.
  */
 export async function check(section, { say, proof, loadCapture, isFile }) {
-  const page = section.closest("main") ?? document.body;
+  const page = pageOf(section);
   const bar = element("progress", { "aria-label": say("result.busy") });
-  const result = element("div", { class: "check-result" }, bar);
-  page.querySelector(".check-alarm")?.remove();
-  for (const marked of page.querySelectorAll(".check-wrong")) {
-    marked.classList.remove("check-wrong");
-  }
-  section.querySelector(".check-result")?.remove();
-  section.append(result);
+  const result = beginResult(section);
+  result.append(bar);
 
   const { chain, ...report } = await verify(proof, {
     claim: section.dataset.claim,
@@ -64,21 +50,9 @@ export async function check(section, { say, proof, loadCapture, isFile }) {
   const isLater = new URLSearchParams(location.search).has("after");
   const differences = compare?.(page, isLater) ?? [];
   const problems = [...report.problems, ...differences];
-  const outcome = outcomeOf(problems);
-  const summary = element(
-    "p",
-    { class: "check-summary", tabindex: "-1" },
-    badge(outcome, say(`result.${outcome}`)),
-    ` ${say(`result.${outcome}.text`)}`,
-    outcome === "passed" ? ` ${say("result.covered")}` : "",
-  );
-  const tool = element("code", {}, "assay verify claim.proof");
-  const limits = element("p", { class: "small" }, say("result.limits"), tool);
-  result.replaceChildren(summary, listSteps(say, problems, chain), limits);
-  result.dataset.outcome = outcome;
-  if (outcome === "failed") {
-    raiseAlarm(say, page, problems);
-  }
+  const steps = listSteps(say, problems, chain);
+  const { summary, limits } =
+    showResult(result, { say, problems, steps }, SUBJECT);
   if (chain && section.dataset.root) {
     limits.before(offerOpinion(say, proof, chain.claim, () => {
       result.dataset.outcome = "failed";

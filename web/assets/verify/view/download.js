@@ -37,5 +37,5 @@ export async function download(url, max, patienceMs = PATIENCE_MS) {
 }
 
 /** @param {{dataset: DOMStringMap}} section */
-export const proofUrl = ({ dataset: { root, claim } }) =>
-  `${root}api/v1/claims/${claim}/proof`;
+export const proofUrl = ({ dataset: { root, claim, team } }) =>
+  `${root}api/v1/${team ? `teams/${team}` : `claims/${claim}`}/proof`;

@@ -121,7 +121,7 @@ function tellWitnesses(say, { witnessed, histories, records }) {
  * @type {[name: string, codes: string[], tell: Tell][]}
  */
 const STEPS = [
-  ["read", ["malformed", "truncated", "version", "other-claim"],
+  ["read", ["malformed", "truncated", "version", "other-claim", "other-desk"],
     (say, { records }) => ifAny(say, "did.read", records)],
   ["signatures", ["signature", "key", "body"],
     (say, { records }) => ifAny(say, "did.signatures", records)],
@@ -162,11 +162,17 @@ export function outcomeOf(problems) {
 export const badge = (outcome, text) =>
   element("span", { class: `finding ${SIGNS[outcome]}` }, text);
 
-/** @type {(say: Say, problems: Difference[], chain?: Chain) => Element} */
-export function listSteps(say, problems, chain) {
+/**
+ * @param {Say} say
+ * @param {Difference[]} problems
+ * @param {Chain} [chain]
+ * @param {string[]} [names] The steps to list, if not all.
+ */
+export function listSteps(say, problems, chain, names) {
   const list = element("ol", {});
+  const steps = STEPS.filter(([name]) => !names || names.includes(name));
   let hasStopped = false;
-  for (const [name, codes, tell] of STEPS) {
+  for (const [name, codes, tell] of steps) {
     const own = problems
       .filter(({ code }) => codes.includes(code))
       .sort((a, b) => Number(b.isFailure) - Number(a.isFailure));

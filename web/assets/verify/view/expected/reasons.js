@@ -15,7 +15,7 @@ import { link, signed } from "./page.js";
  * Writes a picture as the page does where it can't show one, and lists it.
  * @type {(piece: Piece, pictures: Body[]) => string}
  */
-function lineOf(piece, pictures) {
+export function lineOf(piece, pictures) {
   if (typeof piece === "string") {
     return signed(piece);
   }
