@@ -10,6 +10,7 @@
 #include "protocol/kind_row.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/reading/reading.h"
+#include "search/words/image_words.h"
 #include "store/captures/page.h"
 #include "store/desk/gate.h"
 #include "store/fact_check/wordings.h"
@@ -103,15 +104,22 @@ static bool is_ours(const struct search *search,
            assay_id_equal(&log.team, &search->team);
 }
 
+static bool read_own_capture(const struct search *search,
+                             const struct assay_record *record,
+                             struct assay_capture *capture_out)
+{
+    return record->payload.kind == ASSAY_KIND_CAPTURE &&
+           record->body.data != NULL && is_ours(search, record) &&
+           assay_capture_read(record->body, capture_out, NULL) == ASSAY_OK;
+}
+
 static bool open_page(const struct search *search,
                       const struct assay_record *record,
                       struct store_page *page)
 {
     struct assay_capture capture;
 
-    return record->payload.kind == ASSAY_KIND_CAPTURE &&
-           record->body.data != NULL && is_ours(search, record) &&
-           assay_capture_read(record->body, &capture, NULL) == ASSAY_OK &&
+    return read_own_capture(search, record, &capture) &&
            assay_reading_has_text(capture.media_type) &&
            store_page_open(search->ledger, &capture, page) == ASSAY_OK;
 }
@@ -232,6 +240,25 @@ static void read_file(struct search *search, const struct assay_place *place)
     store_page_close(&page);
 }
 
+/* Reading a picture takes seconds, and other writers would wait for that. So
+ * only the words that were read before are searched. */
+static void read_picture(struct search *search, const struct assay_place *place)
+{
+    struct assay_buffer text = {0};
+    struct assay_capture capture;
+    struct store_row row;
+
+    if (place->show == ASSAY_SHOW_PICTURE &&
+        store_view_by_id(search->view, &place->capture, &row) == ASSAY_OK &&
+        read_own_capture(search, &row.record, &capture) &&
+        search_image_kept_text(search->ledger, capture.sha256, &text)) {
+        search->kind = ASSAY_KIND_CAPTURE;
+        find_phrases(search, assay_buffer_bytes(&text));
+        find_numbers(search, assay_buffer_bytes(&text));
+    }
+    assay_buffer_clear(&text);
+}
+
 static bool is_for_readers(uint64_t kind)
 {
     const struct assay_kind_row *row = assay_kind_row(kind);
@@ -263,6 +290,7 @@ static void read_record(struct search *search, const struct store_row *row)
     for (size_t i = 0; (place = blackout_body_place(&body, i)) != NULL; i++) {
         if (place->has_capture) {
             read_file(search, place);
+            read_picture(search, place);
         }
     }
 }

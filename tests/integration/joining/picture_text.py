@@ -75,5 +75,20 @@ def the_text_stays_inside_and_goes_with_the_picture(folder, start):
     assert holders(desks) == set()
 
 
+def publishing_warns_of_a_number_that_was_read(folder, _):
+    desks = new_desks(folder, "Harbor")
+    desks.run("team", "profile", "--hold", "yes")
+    picture = encode(screenshot("Ring Tilda on 07700 900123 today."), "PNG")
+    saved = desks.run("capture", desks.write("saved", picture))
+    shown, unshown = (claim_by(desks, "Harbor", text, "--capture", saved, *more)
+                      for text, *more in (("A ship is lost.", "--show", "picture"),
+                                          ("A ship is sold.",)))
+    desks.run("similar", saved)
+    same(desks.json("publish", shown, "--dry-run")["warnings"],
+         [{"sort": "phone", "kind": "capture", "words": "07700 900123"}])
+    same(desks.json("publish", unshown, "--dry-run")["warnings"], [])
+
+
 main([copies_come_before_claims_like_the_text,
-      the_text_stays_inside_and_goes_with_the_picture])
+      the_text_stays_inside_and_goes_with_the_picture,
+      publishing_warns_of_a_number_that_was_read])

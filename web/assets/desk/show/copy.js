@@ -82,7 +82,7 @@ const fileCopy = (choices, type) => ({
  * @type {(desk: Desk, saved: Json) =>
  *   Promise<{image: ImageBitmap, type: string} | undefined>}
  */
-async function pictureOf(desk, { id, media_type: type }) {
+export async function pictureOf(desk, { id, media_type: type }) {
   if (!type.startsWith("image/")) return undefined;
   const file = new Blob([await desk.captureBytes(id)], { type });
   const image = await createImageBitmap(file).catch(() => undefined);
@@ -220,7 +220,7 @@ export async function copyMaker(desk, choices, onChange) {
   const editor = await editorFor(desk, saved, choices, changed);
   const copy = copyOf(saved, editor);
   const { media, fields, details } =
-    await showingFields(desk, copy, (choices.showing ??= {}), onChange);
+    await showingFields(desk, copy, (choices.showing ??= {}), changed);
   const showing = h("div", "", fields);
   const name = `share-${choices.id}`;
   const options = worded("edited.share", editor.shares);

@@ -3,10 +3,11 @@
 // Makes the copy of a picture. It is drawn anew, so it has only pixels: those
 // of the canvas that the member sees, with areas blacked out.
 import { button, newId, quietButton } from "../page/controls.js";
-import { acts, h } from "../page/dom.js";
+import { acts, fill, h } from "../page/dom.js";
 import { whisper } from "../page/stage.js";
 import { problem, t } from "../page/words.js";
-import { PictureText } from "./picture-text.js";
+import { contactsNotice } from "./contacts.js";
+import { PictureText, areasOver, openContacts } from "./picture-text.js";
 
 /** @import { Choices, Editor } from "./copy.js" */
 /** @typedef {number[]} Area Left, top, right and bottom, each from 0 to 1. */
@@ -50,6 +51,7 @@ export class PictureCopy {
   kind = "picture";
   /** @type {{pointer: number, from: number[], area?: Area} | undefined} */
   drag;
+  tools = h("div", { role: "status" });
 
   /**
    * @param {{image: ImageBitmap, type: string}} picture Turned upright.
@@ -171,12 +173,29 @@ export class PictureCopy {
       context.fillRect(x, y, Math.ceil(right) - x, Math.ceil(bottom) - y);
     }
     this.undo.hidden = this.choices.areas.length === 0;
+    if (!this.drag) this.warn();
     return this.choices.share === "picture";
+  }
+
+  warn() {
+    const { share, showing, areas } = this.choices;
+    const isShown = share === "picture" && showing?.show === "picture";
+    const open = isShown ? openContacts(this.text.words, areas) : [];
+    fill(this.tools, contactsNotice(open, (some) =>
+      this.setAreas([...areas, ...this.areasOver(some)])));
+  }
+
+  /** @param {string[]} contacts */
+  areasOver(contacts) {
+    const { width, height } = this.image;
+    return areasOver(this.text.words, contacts, width / height);
   }
 
   /** @param {import("./picture-text.js").Word[]} words */
   offer(words) {
-    return this.text.offer(words);
+    const view = this.text.offer(words);
+    this.warn();
+    return view;
   }
 
   suggestion() {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// The text that the node has read in a picture, as wording for a claim.
-import { BAR } from "../core/blackout.js";
+// The text that the node has read in a picture, as wording for a claim, and the
+// phone numbers and mail addresses in it.
+import { BAR, contactsIn, overlap } from "../core/blackout.js";
 import { fill, h, tame } from "../page/dom.js";
 import { t } from "../page/words.js";
 
@@ -13,6 +14,10 @@ import { t } from "../page/words.js";
 
 // The width and height of a picture, in the unit of a word's edges.
 const SIDE = 10_000;
+// Of a word's box. A hand rarely draws exactly around it.
+const HIDDEN_SHARE_MIN = 0.85;
+// Around a line, as a share of its height. Boxes end where the ink does.
+const MARGIN = 0.25;
 
 /** @type {(word: Word, areas: number[][]) => boolean} */
 const isCovered = (word, areas) =>
@@ -44,6 +49,67 @@ const coveredIn = (words, areas) =>
     .flatMap((run) => [run, ...run.match(/[\p{Lu}\p{N}@]\S\S+/gu) ?? []])
     .map((passage) => passage.replace(/^[\s\p{P}]+|[\s\p{P}]+$/gu, ""))
     .filter(Boolean);
+
+/**
+ * A word that an area only touches may still be legible.
+ * @type {(word: Word, areas: number[][]) => boolean}
+ */
+function isHidden({ left, top, right, bottom }, areas) {
+  /** @type {(from: number, to: number, min: number, max: number) => number} */
+  const share = (from, to, min, max) =>
+    (Math.min(to, max * SIDE) - Math.max(from, min * SIDE)) / (to - from);
+  return areas.some((area) =>
+    share(left, right, area[0], area[2]) >= HIDDEN_SHARE_MIN &&
+    share(top, bottom, area[1], area[3]) >= HIDDEN_SHARE_MIN);
+}
+
+/** @type {(words: Word[], aspect: number) => number[]} */
+function areaAround(words, aspect) {
+  const left = Math.min(...words.map((word) => word.left));
+  const top = Math.min(...words.map((word) => word.top));
+  const right = Math.max(...words.map((word) => word.right));
+  const bottom = Math.max(...words.map((word) => word.bottom));
+  const y = (bottom - top) * MARGIN;
+  const x = y / aspect;
+  return [left - x, top - y, right + x, bottom + y]
+    .map((edge) => Math.min(Math.max(edge / SIDE, 0), 1));
+}
+
+/**
+ * Each phone number and mail address, with the words that it is made of.
+ * @type {(words: Word[]) => {text: string, words: Word[]}[]}
+ */
+function contactsOf(words) {
+  let text = "";
+  /** @type {[number, number][]} */
+  const spans = words.map((word) =>
+    [(text += word.gap).length, (text += word.text).length]);
+  return contactsIn(text).map((span) => ({
+    text: text.slice(...span),
+    words: words.filter((_, index) => overlap(spans[index], span)),
+  }));
+}
+
+/**
+ * The phone numbers and mail addresses that the black areas leave legible.
+ * @type {(words: Word[], areas?: number[][]) => string[]}
+ */
+export const openContacts = (words, areas = []) => [...new Set(
+  contactsOf(words)
+    .filter((contact) => !contact.words.every((word) => isHidden(word, areas)))
+    .map(({ text }) => text),
+)];
+
+/**
+ * The areas that black out some of these, wherever the picture has them.
+ * @param {Word[]} words
+ * @param {string[]} contacts
+ * @param {number} aspect The picture's width, divided by its height.
+ */
+export const areasOver = (words, contacts, aspect) =>
+  contactsOf(words)
+    .filter(({ text }) => contacts.includes(text))
+    .map((contact) => areaAround(contact.words, aspect));
 
 /**
  * The text of a picture that can't be edited, for copying.

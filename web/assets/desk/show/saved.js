@@ -52,8 +52,8 @@ async function pictureFile(desk, id, type) {
   return new Blob([bytes.slice()], { type: "image/png" });
 }
 
-/** @type {(desk: Desk, id: string, type?: string) => HTMLElement} */
-function picture(desk, id, type = "") {
+/** @param {Promise<Blob>} file */
+function pictureView(file) {
   const image = h("img", { class: "saved-picture", alt: t("saved.picture") });
   /** @param {Blob} blob */
   function load(blob) {
@@ -61,8 +61,26 @@ function picture(desk, id, type = "") {
     image.src = URL.createObjectURL(blob);
   }
   const fail = () => image.replaceWith(say("saved.gone"));
-  pictureFile(desk, id, type).then(load, fail);
+  file.then(load, fail);
   return image;
+}
+
+/** @type {(desk: Desk, id: string, type?: string) => HTMLElement} */
+const picture = (desk, id, type = "") =>
+  pictureView(pictureFile(desk, id, type));
+
+/**
+ * The picture or the still that readers get for a place of a chain.
+ * @type {(desk: Desk, place: Json) => unknown}
+ */
+export function shownPicture(desk, { show, capture, archived, moment_s }) {
+  const type = archived?.media_type;
+  if (show !== "picture" || !type || archived.record.state.retraction) {
+    return undefined;
+  }
+  return pictureView(isRecording(type)
+    ? desk.drawnPicture(capture, { moment_s: moment_s ?? 0 })
+    : pictureFile(desk, capture, type));
 }
 
 /**

@@ -6,9 +6,10 @@ import {
 } from "../core/blackout.js";
 import { pageAt, pageStarts } from "../core/quotes.js";
 import { button, labelled } from "../page/controls.js";
-import { acts, fill, h, tame } from "../page/dom.js";
+import { fill, h, tame } from "../page/dom.js";
 import { whisper } from "../page/stage.js";
 import { problem, t } from "../page/words.js";
+import { contactsNotice, wordsButton } from "./contacts.js";
 import { quotePicker } from "./picker.js";
 import { mayBeChat, postAt } from "./thread.js";
 
@@ -18,14 +19,9 @@ import { mayBeChat, postAt } from "./thread.js";
 // A message up to this length is offered as the claim, too.
 const CLAIM_MAX = 280;
 const SHOWN_MAX = 100_000;
-const CONTACTS_MAX = 12;
 const WORDS_MAX = 2000;
 
 export const PLAIN_TEXT = "text/plain; charset=utf-8";
-
-/** @type {(key: string, words: string, click: () => void) => HTMLElement} */
-const wordsButton = (key, words, click) =>
-  h("button", { type: "button", class: "quiet", click }, t(key, { words }));
 
 /** @implements {Editor} */
 export class TextCopy {
@@ -188,24 +184,14 @@ export class TextCopy {
     return count > 0 && t("edited.contacts", { count });
   }
 
-  contactsNotice() {
-    const open = this.openContacts();
-    /** @param {string[]} more */
-    const hide = (more) => this.setHidden([...this.choices.hidden, ...more]);
-    const each = open.slice(0, CONTACTS_MAX).map((words) =>
-      wordsButton("edited.hide.words", words, () => hide([words])));
-    const all = open.length > 1 && button("edited.hide.all", () => hide(open));
-    const notice = h("p", "", t("edited.contacts", { count: open.length }));
-    return open.length > 0 && h("div", "contacts", notice, acts(each, all));
-  }
-
   draw() {
     const text = this.outgoing();
     const { hidden } = this.choices;
     const rest = text.length > SHOWN_MAX && h("p", "small", t("edited.long"));
     this.preview.hidden = !text;
     fill(this.preview, tame(text.slice(0, SHOWN_MAX)), rest);
-    fill(this.found, this.contactsNotice());
+    fill(this.found, contactsNotice(this.openContacts(), (more) =>
+      this.setHidden([...hidden, ...more])));
     fill(this.undo, hidden.map((words) =>
       wordsButton("edited.unhide", words, () =>
         this.setHidden(hidden.filter((other) => other !== words)))));

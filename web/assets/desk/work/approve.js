@@ -113,7 +113,7 @@ const isLastApproval = ({ signoffs_lacking: lacking, state }) =>
 export const askToApprove = (session, entry) =>
   isLastApproval(entry)
     ? askToPublish(session, (d, at) => d.approve(entry.id, { at }))
-    : askWithPage(session.desk, "approve", (d) => d.approve(entry.id));
+    : askWithPage(session, "approve", (d) => d.approve(entry.id));
 
 /** @type {(session: Session, check: Check, entry: Json) => unknown} */
 function approvalControls(session, check, entry) {

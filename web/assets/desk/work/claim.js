@@ -23,6 +23,7 @@ import { nextStep, stepBar } from "./next-step.js";
 import { objectionsTo } from "./objections.js";
 import { originsSection } from "./origins.js";
 import { partsSection, splitButton, waitingVerdict } from "./parts.js";
+import { pictureWarnings } from "./picture-warnings.js";
 import { placesSection } from "./places.js";
 import { closedReportsSection, reportRow } from "./reports.js";
 import { ownSources, sourceForm } from "./sources.js";
@@ -227,7 +228,12 @@ export async function claimScreen(session, id, wantsForm = false) {
     "check-page",
     live.part((check) => heading(session, check)),
     columns(
-      [live.part((check) => alerts(session, check, isWriting)), body, rest],
+      [
+        live.part((check) => alerts(session, check, isWriting)),
+        live.part(pictureWarnings(session, isWriting)),
+        body,
+        rest,
+      ],
       live.part((check) => rail(session, check)),
     ),
     bar,

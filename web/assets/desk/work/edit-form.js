@@ -133,7 +133,7 @@ function warnOfDiscarded({ ours, published, sources, chain }) {
  * @type {(editing: Editing, edit: Edit) => Promise<boolean>}
  */
 function publish(editing, edit) {
-  const { session, draft } = editing;
+  const { session, live, draft } = editing;
   /** @type {Act} */
   async function act(acts, at) {
     // A planned verdict is stored only at its hour. The draft keeps its text.
@@ -141,16 +141,18 @@ function publish(editing, edit) {
     return acts.edit({ ...edit, at, publish: !at });
   }
   return sendingKey(editing) === "judge.cause.minor.do"
-    ? publishMinorEdit(session, act)
-    : askToPublish(session, act);
+    ? publishMinorEdit(session, act, live.data)
+    : askToPublish(session, act, live.data);
 }
 
 /** @type {(editing: Editing, values: Json) => Promise<void>} */
-function preview({ session: { desk, overview }, live, base }, values) {
+function preview({ session, live, base }, values) {
   if (!values.rating || !values.rationale) throw problem("no-verdict");
   const edit = editOf(live.data, base, values);
-  const isOut = overview.me.signoffs === 0;
-  return showPage(desk, (acts) => acts.edit({ ...edit, publish: isOut }));
+  const isOut = session.overview.me.signoffs === 0;
+  /** @type {Act} */
+  const act = (acts) => acts.edit({ ...edit, publish: isOut });
+  return showPage(session, act, live.data);
 }
 
 /**

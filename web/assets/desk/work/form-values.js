@@ -49,3 +49,20 @@ export const formValues = (verdict = {}) => ({
   cause: callsItselfMinor(verdict) ? "minor" : verdict.change_cause ?? "",
   what: callsItselfMinor(verdict) ? "" : verdict.change ?? "",
 });
+
+/**
+ * What a place of a chain keeps when its file or its quote is replaced.
+ * @type {(place: Json) => import("../core/drafts.js").Details}
+ */
+export const detailsOf = (place) => ({
+  page: place.page ?? undefined,
+  moment_s: place.moment_s ?? undefined,
+  show: place.show,
+  interview: place.interview
+    ? {
+      how: place.interview,
+      who: place.interview_with,
+      date: place.interview_date,
+    }
+    : undefined,
+});

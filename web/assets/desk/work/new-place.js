@@ -8,13 +8,14 @@ import { recordOf } from "../core/evidence.js";
 import { checkbox, input } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { byline, fill, h, tame } from "../page/dom.js";
-import { problem } from "../page/words.js";
+import { problem, t } from "../page/words.js";
 import { abilities } from "../session.js";
 import { copyMaker, discardOriginal, firstChoices } from "../show/copy.js";
 import { archiveField, isChat, placeIn } from "../show/page-share.js";
 import { save, savedView } from "../show/saved.js";
 import { secondsOf, showingFields } from "../show/showing.js";
 import { originFacts, readSaved } from "../show/thread.js";
+import { wordsIn } from "./picture-warnings.js";
 
 /** @import { Json } from "../page/dom.js" */
 /** @import { Desk } from "../session.js" */
@@ -63,6 +64,20 @@ async function askAboutPage(desk, saved, { passage, file, position: moment }) {
 }
 
 /**
+ * Has a picture read, so that its maker can point out phone numbers.
+ * @type {(desk: Desk, maker: Awaited<ReturnType<typeof copyMaker>>) => unknown}
+ */
+function readingStatus(desk, { choices, offer }) {
+  if (!offer) return undefined;
+  const status = h("p", { class: "small", role: "status" }, t("read.busy"));
+  void wordsIn(desk, choices.id).then((words) => {
+    if (words) offer(words);
+    fill(status, !words && t("read.failed"));
+  });
+  return status;
+}
+
+/**
  * Erases the original if the member cancels, unless it is in use.
  * @type {(desk: Desk, original: string, values: Json) => Promise<any>}
  */
@@ -74,9 +89,8 @@ async function askForCopy(desk, original, values) {
   /** @type {Promise<unknown> | undefined} */
   let place;
   const send = () => (place = maker.place());
-  if (await ask("edited.source", { send }, maker.original, maker.outgoing)) {
-    return place;
-  }
+  const view = [maker.original, readingStatus(desk, maker), maker.outgoing];
+  if (await ask("edited.source", { send }, view)) return place;
   await place?.catch(() => {}); // The dialog has shown the error.
   return discardOriginal(desk, choices);
 }

@@ -9,28 +9,67 @@ import { announce } from "../page/stage.js";
 import { language, problem, t } from "../page/words.js";
 import { recoveryStep } from "../people/recovery.js";
 import { publicationView, publishedFiles } from "../show/effect.js";
+import {
+  contactsInPictures, pictureWarning, placesInCheck, placesInEffect,
+  readPictures,
+} from "./picture-warnings.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../core/rehearsal.js").Trial} Trial */
 /** @typedef {import("../session.js").Desk} Desk */
 /** @typedef {import("../session.js").Session} Session */
+/** @typedef {import("./check.js").Check} Check */
+/** @typedef {Trial & {pictures: import("./picture-warnings.js").Picture[]}}
+ *   Tried */
 /**
  * @typedef {(acts: import("../core/index.js").Acts, at?: number) =>
  *   Promise<unknown>} Act
  */
 
-/** @type {(desk: Desk, act: Act) => ReturnType<Desk["effect"]>} */
-const tryOut = (desk, act) => desk.effect(act, { lang: language, page: true });
+/**
+ * An effect doesn't list what the act itself signs, so a form gives its check.
+ * @type {(session: Session, act: Act, check?: Check) => Promise<Tried>}
+ */
+async function tryOut(session, act, check) {
+  const run = () => session.desk.effect(act, { lang: language, page: true });
+  const trial = await run();
+  const pictures = await readPictures(session, [
+    ...placesInEffect(trial.effect),
+    ...check ? placesInCheck(check) : [],
+  ]);
+  // The effect warns of words that the node has read, and so may have changed.
+  return { ...(pictures.length > 0 ? await run() : trial), pictures };
+}
 
-/** @type {(desk: Desk, act: Act) => Promise<void>} */
-export const showPage = async (desk, act) =>
-  tell("judge.preview", {}, publicationView(desk, await tryOut(desk, act)));
+/**
+ * A number in a picture is warned of once, with the way to black it out.
+ * @type {(session: Session, tried: Tried) => unknown}
+ */
+function triedView(session, { pictures, ...trial }) {
+  const contacts = contactsInPictures(pictures);
+  /** @param {Json} it */
+  const isInPicture = (it) => it.sort === "phone" && it.kind === "capture" &&
+    contacts.some((contact) => contact.includes(it.words));
+  const warnings =
+    Array.from(trial.effect.warnings).filter((it) => !isInPicture(it));
+  const effect = { ...trial.effect, warnings };
+  return [
+    pictures.map((picture) => pictureWarning(session, picture)),
+    publicationView(session.desk, { ...trial, effect }),
+  ];
+}
 
-/** @type {(desk: Desk, key: string, act: Act) => Promise<boolean>} */
-export async function askWithPage(desk, key, act) {
-  const trial = await tryOut(desk, act);
-  const send = () => act(desk.agreeing(trial));
-  return ask(key, { send }, publicationView(desk, trial));
+/** @type {(session: Session, act: Act, check: Check) => Promise<void>} */
+export async function showPage(session, act, check) {
+  const trial = await tryOut(session, act, check);
+  tell("judge.preview", {}, triedView(session, trial));
+}
+
+/** @type {(session: Session, key: string, act: Act) => Promise<boolean>} */
+export async function askWithPage(session, key, act) {
+  const trial = await tryOut(session, act);
+  const send = () => act(session.desk.agreeing(trial));
+  return ask(key, { send }, triedView(session, trial));
 }
 
 /**
@@ -54,10 +93,10 @@ function timeFields() {
   return [time, h("div", "if-later", hour, hint)];
 }
 
-/** @type {(session: Session, act: Act) => Promise<boolean>} */
-export async function askToPublish(session, act) {
+/** @type {(session: Session, act: Act, check?: Check) => Promise<boolean>} */
+export async function askToPublish(session, act, check) {
   const { desk } = session;
-  const trial = await tryOut(desk, act);
+  const trial = await tryOut(session, act, check);
   const recovery = await recoveryStep(session);
   /** @param {Json} values */
   async function send(values) {
@@ -73,7 +112,7 @@ export async function askToPublish(session, act) {
     { send, values: { time: "now" } },
     timeFields(),
     recovery.view,
-    publicationView(desk, trial),
+    triedView(session, trial),
   );
 }
 
@@ -83,30 +122,31 @@ export async function askToPublish(session, act) {
  */
 export async function askToPublishNow(session, key, act, more) {
   const { desk } = session;
-  const trial = await tryOut(desk, act);
+  const trial = await tryOut(session, act);
   const recovery = await recoveryStep(session);
   /** @param {Json} values */
   async function send(values) {
     await recovery.confirm(values);
     return act(desk.agreeing(trial));
   }
-  return ask(key, { send }, recovery.view, more, publicationView(desk, trial));
+  return ask(key, { send }, recovery.view, more, triedView(session, trial));
 }
 
 /**
  * The form has shown both versions. So a dialog is needed only for a warning,
  * or for a file or a colleague's work that goes out with the edit.
- * @type {(session: Session, act: Act) => Promise<boolean>}
+ * @type {(session: Session, act: Act, check: Check) => Promise<boolean>}
  */
-export async function publishMinorEdit(session, act) {
-  const trial = await tryOut(session.desk, act);
+export async function publishMinorEdit(session, act, check) {
+  const trial = await tryOut(session, act, check);
   const { effect } = trial;
   const hasColleagues = effect.records.some((/** @type {Json} */ it) =>
     it.change === "published" && it.key !== session.overview.me.key);
   const hasMore = effect.warnings.length + publishedFiles(effect).length > 0 ||
+    contactsInPictures(trial.pictures).length > 0 ||
     hasColleagues || effect.has_more || (await recoveryStep(session)).view;
 
-  if (hasMore) return askToPublish(session, act);
+  if (hasMore) return askToPublish(session, act, check);
   await act(session.desk.agreeing(trial));
   announce(t("judge.cause.minor.done"));
   return true;

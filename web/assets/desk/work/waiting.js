@@ -7,8 +7,10 @@ import { acts, h, prose } from "../page/dom.js";
 import { has, section, t, when } from "../page/words.js";
 import { kindWord } from "../show/effect.js";
 import { authorOf } from "../show/finding.js";
-import { savedButton } from "../show/saved.js";
-import { aside, sourceList, verdictView } from "../show/verdict.js";
+import { savedButton, shownPicture } from "../show/saved.js";
+import {
+  aside, placeLink, sourceList, verdictView,
+} from "../show/verdict.js";
 import {
   hasScheduledEdit, leadingEntry, undecided, waitingStep,
 } from "./approve.js";
@@ -56,7 +58,17 @@ function linkedClaim({ chain }, { id }) {
 
 /** @type {(desk: Session["desk"], sources: Json[]) => unknown} */
 const withCopies = (desk, sources) =>
-  sourceList(sources, ({ place }) => acts(savedButton(desk, place)));
+  sourceList(sources, ({ place }) =>
+    [shownPicture(desk, place), acts(savedButton(desk, place))]);
+
+/** @type {(desk: Session["desk"], claim: Json) => unknown} */
+function claimPictures(desk, { places }) {
+  return Array.from(places ?? [], (place) => {
+    const picture = shownPicture(desk, place);
+    return picture &&
+      h("figure", "", picture, h("figcaption", "small", placeLink(place)));
+  });
+}
 
 /** @type {(session: Session, check: Check, verdict: Json) => unknown} */
 export function waitingVerdictView({ desk }, check, verdict) {
@@ -71,6 +83,7 @@ export function waitingVerdictView({ desk }, check, verdict) {
   return verdictView(
     verdict,
     [...credits(check, verdict), when(verdict.record.time)],
+    claimPictures(desk, claim),
     withCopies(desk, [...own, ...borrowed]),
     check.carried.length > 0 && h("p", "notice", t("carry-on.waiting")),
     alsoGoesOut(check, verdict),
@@ -98,12 +111,18 @@ function content(session, check, entry) {
       h("h3", "", t("reword.new")),
       bothVersions(check, undefined, check.chain.claim),
       rewordingNotes(check),
+      claimPictures(session.desk, check.chain.claim),
       shown(sources),
     ];
   }
   if (entry.kind === "claim" && check.chain.check_state === "in-parts") {
     const links = alsoGoesOut(check, { endorsements: [] });
-    return [h("p", "", t("claim.in-parts")), shown(check.sources), links];
+    return [
+      h("p", "", t("claim.in-parts")),
+      claimPictures(session.desk, check.chain.claim),
+      shown(check.sources),
+      links,
+    ];
   }
   if (entry.schedule && ["claim", "schedule"].includes(entry.kind)) {
     return shown(check.sources);

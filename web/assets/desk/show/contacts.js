@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Points out the phone numbers and mail addresses that a copy would have.
+import { button } from "../page/controls.js";
+import { acts, h } from "../page/dom.js";
+import { t } from "../page/words.js";
+
+const BUTTONS_MAX = 12;
+
+/** @type {(key: string, words: string, click: () => void) => HTMLElement} */
+export const wordsButton = (key, words, click) =>
+  h("button", { type: "button", class: "quiet", click }, t(key, { words }));
+
+/** @type {(open: string[], hide: (some: string[]) => void) => unknown} */
+export function contactsNotice(open, hide) {
+  const each = open.slice(0, BUTTONS_MAX).map((words) =>
+    wordsButton("edited.hide.words", words, () => hide([words])));
+  const all = open.length > 1 && button("edited.hide.all", () => hide(open));
+  const notice = h("p", "", t("edited.contacts", { count: open.length }));
+  return open.length > 0 && h("div", "contacts", notice, acts(each, all));
+}
