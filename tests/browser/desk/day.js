@@ -7,7 +7,7 @@ import { join } from "node:path";
 
 import { Clock, scratch, startNode, until } from "../../driver/index.js";
 import {
-  SENTENCE, approve, current, rate, reasonsOf, site, startCheck, step, takeIn,
+  SENTENCE, addPage, approve, current, rate, reasonsOf, site, startCheck, step, takeIn,
 } from "./world.js";
 
 const MARKUP = "<img src=x onerror=alert(1)></script> الجسر آمن تمامًا";
@@ -268,8 +268,7 @@ export async function planning({ harbor, inland, ann, ben, ida }) {
     await ann.press("judge.send", "approve.revise");
     await ben.open(`claim=${claim}`);
     await ben.press("approve.last");
-    await ann.fill({ "source.url": `${site}express` });
-    await ann.press("source.supports");
+    await addPage(ann, `${site}express`, "supports");
     await ann.reads("The morning express");
     for (let i = 0; i < 2; i++) await ben.page.waitForResponse(/version/);
     await ben.press("publish.do");

@@ -6,8 +6,8 @@ import assert from "node:assert/strict";
 
 import { Person } from "./person.js";
 import {
-  acceptInvitation, approve, compareCodes, create, current, rate, reasonsOf, setRule,
-  site, startCheck, startDesk, step, takeIn,
+  acceptInvitation, addPage, approve, compareCodes, create, current, rate, reasonsOf,
+  setRule, site, startCheck, startDesk, step, takeIn,
 } from "./world.js";
 import { launch, newPage, screenshot } from "../harness.js";
 import { checkAt } from "../verify/story.js";
@@ -89,8 +89,10 @@ await step("a colleague's text is a version, and so is a discarded one", async (
 });
 
 await step("a source is edited, and its author sees the real page", async () => {
-  await ben.fill({ "source.url": `${site}timetable` });
-  await ben.press("source.supports", "edit-source.open", "source.refutes");
+  await addPage(ben, `${site}timetable`, "supports");
+  await ben.press("edit-source.open");
+  await ben.sees("edit-source.text");
+  await ben.press("source.refutes");
   await ben.fill({ "source.note": "It lists the pier." });
   await look(ben, "edit-source");
   await ben.confirm("edit-source");
@@ -117,6 +119,7 @@ await step("a reworded draft is published without its old words", async () => {
 await step("an edit of claim, source and verdict waits for an editor, and goes out as one", async () => {
   await ben.sees("share");
   await ben.press("check.correct", "edit-source.open");
+  await ben.sees("edit-source.text");
   await ben.fill({ "source.title": "List of piers", "source.note": "It lists two piers." });
   await ben.confirm("edit-source");
   await ben.fill({ "quote.claim": "A child sank the pier.", "reword.said": "2025-03" });
@@ -379,8 +382,8 @@ await step("a colleague's correction and source don't go out as a minor edit", a
   await ann.fill({ "judge.headline": "It cost 12 Million" });
   await ann.press("judge.cause.minor");
   await ben.open(`judge=${claim}`);
-  await ben.fill({ "judge.reasons": "Tilly Vane did not answer.", "source.url": `${site}express` });
-  await ben.press("source.refutes");
+  await ben.fill({ "judge.reasons": "Tilly Vane did not answer." });
+  await addPage(ben, `${site}express`, "refutes");
   await ben.control("edit-source.open").waitFor();
   await ben.press("judge.cause.error");
   await ben.fill({ "judge.what": "We named the wrong office." });

@@ -261,8 +261,9 @@ async function addSource(fields, stance, choose) {
 
 await step("600 words with six sources can be read and checked", async () => {
   await ann.open(`judge=${claims[0]}`);
-  await addSource({ "source.url": `${site}timetable`, "source.position": "3" }, "refutes");
-  await addSource({ "source.url": `${site}express`, "edited.title": "The express" }, "context");
+  const unquoted = () => ann.press("passage.none");
+  await addSource({ "source.url": `${site}timetable`, "source.position": "3" }, "refutes", unquoted);
+  await addSource({ "source.url": `${site}express`, "edited.title": "The express" }, "context", unquoted);
   const chart = ffmpeg("testsrc=s=640x360", "chart.png", "-frames", "1");
   await addSource({ file: chart, "edited.title": "Crimes by year" }, "refutes", async () => {
     await ann.sees("showing.picture");

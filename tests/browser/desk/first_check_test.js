@@ -6,8 +6,8 @@ import assert from "node:assert/strict";
 
 import { Person } from "./person.js";
 import {
-  SENTENCE, acceptInvitation, current, found, rate, saveRecovery, site, startCheck,
-  startDesk, step, takeIn,
+  SENTENCE, acceptInvitation, addPage, current, found, rate, saveRecovery, site,
+  startCheck, startDesk, step, takeIn,
 } from "./world.js";
 import { launch } from "../harness.js";
 
@@ -45,8 +45,7 @@ async function write(who) {
   await takeIn(who, `${site}ferry`);
   await who.page.getByText(SENTENCE).click({ position: { x: 60, y: 12 } });
   const claim = await startCheck(who);
-  await who.fill({ "source.url": `${site}timetable` });
-  await who.press("source.refutes");
+  await addPage(who, `${site}timetable`, "refutes");
   await who.reads("Winter timetable");
   await rate(who, "false");
   await who.fill({ "judge.reasons": "It takes 35 minutes." });
@@ -75,7 +74,7 @@ await step("a first visit makes under 15 requests, and one person needs 9 clicks
   const claim = await write(ida);
   await ida.press("publish.open");
   await publish(ida, desk, claim);
-  await assertCost([ida], 9);
+  await assertCost([ida], 10);
   await desk.node.stop();
   await ida.page.close();
 });

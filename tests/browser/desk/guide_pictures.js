@@ -9,8 +9,8 @@ import { join } from "node:path";
 import { scratch } from "../../driver/index.js";
 import { Person } from "./person.js";
 import {
-  SENTENCE, acceptInvitation, compareCodes, create, rate, site,
-  startCheck, startDesk, takeIn,
+  SENTENCE, acceptInvitation, addPage, compareCodes, create, rate, site, startCheck,
+  startDesk, takeIn,
 } from "./world.js";
 import { launch } from "../harness.js";
 
@@ -56,8 +56,7 @@ await ann.sees("similar.none");
 await picture(ann, "quote");
 
 const claim = await startCheck(ann);
-await ann.fill({ "source.url": `${site}timetable` });
-await ann.press("source.refutes");
+await addPage(ann, `${site}timetable`, "refutes", "takes 35 minutes");
 await ann.reads("Winter timetable");
 await rate(ann, "false");
 await ann.fill({ "judge.reasons": "The timetable gives 35 minutes." });

@@ -5,7 +5,9 @@
 import assert from "node:assert/strict";
 
 import { Person } from "./person.js";
-import { PAGES, create, rate, site, startCheck, startDesk, step, takeIn } from "./world.js";
+import {
+  PAGES, addPage, create, rate, site, startCheck, startDesk, step, takeIn,
+} from "./world.js";
 import { axe, fits, launch, newPage, screenshot } from "../harness.js";
 import { checkAt, resultOf } from "../verify/story.js";
 
@@ -34,6 +36,7 @@ function pressAt(title, key) {
 
 async function editStudy(note) {
   await pressAt("timetable", "edit-source.open");
+  await ann.sees("edit-source.text");
   await ann.fill({ "source.note": note });
 }
 
@@ -60,8 +63,7 @@ await step("a draft is split, and keeps its parts in a new wording", async () =>
 await step("a trace outlives an edit, and goes out with the verdict", async () => {
   await ann.open(`judge=${part}`);
   for (const name of ["express", "timetable"]) {
-    await ann.fill({ "source.url": site + name });
-    await ann.press("source.refutes");
+    await addPage(ann, site + name, "refutes");
     await ann.page.locator(".sources > li", { hasText: name }).first().waitFor();
   }
   await pressAt("express", "trace.open");
@@ -121,14 +123,13 @@ await step("an edited study is no cause for doubt, a withdrawn one is", async ()
 
 await step("a page that is saved again has lost the quote", async () => {
   await ann.open(`judge=${whole}`);
-  await ann.fill({ "source.url": `${site}ferry` });
-  await ann.press("source.more", "source.passage", "source.refutes");
-  await ann.fill({ "picker.find": "Tickets cost the same" });
-  await ann.confirm("passage");
+  await addPage(ann, `${site}ferry`, "refutes", "Tickets cost the same");
   await ann.control("edit-source.open").waitFor();
   PAGES["/ferry"] = PAGES["/ferry"].replace("the same", "nothing");
   await ann.open(`claim=${whole}`);
-  await ann.press("check.sources", "source.again");
+  await ann.press("check.sources");
+  await ann.control("saved.copy", ann.page.locator("details .sources")).click();
+  await ann.press("source.again");
   await ann.sees("source.quote-gone");
   const doubt = () => chain(whole).sources[0].doubt;
   const isDraft = () => harbor.ledger.json("show", doubt().by).state.is_waiting;

@@ -11,7 +11,7 @@ import {
 
 const REASONS = "The timetable gives 35 minutes for every crossing.";
 const REMARK = "My contact at the port says there is only one.";
-const CLICKS_MAX = 12;
+const CLICKS_MAX = 14;
 
 const inStep = (a, b) =>
   until("both nodes to have all records", () => {
@@ -76,6 +76,9 @@ export async function checking(world) {
     world.claim = await startCheck(ann);
     await ann.paste(`${site}timetable`);
     await ann.press("source.refutes");
+    await ann.front.getByText("The crossing takes").click({ position: { x: 250, y: 12 } });
+    await ann.look("passage");
+    await ann.confirm("passage");
     await ann.reads("Winter timetable");
     await rate(ann, "false");
     await ann.field("judge.reasons").click();
@@ -97,7 +100,7 @@ export async function checking(world) {
     await ida.sees("similar.none");
   });
 
-  await step("the approval publishes all of it, within 12 clicks", async () => {
+  await step("the approval publishes all of it, within 14 clicks", async () => {
     await ben.sees("today.mine");
     await ben.look("today");
     await ben.page.getByText(SENTENCE).click();
@@ -112,7 +115,7 @@ export async function checking(world) {
         inland.ledger.json("chain", world.claim);
       return (
         claim.places?.[0]?.state === "found" &&
-        sources[0].place.state === "no-quote" &&
+        sources[0].place.state === "found" &&
         verdicts[0].is_current
       );
     });
@@ -180,7 +183,7 @@ export async function correcting({ inland, ann, ben, ida, claim }) {
     await ann.fill({ "source.url": `${site}express` });
     await ann.press("judge.send");
     await ann.sees("error.source-left");
-    await ann.press("source.more", "source.passage", "source.context");
+    await ann.press("source.context");
     await ann.fill({ "picker.find": "ARRIVES after" });
     await ann.confirm("passage");
     await ann.reads("The morning express");

@@ -9,8 +9,8 @@ import { report } from "../../integration/desk/support.js";
 import { newLedger, until } from "../../driver/index.js";
 import { Person, WIDE } from "./person.js";
 import {
-  SENTENCE, acceptInvitation, current, found, rate, reasonsOf, saveRecovery, setRule,
-  site, startCheck, startDesk, step, takeIn,
+  SENTENCE, acceptInvitation, addPage, current, found, rate, reasonsOf, saveRecovery,
+  setRule, site, startCheck, startDesk, step, takeIn,
 } from "./world.js";
 import { axe, boxOf, fits, launch } from "../harness.js";
 
@@ -97,11 +97,11 @@ await step("the address is wrong, and then the speaker", async () => {
 
 await step("one source has the wrong stance, and one is of another story", async () => {
   for (const [path, title] of [["timetable", "Winter timetable"], ["express", "The morning express"]]) {
-    await ben.fill({ "source.url": site + path });
-    await ben.press("source.supports");
+    await addPage(ben, site + path, "supports");
     await ben.reads(title);
   }
   await ben.control("edit-source.open", sourceRow(ben, "Winter timetable")).click();
+  await ben.sees("edit-source.text");
   await ben.press("source.refutes");
   await ben.confirm("edit-source");
   await ben.control("source.remove", sourceRow(ben, "The morning express")).click();

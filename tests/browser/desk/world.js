@@ -3,7 +3,7 @@
 // Two desks with a node each, a news site, and the steps that stories share.
 import assert from "node:assert/strict";
 
-import { allowFetching, check, newLedger, serve, startNode } from "../../driver/index.js";
+import { allowFetching, check, newLedger, serve, startNode, until } from "../../driver/index.js";
 import { screenshot } from "../harness.js";
 import { everybody } from "./person.js";
 
@@ -154,6 +154,17 @@ export async function startCheck(who) {
   await who.press("quote.do");
   await who.sees("judge.preview");
   return who.page.url().split("=")[1];
+}
+
+/** Adds a page as a source, with the sentence that has these words, if any. */
+export async function addPage(who, url, stance, words) {
+  await who.fill({ "source.url": url });
+  await who.press(`source.${stance}`);
+  if (words) await who.fill({ "picker.find": words });
+  await who.press(words ? "passage.do" : "passage.none");
+  // A poll may draw the source while the form is still sending it.
+  await until("the emptied form", async () =>
+    await who.page.locator("dialog").count() === 0 && await who.field("source.url").inputValue() === "");
 }
 
 export async function takeIn(who, text) {

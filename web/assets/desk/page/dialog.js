@@ -39,7 +39,8 @@ export function tell(key, words, ...content) {
 /**
  * A dialog with a form. Gives whether it was sent, once it is closed.
  * @param {string} key
- * @param {import("./form.js").Plan & {words?: Json}} plan
+ * @param {import("./form.js").Plan & {words?: Json, also?: unknown}} plan With
+ *   `also`, a second button that sends the form.
  * @param {unknown[]} fields
  * @returns {Promise<boolean>}
  */
@@ -52,7 +53,7 @@ export function ask(key, plan, ...fields) {
     dialog.close("sent");
   }
   const cancel = button("dialog.cancel", () => dialog.close());
-  const buttons = acts(submit(`${key}.do`), cancel);
+  const buttons = acts(submit(`${key}.do`), plan.also, cancel);
   const body = form({ ...plan, send }, fields, buttons);
   const dialog = open(key, plan.words ?? {}, body);
   return new Promise((resolve) =>

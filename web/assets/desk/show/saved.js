@@ -8,7 +8,7 @@ import { ignoring } from "../core/error.js";
 import { button, download, folded, quietButton } from "../page/controls.js";
 import { tell } from "../page/dialog.js";
 import { acts, h } from "../page/dom.js";
-import { say, t } from "../page/words.js";
+import { explain, say, t } from "../page/words.js";
 import { quotePicker } from "./picker.js";
 import { PICTURE, isRecording, player } from "./showing.js";
 import { readSaved, threadNotes } from "./thread.js";
@@ -106,12 +106,12 @@ export function savedView(desk, saved, onPick) {
  */
 async function originalButton(desk, id) {
   const entry = await desk.record(id).catch(ignoring("not-found"));
-  const open = () => openSaved(desk, id, "saved.original");
+  const open = async () => tell("saved.original", {}, await copyView(desk, id));
   return entry?.body?.sha256 && button("saved.original.open", open);
 }
 
-/** @type {(desk: Desk, id: string, title?: string) => Promise<void>} */
-async function openSaved(desk, id, title = "saved.copy") {
+/** @type {(desk: Desk, id: string) => Promise<unknown>} */
+async function copyView(desk, id) {
   const text = await desk.captureText(id);
   const saved = text.lines.length > 0 ? text : await readSaved(desk, id);
   const { original, media_type: type } = saved;
@@ -129,11 +129,28 @@ async function openSaved(desk, id, title = "saved.copy") {
     saved.lines.some((/** @type {string} */ line) => line.includes(BAR));
   const how = text.derived ??
     (!isRecording(type) && (isEdited ? "edited" : "excerpt"));
-  tell(title, {}, original && how && say(`saved.${how}`), view, tools);
+  return [original && how && say(`saved.${how}`), view, tools];
 }
 
-/** @type {(desk: Desk, place: Json) => unknown} */
-export const savedButton = (desk, { capture }) =>
+/**
+ * A copy that can't be opened can still be removed.
+ * @type {(desk: Desk, id: string, buttons: unknown[]) => Promise<void>}
+ */
+async function openSaved(desk, id, buttons) {
+  const view = await copyView(desk, id).catch((error) =>
+    h("p", { class: "error", role: "alert" }, explain(error)));
+  const more = acts(buttons);
+  for (const each of more.children) {
+    each.addEventListener("click", () => more.closest("dialog")?.close());
+  }
+  tell("saved.copy", {}, view, more.hasChildNodes() && more);
+}
+
+/**
+ * The further buttons stand below the copy, and close it.
+ * @type {(desk: Desk, place: Json, ...buttons: unknown[]) => unknown}
+ */
+export const savedButton = (desk, { capture }, ...buttons) =>
   capture
-    ? quietButton("saved.copy", () => openSaved(desk, capture))
+    ? quietButton("saved.copy", () => openSaved(desk, capture, buttons))
     : h("small", "", t("saved.none"));

@@ -74,9 +74,12 @@ const reasonsView = ({ headline, rationale, rationale_format: format }) => [
   ),
 ];
 
+/** @type {(place: Json) => string} Empty without a quote. */
+export const quotedWords = (place) => place.text_quote ?? place.quote ?? "";
+
 /** @param {Json} place */
 export function placeQuote(place) {
-  const text = place.text_quote ?? place.quote;
+  const text = quotedWords(place);
   return [
     text && h("blockquote", { dir: "auto" }, tame(text)),
     place.state === "absent" && h("p", "error", t("error.quote-absent")),
@@ -196,7 +199,7 @@ export function sourceChanges(before, after) {
   const changes = [
     swap(t(`source.${before.stance}`), t(`source.${after.stance}`)),
     swap(before.title, after.title),
-    textChanges(before.place.quote, after.place.quote),
+    textChanges(quotedWords(before.place), quotedWords(after.place)),
     textChanges(before.note, after.note),
     placeChanges([before.place], [after.place]),
   ];

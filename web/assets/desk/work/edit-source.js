@@ -3,12 +3,20 @@
 // Editing a source. Its new version waits, and goes out with the check's edit.
 import { STANCES } from "../../verify/kinds.js";
 import {
-  checkbox, choice, input, quietButton, textarea, worded,
+  checkbox, choice, input, quietButton, submit, textarea, worded,
 } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
-import { problem } from "../page/words.js";
+import { h } from "../page/dom.js";
+import { problem, t } from "../page/words.js";
 import { abilities } from "../session.js";
-import { showingFields, showingOf } from "../show/showing.js";
+import { placeIn } from "../show/page-share.js";
+import { canQuote, passageField } from "../show/passage.js";
+import {
+  PICTURE, isRecording, showingFields, showingOf,
+} from "../show/showing.js";
+import { readSaved } from "../show/thread.js";
+import { quotedWords } from "../show/verdict.js";
+import { detailsOf } from "./form-values.js";
 import {
   interviewFields, interviewOf, interviewValues, rewordedInterview,
 } from "./interview.js";
@@ -45,6 +53,7 @@ function placeEditor(desk, place) {
       find: (typed) => rewordedInterview(desk, place, typed),
     };
   }
+  const find = placeFinder(desk);
   return {
     values: { url: place.url ?? place.archived?.url ?? "" },
     key: "url",
@@ -53,24 +62,65 @@ function placeEditor(desk, place) {
       abilities.canBrowse && checkbox("browser", "source.browser"),
       checkbox("unsaved", "source.unsaved"),
     ],
-    find: placeFinder(desk),
+    find: (typed, progress) => find({ ...typed, passage: true }, progress),
   };
+}
+
+/**
+ * The fields for the quote from a saved page. `find` gives the place with the
+ * new quote, or nothing if the member has left the quote alone.
+ * @type {(desk: Desk, place: Json) => Promise<undefined |
+ *   {fields: unknown, find: (values: Json) => Promise<any>}>}
+ */
+async function quoteEditor(desk, place) {
+  const { media_type: type, record } = place.archived ?? {};
+  const mayHaveText = type && !PICTURE.test(type) && !isRecording(type);
+  if (!mayHaveText || record.state.retraction || place.interview) {
+    return undefined;
+  }
+  // The rest of a source can be changed also while its copy can't be read.
+  const saved = await readSaved(desk, place.capture).catch(() => undefined);
+  if (!saved || !canQuote(saved)) return undefined;
+  const present = quotedWords(place);
+  const passage = passageField(desk, saved, present);
+  /** @param {Json} values */
+  const find = async ({ unquoted }) => {
+    if (!unquoted && !passage.quote) return undefined;
+    const quote = unquoted ? undefined : passage.quote;
+    const next = await placeIn(desk, saved, quote);
+    const isSameFile = next.capture === place.capture;
+    const url = isSameFile ? place.url : next.url;
+    return { ...detailsOf(place), ...next, url };
+  };
+  const fields = h(
+    "fieldset",
+    "",
+    h("legend", "", t("edit-source.quote")),
+    h("p", "small", t("passage.text")),
+    passage.view,
+    present && checkbox("unquoted", "edit-source.unquoted"),
+  );
+  return { fields, find };
 }
 
 /** @type {(desk: Desk, source: Json) => Promise<boolean>} */
 async function editSource(desk, { record, stance, title, note, place }) {
   const { media, fields, details } = await showingEditor(desk, place);
   const where = placeEditor(desk, place);
+  const quote = await quoteEditor(desk, place);
+  const also = !place.capture && !place.interview &&
+    submit("edit-source.fetch", { name: "fetch", value: "yes" });
   /** @type {import("../page/form.js").Plan["send"]} */
   async function send(values, progress) {
-    const isMoved = values[where.key] !== where.values[where.key];
+    const isMoved =
+      values.fetch || values[where.key] !== where.values[where.key];
     const moved = isMoved ? await where.find(values, progress) : undefined;
     if (isMoved && !moved) throw problem("unsent");
     await desk.editSource(record.id, {
       stance: values.stance,
       title: values.ownTitle,
       note: values.note,
-      place: moved,
+      place: moved ?? (await quote?.find(values)),
       showing: fields ? details() : undefined,
       interview: place.interview ? interviewOf(values) : undefined,
       waits: true,
@@ -80,15 +130,17 @@ async function editSource(desk, { record, stance, title, note, place }) {
     "edit-source",
     {
       send,
+      also,
       values: { ...where.values, stance, ownTitle: title ?? "", note },
       keep: `${record.id}/edit`,
     },
+    quote?.fields,
     where.fields,
     media,
     fields,
     choice("stance", "edit-source.stance", worded("source", STANCES)),
     input("ownTitle", "source.title"),
-    textarea("note", "source.note", { "data-start": true }),
+    textarea("note", "source.note", { "data-start": !quote }),
   );
 }
 

@@ -5,16 +5,17 @@ import { formatId } from "../../verify/id.js";
 import { RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { recordOf } from "../core/evidence.js";
-import { checkbox, input } from "../page/controls.js";
+import { checkbox, input, submit } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
-import { byline, fill, h, tame } from "../page/dom.js";
+import { fill, h } from "../page/dom.js";
 import { problem, t } from "../page/words.js";
 import { abilities } from "../session.js";
 import { copyMaker, discardOriginal, firstChoices } from "../show/copy.js";
 import { archiveField, isChat, placeIn } from "../show/page-share.js";
+import { canQuote, passageField } from "../show/passage.js";
 import { save, savedView } from "../show/saved.js";
 import { secondsOf, showingFields } from "../show/showing.js";
-import { originFacts, readSaved } from "../show/thread.js";
+import { readSaved } from "../show/thread.js";
 import { wordsIn } from "./picture-warnings.js";
 
 /** @import { Json } from "../page/dom.js" */
@@ -26,23 +27,21 @@ import { wordsIn } from "./picture-warnings.js";
  * @type {(desk: Desk, saved: Json, isArchive: boolean) => Promise<any>}
  */
 async function askForPassage(desk, saved, isArchive) {
-  const chosen = h("blockquote", { dir: "auto", "aria-live": "polite" });
-  /** @type {import("../show/picker.js").Quote | undefined} */
-  let quote;
-  let place;
-  const facts = h("p");
-  const view = savedView(desk, saved, (picked) => {
-    quote = picked;
-    fill(chosen, tame(picked.exact));
-    fill(facts, byline(...originFacts(picked.post?.origin)));
-  });
+  const passage = passageField(desk, saved);
   /** @type {{share?: string}} */
   const archive = {};
   const shares = isArchive && !isChat(saved) && archiveField(archive);
-  const send = async () =>
-    (place = await placeIn(desk, saved, quote, archive.share));
+  const also = !shares && !isChat(saved) &&
+    submit("passage.none", { name: "unquoted", value: "yes" });
+  let place;
+  /** @param {Json} values */
+  async function send({ unquoted }) {
+    if (also && !unquoted && !passage.quote) throw problem("no-quote");
+    const quote = unquoted ? undefined : passage.quote;
+    place = await placeIn(desk, saved, quote, archive.share);
+  }
   const title = shares ? "edited.source" : "passage";
-  await ask(title, { send }, view, chosen, facts, shares);
+  await ask(title, { send, also }, passage.view, shares);
   return place;
 }
 
@@ -51,7 +50,7 @@ async function askAboutPage(desk, saved, { passage, file, position: moment }) {
   const { media, fields, details } =
     await showingFields(desk, saved, { moment });
   if (!fields) {
-    return passage || file || isChat(saved)
+    return (passage && canQuote(saved)) || file || isChat(saved)
       ? askForPassage(desk, saved, Boolean(file))
       : desk.place(saved.id);
   }
@@ -97,7 +96,6 @@ async function askForCopy(desk, original, values) {
 
 /** The fields beside the address, which placeFinder reads. */
 export const placeFields = () => [
-  checkbox("passage", "source.passage"),
   abilities.canBrowse && checkbox("browser", "source.browser"),
   checkbox("unsaved", "source.unsaved"),
   input("file", "source.file", { type: "file" }),
@@ -129,6 +127,7 @@ const originalsOf = ({ chain, sources }) =>
 /**
  * Gives a function from a form's values to a place; to nothing if the member
  * cancels. A second try uses the same saved page, or the same copy of a file.
+ * With the value `passage`, the member is offered a page's text to quote from.
  * @param {Desk} desk
  * @param {{data: Check}} [live] For a form that takes files.
  */

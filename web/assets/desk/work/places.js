@@ -2,7 +2,9 @@
 //
 // Where a claim was made. Changing that gives the claim a new wording, which
 // waits and goes out with the check's edit.
-import { FIRST, folded, input, link, quietButton } from "../page/controls.js";
+import {
+  FIRST, checkbox, folded, input, link, quietButton,
+} from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { acts, h } from "../page/dom.js";
 import { problem, section, t } from "../page/words.js";
@@ -59,7 +61,11 @@ function addPlace(desk, check) {
     check,
     { key: "place.add", change },
     input("url", "place.add.url", { ...FIRST, required: false, type: "url" }),
-    folded("place.add.more", placeFields()),
+    folded(
+      "place.add.more",
+      checkbox("passage", "place.add.passage"),
+      placeFields(),
+    ),
   );
 }
 

@@ -8,7 +8,7 @@ import {
 } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { acts, h } from "../page/dom.js";
-import { acceptFiles, form } from "../page/form.js";
+import { acceptFiles, form, warnOnce } from "../page/form.js";
 import { refresh, whisper } from "../page/stage.js";
 import { problem, t } from "../page/words.js";
 import { savedButton } from "../show/saved.js";
@@ -69,8 +69,11 @@ export function sourceForm(desk, live) {
     const { url, file, stance, note } = values;
     if (!url && !file) throw problem("url", "url");
     if (!stance) throw problem("stance");
+    if (!file && live.data.sources.some(({ place }) => place.url === url)) {
+      warnOnce("source-again", "url", `${id} ${url}`);
+    }
     try {
-      const place = await placeOf(values, progress);
+      const place = await placeOf({ ...values, passage: true }, progress);
       if (!place) return;
       // A saved copy has got the title already, unless an archive had its own.
       const isArchive = file && await isWebArchive(file, file.name);
@@ -105,16 +108,25 @@ export function sourceForm(desk, live) {
   return acceptFiles(box);
 }
 
+/**
+ * What is done to a copy stands where it is shown. An interview's is not shown.
+ * @type {(session: Session, check: Check, place: Json) => unknown}
+ */
+function copyButton(session, check, place) {
+  const remove = removeCopyButton(session, check, place);
+  if (place.interview) return remove;
+  return savedButton(
+    session.desk, place, saveAgainButton(session, place), remove);
+}
+
 /** @type {(session: Session, check: Check, isWriting: boolean) => unknown} */
 export const ownSources = (session, check, isWriting) =>
   sourceList(check.sources, (source) =>
     acts(
-      !source.place.interview && savedButton(session.desk, source.place),
+      copyButton(session, check, source.place),
       isWriting && editSourceButton(session, source),
       traceButtons(session, check, source),
-      saveAgainButton(session, source.place),
       newerCopyButtons(session, source),
       removeButton(session, "source.remove", source.record),
-      removeCopyButton(session, check, source.place),
     ),
   );
