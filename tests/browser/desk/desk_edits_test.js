@@ -371,7 +371,7 @@ await step("an editor's form takes in what the author has sent, and shows a conf
   await ann.press("approve.last");
   await ann.sees("error.conflict");
   await look(ann, "conflict");
-  await ann.press("conflict.mine", "approve.last");
+  await ann.press("conflict.combined", "approve.last");
   await ann.confirm("publish");
   const [{ headline, rationale }] = current(harbor, claim);
   assert.deepEqual([headline, rationale], ["It cost 12 million", "The council did not answer."]);
@@ -399,6 +399,39 @@ await step("a colleague's correction and source don't go out as a minor edit", a
   await ann.press("approve.edit", "approve.last");
   await ann.confirm("publish");
   assert.equal(current(harbor, claim)[0].change, "We named the wrong office.");
+});
+
+await step("two people's reasons are marked where they differ, and combined", async () => {
+  const before = claim;
+  const both = "It brings two jobs, says the port. The union agrees.";
+  await takeIn(ann, "The port brings 500 jobs.");
+  claim = await startCheck(ann);
+  await rate(ann, "false");
+  await ann.fill({ "judge.reasons": "It brings no jobs, says the port." });
+  await ann.press("publish.open");
+  await ann.confirm("publish");
+  await ben.open(`judge=${claim}`);
+  await ann.press("check.correct", "judge.cause.error");
+  await ben.fill({ "judge.reasons": "It brings no jobs, says the port. The union agrees." });
+  await ann.fill({ "judge.reasons": "It brings two jobs, says the port.", "judge.what": "We miscounted." });
+  await ann.press("publish.open");
+  await ann.confirm("publish");
+  await ben.sees("conflict.marked", { field: ben.t("judge.reasons") });
+  const marked = async () => (await ben.page.locator(".clash mark").allInnerTexts()).map((it) => it.trim());
+  assert.deepEqual((await marked()).slice(0, 2), ["two", "no"]);
+  await look(ben, "combine");
+  await ben.fill({ "conflict.combine": both });
+  assert.ok(!(await marked()).includes("two"));
+  await ben.page.reload();
+  assert.equal(await ben.field("conflict.combine").inputValue(), both);
+  await ben.press("conflict.combined", "judge.cause.new-facts");
+  await ben.fill({ "judge.what": "The union has answered." });
+  await ben.press("judge.send");
+  await ben.sees("check.waiting");
+  await approve(ann, claim);
+  assert.equal(current(harbor, claim)[0].rationale, both);
+  claim = before;
+  for (const who of [ann, ben]) await who.open(`claim=${claim}`);
 });
 
 await step("an open form doesn't write blacked-out words back", async () => {

@@ -10,6 +10,7 @@ import { acts, fill, h, prose } from "../page/dom.js";
 import { differing, pick, setValues, valuesOf } from "../page/form.js";
 import { language, t } from "../page/words.js";
 import { authorOf, badge, deskOf } from "../show/finding.js";
+import { combiner } from "./combine.js";
 import { claimValues, formValues } from "./form-values.js";
 
 /** @import { Json } from "../page/dom.js" */
@@ -24,6 +25,8 @@ const LABELS = {
 };
 // These say what an edit is, and are no change by themselves.
 const OF_THE_EDIT = ["cause", "what"];
+// Two versions of these can be combined.
+const TEXTS = ["text", "speaker", "headline", "rationale", "what"];
 
 /** @type {(check: Check) => Json | undefined} */
 export const newestVerdict = ({ drafts, published, carried }) =>
@@ -60,7 +63,10 @@ function wasBlackedOut({ ours, wordings }, earlier) {
 }
 
 export class EditBase {
-  view = h("div", { role: "status" });
+  status = h("div", { role: "status" });
+  clashes = h("div");
+  view = [this.status, this.clashes];
+  drawn = new AbortController();
   /** What has happened since the form was opened. */
   news = "";
 
@@ -138,23 +144,29 @@ export class EditBase {
   /** @param {string} name */
   conflictView(name) {
     const theirs = pick(this.values, [name]);
+    const isText = TEXTS.includes(name);
+    const field = t(LABELS[name]);
     return h(
       "div",
-      "objection",
-      h("b", "", t("conflict", { field: t(LABELS[name]) })),
-      valueView(this.check, name, theirs[name]),
+      "objection clash",
+      h("b", "", t(isText ? "conflict.marked" : "conflict", { field })),
+      isText
+        ? combiner(this.form[name], theirs[name], this.drawn.signal)
+        : valueView(this.check, name, theirs[name]),
       acts(
+        button(
+          isText ? "conflict.combined" : "conflict.mine",
+          () => this.settle(name, {}),
+        ),
         button("conflict.theirs", () => this.settle(name, theirs)),
-        button("conflict.mine", () => this.settle(name, {})),
       ),
     );
   }
 
   draw() {
-    fill(
-      this.view,
-      this.news && h("p", "notice", this.news),
-      this.conflicts().map((field) => this.conflictView(field)),
-    );
+    this.drawn.abort();
+    this.drawn = new AbortController();
+    fill(this.status, this.news && h("p", "notice", this.news));
+    fill(this.clashes, this.conflicts().map((name) => this.conflictView(name)));
   }
 }
