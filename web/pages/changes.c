@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "changes.h"
 
+#include "article.h"
 #include "parts.h"
 #include "versions.h"
 
-/* These leave room for the headline on a phone's first screen. */
+/* These leave room for the verdicts of several desks. */
 #define NOTE_LEN_MAX 200
 #define NOTICES_MAX 3
 
@@ -14,13 +15,6 @@ static void begin_notice(struct web_page *page,
     WEB_HTML(&page->html, "<div class='notice'><b>{}</b> <small>{}</small>",
              web_word("change", store_event_name(change->kind)),
              web_event_day(change));
-}
-
-static bool fits_at_top(const struct store_chain *whole,
-                        const struct store_chain_verdict *verdict,
-                        const struct store_event *change)
-{
-    return verdict == whole->summary.lead && change->text.len <= NOTE_LEN_MAX;
 }
 
 /* Returns whether the verdict is a change. */
@@ -34,11 +28,9 @@ static bool write_at_top(struct web_page *page, const struct store_chain *whole,
         return false;
     }
     begin_notice(page, &change);
-    if (!fits_at_top(whole, verdict, &change)) {
-        WEB_HTML(html, " <small>· <a href='#{}'>{}</a></small>",
-                 web_item_address(&verdict->item),
-                 web_item_desk(page, &verdict->item));
-    }
+    WEB_HTML(html, " <small>· <a href='#{}'>{}</a></small>",
+             web_item_address(&verdict->item),
+             web_item_desk(page, &verdict->item));
     if (change.text.len > 0) {
         WEB_HTML(html, "<p class='prose' dir='auto'>{}</p>",
                  web_excerpt(change.text, NOTE_LEN_MAX));
@@ -90,8 +82,7 @@ void web_changes_write_in_verdict(struct web_page *page,
 {
     const struct store_event change = store_history_of(whole, verdict);
 
-    if (change.kind != STORE_EVENT_PUBLISHED &&
-        !fits_at_top(whole, verdict, &change)) {
+    if (change.kind != STORE_EVENT_PUBLISHED) {
         begin_notice(page, &change);
         web_part_prose(page, change.text);
         WEB_HTML(&page->html, "</div>\n");
@@ -102,10 +93,10 @@ void web_changes_write_note(struct web_page *page,
                             const struct store_chain *whole,
                             struct assay_bytes note)
 {
-    const struct store_chain_verdict *lead = whole->summary.lead;
+    const struct store_chain_verdict *article = web_article_verdict(whole);
 
-    if (lead == NULL ||
-        !assay_bytes_equal(note, store_history_of(whole, lead).text)) {
+    if (article == NULL ||
+        !assay_bytes_equal(note, store_history_of(whole, article).text)) {
         web_part_prose(page, note);
     }
 }

@@ -8,17 +8,17 @@
 
 #include "../html/layout.h"
 
-/* What stands above the headline: the change of the leading verdict, or else
- * those of the first verdicts, and whether a desk has two versions. */
+/* For the top of a page without an article: whether a desk has two versions,
+ * and the change of the leading verdict, or else those of the first ones. */
 void web_changes_write_at_top(struct web_page *page,
                               const struct store_chain *whole);
 
-/* The change that led to a verdict, unless the top has all of it. */
+/* The change that led to a verdict, with all of its note. */
 void web_changes_write_in_verdict(struct web_page *page,
                                   const struct store_chain *whole,
                                   const struct store_chain_verdict *verdict);
 
-/* The note of a rewording, unless the leading verdict has the same. */
+/* The note of a rewording, unless the page's article has the same. */
 void web_changes_write_note(struct web_page *page,
                             const struct store_chain *whole,
                             struct assay_bytes note);

@@ -2,8 +2,11 @@
 #include "claim_header.h"
 
 #include "../html/verdict_walk.h"
+#include "article.h"
 #include "basis.h"
+#include "byline.h"
 #include "changes.h"
+#include "claim_notices.h"
 #include "parts.h"
 
 /* A longer claim is set in smaller type. */
@@ -40,45 +43,54 @@ static void write_topics(struct web_page *page,
     WEB_HTML(&page->html, "</p>\n");
 }
 
-/* The rating stands at the claim: beside the headline, it would deny that. */
-static void write_lead(struct web_page *page,
-                       const struct store_chain_verdict *lead)
+static void write_headline(struct web_page *page,
+                           const struct store_chain_verdict *article)
 {
+    const struct assay_review *review = &article->item.review;
     struct web_html *html = &page->html;
 
-    if (lead->item.review.is_open) {
-        WEB_HTML(html, "<p class='notice'><b>{}</b></p>\n",
-                 WEB_SAY("verdict.review", web_day(lead->item.review.time_s)));
+    if (review->is_open) {
+        WEB_HTML(html, "<div class='notice'><b>{}</b>",
+                 WEB_SAY("verdict.review", web_day(review->time_s)));
+        web_part_prose(page, review->reason);
+        WEB_HTML(html, "</div>\n");
     }
-    if (lead->verdict.headline.len > 0) {
+    if (article->verdict.headline.len > 0) {
         WEB_HTML(html, "<p class='headline' dir='auto' lang='{}'>{}</p>\n",
-                 web_text(lead->verdict.lang),
-                 web_text(lead->verdict.headline));
+                 web_text(article->verdict.lang),
+                 web_text(article->verdict.headline));
     }
-    WEB_HTML(html, "<p class='said'>{}</p>\n",
-             WEB_SAY("desk.leads", web_item_desk(page, &lead->item)));
 }
 
-/* Under a desk's name, readers would take the finding for that desk's. */
-static void write_outside(struct web_page *page,
-                          const struct store_chain *chain)
+/* Under a desk's name, readers would take any finding for that desk's. own is
+ * the article or the leading verdict, if there is one. */
+static void write_rater(struct web_page *page, const struct store_chain *chain,
+                        const struct store_chain_verdict *own)
 {
-    const size_t count = web_lead_count_outside(page->visit, chain);
+    const size_t outside_count = web_lead_count_outside(page->visit, chain);
     const struct store_chain_verdict *first = NULL;
 
-    if (count == 1 && web_verdict_teams(chain, 1, &first) == 1) {
+    if (outside_count == 1 && web_verdict_teams(chain, 1, &first) == 1) {
         WEB_HTML(&page->html, "<p class='said'><b>{}</b></p>\n",
                  WEB_SAY("desk.another", web_item_desk(page, &first->item)));
-    } else if (count > 1) {
+    } else if (outside_count > 1) {
         WEB_HTML(&page->html, "<p class='said'><b>{desk.others}</b></p>\n");
+    } else if (own != NULL) {
+        WEB_HTML(&page->html, "<p class='said'>{}</p>\n",
+                 WEB_SAY("desk.leads", web_item_desk(page, &own->item)));
     }
 }
 
-static void write_facts(struct web_html *html, const struct store_chain *chain)
+static void write_claim(struct web_page *page, const struct store_chain *chain)
 {
     const struct assay_claim *claim = &chain->claim;
+    struct web_html *html = &page->html;
 
-    WEB_HTML(html, "<p class='said facts'>");
+    WEB_HTML(html, "<h1 dir='auto' class='{}' data-standing='{}'>",
+             web_string(claim->text.len > LARGE_LEN_MAX ? "long" : ""),
+             web_string(assay_standing_name(chain->standing.standing)));
+    web_part_title(page, chain, SIZE_MAX);
+    WEB_HTML(html, "</h1>\n<p class='said facts'>");
     if (claim->speaker.len > 0) {
         WEB_HTML(html, "<span>{claim.said-by} {}</span> ",
                  web_name(claim->speaker));
@@ -87,7 +99,27 @@ static void write_facts(struct web_html *html, const struct store_chain *chain)
         WEB_HTML(html, "<span>{}</span> ", web_date(claim->said));
     }
     if (claim->place_count > 0) {
-        WEB_HTML(html, "<span><a href='#said'>{claim.where}</a></span> ");
+        WEB_HTML(html, "<span><a href='#said'>{claim.where}</a></span>");
+    }
+    WEB_HTML(html, "</p>");
+}
+
+static void write_byline(struct web_page *page, const struct store_chain *chain,
+                         const struct store_chain_verdict *article)
+{
+    struct web_html *html = &page->html;
+
+    WEB_HTML(html, "<p class='said facts'>");
+    if (article != NULL) {
+        const struct assay_id *team = &article->item.validity.authority->team;
+
+        WEB_HTML(html, "<span>");
+        web_byline_write(page, article);
+        WEB_HTML(html, "</span> ");
+        if (web_visit_shows_team(page->visit, team)) {
+            WEB_HTML(html, "<a href='{~}team/{}/'>{team.about}</a> ",
+                     web_id(ASSAY_ID_TEAM, team));
+        }
     }
     if (chain->as_of_s == STORE_NOW) {
         WEB_HTML(html, "<span class='tools'>"
@@ -134,27 +166,36 @@ static void write_others(struct web_page *page, const struct store_chain *chain,
     WEB_HTML(html, "</ul>\n");
 }
 
+/* The rating stands in a frame with the claim: beside the headline, it would
+ * deny that. */
 void web_claim_header_write(struct web_page *page,
                             const struct store_chain *chain)
 {
     const struct store_chain_verdict *lead = chain->summary.lead;
+    const struct store_chain_verdict *article = web_article_verdict(chain);
     struct web_html *html = &page->html;
 
     begin(page, lead);
     write_topics(page, &chain->claim.topics);
-    web_changes_write_at_top(page, chain);
-    if (lead != NULL) {
-        write_lead(page, lead);
+    if (article != NULL) {
+        write_headline(page, article);
+        WEB_HTML(html, "<div class='rated'>");
     } else {
-        write_outside(page, chain);
+        WEB_HTML(html, "<div>");
     }
-    WEB_HTML(html, "<h1 dir='auto' class='{}' data-standing='{}'>",
-             web_string(chain->claim.text.len > LARGE_LEN_MAX ? "long" : ""),
-             web_string(assay_standing_name(chain->standing.standing)));
-    web_part_title(page, chain, SIZE_MAX);
-    WEB_HTML(html, "</h1>\n");
-    write_facts(html, chain);
-    write_others(page, chain, lead);
+    write_rater(page, chain, article != NULL ? article : lead);
+    write_claim(page, chain);
+    WEB_HTML(html, "</div>\n");
+    write_byline(page, chain, article);
+    if (article != NULL) {
+        web_changes_write_in_verdict(page, chain, article);
+    } else {
+        web_changes_write_at_top(page, chain);
+    }
+    web_claim_notices_write_edits(page, chain);
+    if (lead != NULL || article == NULL) {
+        write_others(page, chain, lead);
+    }
     web_basis_write_in_header(page, chain);
     WEB_HTML(html, "</header>\n");
 }

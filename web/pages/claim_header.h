@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * claim_header.h - the first screen of a claim's page: what is true, the claim,
- * and who found what.
+ * claim_header.h - the first screen of a claim's page: what is true, the claim
+ * with its rating, the byline, corrections, and what other desks found.
  */
 #ifndef ASSAY_WEB_PAGES_CLAIM_HEADER_H
 #define ASSAY_WEB_PAGES_CLAIM_HEADER_H

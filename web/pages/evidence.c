@@ -196,6 +196,23 @@ static void write_player(struct web_page *page, const struct store_chain *whole,
     WEB_HTML(html, "'></{}></div>\n", tag);
 }
 
+const struct store_place *web_evidence_first(struct web_page *page,
+                                             const struct store_chain *whole)
+{
+    struct web_shown shown;
+
+    for (size_t i = 0; !page->is_file && i < whole->place_count; i++) {
+        const struct store_place *place = &whole->places[i];
+
+        if (web_shown_of(page->visit, whole, &whole->item, place, &shown) &&
+            is_here(page, &shown) &&
+            (shown.player != NULL || can_draw(&shown))) {
+            return place;
+        }
+    }
+    return NULL;
+}
+
 bool web_evidence_write(struct web_page *page, const struct store_chain *whole,
                         const struct store_item *item,
                         const struct store_place *place)

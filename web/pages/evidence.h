@@ -14,6 +14,11 @@
 
 #define WEB_EVIDENCE_FOLDER "evidence"
 
+/* The first place of the claim whose picture or player the page can have, or
+ * NULL. */
+const struct store_place *web_evidence_first(struct web_page *page,
+                                             const struct store_chain *whole);
+
 /* Writes what readers get of a place of the claim or of a source, if anything.
  * Returns whether the author or the room has chosen to show it. */
 bool web_evidence_write(struct web_page *page, const struct store_chain *whole,

@@ -153,7 +153,8 @@ void web_history_write(struct web_page *page, const struct store_chain *whole)
                        &walk.verdict->challenges);
     }
 
-    WEB_HTML(html, "<h2>{history}</h2><ol class='way' reversed>\n");
+    WEB_HTML(html, "<details><summary>{history}</summary>"
+                   "<ol class='way' reversed>\n");
     write_days(&history, claim->row->received_s);
     if (history.total > history.count) {
         WEB_HTML(
@@ -166,9 +167,10 @@ void web_history_write(struct web_page *page, const struct store_chain *whole)
     }
     WEB_HTML(html, "</ol>\n");
     if (!page->room->is_static) {
-        WEB_HTML(html, "<details><summary>{history.ask}</summary>"
+        WEB_HTML(html, "<p class='small'>{history.ask}</p>"
                        "<form class='acts'><input type='date' name='day' "
                        "required aria-label='{history.day}'>"
-                       "<button>{show}</button></form></details>\n");
+                       "<button>{show}</button></form>");
     }
+    WEB_HTML(html, "</details>\n");
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * history.h - the section "How it came about", with links to the page as it
+ * history.h - the fold "What happened when", with links to the page as it
  * was.
  */
 #ifndef ASSAY_WEB_PAGES_HISTORY_H

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * places.h - where something was said: the link, the marked quote and the
- * saved page.
+ * places.h - where something was said: its title, link and picture.
  */
 #ifndef ASSAY_WEB_PAGES_PLACES_H
 #define ASSAY_WEB_PAGES_PLACES_H
@@ -15,10 +14,10 @@ void web_place_title(struct web_page *page, const struct store_place *place);
  * or the moment. */
 void web_place_link(struct web_page *page, const struct store_place *place);
 
-/* The quote within its passage, and what was saved. Returns false if the saved
- * page is damaged or lacks the quote, the quote cuts a word in two, or a post
- * has a notable origin. */
-bool web_place_quote(struct web_page *page, const struct store_place *place);
+/* The picture or player of the first place that has one, for the top of the
+ * page. The section below leaves it out. */
+void web_places_write_picture(struct web_page *page,
+                              const struct store_chain *chain);
 
 /* The section "Where it was said". */
 void web_places_write(struct web_page *page, const struct store_chain *chain);

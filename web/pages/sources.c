@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The tree stands between the finding and its reasons, so it has to be short.
- * Each source takes a line, and a fold has its note, quote and saved copy. The
- * later sources of a long list are in one more fold.
+ * Each source stands open, with its note, its quote and its picture. What it
+ * rests on is in a fold, and so are the later sources of a long list.
  *
  * A fold begins open if it has something that readers must not miss: a doubt,
  * an objection, or a picture or recording that the desk has chosen to show.
@@ -11,17 +10,26 @@
 
 #include "../html/verdict_walk.h"
 #include "../json/chain.h"
+#include "article.h"
 #include "evidence.h"
 #include "formats/url/split.h"
 #include "objections.h"
 #include "parts.h"
 #include "places.h"
+#include "quote.h"
 #include "store/fact_check/source_tree.h"
 
 /* About a phone's screen. Fewer further sources are not worth a fold. */
 #define UNFOLDED_MAX 6
 #define FOLDED_MIN 3
 #define CITING_MAX 3
+
+/* What the sources of one page have in common. */
+struct list {
+    struct web_page *page;
+    const struct store_chain *whole;
+    const struct store_chain_verdict *article; /* May be NULL. */
+};
 
 /* Whether a fold is open is known only at its end, so its tag has room for the
  * attribute. Returns where. */
@@ -84,12 +92,17 @@ static void add_citing(struct citing *citing, const struct store_item *verdict)
     }
 }
 
-static void write_citing(struct web_page *page, struct web_verdict_walk walk,
+/* Beside one verdict, only that a source is not cited is news. */
+static void write_citing(const struct list *list,
                          const struct store_chain_source *source)
 {
+    struct web_page *page = list->page;
+    struct web_verdict_walk walk = {.whole = list->whole,
+                                    .first = list->whole->summary.lead};
     struct web_html *html = &page->html;
     struct citing citing = {.count = 0};
     size_t verdict_count = 0;
+    bool cites_any = false;
 
     while (web_verdict_next(&walk)) {
         const struct store_item *verdict = &walk.verdict->item;
@@ -98,13 +111,15 @@ static void write_citing(struct web_page *page, struct web_verdict_walk walk,
             continue;
         }
         verdict_count++;
+        cites_any |=
+            assay_record_about(&verdict->row->record, ASSAY_REL_CITES) != NULL;
         if (store_source_is_cited_by(source, &verdict->row->record)) {
             add_citing(&citing, verdict);
         }
     }
-    if (citing.count > 0 && verdict_count == 1) {
-        WEB_HTML(html, "<p class='small'>{tree.cited}</p>");
-    } else if (citing.count > 0) {
+    if (verdict_count == 1 && cites_any && citing.count == 0) {
+        WEB_HTML(html, "<p class='small'>{tree.uncited}</p>");
+    } else if (verdict_count > 1 && citing.count > 0) {
         WEB_HTML(html, "<p class='small'>{tree.cited-by}");
         for (size_t i = 0; i < citing.count; i++) {
             WEB_HTML(html, "{} {}", web_string(i > 0 ? "," : ""),
@@ -114,11 +129,28 @@ static void write_citing(struct web_page *page, struct web_verdict_walk walk,
     }
 }
 
-/* Returns whether the source rests on one that was withdrawn. */
+/* The article's desk is named at the top. */
+static void write_adder(const struct list *list, const struct store_item *item)
+{
+    if (list->article == NULL ||
+        !assay_id_equal(&item->validity.authority->team,
+                        &list->article->item.validity.authority->team)) {
+        WEB_HTML(&list->page->html, "<p class='small'>{}</p>",
+                 WEB_SAY("tree.by", web_item_desk(list->page, item)));
+    }
+}
+
+/* Returns whether the source is in doubt, or rests on one that was withdrawn.
+ */
 static bool write_traces(struct web_page *page,
                          const struct store_chain_source *source)
 {
-    bool has_withdrawn = false;
+    bool is_open = source->doubt != STORE_DOUBT_NONE;
+
+    if (source->traces == NULL) {
+        return is_open;
+    }
+    const size_t fold = begin_fold(page, web_word("tree.details", NULL));
 
     for (const struct store_trace *trace = source->traces; trace != NULL;
          trace = trace->next) {
@@ -133,71 +165,59 @@ static bool write_traces(struct web_page *page,
                  WEB_SAY("source.by", web_item_desk(page, &trace->item)));
         web_part_prose(page, trace->note);
         WEB_HTML(&page->html, "</div>");
-        has_withdrawn |= trace->basis->doubt == STORE_DOUBT_WITHDRAWN;
+        is_open |= trace->basis->doubt == STORE_DOUBT_WITHDRAWN;
     }
-    return has_withdrawn;
-}
-
-/* Returns whether the fold is open. The note and quote of a traced source are
- * about another claim. */
-static bool write_details(struct web_page *page,
-                          const struct store_chain *whole,
-                          const struct store_source_entry *entry)
-{
-    const struct store_chain_source *source = entry->source;
-    const size_t fold = begin_fold(page, web_word("tree.details", NULL));
-    bool is_open = false;
-
-    if (!entry->is_traced) {
-        web_part_prose(page, source->source.note);
-        is_open |= !web_place_quote(page, &source->place);
-        is_open |=
-            web_evidence_write(page, whole, &source->item, &source->place);
-    }
-    is_open |= write_traces(page, source);
-    WEB_HTML(&page->html, "<p class='small'>{}</p>",
-             WEB_SAY("tree.by", web_item_desk(page, &source->item)));
-    is_open |= source->doubt != STORE_DOUBT_NONE;
     end_fold(page, fold, is_open);
     return is_open;
 }
 
-/* Leaves the list item open. Returns whether readers must not miss it. */
-static bool begin_source(struct web_page *page, struct web_verdict_walk walk,
+/* Leaves the list item open. Returns whether readers must not miss it. The note
+ * and quote of a traced source are about another claim. */
+static bool begin_source(const struct list *list,
                          const struct store_source_entry *entry)
 {
+    struct web_page *page = list->page;
     const struct store_chain_source *source = entry->source;
     const struct web_value id = web_item_address(&source->item);
+    bool is_notable = false;
 
     WEB_HTML(&page->html, "<li id='{}' data-record='{}'>", id, id);
     write_title(page, entry);
-    write_citing(page, walk, source);
-    const bool is_open = write_details(page, walk.whole, entry);
+    if (!entry->is_traced) {
+        web_part_prose(page, source->source.note);
+        is_notable |= !web_quote_write(page, &source->place, ASSAY_BYTES_NONE);
+        is_notable |= web_evidence_write(page, list->whole, &source->item,
+                                         &source->place);
+    }
+    write_citing(list, source);
+    write_adder(list, &source->item);
+    is_notable |= write_traces(page, source);
     const size_t len = page->html.out->len;
 
     /* A desk must not get rid of an objection by editing its source. */
     for (const struct store_chain_source *old = source->replaced; old != NULL;
          old = old->next_replaced) {
         if (old->challenges.count > 0) {
-            web_objections_write(page, walk.whole, &old->challenges);
+            web_objections_write(page, list->whole, &old->challenges);
         }
     }
-    web_objections_write(page, walk.whole, &source->challenges);
-    return is_open || page->html.out->len > len;
+    web_objections_write(page, list->whole, &source->challenges);
+    return is_notable || page->html.out->len > len;
 }
 
 /* The entries are whole branches. Returns whether readers must not miss one. */
-static bool write_branches(struct web_page *page, struct web_verdict_walk walk,
+static bool write_branches(const struct list *list,
                            const struct store_source_entry *entries,
                            size_t count)
 {
+    struct web_page *page = list->page;
     bool is_notable = false;
 
     WEB_HTML(&page->html, "<ul class='tree'>");
     for (size_t i = 0; i < count; i++) {
         const struct store_source_entry *entry = &entries[i];
 
-        is_notable |= begin_source(page, walk, entry);
+        is_notable |= begin_source(list, entry);
         if (entry->resting_count > 0) {
             WEB_HTML(&page->html, "<ul>");
             continue;
@@ -224,18 +244,17 @@ static size_t count_unfolded(const struct store_source_tree *tree)
 static void write_live(struct web_page *page, const struct store_chain *whole,
                        const struct store_source_tree *tree)
 {
-    const struct web_verdict_walk walk = {.whole = whole,
-                                          .first = whole->summary.lead};
+    const struct list list = {page, whole, web_article_verdict(whole)};
     const size_t unfolded = count_unfolded(tree);
     const size_t rest = tree->live_count - unfolded;
 
-    write_branches(page, walk, tree->entries, unfolded);
+    write_branches(&list, tree->entries, unfolded);
     if (rest > 0) {
         const size_t fold =
             begin_fold(page, WEB_SAY("tree.more", web_count(rest)));
 
         end_fold(page, fold,
-                 write_branches(page, walk, tree->entries + unfolded, rest));
+                 write_branches(&list, tree->entries + unfolded, rest));
     }
 }
 

@@ -52,7 +52,7 @@ export async function changeEverything({ html, proof, isFile }) {
   };
 
   const elements = [main, ...main.querySelectorAll("*")].filter(
-    (each) => !each.closest("aside, #related, #check"),
+    (each) => !each.closest("aside, #related, #history, #check"),
   );
   for (const node of elements.flatMap((each) => [...each.childNodes])) {
     if (node.nodeType === Node.TEXT_NODE && node.data.trim()) {

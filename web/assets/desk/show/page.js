@@ -28,7 +28,8 @@ function prepared(html) {
     link.removeAttribute("href");
   }
   // Whoever publishes has to see all that goes out.
-  for (const fold of page.querySelectorAll(".tree details, .tree + details")) {
+  const folds = ":is(.tree, figure) details, .tree + details";
+  for (const fold of page.querySelectorAll(folds)) {
     fold.setAttribute("open", "");
   }
   for (const logo of page.querySelectorAll(".room img")) {

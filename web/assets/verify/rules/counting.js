@@ -39,14 +39,9 @@ const idsOf = (proof, word) => extrasOf(proof, word)
 export class Rules extends Authority {
   #naming;
 
-  /**
-   * @param {Proof} proof
-   * @param {boolean} ignoresMoves Takes a move or an edit for a change,
-   *   as older rooms do.
-   */
-  constructor(proof, ignoresMoves = false) {
+  /** @param {Proof} proof */
+  constructor(proof) {
     super(proof);
-    this.ignoresMoves = ignoresMoves;
     this.uncounted = new Set(extrasOf(proof, "uncounted").map(asHex));
     this.withheld = new Set(extrasOf(proof, "withheld").map(asHex));
     this.stale = new Set(idsOf(proof, "stale"));

@@ -66,7 +66,7 @@ function allowMinor(rules, kind, both) {
 export function mendedBy(rules, record) {
   const earlier = rules.proof.records.get(named(record, minorEditOf)[0]);
 
-  return !rules.ignoresMoves && earlier?.kind === record.kind &&
+  return earlier?.kind === record.kind &&
     allowMinor(rules, Number(record.kind), [record, earlier])
     ? earlier
     : undefined;

@@ -105,8 +105,8 @@ export function unmended(rules, claim) {
 
 /** @type {(rules: Rules, at: SignedRecord) => SignedRecord | undefined} */
 function beforeMove(rules, verdict) {
-  const earlier = !rules.ignoresMoves &&
-    (beforeMinorEdit(rules, verdict) ?? atEarlierAddress(rules, verdict));
+  const earlier =
+    beforeMinorEdit(rules, verdict) ?? atEarlierAddress(rules, verdict);
   return earlier && wasPublic(rules, verdict) && wasPublic(rules, earlier)
     ? earlier
     : undefined;

@@ -7,8 +7,7 @@ import { idOf } from "../id.js";
 import { KIND, RELATION } from "../kinds.js";
 import { named } from "../payload.js";
 import { readProof } from "../proof.js";
-import { Rules, subjectOf } from "../rules/counting.js";
-import { movedFrom } from "../rules/publication.js";
+import { Rules } from "../rules/counting.js";
 import { expectedOn } from "./expected/claim.js";
 import { Page } from "./expected/page.js";
 import { match } from "./match.js";
@@ -78,21 +77,6 @@ function showsErased(rules, main) {
 }
 
 /**
- * Whether a review or an objection has passed on to a later version. An older
- * room then leaves it out.
- * @param {Rules} rules
- */
-const hasInheritedReply = (rules) =>
-  [...rules.proof.records.values()].some((each) => {
-    if (each.kind === KIND.source) {
-      return rules.isRetracted(each) &&
-        rules.repliesTo(each.id, KIND.challenge).length > 0;
-    }
-    const mark = movedFrom(rules, each) && rules.reviewOf(each);
-    return mark && subjectOf(mark) !== each.id;
-  });
-
-/**
  * A page that leads to more entries, or is a later one, may lack records.
  * @type {(differences: Difference[], isLater: boolean) => Difference[]}
  */
@@ -127,39 +111,27 @@ export function comparer(proof, quotes, setting) {
   const rules = new Rules(readProof(proof));
   const quotesOf = indexBy(quotes, ({ record }) => [record]);
   const expected = remembered((/** @type {string} */ choices) => {
-    const { count, ignoresMoves, ...whose } = JSON.parse(choices);
+    const { count, ...whose } = JSON.parse(choices);
     const state = count > 0 ? rulesWithout(rules, count) : rules;
-    const then = ignoresMoves ? new Rules(state.proof, true) : state;
-    return expectedOn(new Page(then, { ...setting, ...whose, quotesOf }));
+    return expectedOn(new Page(state, { ...setting, ...whose, quotesOf }));
   });
   return (main, isLater = false) => {
     const shown = readPage(main);
     const { desk, lead } = main.querySelector("header")?.dataset ?? {};
     const positions = positionsOf(shown);
     /** @param {number} count */
-    function compare(count, isFlat = false, ignoresMoves = false) {
-      const choices =
-        JSON.stringify({ count, isFlat, ignoresMoves, desk, lead, positions });
+    function compare(count) {
+      const choices = JSON.stringify({ count, desk, lead, positions });
       return allowForCuts(match(expected(choices), shown), isLater);
     }
     const differences = compare(0);
     if (!fails(differences)) {
       return differences;
     }
-    // An older room folds no version, and has no correction at the top.
-    const mayBeFlat = !main.querySelector("details article");
-    if (mayBeFlat && !fails(compare(0, true))) {
-      return compare(0, true);
-    }
-    // A still older one shows a new address and every edit as a change.
-    if (mayBeFlat && !fails(compare(0, true, true))) {
-      return hasInheritedReply(rules) ? [gap("older")] : compare(0, true, true);
-    }
     if (showsErased(rules, main)) {
       return [gap("erased")];
     }
-    const isOlder = earlierStates(rules).some((n) =>
-      !fails(compare(n)) || (mayBeFlat && !fails(compare(n, true))));
+    const isOlder = earlierStates(rules).some((n) => !fails(compare(n)));
     return isOlder ? [gap("older")] : differences;
   };
 }

@@ -66,7 +66,7 @@ function linesOf(page, verdict) {
 export function partnersFinding(page) {
   const { rules, joint } = page;
   const { standing, isWithdrawn, reasonsForNone } = headlineOf(rules, joint);
-  if (page.isFlat || standing !== "none" || isWithdrawn ||
+  if (standing !== "none" || isWithdrawn ||
     !reasonsForNone.includes("basis-changed")) {
     return false;
   }

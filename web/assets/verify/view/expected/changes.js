@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The notices of corrections and updates, as in web/pages/changes.c.
-import { toUtf8 } from "../../bytes.js";
 import { mustBeShown } from "../../headline.js";
 import { idOf } from "../../id.js";
 import { KIND, RELATION } from "../../kinds.js";
@@ -11,7 +10,7 @@ import { subjectOf } from "../../rules/counting.js";
 import { firstKept, originOf, publicTimeOf } from "../../rules/publication.js";
 import { tidy } from "../shown.js";
 import { onTodaysText } from "./lead.js";
-import { excerpt, join, link, optional, required, signed } from "./page.js";
+import { excerpt, link, optional, required, signed } from "./page.js";
 import { concurrentVersions } from "./versions.js";
 
 /** @import { SignedRecord } from "../../record.js" */
@@ -65,14 +64,10 @@ export function changeOf(page, latest) {
   return older.length > 0 ? { line, note: "", isSure } : undefined;
 }
 
-/** @type {(page: Page, verdict: SignedRecord, change: Change) => boolean} */
-const fitsAtTop = (page, verdict, { note }) =>
-  !page.isFlat && verdict === page.lead && toUtf8(note).length <= NOTE_MAX;
-
 /** @type {(page: Page, verdict: SignedRecord) => Item[]} */
 export function changeInVerdict(page, verdict) {
   const change = changeOf(page, verdict);
-  if (!change || fitsAtTop(page, verdict, change)) {
+  if (!change) {
     return [];
   }
   const { line, note, isSure } = change;
@@ -90,16 +85,15 @@ function concurrentNotice(page, verdicts) {
 
 /** @type {(page: Page, verdict: SignedRecord, change: Change) => string[]} */
 function linesAtTop(page, verdict, change) {
-  const desk = !fitsAtTop(page, verdict, change) &&
-    link(`#${idOf(verdict)}`, page.deskName(verdict));
-  return [join([change.line, desk], " · "), excerpt(change.note, NOTE_MAX)]
+  const desk = link(`#${idOf(verdict)}`, page.deskName(verdict));
+  return [`${change.line} · ${desk}`, excerpt(change.note, NOTE_MAX)]
     .filter(tidy);
 }
 
 /** @type {(page: Page) => Item[]} */
 export function changesAtTop(page) {
-  if (page.isFlat) {
-    return [];
+  if (page.article) {
+    return changeInVerdict(page, page.article);
   }
   const current = onTodaysText(page.rules, page.joint);
   const verdicts = page.lead

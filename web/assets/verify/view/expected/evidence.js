@@ -104,25 +104,38 @@ function picture(page, place) {
 
 /**
  * A room may also show a claim's picture that its owner has released.
- * @type {(page: Page, record: SignedRecord, place: Body) => Item}
+ * @type {(page: Page, record: SignedRecord, place: Body) => Option[]}
  */
-export function evidence(page, record, place) {
+function shown(page, record, place) {
   const { record: capture } = captureOf(page, place);
   const mayShow = place.show || record === page.claim;
   if (!capture || page.setting.isFile || !mayShow) {
-    return false;
+    return [];
   }
+  return [
+    place.show === "player"
+      ? player(page, place, capture)
+      : picture(page, place),
+  ];
+}
+
+/** @type {(page: Page, record: SignedRecord, place: Body) => Item} */
+export function evidence(page, record, place) {
+  const options = shown(page, record, place);
   const excuses = [
     page.say("shown.absent"),
     page.say("shown.missing", { text: "ffmpeg" }),
   ];
-  return {
-    options: [
-      place.show === "player"
-        ? player(page, place, capture)
-        : picture(page, place),
-      { lines: [excuses] },
-      { lines: [] },
-    ],
-  };
+  return options.length > 0 &&
+    { options: [...options, { lines: [excuses] }, { lines: [] }] };
+}
+
+/**
+ * The picture at the top is the first that the room can show.
+ * @type {(page: Page) => Item}
+ */
+export function firstEvidence(page) {
+  const options = placesOf(page.rules.bodyOf(page.claim))
+    .flatMap((place) => shown(page, page.claim, place));
+  return { options: [...options, { lines: [] }] };
 }

@@ -71,6 +71,20 @@ export function possibleLeads(rules, joint, desk) {
 }
 
 /**
+ * Which of the verdicts that count a page tells as an article, as in
+ * web/pages/article.c.
+ * @type {(rules: Rules, joint: Joint, current: SignedRecord[],
+ *   lead?: SignedRecord) => SignedRecord | undefined}
+ */
+export function articleOf(rules, joint, current, lead) {
+  const [first, second] =
+    current.filter((each) => !lead || rules.isSameTeam(each, lead));
+  return !second && onTodaysText(rules, joint).includes(first)
+    ? first
+    : undefined;
+}
+
+/**
  * @type {(rules: Rules, joint: Joint, lead?: SignedRecord) =>
  *   {verdict: SignedRecord, agreement: string}[]}
  */

@@ -57,8 +57,7 @@ function versionsOf(page, record) {
   }
   if (record.kind === KIND.source) {
     return rules.repliesTo(subjectOf(record) ?? "", KIND.source).filter((it) =>
-      it === record ||
-      (!rules.ignoresMoves && successorOf(page, it) === record));
+      it === record || successorOf(page, it) === record);
   }
   const earlier = movedFrom(rules, record);
   if (earlier && rules.isPublished(earlier) &&

@@ -100,9 +100,7 @@ function nextVersionOf(page, source) {
     return [newestCopyOf(rules, source)].find((copy) => copy !== source);
   }
   if (!rules.isRetracted(source)) return undefined;
-  const knowsEdits = rules.isWaiting(source) || !rules.ignoresMoves;
-  return missedVersionOf(page, source) ??
-    editsOf(page, source).find(() => knowsEdits) ??
+  return missedVersionOf(page, source) ?? editsOf(page, source).at(0) ??
     otherVersions(page, source).find((other) => page.speaks(other));
 }
 

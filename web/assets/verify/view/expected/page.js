@@ -13,7 +13,7 @@ import {
 import {
   dateWords, dayWords, findingSign, findingWords, harmless, ratingSign,
 } from "../words.js";
-import { possibleLeads } from "./lead.js";
+import { articleOf, possibleLeads } from "./lead.js";
 
 /** @import { Quote } from "../../quotes.js" */
 /** @import { SignedRecord } from "../../record.js" */
@@ -48,8 +48,6 @@ import { possibleLeads } from "./lead.js";
  * @property {Witnessed[]} witnessed
  * @property {string} [desk] The id of the team whose site the page says it is.
  * @property {string} [lead] The id of the verdict with which it leads.
- * @property {boolean} [isFlat] It is of a release before 0.5.0, which prints
- *   each version in full, with its own notice.
  * @property {Position[]} positions Of its verdicts and sources, in their order.
  */
 
@@ -69,6 +67,15 @@ export const required = (...lines) => ({ options: [{ lines }] });
 
 /** @type {(...lines: Line[]) => Choice} */
 export const optional = (...lines) => ({ options: [{ lines }, { lines: [] }] });
+
+/**
+ * The longest that fits is taken.
+ * @type {(...choices: Line[][]) => Choice}
+ */
+export const anyOf = (...choices) => ({
+  options: choices.sort((a, b) => b.length - a.length)
+    .map((lines) => ({ lines })),
+});
 
 /** @type {(parts: (string | false | undefined)[], by?: string) => string} */
 export const join = (parts, by = " ") => parts.filter(Boolean).join(by);
@@ -110,7 +117,6 @@ export class Page {
     this.say = setting.say;
     this.claim = /** @type {SignedRecord} */ (records.get(claim));
     this.joint = jointOf(rules, this.claim);
-    this.isFlat = !!setting.isFlat;
     const verdicts = new Map(publishedVerdicts(rules, this.joint.claims)
       .filter((verdict) => !rules.isBlackedOut(verdict))
       .map((verdict) => [idOf(verdict), verdict]));
@@ -119,6 +125,10 @@ export class Page {
       .flatMap(({ id }) => verdicts.get(id) ?? []))];
     this.lead = possibleLeads(rules, this.joint, setting.desk)
       .find((verdict) => idOf(verdict) === setting.lead);
+    /** The verdicts on the page that count. */
+    this.current =
+      this.verdicts.filter((each) => this.joint.verdicts.includes(each));
+    this.article = articleOf(rules, this.joint, this.current, this.lead);
     this.findings =
       this.lead ? [this.badge(this.lead)] : this.findingsOf(this.joint);
     const share = Math.floor(JOINED_LIST_MAX / this.joint.claims.length);
@@ -173,13 +183,21 @@ export class Page {
     return signed(name ?? this.say("team.unnamed"));
   }
 
+  /**
+   * A link to the page of a record's desk, if the room has that page.
+   * @type {(record: SignedRecord, text: string) => string | undefined}
+   */
+  deskPage(record, text) {
+    const team = this.rules.authorOf(record)?.team;
+    return team && this.rules.isAccepted(record)
+      ? this.roomLink(`team/${formatId("team", team.id)}/`, text)
+      : undefined;
+  }
+
   /** @param {SignedRecord} record */
   deskLink(record) {
-    const team = this.rules.authorOf(record)?.team;
     const name = this.deskName(record);
-    return team && this.rules.isAccepted(record)
-      ? this.roomLink(`team/${formatId("team", team.id)}/`, name)
-      : name;
+    return this.deskPage(record, name) ?? name;
   }
 
   /** @param {string} date A year, a month, a day or a time. */

@@ -5,21 +5,19 @@ import { placesOf } from "../../body.js";
 import { idOf } from "../../id.js";
 import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
-import { marked, splitAtQuote } from "../shown.js";
+import { marked } from "../shown.js";
 import { momentWords } from "../words.js";
 import { captureOf, evidence } from "./evidence.js";
 import {
   excerpt, join, link, optional, required, signed, siteOf,
 } from "./page.js";
-import { passageOf } from "./passage.js";
-import { postNotes } from "./post.js";
+import { quoteAt } from "./quote.js";
 import { witnesses } from "./witnesses.js";
 
 /** @import { Body } from "../../body.js" */
 /** @import { SignedRecord } from "../../record.js" */
 /** @import { Item, Page } from "./page.js" */
 
-const BAR = "█████";
 const TITLE_MAX = 160;
 const ADDRESS_MAX = 48;
 
@@ -66,83 +64,6 @@ export function placeLink(page, place) {
     place.moment >= 0 &&
       page.say("place.moment", { text: momentWords(place.moment) }),
   ], " · ");
-}
-
-/** @type {(page: Page, about: Body, place: Body) => string} */
-function howCopied({ say }, { derived, mediaType }, place) {
-  const { exact = "" } = place.textQuote ?? place;
-  if (derived === "still") return say("saved.still");
-  if (derived === "converted") return say("saved.converted");
-  if (/^image\//i.test(mediaType) || exact.includes(BAR)) {
-    return say("saved.edited");
-  }
-  return /^(video|audio)\//i.test(mediaType) ? "" : say("saved.excerpt");
-}
-
-/**
- * The line under a quote. Whether a room offers its copy is the room's choice.
- * @type {(page: Page, place: Body, states: string[]) => string[]}
- */
-function footLines(page, place, states) {
-  const { say } = page;
-  const { record, about } = captureOf(page, place);
-  const saved = record && join([
-    place.interview ? say("interview.own") : join([
-      say("saved.on", { date: page.day(about.capturedAt ?? record.time) }),
-      named(record, RELATION.editedFrom).length > 0 &&
-        howCopied(page, about, place),
-    ]),
-    postNotes(page, about, place),
-    !page.speaks(record) && say("saved.withdrawn"),
-  ]);
-  const offer = record && page.speaks(record) &&
-    page.roomLink(`saved/${idOf(record)}/`, say("saved.read"));
-  return states
-    .map((state) => (place.interview && state === "found" ? "" : state))
-    .map((state) => join([state && say(`quote.${state}`), saved]))
-    .flatMap((line) => [line, join([line, offer])]);
-}
-
-/**
- * Whether a passage marks the signed words. A page decodes the character
- * references in a quote of HTML's bytes.
- * @type {(exact: string) => (shown: string) => boolean}
- */
-const marks = (exact) => (shown) => {
-  const [, quote] = splitAtQuote(shown) ?? [];
-  const source = exact.replaceAll("<", "&lt;");
-  const { body } = new DOMParser().parseFromString(source, "text/html");
-  /** @param {string} text */
-  const bare = (text) => signed(text).replace(/\s+/g, " ").trim();
-  return [exact, body.textContent].map(bare).includes(quote?.trim());
-};
-
-/** @type {(page: Page, record: SignedRecord, index: number) => Item} */
-export function quoteAt(page, record, index) {
-  const place = placesOf(page.rules.bodyOf(record))[index];
-  const { exact } = place.textQuote ?? place;
-  /** @param {string[]} states */
-  const foot = (...states) => footLines(page, place, states);
-  if (!exact) {
-    return !!captureOf(page, place).record && required(foot(""));
-  }
-  const id = idOf(record);
-  const quote = page.setting.quotesOf(id).find((each) => each.place === index);
-  if (quote?.context && quote.span) {
-    const passage = passageOf(quote.context, quote.span);
-    const lines = [passage, foot(quote.isCut ? "cut" : "found")];
-    const without = [signed(exact), foot("unchecked")];
-    const options = [{ lines }, { lines: without, gap: "passage-unshown" }];
-    return { options, record: id };
-  }
-  const states = ["unchecked", "damaged", ...(quote ? ["absent"] : [])];
-  const alone = [signed(exact), foot(...states)];
-  const lines = [marks(exact), foot("found", "cut")];
-  const hasProblem = quote?.state === "changed" ||
-    (quote?.counts && quote.state === "unchecked");
-  const unproved = { lines, gap: hasProblem ? undefined : "passage-unproved" };
-  const options = [{ lines: alone }, ...(quote ? [unproved] : [])];
-  return { options, record: id };
 }
 
 /** @type {(page: Page, whole: SignedRecord) => SignedRecord[]} */

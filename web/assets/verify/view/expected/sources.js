@@ -11,8 +11,9 @@ import { sourcesOf } from "./citations.js";
 import { captureOf, evidence } from "./evidence.js";
 import { objections } from "./objections.js";
 import { editsOf, otherVersions, successorOf, traces } from "./origins.js";
-import { join, required, signed, siteOf } from "./page.js";
-import { placeLink, quoteAt } from "./places.js";
+import { anyOf, join, optional, required, signed, siteOf } from "./page.js";
+import { placeLink } from "./places.js";
+import { quoteAt } from "./quote.js";
 import { reachedSources, treeOf } from "./tree.js";
 import { witnesses } from "./witnesses.js";
 
@@ -41,9 +42,7 @@ function title(page, { source, isTraced }, hasBranch) {
  */
 function citedBy(page, source) {
   const { rules, say } = page;
-  const current = new Map(page.joint.verdicts.map((it) => [idOf(it), it]));
-  const shown =
-    page.setting.positions.flatMap(({ id }) => current.get(id) ?? []);
+  const shown = page.current;
   /** @param {(cited: SignedRecord) => boolean} isMeant */
   function lineFor(isMeant) {
     const desks = shown
@@ -51,17 +50,18 @@ function citedBy(page, source) {
       .filter((each, i, all) =>
         all.findIndex((other) => rules.isSameTeam(other, each)) === i)
       .map((each, i) => (i < CITING_MAX ? page.deskName(each) : "…"));
-    if (desks.length === 0) return [];
+    if (shown.length === 1) {
+      const citesAny = named(shown[0], RELATION.cites).length > 0;
+      return citesAny && desks.length === 0 ? [say("tree.uncited")] : [];
+    }
     const names = desks.slice(0, CITING_MAX + 1).join(", ");
-    return [shown.length > 1
-      ? `${say("tree.cited-by")} ${names}`
-      : say("tree.cited")];
+    return names ? [`${say("tree.cited-by")} ${names}`] : [];
   }
   const lines =
     lineFor((cited) => [cited, successorOf(page, cited)].includes(source));
   // A room follows only so many successors.
   return page.mayBeCut
-    ? { options: [{ lines }, { lines: lineFor((cited) => cited === source) }] }
+    ? anyOf(lines, lineFor((cited) => cited === source))
     : required(...lines);
 }
 
@@ -76,19 +76,27 @@ function ownDetails(page, source) {
   ];
 }
 
+/** @type {(page: Page, source: SignedRecord) => Item[]} */
+function tracesInFold(page, source) {
+  const list = traces(page, source);
+  const isDue = list.parts.some(({ isOptional }) => !isOptional);
+  const write = isDue ? required : optional;
+  return list.parts.length > 0
+    ? [write(FOLD, page.say("tree.details")), list, write(FOLD_END)]
+    : [];
+}
+
 /** @type {(page: Page, tree: Entry[], entry: Entry) => Part} */
 function partOf(page, tree, entry) {
   const { source } = entry;
   const branch = tree.filter(({ origin }) => origin === source);
   const items = [
     title(page, entry, branch.some(({ isShown }) => isShown)),
-    citedBy(page, source),
-    FOLD,
-    page.say("tree.details"),
     ...(entry.isTraced ? [] : ownDetails(page, source)),
-    traces(page, source),
-    page.say("tree.by", { name: page.deskName(source) }),
-    FOLD_END,
+    citedBy(page, source),
+    !(page.article && page.rules.isSameTeam(source, page.article)) &&
+      page.say("tree.by", { name: page.deskName(source) }),
+    ...tracesInFold(page, source),
     ...objections(page, source),
     { parts: branch.map((each) => partOf(page, [], each)) },
   ];

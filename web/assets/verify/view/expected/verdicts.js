@@ -8,18 +8,18 @@ import { idOf } from "../../id.js";
 import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
 import { subjectOf } from "../../rules/counting.js";
-import { memberName, wordOf } from "../../rules/names.js";
 import { surveyParts } from "../../rules/parts.js";
-import {
-  hasOnlyMoved, isMinorEdit, movedTo, originOf, publicTimeOf,
-} from "../../rules/publication.js";
+import { hasOnlyMoved, isMinorEdit, movedTo } from "../../rules/publication.js";
 import { basisOf } from "../../rules/standing.js";
 import { FOLD, FOLD_END } from "../shown.js";
+import { byline } from "./byline.js";
 import { changeInVerdict } from "./changes.js";
 import { citations } from "./citations.js";
 import { objections } from "./objections.js";
 import { staleNotice } from "./origins.js";
-import { excerpt, join, link, required, signed, siteOf } from "./page.js";
+import {
+  excerpt, join, link, optional, required, signed, siteOf,
+} from "./page.js";
 import { reasons } from "./reasons.js";
 import {
   claimOf, compare, concurrentVersions, isEarlier, nextVersion, speakerLine,
@@ -31,63 +31,6 @@ import { histories, witnesses } from "./witnesses.js";
 /** @typedef {(page: Page, verdict: SignedRecord) => Item[]} Lines */
 
 const WORDING_MAX = 240;
-
-/** @type {(page: Page, record: SignedRecord) => string} */
-function signerOf({ rules }, record) {
-  const author = rules.authorOf(record);
-  return signed(author && memberName(rules, author));
-}
-
-/** @type {(page: Page, verdict: SignedRecord) => string | false} */
-function approvals(page, verdict) {
-  const all = page.rules.approvalsOf(verdict);
-  const names = join(all.map((each) => signerOf(page, each)), ", ");
-  return all.length > 0 && join([
-    page.say("verdict.approved", { count: all.length }),
-    names && `(${names})`,
-  ]);
-}
-
-/** @type {(page: Page, origin: SignedRecord) => string | false} */
-function drafter(page, origin) {
-  const { rules, say } = page;
-  const [draft] = page.held(named(origin, RELATION.editOf).slice(0, 1));
-  const author = draft?.kind === KIND.verdict &&
-    rules.stateOf(draft) === "stands" && rules.isSameTeam(draft, origin) &&
-    named(origin, RELATION.supersedes).includes(draft.id) &&
-    rules.authorOf(draft);
-
-  if (!author || author.person === rules.authorOf(origin)?.person) return false;
-  const name = signerOf(page, draft);
-  const role = author.role === "archivist" ? "" : `.${author.role}`;
-
-  return name
-    ? say("verdict.drafted-name", { name })
-    : say(`verdict.drafted${role}`);
-}
-
-/** @type {(page: Page, verdict: SignedRecord) => string} */
-function byline(page, verdict) {
-  const { rules, say } = page;
-  const credited = originOf(rules, verdict);
-  const { rating, published } = rules.bodyOf(verdict) ?? {};
-  const word = wordOf(rules, verdict)
-    ?.replace(/[A-Z]/g, (letter) => letter.toLowerCase());
-  const name = signerOf(page, credited);
-  const role = rules.authorOf(credited)?.role;
-  const day = page.day((isMinorEdit(rules, verdict) ? credited : verdict).time);
-  return join([
-    !!word && word !== rating &&
-      say("verdict.means", { word: say(`rated.${rating}`) }),
-    published ? page.date(published) : page.day(publicTimeOf(rules, verdict)),
-    name
-      ? say("verdict.by-name", { name })
-      : say(role === "archivist" ? "verdict.by" : `verdict.by.${role}`),
-    drafter(page, credited),
-    approvals(page, credited),
-    published && say("verdict.signed", { date: day }),
-  ], " · ");
-}
 
 /** @type {Lines} */
 function state(page, verdict) {
@@ -163,8 +106,8 @@ function endorsements(page, verdict) {
 /** @type {(page: Page, verdict: SignedRecord) => Item} */
 function headline(page, verdict) {
   const text = signed(page.rules.bodyOf(verdict)?.headline);
-  const isPast = !page.isFlat && !page.joint.verdicts.includes(verdict);
-  return verdict !== page.lead && text &&
+  const isPast = !page.joint.verdicts.includes(verdict);
+  return verdict !== page.article && text &&
     join([isPast && page.say("versions.headline"), text]);
 }
 
@@ -256,14 +199,30 @@ function partOf(page, verdict) {
   };
 }
 
+/**
+ * The top of the page has the rest.
+ * @type {(page: Page, verdict: SignedRecord) => Part}
+ */
+const articlePart = (page, verdict) => ({
+  id: idOf(verdict),
+  items: [
+    witnesses(page, verdict),
+    histories(page, verdict),
+    ...(page.rules.reviewOf(verdict) ? [] : state(page, verdict)),
+    staleNotice(page, verdict),
+    ...contents(page, verdict),
+    ...objections(page, verdict),
+  ],
+});
+
+/** @type {(page: Page, verdicts: SignedRecord[]) => List} */
+const listOf = (page, verdicts) =>
+  ({ parts: verdicts.map((each) => partOf(page, each)) });
+
 /** @type {(page: Page) => Item[]} */
 function heading({ rules, say, joint, claim }) {
-  /** @param {SignedRecord[]} verdicts */
-  const teamsOf = (verdicts) =>
-    new Set(verdicts.map((each) => rules.authorOf(each)?.team)).size;
-  const own = joint.verdicts.filter((each) => !basisOf(rules, each)?.isRepeat);
-  const count = teamsOf(joint.verdicts);
-  const repeats = count - teamsOf(own);
+  const count =
+    new Set(joint.verdicts.map((each) => rules.authorOf(each)?.team)).size;
   if (count === 0) {
     const { isRated, isCut } = surveyParts(rules, claim);
     const line = say(isRated ? "claim.in-parts" : "claim.unchecked");
@@ -273,41 +232,11 @@ function heading({ rules, say, joint, claim }) {
     }
     return [say("claim.found-none"), required(lines)];
   }
-  const checks = say("claim.checks", { count: joint.ratings.length });
-  return repeats > 0
-    ? [`${checks}, ${say("claim.repeats", { count: repeats })}`]
-    : [say("claim.found", { count })];
-}
-
-/** @type {(page: Page) => Item[]} */
-export const currentVerdicts = (page) => [
-  ...heading(page),
-  { parts: page.joint.verdicts.map((verdict) => partOf(page, verdict)) },
-  ...page.more(page.joint.claims.length),
-];
-
-/** @type {(page: Page) => Item[]} */
-export function pastVerdicts(page) {
-  const { rules, joint, say } = page;
-  const past = publishedVerdicts(rules, joint.claims).filter((verdict) =>
-    !joint.verdicts.includes(verdict) && !rules.isBlackedOut(verdict));
-  const shown = past.filter((verdict) => page.verdicts.includes(verdict));
-  const folded = shown.filter((verdict) => isEarlier(page, verdict));
-  /** @param {SignedRecord[]} list */
-  const listOf = (list) => ({ parts: list.map((it) => partOf(page, it)) });
-  const fold = [
-    FOLD, say("versions.verdicts"), say("versions.differences"), listOf(folded),
-    FOLD_END,
-  ];
-  return [
-    shown.length > 0 && say("claim.past"),
-    listOf(past.filter((verdict) => !folded.includes(verdict))),
-    ...(folded.length > 0 ? fold : []),
-  ];
+  return [say("claim.found", { count })];
 }
 
 /** @type {(page: Page) => List} */
-export function reportedChecks(page) {
+function reportedChecks(page) {
   const { rules, say } = page;
   const parts = otherChecks(rules, page.joint.claims).map((source) => {
     const { desk, word, date } = rules.bodyOf(source)?.check ?? {};
@@ -320,4 +249,59 @@ export function reportedChecks(page) {
     return { id, items };
   });
   return { parts };
+}
+
+/** @type {(page: Page) => Item[]} */
+const sideBySide = (page) => [
+  listOf(page, page.joint.verdicts.filter((each) => each !== page.article)),
+  reportedChecks(page),
+  ...page.more(page.joint.claims.length),
+];
+
+/** @type {(page: Page) => Item[]} */
+export const currentVerdicts = (page) => (page.article
+  ? [{ parts: [articlePart(page, page.article)] }]
+  : [...heading(page), ...sideBySide(page)]);
+
+/**
+ * A source that reports a check may be on another page of its list.
+ * @type {(page: Page) => Item}
+ */
+function othersHeading(page) {
+  const line = page.say("claim.others");
+  if (page.current.length > 1) {
+    return line;
+  }
+  return reportedChecks(page).parts.length > 0 &&
+    (page.mayBeCut ? optional(line) : line);
+}
+
+/** @type {(page: Page) => Item[]} */
+export const otherVerdicts = (page) =>
+  (page.article ? [othersHeading(page), ...sideBySide(page)] : []);
+
+/** @param {Page} page */
+const pastOf = ({ rules, joint }) => publishedVerdicts(rules, joint.claims)
+  .filter((each) => !joint.verdicts.includes(each))
+  .filter((each) => !rules.isBlackedOut(each));
+
+/** @type {(page: Page, verdict: SignedRecord) => boolean} */
+const isFolded = (page, verdict) =>
+  page.verdicts.includes(verdict) && isEarlier(page, verdict);
+
+/** @type {(page: Page) => Item[]} */
+export function pastVerdicts(page) {
+  const past = pastOf(page).filter((each) => !isFolded(page, each));
+  const isShown = past.some((each) => page.verdicts.includes(each));
+  return [isShown && page.say("claim.past"), listOf(page, past)];
+}
+
+/** @type {(page: Page) => Item[]} */
+export function earlierVerdicts(page) {
+  const folded = pastOf(page).filter((each) => isFolded(page, each));
+  const titles = ["verdicts", "differences"]
+    .map((key) => page.say(`versions.${key}`));
+  return folded.length > 0
+    ? [FOLD, ...titles, listOf(page, folded), FOLD_END]
+    : [];
 }

@@ -24,7 +24,7 @@ export const claimOf = (page, verdict) =>
 /** @type {(page: Page, verdict: SignedRecord) => SignedRecord | undefined} */
 export function nextVersion(page, verdict) {
   const { rules, joint } = page;
-  if (page.isFlat || joint.verdicts.includes(verdict)) {
+  if (joint.verdicts.includes(verdict)) {
     return undefined;
   }
   return page.verdicts
@@ -44,9 +44,8 @@ export function isEarlier(page, verdict) {
   const { rules, joint } = page;
   const hasStandIn = () => page.verdicts.some((each) =>
     joint.verdicts.includes(each) && rules.isSameTeam(each, verdict));
-  return !page.isFlat && (rules.isSuperseded(verdict) ||
-    !!nextVersion(page, verdict) ||
-    (rules.isRetracted(verdict) && hasStandIn()));
+  return rules.isSuperseded(verdict) || !!nextVersion(page, verdict) ||
+    (rules.isRetracted(verdict) && hasStandIn());
 }
 
 /**
@@ -60,7 +59,7 @@ export function concurrentVersions(page, verdict) {
     joint.verdicts.includes(each) && isConcurrent(rules, each);
   /** @param {SignedRecord} each */
   const checkOf = (each) => joint.wordings.currentOf(claimOf(page, each));
-  const all = !page.isFlat && counts(verdict)
+  const all = counts(verdict)
     ? page.verdicts.filter((each) => counts(each) &&
       rules.isSameTeam(each, verdict) && checkOf(each) === checkOf(verdict))
     : [];

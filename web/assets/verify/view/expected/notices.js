@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// What a page says about the claim's own record, as web/pages/claim_notices.c.
+import { KIND, RELATION } from "../../kinds.js";
+import { named } from "../../payload.js";
+import { joinedClaims, successorsOf } from "../../rules/joining.js";
+import {
+  isSameButForBlackouts, originalOf, publicTimeOf, unmended, wasPublic,
+} from "../../rules/publication.js";
+import { tidy } from "../shown.js";
+import { changeOf } from "./changes.js";
+import { join, link, optional, required, signed } from "./page.js";
+
+/** @import { SignedRecord } from "../../record.js" */
+/** @import { Item, Page } from "./page.js" */
+
+/** @type {(page: Page) => Item} */
+function fileNotice(page) {
+  const { say, setting, claim } = page;
+  const rest = join([
+    setting.root && page.claimLink(claim, say("claim.today")),
+    link("#check", say("check")),
+  ], " · ");
+  return setting.isFile && required((shown) => {
+    const [text] = /\d{4}-\d\d-\d\d \d\d:\d\d UTC/.exec(shown) ?? [];
+    const start = `${say("file.as-of", { text })} ${say("file.since")}`;
+    return shown === tidy(`${start} ${rest}`);
+  });
+}
+
+/**
+ * The notes of the links by which a desk corrected the claim, or to the claim.
+ * @type {(page: Page, isReplaced: boolean, claim?: SignedRecord) => string[]}
+ */
+function rewordingNotes(page, isReplaced, claim = page.claim) {
+  const { rules, article } = page;
+  const told = article && changeOf(page, article)?.note;
+  return rules.naming(claim.id, KIND.link).flatMap((each) => {
+    const [old] = page.held(named(each, RELATION.replaces));
+    const [better] = page.held(named(each, RELATION.on));
+    const [own, other] = isReplaced ? [old, better] : [better, old];
+    const rewords = own === claim && other && !rules.isWaiting(other) &&
+      page.speaks(each) && rules.isSameTeam(each, old);
+    const note = rules.bodyOf(each)?.note;
+    return rewords && note !== told ? signed(note) : [];
+  });
+}
+
+/** @type {(page: Page, key: string, claim: SignedRecord) => Item} */
+function withdrawal(page, key, claim) {
+  const { rules, say } = page;
+  const retraction = rules.retractionOf(claim);
+  const name = page.deskName(claim);
+  return retraction && !rules.isBlackedOut(claim) && join([
+    say(key, { name, date: page.day(retraction.time) }),
+    signed(rules.bodyOf(retraction)?.reason),
+  ]);
+}
+
+/**
+ * Another desk has reworded what this one has rated.
+ * @type {(page: Page, current: SignedRecord) => Item[]}
+ */
+function correction(page, current) {
+  const { text, speaker, said } = page.rules.bodyOf(current) ?? {};
+  return [
+    page.say("claim.corrected-by", { name: page.deskName(page.claim) }),
+    signed(text),
+    join([
+      speaker && `${page.say("claim.said-by")} ${signed(speaker)}`,
+      said && page.date(said),
+    ]),
+    ...rewordingNotes(page, true),
+  ];
+}
+
+/** @type {(page: Page) => Item[]} */
+function laterWording(page) {
+  const { rules, say, claim } = page;
+  const current = successorsOf(joinedClaims(rules, claim), claim).at(-1);
+  if (current && page.joint.wordings.shownOf(claim) === claim) {
+    return rules.isWithdrawn(current)
+      ? [!rules.isWithdrawn(claim) &&
+        withdrawal(page, "claim.withdrawn-newer", current)]
+      : correction(page, current);
+  }
+  if (current) {
+    const next = page.claimLink(current, say("claim.new-wording"));
+    return [`${say("claim.replaced")} ${next}`, ...rewordingNotes(page, true)];
+  }
+  return [];
+}
+
+/** @type {(page: Page) => Item[]} */
+function earlierWording(page) {
+  const { rules, say, claim } = page;
+  const joined = joinedClaims(rules, claim);
+  /** @param {SignedRecord} wording */
+  const currentOf = (wording) => successorsOf(joined, wording).at(-1);
+  const first = !currentOf(claim) &&
+    [...rules.proof.records.values()].find((each) =>
+      currentOf(each) === claim && !rules.isWaiting(each) &&
+      !page.joint.setAside.has(each) && rules.isSameTeam(each, claim));
+  const reworded = unmended(rules, claim);
+  const day = page.day(publicTimeOf(rules, reworded));
+  return first && !isSameButForBlackouts(rules, first, reworded)
+    ? [
+      `${say("change.reworded")}, ${day}. ` +
+        link("#history", say("claim.first-wording")),
+      ...rewordingNotes(page, false, reworded),
+    ]
+    : [];
+}
+
+/**
+ * The last black-out. A copy's must be told; the room may not show the record
+ * of a later one.
+ * @type {(page: Page) => Item}
+ */
+function blackout(page) {
+  const { rules, say, joint } = page;
+  /** @param {SignedRecord} original */
+  const timeOf = (original) => rules.retractionOf(original)?.time ?? 0;
+  const copied = [...joint.claims, ...joint.verdicts]
+    .flatMap((each) => originalOf(rules, each) ?? []);
+  const since = Math.max(0, ...copied.map(timeOf));
+  const lines = [...rules.proof.records.values()]
+    .flatMap((each) => [
+      originalOf(rules, each) ?? [],
+      rules.isBlackedOut(each) && wasPublic(rules, each) ? each : [],
+    ].flat())
+    .filter((each) => timeOf(each) >= since)
+    .map((each) => say("claim.blacked-out",
+      { name: page.deskName(each), date: page.day(timeOf(each)) }));
+  if (lines.length === 0) {
+    return false;
+  }
+  return copied.length > 0 ? required(lines) : optional(lines);
+}
+
+/**
+ * Why the claim's words are missing. Only a signed takedown may name a desk.
+ * @type {(page: Page) => Item}
+ */
+function takedown(page) {
+  const { rules, say, claim } = page;
+  const lines = rules.repliesTo(claim.id, KIND.takedown)
+    .filter((each) => rules.authorOf(each)?.role === "editor")
+    .filter((each) => !rules.isRetracted(each))
+    .map((each) => say("down.text",
+      { name: page.deskName(each), date: page.day(each.time) }));
+  return !claim.body && optional([...lines, say("down.title")]);
+}
+
+/** @type {(page: Page) => Item[]} */
+export function stateNotices(page) {
+  const { rules, say, claim } = page;
+  return [
+    fileNotice(page),
+    withdrawal(page, "claim.withdrawn", claim),
+    rules.stateOf(claim) !== "stands" && say("claim.invalid"),
+    ...laterWording(page),
+    // The proof has no wording of a team that the room doesn't show.
+    !rules.isAccepted(claim) && optional([say("claim.corrected-elsewhere")]),
+    takedown(page),
+  ];
+}
+
+/** @type {(page: Page) => Item[]} */
+export const editNotices = (page) => [...earlierWording(page), blackout(page)];
