@@ -143,8 +143,8 @@ enum cli_exit cli_post_of_private(const struct cli_posts *posts,
     return cli_post_of_excerpt(
         posts,
         assay_bytes_of(posts->thread.is_chat
-                           ? "A chat that stays with the desk"
-                           : "A text that stays with the desk"),
+                           ? "A chat that the desk keeps private"
+                           : "A text that the desk keeps private"),
         NULL, post);
 }
 

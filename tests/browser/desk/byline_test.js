@@ -23,7 +23,7 @@ async function readCheck() {
 
 async function readDesk() {
   await readCheck();
-  await reader.click("article h3 a");
+  await reader.click("main header a[href*=team]");
   await reader.waitForSelector("#keys");
   return reader.innerText("main");
 }

@@ -70,7 +70,7 @@ for (const [name, expected] of Object.entries({
   disputed: /by a tenth, not by half Harbor Desk rates the following claim: False Burglaries have.*Valley Facts disagrees Mostly true$/,
   agreed: /a scam Harbor Desk rates the following claim: False Call.*Valley Facts agrees False$/,
   close: /Harbor Desk rates the following claim: Misleading The.*Valley Facts rates it Mostly false$/,
-  theirs: /^Fact check Another desk, Valley Facts, rates this claim: True The school.*Valley Facts rates it True$/,
+  theirs: /^Fact check Another desk, Valley Facts, rates this claim: True The school.*Check the signatures$/,
   repeated: /Harbor Desk rates the following claim: False Tap.*Based on the check by Valley Facts False$/,
 })) {
   await check(`the first screen says who found what: ${name}`, async () => {
@@ -91,7 +91,7 @@ await check("title, card, list, feed and parts lead alike", async () => {
   await axe(page);
   const title = "False – Claim: Burglaries have halved since 2022. – Valley Facts disagrees";
   assert.equal(await page.title(), `${title} | Harbor Desk`);
-  assert.equal(await page.getAttribute(".verdicts article", "id"), own);
+  assert.equal(await page.getAttribute("main article", "id"), own);
   assert.match(await page.getAttribute("[name=description]", "content"), /^Burglaries fell/);
   assert.equal(await page.getAttribute("[name=format-detection]", "content"), "telephone=no");
   const news = `Burglaries fell by a tenth, not by half (${title})`;

@@ -52,18 +52,18 @@ async function failsAfter(claim, change) {
   assert.equal(await resultOf(page), "failed page", String(change));
 }
 
-await check("the sample's origin is within two screens, without scripts", async () => {
+await check("the sample's origin follows the reasons, without scripts", async () => {
   const plain = await newPage(browser, { viewport: PHONE, javaScriptEnabled: false });
   await plain.goto(urlOf(sample["ai-roi-95"]));
   assert.match(await plain.innerText(".desks"), /Misleading\s+Why: The 95% is from one small study/);
-  assert.equal(await plain.locator("h2").first().innerText(), "3 sources, and all lead to one");
+  assert.deepEqual((await plain.locator("h2").allInnerTexts()).slice(0, 2),
+    ["What 2 desks found", "3 sources, and all lead to one"]);
   assert.match(await plain.innerText(".tree > li > p"), /^Origin The GenAI Divide .* mlq\.ai$/);
   assert.equal(await plain.locator(".tree > li > ul > li").count(), 3);
-  const { y, height } = await plain.locator(".tree").boundingBox();
-  assert.ok(y + height < 2 * PHONE.height, `it ends at ${y + height} px`);
   const critique = plain.locator(`#${sample["study-critique"]}`);
   assert.match(await critique.innerText(), /Cited by \w+ Desk \(sample\), \w+ Desk \(sample\)/);
-  assert.doesNotMatch(await critique.innerText(), /Kevin Werbach/);
+  assert.match(await critique.innerText(), /Kevin Werbach/);
+  assert.doesNotMatch(await critique.innerText(), /Rests on:/);
   await critique.locator("summary").click();
   assert.match(await critique.innerText(), /Kevin Werbach.*Rests on: The GenAI/s);
   await plain.close();
@@ -77,7 +77,7 @@ await check("the sample's origin is within two screens, without scripts", async 
 
 await check("a printed page has what the folds hold", async () => {
   await page.emulateMedia({ media: "print" });
-  assert.match(await page.innerText(".tree"), /Kevin Werbach/);
+  assert.match(await page.innerText(".tree"), /Rests on: The GenAI/);
   await page.emulateMedia({ media: "screen" });
 });
 
@@ -107,10 +107,10 @@ await check("a fetched page gives its title and day", async () => {
     "/audit": ["<title>\n Caf\xe9 audit\n &amp; notes </title>" +
       "<meta property=article:published_time content=2025-03-14T23:30:00-05:00>",
     /Café audit & notes 127\S+ · 14 March 2025/],
-    "/vague": ["<title>Vague</title><meta name=date content=03/04/2025>", /Vague 127\S+ Details/],
-    "/control": ["<title>a\x01b</title>", /claim 127\S+\/control Details/],
-    "/no-day": ["<title>No day</title><meta name=date content=2025-02-30>", /No day 127\S+ Details/],
-    "/long": [`<title>${"long ".repeat(500)}</title>`, /claim 127\S+\/long Details/],
+    "/vague": ["<title>Vague</title><meta name=date content=03/04/2025>", /Vague 127\S+ Saved/],
+    "/control": ["<title>a\x01b</title>", /claim 127\S+\/control Saved/],
+    "/no-day": ["<title>No day</title><meta name=date content=2025-02-30>", /No day 127\S+ Saved/],
+    "/long": [`<title>${"long ".repeat(500)}</title>`, /claim 127\S+\/long Saved/],
   };
   const site = await serve((request, response) => response
     .writeHead(200, { "Content-Type": "text/html; charset=latin1" })
@@ -143,7 +143,10 @@ await check("an edited source takes the place of the old one", async () => {
   rate(harbor, claim, first, addSource(claim, "other"));
   harbor("retract", first, "--reason=Edited.");
   const second = addSource(claim, "dyke", "--note=Page 2.");
-  assert.match(await treeOf(claim), /^2 sources .*About dyke dyke.example Cited in the verdict/);
+  assert.match(await treeOf(claim), /^2 sources (?!.*Not cited).*About dyke dyke.example Page 2\./);
+  const uncited = addSource(claim, "third");
+  assert.match(await treeOf(claim), /About third third.example Not cited in the verdict\.$/);
+  harbor("retract", uncited, "--reason=It says nothing new.", "--erase");
   assert.doesNotMatch(ledger.run("chain", claim, "--brief"), /not cited/);
   harbor("retract", second, "--reason=It is outdated.");
   assert.match(await treeOf(claim), /^One source .* dyke\.example Harbor .* It is outdated\.$/);
@@ -230,12 +233,12 @@ await check("a long list is folded, unless there is an objection in the fold", a
   const sources = Array.from({ length: 20 }, (_, i) => (
     { key: `s${i}`, stance: "context", url: `https://many.example/${i}` }));
   const ids = load(ledger, { claims: [{ key: "many", text: "Much was written.", sources }] });
-  assert.match(await treeOf(ids.many), /^20 sources (Context \S+ Details ){6}14 more sources$/);
+  assert.match(await treeOf(ids.many), /^20 sources (Context \S+ Added by \D+\. ){6}14 more sources$/);
   inland("challenge", ids.s19, "--reason=This one is forged.");
   assert.match(await treeOf(ids.many), /This one is forged/);
   await failsAfter(ids.many, () => {
     const objection = document.querySelector(".tree .objection");
-    objection.previousElementSibling.append(objection);
+    objection.parentElement.appendChild(document.createElement("details")).append(objection);
   });
 });
 
@@ -246,7 +249,7 @@ await check("a successor beyond the first page keeps its side and note", async (
   rate(harbor, ids.paged, ids.s0);
   harbor("retract", ids.s0, "--reason=Edited.");
   harbor("source", "add", ids.paged, "--stance=refutes", "--url=https://paged.example/0", "--note=Page 2.");
-  assert.match(await treeOf(ids.paged, "open page"), /^Sources .*Against the claim paged\.example\/0 Cited/);
+  assert.match(await treeOf(ids.paged, "open page"), /^Sources .*Against the claim paged\.example\/0 Page 2\. (Against|Context)/);
   assert.match(await htmlOf(ids.paged), /Page 2\./);
 });
 

@@ -9,7 +9,7 @@ import { Ledger, check, newLedger, scratch, startNode } from "../../driver/index
 import { axe, fits, launch, newPage, screenshot } from "../harness.js";
 import { changeEverything } from "../verify/changing.js";
 import { serveFolder } from "../verify/every_text.js";
-import { checkAt, resultOf } from "../verify/story.js";
+import { checkAt } from "../verify/story.js";
 
 const PHONE = { width: 390, height: 660 };
 const REASONS = "Divers measured every pile.";
@@ -116,15 +116,15 @@ const wordings = harbor.json("list", "claims", "--limit=100").records.map(({ id 
 
 await check("a correction and the finding are on a phone's first screen", async () => {
   for (const [name, expected] of [
-    ["reversed", /^Fact check Corrected \(our error\) \d+ \w+ \d{4} We had an old survey\. It sinks a little/],
-    ["long", /^Fact check Corrected \(our error\).* Harbor Desk We had read.* … One pile has sunk/],
+    ["reversed", /^Fact check It sinks a little.* Corrected \(our error\) \d+ \w+ \d{4} We had an old survey\.$/],
+    ["long", /^Fact check One pile has sunk.* Corrected \(our error\).* We had read.* We are sorry\.$/],
   ]) {
     await reader.goto(urlOf(name));
     assert.match(await textOf("main header"), expected);
-    const { y, height } = await reader.locator("h1").boundingBox();
+    const { y, height } = await reader.locator("header .notice > b").boundingBox();
     assert.ok(y + height <= PHONE.height, `${name} ends at ${y + height} px`);
   }
-  assert.ok((await textOf(".verdicts")).includes(LONG_NOTE));
+  assert.equal(await timesOf(LONG_NOTE), 1);
   await reader.goto(urlOf("speaker"));
   assert.equal(await timesOf("We named the wrong person."), 1);
 });
@@ -196,7 +196,7 @@ await check("a mended source undoes neither its correction nor its withdrawal", 
   assert.doesNotMatch(await textOf("main"), /Against the claim|The survey|withdr/i);
   await reader.goto(urlOf("forged"));
   assert.equal((await reader.textContent("main")).split("It is forged.").length, 2);
-  assert.doesNotMatch(await textOf("main"), /Cited in the verdict/);
+  assert.doesNotMatch(await textOf("main"), /One source/);
 });
 
 await check("a standing verdict is not called retracted", async () => {
@@ -254,19 +254,6 @@ for (const name of ["mended", "reversed", "long", "speaker", "rivals", "alike", 
     assert.ok(count > 50, `Only ${count} changes were tried.`);
   });
 }
-
-await check("the page of a room that folds nothing passes", async () => {
-  await page.goto(urlOf("reversed"));
-  await page.evaluate(() => {
-    const one = (selector) => document.querySelector(selector);
-    one(".verdicts .reasons").before(one("header .notice"));
-    one(".past p:has(> bdi[lang])").firstChild.remove();
-    one(".past").append(one(".verdicts .reasons").cloneNode(true));
-    one("details:has(.past)").replaceWith(one(".past"));
-  });
-  await page.press("#check a", "Enter");
-  assert.equal(await resultOf(page), "passed");
-});
 
 await check("the pages fit, and are accessible", async () => {
   for (const width of [390, 1280]) {

@@ -18,6 +18,7 @@ from driver import TIMEOUT_S, Clock, Ledger, check, files_with, main, new_ledger
 
 PIER = "The pier was rebuilt."
 KEYED = {**os.environ, **KEYS}
+FOUND = b"The quote is in the saved page."
 
 
 def page_of(text):
@@ -211,7 +212,7 @@ def text_pages_outlast_the_store(folder, start):
     file = f"/api/v1/captures/{desk.page}/bytes"
     for STORE.fault in ("down", "busy", "lying"):
         status, page = desk.node.get(f"/claim/{desk.pier}/")
-        check(status == 200 and PIER.encode() in page and b"<mark>" not in page, status)
+        check(status == 200 and PIER.encode() in page and FOUND not in page, status)
         check(desk.node.get(file)[0] == 503, STORE.fault)
     desk.node.wait("bucket-failed")
     desk.node.wait_for_condition("bucket")
@@ -222,7 +223,7 @@ def text_pages_outlast_the_store(folder, start):
     save_page(desk, "Saved meanwhile.")
     STORE.mend()
     until(lambda: desk.node.get(file) == (200, page_of(PIER)), "the file comes")
-    check(b"<mark>" in desk.node.get(f"/claim/{desk.pier}/")[1],
+    check(FOUND in desk.node.get(f"/claim/{desk.pier}/")[1],
           "the poorer page was kept")
     until(lambda: name_of("Saved meanwhile.") in desk.objects() and not pages_of(desk),
           "the node moves a new file")

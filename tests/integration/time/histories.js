@@ -37,6 +37,7 @@ async function shows(claim, headline) {
   // A receipt may be signed between the page and its proof.
   for (let tries = 0; tries < 3; tries++) {
     outcome = await checkAt(page, `${harbor.url}claim/${claim}/`);
+    await page.$eval("#history details", (fold) => (fold.open = true));
     text = await page.innerText("main");
     if (!text.includes("Reload the page")) break;
   }
@@ -380,11 +381,11 @@ await check("the command's black-out of a corrected check passes", async () => {
   const text = await shows(claim, "False");
   await screenshot(page, "time-blacked-out-corrected");
   assert.deepEqual(daysIn(text), before);
-  assert.match(text, /corrected its verdict[^]*corrected the claim[^]*Harbor entered a verdict[^]*entered the claim/);
+  assert.match(text, /corrected its verdict[^]*corrected the claim[^]*Harbor entered a verdict[^]*recorded the claim/);
   harbor.run("site", "site");
   assert.match(fs.readFileSync(join(scratch, `site/claim/${claim}/index.html`), "utf8"), /<title>False.*the ship/);
   assert.doesNotMatch(text, /retracted|withdr[ae]w|Tim /);
-  assert.equal(text.match(/Harbor (blacked out words|corrected the claim|entered the claim here)$/gm).length, 3);
+  assert.equal(text.match(/Harbor (blacked out words|corrected the claim|recorded the claim)$/gm).length, 3);
   assert.ok((await get("feed.atom")).includes(`<id>assay:${claim}<`));
   assert.equal(await opinionOn(claim, await proofAt(harbor, claim)), "");
 });

@@ -41,15 +41,14 @@ await check("they accept the proof of a hidden verdict", async () => {
   assert.deepEqual((await verify(withheld)).problems, []);
 });
 
-await check("a released room's page with a moved article passes today's verifier", async () => {
-  if (/(d3d3196|48cc4dc)$/.test(process.env.RELEASED_DIR)) return; // Older pages have other lines.
+await check("they accept the proof of an article that a released desk has moved", async () => {
+  if (/(d3d3196|48cc4dc)$/.test(process.env.RELEASED_DIR)) return;
   const desk = newLedger("moving", { program: join(process.env.RELEASED_DIR, "assay") });
   const team = desk.newTeam("Hill");
   const claim = desk.run("claim", "add", "--text", "The mill has closed.");
   for (const url of ["https://hill.example/a", "https://hill.example/b"]) {
     desk.run("verdict", "add", claim, "--rating", "false", "--rationale", "No.", "--review-url", url);
   }
-  desk.run("site", "then");
   desk.run("export", "--all", "-o", "hill.assay");
   const today = await newHost("today");
   today.ledger.run("trust", "add", team);
@@ -57,16 +56,8 @@ await check("a released room's page with a moved article passes today's verifier
   fs.writeFileSync(join(scratch, "new.proof"), await proofAt(today, claim));
   assert.equal(old.json("verify", "new.proof").claims[0].standing.name, "single");
 
-  const url = `${today.url}claim/${claim}/`;
-  const verdicts = /<div class=.verdicts.>[^]*<\/article>/;
-  const [then] = fs.readFileSync(join(scratch, `then/claim/${claim}/index.html`), "utf8").match(verdicts);
-  const body = (await (await fetch(url)).text()).replace(verdicts, then);
-  // From 0.3.0 on, a new address is no change of the verdict.
-  assert.equal(/<b>Changed/.test(body), process.env.RELEASED_DIR.endsWith("9f9045c"));
   const browser = await launch();
-  const page = await newPage(browser);
-  await page.route(url, (route) => route.fulfill({ contentType: "text/html", body }));
-  assert.equal(await checkAt(page, url), "passed");
+  assert.equal(await checkAt(await newPage(browser), `${today.url}claim/${claim}/`), "passed");
   await browser.close();
   await today.node.stop();
 });

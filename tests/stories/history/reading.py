@@ -43,8 +43,10 @@ def title(text):
 
 def page(markup):
     main = markup[markup.index("<main"):]
-    verdicts = re.findall(r'(?s)<article id="verdict([^>]*)>.*?class="finding[^>]*>(.*?)</span>',
+    verdicts = re.findall(r'<article id="verdict([^>]*)><h3>.*?class="finding[^>]*>(.*?)</span>',
                           main)
+    # The rating of the page's article is at the top.
+    verdicts += re.findall(r'(?s)<div class="(rated)">.*?class="finding[^>]*>(.*?)</span>', main)
     seen = entry(first(r"<header(.*?)</header>", main))
     if seen["state"] != "withdrawn":
         seen["ratings"] = {rating_of(plain(label)) for tag, label in verdicts

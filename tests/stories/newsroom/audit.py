@@ -46,7 +46,8 @@ def headline_in(page):
 def content_of(page):
     """Its texts, records, findings and history. Related checks, witnesses and
     saved pages arrive in their own time, and are left out."""
-    page = re.sub(r'<section id="related".*?</section>', "", page, flags=re.S)
+    page = re.sub(r'<section id="related".*?</section>|<details class="wordings".*?</details>', "",
+                  page, flags=re.S)
     return set(re.findall(
         rf'{MARKER}|<h1.*?</h1>|data-record="\w+|class="finding.*?</|<ol class="way".*?</ol>',
         page, re.S))
@@ -66,7 +67,9 @@ def room_pages(get, model, room=""):
 
 def check_date(verdict, page):
     day = datetime.date.fromisoformat(verdict.stated_day or verdict.day)
-    byline = re.search(rf'<article id="{verdict.id}".*?<p class="small">(.*?)</p>', page, re.S)
+    byline = re.search(rf'<article id="{verdict.id}"[^>]*><h3>.*?<p class="small">(.*?)</p>', page, re.S)
+    if not byline and f'<article id="{verdict.id}"' in page:
+        byline = re.search(r'</div>\n<p class="said facts"><span>(.*?)</span>', page)
     expect(byline and re.search(rf"\b{day.day} {day:%B %Y}", byline[1]), "a wrong date",
            str(day), byline and byline[1])
 

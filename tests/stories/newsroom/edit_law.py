@@ -21,12 +21,14 @@ MINOR_EDIT, REVIEW = (MESSAGES[f"event.{kind}"].format(name="") for kind in ("mi
 
 # The parts of a page that tell its history.
 WAY = r'<ol class="way".*?</ol>'
-HISTORY = (WAY, rf'<h2>{MESSAGES["claim.past"]}</h2>.*?(?=<section id="related">)',
-           r'<section id="related">.*?</section>')
+HISTORY = (rf'<h2>{MESSAGES["claim.past"]}</h2>.*?(?=<section id="related">)',
+           r'<section id="related">.*?(?=<section id="check"|<aside>)')
 # The version of a check's picture, on which its word and its claim are stamped.
 STAMP = r"\?v=\w{8}"
 # Another desk's verdict says which words it has rated.
 WORDING = rf'<p class="small">{MESSAGES["verdict.wording"]}.*?</p>'
+# That of the page's article.
+BYLINE = r'(?<=</div>\n<p class="said facts"><span>).*?(?=</span>)'
 NOTICES = r'<(div|p) class="notice">.*?</\1>'
 # How ClaimReview and the feed's titles tell of a change.
 CHANGES = "|".join(re.escape(words) for key, words in MESSAGES.items() if key.startswith("change."))
@@ -34,12 +36,13 @@ TOLD = (r'"dateModified": ?"[^"]*",', r'"correction": ?\{.*?\},', rf" – ({CHAN
         r'<p dir="auto"><strong>.*?</p>')
 # What belongs to one verdict: notices, replies, a review, dates and credit.
 OF_A_VERDICT = (NOTICES, r'<div class="objection".*?(?=</article>|</li>|<h2)', *TOLD, DATE,
-                r'(?<=</h3>)\s*<p class="small">.*?</p>', r"<small[ >].*?</small>",
+                r'(?<=</h3>)\s*<p class="small">.*?</p>', BYLINE, r"<small[ >].*?</small>",
                 r'"of the verdict[^\n]*', '"creativeWorkStatus": "Under review",')
 # A partner's verdict may be about other words now, or rest on one that is replaced.
-OF_THE_PARTNER = (r'<article[^\n]*Valley.*?</article>', r"<h2>(Checked by|One check).*?</h2>",
+OF_THE_PARTNER = (r'(<div class="verdicts">)?<article[^\n]*Valley.*?</article>\n(</div>)?',
+                  r"<h2>What .*? found</h2>",
                   r'<ul class="desks.*?</ul>', r'\{"desk": "Valley"[^\n]*',
-                  r"<p><strong>Valley.*?</p>.*?</p>", r'<p class="small">Cited.*?</p>',
+                  r"<p><strong>Valley.*?</p>.*?</p>", r'<p class="small">(Cited|Not cited).*?</p>',
                   r'<details id="cite">.*?</details>', " – Valley disagrees",
                   r'<small class="dissent".*?</small>')
 
@@ -202,7 +205,7 @@ def expect_blacked_out(before, after, name):
     expect_no_loss(before, after)
     words = MESSAGES["change.blacked-out"]
     told = (r'<div class="notice">[^\n]*blacked out.*?</div>', rf" · <b>{words}[^<]*</b>",
-            *TOLD, r"<updated>.*?</updated>", WORDING, " The desk made this copy[^<]*")
+            *TOLD, r"<updated>.*?</updated>", WORDING, " " + MESSAGES["saved.excerpt"])
     expect_same_texts(before, after, (*told, *name), ["/corrections/"])
 
 

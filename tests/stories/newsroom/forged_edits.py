@@ -46,7 +46,7 @@ class Edit:
         page = self.page
         for id, other_id in zip(self.ids, other.ids, strict=True):
             page = page.replace(id, other_id)
-        now, heading, past = page.partition(MESSAGES["claim.past"])
+        now, heading, past = page.partition('<section id="history">')
         if field:
             now = now.replace(HONEST[field], FORGED[field])
             now = now.replace(HONEST[field].title(), FORGED[field].title())

@@ -31,7 +31,7 @@ static void *say_one_check(void *out)
 {
     struct web_html html = {.out = out, .language = web_language_find("de")};
 
-    WEB_HTML(&html, "{}", WEB_SAY("claim.checks", web_count(1)));
+    WEB_HTML(&html, "{}", WEB_SAY("tree.count", web_count(1)));
     assay_buffer_add_byte(out, 0);
     return NULL;
 }
@@ -50,7 +50,7 @@ static void threads_share_the_first_use(void **state)
     }
     for (size_t i = 0; i < COUNT; i++) {
         assert_int_equal(pthread_join(threads[i], NULL), 0);
-        assert_string_equal((const char *)out[i].data, "Eine Prüfung");
+        assert_string_equal((const char *)out[i].data, "Eine Quelle");
         assay_buffer_clear(&out[i]);
     }
 }
@@ -98,8 +98,8 @@ static void dates_and_numbers_follow_the_language(void **state)
     expect("en", web_date(assay_bytes_of("2025")), "2025");
     expect("xx", web_day(0), "1 January 1970");
     expect("en", web_day(ASSAY_NUMBER_MAX), "?");
-    expect("de", WEB_SAY("claim.checks", web_count(1234)), "1.234 Prüfungen");
-    expect("de", WEB_SAY("claim.checks", web_count(1)), "Eine Prüfung");
+    expect("de", WEB_SAY("tree.count", web_count(1234)), "1.234 Quellen");
+    expect("de", WEB_SAY("tree.count", web_count(1)), "Eine Quelle");
 }
 
 static void counts_choose_the_same_forms_as_in_javascript(void **state)
