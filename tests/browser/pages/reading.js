@@ -38,7 +38,7 @@ async function checkClaims(page, { ledger, ids }) {
   });
   await check("members appear by role, and drafts not at all", async () => {
     await page.goto(`claim/${ids.post}/`);
-    await has(page, "article", /by a fact-checker · approved by an editor/);
+    await has(page, "main header", /by a fact-checker · approved by an editor/);
     assert.ok(await page.$eval("figure img", (img) => img.naturalWidth));
     for (const path of [`team/${ids.Valley}/`, `claim/${ids.hindi}/`, ""]) {
       const html = await (await page.request.get(`/${path}`)).text();
@@ -51,11 +51,11 @@ async function checkClaims(page, { ledger, ids }) {
     assert.deepEqual(await page.$eval("h1 .claim", read), [ARABIC, "ar", true]);
     await page.goto(`claim/${ids.hindi}/`);
     assert.deepEqual(await page.$eval("h1 .claim", read), [HINDI, "hi", false]);
-    await has(page, "article", /भ्रामक Counts as misleading/);
+    await has(page, "main header", /भ्रामक.*Counts as misleading/);
   });
   await check("German pages lead to German pages", async () => {
     await page.click("text=Deutsch");
-    await page.click("article h3 a");
+    await page.click("main header a[href*=team]");
     await page.waitForURL(`de/team/${ids.Coast}/`);
     await has(page, "main header", /checks@coast.example/);
     await has(page, "aside", /Korrekturen.*95%/);
@@ -87,14 +87,15 @@ async function checkChanges(page, { ledger, as, ids }) {
     await has(page, "h1", /^Verdict retracted/);
     await has(page, ".struck", /Retracted on.*The timetable was old/);
     await screenshot(page, "retracted");
+    await page.click("#history summary");
     await page.click(".way a:has-text('published')");
     await page.waitForURL(/as_of/);
     await has(page, "main > .notice, h1", /page as of .* True The ferry/);
     assert.match(await page.title(), /^As of .*: True/);
     await screenshot(page, "as-of");
-    await page.click("text=as of a day");
+    await page.click("#history summary");
     await page.fill("[name=day]", "2001-01-01");
-    await page.click("aside form button");
+    await page.click("#history form button");
     await page.waitForURL(/as_of=2001-01-01T23/);
     await has(page, "h1", /No such page on that day/);
     await page.goto(`card/${ferry}/?as_of=${second}`);

@@ -31,7 +31,7 @@ async function checkVerdicts(browserPage, { url, ledger, as }) {
       ...["verdict", "add", claim, "--rests-on", first],
       ...["--rating=false", "--rationale=As Harbor found."],
     );
-    await says(page, /^ False – .*One check, repeated by one desk/);
+    await says(page, /^ False – .*What 2 desks found.*Repeats the check by Harbor/);
   });
   await check("a response and a review are shown", async () => {
     as("Valley")("challenge", first, "--reason=We meant night fares.");
@@ -70,7 +70,7 @@ async function checkDesks({ url, ledger, as, ids }) {
     await runBesideServer(ledger, ...words);
     await says(page, /The site 127.0.0.1\S* confirmed on/);
     await says(`${url}teams/`, /Coast.*Harbor.*Valley.*name confirmed by/);
-    await says(`${url}claim/${ids.usual}/`, /How it came about.*name confirmed by/);
+    await says(`${url}claim/${ids.usual}/`, /What happened when.*name confirmed by/);
   });
   await check("a revoked key is listed, and its verdict is gone", async () => {
     const { grants } = ledger.json("team", "show", ids.Valley);

@@ -144,13 +144,12 @@ await check("an edited source takes the place of the old one", async () => {
   harbor("retract", first, "--reason=Edited.");
   const second = addSource(claim, "dyke", "--note=Page 2.");
   assert.match(await treeOf(claim), /^2 sources (?!.*Not cited).*About dyke dyke.example Page 2\./);
-  const uncited = addSource(claim, "third");
-  assert.match(await treeOf(claim), /About third third.example Not cited in the verdict\.$/);
-  harbor("retract", uncited, "--reason=It says nothing new.", "--erase");
   assert.doesNotMatch(ledger.run("chain", claim, "--brief"), /not cited/);
   harbor("retract", second, "--reason=It is outdated.");
   assert.match(await treeOf(claim), /^One source .* dyke\.example Harbor .* It is outdated\.$/);
   assert.doesNotMatch(await htmlOf(claim), /Edited\./);
+  addSource(claim, "third");
+  assert.match(await treeOf(claim), /About other other.example Against .* third.example Not cited in the verdict\./);
 });
 
 for (const [name, remove] of Object.entries({
