@@ -69,7 +69,7 @@ export async function checkEveryText({ browser, page, node, ledger, ids }) {
     assert.equal(await checkAt(page, address("bridge")), "passed");
     assert.match(await page.innerText(".check-summary"), /not the history/);
     assert.match(await page.innerText("[data-step=finding]"), /Humbug/);
-    assert.match(await page.innerText(".notice"), /corrected.*wrong speaker/s);
+    assert.match(await page.innerText("main header"), /Claim corrected.*wrong speaker/s);
     assert.match(await page.textContent(".tree"), /It may be an excerpt/);
     assert.equal(await page.locator(".tree > li:not(.struck)").count(), 3);
     await screenshot(page, "bridge");
