@@ -94,7 +94,7 @@ def the_credit_stays(folder, _):
     moved = desk.add_verdict(claim, *article, "https://d.example/2", "--publish", by="harbor")
     site = site_of(desk)
     page = re.sub("<.*?>", "", (site / "claim" / claim / "index.html").read_text("utf-8"))
-    same(re.findall("· by .*", page), ["· by B. Ito · approved by an editor (C. Okafor)"] * 2)
+    same(re.findall(r"· by .*\)", page), ["· by B. Ito · approved by an editor (C. Okafor)"] * 2)
     now = desk.json("chain", claim)["verdicts"][0]
     same([now["record"]["speaker"]["is_root"], now["signoffs_count"]], [True, 0])
     same([now["credit"]["record"]["id"], len(now["credit"]["endorsements"])], [verdict, 1])

@@ -250,7 +250,7 @@ await check("black-outs keep the date, the feed's id and what others said", asyn
   }
   const text = await shows(claim, "False – Claim: █ █");
   await screenshot(page, "time-blacked-out");
-  assert.match(text, /blacked out words in this check on 7 January[^]*repeated by one desk[^]*5 January 2024 ·[^]*Too short/);
+  assert.match(text, /blacked out words in this check on 7 January[^]*Repeats the check by Far[^]*5 January 2024 ·[^]*Too short/);
   assert.doesNotMatch(text, /retracted|withdr[ae]w|corrected|reworded|Changed|Tim /);
   assert.equal(text.match(/Far blacked out words$/gm).length, 2);
   const entries = (await get("feed.atom")).split("<entry>").filter((each) => each.includes("the dam"));

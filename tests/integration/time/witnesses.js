@@ -89,7 +89,7 @@ await check("a backdated verdict is exposed", async () => {
   assert.deepEqual([of(late.verdict).dating, of(late.capture).dating, standing], ["late", "late", "single"]);
   assert.match(text, /is only the desk's own statement/);
   assert.equal(await checkAt(page, pageOf(late)), "passed");
-  assert.match(await page.innerText(".verdicts .notice"), /no witness had it then/);
+  assert.match(await page.innerText("article .notice"), /no witness had it then/);
   await axe(page);
   await screenshot(page, "time-backdated");
   await page.setViewportSize({ width: 390, height: 800 });
@@ -103,8 +103,8 @@ await check("a backdated verdict is exposed", async () => {
     await page.press("#check a", "Enter");
     return (await page.waitForSelector(".check-result[data-outcome]")).getAttribute("data-outcome");
   };
-  assert.equal(await lie(".verdicts .notice", (notice) => notice.remove()), "open");
-  assert.equal(await lie(".verdicts .notice", (line) => (line.textContent = "Inland had this by 2017.")), "failed");
+  assert.equal(await lie("article .notice", (notice) => notice.remove()), "open");
+  assert.equal(await lie("article .notice", (line) => (line.textContent = "Inland had this by 2017.")), "failed");
 });
 
 await check("an imported check has no remark", async () => {
