@@ -205,8 +205,10 @@ export async function besideOthers({ harbor, inland, ann, ida, claim }) {
     await keys("Tab Tab Control+Enter", "judge.preview");
     await keyboard.insertText(`${site}timetable`);
     await keys("Enter", "error.stance");
-    await keys("Tab Tab Tab Enter");
+    await keys("Tab Tab Tab Enter", "passage.text");
+    await keys("Tab ArrowDown ArrowDown Control+Enter");
     await ida.reads("Winter timetable");
+    await ida.reads("The crossing takes 35 minutes.");
     await keys("?", "shortcuts.off");
     await ida.look("shortcuts");
     await keys("Escape 6 w");
