@@ -171,8 +171,7 @@ static enum cli_exit find_matches(struct choice *choice)
     return cli_context_err(search->context, err);
 }
 
-/* Proposes the claims with the most typed words, if that is more than half. A
- * sentence that differs in a number, a name or a "not" is another claim. */
+/* Proposes the claims with the most typed words. */
 static enum assay_err propose_similar(struct choice *choice)
 {
     const struct search_hits *hits = choice->similar;
@@ -189,8 +188,7 @@ static enum assay_err propose_similar(struct choice *choice)
         if (err != ASSAY_OK) {
             return err;
         }
-        if ((hit->differences & ~(unsigned)SEARCH_DIFFERS_WORD) == 0 &&
-            (hit->is_likely || 2 * keywords.found > keywords.count)) {
+        if (search_keywords_may_name(&keywords, hit)) {
             found[i] = keywords.found;
             most = found[i] > most ? found[i] : most;
         }

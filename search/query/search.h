@@ -62,6 +62,7 @@ struct search_query {
     /* As typed: words, "a phrase", prefix*, -without; or one web address. */
     struct assay_bytes words;
     bool is_typing; /* The last word may be unfinished. */
+    bool guesses;   /* search_or_similar may overlook a word: see keywords.h. */
     bool is_exact;  /* No other forms of the words, and no typing errors. */
     struct assay_bytes url;
     const struct assay_id *team; /* Wrote the claim, or has a verdict on it. */

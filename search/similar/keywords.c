@@ -418,3 +418,10 @@ enum assay_err search_keywords_count(struct assay_bytes typed,
     search_stemmers_clear(&words.stemmers);
     return err;
 }
+
+bool search_keywords_may_name(const struct search_keywords *keywords,
+                              const struct search_hit *hit)
+{
+    return (hit->differences & ~(unsigned)SEARCH_DIFFERS_WORD) == 0 &&
+           (hit->is_likely || 2 * keywords->found > keywords->count);
+}

@@ -34,4 +34,9 @@ enum assay_err search_keywords_count(struct assay_bytes typed,
                                      const struct assay_record *claim,
                                      struct search_keywords *keywords_out);
 
+/* Whether a similar claim may be the one that the words name: it has more than
+ * half of them, and differs in no number, name or "not". */
+bool search_keywords_may_name(const struct search_keywords *keywords,
+                              const struct search_hit *hit);
+
 #endif

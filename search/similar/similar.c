@@ -7,6 +7,7 @@
 #include "../words/words.h"
 #include "by_text.h"
 #include "formats/url/split.h"
+#include "keywords.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "store/handle.h"
@@ -291,6 +292,26 @@ static enum assay_err hand_over(enum assay_err err, struct search_hits *hits,
     return err;
 }
 
+/* A claim that lacks only a word such as "story" is no weak hit. */
+static enum assay_err raise_named(struct assay_bytes words,
+                                  struct search_hits *hits)
+{
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0; err == ASSAY_OK && i < hits->count; i++) {
+        struct search_hit *hit = &hits->list[i];
+        struct search_keywords keywords;
+
+        err = search_keywords_count(words, &hit->chain->item.row->record,
+                                    &keywords);
+        if (err == ASSAY_OK && keywords.conflict == 0 &&
+            search_keywords_may_name(&keywords, hit)) {
+            hit->closeness = SEARCH_CLOSE;
+        }
+    }
+    return err;
+}
+
 static enum assay_err find_similar(const struct asking *asking,
                                    const struct assay_id *except,
                                    struct search_hits **hits_out)
@@ -304,6 +325,10 @@ static enum assay_err find_similar(const struct asking *asking,
     }
     if (err == ASSAY_OK && hits->count == 0) {
         err = add_message(asking, except, hits);
+    }
+    if (err == ASSAY_OK && query->guesses &&
+        search_hits_count_strong(hits) == 0) {
+        err = raise_named(query->words, hits);
     }
     return hand_over(err, hits, hits_out);
 }
@@ -331,6 +356,7 @@ enum assay_err search_or_similar(struct store_view *view,
     const bool asks_model = is_first_page && !query->is_typing &&
                             is_sentence(query->words, MEANING_WORDS) &&
                             search_model_is_on(store_view_ledger(view));
+    const size_t words_min = query->guesses ? STATEMENT_WORDS : SENTENCE_WORDS;
     struct search_hits *hits = NULL;
     enum assay_err err = search_claims(view, asker, query, &hits);
     const bool is_whole = err == ASSAY_OK && hits->next[0] == '\0';
@@ -339,9 +365,8 @@ enum assay_err search_or_similar(struct store_view *view,
             ? is_whole && hits->count == 0
             : err == ASSAY_E_LIMIT && query->limit <= SEARCH_LIMIT_MAX;
 
-    if (has_nothing &&
-        (asks_model ||
-         (is_first_page && is_sentence(query->words, SENTENCE_WORDS)))) {
+    if (has_nothing && (asks_model || (is_first_page &&
+                                       is_sentence(query->words, words_min)))) {
         search_hits_free(hits);
         asking.has_searched = true;
         return find_similar(&asking, NULL, hits_out);

@@ -9,6 +9,7 @@
 #define UNIT_MAX 4
 
 #define ABBREVIATION_LEN 3
+#define DAY_DIGITS_MAX 2
 
 /* In UTF-8, accented letters begin with bytes from the first up to the second.
  */
@@ -60,6 +61,23 @@ bool search_unit_begins(struct assay_bytes text, size_t pos)
 
     return !goes_on && len > (has_digits ? 0 : 1) &&
            strstr(units, entry) != NULL;
+}
+
+size_t search_ordinal_ending_len(struct assay_bytes word)
+{
+    static const char *const endings[] = {"st", "nd", "rd", "th"};
+    size_t len = 0;
+
+    while (len < DAY_DIGITS_MAX && is_digit(assay_ascii_at(word, len))) {
+        len++;
+    }
+    for (size_t i = 0; len > 0 && i < COUNT(endings); i++) {
+        if (assay_ascii_is(assay_ascii_slice(word, len, word.len),
+                           endings[i])) {
+            return word.len - len;
+        }
+    }
+    return 0;
 }
 
 struct assay_bytes search_month_in_full(const char *language,

@@ -242,6 +242,8 @@ bool search_word_next(struct assay_bytes text, struct search_word *word)
         word->written =
             (struct assay_bytes){text.data + word->begin, pos - word->begin};
     }
+    word->len -= search_ordinal_ending_len(
+        (struct assay_bytes){(const uint8_t *)word->folded, word->len});
     word->folded[word->len] = '\0';
     return word->len > 0;
 }

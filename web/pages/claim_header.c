@@ -141,7 +141,7 @@ static void write_others(struct web_page *page, const struct store_chain *chain,
     if (others.count == 0 || chain->state != STORE_STATE_RATED) {
         return;
     }
-    WEB_HTML(html, "<ul class='desks'>");
+    WEB_HTML(html, "<ul class='desks' id='ratings'>");
     for (size_t i = 0; i < others.count; i++) {
         const struct store_chain_verdict *other = others.list[i];
 

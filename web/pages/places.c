@@ -8,7 +8,6 @@
 #include "formats/url/split.h"
 #include "parts.h"
 #include "protocol/reading/ascii.h"
-#include "protocol/rules/trace.h"
 #include "quote.h"
 
 #include <stdio.h>
@@ -152,7 +151,8 @@ void web_places_write(struct web_page *page, const struct store_chain *chain)
         const struct store_place *place = &chain->places[i];
 
         WEB_HTML(&page->html, "<figure><figcaption>");
-        if (assay_trace_quote(&place->place).len > 0) {
+        /* The words may be false, so their rating stands with them. */
+        if (web_quote_is_open(place, chain->claim.text)) {
             web_finding_badge(&page->html, &finding);
             WEB_HTML(&page->html, " {claim.said-in} ");
         }

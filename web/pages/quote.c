@@ -165,7 +165,7 @@ bool web_quote_write(struct web_page *page, const struct store_place *place,
     if (words.len > 0) {
         look_up(page, place, &lookup);
     }
-    if (words.len > 0 && (told.len == 0 || !assay_same_words(words, told))) {
+    if (web_quote_is_open(place, told)) {
         WEB_HTML(&page->html, "<blockquote dir='auto'>{}</blockquote>\n",
                  web_text(lookup.is_found ? lookup.passage.quote : words));
     }
@@ -181,6 +181,13 @@ bool web_quote_write(struct web_page *page, const struct store_place *place,
         web_witnesses_write(page, place->capture);
     }
     return is_usual;
+}
+
+bool web_quote_is_open(const struct store_place *place, struct assay_bytes told)
+{
+    const struct assay_bytes words = assay_trace_quote(&place->place);
+
+    return words.len > 0 && !assay_same_words(words, told);
 }
 
 bool web_quote_has_bytes(const struct store_place *place)

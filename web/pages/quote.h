@@ -14,6 +14,10 @@
 bool web_quote_write(struct web_page *page, const struct store_place *place,
                      struct assay_bytes told);
 
+/* Whether web_quote_write shows the words outside the fold. */
+bool web_quote_is_open(const struct store_place *place,
+                       struct assay_bytes told);
+
 /* Whether this node has the bytes of a place's saved page. */
 bool web_quote_has_bytes(const struct store_place *place);
 

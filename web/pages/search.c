@@ -124,6 +124,7 @@ void web_search_page(struct web_page *page)
         .spares_sources = true,
         .after = asked(page, "after"),
     };
+    query.guesses = !query.is_typing;
     query.limit = query.is_typing ? TYPING_COUNT : 0;
     (void)search_sort_by_name(asked(page, "sort"), &query.sort);
 

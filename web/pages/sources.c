@@ -77,13 +77,21 @@ struct citing {
     bool has_more;
 };
 
-static void add_citing(struct citing *citing, const struct store_item *verdict)
+static bool names_desk(const struct citing *citing, const struct store_item *of)
 {
     for (size_t i = 0; i < citing->count; i++) {
         if (assay_id_equal(&citing->verdicts[i]->validity.authority->team,
-                           &verdict->validity.authority->team)) {
-            return;
+                           &of->validity.authority->team)) {
+            return true;
         }
+    }
+    return false;
+}
+
+static void add_citing(struct citing *citing, const struct store_item *verdict)
+{
+    if (names_desk(citing, verdict)) {
+        return;
     }
     if (citing->count < CITING_MAX) {
         citing->verdicts[citing->count++] = verdict;
@@ -92,8 +100,9 @@ static void add_citing(struct citing *citing, const struct store_item *verdict)
     }
 }
 
-/* Beside one verdict, only that a source is not cited is news. */
-static void write_citing(const struct list *list,
+/* Beside one verdict, only that a source is not cited is news. Returns whether
+ * it has named the source's own desk. */
+static bool write_citing(const struct list *list,
                          const struct store_chain_source *source)
 {
     struct web_page *page = list->page;
@@ -126,7 +135,9 @@ static void write_citing(const struct list *list,
                      web_item_desk(page, citing.verdicts[i]));
         }
         WEB_HTML(html, "{}</p>", web_string(citing.has_more ? ", …" : ""));
+        return names_desk(&citing, &source->item);
     }
+    return false;
 }
 
 /* The article's desk is named at the top. */
@@ -171,6 +182,12 @@ static bool write_traces(struct web_page *page,
     return is_open;
 }
 
+static bool is_bare_link(const struct store_place *place)
+{
+    return place->place.url.len > 0 && !place->place.has_capture &&
+           !web_quote_is_open(place, ASSAY_BYTES_NONE);
+}
+
 /* Leaves the list item open. Returns whether readers must not miss it. The note
  * and quote of a traced source are about another claim. */
 static bool begin_source(const struct list *list,
@@ -189,8 +206,12 @@ static bool begin_source(const struct list *list,
         is_notable |= web_evidence_write(page, list->whole, &source->item,
                                          &source->place);
     }
-    write_citing(list, source);
-    write_adder(list, &source->item);
+    if (is_bare_link(&source->place)) {
+        WEB_HTML(&page->html, "<p class='small'>{tree.no-copy}</p>");
+    }
+    if (!write_citing(list, source)) {
+        write_adder(list, &source->item);
+    }
     is_notable |= write_traces(page, source);
     const size_t len = page->html.out->len;
 

@@ -104,7 +104,7 @@ await check("the parts stand in the order of an article", async () => {
   }
   assert.deepEqual(tops, [...tops].sort((a, b) => a - b));
   assert.equal(await reader.locator("main img").count(), 1);
-  assert.match(await textOf("main"), /Added by Valley Facts.*What other desks found Valley Facts Mostly false/);
+  assert.match(await textOf("main"), /No copy was saved\. Added by Valley Facts.*What other desks found Valley Facts Mostly false/);
   assert.doesNotMatch(await textOf("main"), /Added by Harbor/);
 });
 

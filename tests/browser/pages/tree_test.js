@@ -61,7 +61,7 @@ await check("the sample's origin follows the reasons, without scripts", async ()
   assert.match(await plain.innerText(".tree > li > p"), /^Origin The GenAI Divide .* mlq\.ai$/);
   assert.equal(await plain.locator(".tree > li > ul > li").count(), 3);
   const critique = plain.locator(`#${sample["study-critique"]}`);
-  assert.match(await critique.innerText(), /Cited by \w+ Desk \(sample\), \w+ Desk \(sample\)/);
+  assert.match(await critique.innerText(), /Cited by \w+ Desk \(sample\), \w+ Desk \(sample\)(?!.*Added by)/s);
   assert.match(await critique.innerText(), /Kevin Werbach/);
   assert.doesNotMatch(await critique.innerText(), /Rests on:/);
   await critique.locator("summary").click();
@@ -73,6 +73,20 @@ await check("the sample's origin follows the reasons, without scripts", async ()
     await fits(page);
     await screenshot(page, `tree-${key}`);
   }
+});
+
+await check("a reader finds the sample's checks by the words that name them", async () => {
+  for (const [key, words] of [["asml-magnets", "ASML magnet usage"], ["ai-roi-95", "95% AI ROI statistic"],
+    ["mountain-pass", "Mountain Pass permit story"]]) {
+    await page.goto(`${node.url}search/?q=${encodeURIComponent(words)}`);
+    assert.ok(await page.locator(`#found a[href*=${sample[key]}]`).first().isVisible(), words);
+    assert.match(await page.innerText("#found"), /^No exact match/);
+  }
+  for (const words of ["ASML ferry timetable", "59% AI ROI statistic"]) {
+    await page.goto(`${node.url}search/?q=${encodeURIComponent(words)}`);
+    assert.match(await page.innerText("#found"), /^No check found/, words);
+  }
+  await page.goto(urlOf(sample["ai-roi-95"]));
 });
 
 await check("a printed page has what the folds hold", async () => {
@@ -149,7 +163,7 @@ await check("an edited source takes the place of the old one", async () => {
   assert.match(await treeOf(claim), /^One source .* dyke\.example Harbor .* It is outdated\.$/);
   assert.doesNotMatch(await htmlOf(claim), /Edited\./);
   addSource(claim, "third");
-  assert.match(await treeOf(claim), /About other other.example Against .* third.example Not cited in the verdict\./);
+  assert.match(await treeOf(claim), /About other other.example No copy was saved\. Against .* third.example .*Not cited in the verdict\./);
 });
 
 for (const [name, remove] of Object.entries({
@@ -232,7 +246,7 @@ await check("a long list is folded, unless there is an objection in the fold", a
   const sources = Array.from({ length: 20 }, (_, i) => (
     { key: `s${i}`, stance: "context", url: `https://many.example/${i}` }));
   const ids = load(ledger, { claims: [{ key: "many", text: "Much was written.", sources }] });
-  assert.match(await treeOf(ids.many), /^20 sources (Context \S+ Added by \D+\. ){6}14 more sources$/);
+  assert.match(await treeOf(ids.many), /^20 sources (Context \S+ No copy was saved\. Added by \D+\. ){6}14 more sources$/);
   inland("challenge", ids.s19, "--reason=This one is forged.");
   assert.match(await treeOf(ids.many), /This one is forged/);
   await failsAfter(ids.many, () => {
@@ -248,7 +262,7 @@ await check("a successor beyond the first page keeps its side and note", async (
   rate(harbor, ids.paged, ids.s0);
   harbor("retract", ids.s0, "--reason=Edited.");
   harbor("source", "add", ids.paged, "--stance=refutes", "--url=https://paged.example/0", "--note=Page 2.");
-  assert.match(await treeOf(ids.paged, "open page"), /^Sources .*Against the claim paged\.example\/0 Page 2\. (Against|Context)/);
+  assert.match(await treeOf(ids.paged, "open page"), /^Sources .*Against the claim paged\.example\/0 Page 2\. No copy was saved\. Against/);
   assert.match(await htmlOf(ids.paged), /Page 2\./);
 });
 

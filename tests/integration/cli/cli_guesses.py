@@ -73,7 +73,8 @@ def peoples_spellings_find_the_sample(folder, start):
     link = re.search(r"https://fortune\S*_bhlid=\w+",
                      (SOURCE / "samples/rare-earths-thread/thread.txt").read_text())[0]
     for words, key in (("chips 14nm", "chips-14nm"), ("batteries 300Wh/kg", "battery-300"),
-                       ("export controls Nov 8", "effective-date"), (link, "ai-roi-95")):
+                       ("export controls Nov 8", "effective-date"),
+                       ("Nov. 8th export controls", "effective-date"), (link, "ai-roi-95")):
         same(ledger.json("chain", words)["claim"]["record"]["id"], ids[key])
         check(ids[key] in ledger.run("search", words, "--json"), words)
         same(ask(node, q=words)["hits"][0]["id"], ids[key])

@@ -11,7 +11,7 @@ import { captureOf, evidence } from "./evidence.js";
 import {
   excerpt, join, link, optional, required, signed, siteOf,
 } from "./page.js";
-import { quoteAt } from "./quote.js";
+import { isQuoteOpen, quoteAt } from "./quote.js";
 import { witnesses } from "./witnesses.js";
 
 /** @import { Body } from "../../body.js" */
@@ -94,7 +94,7 @@ export function places(page) {
   return [
     all.length > 0 && say("claim.where"),
     ...all.flatMap((place, index) => [
-      (place.textQuote ?? place).exact
+      isQuoteOpen(page, claim, place)
         ? required(page.findings.map((finding) =>
           join([finding, say("claim.said-in"), placeLink(page, place)])))
         : placeLink(page, place),

@@ -68,16 +68,25 @@ function spellingsOf(exact) {
 const inFold = (page, passage) =>
   [FOLD, page.say("quote.context"), passage, FOLD_END];
 
+/**
+ * Words that are the claim's own stand at the top, and here only in the fold.
+ * @type {(page: Page, record: SignedRecord, place: Body) => boolean}
+ */
+export function isQuoteOpen({ rules, claim }, record, place) {
+  const { exact } = place.textQuote ?? place;
+  return !!exact &&
+    !(record === claim && haveSameWords(exact, rules.bodyOf(claim)?.text));
+}
+
 /** @type {(page: Page, record: SignedRecord, index: number) => Item} */
 export function quoteAt(page, record, index) {
-  const body = page.rules.bodyOf(record);
-  const place = placesOf(body)[index];
+  const place = placesOf(page.rules.bodyOf(record))[index];
   const { exact } = place.textQuote ?? place;
   if (!exact) {
     return !!captureOf(page, place).record &&
       required(footLines(page, place, [""]));
   }
-  const isTold = record === page.claim && haveSameWords(exact, body?.text);
+  const isTold = !isQuoteOpen(page, record, place);
   /** @type {(words: Line, ...states: string[]) => Line[]} */
   const open = (words, ...states) =>
     [...(isTold ? [] : [words]), footLines(page, place, states)];

@@ -17,6 +17,7 @@ import { quoteAt } from "./quote.js";
 import { reachedSources, treeOf } from "./tree.js";
 import { witnesses } from "./witnesses.js";
 
+/** @import { Body } from "../../body.js" */
 /** @import { SignedRecord } from "../../record.js" */
 /** @import { Item, List, Page, Part } from "./page.js" */
 /** @import { Entry } from "./tree.js" */
@@ -37,33 +38,44 @@ function title(page, { source, isTraced }, hasBranch) {
 }
 
 /**
- * Names the desks in the order of their verdicts on the page.
- * @type {(page: Page, source: SignedRecord) => Item}
+ * Who cites a source, in the order of the verdicts, and who has added it.
+ * @type {(page: Page, source: SignedRecord, citing: SignedRecord[]) =>
+ *   string[]}
  */
-function citedBy(page, source) {
-  const { rules, say } = page;
-  const shown = page.current;
+function creditLines(page, source, citing) {
+  const { rules, say, current, article } = page;
+  const desks = citing.filter((each, i) =>
+    citing.findIndex((other) => rules.isSameTeam(other, each)) === i);
+  const listed = current.length > 1 ? desks.slice(0, CITING_MAX) : [];
+  const names = join([...listed.map((each) => page.deskName(each)),
+    desks.length > CITING_MAX && "…"], ", ");
+  const isUncited = current.length === 1 && citing.length === 0 &&
+    named(current[0], RELATION.cites).length > 0;
+  const isNamed = [...listed, ...article ? [article] : []]
+    .some((each) => rules.isSameTeam(each, source));
+  return [
+    ...(isUncited ? [say("tree.uncited")] : []),
+    ...(names ? [`${say("tree.cited-by")} ${names}`] : []),
+    ...(isNamed ? [] : [say("tree.by", { name: page.deskName(source) })]),
+  ];
+}
+
+/** @type {(page: Page, source: SignedRecord) => Item} */
+function credits(page, source) {
   /** @param {(cited: SignedRecord) => boolean} isMeant */
-  function lineFor(isMeant) {
-    const desks = shown
-      .filter((each) => page.held(named(each, RELATION.cites)).some(isMeant))
-      .filter((each, i, all) =>
-        all.findIndex((other) => rules.isSameTeam(other, each)) === i)
-      .map((each, i) => (i < CITING_MAX ? page.deskName(each) : "…"));
-    if (shown.length === 1) {
-      const citesAny = named(shown[0], RELATION.cites).length > 0;
-      return citesAny && desks.length === 0 ? [say("tree.uncited")] : [];
-    }
-    const names = desks.slice(0, CITING_MAX + 1).join(", ");
-    return names ? [`${say("tree.cited-by")} ${names}`] : [];
-  }
+  const linesFor = (isMeant) => creditLines(page, source, page.current
+    .filter((each) => page.held(named(each, RELATION.cites)).some(isMeant)));
   const lines =
-    lineFor((cited) => [cited, successorOf(page, cited)].includes(source));
+    linesFor((cited) => [cited, successorOf(page, cited)].includes(source));
   // A room follows only so many successors.
   return page.mayBeCut
-    ? anyOf(lines, lineFor((cited) => cited === source))
+    ? anyOf(lines, linesFor((cited) => cited === source))
     : required(...lines);
 }
+
+/** @param {Body} [body] */
+const isBareLink = ({ url, capture, exact, textQuote } = {}) =>
+  !!url && !capture && !(textQuote?.exact ?? exact);
 
 /** @type {(page: Page, source: SignedRecord) => Item[]} */
 function ownDetails(page, source) {
@@ -93,9 +105,8 @@ function partOf(page, tree, entry) {
   const items = [
     title(page, entry, branch.some(({ isShown }) => isShown)),
     ...(entry.isTraced ? [] : ownDetails(page, source)),
-    citedBy(page, source),
-    !(page.article && page.rules.isSameTeam(source, page.article)) &&
-      page.say("tree.by", { name: page.deskName(source) }),
+    isBareLink(page.rules.bodyOf(source)) && page.say("tree.no-copy"),
+    credits(page, source),
     ...tracesInFold(page, source),
     ...objections(page, source),
     { parts: branch.map((each) => partOf(page, [], each)) },
