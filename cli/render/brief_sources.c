@@ -270,6 +270,22 @@ static bool can_open(const struct store_place *place)
            place->state != STORE_PLACE_BAD_BYTES;
 }
 
+/* The first that is quoted, else the first; NULL if none can be opened. */
+static const struct store_place *place_to_open(const struct cli_told *told)
+{
+    const struct store_place *first = NULL;
+
+    for (size_t i = 0; i < told->count; i++) {
+        const struct store_place *place = &told->list[i]->place;
+
+        if (can_open(place) && cli_place_is_quoted(place)) {
+            return place;
+        }
+        first = first == NULL && can_open(place) ? place : first;
+    }
+    return first;
+}
+
 static void write_command(struct cli_term *term, const char *label,
                           struct assay_bytes program,
                           const struct store_item *copy)
@@ -317,12 +333,11 @@ void cli_brief_open_command(struct cli_term *term, struct assay_bytes program,
                             const struct store_chain *chain,
                             const struct cli_told *told)
 {
-    for (size_t i = 0; i < told->count; i++) {
-        if (can_open(&told->list[i]->place)) {
-            write_command(term, "Open a source's copy: ", program,
-                          told->list[i]->place.capture);
-            return;
-        }
+    const struct store_place *best = place_to_open(told);
+
+    if (best != NULL) {
+        write_command(term, "Open a source's copy: ", program, best->capture);
+        return;
     }
     for (size_t i = 0; i < chain->place_count; i++) {
         if (can_open(&chain->places[i])) {

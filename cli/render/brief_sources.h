@@ -17,8 +17,9 @@ void cli_brief_sources(struct cli_term *term,
                        const struct store_source_tree *tree, size_t shown_max,
                        struct cli_told *told_out);
 
-/* Writes a line with the command that opens the first of those sources' copies
- * that is here, or else the claim's. program is how the command begins. */
+/* Writes a line with the command that opens a copy of one of those sources,
+ * a quoted one if possible, or else the claim's. program is how the command
+ * begins. */
 void cli_brief_open_command(struct cli_term *term, struct assay_bytes program,
                             const struct store_chain *chain,
                             const struct cli_told *told);

@@ -1,7 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "team_texts.h"
 
+#include "../report.h"
 #include "record_builder.h"
+
+#include <sys/stat.h>
+
+static bool is_file(const char *value)
+{
+    struct stat status;
+
+    return value != NULL && strcmp(value, "-") != 0 &&
+           stat(value, &status) == 0 && S_ISREG(status.st_mode);
+}
 
 /* Only an empty value removes a text. Empty standard input is refused, since
  * it may come from a command that has failed. */
@@ -13,6 +24,12 @@ static enum cli_exit read_text(const struct cli_args *args, const char *name,
     if (value != NULL && value[0] == '\0') {
         *text_out = assay_bytes_of(value);
         return CLI_DONE;
+    }
+    if (is_file(value)) {
+        cli_report("--%s takes the text itself, and %s is a file. To give its "
+                   "text, write: --%s - < FILE",
+                   name, value, name);
+        return CLI_USAGE;
     }
     return cli_builder_option(args, name, FMT_TEXT_LONG, text_out);
 }

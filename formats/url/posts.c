@@ -112,13 +112,15 @@ static const char anchors[] =
 /* A comment is another post than the one that it is under. */
 static const char comments[] = "comment_id|reply_comment_id|comment|reply";
 
-/* Parameters that say nothing about the page, beside those of compare.h. */
+/* Parameters that say nothing about the page, beside those of compare.h. One
+ * that names a page on any site, as "cmpid" and "ocid" do, must not be here: a
+ * saved copy is signed for every address of its page. */
 static const char idle[] =
     "amp|amp_js_v|amp_gsa|usqp|_rdc|_rdr|"
     "_bhlid|_hsenc|_hsmi|__hstc|__hssc|__hsfp|"
     "mkt_tok|ck_subscriber_id|vero_id|oly_anon_id|oly_enc_id|_ga|_gl|gbraid|"
     "wbraid|dclid|gad_source|srsltid|msclkid|twclid|ttclid|yclid|li_fat_id|"
-    "ref_url|smid|smtyp|ocid|cmpid|ncid|xtor|at_medium|at_campaign|wt_mc|"
+    "xtor|at_medium|at_campaign|wt_mc|"
     "guccounter|guce_referrer|guce_referrer_sig";
 
 struct kept {

@@ -36,9 +36,11 @@ struct date {
 
 struct byline {
     size_t name_count; /* Words with a capital, or of a script without any. */
-    size_t capital_count;
+    bool has_account;
     bool is_in_account; /* The last word is a part of "@ann_lee". */
-    bool has_separator; /* Behind the name's last word, before any number. */
+    bool is_in_date;
+    bool has_separator; /* Between the name and the date. */
+    bool has_lead_in;   /* Such as "Posted by". */
     struct date date;
 };
 
@@ -49,7 +51,22 @@ static bool has_any(struct assay_bytes text, const char *bytes)
 
 static bool has_separator(struct assay_bytes gap)
 {
-    return gap.len > 1 || has_any(gap, "\t\n");
+    return has_any(gap, ",|-\t\n") || assay_ascii_find(gap, 0, "·") < gap.len ||
+           assay_ascii_find(gap, 0, "•") < gap.len ||
+           assay_ascii_find(gap, 0, "–") < gap.len ||
+           assay_ascii_find(gap, 0, "—") < gap.len;
+}
+
+/* An emoji may deny what follows. */
+static bool has_symbol(struct assay_bytes gap)
+{
+    for (size_t pos = 0; pos < gap.len;) {
+        if (uc_is_general_category(assay_text_next(gap, &pos),
+                                   UC_CATEGORY_So)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Returns whether the word can be a part of a date. */
@@ -93,6 +110,7 @@ static bool take_name_word(struct byline *byline,
     const bool is_first = byline->name_count == 0;
 
     if (search_word_is_in(word, is_first ? before_names : in_names)) {
+        byline->has_lead_in |= is_first;
         return true;
     }
     /* Not "On Monday" or "After Easter". */
@@ -102,8 +120,8 @@ static bool take_name_word(struct byline *byline,
         return false;
     }
     *byline = (struct byline){.name_count = byline->name_count + 1,
-                              .capital_count =
-                                  byline->capital_count + uc_is_upper(first)};
+                              .has_account = byline->has_account,
+                              .has_lead_in = byline->has_lead_in};
     return byline->name_count <= NAME_WORDS_MAX;
 }
 
@@ -114,35 +132,43 @@ static bool take_word(struct byline *byline, struct assay_bytes gap,
     const bool is_clock =
         assay_ascii_is(gap, ":") && byline->date.number_count > 0;
 
-    if (!is_clock && has_any(gap, ":;?!\"")) {
+    if ((!is_clock && has_any(gap, ":;?!\"")) || has_symbol(gap)) {
         return false;
     }
     byline->is_in_account =
         has_any(gap, "@") || (byline->is_in_account && !has_any(gap, " \t\n"));
     byline->date.has_clock |= is_clock;
-    byline->has_separator |=
-        byline->date.number_count == 0 && has_separator(gap);
+    /* As in "Theresa May, 3 March". */
+    if (byline->is_in_date && byline->date.has_month &&
+        byline->date.number_count == 0 && has_separator(gap)) {
+        byline->name_count++;
+        byline->is_in_date = false;
+    }
+    byline->has_separator |= !byline->is_in_date && has_separator(gap);
     if (byline->is_in_account) {
+        byline->has_account = true;
+        byline->is_in_date = false;
         byline->date = (struct date){.number_count = 0};
         return true;
     }
-    return ((byline->name_count > 0 || byline->has_separator) &&
-            take_date_word(&byline->date, word)) ||
-           take_name_word(byline, word);
+    byline->is_in_date = (byline->name_count > 0 || byline->has_account) &&
+                         take_date_word(&byline->date, word);
+    return byline->is_in_date || take_name_word(byline, word);
 }
 
+/* One word before a date may be a heading, and words that run on into a date
+ * may begin a sentence. */
 static bool is_complete(const struct byline *byline)
 {
     const struct date *date = &byline->date;
+    const bool is_in_numbers = date->number_count >= DATE_NUMBERS;
     const bool has_date =
-        date->number_count >= DATE_NUMBERS ||
-        (date->number_count > 0 && (date->has_month || date->has_clock ||
-                                    (date->has_span && byline->has_separator)));
+        is_in_numbers ||
+        (date->number_count > 0 &&
+         (date->has_month || date->has_clock || date->has_span));
 
-    if (byline->is_in_account) {
-        return byline->capital_count > 1;
-    }
-    return has_date && (byline->has_separator || byline->capital_count > 1);
+    return has_date && (byline->has_account || byline->name_count > 1) &&
+           (byline->has_separator || byline->has_lead_in || is_in_numbers);
 }
 
 static bool is_byline(struct assay_bytes lines)
@@ -158,8 +184,10 @@ static bool is_byline(struct assay_bytes lines)
         }
         end = word.end;
     }
-    return is_complete(&byline) &&
-           !has_any(assay_ascii_slice(lines, end, lines.len), ",:;?!\"-");
+    const struct assay_bytes rest = assay_ascii_slice(lines, end, lines.len);
+
+    return is_complete(&byline) && !has_any(rest, ",:;?!\"-") &&
+           !has_symbol(rest);
 }
 
 size_t search_byline_len(struct assay_bytes text)

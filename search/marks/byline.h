@@ -5,7 +5,7 @@
  *
  * A byline ends with its line, though it has no full stop. The first half of a
  * wrapped sentence must not pass for one, since it may deny the second. So a
- * byline has nothing but a name, and then a date or the name of an account.
+ * byline has nothing but a name or an account, and a date set apart from it.
  */
 #ifndef ASSAY_SEARCH_MARKS_BYLINE_H
 #define ASSAY_SEARCH_MARKS_BYLINE_H

@@ -9,11 +9,12 @@
 #ifndef ASSAY_WEB_PAGES_ARTICLE_H
 #define ASSAY_WEB_PAGES_ARTICLE_H
 
-#include "store/chain/chain.h"
+#include "../html/layout.h"
 
-/* The leading verdict, or else the only one that counts. NULL if there is none,
- * or if another verdict of its desk counts, too. */
+/* On a desk's own site, its leading verdict; in any other room, the only one
+ * that counts. NULL if there is none, or if its desk has a second that counts.
+ */
 const struct store_chain_verdict *
-web_article_verdict(const struct store_chain *whole);
+web_article_verdict(struct web_page *page, const struct store_chain *whole);
 
 #endif

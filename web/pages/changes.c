@@ -93,7 +93,8 @@ void web_changes_write_note(struct web_page *page,
                             const struct store_chain *whole,
                             struct assay_bytes note)
 {
-    const struct store_chain_verdict *article = web_article_verdict(whole);
+    const struct store_chain_verdict *article =
+        web_article_verdict(page, whole);
 
     if (article == NULL ||
         !assay_bytes_equal(note, store_history_of(whole, article).text)) {

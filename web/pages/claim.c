@@ -58,14 +58,16 @@ static void begin(struct web_page *page, const struct store_chain *chain)
 }
 
 /* Three verdicts fit across the page, two beside its rail. */
-static bool needs_full_width(const struct store_chain *chain)
+static bool needs_full_width(struct web_page *page,
+                             const struct store_chain *chain)
 {
     struct web_verdict_walk walk = {.whole = chain};
     size_t count = 0;
     while (web_verdict_next_current(&walk)) {
         count++;
     }
-    return web_article_verdict(chain) == NULL && (count == 3 || count > 4);
+    return web_article_verdict(page, chain) == NULL &&
+           (count == 3 || count > 4);
 }
 
 static void write_finding(struct web_page *page,
@@ -155,7 +157,7 @@ void web_claim_page(struct web_page *page, const struct store_chain *chain)
 void web_claim_write(struct web_page *page, const struct store_chain *chain)
 {
     web_claim_notices_write_state(page, chain);
-    if (needs_full_width(chain)) {
+    if (needs_full_width(page, chain)) {
         write_finding(page, chain);
         WEB_HTML(&page->html, "<div class='columns'><div>\n");
     } else {

@@ -43,22 +43,23 @@ static void write_topics(struct web_page *page,
     WEB_HTML(&page->html, "</p>\n");
 }
 
-static void write_headline(struct web_page *page,
-                           const struct store_chain_verdict *article)
+static void write_review(struct web_page *page,
+                         const struct assay_review *review)
 {
-    const struct assay_review *review = &article->item.review;
-    struct web_html *html = &page->html;
-
     if (review->is_open) {
-        WEB_HTML(html, "<div class='notice'><b>{}</b>",
+        WEB_HTML(&page->html, "<div class='notice'><b>{}</b>",
                  WEB_SAY("verdict.review", web_day(review->time_s)));
         web_part_prose(page, review->reason);
-        WEB_HTML(html, "</div>\n");
+        WEB_HTML(&page->html, "</div>\n");
     }
-    if (article->verdict.headline.len > 0) {
+}
+
+static void write_headline(struct web_html *html,
+                           const struct assay_verdict *verdict)
+{
+    if (verdict->headline.len > 0) {
         WEB_HTML(html, "<p class='headline' dir='auto' lang='{}'>{}</p>\n",
-                 web_text(article->verdict.lang),
-                 web_text(article->verdict.headline));
+                 web_text(verdict->lang), web_text(verdict->headline));
     }
 }
 
@@ -172,18 +173,23 @@ void web_claim_header_write(struct web_page *page,
                             const struct store_chain *chain)
 {
     const struct store_chain_verdict *lead = chain->summary.lead;
-    const struct store_chain_verdict *article = web_article_verdict(chain);
+    const struct store_chain_verdict *article =
+        web_article_verdict(page, chain);
+    const struct store_chain_verdict *own = article != NULL ? article : lead;
     struct web_html *html = &page->html;
 
     begin(page, lead);
     write_topics(page, &chain->claim.topics);
+    if (own != NULL) {
+        write_review(page, &own->item.review);
+    }
     if (article != NULL) {
-        write_headline(page, article);
+        write_headline(html, &article->verdict);
         WEB_HTML(html, "<div class='rated'>");
     } else {
         WEB_HTML(html, "<div>");
     }
-    write_rater(page, chain, article != NULL ? article : lead);
+    write_rater(page, chain, own);
     write_claim(page, chain);
     WEB_HTML(html, "</div>\n");
     write_byline(page, chain, article);

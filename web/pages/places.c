@@ -126,41 +126,62 @@ void web_place_link(struct web_page *page, const struct store_place *place)
     write_position(page, &place->place);
 }
 
+/* Ends the caption, and adds the quote. */
+static void write_caption(struct web_page *page,
+                          const struct store_chain *chain,
+                          const struct store_place *place)
+{
+    const struct web_finding finding = web_finding_of(chain);
+
+    /* The words may be false, so their rating stands with them. */
+    if (web_quote_is_open(place, chain->claim.text)) {
+        web_finding_badge(&page->html, &finding);
+        WEB_HTML(&page->html, " {claim.said-in} ");
+    }
+    web_place_link(page, place);
+    WEB_HTML(&page->html, "</figcaption>\n");
+    web_quote_write(page, place, chain->claim.text);
+}
+
+/* The attribute tells the verifier which place it is. */
 void web_places_write_picture(struct web_page *page,
                               const struct store_chain *chain)
 {
     const struct store_place *first = web_evidence_first(page, chain);
 
-    if (first != NULL && chain->item.body == STORE_BODY_HELD) {
-        WEB_HTML(&page->html, "<figure id='picture'>");
-        web_evidence_write(page, chain, &chain->item, first);
-        WEB_HTML(&page->html, "</figure>\n");
+    if (first == NULL || chain->item.body != STORE_BODY_HELD) {
+        return;
     }
+    WEB_HTML(&page->html, "<figure id='picture' data-place='{}'>",
+             web_digits((uint64_t)(first - chain->places)));
+    web_evidence_write(page, chain, &chain->item, first);
+    if (chain->place_count == 1) {
+        WEB_HTML(&page->html, "<figcaption id='said'>");
+    } else {
+        WEB_HTML(&page->html, "<figcaption>");
+    }
+    write_caption(page, chain, first);
+    WEB_HTML(&page->html, "</figure>\n");
 }
 
 void web_places_write(struct web_page *page, const struct store_chain *chain)
 {
-    struct web_finding finding = web_finding_of(chain);
-    if (chain->place_count == 0 || chain->item.body != STORE_BODY_HELD) {
-        return;
-    }
     const struct store_place *at_top = web_evidence_first(page, chain);
+    size_t count = 0;
 
-    WEB_HTML(&page->html, "<h2 id='said'>{claim.where}</h2>\n");
-    for (size_t i = 0; i < chain->place_count; i++) {
+    for (size_t i = 0;
+         chain->item.body == STORE_BODY_HELD && i < chain->place_count; i++) {
         const struct store_place *place = &chain->places[i];
 
-        WEB_HTML(&page->html, "<figure><figcaption>");
-        /* The words may be false, so their rating stands with them. */
-        if (web_quote_is_open(place, chain->claim.text)) {
-            web_finding_badge(&page->html, &finding);
-            WEB_HTML(&page->html, " {claim.said-in} ");
+        if (place == at_top) {
+            continue;
         }
-        web_place_link(page, place);
-        WEB_HTML(&page->html, "</figcaption>\n");
-        web_quote_write(page, place, chain->claim.text);
-        if (place != at_top &&
-            !web_evidence_write(page, chain, &chain->item, place)) {
+        if (count++ == 0) {
+            WEB_HTML(&page->html, "<h2 id='said'>{claim.where}</h2>\n");
+        }
+        WEB_HTML(&page->html, "<figure><figcaption>");
+        write_caption(page, chain, place);
+        if (!web_evidence_write(page, chain, &chain->item, place)) {
             write_picture(page, chain, place);
         }
         WEB_HTML(&page->html, "</figure>\n");

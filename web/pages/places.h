@@ -14,8 +14,8 @@ void web_place_title(struct web_page *page, const struct store_place *place);
  * or the moment. */
 void web_place_link(struct web_page *page, const struct store_place *place);
 
-/* The picture or player of the first place that has one, for the top of the
- * page. The section below leaves it out. */
+/* The first place with a picture or player, for the top of the page. The
+ * section below leaves it out. */
 void web_places_write_picture(struct web_page *page,
                               const struct store_chain *chain);
 

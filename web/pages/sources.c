@@ -265,7 +265,7 @@ static size_t count_unfolded(const struct store_source_tree *tree)
 static void write_live(struct web_page *page, const struct store_chain *whole,
                        const struct store_source_tree *tree)
 {
-    const struct list list = {page, whole, web_article_verdict(whole)};
+    const struct list list = {page, whole, web_article_verdict(page, whole)};
     const size_t unfolded = count_unfolded(tree);
     const size_t rest = tree->live_count - unfolded;
 

@@ -85,7 +85,7 @@ static bool next_earlier(struct web_verdict_walk *walk)
 void web_verdicts_write(struct web_page *page, const struct store_chain *whole)
 {
     struct web_verdict_walk walk = {.whole = whole,
-                                    .first = web_article_verdict(whole)};
+                                    .first = web_article_verdict(page, whole)};
 
     if (walk.first != NULL && web_verdict_next(&walk)) {
         web_verdict_write_article(page, &walk);
@@ -98,6 +98,9 @@ void web_verdicts_write(struct web_page *page, const struct store_chain *whole)
         WEB_HTML(&page->html, "<h2>{}</h2>\n",
                  WEB_SAY("claim.found", web_count(whole->joint.team_count)));
     }
+    if (whole->joint.repeat_count > 0) {
+        WEB_HTML(&page->html, "<p class='said'>{claim.repeats}</p>\n");
+    }
     write_side_by_side(page, whole, NULL);
     write_more(page, whole);
 }
@@ -105,7 +108,8 @@ void web_verdicts_write(struct web_page *page, const struct store_chain *whole)
 void web_verdicts_write_others(struct web_page *page,
                                const struct store_chain *whole)
 {
-    const struct store_chain_verdict *article = web_article_verdict(whole);
+    const struct store_chain_verdict *article =
+        web_article_verdict(page, whole);
 
     if (article != NULL) {
         const struct web_section section =

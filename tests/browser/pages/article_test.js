@@ -55,6 +55,8 @@ await page.setContent(`<p style="font: 40px sans-serif">${SAID}`);
 save("post.png", await page.screenshot({ clip: { x: 0, y: 0, width: 390, height: 240 } }));
 ids.full = publish("The bridge is shut until 2029.", "--capture", harbor.run("capture", "post.png"),
   "--show=picture");
+ids.full = harbor.run("claim", "correct", ids.full, "--add-place", "--capture", post, "--quote", SAID,
+  "--publish").split("\n")[0];
 ids.theirs = harbor.run("claim", "add", "--text=The ferry is free.");
 harbor.run("export", "--all", "-o", "harbor.assay");
 valley.run("trust", "add", harbor.team);
@@ -104,14 +106,39 @@ await check("the parts stand in the order of an article", async () => {
   }
   assert.deepEqual(tops, [...tops].sort((a, b) => a - b));
   assert.equal(await reader.locator("main img").count(), 1);
+  assert.match(await textOf("#picture"), /^Picture Saved on/);
   assert.match(await textOf("main"), /No copy was saved\. Added by Valley Facts.*What other desks found Valley Facts Mostly false/);
   assert.doesNotMatch(await textOf("main"), /Added by Harbor/);
 });
 
-await check("another desk's article doesn't pass for the site's own", async () => {
+await check("another desk's verdict is an article only in a room without a desk", async () => {
   await reader.goto(urlOf("theirs"));
-  assert.match(await textOf("main header"), /costs nothing Another desk, Valley Facts, rates this claim: True/);
-  assert.match(await reader.getAttribute("header a:text('About the desk')", "href"), new RegExp(valley.team));
+  assert.match(await textOf("main"), /^Fact check Another desk, Valley Facts, .* What one desk found Valley Facts/);
+  const neutral = newLedger("neutral");
+  [harbor, valley].forEach(({ team }) => neutral.run("trust", "add", team));
+  for (let i = 0; i < 100; i++) {
+    valley.run("verdict", "add", ids.full, "--rating=true", `--rationale=Reason ${i}.`, "--beside", "--yes");
+  }
+  valley.run("export", "--all", "-o", "many.assay");
+  neutral.run("import", "many.assay");
+  const room = await startNode(neutral);
+  assert.equal(await checkAt(page, `${room.url}claim/${ids.theirs}/`), "passed");
+  assert.match(await page.innerText("main header"), /costs nothing\s+Valley Facts rates the following claim/);
+  await page.goto(`${room.url}claim/${ids.full}/`);
+  assert.match(await checkAt(page, await page.$eval("a[href*=after]", ({ href }) => href)), /^open/);
+  assert.equal(await page.locator(".rated").count(), 0, "the rest of a long list passes for the finding");
+  await room.stop();
+});
+
+await check("a review stands at the top also beside a second verdict of the desk", async () => {
+  const claim = harbor.run("claim", "add", "--text=The pier is long.");
+  for (const reason of ["One.", "[a]: https://a.example/"]) {
+    const id = harbor.run("verdict", "add", claim, "--rating=false", "--rationale", reason, "--beside", "--yes",
+      "--markdown");
+    harbor.run("verdict", "review", id, "--reason=New figures.");
+  }
+  assert.equal(await checkAt(page, `${node.url}claim/${claim}/`), "passed");
+  assert.match(await page.innerText("main header"), /^Fact check\s+Under review/);
 });
 
 for (const name of Object.keys(ids)) {

@@ -70,7 +70,7 @@ for (const [name, expected] of Object.entries({
   disputed: /by a tenth, not by half Harbor Desk rates the following claim: False Burglaries have.*Valley Facts disagrees Mostly true$/,
   agreed: /a scam Harbor Desk rates the following claim: False Call.*Valley Facts agrees False$/,
   close: /Harbor Desk rates the following claim: Misleading The.*Valley Facts rates it Mostly false$/,
-  theirs: /^Fact check Another desk, Valley Facts, rates this claim: True The school.*Check the signatures$/,
+  theirs: /^Fact check Another desk, Valley Facts, rates this claim: True The school.*Valley Facts rates it True$/,
   repeated: /Harbor Desk rates the following claim: False Tap.*Based on the check by Valley Facts False$/,
 })) {
   await check(`the first screen says who found what: ${name}`, async () => {

@@ -76,5 +76,9 @@ export async function changeDesk(url) {
       attempt("flattened", element, wrapped("p", ...element.childNodes));
     }
   }
+  const check = page.querySelector("#check");
+  for (const added of [wrapped("p", text("Never.")), text("Never."), page.querySelector(".reasons")]) {
+    attempt("continued", check, added.cloneNode(true), check.cloneNode(true));
+  }
   return { honest, count, missed };
 }

@@ -330,6 +330,15 @@ def a_source_from_a_file_tells_its_state(folder, _):
     says(seen(desk, claim), f"{source[:15]} is taken down")
 
 
+def the_copy_to_open_is_a_quoted_one(folder, _):
+    desk = new_desk(folder, "harbor")
+    claim = desk.add_claim(CLAIM)
+    for name, *quote in (["map"], ["times", "--quote", "times"], ["plan"]):
+        desk.run("source", "add", claim, "--stance", "context", *quote,
+                 "--capture", desk.write(f"{name}.txt", f"The {name} of it."))
+    same(opened(folder, brief(desk, claim)), "The times of it.")
+
+
 def a_cited_source_shows_its_quote_and_state_once(folder, start):
     desk = new_desk(folder, "harbor")
     claim, page = desk.add_claim(CLAIM), "It takes 35 minutes."
@@ -419,5 +428,6 @@ main([the_samples_fit_a_screen, only_a_terminal_gets_it_unasked, changes_are_tol
       a_withdrawn_copy_gets_no_tick, parts_are_all_counted,
       a_proof_that_unfolds_is_told_in_full, drafts_are_marked, damage_is_told,
       a_source_from_a_file_tells_its_state, a_joined_claims_sources_are_told,
+      the_copy_to_open_is_a_quoted_one,
       a_cited_source_shows_its_quote_and_state_once, long_quotes_are_cut,
       a_large_check_fits, a_desks_words_stay_its_own])

@@ -86,6 +86,14 @@ def peoples_spellings_find_the_sample(folder, start):
         ledger.run("chain", words, code=2)
 
 
+def a_parameter_that_may_name_a_page_counts(folder, _):
+    desk = new_desk(folder)
+    for name in "cmpid", "ocid", "ncid", "smid", "ref_url":
+        desk.run("claim", "add", "--text", f"The firm has no {name}.", "--url", f"https://reg.example/c?{name}=1")
+        desk.run("chain", f"https://reg.example/c?{name}=1&_bhlid=7")
+        desk.run("chain", f"https://reg.example/c?{name}=2", code=2)
+
+
 def similar_speakers_are_suggested(folder, _):
     desk = new_desk(folder)
     for number, name in enumerate(["Pat O'Hara (@pat)"] * 2 + ["Robin Birchwood"]):
@@ -127,4 +135,5 @@ def json_says_how(folder, _):
 
 
 main([conflicting_words_only_list, a_denial_of_the_sample_lists_its_claim,
-      peoples_spellings_find_the_sample, similar_speakers_are_suggested, json_says_how])
+      peoples_spellings_find_the_sample, a_parameter_that_may_name_a_page_counts,
+      similar_speakers_are_suggested, json_says_how])

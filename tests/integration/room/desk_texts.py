@@ -60,6 +60,7 @@ def a_wrong_text_changes_nothing(folder, _start):
     desk.refuses("16384", "team", "profile", "--name=Other", "--about=New.",
                  "--method", "a" * 16385, code=2)
     desk.refuses("--method", "team", "profile", "--method", "-", stdin="\n", code=2)
+    desk.refuses("--about - < FILE", "team", "profile", "--about", desk.write("about.md", "We."), code=2)
     same(desk.run("log"), before)
     desk.run("team", "profile", *(f"--{name}=" + "a" * 16384 for name in TEXTS))
 

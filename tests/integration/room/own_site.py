@@ -237,7 +237,7 @@ def a_language_is_one_file(folder, start):
     check(languages("--lang=ar", "--lang=pt-BR") == {"en", "ar", "pt-BR"}, "others")
     check("Latest checks" in (site / "pt-BR/index.html").read_text(), "no English")
     check("pt-BR" in room.attempt("site", str(site), "--lang=it").stderr, "no list")
-    for tag, own, one in (("it", {}, "What the desk found"), ("ru", {}, None),
+    for tag, own, one in (("it", {}, "What one desk found"), ("ru", {}, None),
                           ("nl", {"claim.found": "{count} redacties"}, None)):
         (files / f"{tag}.json").write_text(json.dumps({"language": tag, **own}))
         languages(f"--lang={tag}")

@@ -105,15 +105,18 @@ def any_space_is_an_ordinary_one(folder, _):
 def a_byline_is_no_part_of_the_next_sentence(folder, _):
     desk = new_desk(folder)
     claim = rate(desk, FERRY)
-    for line in ("Ann Lee · 3 March 2026", "Ann Lee @ann_lee · Mar 3", "Ann, 03.03.2026",
+    for line in ("Ann Lee · 3 March 2026", "Ann Lee @ann_lee · Mar 3", "Ann Lee, 03.03.2026",
                  "Ann Lee\n@ann\n·\n2h", "Ann Lee\nYesterday at 9:20 PM ·", "@ann · 3 days ago",
                  "Posted by Ann van Dam on March 3rd, 2026", "Theresa May – 3. März 2026\r",
-                 "Ann Lee 2026-03-03", "Ann Lee @ann", "Hello.\nThe Harbor Post | 3 March",
+                 "Ann Lee 2026-03-03", "Hello.\nThe Harbor Post | 3 March",
                  "Harbour Watch (Facebook), 12 October 2025", "ليلى حسن · 3 مارس 2026"):
         same((line, marks(desk, f"{line}\n{FERRY}")), (line, [("same", FERRY, claim)]))
     for line in ("Until March 3 2026", "Ann Lee denied on 3 March 2026", "On Monday, 3 March",
                  "Ann Lee, 3 March 2026:", "Ann Lee, 3 March 2026,", "Not True · 3 March 2026",
-                 "Ann Lee", "Unlike @ann", "Fewer Than 40", "Myth: 3 March 2026"):
+                 "Ann Lee", "Unlike @ann", "Fewer Than 40", "Myth: 3 March 2026",
+                 "Trump Falsely Claimed March 3", "Mayor Denies @bob", "Retracted Statement (3 March 2026)",
+                 "Except Sundays 9:00", "Starting Monday, March 3", "Satire · 2h", "Вранье · 3 марта 2026",
+                 "Ann Lee · 3 March 2026 ❌", "Ann Lee 🤥 3 March 2026"):
         same((line, degrees(desk, f"{line}\n{FERRY}")), (line, "related"))
 
 

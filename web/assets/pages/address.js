@@ -15,7 +15,7 @@ const TRACKING = new RegExp(
 const IDLE = new RegExp(
   "^(_bhlid|_hsenc|_hsmi|__hs(tc|sc|fp)|mkt_tok|ck_subscriber_id|vero_id|" +
     "oly_(anon|enc)_id|_g[al]|[gw]braid|(d|tw|tt|y)clid|gad_source|srsltid|" +
-    "msclkid|li_fat_id|ref_url|smid|smtyp|ocid|cmpid|ncid|xtor|wt_mc|" +
+    "msclkid|li_fat_id|xtor|wt_mc|" +
     "at_(medium|campaign)|guccounter|guce_referrer(_sig)?)=", "i");
 // As in formats/url/posts.c. A short number alone is a footnote.
 const ANCHOR = new RegExp(

@@ -119,9 +119,12 @@ export function comparer(proof, quotes, setting) {
     const shown = readPage(main);
     const { desk, lead } = main.querySelector("header")?.dataset ?? {};
     const positions = positionsOf(shown);
+    const place = main.querySelector("#picture")?.getAttribute("data-place");
+    const pictured = /^\d+$/.test(place ?? "") ? Number(place) : undefined;
     /** @param {number} count */
     function compare(count) {
-      const choices = JSON.stringify({ count, desk, lead, positions });
+      const choices =
+        JSON.stringify({ count, desk, lead, pictured, positions });
       return allowForCuts(match(expected(choices), shown), isLater);
     }
     const differences = compare(0);

@@ -18,7 +18,7 @@ import { element } from "./words.js";
 /** @import { Shown } from "./shown.js" */
 /** @import { Say } from "./words.js" */
 
-const COVERED = "h1, #to-texts, #texts";
+const COVERED = "h1, #to-texts, #texts, .reasons";
 const STEPS = ["read", "signatures", "authority", "page"];
 const SUBJECT = {
   passed: "result.desk",
@@ -56,7 +56,11 @@ const isCovered = ({ at }) =>
  * @param {Desk} desk
  */
 export function compareDesk(main, say, desk) {
-  const shown = readPage(main).filter(isCovered);
+  const all = readPage(main);
+  // What follows the texts would read as a part of the last one.
+  const next = all[all.findLastIndex(({ at }) => at.closest("#texts")) + 1];
+  const shown = all.filter((each) =>
+    isCovered(each) || (each === next && !each.at.matches("#check")));
   const misled = desk.texts.filter(({ name }) => {
     const target = main.ownerDocument.getElementById(name);
     return !target?.matches("#texts > h3") ||

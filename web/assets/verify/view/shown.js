@@ -132,7 +132,8 @@ function readBlock(at) {
   }
   if (at.matches("div.prose.reasons") && !at.matches(CONCEALING) &&
     classesOf(at, (name) => name !== "check-wrong") === "prose reasons") {
-    return [{ at, text: tidy([...at.childNodes].map(reasonsText).join("")) }];
+    const text = tidy([...at.childNodes].map(reasonsText).join(""));
+    return text ? [{ at, text }] : [];
   }
   if (isForeign(at) || markOf(at)) {
     return [{ at, text: marked("foreign") }];

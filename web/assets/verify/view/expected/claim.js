@@ -5,13 +5,12 @@ import { idOf } from "../../id.js";
 import { partsOf, surveyParts } from "../../rules/parts.js";
 import { jointOf } from "../../rules/standing.js";
 import { marked } from "../shown.js";
-import { firstEvidence } from "./evidence.js";
 import { header } from "./header.js";
 import { othersBeside, possibleLeads } from "./lead.js";
 import { stateNotices } from "./notices.js";
 import { objections } from "./objections.js";
 import { join, optional, required, signed } from "./page.js";
-import { places } from "./places.js";
+import { placeAtTop, places } from "./places.js";
 import { sources } from "./sources.js";
 import {
   currentVerdicts, earlierVerdicts, otherVerdicts, pastVerdicts,
@@ -54,7 +53,7 @@ const outside = (...names) =>
 export const expectedOn = (page) => [
   ...stateNotices(page),
   ...header(page),
-  firstEvidence(page),
+  ...placeAtTop(page),
   ...currentVerdicts(page),
   claimParts(page),
   ...sources(page),

@@ -106,7 +106,7 @@ function picture(page, place) {
  * A room may also show a claim's picture that its owner has released.
  * @type {(page: Page, record: SignedRecord, place: Body) => Option[]}
  */
-function shown(page, record, place) {
+export function waysToShow(page, record, place) {
   const { record: capture } = captureOf(page, place);
   const mayShow = place.show || record === page.claim;
   if (!capture || page.setting.isFile || !mayShow) {
@@ -121,21 +121,11 @@ function shown(page, record, place) {
 
 /** @type {(page: Page, record: SignedRecord, place: Body) => Item} */
 export function evidence(page, record, place) {
-  const options = shown(page, record, place);
+  const options = waysToShow(page, record, place);
   const excuses = [
     page.say("shown.absent"),
     page.say("shown.missing", { text: "ffmpeg" }),
   ];
   return options.length > 0 &&
     { options: [...options, { lines: [excuses] }, { lines: [] }] };
-}
-
-/**
- * The picture at the top is the first that the room can show.
- * @type {(page: Page) => Item}
- */
-export function firstEvidence(page) {
-  const options = placesOf(page.rules.bodyOf(page.claim))
-    .flatMap((place) => shown(page, page.claim, place));
-  return { options: [...options, { lines: [] }] };
 }

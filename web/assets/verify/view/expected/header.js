@@ -12,7 +12,6 @@ import { editNotices } from "./notices.js";
 import { join, link, optional, required, signed } from "./page.js";
 import { isUnsettled } from "./versions.js";
 
-/** @import { SignedRecord } from "../../record.js" */
 /** @import { Item, Page } from "./page.js" */
 
 const OTHERS_MAX = 3;
@@ -25,14 +24,15 @@ const asQuery = (text) =>
     return /[a-zA-Z0-9.-]/.test(letter) ? letter : `%${hex}`;
   }).join("");
 
-/** @type {(page: Page, article: SignedRecord) => Item[]} */
-function headline(page, article) {
-  const { rules, say } = page;
-  const review = rules.reviewOf(article);
+/** @type {(page: Page) => Item[]} */
+function headline(page) {
+  const { rules, say, article, lead } = page;
+  const own = article ?? lead;
+  const review = own && rules.reviewOf(own);
   return [
     review && say("verdict.review", { date: page.day(review.time) }),
     review && signed(rules.bodyOf(review)?.reason),
-    signed(rules.bodyOf(article)?.headline),
+    article && signed(rules.bodyOf(article)?.headline),
   ];
 }
 
@@ -47,7 +47,7 @@ function rater(page) {
   const count = outsideCount(rules, joint, page.setting.desk);
   const lines = othersBeside(rules, joint).map(({ verdict }) =>
     say("desk.another", { name: page.deskName(verdict) }));
-  const own = page.lead ?? (count === 0 && page.article);
+  const own = page.article ?? page.lead;
   if (own) return say("desk.leads", { name: page.deskName(own) });
   if (isPaged(page)) return optional([...lines, say("desk.others")]);
   if (count === 0) return false;
@@ -103,7 +103,7 @@ export function header(page) {
   return [
     required([search, signed].map((write) =>
       join([say("card.title"), ...topics.map(write)]))),
-    ...(article ? headline(page, article) : []),
+    ...headline(page),
     rater(page),
     { ...required(headlines), code: "headline" },
     join([

@@ -73,15 +73,15 @@ export function possibleLeads(rules, joint, desk) {
 /**
  * Which of the verdicts that count a page tells as an article, as in
  * web/pages/article.c.
- * @type {(rules: Rules, joint: Joint, current: SignedRecord[],
- *   lead?: SignedRecord) => SignedRecord | undefined}
+ * @param {import("./page.js").Page} page
  */
-export function articleOf(rules, joint, current, lead) {
+export function articleOf({ rules, joint, current, lead, setting }) {
   const [first, second] =
     current.filter((each) => !lead || rules.isSameTeam(each, lead));
-  return !second && onTodaysText(rules, joint).includes(first)
-    ? first
-    : undefined;
+  const isAlone = !setting.desk && joint.standing === "single" &&
+    joint.verdicts.every((each) => first && rules.isSameTeam(each, first));
+  const isCurrent = onTodaysText(rules, joint).includes(first);
+  return (lead || isAlone) && isCurrent && !second ? first : undefined;
 }
 
 /**

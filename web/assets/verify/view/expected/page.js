@@ -48,6 +48,7 @@ import { articleOf, possibleLeads } from "./lead.js";
  * @property {Witnessed[]} witnessed
  * @property {string} [desk] The id of the team whose site the page says it is.
  * @property {string} [lead] The id of the verdict with which it leads.
+ * @property {number} [pictured] The index of the place at the page's top.
  * @property {Position[]} positions Of its verdicts and sources, in their order.
  */
 
@@ -128,7 +129,8 @@ export class Page {
     /** The verdicts on the page that count. */
     this.current =
       this.verdicts.filter((each) => this.joint.verdicts.includes(each));
-    this.article = articleOf(rules, this.joint, this.current, this.lead);
+    /** @type {SignedRecord | undefined} */
+    this.article = articleOf(this);
     this.findings =
       this.lead ? [this.badge(this.lead)] : this.findingsOf(this.joint);
     const share = Math.floor(JOINED_LIST_MAX / this.joint.claims.length);

@@ -7,7 +7,7 @@ import { KIND, RELATION } from "../../kinds.js";
 import { named } from "../../payload.js";
 import { marked } from "../shown.js";
 import { momentWords } from "../words.js";
-import { captureOf, evidence } from "./evidence.js";
+import { captureOf, evidence, waysToShow } from "./evidence.js";
 import {
   excerpt, join, link, optional, required, signed, siteOf,
 } from "./page.js";
@@ -87,21 +87,41 @@ function picture(page, place) {
   return lines.length > 0 && optional(page.findings, lines);
 }
 
+/** @type {(page: Page, place: Body, index: number) => Item[]} */
+function caption(page, place, index) {
+  const { say, claim } = page;
+  return [
+    isQuoteOpen(page, claim, place)
+      ? required(page.findings.map((finding) =>
+        join([finding, say("claim.said-in"), placeLink(page, place)])))
+      : placeLink(page, place),
+    quoteAt(page, claim, index),
+    witnesses(page, captureOf(page, place).record),
+  ];
+}
+
+/**
+ * The place at the top is the first whose picture the room can show.
+ * @type {(page: Page) => Item[]}
+ */
+export function placeAtTop(page) {
+  const { pictured = -1 } = page.setting;
+  const place = placesOf(page.rules.bodyOf(page.claim))[pictured];
+  const options = place ? waysToShow(page, page.claim, place) : [];
+  return options.length > 0
+    ? [{ options }, ...caption(page, place, pictured)]
+    : [];
+}
+
 /** @type {(page: Page) => Item[]} */
 export function places(page) {
-  const { say, claim } = page;
-  const all = placesOf(page.rules.bodyOf(claim));
-  return [
-    all.length > 0 && say("claim.where"),
-    ...all.flatMap((place, index) => [
-      isQuoteOpen(page, claim, place)
-        ? required(page.findings.map((finding) =>
-          join([finding, say("claim.said-in"), placeLink(page, place)])))
-        : placeLink(page, place),
-      quoteAt(page, claim, index),
-      witnesses(page, captureOf(page, place).record),
+  const { say, claim, setting } = page;
+  const hasTop = placeAtTop(page).length > 0;
+  const items = placesOf(page.rules.bodyOf(claim)).flatMap((place, index) =>
+    (hasTop && index === setting.pictured ? [] : [
+      ...caption(page, place, index),
       evidence(page, claim, place),
       picture(page, place),
-    ]),
-  ];
+    ]));
+  return [items.length > 0 && say("claim.where"), ...items];
 }

@@ -221,8 +221,11 @@ const listOf = (page, verdicts) =>
 
 /** @type {(page: Page) => Item[]} */
 function heading({ rules, say, joint, claim }) {
-  const count =
-    new Set(joint.verdicts.map((each) => rules.authorOf(each)?.team)).size;
+  /** @param {SignedRecord[]} verdicts */
+  const teamsOf = (verdicts) =>
+    new Set(verdicts.map((each) => rules.authorOf(each)?.team)).size;
+  const own = joint.verdicts.filter((each) => !basisOf(rules, each)?.isRepeat);
+  const count = teamsOf(joint.verdicts);
   if (count === 0) {
     const { isRated, isCut } = surveyParts(rules, claim);
     const line = say(isRated ? "claim.in-parts" : "claim.unchecked");
@@ -232,7 +235,8 @@ function heading({ rules, say, joint, claim }) {
     }
     return [say("claim.found-none"), required(lines)];
   }
-  return [say("claim.found", { count })];
+  const hasRepeats = count > teamsOf(own);
+  return [say("claim.found", { count }), hasRepeats && say("claim.repeats")];
 }
 
 /** @type {(page: Page) => List} */
