@@ -117,5 +117,69 @@ await step("a source's copy is removed where it is shown", async () => {
   await ann.confirm("withdraw");
 });
 
+const positions = () =>
+  harbor.ledger.json("chain", claim).sources
+    .filter(({ record }) => !record.state.retraction)
+    .map(({ place }) => place.page ?? place.moment_s);
+
+async function startAnother(text) {
+  await ann.open("today");
+  await takeIn(ann, text);
+  claim = await startCheck(ann);
+  await ann.press("source.more");
+}
+
+await step("a new quote of a PDF has its own page", async () => {
+  const sheet = await browser.newPage();
+  await sheet.setContent(["The boat is quick.", "It is blue.", "The fare is low."]
+    .map((text) => `<p style="break-after: page">${text}</p>`).join(""));
+  const file = { name: "report.pdf", mimeType: "application/pdf", buffer: await sheet.pdf() };
+  await sheet.close();
+  await startAnother("The boat is slow.");
+  await ann.field("source.file").setInputFiles(file);
+  await ann.press("source.refutes");
+  await ann.fill({ "picker.find": "fare is low" });
+  await ann.press("edited.share.text");
+  await ann.confirm("edited.source");
+  await row("The fare is low.").waitFor();
+  assert.deepEqual(positions(), [3]);
+  await change("The fare is low.", "boat is quick");
+  await ann.confirm("edit-source");
+  assert.deepEqual(positions(), [1]);
+});
+
+await step("a moment outlasts a note and its quote, but not a new quote", async () => {
+  PAGES["/talk"] = "<title>Talk</title><p>The boat is quick.<p>The fare is low.";
+  await startAnother("The fare is high.");
+  await ann.fill({ "source.position": "1:23" });
+  await addPage(ann, `${site}talk`, "refutes", "boat is quick");
+  await change("Talk");
+  await ann.fill({ "source.note": "The mayor speaks." });
+  await ann.confirm("edit-source");
+  await row("The mayor speaks.").waitFor();
+  await change("Talk");
+  await ann.press("edit-source.unquoted");
+  await ann.confirm("edit-source");
+  await row("Talk").locator("blockquote").waitFor({ state: "detached" });
+  assert.deepEqual(positions(), [83]);
+  await change("Talk", "fare is low");
+  await ann.confirm("edit-source");
+  assert.deepEqual(positions(), [null]);
+});
+
+await step("a link keeps its page when it is fetched", async () => {
+  await startAnother("No express runs.");
+  await ann.press("source.unsaved");
+  await ann.fill({ "source.url": `${site}express`, "source.position": "12" });
+  await ann.press("source.refutes");
+  await ann.sees("saved.none");
+  await change("/express");
+  await ann.press("edit-source.fetch");
+  await ann.page.getByText(ann.t("passage.none")).click();
+  await ann.page.locator("dialog").first().waitFor({ state: "detached" });
+  await ann.control("saved.copy", row("express")).waitFor();
+  assert.deepEqual(positions(), [12]);
+});
+
 await browser.close();
 await harbor.node.stop();

@@ -2,6 +2,7 @@
 //
 // Editing a source. Its new version waits, and goes out with the check's edit.
 import { STANCES } from "../../verify/kinds.js";
+import { hasCode, ignoring } from "../core/error.js";
 import {
   checkbox, choice, input, quietButton, submit, textarea, worded,
 } from "../page/controls.js";
@@ -25,6 +26,7 @@ import { mayWithdraw } from "./withdraw.js";
 
 /** @import { Json } from "../page/dom.js" */
 /** @import { Desk, Session } from "../session.js" */
+/** @import { Quote } from "../show/picker.js" */
 
 /**
  * The fields for what readers see of a place of a chain.
@@ -36,6 +38,33 @@ export const showingEditor = (desk, place) =>
     { id: place.capture, media_type: place.archived?.media_type ?? "" },
     showingOf(place),
   );
+
+/**
+ * A page number or a moment holds until other words are quoted.
+ * @type {(old: Json, next: Json) => Json}
+ */
+function withPosition(old, next) {
+  const kept = next.exact ? undefined : detailsOf(old);
+  const { page = kept?.page, moment_s: moment = kept?.moment_s } = next;
+  return { ...next, page, moment_s: moment };
+}
+
+/**
+ * The copy of a dropped PDF is plain text, so only its original has pages.
+ * @type {(desk: Desk, saved: Json, quote: Quote) => Promise<Quote>}
+ */
+async function withPage(desk, { original }, quote) {
+  const entry =
+    original && (await desk.record(original).catch(ignoring("not-found")));
+  if (entry?.body?.media_type !== "application/pdf") return quote;
+  try {
+    return { ...quote, page: (await desk.place(original, quote)).page };
+  } catch (error) {
+    // Some of the words may be blacked out in the copy.
+    if (hasCode(error, "quote-absent", "quote-ambiguous")) return quote;
+    throw error;
+  }
+}
 
 /**
  * The fields of a source's place. If the one named by `key` changes, `find`
@@ -54,15 +83,19 @@ function placeEditor(desk, place) {
     };
   }
   const find = placeFinder(desk);
+  const url = place.url ?? place.archived?.url ?? "";
   return {
-    values: { url: place.url ?? place.archived?.url ?? "" },
+    values: { url },
     key: "url",
     fields: [
       input("url", "edit-source.url", { type: "url" }),
       abilities.canBrowse && checkbox("browser", "source.browser"),
       checkbox("unsaved", "source.unsaved"),
     ],
-    find: (typed, progress) => find({ ...typed, passage: true }, progress),
+    async find(typed, progress) {
+      const next = await find({ ...typed, passage: true }, progress);
+      return next && typed.url === url ? withPosition(place, next) : next;
+    },
   };
 }
 
@@ -85,12 +118,13 @@ async function quoteEditor(desk, place) {
   const passage = passageField(desk, saved, present);
   /** @param {Json} values */
   const find = async ({ unquoted }) => {
-    if (!unquoted && !passage.quote) return undefined;
-    const quote = unquoted ? undefined : passage.quote;
+    const picked = unquoted ? undefined : passage.quote;
+    if (!unquoted && !picked) return undefined;
+    const quote = picked && await withPage(desk, saved, picked);
     const next = await placeIn(desk, saved, quote);
     const isSameFile = next.capture === place.capture;
     const url = isSameFile ? place.url : next.url;
-    return { ...detailsOf(place), ...next, url };
+    return { ...detailsOf(place), ...withPosition(place, next), url };
   };
   const fields = h(
     "fieldset",
