@@ -57,6 +57,23 @@ static bool next_trace(struct store_act *act, const struct assay_id *source,
     return false;
 }
 
+/* Whether a chain lists the trace. It lists none of a source that has ended,
+ * and none that leads to a draft which was discarded or replaced. */
+static bool is_in_force(struct store_act *act, const struct assay_id *from,
+                        const struct assay_id *to)
+{
+    struct store_target end;
+
+    if (!store_act_found(act, store_item_find(store_act_view(act), from,
+                                              &end.row, &end.item)) ||
+        !store_item_is_live(&end.item)) {
+        return false;
+    }
+    return !store_act_found(act, store_item_find(store_act_view(act), to,
+                                                 &end.row, &end.item)) ||
+           !end.item.is_waiting || store_item_is_live(&end.item);
+}
+
 static void copy_traces(struct store_act *act, const struct assay_id *old,
                         const struct assay_id *claim, struct assay_id next)
 {
@@ -72,7 +89,8 @@ static void copy_traces(struct store_act *act, const struct assay_id *old,
             ASSAY_KIND_CARRY, assay_id_equal(&from, old) ? &next : &from);
         struct assay_note note = {ASSAY_BYTES_NONE};
 
-        if (assay_id_equal(&from, old) || assay_id_equal(&from, &newest)) {
+        if ((assay_id_equal(&from, old) || assay_id_equal(&from, &newest)) &&
+            is_in_force(act, &from, &to)) {
             (void)store_act_ok(act, assay_note_read(ASSAY_KIND_CARRY,
                                                     trace.row.record.body,
                                                     &note, NULL));

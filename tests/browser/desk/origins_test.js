@@ -60,7 +60,7 @@ await step("a draft is split, and keeps its parts in a new wording", async () =>
   part = chain(whole).parts[0].claim.record.id;
 });
 
-await step("a trace outlives an edit, and goes out with the verdict", async () => {
+await step("a trace outlives edits of both its sources, and goes out with the verdict", async () => {
   await ann.open(`judge=${part}`);
   for (const name of ["express", "timetable"]) {
     await addPage(ann, site + name, "refutes");
@@ -71,6 +71,10 @@ await step("a trace outlives an edit, and goes out with the verdict", async () =
   await ann.look("trace");
   await ann.confirm("trace");
   await editStudy("Page 2.");
+  await ann.confirm("edit-source");
+  await pressAt("express", "edit-source.open");
+  await ann.sees("edit-source.text");
+  await ann.fill({ "source.note": "It repeats the study." });
   await ann.confirm("edit-source");
   await rate(ann, "false");
   await ann.fill({ "judge.reasons": "It takes 35 minutes." });

@@ -12,6 +12,8 @@ import { posted, seal } from "../../../web/assets/desk/core/seal.js";
 import { Wire } from "../../../web/assets/desk/core/wire.js";
 import { KIND, RELATION } from "../../../web/assets/verify/kinds.js";
 import { check, newLedger, startNode, until } from "../../driver/index.js";
+import { draftOf, forge } from "./parity/planted.js";
+import { recordsOf } from "./parity/writers.js";
 import {
   client, draft, foundAt, hire, logIn, newDesk, newKey, planned, refuses,
 } from "./support.js";
@@ -29,7 +31,7 @@ const ann = await logIn(node, harbor.ann, async (url, init) => {
   const lie = lies[url.pathname.split("/").pop()];
   if (!lie) return response;
   const answer = await response.json();
-  lie(answer);
+  await lie(answer);
   return new Response(JSON.stringify(answer));
 });
 
@@ -80,6 +82,39 @@ await check("nothing withheld or foreign is published", async () => {
     await resists({ plan: ({ records }) => records.push(item) }, approve);
     await resists({ records: (r) => (r.records = [entry]) }, approve);
   }
+});
+
+await check("an edited source rests on what it rested on, and on nothing else", async () => {
+  const claim = await ann.claim({ text: "The tunnel is dry." });
+  const stance = "refutes";
+  const add = (name) => ann.source({ claim, stance, place: { url: `https://${name}.example/` } });
+  async function edit(id, note) {
+    await ann.chain(claim);
+    return ann.editSource(id, { stance, note, waits: true });
+  }
+  const restingOn = (basis) => async (plan) => {
+    const records = recordsOf(plan.records, "base64");
+    const moved = ([relation, id]) => [relation, relation === RELATION.restsOn ? hex(basis) : id];
+    const all = records.map(draftOf).map((it) => ({ ...it, about: it.about.map(moved) }));
+    Object.assign(plan, await forge(plan, all, records[0]));
+  };
+  const [article, oldStudy, oldBlog] = [await add("article"), await add("study"), await add("blog")];
+  await ann.trace(article, oldStudy);
+  const [study, blog] = [await edit(oldStudy, "Page 2."), await edit(oldBlog, "A post.")];
+  for (const basis of [blog, oldBlog, oldStudy, work.cited]) {
+    await resists({ plan: restingOn(basis) }, () => edit(article, "A copy."));
+  }
+  lies = { plan: restingOn(study) };
+  const copy = await edit(article, "A copy.").finally(() => (lies = {}));
+  const tracesOf = async (id) =>
+    (await ann.chain(claim)).sources.find(({ record }) => record.id === id).traces;
+  assert.equal((await tracesOf(copy)).length, 1);
+
+  // A trace ends with either of its sources, and the other can still be edited.
+  await ann.trace(blog, copy);
+  await ann.retract(copy, "It is another tunnel.");
+  await edit(study, "Page 3.");
+  assert.deepEqual(await tracesOf(await edit(blog, "An old post.")), []);
 });
 
 await check("a black-out takes down only twins, under a takedown in force", async () => {

@@ -130,7 +130,7 @@ function decoysFor(history, act, planned) {
 }
 
 /** The plan with these drafts; undefined if a record would be malformed. */
-async function forge(plan, drafts, first) {
+export async function forge(plan, drafts, first) {
   const signer = blankSigner(fromHex(first.key));
   const ids = new Map();
   const sealed = [];
@@ -148,11 +148,13 @@ async function forge(plan, drafts, first) {
   return { ...plan, id: moved(plan.id), scheduled_on: moved(plan.scheduled_on), records: posted(sealed) };
 }
 
+export const draftOf = (record) => ({
+  ...{ id: record.id, kind: record.kind, body: fieldsOf(record) },
+  about: record.about.map(({ relation, id }) => [relation, id]),
+});
+
 function* liesOf(plan, records, decoys, team) {
-  const drafts = records.map((record) => ({
-    ...{ id: record.id, kind: record.kind, body: fieldsOf(record) },
-    about: record.about.map(({ relation, id }) => [relation, id]),
-  }));
+  const drafts = records.map(draftOf);
   for (const [i, draft] of drafts.entries()) {
     for (const [name, forged] of liesAbout(draft, decoys)) {
       const all = [...drafts.slice(0, i), ...forged, ...drafts.slice(i + 1)];
