@@ -241,15 +241,15 @@ static void read_file(struct search *search, const struct assay_place *place)
 }
 
 /* Reading a picture takes seconds, and other writers would wait for that. So
- * only the words that were read before are searched. */
+ * only the words that were read before are searched. Other desks get the file
+ * also if readers are not shown it. */
 static void read_picture(struct search *search, const struct assay_place *place)
 {
     struct assay_buffer text = {0};
     struct assay_capture capture;
     struct store_row row;
 
-    if (place->show == ASSAY_SHOW_PICTURE &&
-        store_view_by_id(search->view, &place->capture, &row) == ASSAY_OK &&
+    if (store_view_by_id(search->view, &place->capture, &row) == ASSAY_OK &&
         read_own_capture(search, &row.record, &capture) &&
         search_image_kept_text(search->ledger, capture.sha256, &text)) {
         search->kind = ASSAY_KIND_CAPTURE;

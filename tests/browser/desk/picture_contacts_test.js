@@ -71,12 +71,12 @@ await step("a desk has an editor and a checker", async () => {
   await ben.sees("today.title");
 });
 
-await step("the author is warned while the picture would be shown", async () => {
+await step("the author is warned while the picture would leave the desk", async () => {
   await drop(ben, "Parking will cost money.", `Ring Tilda on ${PHONE}`, `or write to ${MAIL} today`);
   await ben.sees("edited.contacts", { count: 2 });
   await look(ben, "author");
   await ben.press("showing.none");
-  assert.equal(await warning(ben).count(), 0);
+  await ben.sees("edited.contacts", { count: 2 });
   await ben.press("showing.picture", "edited.share.nothing");
   assert.equal(await warning(ben).count(), 0);
   await ben.press("edited.share.picture");
@@ -158,6 +158,30 @@ await step("a number that was published is blacked out by an edit", async () => 
   await ann.confirm("blackout.confirm");
   assert.match(publicTexts().join(), /Ring Otto/);
   assert.doesNotMatch(publicTexts().join(), /900456/);
+});
+
+await step("other desks get a picture that is not shown, so it is warned of", async () => {
+  await drop(ann, "The zoo will close.", "Ring Ida on 07700 900789");
+  await ann.press("showing.none");
+  claim = await startCheck(ann);
+  await warning(ann, "900789").waitFor();
+  await judge(ann);
+  // Commands print the warnings of the same effect.
+  const effect = ann.page.waitForResponse(async (response) =>
+    /"sort": ?"phone"[^}]*900789/.test(await response.text().catch(String)));
+  await ann.press("publish.open");
+  await effect;
+  await ann.sees("publish.files");
+  await ann.control("cover.open", warning(ann, "900789")).click();
+  await ann.sees("cover.text");
+  await ann.confirm("cover");
+  await warning(ann).waitFor({ state: "detached" });
+  await ann.press("publish.open");
+  await ann.confirm("publish");
+  assert.match(publicTexts().join(), /Ring Ida/);
+  assert.doesNotMatch(publicTexts().join(), /900789/);
+  const page = await (await fetch(await ann.control("check.page").getAttribute("href"))).text();
+  assert.doesNotMatch(page, /<img /);
 });
 
 await step("a picture that was not read is not called clean", async () => {

@@ -178,9 +178,9 @@ export class PictureCopy {
   }
 
   warn() {
-    const { share, showing, areas } = this.choices;
-    const isShown = share === "picture" && showing?.show === "picture";
-    const open = isShown ? openContacts(this.text.words, areas) : [];
+    const { share, areas } = this.choices;
+    const goesOut = share === "picture";
+    const open = goesOut ? openContacts(this.text.words, areas) : [];
     fill(this.tools, contactsNotice(open, (some) =>
       this.setAreas([...areas, ...this.areasOver(some)])));
   }

@@ -60,8 +60,7 @@ async function replaceCopy(desk, check, old, copy) {
 async function markedCopy(desk, saved, words) {
   const picture = await pictureOf(desk, saved);
   if (!picture) throw problem("no-picture");
-  const showing = { show: "picture" };
-  const choices = { ...firstChoices(saved.id), share: "picture", showing };
+  const choices = { ...firstChoices(saved.id), share: "picture" };
   const editor = new PictureCopy(picture, choices, () => editor.draw());
   editor.offer(words);
   choices.areas = editor.areasOver(openContacts(words));

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// Warns of phone numbers and mail addresses in the pictures that readers would
-// get. The node reads the very copy that goes out, so every browser is told the
-// same, and what is blacked out there is not found.
+// Warns of phone numbers and mail addresses in the pictures that leave the
+// desk, whether readers are shown them or not. The node reads the very copy
+// that goes out, so every browser is told the same, and what is blacked out
+// there is not found.
 import { ignoring } from "../core/error.js";
 import { button } from "../page/controls.js";
 import { acts, fill, h } from "../page/dom.js";
@@ -60,17 +61,21 @@ export const placesInEffect = (effect) =>
       ? [{ claim: claim?.id, place: body }]
       : Array.from(body.places ?? [], (place) => ({ claim: id, place }))));
 
+/** @param {Json} place Only a chain tells the type of its file. */
+const mayBePicture = ({ capture, archived }) =>
+  capture && (!archived || PICTURE.test(archived.media_type));
+
 /**
- * Reads those of the desk's pictures that the places show. It takes one at a
+ * Reads those of the desk's pictures that the places name. It takes one at a
  * time, since a node runs only a few such jobs at once.
  * @type {(session: Session, places: Placed[]) => Promise<Picture[]>}
  */
 export async function readPictures({ desk, overview }, places) {
-  const shown = new Map(places
-    .filter(({ place }) => place.show === "picture")
+  const named = new Map(places
+    .filter(({ place }) => mayBePicture(place))
     .map(({ claim, place }) => [place.capture, claim]));
   const pictures = [];
-  for (const [capture, claim] of shown) {
+  for (const [capture, claim] of named) {
     const entry = await desk.record(capture).catch(ignoring("not-found"));
     const isOurs = entry?.speaker?.team === overview.team.id;
     if (isOurs && !entry.state.retraction &&
