@@ -30,9 +30,9 @@ for (const kind of ["claim", "card"]) {
   );
 }
 if (process.argv[2]) {
-  const viewport = { width: 1200, height: 960 };
+  const viewport = { width: 1200, height: 1060 };
   const page = await newPage(browser, { viewport });
-  await page.goto(`${node.url}claim/${ids["ai-roi-95"]}/`);
+  await page.goto(`${node.url}claim/${ids["mp-permit"]}/`);
   await page.screenshot({ path: process.argv[2] });
 }
 await browser.close();
