@@ -162,6 +162,10 @@ await step("a moment outlasts a note and its quote, but not a new quote", async 
   await ann.confirm("edit-source");
   await row("Talk").locator("blockquote").waitFor({ state: "detached" });
   assert.deepEqual(positions(), [83]);
+  await change("Talk", "boat is quick");
+  await ann.confirm("edit-source");
+  await row("Talk").locator("blockquote").waitFor();
+  assert.deepEqual(positions(), [83], "a first quote has taken the moment away");
   await change("Talk", "fare is low");
   await ann.confirm("edit-source");
   assert.deepEqual(positions(), [null]);

@@ -40,11 +40,11 @@ export const showingEditor = (desk, place) =>
   );
 
 /**
- * A page number or a moment holds until other words are quoted.
+ * A page number or a moment holds until its quote gives way to another.
  * @type {(old: Json, next: Json) => Json}
  */
 function withPosition(old, next) {
-  const kept = next.exact ? undefined : detailsOf(old);
+  const kept = next.exact && quotedWords(old) ? undefined : detailsOf(old);
   const { page = kept?.page, moment_s: moment = kept?.moment_s } = next;
   return { ...next, page, moment_s: moment };
 }
