@@ -68,7 +68,7 @@ static void a_check_is_dated_by_its_publication(void **state)
     desk->now_s += 10 * DESK_DAY_S;
     DESK_RUN(desk, "publish", verdict.text);
     ASSERT_CONTAINS(page(desk, "claim", claim), "25 June 2025");
-    ASSERT_CONTAINS(strstr(answer, "published: false"), "entered the claim");
+    ASSERT_CONTAINS(strstr(answer, "published: false"), "recorded the claim");
     assert_null(strstr(answer, "15 June"));
     assert_null(strstr(answer, "2025-06-15"));
     ASSERT_CONTAINS(page(desk, "card", claim), "25 June 2025");
