@@ -158,7 +158,7 @@ static void look_at_place(const struct survey *survey,
     if (!store_item_is_live(item)) {
         return;
     }
-    if (cli_copy_is_withdrawn(place)) {
+    if (place->capture != NULL && cli_copy_is_withdrawn(place)) {
         add(survey, CLI_PROBLEM_COPY_WITHDRAWN,
             (struct cli_problem){.item = item,
                                  .text = tells_reason
