@@ -217,7 +217,8 @@ await step("an Arabic PDF is quoted by sentence, with its page", async () => {
   const claim = await publish("WHO: لم يرتفع العدد. انظر [التقرير](https://ministry.example/).");
   assert.equal((await read(claim, "انظر", "pdf")).outcome, "passed");
   assert.match(await reader.innerText("figcaption"), /Document · page 2/);
-  assert.equal(await reader.textContent("figure mark"), ARABIC);
+  assert.equal(await reader.innerText("h1 q"), ARABIC);
+  assert.equal(await reader.locator("figure .found").count(), 1);
   assert.equal(await reader.$eval(".reasons p", (it) => getComputedStyle(it).direction), "rtl");
 });
 
