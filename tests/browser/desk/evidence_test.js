@@ -219,6 +219,7 @@ await step("an Arabic PDF is quoted by sentence, with its page", async () => {
   assert.match(await reader.innerText("figcaption"), /Document · page 2/);
   assert.equal(await reader.innerText("h1 q"), ARABIC);
   assert.equal(await reader.locator("figure .found").count(), 1);
+  assert.match(await reader.innerText("figure"), /The copy may be an excerpt/);
   assert.equal(await reader.$eval(".reasons p", (it) => getComputedStyle(it).direction), "rtl");
 });
 

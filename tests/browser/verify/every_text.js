@@ -70,7 +70,7 @@ export async function checkEveryText({ browser, page, node, ledger, ids }) {
     assert.match(await page.innerText(".check-summary"), /not the history/);
     assert.match(await page.innerText("[data-step=finding]"), /Humbug/);
     assert.match(await page.innerText("main header"), /Claim corrected.*wrong speaker/s);
-    assert.match(await page.textContent(".tree"), /It may be an excerpt/);
+    assert.doesNotMatch(await page.textContent(".tree"), /excerpt/, "nothing of those copies is quoted");
     assert.equal(await page.locator(".tree > li:not(.struck)").count(), 3);
     await screenshot(page, "bridge");
     await axe(page);
