@@ -182,9 +182,7 @@ void web_claim_header_write(struct web_page *page,
     write_topics(page, &chain->claim.topics);
     if (own != NULL) {
         write_review(page, &own->item.review);
-    }
-    if (article != NULL) {
-        write_headline(html, &article->verdict);
+        write_headline(html, &own->verdict);
         WEB_HTML(html, "<div class='rated'>");
     } else {
         WEB_HTML(html, "<div>");

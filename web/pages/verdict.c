@@ -125,7 +125,8 @@ comparable(const struct web_verdict_walk *after)
                : NULL;
 }
 
-/* Only the headline of a verdict that counts looks like one. */
+/* Only the headline of a verdict that counts looks like one. That of the
+ * leading verdict is at the top of the page. */
 static void write_headline(struct web_page *page,
                            const struct web_verdict_walk *walk,
                            const struct web_verdict_walk *after)
@@ -134,6 +135,7 @@ static void write_headline(struct web_page *page,
     const struct store_chain_verdict *next = comparable(after);
 
     if (verdict->headline.len == 0 ||
+        walk->verdict == walk->whole->summary.lead ||
         (next != NULL &&
          assay_bytes_equal(verdict->headline, next->verdict.headline))) {
         return;

@@ -134,11 +134,11 @@ await check("a review stands at the top also beside a second verdict of the desk
   const claim = harbor.run("claim", "add", "--text=The pier is long.");
   for (const reason of ["One.", "[a]: https://a.example/"]) {
     const id = harbor.run("verdict", "add", claim, "--rating=false", "--rationale", reason, "--beside", "--yes",
-      "--markdown");
+      "--markdown", "--headline=It is short");
     harbor.run("verdict", "review", id, "--reason=New figures.");
   }
   assert.equal(await checkAt(page, `${node.url}claim/${claim}/`), "passed");
-  assert.match(await page.innerText("main header"), /^Fact check\s+Under review/);
+  assert.match(await page.innerText("main header"), /^Fact check\s+Under review.*It is short/s);
 });
 
 for (const name of Object.keys(ids)) {

@@ -346,6 +346,8 @@ NOT_SEEN |= {"imported file", "imported speaker", "offered link",
 NOT_SEEN |= {"removed part"}
 # tests/integration/desk/takedowns.js has these.
 NOT_SEEN |= {"body of takedown", "signed takedown"}
+# tests/integration/room/desk_texts.py has this one.
+NOT_SEEN |= {"proved desk"}
 # tests/integration/erasure/late.py has this one.
 NOT_SEEN |= {"late record"}
 # Only over HTTP: tests/integration/http/api.py.

@@ -84,9 +84,9 @@ def publishing_warns_of_a_number_that_was_read(folder, _):
                       for text, *more in (("A ship is lost.", "--show", "picture"),
                                           ("A ship is sold.",)))
     desks.run("similar", saved)
-    same(desks.json("publish", shown, "--dry-run")["warnings"],
-         [{"sort": "phone", "kind": "capture", "words": "07700 900123"}])
-    same(desks.json("publish", unshown, "--dry-run")["warnings"], [])
+    for claim in shown, unshown:  # Other desks get the picture in both cases.
+        same(desks.json("publish", claim, "--dry-run")["warnings"],
+             [{"sort": "phone", "kind": "capture", "words": "07700 900123"}])
 
 
 main([copies_come_before_claims_like_the_text,

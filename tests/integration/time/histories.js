@@ -283,7 +283,7 @@ await check("a moved article is no correction, and loses nothing", async () => {
   await screenshot(page, "time-moved");
   await page.click("summary:text('Earlier versions of the verdict')");
   let text = await page.innerText("main");
-  assert.match(text, /repeated by one desk[^]*7 January 2024 ·[^]*Which mill[^]*Earlier address: \S+\/a/);
+  assert.match(text, /Repeats the check by Far[^]*7 January 2024 ·[^]*Which mill[^]*Earlier address: \S+\/a/);
   assert.equal(text.match(/Far gave its article a new address/g).length, 2);
   assert.doesNotMatch(text, /[Cc]hanged\b[^.]*(January|retracted|verdict)|Replaced/);
   assert.equal(await get(`card/${claim}/`), card);

@@ -32,7 +32,7 @@ function headline(page) {
   return [
     review && say("verdict.review", { date: page.day(review.time) }),
     review && signed(rules.bodyOf(review)?.reason),
-    article && signed(rules.bodyOf(article)?.headline),
+    own && signed(rules.bodyOf(own)?.headline),
   ];
 }
 

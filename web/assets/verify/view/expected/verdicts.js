@@ -107,7 +107,7 @@ function endorsements(page, verdict) {
 function headline(page, verdict) {
   const text = signed(page.rules.bodyOf(verdict)?.headline);
   const isPast = !page.joint.verdicts.includes(verdict);
-  return verdict !== page.article && text &&
+  return verdict !== (page.article ?? page.lead) && text &&
     join([isPast && page.say("versions.headline"), text]);
 }
 
