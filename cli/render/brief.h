@@ -14,8 +14,8 @@
 #include "store/chain/chain.h"
 
 /* Writes the short chain. Its signatures must have been checked. program is
- * how a command for the chain's ledger begins; none if there is no ledger.
- * ASSAY_E_NOMEM. */
+ * the beginning of a suggested command, such as "assay --ledger DIR". If it is
+ * empty, no command is suggested. ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK
 enum assay_err cli_brief_write(struct cli_term *term,
                                const struct store_chain *chain,

@@ -40,7 +40,7 @@ export const showingEditor = (desk, place) =>
   );
 
 /**
- * A page number or a moment holds until its quote gives way to another.
+ * Keeps the page number and the moment, unless a quote is replaced.
  * @type {(old: Json, next: Json) => Json}
  */
 function withPosition(old, next) {
