@@ -10,23 +10,12 @@
 #define ASSAY_CLI_TERMINAL_TERM_H
 
 #include "cells.h"
+#include "look.h"
 #include "protocol/id.h"
 
 #include <stdio.h>
 
-/* What the output is like. */
-struct cli_look {
-    size_t width; /* Columns. */
-    bool has_colour;
-    bool is_utf8;     /* Else everything is written in ASCII. */
-    bool keeps_texts; /* None is cut short to fit the width. */
-};
-
 enum cli_style { CLI_PLAIN, CLI_BOLD, CLI_DIM, CLI_GOOD, CLI_BAD, CLI_WARN };
-
-#define CLI_WIDTH_DEFAULT 80
-#define CLI_WIDTH_MIN 40
-#define CLI_WIDTH_MAX 120 /* Longer lines are not read with ease. */
 
 /* Deepest tree that can be written. */
 #define CLI_DEPTH_MAX 8
@@ -72,17 +61,6 @@ struct cli_term {
     bool is_url;   /* It ends in a web address, so far. */
     bool is_begun; /* Its beginning is written: the rest stays on that line. */
 };
-
-/*
- * How out is best written. A terminal has its own width, and colours unless
- * NO_COLOR is set or TERM is "dumb". A pipe or file has 80 columns, and gets
- * whole texts. Both get UTF-8 where the user's locale says so; a pipe or file
- * also where no locale is set.
- */
-struct cli_look cli_look_of(FILE *out);
-
-/* Whether out is a terminal: for programs one entry of a list is one line. */
-bool cli_is_terminal(FILE *out);
 
 /* Begins and ends; the text's width is kept within bounds. A look of NULL is
  * cli_look_of(out). */
