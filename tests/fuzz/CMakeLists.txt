@@ -30,8 +30,9 @@ assay_fuzzer(NAME import SOURCES fuzz_import.c LIBS assay_store)
 assay_fuzzer(NAME manifest SOURCES fuzz_manifest.c ../../cli/args.c
   ../../cli/manifest/manifest.c ../../cli/manifest/manifest_reader.c
   ../../cli/manifest/manifest_refs.c ../../cli/report.c
-  ../../cli/terminal/cells.c ../../cli/terminal/spelling.c
-  ../../cli/terminal/term.c LIBS assay_workflow)
+  ../../cli/terminal/cells.c ../../cli/terminal/look.c
+  ../../cli/terminal/spelling.c ../../cli/terminal/term.c
+  LIBS assay_workflow)
 assay_fuzzer(NAME marks SOURCES fuzz_marks.c LIBS assay_sample_room)
 assay_fuzzer(NAME mirror SOURCES fuzz_mirror.c
   scratch_ledger.c scratch_ledger.h LIBS assay_store)
