@@ -177,6 +177,8 @@ void search_texts_merge(struct search_index *index)
     for (uint64_t part = 0; part < search_texts_count_parts(index); part++) {
         if (search_sql_value(SEARCH_SQL(
                 sql, "SELECT 1 FROM unmerged WHERE part = ?", part)) != 0) {
+            /* A merge may keep a deleted word, to mark it as deleted. */
+            run_in(sql, part, "INSERT INTO texts#(texts#) VALUES('rebuild')");
             merge_part(sql, part);
             remake_filter(sql, part);
         }

@@ -38,7 +38,7 @@ void search_texts_close_parts(struct search_index *index, uint64_t count);
  * leave dozens. */
 void search_texts_tidy(struct search_index *index, uint64_t added_count);
 
-/* Merges the parts from which records were removed. */
+/* Makes the parts anew from which records were removed, without their words. */
 void search_texts_merge(struct search_index *index);
 
 /* The rows that fit an expression. The caller sets parts and zeros, and clears

@@ -6,6 +6,7 @@
 #include "tests/support/testing.h"
 
 #include <sodium.h>
+#include <stdio.h>
 
 /* On both sides of the ends of ranges. */
 static const uint64_t lsns[] = {1,       199,     200,     200199, 200200,
@@ -68,22 +69,81 @@ static void fill_and_empty(struct search_index *index, void *context)
     assert_int_equal(parts_of(index, "ferry"), 0);
 }
 
-static void all_parts_give_the_newest_first(void **state)
+static bool segments_have_word(struct search_index *index)
+{
+    return search_sql_value(search_sql_begin(
+               &index->sql,
+               "SELECT count(*) FROM texts1_data WHERE instr(block, "
+               "CAST('ebulon' AS BLOB))",
+               NULL, 0)) > 0;
+}
+
+static void add_words(struct search_index *index, uint64_t lsn, size_t count,
+                      const char *last)
+{
+    struct assay_buffer text = {0};
+    char word[32];
+
+    for (size_t i = 0; i < count; i++) {
+        (void)snprintf(word, sizeof(word), "%zup%u ", i, (unsigned)lsn);
+        assay_buffer_add(&text, assay_bytes_of(word));
+    }
+    assay_buffer_add(&text, assay_bytes_of(last));
+    search_texts_set_page(index, lsn, assay_buffer_bytes(&text));
+    assay_buffer_clear(&text);
+}
+
+/* A long text draws the smaller segments down to its own level. The merge of
+ * SQLite 3.46 then doesn't reach the last level, where deleted words go. */
+static void erase_longest_text(struct search_index *index, void *context)
+{
+    const uint64_t last_lsn = 7;
+    struct assay_buffer removed = {0};
+
+    (void)context;
+    index->state.lsn = last_lsn;
+    search_texts_add_parts(index, 0);
+    for (uint64_t lsn = 1; lsn < last_lsn; lsn++) {
+        add_words(index, lsn, 60, "");
+        search_texts_tidy(index, 1);
+    }
+    add_words(index, last_lsn, 2000, "Zebulon");
+    assert_true(segments_have_word(index));
+    SYSTEM_ARRAY_ADD(&removed, last_lsn);
+    search_texts_remove(index, &removed);
+    search_texts_merge(index);
+    assert_false(segments_have_word(index));
+    assert_int_equal(index->sql.err, ASSAY_OK);
+}
+
+static void in_new_index(void (*use)(struct search_index *index, void *context))
 {
     struct test_ledger test;
 
-    (void)state;
     test_ledger_make(&test);
-    assert_int_equal(search_index_use(test.ledger, SEARCH_FALLBACK_NONE,
-                                      fill_and_empty, NULL),
-                     ASSAY_OK);
+    assert_int_equal(
+        search_index_use(test.ledger, SEARCH_FALLBACK_NONE, use, NULL),
+        ASSAY_OK);
     test_ledger_remove(&test);
+}
+
+static void all_parts_give_the_newest_first(void **state)
+{
+    (void)state;
+    in_new_index(fill_and_empty);
+}
+
+static void erased_words_leave_the_segments(void **state)
+{
+    (void)state;
+    in_new_index(erase_longest_text);
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(all_parts_give_the_newest_first),
+        cmocka_unit_test(erased_words_leave_the_segments),
     };
 
     return sodium_init() < 0 ? 1 : cmocka_run_group_tests(tests, NULL, NULL);
