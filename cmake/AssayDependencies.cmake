@@ -32,6 +32,13 @@ assay_need_modules(SODIUM libsodium>=1.0.18)
 assay_need_modules(NETTLE nettle>=3.4)
 assay_need_modules(CBOR libcbor>=0.8.0)
 assay_need_modules(LMDB lmdb>=0.9.24)
+# The previews of 1.0 call themselves 0.9.90.
+if(LMDB_FOUND AND LMDB_VERSION VERSION_GREATER_EQUAL 0.9.90)
+  message(FATAL_ERROR "Assay needs LMDB 0.9, but found ${LMDB_VERSION}, whose "
+    "files differ: such a build could not open other ledgers or backups. "
+    "Install LMDB 0.9, name the folder of its lmdb.pc in PKG_CONFIG_PATH, and "
+    "try again with an empty build folder.")
+endif()
 assay_need(path ASSAY_UTHASH_INCLUDE uthash.h uthash)
 
 if(ASSAY_PROGRAMS)

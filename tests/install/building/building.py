@@ -32,6 +32,16 @@ def all_missing_libraries_are_named_at_once(folder, _start):
     assert "libsodium" not in said and "zlib" not in said, said
 
 
+def an_lmdb_with_other_files_is_refused(folder, _start):
+    for version, code in ("0.9.90", 1), ("1.0.0", 1), ("0.9.70", 0):
+        place = pathlib.Path(folder, version)
+        place.mkdir()
+        (place / "lmdb.pc").write_text(f"Name: lmdb\nDescription: A library.\nVersion: {version}\n")
+        said = configure(place, "debug", "-DASSAY_TESTS=OFF", "-DASSAY_PROGRAMS=OFF", code=code,
+                         PKG_CONFIG_PATH=str(place)).stderr
+        same(f"needs LMDB 0.9, but found {version}" in said, code == 1)
+
+
 def warnings_are_errors_only_on_request(folder, _start):
     commands = pathlib.Path(folder, "build/compile_commands.json")
     libraries = ["-DASSAY_TESTS=OFF", "-DASSAY_PROGRAMS=OFF"]
@@ -108,4 +118,5 @@ def a_clone_made_on_windows_keeps_its_line_ends(folder, _start):
 
 main([only_optional_packages_are_left_out, a_clone_made_on_windows_keeps_its_line_ends,
       all_missing_libraries_are_named_at_once, warnings_are_errors_only_on_request,
-      progress_shows_while_the_build_runs, progress_reads_apt_in_any_locale])
+      progress_shows_while_the_build_runs, progress_reads_apt_in_any_locale,
+      an_lmdb_with_other_files_is_refused])
