@@ -13,7 +13,8 @@ uint64_t node_clock_wall_ms(void);
 uint64_t node_clock_wall_s(void);
 
 /* How far Unix time is ahead of the time since the machine started. The value
- * changes only when somebody sets the clock. */
+ * changes when somebody sets the clock, as a virtual machine does after a
+ * pause. */
 int64_t node_clock_lead_s(void);
 
 /* A monotonic clock. */

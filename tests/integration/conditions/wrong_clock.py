@@ -3,7 +3,7 @@
 
 import time
 
-from driver import Clock, check, main, new_desk, same
+from driver import Clock, check, main, new_desk, same, until
 
 HOUR_S = 3600
 DAY_S = 24 * HOUR_S
@@ -41,8 +41,38 @@ def a_new_time_counts_after_a_day(folder, start):
     _, node, clock = start_with_schedules(folder, start, 3 * DAY_S)
     clock.jump(7 * DAY_S)
     node.wait("clock-jumped")
-    clock.skip(DAY_S)
+    clock.set(DAY_S)
     node.wait("published")
+    node.end()
+
+
+def wait_for_doubt(node, hours):
+    detail = f"It was set ahead by {hours * 60} minutes."
+    until(lambda: node.wait_for_condition("clock-jumped")["detail"] == detail, detail)
+
+
+def pauses_of_a_virtual_machine_do_not_add_up(folder, start):
+    """It works for 8 hours and is paused for 16. A check is due on the fifth morning."""
+    desk, node, clock = start_with_schedules(folder, start, 4 * DAY_S + HOUR_S)
+    for day in range(1, 6):
+        same(published(desk), 0)
+        clock.set(day * 8 * HOUR_S)
+        clock.jump(day * 16 * HOUR_S)
+        node.wait("clock-jumped")
+        wait_for_doubt(node, 16)
+    node.wait("published")
+    node.end()
+
+
+def a_jump_that_was_undone_never_counts(folder, start):
+    desk, node, clock = start_with_schedules(folder, start, 3 * DAY_S)
+    for jumped_h, passed_h in (168, 0), (1, 20), (336, 21):
+        clock.set(passed_h * HOUR_S)
+        clock.jump(jumped_h * HOUR_S)
+        node.wait("clock-jumped")
+    clock.set(30 * HOUR_S)
+    wait_for_doubt(node, 335)
+    same(published(desk), 0)
     node.end()
 
 
@@ -59,4 +89,5 @@ def future_times_are_a_condition_until_they_are_reset(folder, start):
 
 
 main([a_jump_publishes_nothing_early, a_new_time_counts_after_a_day,
+      pauses_of_a_virtual_machine_do_not_add_up, a_jump_that_was_undone_never_counts,
       future_times_are_a_condition_until_they_are_reset])
