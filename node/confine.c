@@ -3,6 +3,7 @@
 
 #include "formats/image/picture.h"
 #include "formats/threads/sandboxed.h"
+#include "net/lookup_helper.h"
 #include "process/allowed_commands.h"
 #include "search/model/server.h"
 #include "store/contents.h"
@@ -17,6 +18,8 @@
 #ifndef ASSAY_COVERAGE_FOLDER
 #define ASSAY_COVERAGE_FOLDER NULL
 #endif
+
+#define OFF_VARIABLE "ASSAY_NO_FILE_CONFINEMENT"
 
 struct own {
     const struct node_options *options;
@@ -80,7 +83,8 @@ static enum assay_err start_launcher(const struct node_options *options,
                                      const char *ledger)
 {
     static const char *const helpers[] = {
-        FMT_PICTURE_CHILD, FMT_SANDBOXED_CHILD, SEARCH_SERVER_WATCHER, NULL};
+        FMT_PICTURE_CHILD, FMT_SANDBOXED_CHILD, SEARCH_SERVER_WATCHER,
+        NODE_LOOKUP_HELPER, NULL};
     struct own own = {options, {ledger, config->backup.folder}, ""};
     const struct system_launcher_rules rules = {.may_run_assay = may_run_assay,
                                                 .may_read = may_read,
@@ -125,13 +129,30 @@ static void enter(const struct node_config *config, const char *ledger,
                              confinement);
 }
 
+/* No key of the configuration does this, since the node may be able to write
+ * that. The variable serves the commands that start a node. */
+static const char *why_turned_off(const struct node_options *options)
+{
+    const char *value = getenv(OFF_VARIABLE);
+
+    if (options->has_no_file_confinement) {
+        return "it was started with --no-file-confinement";
+    }
+    return is_same("1", value) ? "it was started with " OFF_VARIABLE "=1"
+                               : NULL;
+}
+
 enum assay_err node_confine(const struct node_options *options,
                             const struct node_config *config,
                             struct system_confinement *confinement_out)
 {
+    const char *why_off = why_turned_off(options);
     char *ledger = NULL;
 
     *confinement_out = system_confinement_probe();
+    if (why_off != NULL) {
+        confinement_out->why_not_files = why_off;
+    }
     if (confinement_out->why_not_files != NULL &&
         confinement_out->why_not_calls != NULL) {
         return ASSAY_OK;

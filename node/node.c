@@ -65,6 +65,9 @@ static enum node_exit open_ledger(struct node *node)
     }
     bucket_fetcher_attach(node->ledger, NULL);
     workflow_conditions_attach(node->ledger);
+    workflow_condition_set(node->ledger, WORKFLOW_FILES_NOT_CONFINED,
+                           node->confinement->why_not_files,
+                           node_clock_wall_s());
     err = node_lock(node->dir, &node->lock_fd);
     if (err == ASSAY_E_BUSY) {
         node_say(node->options, node->dir, "another assayd serves this ledger");
@@ -580,9 +583,10 @@ void node_stop(struct node *node)
     }
 }
 
-static void log_confinement(const struct node *node,
-                            const struct system_confinement *confinement)
+static void log_confinement(const struct node *node)
 {
+    const struct system_confinement *confinement = node->confinement;
+
     if (node->options->task == NODE_SYNC_ONCE) {
         return;
     }
@@ -611,6 +615,7 @@ static enum node_exit run(const struct node_options *options,
     }
     node->options = options;
     node->pause = pause;
+    node->confinement = confinement;
     node->config = *config;
     node->lock_fd = -1;
     node->started_ms = node_clock_ms();
@@ -621,7 +626,7 @@ static enum node_exit run(const struct node_options *options,
                           .is_journal = node_log_is_journal(STDERR_FILENO),
                           .now_ms = node_clock_wall_ms};
     node_files_fit(&node->config, &node->log);
-    log_confinement(node, confinement);
+    log_confinement(node);
     enum node_exit code = start(node);
 
     if (code != NODE_EXIT_DONE) {

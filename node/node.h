@@ -19,6 +19,7 @@
 #include "peers/peers.h"
 #include "room.h"
 #include "store/ledger.h"
+#include "system/confinement.h"
 
 enum node_signal { NODE_SIGNAL_TERM, NODE_SIGNAL_INT, NODE_SIGNAL_HUP };
 
@@ -28,8 +29,9 @@ struct node {
     uv_loop_t loop;
     bool is_stopping;
     enum node_exit exit;
-    const struct node_options *options; /* Borrowed. */
-    struct node_pause *pause;           /* Borrowed. */
+    const struct node_options *options;           /* Borrowed. */
+    struct node_pause *pause;                     /* Borrowed. */
+    const struct system_confinement *confinement; /* Borrowed. */
     struct node_config config;
     struct node_log log;
     char *dir; /* The ledger's folder. */

@@ -44,6 +44,8 @@ static const struct option options[] = {
     {"ready-file", "FILE",
      "when ready, write the node's id and addresses to FILE",
      NULL, NULL, NODE_RUN, false},
+    {"no-file-confinement", NULL, "let the node open all files of its user",
+     NULL, NULL, NODE_RUN, false},
     {"sync-once", "NODE@HOST:PORT",
      "exchange records with one node, then exit",
      NULL, NULL, NODE_SYNC_ONCE, false},
@@ -100,8 +102,10 @@ static bool take(struct node_options *out, const struct option *option,
         out->task = option->task;
         out->sync_peer =
             option->task == NODE_SYNC_ONCE ? value : out->sync_peer;
-    } else if (option->value == NULL) {
+    } else if (strcmp(option->name, "json") == 0) {
         out->is_json = true;
+    } else if (strcmp(option->name, "no-file-confinement") == 0) {
+        out->has_no_file_confinement = true;
     } else if (strcmp(option->name, "config") == 0) {
         out->config = value;
     } else if (strcmp(option->name, "config-dir") == 0) {

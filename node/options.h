@@ -45,6 +45,7 @@ struct node_options {
     const char *ready_file; /* NULL: none. */
     const char *sync_peer;  /* Of NODE_SYNC_ONCE. */
     bool is_json;           /* Of NODE_SYNC_ONCE. */
+    bool has_no_file_confinement;
     struct node_setting settings[NODE_OPTIONS_MAX];
     size_t setting_count;
 };

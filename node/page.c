@@ -12,7 +12,8 @@ static const struct {
      "The reading room is served at an address, could not answer a request, or "
      "did not open again after a reload."},
     {"files-not-confined, calls-not-confined",
-     "The system doesn't let the node give up other files, or system calls."},
+     "The node can open all files of its user, or make all system calls. The "
+     "line gives the reason."},
     {"desk-in-subfolder", "The room's address is in a subfolder of a site, so "
                           "other pages of that site can use members' keys."},
     {"index-failed", "The search index could not be updated."},
@@ -177,7 +178,10 @@ void node_page_end(FILE *out)
         "*assayd.conf*(5).\n\n"
         "*ASSAY_LEDGER*\n\tThe ledger's folder, if neither an "
         "option nor the configuration names "
-        "one.\n\n*ASSAY_PASSPHRASE_FILE*\n\tA file of mode 0600. Its first "
+        "one.\n\n*ASSAY_NO_FILE_CONFINEMENT*\n\tWith the value 1, it does the "
+        "same as "
+        "*\\-\\-no\\-file\\-confinement*.\n\n*ASSAY_PASSPHRASE_FILE*\n\tA file "
+        "of mode 0600. Its first "
         "line is the passphrase that protects the node's "
         "key.\n\n*UV_THREADPOOL_SIZE*\n\tThe number of threads that use "
         "the ledger, and the most that check signatures. Default: two more "

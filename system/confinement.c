@@ -4,12 +4,15 @@
 #include "files.h"
 #include "library.h"
 #include "program.h"
+#include "protocol/buffer.h"
 #include "sandbox.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <libgen.h>
 #include <link.h>
 #include <linux/landlock.h>
+#include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/prctl.h>
@@ -94,7 +97,8 @@ static const char *const denied[] = {"ptrace",
 
 struct rules {
     int fd;
-    uint64_t rights; /* All that they handle. */
+    uint64_t rights;              /* All that they handle. */
+    struct assay_buffer readable; /* Paths, each with its NUL. */
 };
 
 static long landlock_version(void)
@@ -103,7 +107,15 @@ static long landlock_version(void)
                    LANDLOCK_CREATE_RULESET_VERSION);
 }
 
-static void allow(const struct rules *rules, const char *path, uint64_t rights)
+static bool can_read(const char *path)
+{
+    const int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK);
+
+    system_files_close(fd);
+    return fd >= 0;
+}
+
+static void allow(struct rules *rules, const char *path, uint64_t rights)
 {
     struct landlock_path_beneath_attr rule = {rights & rules->rights,
                                               open(path, O_PATH | O_CLOEXEC)};
@@ -115,9 +127,14 @@ static void allow(const struct rules *rules, const char *path, uint64_t rights)
                       LANDLOCK_RULE_PATH_BENEATH, &rule, 0);
     }
     system_files_close(rule.parent_fd);
+    if ((rights & LANDLOCK_ACCESS_FS_READ_FILE) != 0 && can_read(path)) {
+        assay_buffer_add(
+            &rules->readable,
+            (struct assay_bytes){(const uint8_t *)path, strlen(path) + 1});
+    }
 }
 
-static void allow_reading(const struct rules *rules, const char *path)
+static void allow_reading(struct rules *rules, const char *path)
 {
     allow(rules, path,
           LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_READ_DIR);
@@ -130,7 +147,7 @@ static const char *folder_of(const char *path, char space[PATH_MAX])
 }
 
 /* Paths between colons. */
-static void allow_list(const struct rules *rules, const char *list)
+static void allow_list(struct rules *rules, const char *list)
 {
     char path[PATH_MAX];
 
@@ -165,14 +182,14 @@ static void allow_system(struct rules *rules)
     for (size_t i = 0; i < sizeof(variables) / sizeof(variables[0]); i++) {
         allow_list(rules, getenv(variables[i]));
     }
-    if (realpath("/etc/resolv.conf", path) != NULL) {
+    if (realpath(SYSTEM_RESOLVER_FILE, path) != NULL) {
         allow_reading(rules, dirname(path));
     }
     (void)dl_iterate_phdr(allow_library, rules);
     allow(rules, "/dev/null", FILE_RIGHTS);
 }
 
-static void allow_own(const struct rules *rules,
+static void allow_own(struct rules *rules,
                       const struct system_confinement_path *own)
 {
     /* Programs that are not confined would follow a link. */
@@ -195,15 +212,58 @@ static void allow_own(const struct rules *rules,
     }
 }
 
-static bool hide_files(const struct system_confinement_path *paths,
-                       size_t count)
+static bool obey(const struct rules *rules)
+{
+    return prctl(PR_SET_NO_NEW_PRIVS, 1UL, 0UL, 0UL, 0UL) == 0 &&
+           syscall(SYS_landlock_restrict_self, rules->fd, 0) == 0;
+}
+
+/* On some file systems, such as eCryptfs, Landlock accepts a rule but grants
+ * nothing. It binds one thread and can't be undone, so a thread of its own
+ * tries the rules first. Returns a path that they fail to allow, or NULL. */
+static void *try_rules(void *context)
+{
+    struct rules *rules = context;
+    char *paths = (char *)rules->readable.data;
+
+    if (!obey(rules)) {
+        return NULL;
+    }
+    for (size_t at = 0; at < rules->readable.len;
+         at += strlen(paths + at) + 1) {
+        if (!can_read(paths + at) && errno == EACCES) {
+            return paths + at;
+        }
+    }
+    return NULL;
+}
+
+static const char *why_rules_fail(struct rules *rules)
+{
+    static char why[PATH_MAX];
+    void *path = NULL;
+    pthread_t thread;
+
+    if (pthread_create(&thread, NULL, try_rules, rules) != 0 ||
+        pthread_join(thread, &path) != 0 || path == NULL) {
+        return NULL;
+    }
+    (void)snprintf(why, sizeof(why),
+                   "Landlock doesn't work on the file system of %s",
+                   (const char *)path);
+    return why;
+}
+
+/* Returns NULL, or why it has not. */
+static const char *hide_files(const struct system_confinement_path *paths,
+                              size_t count)
 {
     const uint64_t last = landlock_version() > 2 ? RIGHT_TRUNCATE : RIGHT_REFER;
     const struct landlock_ruleset_attr all = {.handled_access_fs =
                                                   2 * last - 1};
     struct rules rules = {
-        (int)syscall(SYS_landlock_create_ruleset, &all, sizeof(all), 0),
-        all.handled_access_fs};
+        .fd = (int)syscall(SYS_landlock_create_ruleset, &all, sizeof(all), 0),
+        .rights = all.handled_access_fs};
 
     allow_system(&rules);
     for (size_t i = 0; i < count; i++) {
@@ -211,12 +271,14 @@ static bool hide_files(const struct system_confinement_path *paths,
             allow_own(&rules, &paths[i]);
         }
     }
-    const bool is_hidden =
-        prctl(PR_SET_NO_NEW_PRIVS, 1UL, 0UL, 0UL, 0UL) == 0 &&
-        syscall(SYS_landlock_restrict_self, rules.fd, 0) == 0;
+    const char *why_not = why_rules_fail(&rules);
 
+    if (why_not == NULL && !obey(&rules)) {
+        why_not = NO_LANDLOCK;
+    }
     system_files_close(rules.fd);
-    return is_hidden;
+    assay_buffer_clear(&rules.readable);
+    return why_not;
 }
 
 struct system_confinement system_confinement_probe(void)
@@ -238,8 +300,8 @@ void system_confinement_enter(const struct system_confinement_path *paths,
                               size_t count,
                               struct system_confinement *confinement)
 {
-    if (confinement->why_not_files == NULL && !hide_files(paths, count)) {
-        confinement->why_not_files = NO_LANDLOCK;
+    if (confinement->why_not_files == NULL) {
+        confinement->why_not_files = hide_files(paths, count);
     }
     const size_t skipped =
         confinement->why_not_files == NULL ? TRACING_COUNT : 0;

@@ -11,6 +11,9 @@
 
 #include <stdbool.h>
 
+/* If it is a link, a confined process can read where it leads at the start. */
+#define SYSTEM_RESOLVER_FILE "/etc/resolv.conf"
+
 enum system_access {
     SYSTEM_ACCESS_READ,
     SYSTEM_ACCESS_SOCKETS, /* To make and remove them, in the path's folder. */
@@ -34,7 +37,8 @@ struct system_confinement system_confinement_probe(void);
 
 /* Confines this process, which has one thread, as far as the probe's result
  * allows, and corrects that. Besides the paths, the process may read the
- * system's libraries, shared data and settings. */
+ * system's libraries, shared data and settings. If confinement would lock it
+ * out of one of these, it keeps all files. */
 void system_confinement_enter(const struct system_confinement_path *paths,
                               size_t count,
                               struct system_confinement *confinement);

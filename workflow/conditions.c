@@ -14,6 +14,9 @@
 #define MINUTE_S UINT64_C(60)
 #define HOUR_S UINT64_C(3600)
 
+/* The patience of a kind that is shown, but raises no alarm. */
+#define NEVER_S (UINT64_MAX / 2)
+
 #define MEMO "conditions"
 
 /* So soon after a start, a part may report no fault because it hasn't tried
@@ -64,7 +67,8 @@ static const struct {
         {{"clock-jumped",
           "The machine's clock has jumped. Scheduled checks go by the earlier "
           "of the two times.",
-          "Set the clock right. If it is right now, restart the node."},
+          "Set the clock right. If it is right, as after a virtual machine's "
+          "pause, restart the node or wait a day."},
          5 * MINUTE_S},
     [WORKFLOW_FUTURE_TIMES] =
         {{"future-times", "Records have times of arrival in the future.",
@@ -175,6 +179,12 @@ static const struct {
                            "An editor of that desk finds the cause under "
                            "Import in the desk app."},
                           6 * HOUR_S},
+    [WORKFLOW_FILES_NOT_CONFINED] =
+        {{"files-not-confined",
+          "The node can open all files of its user, and not only its own.",
+          "If strangers can reach it, remove the cause, or give it a user of "
+          "its own."},
+         NEVER_S},
 };
 
 struct board {

@@ -13,6 +13,8 @@ assay_script_test(NAME node_hostile
   COMMAND "${ASSAY_PYTHON3}" node_hostile.py TIMEOUT 600 LABELS asan extra)
 assay_script_test(NAME node_names
   COMMAND "${ASSAY_PYTHON3}" node_names.py LABELS extra)
+assay_script_test(NAME node_resolver
+  COMMAND "${ASSAY_PYTHON3}" node_resolver.py LABELS asan extra tsan)
 assay_script_test(NAME node_start
   COMMAND "${ASSAY_PYTHON3}" node_start.py LABELS asan)
 assay_script_test(NAME node_sync
@@ -38,7 +40,9 @@ assay_preloaded(assay_fail_disk fail_disk.c)
 set_property(TEST node_disk APPEND PROPERTY ENVIRONMENT
   "ASSAY_FAIL_DISK=$<TARGET_FILE:assay_fail_disk>")
 assay_preloaded(assay_no_landlock no_landlock.c)
+assay_preloaded(assay_no_rules no_rules.c)
 assay_preloaded(assay_probe probe.c)
 set_property(TEST node_confined APPEND PROPERTY ENVIRONMENT
   "ASSAY_NO_LANDLOCK=$<TARGET_FILE:assay_no_landlock>"
+  "ASSAY_NO_RULES=$<TARGET_FILE:assay_no_rules>"
   "ASSAY_PROBE=$<TARGET_FILE:assay_probe>")

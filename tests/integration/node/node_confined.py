@@ -10,11 +10,11 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from driver import check, main, new_desk, preloading, same, until
+from driver import Clock, check, main, new_desk, preloading, same, until
 
 
-def abilities(start, desk, file):
-    node = start(desk, env=preloading(os.environ["ASSAY_PROBE"], PROBE_FILE=str(file)))
+def abilities(start, desk, file, *options, **variables):
+    node = start(desk, *options, env=preloading(os.environ["ASSAY_PROBE"], PROBE_FILE=str(file), **variables))
     node.ready()
     node.process.send_signal(signal.SIGUSR2)
     node.wait("probed")
@@ -137,7 +137,42 @@ def without_landlock_it_runs_and_says_so(folder, start):
     node.end()
 
 
-main([it_touches_only_its_own_files, each_thread_is_confined_and_the_launcher_ends_with_it,
+def where_the_file_system_defeats_landlock_it_runs_and_says_so(folder, start):
+    desk, clock = new_desk(folder), Clock(folder)
+    env = preloading(f"{os.environ['ASSAY_NO_RULES']} {clock.env['LD_PRELOAD']}", "detect_leaks=0",
+                     NO_RULES_FOR=str(desk.path), ASSAY_TEST_CLOCK=str(clock.path))
+    node = start(desk, "--http=127.0.0.1:0", env=env)
+    check(str(desk.path) in node.wait_for_condition("files-not-confined")["detail"], "no path")
+    check(b"It sank." in node.get("/api/v1/thread", "POST", b"<!doctype html><p>It sank.")[1], "no parser")
+    check("Seccomp:\t2" in Path(f"/proc/{node.process.pid}/status").read_text(), "calls are not confined")
+    clock.set(365 * 86400)
+    same(node.wait_for_condition("files-not-confined")["is_lasting"], False)
+    node.end()
+
+
+def only_its_command_turns_the_confinement_of_files_off(folder, start):
+    desk = new_desk(folder)
+    letter, unconfined = desk.write("letter", "Dear Bob"), ["read", "write", "link"]
+    no_leaks = {"LSAN_OPTIONS": "detect_leaks=0"}  # That check needs ptrace.
+    same(abilities(start, desk, letter, "--no-file-confinement", **no_leaks), unconfined)
+    same(abilities(start, desk, letter, ASSAY_NO_FILE_CONFINEMENT="1", **no_leaks), unconfined)
+    same(abilities(start, desk, letter, ASSAY_NO_FILE_CONFINEMENT="0"), [])
+    same(start(desk, desk.configure("[node]", "no-file-confinement = yes")).process.wait(), 3)
+
+
+def what_a_node_can_write_leaves_it_confined(folder, start):
+    desk = new_desk(folder)
+    letter, languages = desk.write("letter", "Dear Bob"), desk.path / "languages"
+    os.mkfifo(languages)
+    same(abilities(start, desk, letter), [])
+    languages.unlink()
+    languages.mkdir(mode=0)
+    same(abilities(start, desk, letter), [])
+
+
+main([where_the_file_system_defeats_landlock_it_runs_and_says_so,
+      only_its_command_turns_the_confinement_of_files_off, what_a_node_can_write_leaves_it_confined,
+      it_touches_only_its_own_files, each_thread_is_confined_and_the_launcher_ends_with_it,
       a_pasted_page_is_parsed_without_the_ledger, the_parser_ends_when_its_reader_leaves,
       the_database_may_be_on_another_disk, a_killed_launcher_is_a_condition,
       a_reload_reads_files_that_were_replaced_or_are_new, without_landlock_it_runs_and_says_so])
