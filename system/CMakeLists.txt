@@ -12,8 +12,8 @@ if(NOT ASSAY_PROGRAMS)
 endif()
 
 add_library(assay_system STATIC
-  confinement.c environment.c helper.c http.c launcher.c library.c process.c
-  program.c proxy.c reason.c sandbox.c smtp.c)
+  confinement.c environment.c failure.c helper.c http.c launcher.c library.c
+  process.c program.c proxy.c reason.c sandbox.c smtp.c)
 if(ASSAY_HAS_CURL)
   target_sources(assay_system PRIVATE http_transfer.c libcurl.c)
 endif()

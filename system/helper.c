@@ -76,13 +76,15 @@ void system_helper_serve(const struct system_helper *helper, int argc,
 
 enum assay_err system_helper_run(const struct system_helper *helper,
                                  const struct system_sandbox_input *input,
-                                 struct assay_buffer *output_out)
+                                 struct assay_buffer *output_out,
+                                 enum system_failure *failure_out)
 {
     struct system_output result = {0};
     enum assay_err err = system_sandbox_restart(
         helper->name, input, helper->limits.output_max, &result);
 
     *output_out = (struct assay_buffer){0};
+    *failure_out = result.failure;
     if (err == ASSAY_OK) {
         *output_out = result.output;
         result.output = (struct assay_buffer){0};

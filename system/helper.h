@@ -32,11 +32,13 @@ void system_helper_serve(const struct system_helper *helper, int argc,
  * Returns the result of work, if that is ASSAY_OK, ASSAY_E_NOT_FOUND,
  * ASSAY_E_TRUNCATED, ASSAY_E_LIMIT or ASSAY_E_LIBRARY. Its ASSAY_E_NOMEM
  * becomes ASSAY_E_LIMIT, and any other ASSAY_E_MALFORMED. After the errors of
- * system_sandbox_restart the output is empty. Clear it in any case.
+ * system_sandbox_restart the output is empty, and the failure may name the
+ * cause. Clear the output in any case.
  */
 ASSAY_MUST_CHECK
 enum assay_err system_helper_run(const struct system_helper *helper,
                                  const struct system_sandbox_input *input,
-                                 struct assay_buffer *output_out);
+                                 struct assay_buffer *output_out,
+                                 enum system_failure *failure_out);
 
 #endif

@@ -96,15 +96,17 @@ static bool is_set(const atomic_bool *flag)
     return flag != NULL && *flag;
 }
 
+/* -1 if the child still runs when its time is up. */
 static int wait_within(pid_t pid, struct system_limits limits,
                        const atomic_bool *is_abandoned)
 {
     struct pollfd stop = {limits.stop_fd, POLLIN, 0};
     unsigned end_ms = limits.time_s * 1000;
 
-    for (unsigned ms = 0;
-         ms < end_ms && !is_set(limits.is_cancelled) && !is_set(is_abandoned);
-         ms += STEP_MS) {
+    for (unsigned ms = 0; ms < end_ms; ms += STEP_MS) {
+        if (is_set(limits.is_cancelled) || is_set(is_abandoned)) {
+            return system_process_stop(pid, SIGKILL);
+        }
         const int code = system_process_poll(pid, STEP_MS);
 
         if (code >= 0) {
@@ -116,7 +118,7 @@ static int wait_within(pid_t pid, struct system_limits limits,
             end_ms = ms + GRACE_MS;
         }
     }
-    return system_process_stop(pid, SIGKILL);
+    return -1;
 }
 
 static pid_t fork_sibling(void)
@@ -181,6 +183,10 @@ enum assay_err system_process_run(struct system_process process,
         fds[1] < 0 || fds[2] < 0 ? -1 : system_process_start(&process);
     if (pid > 0) {
         result->exit_code = wait_within(pid, limits, process.is_abandoned);
+        if (result->exit_code < 0) {
+            result->exit_code = system_process_stop(pid, SIGKILL);
+            result->failure = SYSTEM_FAILURE_TOO_SLOW;
+        }
         err = ASSAY_OK;
     }
     for (int i = 1; i <= 2; i++) {

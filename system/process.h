@@ -6,6 +6,7 @@
 #ifndef ASSAY_SYSTEM_PROCESS_H
 #define ASSAY_SYSTEM_PROCESS_H
 
+#include "failure.h"
 #include "program.h"
 #include "protocol/buffer.h"
 
@@ -84,6 +85,8 @@ struct system_limits {
 /* Begin with zeros, and clear it whatever happened. */
 struct system_output {
     int exit_code;
+    /* system_process_run knows only TOO_SLOW; the sandbox adds the others. */
+    enum system_failure failure;
     struct assay_buffer output;
     struct assay_buffer errors;
 };

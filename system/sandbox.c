@@ -10,7 +10,6 @@
 #include <linux/filter.h>
 #include <linux/landlock.h>
 #include <linux/seccomp.h>
-#include <malloc.h>
 #include <sched.h>
 #include <signal.h>
 #include <stdio.h>
@@ -30,7 +29,7 @@
 #define JOB_STEP_MS 100
 #define JOB_NICENESS 10
 
-/* Of addresses: 4K video needs half, since each thread reserves 72 MiB. */
+/* Of addresses. 4K video needs less than half. */
 #define JOB_MEMORY_MAX (3 * (rlim_t)SYSTEM_SANDBOX_MEMORY_MAX)
 
 /* A program, or else a function. */
@@ -44,6 +43,7 @@ struct task {
     bool has_threads;
     bool is_server;
     bool may_truncate;
+    bool hides_cores;
     struct sock_filter filter[FILTER_MAX];
     size_t filter_count;
 };
@@ -106,6 +106,12 @@ static const char *const readable[] = {"/bin",
 static const char *const font_lists[] = {"/etc/fonts", "/usr/share/fontconfig",
                                          "/usr/local/share/fonts",
                                          "/var/cache/fontconfig", NULL};
+
+/* Libraries start a thread for each core, and reserve memory for each thread,
+ * which counts against the limit: OpenBLAS 136 MiB, and malloc 64 MiB. */
+#define ENVIRONMENT                                                            \
+    "MALLOC_ARENA_MAX=1", "OMP_NUM_THREADS=1", "OMP_THREAD_LIMIT=1",           \
+        "OPENBLAS_NUM_THREADS=1"
 
 static atomic_bool is_cancelled;
 
@@ -171,6 +177,15 @@ static bool deny_reaching_out(const struct seccomp *lib, scmp_filter_ctx filter)
                                  0) == 0;
 }
 
+/* Decoders such as dav1d heed no variable. Without this call and /sys, the C
+ * library counts two cores at most. ffmpeg would warn, and takes options. */
+static bool hide_cores(const struct seccomp *lib, scmp_filter_ctx filter)
+{
+    return lib->seccomp_rule_add(
+               filter, SCMP_ACT_ERRNO(ENOSYS),
+               lib->seccomp_syscall_resolve_name("sched_getaffinity"), 0) == 0;
+}
+
 static bool keep_filter(struct task *task, const struct seccomp *lib,
                         scmp_filter_ctx filter)
 {
@@ -222,6 +237,9 @@ static enum assay_err make_filter(struct task *task, const char *const *names,
             deny_truncating(&lib, filter, "open", 1) &&
             deny_truncating(&lib, filter, "openat", 2) &&
             lib.seccomp_rule_add(filter, actions[0], CALL_FCHMODAT2, 0) == 0;
+    }
+    if (is_made && task->hides_cores) {
+        is_made = hide_cores(&lib, filter);
     }
     is_made = is_made && keep_filter(task, &lib, filter);
     lib.seccomp_release(filter);
@@ -343,8 +361,15 @@ static bool reopen_input(const char *path)
     return fd >= 0 && dup2(fd, STDIN_FILENO) == STDIN_FILENO;
 }
 
+/* setenv would allocate, which is not safe after a fork. */
+static void set_environment(const char *const *variables)
+{
+    memcpy(&environ, &variables, sizeof(environ));
+}
+
 static int confine_program(void *context)
 {
+    static const char *const variables[] = {ENVIRONMENT, NULL};
     struct task *task = context;
     const struct landlock_path_beneath_attr output[2] = {
         {LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_WRITE_FILE,
@@ -352,12 +377,13 @@ static int confine_program(void *context)
     const struct landlock_path_beneath_attr *exception =
         task->is_job ? output : NULL;
 
-    if ((task->file != NULL && !reopen_input(task->file)) || clearenv() != 0 ||
+    if ((task->file != NULL && !reopen_input(task->file)) ||
         !filter_calls(task) ||
         !hide_files((const char *[]){task->program, task->file, NULL},
                     exception)) {
         return SYSTEM_EXIT_CANNOT_RUN;
     }
+    set_environment(variables);
     set_limits(task, 0);
     return 0;
 }
@@ -378,22 +404,33 @@ static int confine_function(void *context)
 static int clear_environment(void *context)
 {
     static const char name[] = "LD_LIBRARY_PATH=";
-    static char *kept[2];
+    static const char *variables[] = {ENVIRONMENT, NULL, NULL};
 
     (void)context;
     for (char **at = environ; at != NULL && *at != NULL; at++) {
         if (strncmp(*at, name, strlen(name)) == 0) {
-            kept[0] = *at;
+            variables[sizeof(variables) / sizeof(variables[0]) - 2] = *at;
         }
     }
-    environ = kept;
+    set_environment(variables);
     return 0;
 }
 
-static enum assay_err err_of(int exit_code)
+/* It fills in a failure that is not known yet. */
+static enum assay_err err_of(int exit_code, enum system_failure *failure)
 {
-    if (exit_code != 0 && is_cancelled) {
+    if (exit_code == 0) {
+        *failure = SYSTEM_FAILURE_NONE;
+    } else if (is_cancelled) {
         return ASSAY_E_STOPPED;
+    } else if (*failure == SYSTEM_FAILURE_NONE) {
+        *failure = system_failure_of_exit(exit_code);
+    }
+    if (*failure == SYSTEM_FAILURE_NO_ROOM) {
+        return ASSAY_E_FULL;
+    }
+    if (*failure == SYSTEM_FAILURE_NO_MEMORY) {
+        return ASSAY_E_LIMIT;
     }
     switch (exit_code) {
     case 0:
@@ -401,7 +438,7 @@ static enum assay_err err_of(int exit_code)
     case SYSTEM_EXIT_CANNOT_RUN:
         return ASSAY_E_UNSAFE;
     case SYSTEM_EXIT_NOT_FOUND:
-        return ASSAY_E_NOT_FOUND;
+        return ASSAY_E_IO;
     case SYSTEM_EXIT_SIGNAL + SIGHUP:
     case SYSTEM_EXIT_SIGNAL + SIGINT:
     case SYSTEM_EXIT_SIGNAL + SIGQUIT:
@@ -422,7 +459,7 @@ static enum assay_err prepare(struct system_process *process, struct task *task)
     if (process->kind == SYSTEM_CHILD_SANDBOXED_SELF) {
         process->path = SYSTEM_PROGRAM_SELF;
         process->in_child = clear_environment;
-        return ASSAY_OK;
+        return access(process->path, F_OK) == 0 ? ASSAY_OK : ASSAY_E_UNSAFE;
     }
     *task = (struct task){.file = is_on_file ? "/dev/stdin" : NULL,
                           .is_job = process->kind == SYSTEM_CHILD_SANDBOXED_JOB,
@@ -447,7 +484,11 @@ static enum assay_err run(struct system_process process, unsigned time_max_s,
     if (process.is_abandoned != NULL && *process.is_abandoned) {
         return ASSAY_E_STOPPED;
     }
-    return err == ASSAY_OK ? err_of(result->exit_code) : err;
+    if (result->failure == SYSTEM_FAILURE_NONE) {
+        result->failure =
+            system_failure_said(assay_buffer_bytes(&result->errors));
+    }
+    return err == ASSAY_OK ? err_of(result->exit_code, &result->failure) : err;
 }
 
 static enum assay_err run_on_input(struct system_process process,
@@ -476,28 +517,30 @@ static enum assay_err run_on_input(struct system_process process,
 }
 
 static enum assay_err watch_job(pid_t pid, const struct system_sandbox_job *job,
-                                int printed_fd)
+                                int printed_fd, enum system_failure *failure)
 {
-    enum assay_err err = ASSAY_E_LIMIT;
-
     for (uint64_t ms = 0; ms / 1000 < job->time_max_s; ms += JOB_STEP_MS) {
         char printed[PIPE_BUF + 1];
         const int code = system_process_poll(pid, JOB_STEP_MS);
         const ssize_t len = read(printed_fd, printed, PIPE_BUF);
 
         printed[len > 0 ? len : 0] = '\0';
-        const bool goes_on = job->goes_on(job->context, printed);
-
-        if (code >= 0) {
-            return goes_on ? err_of(code) : ASSAY_E_STOPPED;
+        if (*failure == SYSTEM_FAILURE_NONE) {
+            *failure = system_failure_said(assay_bytes_of(printed));
         }
-        if (!goes_on || is_cancelled) {
-            err = ASSAY_E_STOPPED;
-            break;
+        if (!job->goes_on(job->context, printed) || is_cancelled) {
+            (void)system_process_stop(code < 0 ? pid : -1, SIGKILL);
+            return ASSAY_E_STOPPED;
+        }
+        /* ffmpeg may report success although it could not write the end. */
+        if (code >= 0) {
+            return *failure == SYSTEM_FAILURE_NO_ROOM ? ASSAY_E_FULL
+                                                      : err_of(code, failure);
         }
     }
     (void)system_process_stop(pid, SIGKILL);
-    return err;
+    *failure = SYSTEM_FAILURE_TOO_SLOW;
+    return ASSAY_E_LIMIT;
 }
 
 enum assay_err system_sandbox_run(const char *const *argv,
@@ -524,7 +567,8 @@ enum assay_err system_sandbox_run_file(const char *const *argv, int fd,
     return err == ASSAY_OK ? run(process, time_max_s, result) : err;
 }
 
-enum assay_err system_sandbox_run_job(const struct system_sandbox_job *job)
+enum assay_err system_sandbox_run_job(const struct system_sandbox_job *job,
+                                      enum system_failure *failure_out)
 {
     struct system_process process = {.kind = SYSTEM_CHILD_SANDBOXED_JOB,
                                      .argv = job->argv,
@@ -536,6 +580,7 @@ enum assay_err system_sandbox_run_job(const struct system_sandbox_job *job)
     int ends[2];
     enum assay_err err = prepare(&process, &task);
 
+    *failure_out = SYSTEM_FAILURE_NONE;
     if (err != ASSAY_OK) {
         return err;
     }
@@ -546,7 +591,7 @@ enum assay_err system_sandbox_run_job(const struct system_sandbox_job *job)
     process.fds[STDERR_FILENO] = ends[1];
     const pid_t pid = system_process_start(&process);
 
-    err = pid > 0 ? watch_job(pid, job, ends[0]) : ASSAY_E_NOMEM;
+    err = pid > 0 ? watch_job(pid, job, ends[0], failure_out) : ASSAY_E_NOMEM;
     system_files_close(ends[0]);
     system_files_close(ends[1]);
     return err;
@@ -592,15 +637,15 @@ void system_sandbox_cancel(bool cancels)
 
 enum assay_err system_sandbox_enter(struct system_sandbox_limits limits)
 {
-    struct task task = {.has_threads = true, .limits = limits};
+    struct task task = {
+        .has_threads = true, .hides_cores = true, .limits = limits};
     const enum assay_err err = make_filter(&task, denied_to_programs, false);
 
     if (err != ASSAY_OK) {
         return err;
     }
     const rlim_t mapped = mapped_size();
-    /* Else each thread reserves 64 MiB of the limit. */
-    (void)mallopt(M_ARENA_MAX, 1);
+
     set_limits(&task, mapped);
     return mapped > 0 && filter_calls(&task) && hide_files(font_lists, NULL)
                ? ASSAY_OK

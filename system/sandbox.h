@@ -25,11 +25,14 @@ ASSAY_MUST_CHECK enum assay_err system_sandbox_probe(void);
 
 /*
  * Runs a program with input on its standard input. It can read only itself and
- * the system's programs, libraries and fonts, and has no environment.
- * ASSAY_E_NOT_FOUND if it is not installed, ASSAY_E_MALFORMED if it exits with
- * an error, ASSAY_E_STOPPED after Ctrl-C, ASSAY_E_LIMIT if another signal ends
- * it, ASSAY_E_UNSAFE if this system can't confine it, ASSAY_E_LIBRARY,
- * ASSAY_E_NOMEM.
+ * the system's programs, libraries and fonts. Its environment only keeps its
+ * libraries to one thread.
+ *
+ * ASSAY_E_NOT_FOUND if it is not installed, ASSAY_E_IO if it does not start,
+ * ASSAY_E_STOPPED after Ctrl-C, ASSAY_E_LIMIT if it lacks time or memory or
+ * another signal ends it, ASSAY_E_FULL, ASSAY_E_MALFORMED if it exits with
+ * another error, ASSAY_E_UNSAFE if this system can't confine it,
+ * ASSAY_E_LIBRARY, ASSAY_E_NOMEM. The result's failure has the cause.
  */
 ASSAY_MUST_CHECK enum assay_err
 system_sandbox_run(const char *const *argv, struct assay_bytes input,
@@ -60,7 +63,8 @@ struct system_sandbox_job {
 /* The same for a long job that writes one file. It has a low priority, and
  * three times the memory. */
 ASSAY_MUST_CHECK enum assay_err
-system_sandbox_run_job(const struct system_sandbox_job *job);
+system_sandbox_run_job(const struct system_sandbox_job *job,
+                       enum system_failure *failure_out);
 
 /* The same for a function, in a copy of this process that can only compute,
  * allocate memory and write its output. False from work is an error. */
@@ -91,7 +95,8 @@ pid_t system_sandbox_start(struct system_process process);
 void system_sandbox_cancel(bool cancels);
 
 /* Confines this process, which has one thread, like a program; but it may start
- * threads and look for fonts. ASSAY_E_UNSAFE, ASSAY_E_LIBRARY. */
+ * threads and look for fonts, and can't count the cores. ASSAY_E_UNSAFE,
+ * ASSAY_E_LIBRARY. */
 ASSAY_MUST_CHECK enum assay_err
 system_sandbox_enter(struct system_sandbox_limits limits);
 

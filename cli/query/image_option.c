@@ -69,6 +69,11 @@ static enum cli_exit report(const char *what, enum assay_err err)
                    system_library_phrase(err));
         return CLI_ENVIRONMENT;
     }
+    if (err == ASSAY_E_LIMIT && fmt_picture_failure() != SYSTEM_FAILURE_NONE) {
+        cli_report("the picture can't be read. %s",
+                   system_failure_message(fmt_picture_failure()));
+        return CLI_REFUSED;
+    }
     if (err == ASSAY_E_MALFORMED || err == ASSAY_E_LIMIT) {
         cli_report(
             "the picture is damaged, too large, or an animated WebP. "

@@ -11,53 +11,59 @@
 #include "protocol/reading/ascii.h"
 #include "store/captures/file.h"
 #include "system/library.h"
+#include "system/sandbox.h"
 #include "web/desk/transfers.h"
 #include "web/room/drawing.h"
 
-static void note_library(enum assay_err err)
+#include <ctype.h>
+
+/* Why a file could not be examined or copied. */
+struct trouble {
+    enum assay_err err;
+    struct fmt_media_errors errors;
+};
+
+struct explanation {
+    char text[160 + sizeof(struct fmt_media_reason)];
+};
+
+static enum assay_err naming_ffmpeg(enum assay_err err)
 {
-    if (err == ASSAY_E_LIBRARY) {
-        cli_note("Warning: %s.", system_library_phrase(err));
-    }
+    return err == ASSAY_E_NOT_FOUND ? system_library_fail(SYSTEM_LIBRARY_FFMPEG)
+                                    : err;
 }
 
-/* Released versions accept a recording that can't be examined. So it is left as
- * it is, unless its bytes show a position. */
+/* Of a recording that can't be examined, only a position can be found. */
 static struct fmt_media_facts
-examine_recording(const struct cli_place_file *file)
+examine_recording(const struct cli_place_file *file, struct trouble *trouble)
 {
     struct fmt_media_facts facts = {.is_plain = true};
     uint64_t size = 0;
     int fd = -1;
-    const bool is_here = store_captures_open(file->ledger, file->capture.sha256,
-                                             &fd, &size) == ASSAY_OK;
-    const enum assay_err err =
-        is_here ? fmt_media_probe(fd, &facts) : ASSAY_E_NOT_FOUND;
 
-    note_library(err);
-    if (err != ASSAY_OK) {
-        facts.has_position = is_here && fmt_media_has_position(fd);
-        facts.is_plain = !facts.has_position;
-        if (facts.is_plain) {
-            cli_note("Warning: the recording can't be read here, so it goes "
-                     "out unchanged, with its metadata. A copy without that "
-                     "needs the file and the package %s.",
-                     err == ASSAY_E_LIBRARY ? system_library_package()
-                                            : FMT_MEDIA_PACKAGE);
-        }
+    trouble->err =
+        store_captures_open(file->ledger, file->capture.sha256, &fd, &size);
+    if (trouble->err != ASSAY_OK) {
+        return facts;
+    }
+    trouble->err = naming_ffmpeg(
+        fmt_media_probe_with_errors(fd, &facts, &trouble->errors));
+    if (trouble->err != ASSAY_OK) {
+        facts.has_position = fmt_media_has_position(fd);
     }
     system_files_close(fd);
     return facts;
 }
 
-static struct fmt_media_facts examine(const struct cli_place_file *file)
+static struct fmt_media_facts examine(const struct cli_place_file *file,
+                                      struct trouble *trouble)
 {
     const struct assay_capture *capture = &file->capture;
     struct fmt_media_facts facts = {.is_plain = true};
     struct assay_bytes picture = ASSAY_BYTES_NONE;
 
     if (assay_capture_is_media(capture->media_type)) {
-        return examine_recording(file);
+        return examine_recording(file, trouble);
     }
     if (assay_ascii_has(capture->media_type, 0, "image/") &&
         store_captures_read(file->ledger, capture->sha256, &picture) ==
@@ -102,6 +108,7 @@ static enum assay_err convert(const struct cli_place_file *file,
         cli_progress_begin(&progress);
         err = fmt_media_convert(&conversion, &copy->capture, errors);
         cli_progress_end(&progress);
+        err = naming_ffmpeg(err);
     }
     system_files_close(conversion.input);
     return err;
@@ -194,47 +201,115 @@ static void warn_of_whole_video(const struct cli_place_file *file,
     }
 }
 
-static const char *advice_for(enum assay_err err)
+/* The cause, what to do, and the words of ffmpeg. */
+static struct explanation explain(const struct trouble *trouble)
 {
-    if (err == ASSAY_E_LIBRARY) {
-        return "Converting needs the package that is named above.";
+    const enum assay_err err = trouble->err;
+    const char *cause = NULL;
+    struct explanation said;
+
+    if (trouble->errors.failure != SYSTEM_FAILURE_NONE) {
+        cause = system_failure_message(trouble->errors.failure);
+    } else if (err == ASSAY_E_NOT_FOUND) {
+        cause = "The file is not on this node.";
+    } else if (err == ASSAY_E_UNSAFE) {
+        cause = "Converting needs Linux with Landlock, and ffmpeg in /usr/bin.";
+    } else if (err == ASSAY_E_LIMIT) {
+        cause = "The copy is too large. Capture a shorter recording.";
+    } else if (err == ASSAY_E_MALFORMED || err == ASSAY_E_TRUNCATED) {
+        cause =
+            "Check that it plays to its end, or capture another copy of it.";
     }
-    if (err == ASSAY_E_NOT_FOUND) {
-        return "Install the packages that Assay recommends, such as "
-               "" FMT_MEDIA_PACKAGE ".";
+    const struct fmt_media_reason reason = fmt_media_reason(&trouble->errors);
+
+    if (cause != NULL) {
+        (void)snprintf(said.text, sizeof(said.text), "%s%s", cause,
+                       reason.text);
+    } else {
+        (void)snprintf(said.text, sizeof(said.text), "%s.",
+                       system_library_phrase(err));
+        said.text[0] = (char)toupper((unsigned char)said.text[0]);
     }
-    if (err == ASSAY_E_UNSAFE) {
-        return "Converting needs Linux with Landlock, and ffmpeg in /usr/bin.";
-    }
-    return err == ASSAY_E_LIMIT
-               ? "The copy is too large. Capture a shorter recording."
-               : "Check that it plays to its end and that the disk has room, "
-                 "or capture another copy of it.";
+    return said;
 }
 
-/* Released versions name the file itself. That stays so unless it would give
- * away a position, or metadata that is still private. */
-static enum cli_exit report_failure(const struct cli_place_file *file,
-                                    const struct assay_place *place,
-                                    const struct fmt_media_facts *facts,
-                                    enum assay_err err, const char *reason)
+/* This machine lacks the file or a means to read it, so nothing has failed.
+ * Released versions then name the file itself, and scripts rely on that. */
+static bool is_a_lack(enum assay_err err)
 {
-    note_library(err);
-    if (!facts->has_position && (file->is_public || !facts->has_metadata)) {
-        cli_note(
-            "Warning: no copy could be made, so readers get the file as it "
-            "is, and it may not play in every browser. %s%s",
-            advice_for(err), reason);
-        warn_of_whole_video(file, place);
-        return CLI_DONE;
+    return err == ASSAY_E_NOT_FOUND || err == ASSAY_E_LIBRARY ||
+           (err == ASSAY_E_UNSAFE && system_sandbox_probe() != ASSAY_OK);
+}
+
+/* Whether a place may name a file without a position in place of its copy. */
+static bool may_go_out(const struct cli_place_file *file,
+                       const struct assay_place *place,
+                       const struct fmt_media_facts *facts, enum assay_err err)
+{
+    if (err == ASSAY_E_STOPPED) {
+        return false;
     }
-    cli_report("%sshow: the file has %s, and no copy without it could be made. "
-               "%s%s",
-               file->prefix,
-               facts->has_position ? "the GPS position where it was made"
-                                   : "metadata",
-               advice_for(err), reason);
-    return CLI_REFUSED;
+    if (is_a_lack(err)) {
+        return file->is_public || !facts->has_metadata;
+    }
+    return !facts->has_metadata &&
+           (file->is_public || place->show == ASSAY_SHOW_PLAYER);
+}
+
+static enum cli_exit refuse(const struct cli_place_file *file, const char *what,
+                            const struct trouble *trouble)
+{
+    if (!cli_interrupt_has_come()) {
+        cli_report("%sshow: %s. %s", file->prefix, what, explain(trouble).text);
+    }
+    return trouble->err == ASSAY_E_STOPPED ? CLI_INTERRUPTED : CLI_REFUSED;
+}
+
+static enum cli_exit go_without_copy(const struct cli_place_file *file,
+                                     const struct assay_place *place,
+                                     const struct fmt_media_facts *facts,
+                                     const struct trouble *trouble)
+{
+    if (facts->has_position) {
+        return refuse(file,
+                      "the file has the GPS position where it was made, and no "
+                      "copy without it could be made",
+                      trouble);
+    }
+    if (!may_go_out(file, place, facts, trouble->err)) {
+        return refuse(
+            file,
+            facts->has_metadata
+                ? "the file has metadata, and no copy without it could be made"
+                : "no copy of the file could be made",
+            trouble);
+    }
+    cli_note("Warning: no copy could be made, so readers get the file as it "
+             "is, and it may not play in every browser. %s",
+             explain(trouble).text);
+    warn_of_whole_video(file, place);
+    return CLI_DONE;
+}
+
+static enum cli_exit go_unexamined(const struct cli_place_file *file,
+                                   const struct assay_place *place,
+                                   const struct fmt_media_facts *facts,
+                                   const struct trouble *trouble)
+{
+    const bool is_shown = place->show != ASSAY_SHOW_NOTHING;
+
+    if (is_shown && facts->has_position) {
+        return go_without_copy(file, place, facts, trouble);
+    }
+    if (is_shown && !is_a_lack(trouble->err)) {
+        return refuse(file, "the recording could not be examined for metadata",
+                      trouble);
+    }
+    cli_note("Warning: the recording can't be read here, so it goes out "
+             "unchanged, with its metadata. %s",
+             explain(trouble).text);
+    warn_of_whole_video(file, place);
+    return CLI_DONE;
 }
 
 enum cli_exit cli_media_copy(const struct cli_place_file *file,
@@ -246,27 +321,25 @@ enum cli_exit cli_media_copy(const struct cli_place_file *file,
         (copy != NULL && copy->is_found)) {
         return CLI_DONE;
     }
-    const struct fmt_media_facts facts = examine(file);
+    struct trouble trouble = {.err = ASSAY_OK};
+    const struct fmt_media_facts facts = examine(file, &trouble);
     const bool is_shown = place->show != ASSAY_SHOW_NOTHING;
 
     if (facts.has_position && (file->is_public || !is_shown)) {
         warn_of_position(file);
+    }
+    if (trouble.err != ASSAY_OK) {
+        return go_unexamined(file, place, &facts, &trouble);
     }
     if (facts.is_plain || !is_shown) {
         warn_of_whole_video(file, place);
         return CLI_DONE;
     }
     ASSAY_CHECK(copy != NULL);
-    struct fmt_media_errors errors = {.first = {""}};
-    const enum assay_err err = make_copy(file, place, copy, &errors);
-
-    if (err != ASSAY_OK) {
-        const struct fmt_media_reason reason = fmt_media_reason(&errors);
-
+    trouble.err = make_copy(file, place, copy, &trouble.errors);
+    if (trouble.err != ASSAY_OK) {
         cli_post_clear(copy);
-        return err == ASSAY_E_STOPPED
-                   ? CLI_INTERRUPTED
-                   : report_failure(file, place, &facts, err, reason.text);
+        return go_without_copy(file, place, &facts, &trouble);
     }
     cli_note("Readers get %s without metadata, as a capture of its own.",
              copy->capture.derived == ASSAY_DERIVED_STILL ? "a still"

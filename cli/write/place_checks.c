@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "place_checks.h"
 
+#include "../interrupt.h"
 #include "../report.h"
 #include "formats/input/moment.h"
 #include "formats/media/ffmpeg.h"
@@ -24,6 +25,14 @@ static enum cli_exit try_drawing(const struct cli_place_file *file,
     if (err == ASSAY_E_LIBRARY) {
         cli_report("Your room can't show this picture yet: %s.%s",
                    system_library_phrase(err), fmt_picture_reason());
+    }
+    if (cli_interrupt_has_come()) {
+        return CLI_INTERRUPTED;
+    }
+    if (errors.failure != SYSTEM_FAILURE_NONE) {
+        cli_report("%sshow: no picture could be made of that file. %s",
+                   file->prefix, system_failure_message(errors.failure));
+        return err == ASSAY_E_STOPPED ? CLI_INTERRUPTED : CLI_REFUSED;
     }
     if (err != ASSAY_E_MALFORMED && err != ASSAY_E_TRUNCATED &&
         err != ASSAY_E_LIMIT) {
@@ -108,17 +117,17 @@ enum cli_exit cli_place_check(const struct cli_place_file *file,
 {
     const bool has_quote =
         place->exact.data != NULL || place->text_quote.exact.data != NULL;
+    enum cli_exit code = cli_place_try(file, place);
 
-    if (cli_place_try(file, place) != CLI_DONE) {
-        return CLI_REFUSED;
+    if (code != CLI_DONE) {
+        return code;
     }
     if (place->interview.who.data != NULL && !has_quote) {
         cli_report("Readers see who was asked, but not what was said. To show "
                    "the words, use %squote.",
                    file->prefix);
     }
-    const enum cli_exit code = cli_media_copy(file, place, copy);
-
+    code = cli_media_copy(file, place, copy);
     if (code == CLI_DONE && place->show == ASSAY_SHOW_PLAYER &&
         !copy->is_found &&
         !web_shown_suits(place->show, file->capture.media_type)) {

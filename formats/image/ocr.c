@@ -62,16 +62,12 @@ struct reading {
     size_t long_len;
 };
 
-/* The sandbox allows no threads, and clears the environment. The output ends
- * with a zero. */
+/* The output ends with a zero. */
 static enum assay_err run(struct assay_bytes jpeg, const char *languages,
                           struct system_output *result)
 {
     const bool asks_script = strcmp(languages, "osd") == 0;
-    char program[PATH_MAX];
-    const char *const argv[] = {"/usr/bin/env",
-                                "OMP_THREAD_LIMIT=1",
-                                program,
+    const char *const argv[] = {"tesseract",
                                 "-",
                                 "-",
                                 "-l",
@@ -82,10 +78,6 @@ static enum assay_err run(struct assay_bytes jpeg, const char *languages,
                                 asks_script ? "min_characters_to_try=10"
                                             : "tessedit_create_tsv=1",
                                 NULL};
-
-    if (!system_program_find("tesseract", program)) {
-        return ASSAY_E_NOT_FOUND;
-    }
     const enum assay_err err = system_sandbox_run(
         argv, jpeg, asks_script ? SCRIPT_TIME_MAX_S : TIME_MAX_S, result);
     assay_buffer_add_byte(&result->output, 0);

@@ -37,7 +37,10 @@ static struct {
     int count;
 } children = {PTHREAD_MUTEX_INITIALIZER, PTHREAD_COND_INITIALIZER, 0};
 
-static _Thread_local char last_reason[FMT_ORDER_REASON_SIZE];
+static _Thread_local struct {
+    char reason[FMT_ORDER_REASON_SIZE];
+    enum system_failure failure;
+} last;
 
 /* The child is this program, started anew. A mere copy of the process would
  * hold keys and drafts, which a decoder's bug could put into a public picture.
@@ -90,8 +93,8 @@ static void keep_reason(const char reason[FMT_ORDER_REASON_SIZE])
            reason[len] <= '~') {
         len++;
     }
-    memcpy(last_reason, reason, len);
-    last_reason[len] = '\0';
+    memcpy(last.reason, reason, len);
+    last.reason[len] = '\0';
 }
 
 /* The child has read a stranger's file, so its answer is a stranger's too. */
@@ -143,6 +146,7 @@ static enum assay_err draw(const struct fmt_order *order, const char *type,
     enum assay_err err = system_sandbox_restart(
         FMT_PICTURE_CHILD, &input, SYSTEM_SANDBOX_OWN_OUTPUT_MAX, &result);
     count_children(-1);
+    last.failure = result.failure;
     if (err == ASSAY_OK) {
         err =
             take_answer(assay_buffer_bytes(&result.output), type, picture_out);
@@ -159,7 +163,7 @@ enum assay_err fmt_picture_redraw(struct assay_bytes file,
     const unsigned side =
         options->side_max == 0 ? FMT_PICTURE_SIDE_DEFAULT : options->side_max;
 
-    last_reason[0] = '\0';
+    memset(&last, 0, sizeof(last));
     if (fmt_picture_type(file) == NULL) {
         return ASSAY_E_MALFORMED;
     }
@@ -187,7 +191,12 @@ enum assay_err fmt_picture_card(const struct fmt_picture_card *card,
 
 const char *fmt_picture_reason(void)
 {
-    return last_reason;
+    return last.reason;
+}
+
+enum system_failure fmt_picture_failure(void)
+{
+    return last.failure;
 }
 
 const char *fmt_picture_type(struct assay_bytes file)

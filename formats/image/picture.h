@@ -11,6 +11,7 @@
 #define ASSAY_FORMATS_IMAGE_PICTURE_H
 
 #include "protocol/buffer.h"
+#include "system/failure.h"
 
 #define FMT_PICTURE_CHILD "assay-picture"
 
@@ -66,6 +67,9 @@ fmt_picture_card(const struct fmt_picture_card *card,
 /* After fmt_picture_redraw has failed on this thread: a space and a sentence
  * with the decoder's reason, in printable ASCII; or "". */
 const char *fmt_picture_reason(void);
+
+/* Likewise, why the decoder did not finish. */
+enum system_failure fmt_picture_failure(void);
 
 /* The media type of a file that fmt_picture_redraw reads; else NULL. Static. */
 const char *fmt_picture_type(struct assay_bytes file);

@@ -74,7 +74,7 @@ static enum assay_err encode(const struct fmt_conversion *conversion,
 
     (void)snprintf(sound, sizeof(sound), "0:a:%zu?", facts->sound_index);
     fmt_media_filters(facts, false, filters);
-    return system_sandbox_run_job(&job);
+    return system_sandbox_run_job(&job, &errors->failure);
 }
 
 /* A last frame that stands for a while can make a whole copy a little shorter.

@@ -23,8 +23,8 @@ struct fmt_conversion {
 
 /* Sets the media type, size, hash and derived of copy. It may take hours, and
  * doesn't hold up stills. The errors of ffmpeg.h; ASSAY_E_LIMIT also if the
- * copy is too large, and ASSAY_E_MALFORMED also if the disk is full or the
- * copy would lack the end. It adds to errors what ffmpeg has said. */
+ * copy is too large, and ASSAY_E_MALFORMED also if the copy would lack the
+ * end. It adds to errors what ffmpeg has said. */
 ASSAY_MUST_CHECK
 enum assay_err fmt_media_convert(const struct fmt_conversion *conversion,
                                  struct assay_capture *copy,

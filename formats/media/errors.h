@@ -5,6 +5,7 @@
 #ifndef ASSAY_FORMATS_MEDIA_ERRORS_H
 #define ASSAY_FORMATS_MEDIA_ERRORS_H
 
+#include "system/failure.h"
 #include "system/reason.h"
 
 /* Begin with zeros. The last line says how the work ended, and in newer
@@ -12,6 +13,7 @@
 struct fmt_media_errors {
     struct system_reason first;
     struct system_reason last; /* Empty if there was one line. */
+    enum system_failure failure;
 };
 
 struct fmt_media_reason {

@@ -83,6 +83,7 @@ static enum assay_err run(const char *const *argv, int fd, unsigned time_max_s,
         return err;
     }
     if (result->exit_code == EXIT_INTERRUPTED && result->errors.len == 0) {
+        result->failure = SYSTEM_FAILURE_KILLED;
         return ASSAY_E_STOPPED;
     }
     return is_shut_out(result) ? ASSAY_E_UNSAFE : err;
@@ -382,7 +383,7 @@ static enum assay_err take_frame(struct still *still, uint64_t from_s,
     pick_frame(still, from_s, filters);
     enum assay_err err = run(argv, still->fd, STILL_MAX_S, &result);
 
-    still->errors = (struct fmt_media_errors){.first = {""}};
+    still->errors = (struct fmt_media_errors){.failure = result.failure};
     fmt_media_errors_add(&still->errors, assay_buffer_bytes(&result.errors));
     if (err == ASSAY_OK && result.output.len == 0) {
         err = ASSAY_E_MALFORMED;
@@ -424,6 +425,7 @@ enum assay_err fmt_media_probe_with_errors(int fd,
         err = read_facts(fd, &result, facts_out);
     }
     if (err != ASSAY_OK) {
+        errors->failure = result.failure;
         fmt_media_errors_add(errors, assay_buffer_bytes(&result.errors));
     }
     system_output_clear(&result);
@@ -453,7 +455,8 @@ enum assay_err fmt_media_still(int fd, uint64_t moment_s,
      * more than 15 seconds apart, unless the picture stands still. */
     static const uint64_t leads_s[] = {0, 15, 300};
     struct still still = {.fd = fd, .moment_s = moment_s};
-    enum assay_err err = fmt_media_probe(fd, &still.facts);
+    enum assay_err err =
+        fmt_media_probe_with_errors(fd, &still.facts, &still.errors);
     const uint64_t end_s = still.facts.played_s;
     uint64_t from_s = UINT64_MAX;
 

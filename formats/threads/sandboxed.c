@@ -79,7 +79,8 @@ __attribute__((constructor)) static void serve_if_child(int argc, char **argv)
 }
 
 static enum assay_err ask(const struct fmt_thread_file *file, bool wants_look,
-                          struct assay_buffer *output_out)
+                          struct assay_buffer *output_out,
+                          enum system_failure *failure_out)
 {
     struct order order;
     const struct assay_bytes parts[1 + PART_COUNT] = {
@@ -100,7 +101,7 @@ static enum assay_err ask(const struct fmt_thread_file *file, bool wants_look,
     for (size_t i = 0; i < PART_COUNT; i++) {
         order.lens[i] = parts[1 + i].len;
     }
-    return system_helper_run(&helper, &input, output_out);
+    return system_helper_run(&helper, &input, output_out, failure_out);
 }
 
 /* A reader that fails prints a thread, too, which names the problem. */
@@ -108,10 +109,12 @@ static enum assay_err read_in_child(const struct fmt_thread_file *file,
                                     struct fmt_thread *thread_out)
 {
     struct assay_buffer output;
-    const enum assay_err err = ask(file, false, &output);
+    enum system_failure failure;
+    const enum assay_err err = ask(file, false, &output, &failure);
     enum assay_err transfer_err = ASSAY_OK;
 
-    *thread_out = (struct fmt_thread){0};
+    *thread_out = (struct fmt_thread){
+        .problem = system_failure_message(failure), .failure = failure};
     if (err == ASSAY_OK || output.len > 0) {
         transfer_err =
             fmt_transfer_read(assay_buffer_bytes(&output), thread_out);
@@ -147,12 +150,13 @@ enum assay_err fmt_sandboxed_zip_look(struct assay_bytes zip,
                                       bool *has_closed_out)
 {
     struct assay_buffer output;
+    enum system_failure unused;
 
     if (system_sandbox_probe() != ASSAY_OK) {
         return fmt_zip_look(zip, has_closed_out);
     }
     const enum assay_err err =
-        ask(&(struct fmt_thread_file){.bytes = zip}, true, &output);
+        ask(&(struct fmt_thread_file){.bytes = zip}, true, &output, &unused);
 
     *has_closed_out = output.len > 0 && output.data[0] != 0;
     assay_buffer_clear(&output);

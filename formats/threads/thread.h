@@ -10,6 +10,7 @@
 #include "protocol/err.h"
 #include "protocol/kinds/capture.h"
 #include "system/arena.h"
+#include "system/failure.h"
 
 #include <stdatomic.h>
 
@@ -45,7 +46,8 @@ struct fmt_thread {
     bool is_cut;          /* It is JSON that ends early, or is damaged. */
     /* A sentence on why it can't be read, or on what is doubtful; or NULL. */
     const char *problem;
-    struct system_arena arena; /* Owns all of the above. */
+    enum system_failure failure; /* Of the child that was to read it. */
+    struct system_arena arena;   /* Owns all of the above. */
 };
 
 /* It decides whether turns with times of day are a private chat. */

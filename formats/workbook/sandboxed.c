@@ -35,11 +35,10 @@ __attribute__((constructor)) static void serve_if_child(int argc, char **argv)
 
 static enum assay_err refuse(const char *cause, struct fmt_remark *remark)
 {
-    (void)fmt_remark_set(
-        remark,
-        "could not be read, because the program that reads it "
-        "%s. Save the sheet as \"CSV UTF-8\", and import that.",
-        cause);
+    (void)fmt_remark_set(remark,
+                         "could not be read, because %s. Save the sheet as "
+                         "\"CSV UTF-8\", and import that.",
+                         cause);
     return ASSAY_E_MALFORMED;
 }
 
@@ -49,17 +48,22 @@ static enum assay_err run_child(struct assay_bytes bytes,
 {
     const struct system_sandbox_input input = {&bytes, 1, TIME_MAX_S, NULL};
     struct system_helper limited = helper;
+    enum system_failure failure;
 
     limited.limits.output_max = OUTPUT_FACTOR * fmt_package_kept_max(bytes.len);
-    const enum assay_err err = system_helper_run(&limited, &input, output_out);
+    const enum assay_err err =
+        system_helper_run(&limited, &input, output_out, &failure);
 
     if (err == ASSAY_OK || err == ASSAY_E_LIBRARY || err == ASSAY_E_NOMEM ||
         err == ASSAY_E_STOPPED) {
         return err;
     }
+    if (failure != SYSTEM_FAILURE_NONE) {
+        return refuse(system_failure_phrase(failure), remark);
+    }
     return refuse(err == ASSAY_E_LIMIT
-                      ? "has ended early, perhaps for lack of time or memory"
-                      : "has ended early",
+                      ? "it needs too much memory"
+                      : "the program that reads it has ended early",
                   remark);
 }
 
@@ -80,6 +84,8 @@ enum assay_err fmt_sandboxed_workbook_read(struct assay_bytes bytes,
                                          context, remark);
     }
     assay_buffer_clear(&output);
-    return err == ASSAY_E_TRUNCATED ? refuse("has given a wrong answer", remark)
-                                    : err;
+    return err == ASSAY_E_TRUNCATED
+               ? refuse("the program that reads it has given a wrong answer",
+                        remark)
+               : err;
 }

@@ -243,9 +243,10 @@ static enum assay_err start_job(struct web_desk_call *call,
 
 static enum assay_err explain(struct web_desk_call *call, enum assay_err err,
                               const char *phrase,
-                              const struct fmt_media_reason *reason)
+                              const struct fmt_media_errors *errors)
 {
-    char words[160 + sizeof(reason->text)];
+    const struct fmt_media_reason reason = fmt_media_reason(errors);
+    char words[160 + sizeof(reason.text)];
 
     if (err == ASSAY_E_LIBRARY) {
         (void)snprintf(words, sizeof(words),
@@ -259,10 +260,14 @@ static enum assay_err explain(struct web_desk_call *call, enum assay_err err,
     }
     if (err == ASSAY_E_MALFORMED) {
         (void)snprintf(words, sizeof(words), "The file can't be converted.%s",
-                       reason->text[0] != '\0'
-                           ? reason->text
-                           : " It is damaged, or the node's disk is full.");
+                       reason.text[0] != '\0' ? reason.text
+                                              : " It is damaged.");
         return web_desk_refuse(call, WEB_DAMAGED_MEDIA, words);
+    }
+    if ((err == ASSAY_E_LIMIT || err == ASSAY_E_IO) &&
+        errors->failure != SYSTEM_FAILURE_NONE) {
+        return web_desk_refuse(call, WEB_FAILED,
+                               system_failure_message(errors->failure));
     }
     if (err == ASSAY_E_LIMIT) {
         return web_desk_refuse(
@@ -298,7 +303,7 @@ static enum assay_err report_job(struct web_desk_call *call, struct job **slot)
     }
     const enum assay_err err = job->err;
     const char *phrase = job->phrase;
-    const struct fmt_media_reason reason = fmt_media_reason(&job->errors);
+    const struct fmt_media_errors errors = job->errors;
 
     if (err == ASSAY_OK) {
         fmt_doc_put_text(&call->doc, call->out, "type", job->copy.media_type);
@@ -306,7 +311,7 @@ static enum assay_err report_job(struct web_desk_call *call, struct job **slot)
         fmt_doc_put_hash(&call->doc, call->out, "sha256", job->copy.sha256);
     }
     clear_slot(slot);
-    return explain(call, err, phrase, &reason);
+    return explain(call, err, phrase, &errors);
 }
 
 struct web_conversions *web_conversions_new(void)

@@ -70,6 +70,10 @@ enum assay_err web_desk_draw(struct web_desk_call *call)
     if (err == ASSAY_OK) {
         call->response->media_type = "application/octet-stream";
     }
+    if (errors.failure != SYSTEM_FAILURE_NONE) {
+        return web_desk_refuse(call, WEB_FAILED,
+                               system_failure_message(errors.failure));
+    }
     const struct fmt_media_reason reason = fmt_media_reason(&errors);
 
     return refuse(call, err,

@@ -69,7 +69,8 @@ static enum assay_err take_still(struct store_ledger *ledger,
     int fd = -1;
     enum assay_err err = recall(&slot, drawing->now_s, still_out);
 
-    if (err != ASSAY_E_NOT_FOUND) {
+    if (err == ASSAY_OK ||
+        (err != ASSAY_E_NOT_FOUND && drawing->errors == NULL)) {
         return err;
     }
     err = store_captures_open(ledger, drawing->file->sha256, &fd, &size);
@@ -103,6 +104,9 @@ enum assay_err web_drawing_make(struct store_ledger *ledger,
     }
     err = fmt_picture_redraw(is_video ? assay_buffer_bytes(&still) : file,
                              &options, jpeg_out);
+    if (drawing->errors != NULL) {
+        drawing->errors->failure = fmt_picture_failure();
+    }
     assay_buffer_clear(&still);
     store_captures_release(file);
     return err;

@@ -16,7 +16,8 @@ struct web_drawing {
     struct fmt_picture_finding finding; /* Zeros for none. */
     uint64_t now_s;
     bool is_trial; /* No record names the moment, so the still is not kept. */
-    /* Optional. Gets what ffmpeg has said, if it has run. */
+    /* Optional. Gets what ffmpeg has said, and why a child has failed. With it,
+     * a still that has failed before is tried again. */
     struct fmt_media_errors *errors;
 };
 

@@ -208,7 +208,9 @@ enum assay_err capture_file_read(struct store_ledger *ledger,
     if (!is_pdf) {
         err = capture_posts_read(ledger, capture, warc, thread_out);
     }
-    if (file_out->is_local && is_pdf) {
+    if (thread_out->failure != SYSTEM_FAILURE_NONE) {
+        cause = system_failure_phrase(thread_out->failure);
+    } else if (file_out->is_local && is_pdf) {
         cause = read_pdf(ledger, capture, thread_out);
     } else if (file_out->is_local) {
         cause = find_doubt(ledger, capture,

@@ -52,7 +52,10 @@ static const char *explain(enum assay_err err, struct assay_bytes errors)
 
 static const char *finish(enum assay_err err, struct system_output *result)
 {
-    const char *problem = explain(err, assay_buffer_bytes(&result->errors));
+    const char *problem =
+        result->failure != SYSTEM_FAILURE_NONE
+            ? system_failure_phrase(result->failure)
+            : explain(err, assay_buffer_bytes(&result->errors));
 
     system_output_clear(result);
     return problem;
@@ -155,9 +158,11 @@ static const char *extract(struct capture_pdf *pdf, struct store_ledger *ledger,
                         &pdf->text);
     }
     store_captures_release(bytes);
+    pdf->failure = result.failure;
     if (err == ASSAY_OK) {
         store_cache_put(&slot, assay_buffer_bytes(&pdf->text));
-    } else if (err == ASSAY_E_LIMIT) {
+    } else if (err == ASSAY_E_LIMIT &&
+               result.failure != SYSTEM_FAILURE_KILLED) {
         store_cache_put(&slot, assay_bytes_of(OVER_LIMIT));
     }
     return finish(err, &result);
@@ -294,6 +299,7 @@ void capture_pdf_read_unsaved(struct capture_pdf *pdf, struct assay_bytes file)
                   READING_WITHOUT_GLYPHS, &pdf->text) == ASSAY_OK) {
         note_pages(pdf);
     }
+    pdf->failure = result.failure;
     system_output_clear(&result);
 }
 

@@ -8,6 +8,7 @@
 
 #include "formats/quote/fold.h"
 #include "store/chain/chain.h"
+#include "system/failure.h"
 
 /* The one phrase for a PDF that was read to its end. */
 #define CAPTURE_PDF_NO_TEXT "the PDF has no text; it may be a scan"
@@ -19,6 +20,7 @@ struct capture_pdf {
     struct fmt_folded folded;
     /* A size_t for each page: where it begins in text. May be empty. */
     struct assay_buffer pages;
+    enum system_failure failure; /* Of the last run of pdftotext. */
 };
 
 bool capture_pdf_is(struct assay_bytes media_type);

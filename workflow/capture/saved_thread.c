@@ -45,6 +45,8 @@ static enum assay_err read_pdf(struct capture_pdf *pdf, struct assay_bytes url,
         err = ASSAY_E_NOMEM;
     } else if (file.bytes.len > 0) {
         err = fmt_thread_read(&file, thread_out);
+    } else if (pdf->failure != SYSTEM_FAILURE_NONE) {
+        thread_out->problem = system_failure_message(pdf->failure);
     } else if (system_sandbox_probe() == ASSAY_E_LIBRARY) {
         thread_out->problem = NULL;
         err = ASSAY_E_LIBRARY;

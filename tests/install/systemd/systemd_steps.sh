@@ -124,7 +124,10 @@ wget --no-proxy --compression=gzip -O- \
     "$(as_assay open --port 0)team/$team/feed.atom" | grep -q '<title>Desk'
 wget --no-proxy -O- "$(as_assay open)" | grep -q Ours
 
-# A killed one is started again.
+# A child that runs out of memory does not end the service.
+systemctl show --property OOMPolicy assayd.service | grep -qx OOMPolicy=continue
+
+# A killed node is started again.
 pid=$(systemctl show --property MainPID --value assayd.service)
 kill -KILL "$pid"
 tail --pid="$pid" -f /dev/null

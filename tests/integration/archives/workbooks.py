@@ -325,7 +325,7 @@ def the_reader_has_no_ledger_and_may_be_ended(folder, _):
     os.kill(int(reader.name), signal.SIGKILL)
     said = " ".join(command.communicate()[1].split())
     check(".mdb" not in files and "libexpat" in files, files)
-    check("ended early" in said and command.returncode == 3, said)
+    check("was killed" in said and command.returncode == 3, said)
 
     command, reader = until(start_and_stop_reader, "the reader is confined")
     command.send_signal(signal.SIGINT)

@@ -115,9 +115,9 @@ def without_ffmpeg_only_a_file_without_a_position_goes_out(folder, _):
         original = desk.run("capture", path)
         if tag == "location":
             said = refusal(desk, original, **bare)
-            check("GPS position" in said and "such as ffmpeg" in said, said)
+            check("GPS position" in said and "package ffmpeg" in said, said)
     _, whole, _, said = show(desk, original, "--show", "player", **bare)
-    check(whole["sha256"] == hash_of(path) and "the package ffmpeg" in said, said)
+    check(whole["sha256"] == hash_of(path) and "package ffmpeg" in said, said)
 
 
 def a_failed_conversion_publishes_nothing(folder, _):

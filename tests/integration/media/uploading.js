@@ -214,4 +214,18 @@ await check("the operator's limits hold; ffmpeg may be missing", async () => {
   await assert.rejects(ann.signConverted(id), { code: "no-package", message: /ffmpeg/ });
 });
 
+await check("a killed ffmpeg is named, and the node goes on", async () => {
+  const { PATH } = process.env;
+  fs.writeFileSync(join(scratch, "ffmpeg"), "#!/bin/sh\nkill -KILL $$", { mode: 0o755 });
+  process.env.PATH = `${scratch}:${PATH}`;
+  await restart();
+  process.env.PATH = PATH;
+  const id = await ann.keepOriginal(new Blob([film("killed")]));
+  const failure = { code: "failed", message: /was killed/ };
+  await assert.rejects(ann.signConverted(id), failure);
+  await assert.rejects(ann.drawnPicture(id), failure);
+  fs.rmSync(join(scratch, "ffmpeg"));
+  await ann.signConverted(id);
+});
+
 await desk.node.stop();

@@ -7,6 +7,7 @@
 #include "testing.h"
 
 #include <fcntl.h>
+#include <sched.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/socket.h>
@@ -146,6 +147,28 @@ static void a_parser_opens_no_file_and_no_socket(void **state)
     free(path);
 }
 
+static int enter_and_count_cores(void *context)
+{
+    cpu_set_t cores;
+
+    (void)context;
+    return system_sandbox_enter((struct system_sandbox_limits){0}) ==
+                       ASSAY_OK &&
+                   sched_getaffinity(0, sizeof(cores), &cores) != 0 &&
+                   sysconf(_SC_NPROCESSORS_ONLN) <= 2
+               ? EXIT_SUCCESS
+               : EXIT_FAILURE;
+}
+
+static void a_parser_cannot_count_the_cores(void **state)
+{
+    const struct system_process parser = {.in_child = enter_and_count_cores};
+
+    (void)state;
+    assert_int_equal(system_process_wait(system_process_start(&parser)),
+                     EXIT_SUCCESS);
+}
+
 static void time_memory_and_output_are_limited(void **state)
 {
     (void)state;
@@ -194,6 +217,7 @@ int main(void)
         cmocka_unit_test(a_high_exit_code_is_not_taken_for_a_signal),
         cmocka_unit_test(an_interrupt_is_not_taken_for_a_limit),
         cmocka_unit_test(a_parser_opens_no_file_and_no_socket),
+        cmocka_unit_test(a_parser_cannot_count_the_cores),
         cmocka_unit_test(time_memory_and_output_are_limited),
         cmocka_unit_test(a_launcher_adds_no_rights_to_a_descriptor),
     };
