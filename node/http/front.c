@@ -9,9 +9,13 @@
 #include <microhttpd.h>
 #include <stdlib.h>
 
-/* The library's memory for a connection: the longest head, its list of headers
- * and the head of the reply. */
-#define CONNECTION_BYTES ((size_t)32 << 10)
+/* The library's memory for a connection. It holds the longest head, a second
+ * copy of its cookies, an entry for each header, parameter and cookie, and the
+ * head of the reply. That leaves room for 200 cookies; browsers keep up to 180
+ * for a site. The library touches all of it, so it should be no larger. */
+#define CONNECTION_BYTES ((size_t)64 << 10)
+#define ENTRY_BYTES 64
+#define REPLY_HEAD_BYTES 4096
 
 /* Connections that were cut, and that the library has not closed yet. */
 #define CLOSING_MAX 16
@@ -98,22 +102,53 @@ static void *on_target(void *context, const char *target,
     return exchange;
 }
 
+static bool has_room_for_reply(struct MHD_Connection *handle)
+{
+    const union MHD_ConnectionInfo *head = MHD_get_connection_info(
+        handle, MHD_CONNECTION_INFO_REQUEST_HEADER_SIZE);
+    const char *cookies =
+        MHD_lookup_connection_value(handle, MHD_HEADER_KIND, "Cookie");
+    const int entry_count = MHD_get_connection_values(
+        handle, MHD_HEADER_KIND | MHD_COOKIE_KIND | MHD_GET_ARGUMENT_KIND, NULL,
+        NULL);
+
+    return head == NULL || head->header_size + assay_bytes_of(cookies).len +
+                                   (size_t)entry_count * ENTRY_BYTES <=
+                               CONNECTION_BYTES - REPLY_HEAD_BYTES;
+}
+
+/* The library closes the connection without a word if a reply doesn't fit. */
+static void refuse_directly(const struct node_exchange *exchange)
+{
+    static const char reply[] =
+        "HTTP/1.1 431 Request Header Fields Too Large\r\n"
+        "Connection: close\r\nContent-Length: 0\r\n\r\n";
+
+    (void)send(exchange->connection.fd, reply, sizeof(reply) - 1,
+               MSG_NOSIGNAL | MSG_DONTWAIT);
+}
+
 /* NOLINTNEXTLINE(readability-function-size): the library's signature. */
 static enum MHD_Result on_request(void *context, struct MHD_Connection *handle,
                                   const char *url, const char *method,
                                   const char *version, const char *upload,
-                                  size_t *upload_len, void **exchange)
+                                  size_t *upload_len, void **state)
 {
+    struct node_exchange *exchange = *state;
     const struct assay_bytes piece = {(const uint8_t *)upload, *upload_len};
 
     (void)context;
-    (void)handle;
     (void)url;
     (void)version;
     *upload_len = 0;
-    return *exchange != NULL && node_exchange_step(*exchange, method, piece)
-               ? MHD_YES
-               : MHD_NO;
+    if (exchange == NULL) {
+        return MHD_NO;
+    }
+    if (exchange->step == NODE_AT_HEAD && !has_room_for_reply(handle)) {
+        refuse_directly(exchange);
+        return MHD_NO;
+    }
+    return node_exchange_step(exchange, method, piece) ? MHD_YES : MHD_NO;
 }
 
 static void on_completed(void *context, struct MHD_Connection *handle,

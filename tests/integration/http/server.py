@@ -138,9 +138,26 @@ def oversized_requests_are_refused(room):
     same(room.node.request(STYLE).status, 200)
 
 
+def cookies_count_as_any_header(room):
+    def status(count, size):
+        """Of a request whose head has so many cookies, and so many bytes in all."""
+        header = b"Cookie: " + b"a=b; " * (count - 1) + b"z="
+        rest = len(f"GET {STYLE} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n\r\n")
+        return status_of(room, STYLE.encode(), header.ljust(size - rest, b"z"))
+
+    for count in 1, 200:
+        for size in *range(2048, 20480, 1024), 20480:
+            same((count, size, status(count, size)), (count, size, 200))
+        for size in range(20481, 60000, 397):
+            same((count, size, status(count, size)), (count, size, 431))
+    for count in range(200, 1200, 7):
+        check(status(count, 8192) in (200, 431), count)
+
+
 def the_server_speaks_http(folder, start):
     room = serve(new_ledger(folder, "room"), start, "url = https://checks.example/room",
                  "hosts = desk.lan")
+    cookies_count_as_any_header(room)
     answers_are_compressed_and_revalidated(room)
     ranges_are_of_the_plain_bytes(room)
     requests_follow_each_other_on_a_connection(room)
