@@ -2,6 +2,8 @@
 /* assay room show, omit, release: what the reading room shows. */
 #include "../report.h"
 #include "../write/room_choice.h"
+#include "store/handle.h"
+#include "workflow/capture/file_kind.h"
 
 static enum cli_exit choose_team(struct cli_context *context,
                                  const struct cli_args *args, uint8_t shows,
@@ -48,6 +50,47 @@ static enum cli_exit run_omit(struct cli_context *context,
                        "only what other desks use or pass on");
 }
 
+/* A fetched thread's posts are in the WARC file that belongs to its page. */
+static enum assay_err read_posts(struct store_view *view, struct assay_id id,
+                                 struct fmt_thread *thread_out)
+{
+    struct capture_file file;
+    struct store_row row;
+    enum assay_err err = store_view_by_id(view, &id, &row);
+    const struct assay_id *page =
+        err == ASSAY_OK ? assay_record_about(&row.record, ASSAY_REL_BELONGS_TO)
+                        : NULL;
+
+    if (page != NULL) {
+        id = *page;
+        err = store_view_by_id(view, &id, &row);
+    }
+    return err == ASSAY_OK ? capture_file_open(store_view_ledger(view), view,
+                                               &row, &file, thread_out)
+                           : assay_allow_not_found(err);
+}
+
+static enum cli_exit check_release(struct cli_context *context,
+                                   const struct assay_id *capture)
+{
+    struct store_view *view = NULL;
+    struct fmt_thread thread = {0};
+    enum cli_exit code = cli_context_view(context, STORE_NOW, &view);
+
+    if (code == CLI_DONE) {
+        code = cli_context_err(context, read_posts(view, *capture, &thread));
+    }
+    if (code == CLI_DONE && thread.has_signed_in_posts) {
+        cli_report("this thread can't be released, because it has a post that "
+                   "its author shows only to people who are signed in. Readers "
+                   "still get the quoted passages and the links.");
+        code = CLI_REFUSED;
+    }
+    fmt_thread_clear(&thread);
+    store_view_end(view);
+    return code;
+}
+
 static enum cli_exit run_release(struct cli_context *context,
                                  const struct cli_args *args)
 {
@@ -58,6 +101,9 @@ static enum cli_exit run_release(struct cli_context *context,
     enum cli_exit code =
         cli_choice_find(context, text, ASSAY_KIND_CAPTURE, &capture);
 
+    if (code == CLI_DONE && !undoes) {
+        code = check_release(context, &capture);
+    }
     if (code != CLI_DONE) {
         return code;
     }

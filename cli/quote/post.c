@@ -97,6 +97,7 @@ enum cli_exit cli_post_describe(const struct cli_posts *posts,
     char title[64];
 
     *post = (struct cli_post){.is_private = cli_posts_are_private(posts),
+                              .is_for_signed_in = from->is_for_signed_in,
                               .text = from->text,
                               .said = date_of(from->time)};
     if (thread->is_chat) {
@@ -165,6 +166,10 @@ void cli_post_tell(const struct cli_post *post, const struct assay_place *place)
         place->url.len > 0 ? place->url : post->capture.url;
     char notes[CLI_POST_NOTES_SIZE];
 
+    if (post->is_for_signed_in) {
+        cli_note("The author shows this post only to people who are signed in, "
+                 "so readers will see only the words that you quote.");
+    }
     if (cli_post_notes(&post->capture, link, notes)) {
         cli_note("The post was %s. Readers are told so.", notes);
     }

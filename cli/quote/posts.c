@@ -227,7 +227,7 @@ static enum cli_exit refuse_absent(struct finding *finding)
     return CLI_REFUSED;
 }
 
-/* The copy of private material has the quoted words, and is quoted whole. */
+/* The copy then has only the quoted words, and is quoted whole. */
 static void cut_to_quote(struct finding *finding, struct fmt_post *message)
 {
     struct fmt_matches matches = {.count = 0};
@@ -274,7 +274,7 @@ static enum cli_exit settle_in(struct finding *finding, struct fmt_post from,
                                struct assay_buffer *words,
                                struct cli_post *post)
 {
-    if (cli_posts_are_private(finding->posts)) {
+    if (cli_posts_are_private(finding->posts) || from.is_for_signed_in) {
         cut_to_quote(finding, &from);
     }
     const enum cli_exit code = cli_post_describe(finding->posts, &from, post);

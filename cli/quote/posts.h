@@ -24,7 +24,8 @@ struct cli_posts {
  * (write/media_copy.h). Zeros: nothing. */
 struct cli_post {
     bool is_found;
-    bool is_private; /* Then it is a copy: of a post, the quoted words. */
+    bool is_private;       /* Then it is a copy: of a post, the quoted words. */
+    bool is_for_signed_in; /* Then its text is only the quoted words, too. */
     struct assay_capture capture;
     struct assay_bytes text;
     FILE *file;              /* Has the bytes in place of text; or NULL. */

@@ -191,6 +191,7 @@ static void put_origin(struct cli_term *term, const struct fmt_post *post)
     const struct assay_post_origin *origin = &post->origin;
 
     put_flag(term, post->is_deleted, "deleted");
+    put_flag(term, post->is_for_signed_in, "for signed-in readers");
     put_flag(term, origin->is_edited && !post->is_deleted, "edited");
     put_flag(term, origin->is_forwarded, "forwarded");
     put_flag(term, origin->is_translated, "translated");

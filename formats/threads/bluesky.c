@@ -6,6 +6,7 @@
 
 #define DOMAIN "bsky.app"
 #define METHOD "/xrpc/app.bsky.feed.getPostThread"
+#define SIGNED_IN_LABEL "!no-unauthenticated"
 
 static bool locate(struct fmt_collector *collector)
 {
@@ -49,11 +50,17 @@ static const char *home_of_posts(struct fmt_collector *collector)
 }
 
 /* The author's record and the service's view of it have the same layout. */
-static size_t count_media(const struct fmt_tree *embed)
+static const struct fmt_tree *media_in(const struct fmt_tree *embed)
 {
     const struct fmt_tree *media = fmt_tree_get(embed, "media");
 
-    media = media != NULL ? media : embed;
+    return media != NULL ? media : embed;
+}
+
+static size_t count_media(const struct fmt_tree *embed)
+{
+    const struct fmt_tree *media = media_in(embed);
+
     return fmt_value_length(media, "images") +
            fmt_value_length(media, "items") +
            (fmt_tree_get(media, "video") != NULL ||
@@ -77,6 +84,73 @@ static void ask_for_deeper(struct fmt_collector *collector,
     }
 }
 
+/* A negation takes back an earlier label of the same source. */
+static bool has_signed_in_label(struct fmt_collector *collector,
+                                const struct fmt_tree *labels)
+{
+    json_t *sources = json_object();
+    const struct fmt_tree *at = NULL;
+
+    while ((at = fmt_tree_next(labels, at)) != NULL) {
+        if (!fmt_tree_says(at, "val", SIGNED_IN_LABEL)) {
+            continue;
+        }
+        const char *source = fmt_value_json(collector, at, "src");
+
+        if (fmt_tree_get(at, "neg") != NULL) {
+            (void)json_object_del(sources, source);
+        } else {
+            fmt_collector_put(collector, sources, source, 1);
+        }
+    }
+    const bool has_label = json_object_size(sources) > 0;
+
+    json_decref(sources);
+    return has_label;
+}
+
+/* The API serves such a post to anybody, and leaves hiding it to its clients.
+ * The view is the service's, and the record is the author's. */
+static bool is_for_signed_in(struct fmt_collector *collector,
+                             const struct fmt_tree *view,
+                             const struct fmt_tree *record)
+{
+    return has_signed_in_label(collector,
+                               fmt_tree_get(view, "author.labels")) ||
+           has_signed_in_label(collector, fmt_tree_get(view, "labels")) ||
+           has_signed_in_label(collector,
+                               fmt_tree_get(record, "labels.values"));
+}
+
+/* NULL if the embed has no link card. */
+static const struct fmt_tree *card_in(const struct fmt_tree *embed)
+{
+    return fmt_tree_get(media_in(embed), "external");
+}
+
+static void read_embeds(struct fmt_collector *collector,
+                        const struct fmt_tree *post)
+{
+    const struct fmt_tree *card = card_in(fmt_tree_get(post, "record.embed"));
+    const struct fmt_tree *view = fmt_tree_get(post, "embed.record.record");
+
+    if (card == NULL) {
+        card = card_in(fmt_tree_get(post, "embed"));
+    }
+    if (view == NULL) {
+        view = fmt_tree_get(post, "embed.record");
+    }
+    const struct fmt_tree *record = fmt_tree_get(view, "value");
+
+    collector->attachment_count = count_media(fmt_tree_get(post, "embed"));
+    collector->thread.has_signed_in_posts |=
+        is_for_signed_in(collector, view, record);
+    fmt_words_card(collector, card, "uri");
+    fmt_words_plain(&collector->quoted,
+                    fmt_value_json(collector, record, "text"));
+    fmt_words_card(collector, card_in(fmt_tree_get(record, "embed")), "uri");
+}
+
 static void read_post(struct fmt_collector *collector,
                       const struct fmt_tree *post)
 {
@@ -88,6 +162,8 @@ static void read_post(struct fmt_collector *collector,
         .first_seen = fmt_value_json(collector, post, "indexedAt"),
         .reply_count = fmt_value_count(post, "replyCount"),
         .attachment_count = count_media(fmt_tree_get(post, "record.embed")),
+        .is_for_signed_in =
+            is_for_signed_in(collector, post, fmt_tree_get(post, "record")),
         .is_cut = post->is_cut,
         .has_quote_marks = true};
 
@@ -104,14 +180,9 @@ static void read_post(struct fmt_collector *collector,
         collector, "%s/profile/%s/post/%s", home_of_posts(collector),
         facts.author,
         fmt_value_after(collector, facts.id, "/app.bsky.feed.post/"));
-    collector->attachment_count = count_media(fmt_tree_get(post, "embed"));
     fmt_words_plain(&collector->own,
                     fmt_value_json(collector, post, "record.text"));
-    fmt_words_plain(&collector->quoted,
-                    fmt_value_json(collector, post, "embed.record.value.text"));
-    fmt_words_plain(
-        &collector->quoted,
-        fmt_value_json(collector, post, "embed.record.record.value.text"));
+    read_embeds(collector, post);
     fmt_collector_add(collector, &facts);
 }
 

@@ -342,6 +342,8 @@ void fmt_collector_add(struct fmt_collector *collector,
     post->url = clean_url(collector, facts->url);
     post->moment = clean_name(collector, facts->moment, ASSAY_NAME_MAX);
     post->is_deleted = facts->is_deleted;
+    post->is_for_signed_in = facts->is_for_signed_in;
+    collector->thread.has_signed_in_posts |= facts->is_for_signed_in;
     post->origin = origin_of(collector, facts);
     fmt_collector_give_words(collector, post);
     entry.italics = take_lines(collector, &collector->italics);

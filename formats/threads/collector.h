@@ -28,6 +28,7 @@ struct fmt_post_facts {
     size_t reply_count;      /* Direct ones, as the service says. */
     size_t attachment_count; /* Its words may show more of them. */
     bool is_deleted;
+    bool is_for_signed_in;
     bool is_edited;
     bool is_translated;
     bool is_forwarded;

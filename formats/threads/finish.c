@@ -3,6 +3,7 @@
 #include "collector.h"
 
 #include "repeats.h"
+#include "services.h"
 #include "system/array.h"
 
 /* Posts are numbered from 1 here. 0 is none, and the parent of the topmost. */
@@ -38,6 +39,7 @@ static void count_missing(struct fmt_collector *collector,
                           const struct family *families)
 {
     size_t count = 0;
+    size_t reply_count = 0;
 
     for (void *at = json_object_iter(collector->mentioned); at != NULL;
          at = json_object_iter_next(collector->mentioned, at)) {
@@ -48,9 +50,15 @@ static void count_missing(struct fmt_collector *collector,
     }
     for (size_t i = 0; i < collector->count; i++) {
         if (collector->posts[i].reply_count > families[i + 1].child_count) {
-            count +=
+            reply_count +=
                 collector->posts[i].reply_count - families[i + 1].child_count;
         }
+    }
+    /* A withheld post may be both a missing parent and a missing reply. */
+    if (collector->reader == NULL || !collector->reader->withholds_replies) {
+        count += reply_count;
+    } else if (reply_count > count) {
+        count = reply_count;
     }
     if (collector->stated_count >= collector->count + count) {
         collector->thread.missing_count =

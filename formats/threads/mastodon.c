@@ -5,10 +5,6 @@
 #include "../url/compare.h"
 #include "protocol/reading/ascii.h"
 
-/* A context for strangers ends at this depth, and after so many replies. */
-#define DEPTH_MAX 20
-#define REPLIES_MAX 60
-
 /* Related servers have long ids with letters. */
 #define LONG_ID_LEN_MIN 16
 
@@ -117,6 +113,7 @@ static void read_status(struct fmt_collector *collector,
                     fmt_value_json(collector, status, "spoiler_text"));
     fmt_words_html(collector, fmt_value_json(collector, status, "content"));
     fmt_words_plain(&collector->quoted, fmt_value_text(collector, &quote));
+    fmt_words_card(collector, fmt_tree_get(status, "card"), "url");
     fmt_collector_add(collector, &facts);
 }
 
@@ -125,34 +122,29 @@ static size_t number_at(const json_t *table, const char *id)
     return (size_t)json_integer_value(json_object_get(table, id));
 }
 
-/* Asks again from each reply below which a limit has cut the context. */
+/* A context for strangers ends after 20 levels or 60 replies, and then loses
+ * those that they may not see. So its size doesn't tell whether it was cut, and
+ * each reply that lacks some of its own is asked for, once. */
 static void ask_for_deeper(struct fmt_collector *collector,
                            const struct fmt_tree *replies)
 {
-    const bool is_full = fmt_value_length(replies, "") >= REPLIES_MAX;
-    json_t *depths = json_object();
     json_t *child_counts = json_object();
     const struct fmt_tree *at = NULL;
 
     while ((at = fmt_tree_next(replies, at)) != NULL) {
         const char *parent = fmt_value_json(collector, at, "in_reply_to_id");
 
-        fmt_collector_put(collector, depths,
-                          fmt_value_json(collector, at, "id"),
-                          number_at(depths, parent) + 1);
         fmt_collector_put(collector, child_counts, parent,
                           number_at(child_counts, parent) + 1);
     }
     while ((at = fmt_tree_next(replies, at)) != NULL) {
         const char *id = fmt_value_json(collector, at, "id");
 
-        if ((is_full || number_at(depths, id) >= DEPTH_MAX) && is_id(id) &&
-            fmt_value_count(at, "replies_count") >
-                number_at(child_counts, id)) {
+        if (is_id(id) && fmt_value_count(at, "replies_count") >
+                             number_at(child_counts, id)) {
             ask_for_context(collector, id);
         }
     }
-    json_decref(depths);
     json_decref(child_counts);
 }
 
@@ -175,6 +167,7 @@ static void read_json(struct fmt_collector *collector,
 }
 
 const struct fmt_service fmt_mastodon = {.name = "Mastodon",
+                                         .withholds_replies = true,
                                          .order = FMT_POSTS_AS_TREE,
                                          .rates = {{300, 300}},
                                          .advice = FMT_THREAD_ADVICE_FOR_APPS,

@@ -30,6 +30,9 @@ struct fmt_rate {
 struct fmt_service {
     const char *name;
     bool is_chat;
+    /* It leaves out some replies without a trace, but keeps those below them.
+     */
+    bool withholds_replies;
     enum fmt_post_order order;
     const char *domain; /* If only one site runs the service. */
     const char *cookie; /* A header field that asks for original words. */

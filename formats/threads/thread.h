@@ -29,6 +29,9 @@ struct fmt_post {
     struct assay_bytes layout;
     struct assay_bytes quoted; /* Other people's words in it, in that form. */
     bool is_deleted;
+    /* Its author shows it only to people who are signed in, so the public gets
+     * no more than a quote. */
+    bool is_for_signed_in;
     struct assay_post_origin origin;
 };
 
@@ -36,6 +39,7 @@ struct fmt_thread {
     const char *service; /* Static, such as "Reddit"; NULL for other texts. */
     bool is_chat;        /* Private material. */
     bool is_transcript;  /* Its posts are the turns of speakers. */
+    bool has_signed_in_posts; /* Also if a post only embeds such a post. */
     struct assay_bytes title;
     struct assay_bytes url;
     uint8_t sha256[32];     /* Of the bytes of the file. */

@@ -20,8 +20,9 @@ static struct fmt_post pass_post(struct fmt_serializer *serializer,
         &post.layout,       &post.quoted,
         &origin->served_by, &origin->first_seen,
         &origin->edited_at};
-    bool *const flags[] = {&post.is_deleted, &origin->is_edited,
-                           &origin->is_translated, &origin->is_forwarded};
+    bool *const flags[] = {&post.is_deleted, &post.is_for_signed_in,
+                           &origin->is_edited, &origin->is_translated,
+                           &origin->is_forwarded};
 
     for (size_t i = 0; i < sizeof(texts) / sizeof(texts[0]); i++) {
         *texts[i] = fmt_serializer_text(serializer, *texts[i]);
@@ -38,6 +39,7 @@ static void pass_head(struct fmt_serializer *serializer,
                       struct fmt_thread *thread)
 {
     bool *const flags[] = {&thread->is_chat, &thread->is_transcript,
+                           &thread->has_signed_in_posts,
                            &thread->is_missing_more, &thread->is_cut};
 
     for (size_t i = 0; i < sizeof(flags) / sizeof(flags[0]); i++) {

@@ -272,3 +272,12 @@ void fmt_words_html(struct fmt_collector *collector, const char *html)
     }
     free(root);
 }
+
+void fmt_words_card(struct fmt_collector *collector,
+                    const struct fmt_tree *card, const char *url_key)
+{
+    fmt_words_plain(&collector->quoted,
+                    fmt_value_json(collector, card, "title"));
+    fmt_words_plain(&collector->quoted,
+                    fmt_value_json(collector, card, url_key));
+}

@@ -51,5 +51,8 @@ void fmt_words_plain(struct assay_lines *lines, const char *text);
 void fmt_words_element(struct fmt_collector *collector,
                        const struct fmt_tree *element);
 void fmt_words_html(struct fmt_collector *collector, const char *html);
+/* JSON: a link card's title and address, which are not the author's words. */
+void fmt_words_card(struct fmt_collector *collector,
+                    const struct fmt_tree *card, const char *url_key);
 
 #endif

@@ -259,9 +259,11 @@ static enum search_degree degree_of_quote(struct search_marking *marking,
         search_surroundings_key(sentences, marking->post->text, quote);
     const bool is_this_place = is_here(marking, origin);
     const bool is_this_text = has_same_text(marking, origin);
+    /* Of such a post, the desk has saved only the quoted words. */
+    const bool is_excerpt = origin->is_post && marking->post->is_for_signed_in;
 
-    if (is_this_place &&
-        (is_this_text || is_only_sentence(marking, origin, key))) {
+    if (is_this_place && (is_this_text || is_excerpt ||
+                          is_only_sentence(marking, origin, key))) {
         return SEARCH_DEGREE_HERE;
     }
     if (!is_this_place &&

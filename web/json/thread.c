@@ -101,6 +101,7 @@ static json_t *post_json(struct fmt_doc *doc, const struct fmt_post *post,
     put_known(doc, object, "moment", post->moment);
     put_known(doc, object, "url", post->url);
     fmt_doc_put_bool(doc, object, "is_deleted", post->is_deleted);
+    fmt_doc_put_bool(doc, object, "is_for_signed_in", post->is_for_signed_in);
     fmt_doc_put_bool(doc, object, "is_edited", post->origin.is_edited);
     fmt_doc_put(doc, object, "origin", origin_json(doc, &post->origin));
     put_known(doc, object, "quoted", post->quoted);

@@ -156,6 +156,7 @@ static bool write_whole(struct web_page *page, const struct assay_id *id)
                                  .is_file_only = true};
     const bool is_marked = capture_thread_open(page->room->ledger, marks.view,
                                                id, &thread) == ASSAY_OK &&
+                           !thread.has_signed_in_posts &&
                            search_marks_find(&marks) == ASSAY_OK &&
                            marks.count > 0;
 

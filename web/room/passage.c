@@ -200,7 +200,8 @@ static struct span widen_in_post(struct assay_bytes text, struct span span,
 }
 
 /* Older versions quoted a thread or chat as one page. Such a passage ends with
- * its post. Other pages are one post. */
+ * its post, or is only the quote if the post is for signed-in readers. Other
+ * pages are one post. */
 static enum assay_err find_post(const struct assay_page *page,
                                 const struct layout *layout,
                                 struct span *post_out)
@@ -222,7 +223,7 @@ static enum assay_err find_post(const struct assay_page *page,
         const struct assay_quote_result found =
             assay_quote_find(thread.posts[i].text, &quote, false);
 
-        if (found.count > 0) {
+        if (found.count > 0 && !thread.posts[i].is_for_signed_in) {
             post = widen_in_post(page->text, layout->quote,
                                  thread.posts[i].text, found.offset);
             break;
@@ -271,7 +272,7 @@ static enum assay_err load(struct store_ledger *ledger,
                            struct assay_buffer *kept)
 {
     struct store_cache_slot slot =
-        store_page_slot(ledger, "passage 2", capture, place);
+        store_page_slot(ledger, "passage 3", capture, place);
     struct store_page page;
 
     if (store_cache_get(&slot, kept)) {

@@ -207,6 +207,17 @@ static void ask(struct paging *paging, const char *url)
     }
 }
 
+/* Where replies are withheld, any answer may lack new posts though the next has
+ * some. Only a new post leads to a further request there. */
+static bool is_idle(const struct paging *paging, size_t count_before)
+{
+    const struct fmt_service *reader = paging->collector.reader;
+
+    return paging->collector.count == count_before &&
+           (reader == NULL || !reader->withholds_replies ||
+            paging->refusal != NULL);
+}
+
 static void ask_for_rest(struct paging *paging)
 {
     struct fmt_collector *collector = &paging->collector;
@@ -230,7 +241,7 @@ static void ask_for_rest(struct paging *paging)
         } else {
             ask(paging, url);
         }
-        idle_count = collector->count == count ? idle_count + 1 : 0;
+        idle_count = is_idle(paging, count) ? idle_count + 1 : 0;
     }
     collector->asked_count = collector->queue_count;
     collector->next_page = NULL;

@@ -7,9 +7,9 @@ import { fileURLToPath } from "node:url";
 
 import { Person } from "./person.js";
 import {
-  create, rate, startCheck, startDesk, step, takeIn,
+  PAGES, create, rate, site, startCheck, startDesk, step, takeIn,
 } from "./world.js";
-import { launch, newPage } from "../harness.js";
+import { launch, newPage, screenshot } from "../harness.js";
 import { checkAt } from "../verify/story.js";
 
 const AGE = 'The "new" ferry is 40 years old.';
@@ -89,6 +89,43 @@ await step("of a chat, one message goes out, without its sender", async () => {
   await page.locator("input[value=text]").check();
   const { speaker, said, places: [place] } = bodyOf(await startCheck(ann));
   assert.deepEqual([speaker, said, textOf(place)], [null, "2026-03-14", BOB]);
+});
+
+await step("of a post for signed-in readers, only the quote goes out", async () => {
+  const [first, rest] = ["The quay is closed.", "I see it from my house."];
+  const thread = JSON.stringify({
+    uri: "at://did:web:cy.example/app.bsky.feed.post/1",
+    author: { handle: "cy.example", labels: [{ val: "!no-unauthenticated" }] },
+    record: { text: `${first} ${rest}`, createdAt: "2026-03-14T09:10:00Z" },
+  });
+  const isTold = () => saved.getByText("only to people who are signed in").waitFor();
+  await ann.open("today");
+  await ann.field("intake.file").setInputFiles(
+    { name: "a.json", mimeType: "application/json", buffer: Buffer.from(thread) });
+  await isTold();
+  await pick(first);
+  await page.locator("input[value=text]").check();
+  assert.equal(textOf(bodyOf(await startCheck(ann)).places[0]), first);
+
+  const query = "uri=at://cy.example/app.bsky.feed.post/1&depth=1000&parentHeight=1000";
+  PAGES["/profile/cy.example/post/1"] = "<div id=app></div>";
+  PAGES[`/xrpc/app.bsky.feed.getPostThread?${query}`] = thread;
+  await takeIn(ann, `${site}profile/cy.example/post/1`);
+  await isTold();
+  await pick(first);
+  await screenshot(page, "signed-in");
+  const claim = await startCheck(ann);
+  const { speaker, places: [place] } = bodyOf(claim);
+  assert.deepEqual([speaker, place.state, textOf(place)], ["cy.example", "found", first]);
+  await rate(ann, "false");
+  await ann.fill({ "judge.reasons": "The quay is open." });
+  await ann.press("publish.open");
+  await ann.confirm("publish");
+  await page.waitForURL(/#claim=/);
+  const reader = await newPage(browser);
+  assert.equal(await checkAt(reader, `${harbor.node.url}claim/${claim}/`), "passed");
+  assert.ok(!(await reader.content()).includes(rest));
+  await reader.close();
 });
 
 await browser.close();

@@ -25,8 +25,10 @@ export const PAGES = {
 };
 
 export const site = await serve(({ url }, response) => {
-  response.writeHead(PAGES[url] ? 200 : 404, { "Content-Type": "text/html" });
-  response.end(`<!doctype html>${PAGES[url] ?? ""}`);
+  const isJson = PAGES[url]?.startsWith("{");
+  const type = isJson ? "application/json" : "text/html";
+  response.writeHead(PAGES[url] ? 200 : 404, { "Content-Type": type });
+  response.end(isJson ? PAGES[url] : `<!doctype html>${PAGES[url] ?? ""}`);
 });
 
 allowFetching(site);

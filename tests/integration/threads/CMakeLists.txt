@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Posts: reading, fetching and quoting them. The threads are the fuzzer's seeds.
-foreach(name reading fetching quoting turns private_files leaks origins)
+foreach(name reading fetching quoting turns private_files leaks origins
+    signed_in)
   assay_script_test(NAME posts_${name} COMMAND "${ASSAY_PYTHON3}" ${name}.py)
 endforeach()
 set_property(TEST posts_leaks APPEND PROPERTY ENVIRONMENT

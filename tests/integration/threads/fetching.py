@@ -165,6 +165,27 @@ def deep_threads_are_asked_again(folder, start):
         same((len(thread["posts"]), thread["missing_count"]), (len(parents), 0))
 
 
+def withheld_replies_end_no_thread(folder, start):
+    desk = new_desk(folder)
+
+    def fetched(parents, **withheld):
+        site = Site(standins.mastodon({str(id): parent and str(parent) for id, parent in parents.items()},
+                                      **{key: [str(id) for id in ids] for key, ids in withheld.items()}))
+        thread = fetch(desk, site.url + "/@ann/1")
+        same(thread["problem"], None)
+        return len(thread["posts"]), thread["missing_count"], len(site.asked)
+
+    wide = {1: None, 2: 1, 3: 1, **dict.fromkeys(range(4, 44), 2), **dict.fromkeys(range(44, 84), 3)}
+    same(fetched(wide, private=[4]), (82, 0, 4))
+    # Five requests in a row bring nothing, and the sixth brings the rest.
+    pairs = {1: None, **dict.fromkeys(range(2, 8), 1), **{id + 10: id for id in range(2, 7)},
+             **dict.fromkeys(range(20, 75), 7)}
+    same(fetched(pairs, suspended=range(12, 17)), (62, 5, 9))
+    chain = {id: id - 1 or None for id in range(1, 31)}
+    same(fetched(chain, private=[5])[:2], (29, 1))
+    same(fetched(chain, suspended=[5])[:2], (29, 1))
+
+
 def other_forms_of_addresses_are_known(folder, start):
     desk, id = new_desk(folder), "01JABCDEFGHJKMNPQRSTVWXYZ0"
     site = Site(standins.mastodon({id: None}))
@@ -250,6 +271,7 @@ def a_gate_makes_no_source_stale(folder, start):
 main([all_pages_are_fetched_and_kept, each_service_is_asked_in_its_way, refusals_are_named,
       endless_paging_ends, a_gate_is_not_signed, ordinary_pages_are_kept,
       posts_are_saved_without_their_page, each_address_on_the_way_counts,
+      withheld_replies_end_no_thread,
       deep_threads_are_asked_again, other_forms_of_addresses_are_known, a_look_alike_keeps_its_host,
       the_original_is_asked_for, the_rate_is_kept, retry_after_is_obeyed,
       waiting_can_be_interrupted, a_gate_makes_no_source_stale])

@@ -1,9 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """Quoted posts beside a released version."""
 
+import json
+
 from driver import RELEASED, Ledger, check, found_in, main, new_desk, new_ledger, same
 from integration.threads.chats import FORMS, QUOTE, SECRET
-from integration.threads.samples import BOB, FOLDER
+from integration.threads.samples import BOB, FOLDER, SIGNED_IN, skeet
 
 
 def add_check(desk, name, words):
@@ -42,6 +44,37 @@ def its_passages_end_with_their_post(folder, start):
         desk.run("verify", desk.write("proof", proof))
 
 
+def it_shows_only_the_quote_of_a_post_for_signed_in_readers(folder, start):
+    if RELEASED.is_before(0, 4):
+        return
+    desk, old = new_desk(folder), new_desk(folder, "old", programs=RELEASED)
+    file = desk.write("a.json", json.dumps({"thread": {"post": skeet(1, f"{BOB} {SECRET}", SIGNED_IN)}}))
+    claim = desk.run("claim", "add", "--text", "It swims.", "--quote", BOB, "--capture", file)
+    desk.add_verdict(claim, "true", "It does.")
+    old.run("verify", desk.export("prove", claim))
+    old.run("import", desk.export("export", "--all", "--captures"))
+    old.run("room", "show", desk.json("chain", claim)["claim"]["record"]["speaker"]["team"])
+    page = start(old, "--http", "127.0.0.1:0").request(f"/claim/{claim}/").data.decode()
+    same(["never sank" in page, SECRET in page], [True, False])
+
+
+def its_copy_of_such_a_post_keeps_its_quote(folder, start):
+    if RELEASED.is_before(0, 4):
+        return
+    old = new_desk(folder, programs=RELEASED)
+    card = {"external": {"uri": "https://news.example/", "title": "News"}}
+    post = skeet(1, f"{BOB} {SECRET}", SIGNED_IN, embed=card)
+    thread = old.run("capture", old.write("a.json", json.dumps(post)), "--url", "https://sky.example/1")
+    claim = old.run("claim", "add", "--text", "It swims.", "--quote", BOB, "--capture", thread)
+    old.add_verdict(claim, "true", "It does.")
+    old.attempt("room", "release", thread)
+    desk = Ledger(folder)
+    same(desk.json("chain", claim)["claim"]["places"][0]["state"], "found")
+    same(desk.json("thread", thread)["posts"][0]["parts"][0]["degree"], "here")
+    page = start(desk, "--http", "127.0.0.1:0").request(f"/thread/{thread}/").data.decode()
+    same(["never sank" in page, SECRET in page], [True, False])
+
+
 def its_draft_takes_no_chat_along(folder, start):
     old = new_desk(folder, programs=RELEASED)
     if old.attempt("team", "profile", "--hold", "yes").returncode != 0:
@@ -58,4 +91,6 @@ def its_draft_takes_no_chat_along(folder, start):
         desk.refuses("a private chat", *command, code=3)
 
 
-main([its_draft_takes_no_chat_along, it_accepts_quoted_posts, its_passages_end_with_their_post])
+main([its_draft_takes_no_chat_along, it_accepts_quoted_posts, its_passages_end_with_their_post,
+      it_shows_only_the_quote_of_a_post_for_signed_in_readers,
+      its_copy_of_such_a_post_keeps_its_quote])

@@ -19,3 +19,13 @@ def discourse(numbers, total=None):
     return {"id": 7, "slug": "ferry", "title": "The ferry", "post_stream": {**stream, "posts": [
         {"id": 100 + n, "post_number": n, "username": f"user{n}", "created_at": TIME,
          "cooked": f"<p>Ferry {n} is late. Thanks!</p>"} for n in numbers]}}
+
+
+SIGNED_IN = [{"src": "did:web:ann.example", "val": "!no-unauthenticated"}]
+
+
+def skeet(number, text, author_labels=(), **more):
+    """A post as Bluesky's API gives it."""
+    return {"uri": f"at://did:web:ann.example/app.bsky.feed.post/{number}",
+            "author": {"handle": "ann.example", "labels": author_labels},
+            "record": {"text": text, "createdAt": TIME}, **more}

@@ -109,12 +109,13 @@ def bluesky(total):
     return answer
 
 
-def mastodon(parents, account="ann"):
+def mastodon(parents, account="ann", private=(), suspended=()):
     """parents maps the id of each status to that of its parent.
 
     Strangers get 60 replies and 20 levels of a context (the controller of the API's contexts), and
     are sent from a remote post's address to a page that asks whether to leave
-    (WebAppControllerConcern).
+    (WebAppControllerConcern). Private statuses and those of suspended accounts are removed after
+    that cut (Status::ThreadingConcern). Only the latter count as replies here.
     """
     def children(id):
         return [child for child, parent in parents.items() if parent == id]
@@ -125,12 +126,13 @@ def mastodon(parents, account="ann"):
 
     def status(id):
         return {"id": id, "in_reply_to_id": parents[id], "account": {"acct": account},
-                "created_at": TIME, "replies_count": len(children(id)),
+                "created_at": TIME, "replies_count": len(set(children(id)) - set(private)),
                 "url": f"https://far.example/@ann/{id}", "content": f"<p>Point {id}.</p>"}
 
     def answer(request):
         if found := re.fullmatch(r"/api/v1/statuses/(\w+)(/context)?", request.path):
-            replies = [status(id) for id in below(found[1], 0)[:60]]
+            replies = [status(id) for id in below(found[1], 0)[:60]
+                       if id not in (*private, *suspended)]
             return {"ancestors": [], "descendants": replies} if found[2] else status(found[1])
         if found := re.fullmatch(r"/@\w+@[\w.]+/(\w+)", request.path):
             return redirect(f"/redirect/statuses/{found[1]}")

@@ -36,6 +36,7 @@ import { convertMedia, inUploadTurn, send, sendMedia } from "./upload.js";
  * @typedef {object} Post
  * @property {string} text
  * @property {boolean} isChat
+ * @property {boolean} [isForSignedIn] Then only its quoted words are signed.
  * @property {boolean} [isTurn] Of a transcript.
  * @property {string} [author]
  * @property {string} [time]

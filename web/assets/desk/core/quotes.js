@@ -4,6 +4,7 @@
 // are the member's; the page decides only white space and what is around them.
 import { toBinary, toUtf8 } from "../../verify/bytes.js";
 import { rootOf } from "../../verify/merkle.js";
+import { wholeQuote } from "./blackout.js";
 import { captureBytes, captureText, signPost } from "./captures.js";
 import { need } from "./error.js";
 import * as input from "./input.js";
@@ -117,6 +118,12 @@ export async function place(member, capture, selection) {
   }
   if (selection?.post) {
     const { post, ...words } = selection;
+    if (post.isForSignedIn) {
+      const [begin, end] = locate(post.text, { ...words, exact });
+      const text = post.text.slice(...wholeQuote(post.text, [begin, end]));
+      const named = await signPost(member, capture, { ...post, text });
+      return place(member, named, { exact: text });
+    }
     const isInFile =
       post.isTurn && (await hasWordsOnce(member, capture, exact));
     const named = isInFile ? capture : await signPost(member, capture, post);

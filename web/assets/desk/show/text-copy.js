@@ -75,9 +75,15 @@ export class TextCopy {
     return span && postAt(this.thread, span[0])?.post;
   }
 
+  /** Whether no more than the selection may go out, whatever is chosen. */
+  get isForSignedIn() {
+    return (this.post() ?? this.thread?.posts[0]?.post)?.isForSignedIn;
+  }
+
   /** @returns {Span} Of a thread or chat, the whole text is one post. */
   get whole() {
     const { span } = this.choices;
+    if (this.isForSignedIn) return span ?? [0, 0];
     if (!this.thread?.posts[1]) return [0, this.text.length];
     const within = span && postAt(this.thread, span[0]);
     return within ? [within.start, within.end] : [0, 0];
@@ -146,7 +152,7 @@ export class TextCopy {
   get claimed() {
     const { length } = this.text;
     const isClaim = length <= CLAIM_MAX && !this.thread?.posts[1] &&
-      this.choices.share !== "nothing";
+      !this.isForSignedIn && this.choices.share !== "nothing";
     return this.quoted ?? (isClaim ? [0, length] : undefined);
   }
 

@@ -82,13 +82,15 @@ const textOf = ({ parts }) => parts.map((part) => part.text).join("");
 function postOf(answer, index, { earlier, isFetched }) {
   const { title, is_chat: isChat, is_transcript: isTurn } = answer;
   const { text, author, time, url, origin: found } = answer.posts[index];
+  const isForSignedIn = answer.posts[index].is_for_signed_in;
   const origin = isFetched ? found : { ...found, served_by: null };
   const source = isChat ? {} : { author, url, title };
   const said = time?.slice(0, "YYYY-MM-DD".length);
   const spoken = !origin?.is_forwarded && { speaker: source.author, said };
   const offered =
     earlier?.index === index ? earlier : { ...spoken, link: source.url };
-  return { text, time, origin, isChat, isTurn, index, offered, ...source };
+  const kind = { isChat, isTurn, isForSignedIn };
+  return { text, time, origin, ...kind, index, offered, ...source };
 }
 
 /** @type {(answer: Json, known: Known) => Thread["posts"]} */
@@ -204,6 +206,7 @@ export const postHead = ({ author, time, url, ...post }) =>
       post.origin?.attachment_count > 0 && t("thread.post.attachments"),
       url && outsideLink(url, t("thread.original")),
     ),
+    post.is_for_signed_in && h("div", "small", t("picker.signed-in")),
     post.quoted && h("blockquote", "", prose(excerpt(post.quoted))),
   );
 
