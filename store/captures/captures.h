@@ -58,7 +58,7 @@ enum assay_err store_captures_drop(struct store_ledger *ledger,
 
 /* Calls visit for every file under captures/, until it returns false. state is
  * ASSAY_OK, ASSAY_E_CORRUPT if name and hash differ, or why it can't be read.
- */
+ * A file that goes away during the walk is passed over. */
 ASSAY_MUST_CHECK
 enum assay_err store_captures_verify(struct store_ledger *ledger,
                                      bool (*visit)(void *context,

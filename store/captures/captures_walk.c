@@ -87,8 +87,8 @@ static enum assay_err walk_subfolder(struct walk *walk, int captures,
     struct system_listing list = system_listing_open(captures, folder);
     uint8_t sha256[ASSAY_HASH_SIZE];
 
-    if (list.err == ASSAY_E_NOMEM) {
-        return list.err;
+    if (list.err == ASSAY_E_NOMEM || list.err == ASSAY_E_NOT_FOUND) {
+        return assay_allow_not_found(list.err);
     }
     if (list.err != ASSAY_OK || strlen(folder) != STORE_CAPTURE_FOLDER_LEN) {
         visit(walk, "", folder, ASSAY_E_CORRUPT);
@@ -96,10 +96,15 @@ static enum assay_err walk_subfolder(struct walk *walk, int captures,
         return ASSAY_OK;
     }
     while (!walk->has_stopped && system_listing_next(&list)) {
-        visit(walk, folder, list.name,
-              hash_of(folder, list.name, sha256)
-                  ? store_capture_verify(list.folder, list.name, sha256)
-                  : ASSAY_E_CORRUPT);
+        const enum assay_err state =
+            hash_of(folder, list.name, sha256)
+                ? store_capture_verify(list.folder, list.name, sha256)
+                : ASSAY_E_CORRUPT;
+
+        /* It was erased, or moved to a bucket, after it was listed. */
+        if (state != ASSAY_E_NOT_FOUND) {
+            visit(walk, folder, list.name, state);
+        }
     }
     return system_listing_close(&list);
 }

@@ -50,7 +50,7 @@ static enum assay_err try_key(void *context,
     }
     system_files_close(fd);
     if (err != ASSAY_OK || len != BUCKET_CIPHER_KEY_SIZE) {
-        return err;
+        return assay_allow_not_found(err);
     }
     search->fits = bucket_owner_has_key(search->owner, &search->kept);
     return search->owner->key_id.text[0] == '\0'

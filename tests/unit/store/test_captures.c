@@ -4,6 +4,7 @@
 #include "folder.h"
 #include "system/aside.h"
 #include "system/files.h"
+#include "system/tree.h"
 #include "testing.h"
 
 #include <dirent.h>
@@ -373,6 +374,43 @@ static void the_walk_names_what_does_not_belong(void **state)
     assert_int_equal(count, 1);
 }
 
+static bool erase_all(void *count, const char *visited, bool is_sound)
+{
+    char path[TEST_PATH_MAX];
+    (void)visited;
+    (void)is_sound;
+
+    ++*(size_t *)count;
+    test_path(path, dir, "captures/ba");
+    assert_true(system_tree_discard(path));
+    test_path(path, dir, "captures/bb");
+    assert_true(system_tree_discard(path));
+    return true;
+}
+
+static void the_walk_passes_over_what_is_erased_meanwhile(void **state)
+{
+    char path[TEST_PATH_MAX];
+    char name[TEST_PATH_MAX];
+    size_t count = 0;
+    (void)state;
+
+    test_path(path, dir, "captures");
+    assert_true(mkdir(path, 0700) == 0 || errno == EEXIST);
+    for (int letter = 'a'; letter <= 'b'; letter++) {
+        (void)snprintf(name, sizeof(name), "captures/b%c", letter);
+        test_path(path, dir, name);
+        assert_int_equal(mkdir(path, 0700), 0);
+        for (int i = 0; i < 2; i++) {
+            (void)snprintf(name, sizeof(name), "captures/b%c/%062d", letter, i);
+            test_path(path, dir, name);
+            test_file_write(path, text, 3, 0600);
+        }
+    }
+    assert_int_equal(store_captures_walk(ledger, erase_all, &count), ASSAY_OK);
+    assert_int_equal(count, 1);
+}
+
 /* Reading that fails is told from an end, and keeps nothing. */
 static void an_unreadable_input_leaves_nothing(void **state)
 {
@@ -453,6 +491,7 @@ int main(void)
         PROMISE(dropped_bytes_are_gone),
         PROMISE(what_a_crash_left_is_swept_away),
         PROMISE(the_walk_names_what_does_not_belong),
+        PROMISE(the_walk_passes_over_what_is_erased_meanwhile),
         PROMISE(an_unreadable_input_leaves_nothing),
         PROMISE(what_is_stopped_leaves_nothing),
         PROMISE(a_silent_pipe_is_left_when_told),
