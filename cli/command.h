@@ -41,7 +41,7 @@ struct cli_command {
     enum cli_team_use team;
     bool stays_root;       /* Root runs it as root (service_user.h). */
     bool expects_damage;   /* A failed read doesn't fail it. */
-    bool lists_texts;      /* It leaves out damaged ones, and then fails. */
+    bool lists_texts;      /* It leaves out damaged checks, and then fails. */
     bool shows_own_plan;   /* It follows --dry-run and --yes by itself. */
     const char *summary;   /* One line, an imperative. */
     const char *arguments; /* "CLAIM RELATION CLAIM"; "" for none. */

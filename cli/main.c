@@ -111,12 +111,13 @@ static enum cli_exit run_watched(struct cli_context *context,
         cli_note("The ledger is damaged: a record is not as it was signed, so "
                  "don't rely on its words. See: assay check");
     }
-    if (reads.err == ASSAY_OK && reads.has_changed_body) {
-        reads.err = ASSAY_E_CORRUPT;
-    }
-    if (reads.err == ASSAY_OK || code == CLI_ENVIRONMENT ||
-        code == CLI_INTERRUPTED) {
+    cli_report_damaged(&reads.damaged);
+    if (code == CLI_ENVIRONMENT || code == CLI_INTERRUPTED) {
         return code;
+    }
+    if (reads.err == ASSAY_OK) {
+        return command->lists_texts && reads.damaged.count > 0 ? CLI_ENVIRONMENT
+                                                               : code;
     }
     const enum cli_exit failure =
         cli_report_err("reading the ledger", reads.err, NULL);

@@ -8,6 +8,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "formats/text/display.h"
+#include "store/damaged.h"
 #include "system/library.h"
 #include "system/message.h"
 #include "terminal/term.h"
@@ -285,4 +287,26 @@ void cli_report_refused(void *context, uint64_t offset,
     cli_report("%s at byte %" PRIu64 ": %s%s%s%s", text, offset,
                assay_err_phrase(err), rule[0] == '\0' ? "" : " (", rule,
                rule[0] == '\0' ? "" : ")");
+}
+
+void cli_report_damaged(const struct store_damaged *damaged)
+{
+    if (damaged->count == 0) {
+        return;
+    }
+    cli_note("The ledger is damaged. This leaves out what depends on %s%zu "
+             "record%s:",
+             damaged->count == STORE_DAMAGED_MAX ? "at least " : "",
+             damaged->count, damaged->count == 1 ? "" : "s");
+    for (size_t i = 0; i < damaged->count; i++) {
+        const struct store_damaged_record *record = &damaged->list[i];
+        char name[ASSAY_ID_TEXT_MAX] = "unreadable";
+
+        if (record->is_readable) {
+            fmt_id_short(assay_id_type_of_kind(record->kind), record->id.hash,
+                         0, name);
+        }
+        cli_note("  record %" PRIu64 " (%s)", record->lsn, name);
+    }
+    cli_note("To repair the ledger, run: assay check --repair");
 }

@@ -32,6 +32,10 @@ void cli_report_refused(void *context, uint64_t offset,
                         const struct assay_id *id, enum assay_err err,
                         const char *rule);
 
+/* Names the damaged records that a command has met, if there are any. */
+struct store_damaged;
+void cli_report_damaged(const struct store_damaged *damaged);
+
 /* The exit code of an error. */
 enum cli_exit cli_exit_of(enum assay_err err);
 

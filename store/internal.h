@@ -15,6 +15,7 @@
 #include <stdatomic.h>
 
 #include "contents.h"
+#include "damaged.h"
 #include "handle.h"
 #include "ledger.h"
 #include "local.h"
@@ -150,7 +151,9 @@ struct store_view {
     bool is_doubted;    /* Its rows are being checked, and not believed. */
     enum assay_err err; /* The first; see reads.h. Only the root has it. */
     struct store_filter mask; /* With one, its transaction is borrowed. */
-    struct store_view *base;  /* Which lends it; else NULL. */
+    bool checks_bodies;       /* These two are for a mask; see damaged.h. */
+    void (*recover)(void *context);
+    struct store_view *base; /* Which lends it; else NULL. */
     uint64_t as_of_s;
     uint64_t last_lsn;
     struct assay_log_view logs;
@@ -162,6 +165,9 @@ struct store_view {
     struct store_memo_table memos[STORE_MEMO_SORT_COUNT];
     /* The rest is used only in the view that store_view_root gives. */
     struct store_row_cache *rows; /* NULL until a view has masked this one. */
+    struct store_damaged damaged;
+    uint64_t damage_count;   /* Reads of damage that no fence has kept out. */
+    uint64_t unreadable_lsn; /* The last record that could not be read. */
     /* As far as they were needed; none in a batch. */
     MDB_cursor *cursors[STORE_TABLE_COUNT];
     /* Telling an id's LSN means hashing a record, and a walk over a chain asks

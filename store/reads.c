@@ -2,7 +2,6 @@
 #include "reads.h"
 
 #include "internal.h"
-#include "rows.h"
 
 static _Thread_local struct store_reads *current;
 
@@ -21,13 +20,9 @@ const atomic_bool *store_reads_cancellation(void)
     return current != NULL ? current->is_cancelled : NULL;
 }
 
-void store_reads_check_body(struct store_row *row)
+struct store_reads *store_reads_current(void)
 {
-    if (current != NULL && current->checks_bodies &&
-        store_row_has_changed_body(row)) {
-        row->record.body = ASSAY_BYTES_NONE;
-        current->has_changed_body = true;
-    }
+    return current;
 }
 
 enum assay_err store_reads_count(struct store_view *view)

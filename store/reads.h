@@ -16,7 +16,7 @@
 #ifndef ASSAY_STORE_READS_H
 #define ASSAY_STORE_READS_H
 
-#include "view.h"
+#include "damaged.h"
 
 #include <stdatomic.h>
 
@@ -24,9 +24,8 @@
 struct store_reads {
     uint64_t budget;                 /* The most reads; 0: any number. */
     const atomic_bool *is_cancelled; /* Another thread may set it. */
-    bool checks_bodies; /* One that has changed reads as missing. Not for
-                           writers. */
-    bool has_changed_body;
+    bool checks_bodies; /* In all views but batches; see damaged.h. */
+    struct store_damaged damaged;
     bool has_bad_signature; /* Of a record that is shown with that mark. */
     uint64_t count;
     enum assay_err err; /* The first. */
@@ -43,9 +42,8 @@ const atomic_bool *store_reads_cancellation(void);
 
 /* The rest is for the store's own files. */
 
-/* Takes the body out of a row, if the thread checks bodies and it has changed.
- */
-void store_reads_check_body(struct store_row *row);
+/* The thread's; or NULL. */
+struct store_reads *store_reads_current(void);
 
 /* Counts a read that is about to be made. ASSAY_E_STOPPED. */
 ASSAY_MUST_CHECK enum assay_err store_reads_count(struct store_view *view);

@@ -113,7 +113,11 @@ enum assay_err store_refs_peek(struct store_view *view,
     }
     err = assay_record_parse_known(raw.envelope, ASSAY_BYTES_NONE, &none,
                                    record_out);
-    return err == ASSAY_OK ? ASSAY_OK : store_reads_note(view, ASSAY_E_CORRUPT);
+    if (err != ASSAY_OK) {
+        store_damaged_note_unreadable(view, *after_lsn);
+        return store_reads_note(view, ASSAY_E_CORRUPT);
+    }
+    return ASSAY_OK;
 }
 
 enum assay_err store_refs_count(struct store_view *view,

@@ -73,7 +73,7 @@ void store_lsn_note(struct store_view *view, const struct assay_id *id,
 void store_lsn_forget(struct store_view *view);
 
 /* Whether a row has a body, and not the one that was signed. Only some reads
- * test that (reads.h), so ask before a body goes to people who may not. */
+ * test that (damaged.h), so ask before a body goes to people who may not. */
 bool store_row_has_changed_body(const struct store_row *row);
 
 #endif

@@ -69,15 +69,25 @@ static enum assay_err load_row(struct store_view *view, uint64_t lsn,
     if (err == ASSAY_OK) {
         err = parse_row(view, &raw, id, &row_out->record);
     }
+    if (err == ASSAY_E_CORRUPT) {
+        store_damaged_note_unreadable(view, lsn);
+    }
     if (err != ASSAY_OK) {
         return err;
     }
-    store_reads_check_body(row_out);
     row_out->lsn = lsn;
     row_out->received_s = raw.received_s;
     row_out->log_lsn = raw.log_lsn;
     row_out->is_erased = (raw.flags & STORE_ROW_ERASED) != 0;
     return ASSAY_OK;
+}
+
+static bool checks_bodies(const struct store_view *view)
+{
+    const struct store_reads *reads = store_reads_current();
+
+    return view->checks_bodies ||
+           (reads != NULL && reads->checks_bodies && !view->is_batch);
 }
 
 static enum assay_err read_row(struct store_view *view, uint64_t lsn,
@@ -106,6 +116,9 @@ static enum assay_err read_row(struct store_view *view, uint64_t lsn,
     if (row_out->record.body.data != NULL &&
         !store_filter_picks(view->mask, row_out)) {
         row_out->record.body = ASSAY_BYTES_NONE;
+    }
+    if (checks_bodies(view)) {
+        (void)store_damaged_drop_body(view, row_out);
     }
     return ASSAY_OK;
 }
@@ -248,7 +261,8 @@ void store_view_forget(struct store_ledger *ledger)
 static void rest(struct store_view *view)
 {
     bool is_kept = view->as_of_s == STORE_NOW && !view->is_doubted &&
-                   view->err == ASSAY_OK && view->learnt <= STORE_LEARNT_MAX;
+                   view->err == ASSAY_OK && view->damaged.count == 0 &&
+                   view->learnt <= STORE_LEARNT_MAX;
 
     for (size_t i = 0; is_kept && view != NULL && i < STORE_RESTED_MAX; i++) {
         view = atomic_exchange(&view->ledger->rested[i], view);

@@ -16,6 +16,7 @@
 #include "store/log.h"
 #include "store/public/cover.h"
 #include "store/public/own_chain.h"
+#include "store/reads.h"
 #include "store/refs.h"
 
 #define NOTE_START "Found \""
@@ -325,18 +326,46 @@ static enum assay_err follow_summary(struct store_view *view,
                                                : ASSAY_E_NOT_FOUND;
 }
 
-static enum assay_err next_in_log(struct store_view *view, uint64_t log_lsn,
-                                  struct store_log_cursor cursor,
-                                  struct workflow_check *held)
+static enum assay_err read_at(struct store_view *view, uint64_t lsn,
+                              struct workflow_check *held)
 {
-    enum assay_err err = ASSAY_E_NOT_FOUND;
+    const enum assay_err err = store_reads_note_indexed(
+        view, store_view_by_lsn(view, lsn, &held->row));
 
-    while (err == ASSAY_E_NOT_FOUND) {
-        err = store_log_next_row(view, log_lsn, &cursor, &held->row);
-        if (err != ASSAY_OK) {
-            return err;
+    return err == ASSAY_OK ? workflow_check_read(view, held) : err;
+}
+
+/* Goes through a team's logs until read finds a check. */
+static enum assay_err
+find_next(struct store_view *view, const struct assay_id *team,
+          uint64_t *cursor_lsn,
+          enum assay_err (*read)(struct store_view *view, uint64_t lsn,
+                                 struct workflow_check *held),
+          struct workflow_check *held)
+{
+    const struct store_log_query query = {.team = team};
+    struct store_log_cursor cursor = {0, 0};
+    struct store_log log;
+    uint64_t after_log = 0;
+    enum assay_err err = ASSAY_OK;
+
+    if (*cursor_lsn != 0) {
+        err = store_view_by_lsn(view, *cursor_lsn, &held->row);
+        cursor = (struct store_log_cursor){held->row.record.payload.seq,
+                                           *cursor_lsn};
+        after_log = held->row.log_lsn - 1;
+    }
+    while (err == ASSAY_OK && (err = store_log_next_of(view, &query, &after_log,
+                                                       &log)) == ASSAY_OK) {
+        while ((err = store_log_step(view, log.log_lsn, &cursor)) == ASSAY_OK) {
+            err = read(view, cursor.lsn, held);
+            if (err != ASSAY_E_NOT_FOUND) {
+                *cursor_lsn = cursor.lsn;
+                return err;
+            }
         }
-        err = workflow_check_read(view, held);
+        cursor = (struct store_log_cursor){0, 0};
+        err = assay_allow_not_found(err);
     }
     return err;
 }
@@ -444,37 +473,34 @@ enum assay_err workflow_check_complete(struct store_view *view,
     return err == ASSAY_OK ? assay_buffer_err(&held->sources) : err;
 }
 
+enum assay_err workflow_check_current(struct store_view *view, uint64_t lsn,
+                                      struct workflow_check *held)
+{
+    struct store_fence fence = store_fence_begin(view);
+    enum assay_err err = read_at(view, lsn, held);
+
+    if (err == ASSAY_OK) {
+        err = workflow_check_is_current(held)
+                  ? workflow_check_complete(view, held)
+                  : ASSAY_E_NOT_FOUND;
+    }
+    return store_fence_end(&fence, err);
+}
+
 enum assay_err workflow_check_next(struct store_view *view,
                                    const struct assay_id *team,
                                    uint64_t *cursor_lsn,
                                    struct workflow_check *held)
 {
-    const struct store_log_query query = {.team = team};
-    struct store_log_cursor cursor = {0, 0};
-    struct store_log log;
-    uint64_t after_log = 0;
-    enum assay_err err = ASSAY_OK;
+    return find_next(view, team, cursor_lsn, read_at, held);
+}
 
-    if (*cursor_lsn != 0) {
-        err = store_view_by_lsn(view, *cursor_lsn, &held->row);
-        cursor = (struct store_log_cursor){held->row.record.payload.seq,
-                                           *cursor_lsn};
-        after_log = held->row.log_lsn - 1;
-    }
-    while (err == ASSAY_OK) {
-        err = store_log_next_of(view, &query, &after_log, &log);
-        if (err != ASSAY_OK) {
-            break;
-        }
-        err = next_in_log(view, log.log_lsn, cursor, held);
-        if (err != ASSAY_E_NOT_FOUND) {
-            *cursor_lsn = held->row.lsn;
-            break;
-        }
-        cursor = (struct store_log_cursor){0, 0};
-        err = ASSAY_OK;
-    }
-    return err;
+enum assay_err workflow_check_next_current(struct store_view *view,
+                                           const struct assay_id *team,
+                                           uint64_t *cursor_lsn,
+                                           struct workflow_check *held)
+{
+    return find_next(view, team, cursor_lsn, workflow_check_current, held);
 }
 
 bool workflow_check_is_current(const struct workflow_check *held)

@@ -58,6 +58,12 @@ ASSAY_MUST_CHECK
 enum assay_err workflow_check_complete(struct store_view *view,
                                        struct workflow_check *held);
 
+/* Reads and completes the check of a record that must be there.
+ * ASSAY_E_NOT_FOUND also if the check is not current, or is damaged. */
+ASSAY_MUST_CHECK
+enum assay_err workflow_check_current(struct store_view *view, uint64_t lsn,
+                                      struct workflow_check *held);
+
 /* Reads a team's next check, log by log, after the record at *cursor_lsn (begin
  * with 0). ASSAY_E_NOT_FOUND at the end. */
 ASSAY_MUST_CHECK
@@ -65,6 +71,13 @@ enum assay_err workflow_check_next(struct store_view *view,
                                    const struct assay_id *team,
                                    uint64_t *cursor_lsn,
                                    struct workflow_check *held);
+
+/* The same for the checks that workflow_check_current gives. */
+ASSAY_MUST_CHECK
+enum assay_err workflow_check_next_current(struct store_view *view,
+                                           const struct assay_id *team,
+                                           uint64_t *cursor_lsn,
+                                           struct workflow_check *held);
 
 /* Whether a check is public, and is what its team says today. */
 bool workflow_check_is_current(const struct workflow_check *held);

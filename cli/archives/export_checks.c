@@ -7,8 +7,8 @@
 #include "files.h"
 #include "formats/text/display.h"
 #include "store/chain/version.h"
+#include "store/damaged.h"
 #include "store/public/export_view.h"
-#include "store/reads.h"
 #include "system/temporary.h"
 #include "workflow/export/claimreview.h"
 #include "workflow/export/sheet.h"
@@ -114,8 +114,9 @@ static enum cli_exit write_review(struct output *output)
         err = export_claimreview(masked.view, &verdict, &address, &review);
     }
     err = store_export_view_end(&masked, err);
-    if (err == ASSAY_E_NOT_FOUND && store_reads_err(output->view) != ASSAY_OK) {
-        err = store_reads_err(output->view);
+    if (err == ASSAY_E_NOT_FOUND &&
+        store_damaged_costs_checks(store_damaged_met(output->view))) {
+        err = ASSAY_E_CORRUPT;
     }
     if (err == ASSAY_E_NOT_FOUND) {
         report_no_markup(output->view, &verdict, text);

@@ -282,6 +282,7 @@ static enum cli_exit run(struct cli_context *context,
 
 const struct cli_command cli_cmd_export = {
     .name = "export",
+    .lists_texts = true,
     .team = CLI_TEAM_HEEDED,
     .summary = "Export records, ClaimReview or a spreadsheet of checks.",
     .arguments = "[RECORD]",

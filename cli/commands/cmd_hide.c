@@ -75,7 +75,7 @@ static void look_at_check(struct cli_context *context,
     const enum assay_err err = web_visit_begin(&visit, &room, STORE_NOW);
 
     if (err == ASSAY_OK) {
-        visit.visibility->skips_damage = true;
+        visit.visibility->shows_damaged_checks = true;
     }
     if (err == ASSAY_OK &&
         web_visit_chain(&visit, id, &options, &chain) == ASSAY_OK) {

@@ -181,6 +181,7 @@ static const struct cli_option options[] = {
 
 const struct cli_command cli_cmd_inbox = {
     .name = "inbox",
+    .lists_texts = true,
     .team = CLI_TEAM_HEEDED,
     .summary = "Show what waits for you, and what is new.",
     .arguments = "",

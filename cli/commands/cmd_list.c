@@ -10,6 +10,7 @@
 #include "formats/text/characters.h"
 #include "protocol/kinds/source.h"
 #include "protocol/kinds/verdict.h"
+#include "store/damaged.h"
 #include "store/fact_check/date.h"
 #include "store/lists.h"
 #include "store/view_rules.h"
@@ -126,7 +127,8 @@ static struct store_list_query query_of(struct store_view *view,
         query.list = STORE_LIST_TOPIC;
         query.text = filter->topic;
         /* Older programs signed topics with the spaces around them. */
-        if (store_list_next(view, &query, &cursor, &row) == ASSAY_E_NOT_FOUND) {
+        if (store_readable_list_next(view, &query, &cursor, &row) ==
+            ASSAY_E_NOT_FOUND) {
             query.text = fmt_chars_trimmed(filter->topic);
         }
     } else if (filter->of.is_set && filter->kind == ASSAY_KIND_CLAIM) {
@@ -189,7 +191,8 @@ static enum assay_err walk(struct cli_page *page, const struct filter *filter)
     uint64_t last = 0;
     struct store_row row;
     bool is_match = false;
-    enum assay_err err = store_list_next(page->view, &query, &cursor, &row);
+    enum assay_err err =
+        store_readable_list_next(page->view, &query, &cursor, &row);
 
     while (err == ASSAY_OK) {
         err = matches(page->view, filter, &row.record, &is_match);
@@ -202,7 +205,7 @@ static enum assay_err walk(struct cli_page *page, const struct filter *filter)
             last = row.lsn;
         }
         if (err == ASSAY_OK) {
-            err = store_list_next(page->view, &query, &cursor, &row);
+            err = store_readable_list_next(page->view, &query, &cursor, &row);
         }
     }
     return err;

@@ -2,6 +2,7 @@
 #include "../render/logs.h"
 #include "../team_option.h"
 #include "../write/input.h"
+#include "store/damaged.h"
 
 static enum cli_exit take_whose(struct cli_context *context,
                                 struct store_view *view, const char *text,
@@ -36,7 +37,7 @@ static enum assay_err write_all(struct cli_page *page,
     while (err == ASSAY_OK && lsn > 0 && page->count < page->limit) {
         bool passes = false;
 
-        err = store_view_by_lsn(page->view, lsn, &row);
+        err = store_readable_by_lsn(page->view, lsn, &row);
         if (err == ASSAY_OK && row.received_s < since_s) {
             break;
         }
@@ -52,7 +53,7 @@ static enum assay_err write_all(struct cli_page *page,
         lsn--;
     }
     const bool is_at_since =
-        store_view_by_lsn(page->view, lsn, &row) == ASSAY_OK &&
+        store_readable_by_lsn(page->view, lsn, &row) == ASSAY_OK &&
         row.received_s < since_s;
 
     page->next = lsn > 0 && !is_at_since ? lsn + 1 : 0;

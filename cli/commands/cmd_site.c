@@ -74,9 +74,9 @@ static enum cli_exit report_failure(const struct site *site, enum assay_err err)
         return CLI_ENVIRONMENT;
     }
     if (err == ASSAY_E_CORRUPT) {
-        cli_report("the ledger is damaged, so %s may lack checks, texts or the "
-                   "notes of corrections. Repair the ledger, and run the "
-                   "command again. See: assay check",
+        cli_report("the ledger is damaged, so %s leaves some checks or texts "
+                   "out. Repair the ledger, and run the command again. See: "
+                   "assay check",
                    name);
         return CLI_ENVIRONMENT;
     }

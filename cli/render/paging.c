@@ -5,6 +5,7 @@
 #include "json.h"
 #include "record_text.h"
 #include "store/chain/version.h"
+#include "store/damaged.h"
 #include "web/json/record.h"
 
 #include <inttypes.h>
@@ -31,7 +32,7 @@ enum cli_exit cli_page_begin(struct cli_page *page, struct store_view *view,
     return CLI_DONE;
 }
 
-enum assay_err cli_page_add(struct cli_page *page, struct store_row *row)
+static enum assay_err add_record(struct cli_page *page, struct store_row *row)
 {
     struct store_item item;
     json_t *record;
@@ -51,7 +52,21 @@ enum assay_err cli_page_add(struct cli_page *page, struct store_row *row)
     record = fmt_doc_object(&page->doc);
     web_record_put_whole(&page->doc, record, page->view, &item);
     fmt_doc_add(&page->doc, page->list, record);
-    return page->doc.has_failed ? ASSAY_E_NOMEM : ASSAY_OK;
+    return ASSAY_OK;
+}
+
+enum assay_err cli_page_add(struct cli_page *page, struct store_row *row)
+{
+    struct store_fence fence = store_fence_begin(page->view);
+    const size_t count = json_array_size(page->list);
+    const bool had_failed = page->doc.has_failed;
+    const enum assay_err err = store_fence_end(&fence, add_record(page, row));
+
+    if (fence.unreadable_lsn != 0) {
+        (void)json_array_remove(page->list, count);
+        page->doc.has_failed = had_failed;
+    }
+    return page->doc.has_failed ? ASSAY_E_NOMEM : assay_allow_not_found(err);
 }
 
 void cli_page_put_next(struct cli_page *page, json_t *document)

@@ -5,6 +5,7 @@
 #include "store/check/damage.h"
 #include "web/problem.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 
 /* Replaces a response that was made without all that it needed. */
@@ -31,13 +32,22 @@ static void refuse_if_incomplete(struct node_exchange *exchange,
 }
 
 /* The daily check would tell the operator only hours later. */
-static void note_damage(struct store_ledger *ledger)
+static void note_damage(struct store_ledger *ledger,
+                        const struct store_damaged *met)
 {
     struct store_damage damage;
 
-    if (!store_damage_read(ledger, &damage)) {
-        store_damage_note(ledger, "A request has met a damaged record.");
+    if (store_damage_read(ledger, &damage)) {
+        return;
     }
+    if (met->count == 0) {
+        store_damage_note(ledger, "A request has met a damaged record.");
+        return;
+    }
+    (void)snprintf(damage.text, sizeof(damage.text),
+                   "A request has found record %" PRIu64 " damaged.",
+                   met->list[0].lsn);
+    store_damage_note(ledger, damage.text);
 }
 
 static void answer(struct node_exchange *exchange, struct store_inputs *inputs,
@@ -74,10 +84,12 @@ void node_work(void *context)
     struct store_inputs inputs = {0};
 
     answer(exchange, &inputs, &response);
-    response.is_partial |= exchange->patience.has_missed;
+    const bool has_met_damage = exchange->reads.damaged.count > 0;
+
+    response.is_partial |= exchange->patience.has_missed || has_met_damage;
     refuse_if_incomplete(exchange, &response);
-    if (exchange->reads.err == ASSAY_E_CORRUPT) {
-        note_damage(exchange->all->site.room->ledger);
+    if (has_met_damage || exchange->reads.err == ASSAY_E_CORRUPT) {
+        note_damage(exchange->all->site.room->ledger, &exchange->reads.damaged);
     }
     if (exchange->put_off != 0) {
         assay_buffer_clear(&inputs.list);

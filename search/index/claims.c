@@ -6,6 +6,7 @@
 #include "protocol/kinds/body.h"
 #include "protocol/kinds/source.h"
 #include "protocol/rules/endorsement.h"
+#include "store/damaged.h"
 #include "store/desk/gate.h"
 #include "store/handle.h"
 #include "store/refs.h"
@@ -97,8 +98,8 @@ static struct store_date date_of(struct work *work, const struct store_row *row)
 {
     struct store_date date = {.time_s = 0};
 
-    (void)search_sql_ok(&work->index->sql,
-                        store_date_find(work->view, &row->record, &date));
+    (void)search_index_found(work->index,
+                             store_date_find(work->view, &row->record, &date));
     return date;
 }
 
@@ -344,9 +345,9 @@ static uint32_t speaker_key(struct work *work)
             return 0;
         }
     }
-    (void)search_sql_ok(&work->index->sql,
-                        store_gate_shows(work->view, STORE_ANYBODY,
-                                         &work->row.record, &is_public));
+    (void)search_index_found(work->index,
+                             store_gate_shows(work->view, STORE_ANYBODY,
+                                              &work->row.record, &is_public));
     return is_public && speaker.len > 0 &&
                    !search_words_equal(speaker, assay_bytes_of("social media"))
                ? search_facet_of(SEARCH_FACET_SPEAKER, speaker)
@@ -500,6 +501,8 @@ void search_claims_refresh(struct search_index *index, struct store_view *view,
         struct assay_buffer again = {0};
 
         for (size_t i = 0; i < count; i++) {
+            struct store_fence fence = store_fence_begin(view);
+
             if (search_index_found(
                     index, store_view_by_lsn(view, items[i], &work.row)) &&
                 work.row.record.payload.kind == ASSAY_KIND_CLAIM) {
@@ -508,6 +511,7 @@ void search_claims_refresh(struct search_index *index, struct store_view *view,
                 refresh(&work, &again);
                 drop_from(&again, start, &items[i + 1], count - i - 1);
             }
+            (void)search_index_found(index, store_fence_end(&fence, ASSAY_OK));
         }
         search_listings_flush(index, &work.new_listings);
         assay_buffer_clear(lsns);

@@ -2,6 +2,7 @@
 #include "embedding.h"
 
 #include "protocol/kinds/claim.h"
+#include "store/damaged.h"
 #include "store/handle.h"
 #include "vectors.h"
 
@@ -73,7 +74,7 @@ static void read_batch(struct search_index *index, struct store_view *view,
     while (search_sql_next(next)) {
         const uint64_t lsn = search_sql_number(next, 0);
 
-        if (search_index_found(index, store_view_by_lsn(view, lsn, &row)) &&
+        if (search_index_found(index, store_readable_by_lsn(view, lsn, &row)) &&
             row.record.body.data != NULL &&
             assay_claim_read_into(row.record.body, &claim, NULL) == ASSAY_OK) {
             batch->claims[batch->count] = lsn;

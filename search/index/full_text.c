@@ -5,6 +5,7 @@
 #include "../words/pairs.h"
 #include "../words/url_terms.h"
 #include "store/contents.h"
+#include "store/damaged.h"
 #include "store/handle.h"
 #include "system/array.h"
 #include "system/files.h"
@@ -423,7 +424,7 @@ static void read_page(struct search_index *index, struct store_view *view,
     struct assay_buffer text = {0};
     struct store_row row;
 
-    if (!search_index_found(index, store_view_by_lsn(view, lsn, &row)) ||
+    if (!search_index_found(index, store_readable_by_lsn(view, lsn, &row)) ||
         !(queue_picture(&index->sql, &row) ||
           search_index_found(
               index, search_fields_page(index->ledger, &row.record, &text)))) {
@@ -452,7 +453,7 @@ void search_texts_add(struct search_index *index, struct store_view *view,
     for (size_t i = count; i-- > 0;) {
         if (!search_sql_ok(
                 &index->sql,
-                store_view_by_lsn(view, SEARCH_TEXT_LSN(list[i]), &row))) {
+                store_readable_by_lsn(view, SEARCH_TEXT_LSN(list[i]), &row))) {
             break;
         }
         search_fields_of(&row.record, &fields);

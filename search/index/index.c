@@ -422,7 +422,8 @@ void search_index_save(struct search_index *index)
 
 bool search_index_found(struct search_index *index, enum assay_err err)
 {
-    return err != ASSAY_E_NOT_FOUND && search_sql_ok(&index->sql, err);
+    return err != ASSAY_E_NOT_FOUND && err != ASSAY_E_CORRUPT &&
+           search_sql_ok(&index->sql, err);
 }
 
 bool search_index_exists(struct store_ledger *ledger)

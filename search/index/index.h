@@ -86,7 +86,9 @@ void search_index_load(struct search_index *index);
 void search_index_save(struct search_index *index);
 
 /* Notes the result of a look-up in the ledger. False for ASSAY_E_NOT_FOUND,
- * which is not a failure, and after any failure. */
+ * which is not a failure, and after any failure. Also false for
+ * ASSAY_E_CORRUPT, which the view keeps unless a fence takes it back
+ * (store/damaged.h). */
 bool search_index_found(struct search_index *index, enum assay_err err);
 
 /* Whether the ledger has a folder for the index. Does not load SQLite. */

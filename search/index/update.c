@@ -5,6 +5,7 @@
 #include "full_text.h"
 #include "listings.h"
 #include "pictures.h"
+#include "store/damaged.h"
 #include "store/erased.h"
 #include "store/handle.h"
 #include "store/inputs.h"
@@ -128,6 +129,7 @@ static void note_team(struct step *step, const struct store_row *ending)
 
 static void take(struct step *step, const struct store_row *row)
 {
+    struct store_fence fence = store_fence_begin(step->view);
     struct search_fields fields;
 
     if (row->record.payload.kind == ASSAY_KIND_RETRACT) {
@@ -138,6 +140,7 @@ static void take(struct step *step, const struct store_row *row)
         note_team(step, row);
     }
     note_claims(step, row);
+    (void)found(step, store_fence_end(&fence, ASSAY_OK));
     search_fields_of(&row->record, &fields);
     if (fields.rank != SEARCH_RANK_NONE) {
         const uint64_t id = SEARCH_TEXT_ID(fields.rank, row->lsn);
@@ -158,7 +161,7 @@ static void take_removal(struct step *step, uint64_t lsn)
     if (search_sql_value(SEARCH_SQL(&step->index->sql,
                                     "SELECT 1 FROM bodiless WHERE lsn = ?",
                                     lsn)) != 0 ||
-        !found(step, store_view_by_lsn(step->view, lsn, &row))) {
+        !found(step, store_readable_by_lsn(step->view, lsn, &row))) {
         return;
     }
     if (lsn > step->index->state.lsn) {
@@ -187,7 +190,8 @@ static void take_removals(struct step *step)
         store_put_u64(from, store_get_u64(key.data) + 1);
         take_removal(step, store_get_u64(key.data));
     }
-    while (found(step, store_list_next(step->view, &missing, &cursor, &row))) {
+    while (found(
+        step, store_readable_list_next(step->view, &missing, &cursor, &row))) {
         take_removal(step, row.lsn);
     }
     search_texts_remove(step->index, &step->removed);
@@ -207,7 +211,7 @@ static void take_late_bodies(struct step *step)
 
         if (found(step, store_row_get(step->view, lsn, &raw)) &&
             raw.body.data != NULL &&
-            found(step, store_view_by_lsn(step->view, lsn, &row))) {
+            found(step, store_readable_by_lsn(step->view, lsn, &row))) {
             SEARCH_SQL_RUN(sql, "DELETE FROM bodiless WHERE lsn = ?", lsn);
             take(step, &row);
         }
@@ -222,7 +226,7 @@ static void take_new_records(struct step *step, size_t max)
 
     for (size_t done = 0;
          done < max &&
-         found(step, store_view_next(step->view, state->lsn, &row));) {
+         found(step, store_readable_next(step->view, state->lsn, &row));) {
         take(step, &row);
         state->lsn = row.lsn;
         state->id = row.record.id;
@@ -246,7 +250,7 @@ static bool has_records(struct step *step)
     struct store_row row;
 
     return found(step,
-                 store_view_next(step->view, step->index->state.lsn, &row));
+                 store_readable_next(step->view, step->index->state.lsn, &row));
 }
 
 /* Whether somebody with a newer view has written the index. The newest view of
@@ -266,7 +270,7 @@ static bool is_of_this_ledger(struct step *step)
 
     return state->lsn == 0 ||
            (state->removals.dropped == step->removals.dropped &&
-            found(step, store_view_by_lsn(step->view, state->lsn, &row)) &&
+            found(step, store_readable_by_lsn(step->view, state->lsn, &row)) &&
             assay_id_equal(&row.record.id, &state->id));
 }
 

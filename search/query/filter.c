@@ -3,6 +3,7 @@
 
 #include "../index/listings.h"
 #include "store/chain/links.h"
+#include "store/damaged.h"
 #include "store/fact_check/history.h"
 #include "store/fact_check/state.h"
 #include "store/fact_check/wordings.h"
@@ -409,8 +410,8 @@ bool search_filter_row(struct search_filter *filter, uint64_t lsn,
                        struct store_row *row_out)
 {
     filter->work++;
-    return search_index_found(filter->index,
-                              store_view_by_lsn(filter->view, lsn, row_out));
+    return search_index_found(
+        filter->index, store_readable_by_lsn(filter->view, lsn, row_out));
 }
 
 bool search_filter_reads(const struct search_filter *filter,
@@ -489,12 +490,14 @@ static enum assay_err walk_with(struct search_filter *filter,
     options.own_teams = asker->own_teams;
     options.own_team_count = asker->own_team_count;
     struct store_chain *chain = NULL;
-    const enum assay_err err =
+    struct store_fence fence = store_fence_begin(filter->view);
+    enum assay_err err =
         asker->chain != NULL
             ? asker->chain(asker->context, claim, &options, &chain)
             : store_check_chain(filter->view, store_view_ledger(filter->view),
                                 claim, &options, &chain);
 
+    err = store_fence_end(&fence, err);
     if (err != ASSAY_OK) {
         store_chain_free(chain);
         *chain_out = NULL;

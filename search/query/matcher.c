@@ -4,6 +4,7 @@
 #include "../index/pictures.h"
 #include "formats/input/reasons.h"
 #include "snippet.h"
+#include "store/damaged.h"
 #include "store/fact_check/state.h"
 #include "store/fact_check/wordings.h"
 #include "store/refs.h"
@@ -639,7 +640,7 @@ struct search_position search_matcher_capture(struct search_matcher *matcher,
         SEARCH_MATCH_KEY(SEARCH_MATCH_RECORD, SEARCH_RANK_PAGE), capture->lsn};
 }
 
-bool search_matcher_subject(struct search_matcher *matcher,
+static bool move_to_subject(struct search_matcher *matcher,
                             struct store_row *row)
 {
     if (row->record.payload.kind == ASSAY_KIND_CAPTURE) {
@@ -660,6 +661,15 @@ bool search_matcher_subject(struct search_matcher *matcher,
         }
     }
     return true;
+}
+
+bool search_matcher_subject(struct search_matcher *matcher,
+                            struct store_row *row)
+{
+    struct store_fence fence = store_fence_begin(matcher->filter.view);
+    const bool has_subject = move_to_subject(matcher, row);
+
+    return store_fence_end(&fence, ASSAY_OK) == ASSAY_OK && has_subject;
 }
 
 static void add_quoting(struct search_matcher *matcher,

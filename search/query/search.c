@@ -4,6 +4,7 @@
 #include "../index/update.h"
 #include "candidates.h"
 #include "split.h"
+#include "store/damaged.h"
 #include "store/handle.h"
 #include "store/numbers.h"
 
@@ -76,9 +77,9 @@ static bool is_judged_elsewhere(const struct search *search,
            !is_at(search, judged->position, candidate->position);
 }
 
-static bool is_hit(struct search *search,
-                   const struct search_candidate *candidate,
-                   struct search_hit *hit)
+static bool matches(struct search *search,
+                    const struct search_candidate *candidate,
+                    struct search_hit *hit)
 {
     const struct search_position proposed = candidate->position;
     struct search_matcher *matcher = &search->matcher;
@@ -116,6 +117,16 @@ static bool is_hit(struct search *search,
         *judged = (struct search_judged){row.lsn, position};
     }
     return is_at(search, judged->position, proposed);
+}
+
+static bool is_hit(struct search *search,
+                   const struct search_candidate *candidate,
+                   struct search_hit *hit)
+{
+    struct store_fence fence = store_fence_begin(search->matcher.filter.view);
+    const bool is_match = matches(search, candidate, hit);
+
+    return store_fence_end(&fence, ASSAY_OK) == ASSAY_OK && is_match;
 }
 
 /* A page has a next one only if another hit follows. Otherwise the cursor would
@@ -256,6 +267,9 @@ enum assay_err search_claims(struct store_view *view,
                                find, &search);
     }
     search_pattern_clear(&search.matcher.pattern);
+    if (err == ASSAY_OK) {
+        err = store_view_err(view);
+    }
     if (err == ASSAY_OK) {
         *hits_out = search.hits;
     } else {

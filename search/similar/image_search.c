@@ -2,6 +2,7 @@
 #include "image_search.h"
 
 #include "../query/hits.h"
+#include "store/damaged.h"
 #include "store/public/check_chain.h"
 #include "store/refs.h"
 
@@ -53,10 +54,13 @@ static enum assay_err add_claim(struct listing *listing, struct store_row *row)
     }
     listing->has_claim = true;
     if (!is_listed(listing->hits, claim)) {
+        struct store_fence fence = store_fence_begin(filter->view);
+
         err =
-            store_check_chain(filter->view, NULL, claim, &options, &hit.chain);
+            store_fence_end(&fence, store_check_chain(filter->view, NULL, claim,
+                                                      &options, &hit.chain));
     }
-    if (search_filter_pass(filter, &hit) == 0) {
+    if (err != ASSAY_OK || search_filter_pass(filter, &hit) == 0) {
         store_chain_free(hit.chain);
         return err == ASSAY_E_NOT_FOUND || err == ASSAY_E_AUTH ? ASSAY_OK : err;
     }

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include "../damaged.h"
 #include "../refs.h"
 #include "chain_walk.h"
 #include "protocol/kind_row.h"
@@ -187,6 +188,24 @@ static struct assay_bytes claim_text(const struct store_item *item)
     return claim.text;
 }
 
+/* The damage of a linked claim is no damage of this one. */
+static enum assay_err keep_other(struct store_chain_walk *walk,
+                                 const struct assay_id *id,
+                                 struct store_item *item_out)
+{
+    struct store_fence fence = store_fence_begin(walk->view);
+    const enum assay_err err = store_chain_keep_named(walk, id, item_out);
+    const enum assay_err fenced = store_fence_end(&fence, err);
+
+    if (fenced == ASSAY_E_NOT_FOUND && err != ASSAY_OK) {
+        *item_out =
+            (struct store_item){.id = *id,
+                                .body = STORE_BODY_MISSING,
+                                .validity.state = ASSAY_AUTHORITY_MISSING};
+    }
+    return assay_allow_not_found(fenced);
+}
+
 static enum assay_err fill_link(struct store_chain_walk *walk,
                                 const struct store_row *row,
                                 struct store_chain_link *link)
@@ -204,7 +223,7 @@ static enum assay_err fill_link(struct store_chain_walk *walk,
     if (!link->is_outward) {
         other = assay_record_about(&row->record, ASSAY_REL_ON);
     }
-    err = store_chain_keep_named(walk, other, &link->other);
+    err = keep_other(walk, other, &link->other);
     if (err == ASSAY_OK) {
         link->other_text = claim_text(&link->other);
     }

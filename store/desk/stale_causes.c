@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "stale_causes.h"
 
+#include "../damaged.h"
 #include "../internal.h"
 #include "../lists.h"
 #include "../lsn_memo.h"
@@ -157,8 +158,12 @@ static enum assay_err add_kind(struct store_view *view, enum assay_kind kind,
     struct store_row row;
     enum assay_err err;
 
-    while ((err = store_list_next(view, &query, &lsn, &row)) == ASSAY_OK) {
-        if (is_cause == NULL || is_cause(view, &row)) {
+    while ((err = store_readable_list_next(view, &query, &lsn, &row)) ==
+           ASSAY_OK) {
+        struct store_fence fence = store_fence_begin(view);
+        const bool is_one = is_cause == NULL || is_cause(view, &row);
+
+        if (store_fence_end(&fence, ASSAY_OK) == ASSAY_OK && is_one) {
             SYSTEM_ARRAY_ADD(lsns, lsn);
         }
     }

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "unreleased.h"
 
+#include "../damaged.h"
 #include "../internal.h"
 #include "../lists.h"
 #include "../log.h"
 #include "../lsn_memo.h"
+#include "../reads.h"
 #include "../refs.h"
 #include "../view_rules.h"
 #include "protocol/kind_row.h"
@@ -82,13 +84,28 @@ static enum assay_err take_cancelled(struct listing *listing,
     return err;
 }
 
+static enum assay_err take_at(struct listing *listing, uint64_t lsn)
+{
+    struct store_fence fence = store_fence_begin(listing->view);
+    struct store_row row;
+    enum assay_err err = store_reads_note_indexed(
+        listing->view, store_view_by_lsn(listing->view, lsn, &row));
+
+    if (err == ASSAY_OK) {
+        err = take(listing, &row);
+    }
+    if (err == ASSAY_OK && row.record.payload.kind == ASSAY_KIND_RETRACT) {
+        err = take_cancelled(listing, &row.record.payload);
+    }
+    return assay_allow_not_found(store_fence_end(&fence, err));
+}
+
 /* Every record that was written to wait names its team. Notes and unfinished
  * verdicts are never released. */
 static enum assay_err take_new(struct listing *listing,
                                const struct assay_id *team, uint64_t after_lsn)
 {
     enum assay_err err = ASSAY_E_NOT_FOUND;
-    struct store_row row;
 
     for (uint64_t kind = ASSAY_KIND_CAPTURE;
          err == ASSAY_E_NOT_FOUND && kind != 0; kind = assay_kind_next(kind)) {
@@ -99,11 +116,8 @@ static enum assay_err take_new(struct listing *listing,
             continue;
         }
         do {
-            err = store_refs_next(listing->view, team, kind, &lsn, &row);
-            err = err == ASSAY_OK ? take(listing, &row) : err;
-            if (err == ASSAY_OK && kind == ASSAY_KIND_RETRACT) {
-                err = take_cancelled(listing, &row.record.payload);
-            }
+            err = store_refs_step(listing->view, team, kind, &lsn);
+            err = err == ASSAY_OK ? take_at(listing, lsn) : err;
         } while (err == ASSAY_OK);
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
@@ -126,7 +140,7 @@ static enum assay_err take_unmarked(struct listing *listing, uint64_t after_lsn)
         }
     }
     while (err == ASSAY_OK) {
-        err = store_view_next(listing->view, row.lsn, &row);
+        err = store_readable_next(listing->view, row.lsn, &row);
         if (err == ASSAY_OK && !assay_holding_is_marked(&row.record)) {
             err = take(listing, &row);
         }
@@ -159,7 +173,8 @@ enum assay_err store_unreleased_list(struct store_view *view,
     }
     (void)system_array_unique(lsns, sizeof(cursor), system_array_compare_u64);
     err = err == ASSAY_E_NOT_FOUND ? assay_buffer_err(lsns) : err;
-    if (err == ASSAY_OK && is_present && listing.spared >= SPARED_MIN) {
+    if (err == ASSAY_OK && is_present && listing.spared >= SPARED_MIN &&
+        store_damaged_met(view)->count == 0) {
         store_lsn_memo_save(view, FILE_NAME, lsns);
     }
     return err;

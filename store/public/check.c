@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "check.h"
 
+#include "../damaged.h"
 #include "../fact_check/date.h"
 #include "../fact_check/history.h"
 #include "../fact_check/state.h"
@@ -141,6 +142,10 @@ static enum assay_err read_check(struct store_visibility *room,
     move_to_claim(room, &claim);
     enum assay_err err = current_chain(room, view, &claim, &chain);
 
+    if (err == ASSAY_OK && chain == NULL &&
+        store_damaged_costs_checks(store_damaged_met(view))) {
+        err = ASSAY_E_CORRUPT;
+    }
     if (err == ASSAY_OK) {
         err = store_view_by_id(room->view, &claim, &row);
     }

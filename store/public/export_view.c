@@ -1,17 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "export_view.h"
 
-#include "../reads.h"
-#include "../rows.h"
+#include "../damaged.h"
 #include "cover.h"
-
-bool store_export_is_damaged(const struct store_row *row)
-{
-    const bool has_changed = store_row_has_changed_body(row);
-
-    (void)store_reads_note(NULL, has_changed ? ASSAY_E_CORRUPT : ASSAY_OK);
-    return has_changed;
-}
 
 static bool gives_body(void *context, const struct store_row *row)
 {
@@ -19,8 +10,14 @@ static bool gives_body(void *context, const struct store_row *row)
     const bool is_covered = masked->may_be_covered &&
                             store_cover_find(&masked->room, &row->record, NULL);
 
-    return !is_covered && masked->room.err == ASSAY_OK &&
-           !store_export_is_damaged(row);
+    return !is_covered && masked->room.err == ASSAY_OK;
+}
+
+static void recover(void *context)
+{
+    struct store_export_view *masked = context;
+
+    store_visibility_recover(&masked->room);
 }
 
 enum assay_err store_export_view_begin(struct store_export_view *masked,
@@ -33,9 +30,14 @@ enum assay_err store_export_view_begin(struct store_export_view *masked,
     if (masked->room.err != ASSAY_OK) {
         return masked->room.err;
     }
-    return store_view_mask(base, STORE_NOW,
-                           (struct store_filter){gives_body, masked},
-                           &masked->view);
+    const enum assay_err err = store_view_mask(
+        base, STORE_NOW, (struct store_filter){gives_body, masked},
+        &masked->view);
+
+    if (err == ASSAY_OK) {
+        store_damaged_check_bodies(masked->view, recover);
+    }
+    return err;
 }
 
 enum assay_err store_export_view_end(struct store_export_view *masked,

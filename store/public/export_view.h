@@ -16,10 +16,6 @@ struct store_export_view {
     bool may_be_covered;
 };
 
-/* Whether a row's body is not the one that was signed. An export does without
- * it, and the command fails at its end. */
-bool store_export_is_damaged(const struct store_row *row);
-
 /* team is the desk whose decisions count; with NULL, those at home. It and base
  * are borrowed until the end. End it also after a failure. */
 ASSAY_MUST_CHECK

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "news.h"
 
+#include "../damaged.h"
 #include "../fact_check/history.h"
 #include "reader_view.h"
 #include "removal.h"
@@ -214,7 +215,10 @@ static enum assay_err add_claims(struct store_view *view,
             payload->about[i].relation != ASSAY_REL_ON) {
             continue;
         }
-        err = store_removal_claim_of(view, &payload->about[i].id, &claim);
+        struct store_fence fence = store_fence_begin(view);
+
+        err = store_fence_end(&fence, store_removal_claim_of(
+                                          view, &payload->about[i].id, &claim));
         if (err == ASSAY_OK) {
             SYSTEM_ARRAY_ADD(claims, claim);
         }
@@ -232,7 +236,7 @@ static enum assay_err find_claims(struct store_view *view, uint64_t since_s,
          lsn--) {
         struct store_row row;
 
-        err = store_view_by_lsn(view, lsn, &row);
+        err = store_readable_by_lsn(view, lsn, &row);
         if (err == ASSAY_OK && row.received_s < since_s) {
             break;
         }

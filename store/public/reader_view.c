@@ -1,31 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "reader_view.h"
 
+#include "../damaged.h"
 #include "../fact_check/wordings.h"
-#include "../internal.h"
-#include "../reads.h"
 #include "../refs.h"
-#include "../row_cache.h"
 
-/* Other reads trust the disk with a body, but readers must not get words that
- * nobody has signed. */
-static bool gives_body(void *context, const struct store_row *row)
+static bool gives_body(void *room, const struct store_row *row)
 {
-    struct store_visibility *room = context;
+    return store_visibility_gives_body(room, &row->record);
+}
 
-    if (!store_visibility_gives_body(room, &row->record)) {
-        return false;
-    }
-    if (!store_row_cache_has_changed_body(store_view_root(room->view)->rows,
-                                          row)) {
-        return true;
-    }
-    if (room->skips_damage) {
-        room->has_skipped_damage = true;
-        return false;
-    }
-    return store_visibility_is_ok(
-        room, store_reads_note(room->view, ASSAY_E_CORRUPT));
+static void recover(void *room)
+{
+    store_visibility_recover(room);
 }
 
 static bool shows(void *room, const struct store_row *row)
@@ -84,8 +71,13 @@ static void follow_desk(struct store_visibility *room, struct store_view *view,
 enum assay_err store_reader_view(struct store_visibility *room,
                                  uint64_t as_of_s, struct store_view **view_out)
 {
-    return store_view_mask(room->view, as_of_s,
-                           (struct store_filter){gives_body, room}, view_out);
+    const enum assay_err err = store_view_mask(
+        room->view, as_of_s, (struct store_filter){gives_body, room}, view_out);
+
+    if (err == ASSAY_OK) {
+        store_damaged_check_bodies(*view_out, recover);
+    }
+    return err;
 }
 
 enum assay_err store_reader_chain(struct store_visibility *room,
@@ -102,19 +94,23 @@ enum assay_err store_reader_chain(struct store_visibility *room,
     ours.own_teams = store_visibility_teams(room, &ours.own_team_count);
     ours.ignores_trust = true;
     ours.filter = (struct store_filter){shows, room};
+    struct store_fence fence = store_fence_begin(view);
+
     if (store_visibility_is_ok(room,
                                store_view_by_id(room->view, claim, &row)) &&
         row.record.payload.kind == ASSAY_KIND_CLAIM &&
         store_visibility_shows(room, &row.record)) {
         err = store_chain_walk(view, room->ledger, claim, &ours, &chain);
     }
-    (void)store_visibility_is_ok(room, store_view_err(view));
-    if (room->err != ASSAY_OK) {
-        store_chain_free(chain);
-        return room->err;
+    if (!room->shows_damaged_checks) {
+        err = store_fence_end(&fence, err);
     }
+    (void)store_visibility_is_ok(room, store_view_err(view));
+    err = room->err != ASSAY_OK ? room->err : err;
     if (err == ASSAY_OK) {
         *chain_out = chain;
+    } else {
+        store_chain_free(chain);
     }
     return err;
 }

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "visibility.h"
 
+#include "../chain/links.h"
+#include "../damaged.h"
 #include "../refs.h"
 #include "cover.h"
 #include "file_cover.h"
@@ -290,6 +292,30 @@ bool store_visibility_is_fallen_claim(struct store_visibility *visibility,
            !store_visibility_is_room_of(visibility, &result.authority->team);
 }
 
+static bool shows_other(struct store_visibility *visibility,
+                        const struct assay_record *record)
+{
+    return shows_statement(visibility, record) &&
+           !store_visibility_is_fallen_claim(visibility, record) &&
+           !is_on_withheld(visibility, record) &&
+           !has_covered_basis(visibility, record);
+}
+
+/* A link that decides no wording or rating must not carry the damage of one
+ * check to another. */
+static bool shows_loose_link(struct store_visibility *visibility,
+                             const struct assay_record *link)
+{
+    struct store_fence fence = store_fence_begin(visibility->view);
+    const bool is_shown = shows_other(visibility, link);
+
+    if (store_fence_end(&fence, ASSAY_OK) != ASSAY_E_NOT_FOUND) {
+        return is_shown;
+    }
+    store_visibility_recover(visibility);
+    return false;
+}
+
 static bool shows(struct store_visibility *visibility,
                   const struct assay_record *record)
 {
@@ -302,11 +328,12 @@ static bool shows(struct store_visibility *visibility,
     case ASSAY_KIND_SOURCE:
     case ASSAY_KIND_VERDICT:
         return shows_statement(visibility, record);
+    case ASSAY_KIND_LINK:
+        return !store_links_gives_shape(record)
+                   ? shows_loose_link(visibility, record)
+                   : shows_other(visibility, record);
     default:
-        return shows_statement(visibility, record) &&
-               !store_visibility_is_fallen_claim(visibility, record) &&
-               !is_on_withheld(visibility, record) &&
-               !has_covered_basis(visibility, record);
+        return shows_other(visibility, record);
     }
 }
 

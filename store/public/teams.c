@@ -23,6 +23,19 @@ void store_visibility_clear(struct store_visibility *visibility)
     store_visibility_forget(&visibility->judged);
 }
 
+void store_visibility_recover(struct store_visibility *visibility)
+{
+    if (visibility->err == ASSAY_E_CORRUPT) {
+        visibility->err = ASSAY_OK;
+    }
+    visibility->knows_covers = false;
+    visibility->knows_lost_files = false;
+    assay_buffer_clear(&visibility->lost_files);
+    store_lineage_clear(&visibility->untouched);
+    store_visibility_forget(&visibility->uncovered);
+    store_visibility_forget(&visibility->judged);
+}
+
 void store_visibility_forget(struct assay_id_entry **table)
 {
     while (*table != NULL) {

@@ -28,10 +28,9 @@ struct store_visibility {
     const struct assay_id *team; /* A desk's room; NULL: the ledger's. */
     bool ignores_covers; /* Set it to ask as if nothing were hidden or down. */
     bool ignores_hidden_teams; /* Set it if only records are to be covered. */
-    /* Set it where work must go on beside a body that has the wrong hash. That
-     * body is then treated as missing, and `err` is not set. */
-    bool skips_damage;
-    bool has_skipped_damage;
+    /* Set it to get a damaged check without its changed texts, where it would
+     * be left out. A takedown must get through, and so must its preview. */
+    bool shows_damaged_checks;
     enum assay_err err; /* The first failure. Nothing is shown after it. */
     bool has_teams;     /* They are read late: a cached answer needs none. */
     bool has_own;
@@ -55,6 +54,9 @@ struct store_visibility {
 };
 
 void store_visibility_clear(struct store_visibility *visibility);
+
+/* After ASSAY_E_CORRUPT, forgets that and all that it knows about covers. */
+void store_visibility_recover(struct store_visibility *visibility);
 
 /* Empties one of its tables. */
 void store_visibility_forget(struct assay_id_entry **table);

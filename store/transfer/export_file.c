@@ -4,7 +4,7 @@
 #include "../captures/file.h"
 #include "../captures/remote.h"
 #include "../internal.h"
-#include "../public/export_view.h"
+#include "../reads.h"
 #include "desk_records.h"
 #include "protocol/kinds/capture.h"
 #include "sequence.h"
@@ -16,11 +16,12 @@
 
 _Static_assert(BUFFER_SIZE >= ASSAY_ITEM_MAX, "any record must fit");
 
-/* An import would stop at a changed body. */
+/* An import would stop at a changed body. The file does without it, and the
+ * command fails at its end. */
 static enum assay_err gate(struct store_export *export, struct store_row *row)
 {
-    if (store_export_is_damaged(row)) {
-        row->record.body = ASSAY_BYTES_NONE;
+    if (store_damaged_drop_body(export->view, row)) {
+        store_reads_keep_err(NULL, ASSAY_E_CORRUPT);
     }
     return export->desk != NULL
                ? store_desk_records_gate(export->view, export->desk, row)

@@ -81,6 +81,19 @@ static const struct route *find_route(const char *path,
     return web_api_is_oembed_file(path) ? &oembed_file : NULL;
 }
 
+/* An answer about one record is not found if it has failed on damage. */
+static enum assay_err answer_route(const struct route *route,
+                                   struct web_call *call)
+{
+    struct store_fence fence = store_fence_begin(call->visit->view);
+    const enum assay_err err = route->answer(call);
+
+    return err == ASSAY_E_CORRUPT && (route->type == ASSAY_ID_CLAIM ||
+                                      route->type == ASSAY_ID_VERDICT)
+               ? store_fence_end(&fence, err)
+               : err;
+}
+
 bool web_api_has(const char *path)
 {
     struct assay_bytes id;
@@ -105,9 +118,9 @@ enum assay_err web_api_answer(struct web_visit *visit,
                     "The API has no such path. See: " V1 "openapi.json");
         return ASSAY_OK;
     }
-    const enum assay_err err =
-        id.data == NULL ? ASSAY_OK
-                        : web_call_id(&call, id, route->type, &call.id);
+    enum assay_err err = id.data == NULL
+                             ? ASSAY_OK
+                             : web_call_id(&call, id, route->type, &call.id);
 
     if (err == ASSAY_E_MALFORMED) {
         web_call_refuse(&call, "The id",
@@ -115,5 +128,12 @@ enum assay_err web_api_answer(struct web_visit *visit,
                         "least eight characters after the 1");
         return ASSAY_OK;
     }
-    return err == ASSAY_OK ? route->answer(&call) : err;
+    if (err == ASSAY_OK) {
+        err = answer_route(route, &call);
+    }
+    /* A static site has no file in either case. */
+    return err == ASSAY_E_NOT_FOUND && web_visit_lacks_checks(visit) &&
+                   !visit->room->is_static
+               ? ASSAY_E_CORRUPT
+               : err;
 }

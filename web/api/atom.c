@@ -11,6 +11,7 @@
 #include "filters.h"
 #include "formats/input/reasons.h"
 #include "formats/text/display.h"
+#include "store/damaged.h"
 #include "store/fact_check/date.h"
 #include "store/fact_check/wordings.h"
 #include "store/lists.h"
@@ -383,6 +384,16 @@ static bool is_change(struct store_view *view, struct store_row *row)
            assay_record_about(record, ASSAY_REL_REVIEWS) != NULL;
 }
 
+/* Only sound chains become entries, so the fence has nothing to take back. */
+static enum assay_err add_if_change(struct feed *feed, struct store_row *row)
+{
+    struct store_fence fence = store_fence_begin(feed->visit->view);
+    const enum assay_err err =
+        is_change(feed->visit->view, row) ? add_subject(feed, row) : ASSAY_OK;
+
+    return assay_allow_not_found(store_fence_end(&fence, err));
+}
+
 /* A feed reader keeps an entry that merely disappears. So the newest
  * retractions and reviews bring their checks back, also those whose words were
  * erased. */
@@ -397,9 +408,10 @@ static enum assay_err add_changed(struct feed *feed, enum assay_kind kind)
 
     for (size_t i = 0;
          err == ASSAY_OK && i < CHANGES_MAX && feed->count < count_max; i++) {
-        err = store_list_next(feed->visit->view, &query, &cursor, &row);
-        if (err == ASSAY_OK && is_change(feed->visit->view, &row)) {
-            err = add_subject(feed, &row);
+        err =
+            store_readable_list_next(feed->visit->view, &query, &cursor, &row);
+        if (err == ASSAY_OK) {
+            err = add_if_change(feed, &row);
         }
     }
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
@@ -421,6 +433,9 @@ static enum assay_err write_entries(struct web_call *call,
             later(last_s, updated_s(call->visit->view, feed->entries[i].chain));
     }
     write_time(&xml, "updated", last_s);
+    if (web_visit_damaged(call->visit)->count > 0) {
+        WEB_HTML(&xml, "<subtitle>{unsound.left-out}</subtitle>\n");
+    }
     for (size_t i = 0; i < feed->count; i++) {
         write_entry(&xml, call->visit, &feed->entries[i]);
     }

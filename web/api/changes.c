@@ -4,6 +4,7 @@
 #include "../room/takedowns.h"
 #include "protocol/key.h"
 #include "routes.h"
+#include "store/damaged.h"
 #include "store/numbers.h"
 #include "store/teams/mirrored.h"
 #include "system/array.h"
@@ -120,7 +121,7 @@ static struct landmark landmark_at(struct web_call *call, uint64_t lsn)
     struct store_row row;
 
     store_put_u64(landmark.lsn, lsn);
-    if (store_view_by_lsn(call->visit->visibility->view, lsn, &row) ==
+    if (store_readable_by_lsn(call->visit->visibility->view, lsn, &row) ==
         ASSAY_OK) {
         memcpy(arrival, row.record.id.hash, ASSAY_ID_SIZE);
         store_put_u64(arrival + ASSAY_ID_SIZE, row.received_s);
@@ -255,6 +256,27 @@ static enum assay_err put_takedowns(struct changes *changes, size_t limit,
 
 /* --- The page */
 
+static enum assay_err add_record(struct changes *changes, json_t *records,
+                                 struct store_row *row)
+{
+    struct web_call *call = changes->call;
+    struct store_fence fence = store_fence_begin(call->visit->view);
+    const size_t count = json_array_size(records);
+    const bool had_failed = call->doc.has_failed;
+    enum assay_err err = ASSAY_OK;
+
+    if (web_call_shows(call, row)) {
+        add_claims(changes, &row->record);
+        err = web_call_add_record(call, records, row);
+    }
+    err = store_fence_end(&fence, err);
+    if (fence.unreadable_lsn != 0) {
+        (void)json_array_remove(records, count);
+        call->doc.has_failed = had_failed;
+    }
+    return assay_allow_not_found(err);
+}
+
 /* The LSNs of dropped records may follow the last record. A mirror doesn't know
  * of them, so next never moves on to one. */
 static enum assay_err put_records(struct changes *changes, size_t limit,
@@ -273,17 +295,16 @@ static enum assay_err put_records(struct changes *changes, size_t limit,
     for (int count = 0; err == ASSAY_OK && count < SCANNED_MAX &&
                         json_array_size(records) < limit;
          count++) {
-        err = store_view_next(view, changes->lsn, &row);
+        err = store_readable_next(view, changes->lsn, &row);
         changes->lsn = err == ASSAY_OK ? row.lsn : changes->lsn;
-        if (err == ASSAY_OK && web_call_shows(call, &row)) {
-            add_claims(changes, &row.record);
-            err = web_call_add_record(call, records, &row);
+        if (err == ASSAY_OK) {
+            err = add_record(changes, records, &row);
         }
     }
     fmt_doc_put(&call->doc, changes->document, "records", records);
     fmt_doc_put_number(&call->doc, changes->document, "next",
                        cursor_of(changes));
-    *has_more_out = store_view_next(view, changes->lsn, &row) == ASSAY_OK;
+    *has_more_out = store_readable_next(view, changes->lsn, &row) == ASSAY_OK;
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
@@ -323,5 +344,7 @@ enum assay_err web_api_changes(struct web_call *call)
     }
     json_decref(changes.seen);
     fmt_doc_put_bool(doc, changes.document, "has_more", has_more);
+    fmt_doc_put_number(doc, changes.document, "damaged_count",
+                       web_visit_damaged(call->visit)->count);
     return web_call_json(call, changes.document, err);
 }

@@ -53,6 +53,17 @@ enum assay_err web_api_chain(struct web_call *call)
     return err;
 }
 
+/* A proof may lack the text of a linked claim, but none of its own check. */
+static enum assay_err find_check(struct web_call *call)
+{
+    struct store_chain *chain = NULL;
+    const enum assay_err err = web_visit_chain(
+        call->visit, &call->id, &(struct store_chain_options){0}, &chain);
+
+    store_chain_free(chain);
+    return err;
+}
+
 enum assay_err web_api_proof(struct web_call *call)
 {
     call->response->media_type = WEB_PROOF_MEDIA_TYPE;
@@ -65,7 +76,9 @@ enum assay_err web_api_proof(struct web_call *call)
                     "desk for an export.");
         return ASSAY_OK;
     }
-    return err;
+    return err == ASSAY_OK && web_visit_lacks_checks(call->visit)
+               ? find_check(call)
+               : err;
 }
 
 enum assay_err web_api_takedown_proof(struct web_call *call)

@@ -22,6 +22,7 @@
 /* What follows the last element in the JSON of a list, and of a feed. */
 #define LIST_END "]\n"
 #define FEED_END "]}\n"
+#define DAMAGED_END "],\"description\":\"" EXPORT_FEED_DAMAGED "\"}\n"
 
 #define MEMO_NAME_SIZE 96
 
@@ -297,7 +298,10 @@ static enum assay_err write_feed(struct feed *feed, struct store_view *masked)
     if (err == ASSAY_OK) {
         feed->body->len -= strlen(FEED_END);
         err = add_logs(feed);
-        assay_buffer_add(feed->body, assay_bytes_of(FEED_END));
+        const bool is_whole = store_damaged_met(masked)->count == 0;
+
+        assay_buffer_add(feed->body,
+                         assay_bytes_of(is_whole ? FEED_END : DAMAGED_END));
     }
     json_decref(empty);
     return err == ASSAY_OK ? assay_buffer_err(feed->body) : err;
@@ -323,7 +327,8 @@ enum assay_err web_whole_feed_write(struct web_visit *visit,
     if (err == ASSAY_OK) {
         err = write_feed(&feed, visit->view);
     }
-    if (err == ASSAY_OK && earlier != NULL) {
+    if (err == ASSAY_OK && earlier != NULL &&
+        web_visit_damaged(visit)->count == 0) {
         save_memo(&feed);
     }
     (void)store_inputs_into(inputs);

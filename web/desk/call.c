@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "call.h"
 
+#include "store/damaged.h"
 #include "store/desk/gate.h"
 #include "store/teams/counted.h"
 #include "store/view_rules.h"
@@ -94,11 +95,15 @@ enum assay_err web_desk_begin_view(struct web_desk_call *call)
     enum assay_err err =
         store_view_begin(call->desk->ledger, STORE_NOW, &call->unmasked);
 
-    return err == ASSAY_OK
-               ? store_view_mask(call->unmasked, STORE_NOW,
-                                 (struct store_filter){may_read, call},
-                                 &call->view)
-               : err;
+    if (err == ASSAY_OK) {
+        err =
+            store_view_mask(call->unmasked, STORE_NOW,
+                            (struct store_filter){may_read, call}, &call->view);
+    }
+    if (err == ASSAY_OK) {
+        store_damaged_check_bodies(call->view, NULL);
+    }
+    return err;
 }
 
 void web_desk_end_view(struct web_desk_call *call)

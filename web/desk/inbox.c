@@ -5,6 +5,7 @@
 #include "inbox_sources.h"
 #include "notes.h"
 #include "protocol/rules/holding.h"
+#include "store/damaged.h"
 #include "store/refs.h"
 #include "store/view_rules.h"
 #include "system/array.h"
@@ -167,7 +168,11 @@ enum assay_err web_inbox_read(struct web_desk_call *call,
 
     for (size_t i = 0;
          err == ASSAY_OK && i < sizeof(sources) / sizeof(sources[0]); i++) {
+        struct store_fence fence = store_fence_begin(call->view);
+
+        /* The other sources still speak, and the last tells of the damage. */
         err = web_inbox_cache_read(call, &sources[i], inbox);
+        err = assay_allow_not_found(store_fence_end(&fence, err));
     }
     if (err == ASSAY_OK && inbox->count > 0) {
         qsort(inbox->items, inbox->count, sizeof(*inbox->items), compare_items);

@@ -12,6 +12,7 @@
 #include "protocol/rules/names.h"
 #include "store/acts/admit.h"
 #include "store/chain/answer.h"
+#include "store/damaged.h"
 #include "store/lists.h"
 #include "store/refs.h"
 #include "store/teams/hosted.h"
@@ -66,8 +67,10 @@ static enum assay_err touch_log(struct store_view *view,
     if (log->head_count > 0 && log->heads[0].seq > LOG_RECORDS_MAX) {
         cursor.seq = log->heads[0].seq - LOG_RECORDS_MAX;
     }
-    while ((err = store_log_next_row(view, log->log_lsn, &cursor, &row)) ==
-           ASSAY_OK) {
+    while ((err = store_log_step(view, log->log_lsn, &cursor)) == ASSAY_OK) {
+        if (store_readable_by_lsn(view, cursor.lsn, &row) != ASSAY_OK) {
+            continue;
+        }
         const struct assay_id *on =
             assay_record_about(&row.record, ASSAY_REL_ON);
         const uint64_t kind = row.record.payload.kind;
@@ -80,7 +83,19 @@ static enum assay_err touch_log(struct store_view *view,
             touch(recent, on, row.lsn);
         }
     }
-    return assay_allow_not_found(err);
+    return err == ASSAY_E_NOT_FOUND ? store_view_err(view) : err;
+}
+
+/* Ends a fence. A damaged check must not fail the answer. */
+static bool is_sound(struct web_desk_call *call, struct store_fence *fence,
+                     bool had_failed)
+{
+    const enum assay_err err = store_fence_end(fence, ASSAY_OK);
+
+    if (fence->unreadable_lsn != 0) {
+        call->doc.has_failed = had_failed;
+    }
+    return err == ASSAY_OK;
 }
 
 /* Keeps each check once, in its current wording. Work on a part is also work on
@@ -92,16 +107,40 @@ static struct recent current_of(struct web_desk_call *call,
     struct store_wordings wordings;
 
     for (size_t i = 0; i < touched->count; i++) {
-        if (web_entries_wordings(call, &touched->list[i].claim, &wordings) ==
-            ASSAY_OK) {
-            const struct assay_id whole =
-                web_entry_find_whole(call, &wordings.current);
+        struct store_fence fence = store_fence_begin(call->view);
+        const bool had_failed = call->doc.has_failed;
+        const bool is_found =
+            web_entries_wordings(call, &touched->list[i].claim, &wordings) ==
+            ASSAY_OK;
+        const struct assay_id whole =
+            is_found ? web_entry_find_whole(call, &wordings.current)
+                     : touched->list[i].claim;
 
+        if (is_sound(call, &fence, had_failed) && is_found) {
             touch(&current, &whole, touched->list[i].lsn);
             touch(&current, &wordings.current, touched->list[i].lsn);
         }
     }
     return current;
+}
+
+static void add_claim(struct web_desk_call *call, const struct assay_id *claim,
+                      json_t *list)
+{
+    struct store_fence fence = store_fence_begin(call->view);
+    const bool had_failed = call->doc.has_failed;
+    struct store_row row;
+    const bool is_live =
+        store_view_by_id(call->view, claim, &row) == ASSAY_OK &&
+        row.record.payload.kind == ASSAY_KIND_CLAIM &&
+        web_entry_is_live(call, &row);
+    json_t *entry = is_live ? web_entry_of_claim(call, claim) : NULL;
+
+    if (is_sound(call, &fence, had_failed) && is_live) {
+        fmt_doc_add(&call->doc, list, entry);
+    } else {
+        json_decref(entry);
+    }
 }
 
 static enum assay_err put_claims(struct web_desk_call *call)
@@ -110,7 +149,6 @@ static enum assay_err put_claims(struct web_desk_call *call)
     json_t *list = web_desk_list(call, call->out, "claims");
     struct recent recent = {.count = 0};
     struct store_log log;
-    struct store_row row;
     uint64_t after = 0;
     enum assay_err err = ASSAY_OK;
 
@@ -120,13 +158,7 @@ static enum assay_err put_claims(struct web_desk_call *call)
     }
     recent = current_of(call, &recent);
     for (size_t i = 0; i < recent.count; i++) {
-        if (store_view_by_id(call->view, &recent.list[i].claim, &row) ==
-                ASSAY_OK &&
-            row.record.payload.kind == ASSAY_KIND_CLAIM &&
-            web_entry_is_live(call, &row)) {
-            fmt_doc_add(&call->doc, list,
-                        web_entry_of_claim(call, &row.record.id));
-        }
+        add_claim(call, &recent.list[i].claim, list);
     }
     return assay_allow_not_found(err);
 }

@@ -3,6 +3,7 @@
 
 #include "entries.h"
 #include "search/query/search.h"
+#include "store/damaged.h"
 #include "store/desk/schedule.h"
 #include "store/desk/stage.h"
 #include "store/fact_check/date.h"
@@ -294,6 +295,8 @@ enum assay_err web_desk_work(struct web_desk_call *call)
         }
         search_hits_free(hits);
     }
+    fmt_doc_put_number(&call->doc, call->out, "damaged_count",
+                       store_damaged_met(call->view)->count);
     fmt_doc_put_word(&call->doc, call->out, "next",
                      next[0] != '\0' ? next : NULL);
     return err;

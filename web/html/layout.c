@@ -159,10 +159,28 @@ static void write_language_link(struct web_page *page,
     WEB_HTML(&other, "'>{language}</a>");
 }
 
+/* In static files, a page is written only if a link leads to it. */
+static void link_damaged_checks(struct web_page *page)
+{
+    const struct store_damaged *damaged = web_visit_damaged(page->visit);
+
+    for (size_t i = 0; i < damaged->count; i++) {
+        if (damaged->list[i].is_readable) {
+            WEB_HTML(&page->html, "<a hidden href='{~}claim/{}/'></a>",
+                     web_id(ASSAY_ID_CLAIM, &damaged->list[i].on));
+        }
+    }
+}
+
 static void write_footer(struct web_page *page)
 {
     struct web_language language;
-    WEB_HTML(&page->html, "<footer class='foot small'><p>{room.about} "
+    WEB_HTML(&page->html, "<footer class='foot small'>");
+    web_page_tell_damage(page);
+    if (page->visit != NULL && page->room->is_static) {
+        link_damaged_checks(page);
+    }
+    WEB_HTML(&page->html, "<p>{room.about} "
                           "{language.note}</p>"
                           "<a href='{~}list/'>{list.all}</a> "
                           "<a href='{/}feed.atom'>{room.feed}</a>");
@@ -260,6 +278,16 @@ void web_page_end(struct web_page *page)
         write_footer(page);
     }
     WEB_HTML(&page->html, "</body>\n</html>\n");
+}
+
+void web_page_tell_damage(struct web_page *page)
+{
+    if (page->visit != NULL && web_visit_damaged(page->visit)->count > 0 &&
+        !page->has_told_damage) {
+        page->has_told_damage = true;
+        WEB_HTML(&page->html,
+                 "<div><p class='notice'>{unsound.left-out}</p></div>");
+    }
 }
 
 void web_page_notice(struct web_page *page, unsigned status, const char *key)

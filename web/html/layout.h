@@ -22,6 +22,7 @@ struct web_page {
     const struct web_request *request;
     struct web_response *response;
     const char *path; /* Below the language's folder: "claim/ID/". */
+    bool has_told_damage;
     bool is_bare;     /* Without search, scripts and links to the room. */
     bool is_nameless; /* The ledger was not asked whose room this is. */
     bool is_file;     /* For a disk: without pictures and tools. */
@@ -50,6 +51,10 @@ void web_page_init(struct web_page *page, const struct web_room *room,
 /* Write all up to the content of <main>, and all after it. */
 void web_page_begin(struct web_page *page, const struct web_head *head);
 void web_page_end(struct web_page *page);
+
+/* Says that damaged checks are left out, if the visit has met any so far and
+ * the page has not said it yet. Otherwise the footer says it. */
+void web_page_tell_damage(struct web_page *page);
 
 /* Replaces the response with a page of the messages KEY.title and KEY.text.
  * Outside the folders of languages, it is in the language of the browser. */

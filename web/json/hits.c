@@ -5,6 +5,7 @@
 #include "formats/quote/signed_words.h"
 #include "record.h"
 #include "search/similar/similar.h"
+#include "store/damaged.h"
 #include "store/fact_check/date.h"
 #include "store/fact_check/state.h"
 
@@ -275,6 +276,8 @@ json_t *web_json_hits(struct store_view *view, const struct search_hits *hits)
                      hits->next[0] == '\0' ? NULL : hits->next);
     fmt_doc_put_bool(&doc, document, "is_similar", hits->is_similar);
     fmt_doc_put_bool(&doc, document, "is_behind", hits->is_behind);
+    fmt_doc_put_number(&doc, document, "damaged_count",
+                       store_damaged_met(view)->count);
     fmt_doc_put(&doc, document, "picture", json_null());
     fmt_doc_put_word(&doc, document, "meaning",
                      web_json_meaning(hits->meaning));

@@ -141,6 +141,10 @@ static bool answer_claim(struct web_page *page, const struct path *path)
     bool is_found = true;
     if (has_step(path, 0, "card")) {
         web_card_page(page, chain);
+    } else if (chain == NULL && web_visit_lacks_checks(page->visit)) {
+        /* A static file must replace the check's earlier page. */
+        page->has_told_damage = true;
+        web_page_notice(page, page->room->is_static ? 200 : 500, "unsound");
     } else if (chain == NULL) {
         is_found = web_id_read(path->steps[1], ASSAY_ID_CLAIM, &id) &&
                    web_taken_down_page(page, &id);

@@ -320,6 +320,9 @@ void web_hits_write(struct web_page *page, const struct search_hits *hits,
     if (hits->is_behind && first != WEB_HIT_BRIEF) {
         WEB_HTML(&page->html, "<p class='notice'>{search.behind}</p>");
     }
+    if (first != WEB_HIT_BRIEF) {
+        web_page_tell_damage(page);
+    }
     WEB_HTML(&page->html, "<ul class='claims'>\n");
     if (lead < hits->count) {
         write_hit(page, &hits->list[lead], first);

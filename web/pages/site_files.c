@@ -8,6 +8,7 @@
 #include "formats/url/split.h"
 #include "parts.h"
 #include "protocol/reading/ascii.h"
+#include "store/damaged.h"
 #include "store/fact_check/state.h"
 #include "store/fact_check/wordings.h"
 #include "store/inputs.h"
@@ -146,15 +147,18 @@ static bool is_kept(struct web_page *page, const struct assay_id *claim)
 
 static bool is_listed(struct web_page *page, const struct store_row *row)
 {
+    struct store_fence fence = store_fence_begin(page->visit->view);
     struct store_wordings wordings;
+    const bool has_page =
+        row->record.payload.kind == ASSAY_KIND_CLAIM &&
+        row->record.body.data != NULL && web_visit_shows(page->visit, row) &&
+        web_visit_upholds(page->visit, row) &&
+        store_wordings_find(page->visit->view, &row->record.id,
+                            STORE_FOR_PUBLIC, &wordings) == ASSAY_OK &&
+        (assay_id_equal(&wordings.current, &row->record.id) ||
+         is_kept(page, &row->record.id));
 
-    return row->record.payload.kind == ASSAY_KIND_CLAIM &&
-           row->record.body.data != NULL && web_visit_shows(page->visit, row) &&
-           web_visit_upholds(page->visit, row) &&
-           store_wordings_find(page->visit->view, &row->record.id,
-                               STORE_FOR_PUBLIC, &wordings) == ASSAY_OK &&
-           (assay_id_equal(&wordings.current, &row->record.id) ||
-            is_kept(page, &row->record.id));
+    return store_fence_end(&fence, ASSAY_OK) == ASSAY_OK && has_page;
 }
 
 static void write_sitemap(struct web_page *page, uint64_t number)
@@ -167,9 +171,9 @@ static void write_sitemap(struct web_page *page, uint64_t number)
 
     set_type(page, "application/xml");
     WEB_HTML(&page->html, XML_BEGIN "<urlset " SITEMAP_SCHEMA ">\n");
-    for (;
-         web_page_is_ok(page, store_view_next(page->visit->view, lsn, &row)) &&
-         row.lsn < end;
+    for (; web_page_is_ok(page,
+                          store_readable_next(page->visit->view, lsn, &row)) &&
+           row.lsn < end;
          lsn = row.lsn) {
         if (is_listed(page, &row)) {
             WEB_HTML(&page->html, "<url><loc>{}claim/{}/</loc></url>\n", url,

@@ -33,8 +33,7 @@ static enum assay_err begin(struct web_visit *visit,
         visibility->ledger = room->ledger;
         visibility->team = room->team;
         visibility->view = lent;
-        /* A takedown must get through, in its preview and in static files. */
-        visibility->skips_damage = lent != NULL || room->is_static;
+        visibility->shows_damaged_checks = lent != NULL;
         err = lent != NULL ? ASSAY_OK
                            : store_view_begin(room->ledger, STORE_NOW,
                                               &visibility->view);
@@ -83,6 +82,16 @@ enum assay_err web_visit_err(const struct web_visit *visit)
     const enum assay_err err = visit->visibility->err;
 
     return err != ASSAY_OK ? err : store_view_err(visit->view);
+}
+
+const struct store_damaged *web_visit_damaged(const struct web_visit *visit)
+{
+    return store_damaged_met(visit->view);
+}
+
+bool web_visit_lacks_checks(const struct web_visit *visit)
+{
+    return store_damaged_costs_checks(web_visit_damaged(visit));
 }
 
 const struct assay_id *web_visit_teams(const struct web_visit *visit,

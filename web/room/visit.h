@@ -10,6 +10,7 @@
 #include "protocol/kinds/team.h"
 #include "room.h"
 #include "store/chain/chain.h"
+#include "store/damaged.h"
 
 /* Those of a list's page. */
 #define WEB_VISIT_CHAINS_MAX 256
@@ -38,7 +39,8 @@ ASSAY_MUST_CHECK
 enum assay_err web_visit_begin(struct web_visit *visit,
                                const struct web_room *room, uint64_t as_of_s);
 
-/* The same over a view with all bodies, which outlives the visit. */
+/* The same over a view with all bodies, which outlives the visit. Its chains
+ * include those of damaged checks, without the changed texts. */
 ASSAY_MUST_CHECK
 enum assay_err web_visit_begin_on(struct web_visit *visit,
                                   const struct web_room *room,
@@ -49,6 +51,12 @@ void web_visit_end(struct web_visit *visit);
  * error instead of the answer. */
 ASSAY_MUST_CHECK
 enum assay_err web_visit_err(const struct web_visit *visit);
+
+/* The damaged records that the visit has met, and has left out. */
+const struct store_damaged *web_visit_damaged(const struct web_visit *visit);
+
+/* Whether a check that the visit has not found may be a damaged one. */
+bool web_visit_lacks_checks(const struct web_visit *visit);
 
 /* The teams whose verdicts the room shows. */
 const struct assay_id *web_visit_teams(const struct web_visit *visit,
@@ -74,7 +82,8 @@ bool web_visit_shows(struct web_visit *visit, const struct store_row *row);
 bool web_visit_upholds(struct web_visit *visit, const struct store_row *row);
 
 /* The chain of a claim, with only what the room shows. ASSAY_E_NOT_FOUND also
- * if the room does not show the claim. Ignores the teams in the options. */
+ * if the room does not show the claim, or its check is damaged. Ignores the
+ * teams in the options. */
 ASSAY_MUST_CHECK
 enum assay_err web_visit_chain(struct web_visit *visit,
                                const struct assay_id *claim,

@@ -8,7 +8,6 @@
 #include "links.h"
 #include "store/captures/remote.h"
 #include "store/inputs.h"
-#include "store/public/visibility.h"
 #include "store/workers.h"
 #include "system/array.h"
 
@@ -171,7 +170,7 @@ static void write_group(struct web_crawl *job, struct group *group)
     enum assay_err err = ASSAY_OK;
 
     if (group->visit.room != NULL &&
-        group->visit.visibility->has_skipped_damage) {
+        web_visit_damaged(&group->visit)->count > 0) {
         job->has_met_damage = true;
     }
     web_visit_end(&group->visit);

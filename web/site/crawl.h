@@ -26,7 +26,7 @@ struct web_crawl {
     web_crawl_fn take;
     void *context;
     bool is_cut; /* In and out: unchecked paths are left for later. */
-    atomic_bool has_met_damage; /* Some text was left out for its wrong hash. */
+    atomic_bool has_met_damage; /* Something was left out for it. */
 };
 
 /* Marks the paths that links reach, and adds new ones. Answers those that are

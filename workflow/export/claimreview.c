@@ -8,6 +8,7 @@
 #include "formats/text/json_writer.h"
 #include "protocol/reading/ascii.h"
 #include "selection.h"
+#include "store/damaged.h"
 #include "store/teams/profile.h"
 
 #define BEST 5
@@ -231,23 +232,6 @@ static json_t *element_of(struct markup *markup)
     return element;
 }
 
-static bool goes_out(const struct workflow_check *held)
-{
-    return held->check.is_verdict && workflow_check_is_current(held);
-}
-
-static enum assay_err add_element(struct store_view *view,
-                                  const struct export_selection *selection,
-                                  struct markup *markup, json_t *elements)
-{
-    const enum assay_err err = workflow_check_complete(view, &markup->held);
-
-    if (err == ASSAY_OK && export_selection_has(selection, &markup->held)) {
-        fmt_doc_add(&markup->doc, elements, element_of(markup));
-    }
-    return assay_allow_not_found(err);
-}
-
 static enum assay_err add_elements(struct store_view *view,
                                    const struct assay_id *team,
                                    struct export_feed_page *page,
@@ -258,14 +242,15 @@ static enum assay_err add_elements(struct store_view *view,
 
     while (err == ASSAY_OK) {
         page->next = cursor;
-        err = workflow_check_next(view, team, &cursor, &markup->held);
-        if (err != ASSAY_OK || !goes_out(&markup->held)) {
+        err = workflow_check_next_current(view, team, &cursor, &markup->held);
+        if (err != ASSAY_OK || !markup->held.check.is_verdict ||
+            !export_selection_has(page->selection, &markup->held)) {
             continue;
         }
         if (page->limit != 0 && json_array_size(elements) == page->limit) {
             return ASSAY_OK;
         }
-        err = add_element(view, page->selection, markup, elements);
+        fmt_doc_add(&markup->doc, elements, element_of(markup));
     }
     page->next = 0;
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
@@ -295,11 +280,9 @@ enum assay_err export_claimreview(struct store_view *view,
     enum assay_err err = store_view_by_id(view, verdict, &held->row);
 
     if (err == ASSAY_OK) {
-        err = workflow_check_read(view, held);
-    }
-    if (err == ASSAY_OK) {
-        err = goes_out(held) ? workflow_check_complete(view, held)
-                             : ASSAY_E_NOT_FOUND;
+        err = held->row.record.payload.kind == ASSAY_KIND_VERDICT
+                  ? workflow_check_current(view, held->row.lsn, held)
+                  : ASSAY_E_NOT_FOUND;
     }
     if (err == ASSAY_OK) {
         err = store_team_profile(view, &held->item.validity.authority->team,
@@ -342,6 +325,9 @@ enum assay_err export_datafeed(struct store_view *view,
         err = add_elements(view, team, page, &markup, elements);
     }
     put(doc, feed, "name", markup.profile.name);
+    if (page != NULL && store_damaged_met(view)->count > 0) {
+        put(doc, feed, "description", assay_bytes_of(EXPORT_FEED_DAMAGED));
+    }
     fmt_doc_put(doc, feed, "publisher", desk_of(&markup));
     fmt_doc_put(doc, feed, "dataFeedElement", elements);
     return finish(&markup, err, feed, feed_out);
@@ -359,13 +345,9 @@ export_datafeed_elements(struct store_view *view,
         store_team_profile(view, records->team, &markup.profile);
 
     for (size_t i = 0; err == ASSAY_OK && i < records->count; i++) {
-        err = store_view_by_lsn(view, records->lsns[i], &markup.held.row);
-        err = err == ASSAY_E_NOT_FOUND ? ASSAY_E_CORRUPT : err;
-        if (err == ASSAY_OK) {
-            err = workflow_check_read(view, &markup.held);
-        }
-        if (err == ASSAY_OK && goes_out(&markup.held)) {
-            err = add_element(view, NULL, &markup, elements);
+        err = workflow_check_current(view, records->lsns[i], &markup.held);
+        if (err == ASSAY_OK && markup.held.check.is_verdict) {
+            fmt_doc_add(&markup.doc, elements, element_of(&markup));
         }
         err = assay_allow_not_found(err);
     }

@@ -13,6 +13,10 @@
 
 #include <jansson.h>
 
+/* The description of a feed that leaves damaged checks out. */
+#define EXPORT_FEED_DAMAGED                                                    \
+    "Some content is left out, because the stored copy is damaged."
+
 /* A review's url is the first that there is of: url, the verdict's article, and
  * its claim's page in the room. Without any, the review has no url. */
 struct export_review_address {

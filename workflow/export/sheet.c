@@ -108,13 +108,9 @@ enum assay_err export_sheet_add(struct export_sheet *sheet,
     enum assay_err err = store_export_view_begin(&masked, view, team);
 
     while (err == ASSAY_OK) {
-        err = workflow_check_next(masked.view, team, &cursor, &held);
-        if (err == ASSAY_OK && workflow_check_is_current(&held)) {
-            err = workflow_check_complete(masked.view, &held);
-            if (err == ASSAY_OK && export_selection_has(selection, &held)) {
-                put_row(sheet, &held);
-            }
-            err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+        err = workflow_check_next_current(masked.view, team, &cursor, &held);
+        if (err == ASSAY_OK && export_selection_has(selection, &held)) {
+            put_row(sheet, &held);
         }
     }
     workflow_check_clear(&held);

@@ -5,6 +5,8 @@ assay_script_test(NAME conditions_machine
   COMMAND "${ASSAY_PYTHON3}" machine.py)
 assay_script_test(NAME conditions_damage
   COMMAND "${ASSAY_PYTHON3}" damage.py TIMEOUT 300)
+assay_script_test(NAME conditions_damaged_lists
+  COMMAND "${ASSAY_PYTHON3}" damaged_lists.py TIMEOUT 300)
 assay_script_test(NAME conditions_wrong_clock
   COMMAND "${ASSAY_PYTHON3}" wrong_clock.py)
 assay_script_test(NAME conditions_network LABELS tsan TIMEOUT 600

@@ -271,7 +271,7 @@ def a_verdict_that_is_back_after_a_black_out_keeps_its_sources(folder, _):
     check("https://log.example/ [refutes] Log of" in sheet and "Jane" not in sheet, sheet)
 
 
-def an_export_leaves_out_only_the_changed_text(folder, _):
+def an_export_leaves_out_only_the_changed_check(folder, _):
     desk = new_desk(folder)
     claim = desk.add_claim("The pier is long.")
     sources = [desk.run("source", "add", claim, "--stance=refutes", "--note", note,
@@ -281,7 +281,7 @@ def an_export_leaves_out_only_the_changed_text(folder, _):
     for form in ["--csv"], ["--feed", "Desk", "--url=https://a.example/"]:
         printed = desk.run("export", *form, code=4)
         same({word for word in ("Timecable", "Logbook", "50 million") if word in printed},
-             {"Logbook", "50 million"})
+             {"50 million"})
 
 
 def a_repair_says_that_it_has_not_looked_at_saved_pages(folder, _):
@@ -400,7 +400,7 @@ main([a_changed_text_is_neither_printed_nor_signed_anew, a_changed_text_holds_up
       a_black_out_names_the_text_in_which_damage_hides_the_words,
       a_black_out_names_a_damaged_claim_that_is_linked, a_black_out_copies_no_damaged_verdict,
       a_verdict_that_is_back_after_a_black_out_keeps_its_sources,
-      an_export_leaves_out_only_the_changed_text,
+      an_export_leaves_out_only_the_changed_check,
       a_repair_says_that_it_has_not_looked_at_saved_pages,
       a_verdict_on_a_changed_claim_is_not_approved, each_changed_byte_becomes_a_condition,
       the_node_checks_every_day_and_a_repair_clears_the_condition,

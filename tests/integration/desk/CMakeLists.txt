@@ -14,6 +14,8 @@ set_property(TEST desk_parity APPEND PROPERTY ENVIRONMENT
   "PARITY_LIBRARY=$<TARGET_FILE:parity_library>")
 assay_script_test(NAME desk_reserve
   COMMAND sh ../../browser/run.sh reserve.js)
+assay_script_test(NAME desk_damaged_lists
+  COMMAND sh ../../browser/run.sh damaged_lists.js)
 assay_script_test(NAME desk_all_work LABELS extra
   COMMAND sh ../../browser/run.sh all_work.js)
 assay_label(extra desk_effects desk_guards desk_hostile desk_moving desk_notices

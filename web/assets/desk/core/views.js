@@ -193,7 +193,8 @@ export async function similar(member, text) {
  * @typedef {{state?: string, keys?: string[], topic?: string, since?: number,
  *   until?: number, after?: string}} Filter
  * @type {(member: Member, filter?: Filter) =>
- *   Promise<{claims: Json[], next: string | null, is_behind: boolean}>}
+ *   Promise<{claims: Json[], next: string | null, is_behind: boolean,
+ *   damaged_count: number}>}
  */
 export async function work({ call }, filter = {}) {
   let page = await call("work", filter);

@@ -102,12 +102,13 @@ export async function allScreen({ desk, overview: { team } }, id) {
   const query = new URLSearchParams(decodeURIComponent(id));
   const values = Object.fromEntries(query);
   const people = peopleOf(team);
-  const { claims, next, is_behind: isBehind } =
+  const { claims, next, is_behind: isBehind, damaged_count: damagedCount } =
     await desk.work(filterOf(people, values));
   return [
     h("h1", "", t("all")),
     filterForm(people, values, claims),
     isBehind && h("p", "notice", t("all.behind")),
+    damagedCount > 0 && h("p", "notice", t("all.damaged")),
     list("claims minor", claims.map((claim) => row(team, claim))) ||
       say("all.none"),
     next && acts(link("all.older", `#${routeOf({ ...values, after: next })}`)),
