@@ -6,7 +6,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define DOUBT_S (UINT64_C(24) * 3600)
+#define DOUBT_S (INT64_C(24) * 3600)
+
+/* The machine must have run so long since a jump, or two wrong jumps in a row
+ * would end the doubt about the first at once. */
+#define RUNNING_MIN_S 900
+
+/* Jumps in the same quarter of an hour count as one, so a day's fit the list.
+ */
+#define QUARTER_S 900
 
 static void log_jump(const struct node_log *log, int64_t ahead_s)
 {
@@ -38,25 +46,43 @@ static bool is_last_a_step(const struct node_clock_watch *watch, int64_t lead_s)
            last_lead_s(watch) < lead_s;
 }
 
+static bool replaces_last(const struct node_clock_watch *watch,
+                          struct node_clock_jump jump)
+{
+    const size_t count = watch->doubted_count;
+
+    return count == NODE_CLOCK_DOUBTS_MAX ||
+           !is_last_a_step(watch, jump.lead_s) ||
+           watch->doubted[count - 1].at_s / QUARTER_S == jump.at_s / QUARTER_S;
+}
+
 static void add_jump(struct node_clock_watch *watch, int64_t lead_s)
 {
+    const struct node_clock_jump jump = {lead_s, node_clock_wall_s()};
+
     if (llabs(lead_s - watch->trusted_lead_s) < NODE_CLOCK_JUMP_S) {
         watch->trusted_lead_s = lead_s;
         watch->doubted_count = 0;
         return;
     }
-    while (watch->doubted_count == NODE_CLOCK_DOUBTS_MAX ||
-           (watch->doubted_count > 0 && !is_last_a_step(watch, lead_s))) {
+    while (watch->doubted_count > 0 && replaces_last(watch, jump)) {
         watch->doubted_count--;
     }
-    watch->doubted[watch->doubted_count++] =
-        (struct node_clock_jump){lead_s, node_clock_wall_s()};
+    watch->doubted[watch->doubted_count++] = jump;
+}
+
+static bool is_first_old(const struct node_clock_watch *watch, uint64_t now_s)
+{
+    const struct node_clock_jump *first = &watch->doubted[0];
+    const int64_t passed_s = (int64_t)now_s - (int64_t)first->at_s;
+    const int64_t skipped_s = last_lead_s(watch) - first->lead_s;
+
+    return passed_s >= DOUBT_S && passed_s - skipped_s >= RUNNING_MIN_S;
 }
 
 static void trust_old_jumps(struct node_clock_watch *watch, uint64_t now_s)
 {
-    while (watch->doubted_count > 0 &&
-           now_s >= watch->doubted[0].at_s + DOUBT_S) {
+    while (watch->doubted_count > 0 && is_first_old(watch, now_s)) {
         watch->trusted_lead_s = watch->doubted[0].lead_s;
         memmove(watch->doubted, watch->doubted + 1,
                 --watch->doubted_count * sizeof(watch->doubted[0]));

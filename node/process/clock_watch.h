@@ -20,8 +20,8 @@
 /* Smaller steps are normal clock correction (NTP), not a jump. */
 #define NODE_CLOCK_JUMP_S 60
 
-/* With more jumps in a day, the last ones count as one. */
-#define NODE_CLOCK_DOUBTS_MAX 48
+/* Beyond so many, the last jumps count as one. */
+#define NODE_CLOCK_DOUBTS_MAX 128
 
 /* The leads are those of node_clock_lead_s. */
 struct node_clock_jump {

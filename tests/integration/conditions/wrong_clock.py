@@ -64,6 +64,15 @@ def pauses_of_a_virtual_machine_do_not_add_up(folder, start):
     node.end()
 
 
+def two_jumps_in_a_row_publish_nothing_early(folder, start):
+    desk, node, clock = start_with_schedules(folder, start, 5 * DAY_S)
+    for days in 7, 9:
+        clock.jump(days * DAY_S)
+        wait_for_doubt(node, days * 24)
+    same(published(desk), 0)
+    node.end()
+
+
 def a_jump_that_was_undone_never_counts(folder, start):
     desk, node, clock = start_with_schedules(folder, start, 3 * DAY_S)
     for jumped_h, passed_h in (168, 0), (1, 20), (336, 21):
@@ -90,4 +99,4 @@ def future_times_are_a_condition_until_they_are_reset(folder, start):
 
 main([a_jump_publishes_nothing_early, a_new_time_counts_after_a_day,
       pauses_of_a_virtual_machine_do_not_add_up, a_jump_that_was_undone_never_counts,
-      future_times_are_a_condition_until_they_are_reset])
+      two_jumps_in_a_row_publish_nothing_early, future_times_are_a_condition_until_they_are_reset])
