@@ -80,6 +80,12 @@ static enum cli_exit check_release(struct cli_context *context,
     if (code == CLI_DONE) {
         code = cli_context_err(context, read_posts(view, *capture, &thread));
     }
+    if (code == CLI_DONE && thread.failure != SYSTEM_FAILURE_NONE) {
+        cli_report("the file could not be examined for posts that are only for "
+                   "people who are signed in. %s",
+                   system_failure_message(thread.failure));
+        code = CLI_REFUSED;
+    }
     if (code == CLI_DONE && thread.has_signed_in_posts) {
         cli_report("this thread can't be released, because it has a post that "
                    "its author shows only to people who are signed in. Readers "

@@ -133,6 +133,8 @@ def a_killed_parser_is_not_taken_for_a_large_file(folder, _):
         chat.writestr("_chat.txt", "[01/02/2024, 10:00:00] Ann: It sank.\n" * 20000)
     said = with_killed_helper(desk, "assay-thread", "capture", path)
     check("too large" not in said, said)
+    said = with_killed_helper(desk, "assay-thread", "room", "release", desk.run("capture", path))
+    check("could not be examined" in said, said)
 
 
 def a_node_outlives_a_killed_helper(folder, start):
