@@ -138,8 +138,11 @@ static const char *why_turned_off(const struct node_options *options)
     if (options->has_no_file_confinement) {
         return "it was started with --no-file-confinement";
     }
-    return is_same("1", value) ? "it was started with " OFF_VARIABLE "=1"
-                               : NULL;
+    if (is_same("1", value) || is_same("yes", value) ||
+        is_same("true", value)) {
+        return "it was started with " OFF_VARIABLE;
+    }
+    return NULL;
 }
 
 enum assay_err node_confine(const struct node_options *options,

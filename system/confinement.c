@@ -28,6 +28,8 @@
     (LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_WRITE_FILE |            \
      RIGHT_TRUNCATE)
 
+#define READ_RIGHTS (LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_READ_DIR)
+
 #define NO_LANDLOCK "it needs Linux 5.19 or later, with Landlock turned on"
 #define NO_SECCOMP "this system allows no seccomp filter"
 
@@ -97,8 +99,8 @@ static const char *const denied[] = {"ptrace",
 
 struct rules {
     int fd;
-    uint64_t rights;              /* All that they handle. */
-    struct assay_buffer readable; /* Paths, each with its NUL. */
+    uint64_t rights;           /* All that they handle. */
+    struct assay_buffer tried; /* Paths, each with its NUL. */
 };
 
 static long landlock_version(void)
@@ -115,7 +117,7 @@ static bool can_read(const char *path)
     return fd >= 0;
 }
 
-static void allow(struct rules *rules, const char *path, uint64_t rights)
+static void allow(const struct rules *rules, const char *path, uint64_t rights)
 {
     struct landlock_path_beneath_attr rule = {rights & rules->rights,
                                               open(path, O_PATH | O_CLOEXEC)};
@@ -127,17 +129,25 @@ static void allow(struct rules *rules, const char *path, uint64_t rights)
                       LANDLOCK_RULE_PATH_BENEATH, &rule, 0);
     }
     system_files_close(rule.parent_fd);
-    if ((rights & LANDLOCK_ACCESS_FS_READ_FILE) != 0 && can_read(path)) {
+}
+
+/* Landlock also refuses the links in another process's folder of /proc, so the
+ * path is tried without links. */
+static void add_to_trial(struct rules *rules, const char *path)
+{
+    char real[PATH_MAX];
+
+    if (realpath(path, real) != NULL && can_read(real)) {
         assay_buffer_add(
-            &rules->readable,
-            (struct assay_bytes){(const uint8_t *)path, strlen(path) + 1});
+            &rules->tried,
+            (struct assay_bytes){(const uint8_t *)real, strlen(real) + 1});
     }
 }
 
 static void allow_reading(struct rules *rules, const char *path)
 {
-    allow(rules, path,
-          LANDLOCK_ACCESS_FS_READ_FILE | LANDLOCK_ACCESS_FS_READ_DIR);
+    allow(rules, path, READ_RIGHTS);
+    add_to_trial(rules, path);
 }
 
 static const char *folder_of(const char *path, char space[PATH_MAX])
@@ -200,7 +210,9 @@ static void allow_own(struct rules *rules,
 
     switch (own->access) {
     case SYSTEM_ACCESS_READ:
-        allow_reading(rules, own->path);
+        /* Not tried: whoever can change such a setting could name a path that
+         * fails, and so turn the confinement off. */
+        allow(rules, own->path, READ_RIGHTS);
         break;
     case SYSTEM_ACCESS_SOCKETS:
         allow(rules, folder_of(own->path, folder),
@@ -208,6 +220,7 @@ static void allow_own(struct rules *rules,
         break;
     case SYSTEM_ACCESS_ALL:
         allow(rules, own->path, ~never);
+        add_to_trial(rules, own->path);
         break;
     }
 }
@@ -224,13 +237,12 @@ static bool obey(const struct rules *rules)
 static void *try_rules(void *context)
 {
     struct rules *rules = context;
-    char *paths = (char *)rules->readable.data;
+    char *paths = (char *)rules->tried.data;
 
     if (!obey(rules)) {
         return NULL;
     }
-    for (size_t at = 0; at < rules->readable.len;
-         at += strlen(paths + at) + 1) {
+    for (size_t at = 0; at < rules->tried.len; at += strlen(paths + at) + 1) {
         if (!can_read(paths + at) && errno == EACCES) {
             return paths + at;
         }
@@ -277,7 +289,7 @@ static const char *hide_files(const struct system_confinement_path *paths,
         why_not = NO_LANDLOCK;
     }
     system_files_close(rules.fd);
-    assay_buffer_clear(&rules.readable);
+    assay_buffer_clear(&rules.tried);
     return why_not;
 }
 

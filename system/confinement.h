@@ -38,7 +38,7 @@ struct system_confinement system_confinement_probe(void);
 /* Confines this process, which has one thread, as far as the probe's result
  * allows, and corrects that. Besides the paths, the process may read the
  * system's libraries, shared data and settings. If confinement would lock it
- * out of one of these, it keeps all files. */
+ * out of these, or of a path with SYSTEM_ACCESS_ALL, it keeps all files. */
 void system_confinement_enter(const struct system_confinement_path *paths,
                               size_t count,
                               struct system_confinement *confinement);

@@ -468,6 +468,9 @@ void workflow_conditions_save(struct store_ledger *ledger, uint64_t now_s)
         if (now_s >= board->started_s + REMEMBERED_S) {
             board->remembered[kind].count = 0;
         }
+        if (kinds[kind].patience_s == NEVER_S) {
+            continue; /* Its time leads to nothing. */
+        }
         add_to_memo(&memo, &board->of_kind[kind]);
         add_to_memo(&memo, &board->remembered[kind]);
     }

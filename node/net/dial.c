@@ -77,7 +77,8 @@ static void fail(struct node_dial *dial)
                                                  : STORE_PEER_UNREACHABLE};
 
     (void)snprintf(failure.text, sizeof(failure.text), "%s",
-                   uv_strerror(dial->number));
+                   dial->number == UV_EAI_AGAIN ? "no name server has answered"
+                                                : uv_strerror(dial->number));
     finish(dial);
     dial->done(dial->context, NULL, &failure);
 }

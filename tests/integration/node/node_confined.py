@@ -146,7 +146,11 @@ def where_the_file_system_defeats_landlock_it_runs_and_says_so(folder, start):
     check(b"It sank." in node.get("/api/v1/thread", "POST", b"<!doctype html><p>It sank.")[1], "no parser")
     check("Seccomp:\t2" in Path(f"/proc/{node.process.pid}/status").read_text(), "calls are not confined")
     clock.set(365 * 86400)
-    same(node.wait_for_condition("files-not-confined")["is_lasting"], False)
+    first = node.wait_for_condition("files-not-confined")
+    same(first["is_lasting"], False)
+    node.end()
+    node = start(desk, env=env)
+    check(node.wait_for_condition("files-not-confined")["since"] != first["since"], "the time is old")
     node.end()
 
 
@@ -155,7 +159,7 @@ def only_its_command_turns_the_confinement_of_files_off(folder, start):
     letter, unconfined = desk.write("letter", "Dear Bob"), ["read", "write", "link"]
     no_leaks = {"LSAN_OPTIONS": "detect_leaks=0"}  # That check needs ptrace.
     same(abilities(start, desk, letter, "--no-file-confinement", **no_leaks), unconfined)
-    same(abilities(start, desk, letter, ASSAY_NO_FILE_CONFINEMENT="1", **no_leaks), unconfined)
+    same(abilities(start, desk, letter, ASSAY_NO_FILE_CONFINEMENT="yes", **no_leaks), unconfined)
     same(abilities(start, desk, letter, ASSAY_NO_FILE_CONFINEMENT="0"), [])
     same(start(desk, desk.configure("[node]", "no-file-confinement = yes")).process.wait(), 3)
 
@@ -168,6 +172,9 @@ def what_a_node_can_write_leaves_it_confined(folder, start):
     languages.unlink()
     languages.mkdir(mode=0)
     same(abilities(start, desk, letter), [])
+    # Landlock refuses these paths, whatever the rules say.
+    for path in f"/proc/{os.getpid()}/environ", f"/proc/{os.getpid()}/root/etc/hosts":
+        same(abilities(start, desk, letter, desk.configure("[receipts]", f"authority-ca = {path}")), [])
 
 
 main([where_the_file_system_defeats_landlock_it_runs_and_says_so,

@@ -50,6 +50,8 @@ def peers_are_found(folder, start):
         use_link()
         node.ledger.run("sync", address.replace("127.0.0.1", "desk"))
     node.ledger.run("sync", address.replace("127.0.0.1", "nobody"), code=4)
+    RESOLVER.write_text("nameserver 127.0.0.2\n")  # Nobody listens there.
+    node.ledger.refuses("no name server", "sync", address.replace("127.0.0.1", "desk"), code=4)
     node.end()
     other.end()
 
