@@ -519,6 +519,9 @@ static enum assay_err run_on_input(struct system_process process,
 static enum assay_err watch_job(pid_t pid, const struct system_sandbox_job *job,
                                 int printed_fd, enum system_failure *failure)
 {
+    uint64_t progress = 0;
+    uint64_t progress_ms = 0;
+
     for (uint64_t ms = 0; ms / 1000 < job->time_max_s; ms += JOB_STEP_MS) {
         char printed[PIPE_BUF + 1];
         const int code = system_process_poll(pid, JOB_STEP_MS);
@@ -536,6 +539,15 @@ static enum assay_err watch_job(pid_t pid, const struct system_sandbox_job *job,
         if (code >= 0) {
             return *failure == SYSTEM_FAILURE_NO_ROOM ? ASSAY_E_FULL
                                                       : err_of(code, failure);
+        }
+        if (job->progress == NULL) {
+            continue;
+        }
+        if (*job->progress != progress) {
+            progress = *job->progress;
+            progress_ms = ms;
+        } else if ((ms - progress_ms) / 1000 >= job->stall_max_s) {
+            break;
         }
     }
     (void)system_process_stop(pid, SIGKILL);

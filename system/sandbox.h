@@ -54,6 +54,10 @@ struct system_sandbox_job {
     int output; /* An empty regular file, which the program can't truncate. */
     uint64_t output_max;
     unsigned time_max_s;
+    /* Optional. The job is too slow if goes_on leaves this number unchanged for
+     * stall_max_s. */
+    const uint64_t *progress;
+    unsigned stall_max_s;
     /* Called ten times a second with what the program has printed since, its
      * errors too. False ends the job with ASSAY_E_STOPPED. */
     bool (*goes_on)(void *context, const char *printed);

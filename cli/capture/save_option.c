@@ -28,6 +28,13 @@ static enum cli_exit check_file(void *context, const struct assay_capture *page,
                             : code;
 }
 
+/* Nor must a conversion that fails or is interrupted. */
+static enum cli_exit check_public(void *context,
+                                  const struct assay_capture *page)
+{
+    return cli_statement_check_new_file(context, page);
+}
+
 static enum cli_exit save(struct cli_statement *statement,
                           struct capture_job job, const char *name, int fd)
 {
@@ -37,6 +44,7 @@ static enum cli_exit save(struct cli_statement *statement,
         .asks = cli_confirm_asks(statement->args),
         .id_out = &statement->saved,
         .check = fd < 0 ? NULL : check_file,
+        .check_public = fd < 0 ? NULL : check_public,
         .context = statement};
     enum cli_exit code =
         cli_signer_unlock(statement->context, &statement->signer);

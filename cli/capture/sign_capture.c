@@ -133,12 +133,16 @@ static void tell_of_file(const struct run *run,
     }
 }
 
+static bool stays_in_desk(const struct run *run)
+{
+    return capture_file_stays(&run->file) ||
+           run->context->file_answer == CLI_FILE_KEPT;
+}
+
 /* Signs all parts, or none. */
 static enum cli_exit sign(struct run *run, const struct capture_saved *saved)
 {
     struct cli_context *context = run->context;
-    const bool stays =
-        capture_file_stays(&run->file) || context->file_answer == CLI_FILE_KEPT;
     struct store_batch *batch = NULL;
     enum cli_exit code = cli_context_batch(context, &batch);
 
@@ -148,7 +152,7 @@ static enum cli_exit sign(struct run *run, const struct capture_saved *saved)
             continue;
         }
         code = build(run, saved, part);
-        if (code == CLI_DONE && stays) {
+        if (code == CLI_DONE && stays_in_desk(run)) {
             code = cli_chat_put(context, batch, run->signer,
                                 &run->builder.store, &run->ids[part]);
         } else if (code == CLI_DONE) {
@@ -212,6 +216,10 @@ static enum cli_exit check_and_sign(struct run *run,
     }
     if (code == CLI_DONE && must_ask(run, document)) {
         code = cli_file_ask(run->context, document, &run->file);
+    }
+    if (code == CLI_DONE && input->check_public != NULL &&
+        !run->signer->does_team_hold && !stays_in_desk(run)) {
+        code = input->check_public(input->context, document);
     }
     return code == CLI_DONE ? sign(run, saved) : code;
 }

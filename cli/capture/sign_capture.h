@@ -18,6 +18,9 @@ struct cli_capture_input {
     /* Can refuse a page before anything is signed; may be NULL. */
     enum cli_exit (*check)(void *context, const struct assay_capture *page,
                            const struct fmt_thread *thread);
+    /* The same at the last moment, if signing would publish the page. */
+    enum cli_exit (*check_public)(void *context,
+                                  const struct assay_capture *page);
     void *context;
 };
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* assay room show, omit, release: what the reading room shows. */
 #include "../report.h"
+#include "../write/media_copy.h"
 #include "../write/room_choice.h"
 #include "store/handle.h"
 #include "workflow/capture/file_kind.h"
@@ -97,6 +98,26 @@ static enum cli_exit check_release(struct cli_context *context,
     return code;
 }
 
+static void warn_of_position(struct cli_context *context,
+                             const struct assay_id *id)
+{
+    struct store_view *view = NULL;
+    struct assay_capture capture;
+    struct store_row row;
+
+    if (store_view_begin(context->ledger, STORE_NOW, &view) == ASSAY_OK &&
+        store_view_by_id(view, id, &row) == ASSAY_OK &&
+        row.record.body.data != NULL &&
+        assay_capture_read(row.record.body, &capture, NULL) == ASSAY_OK &&
+        cli_media_has_position(context->ledger, &capture)) {
+        cli_note(
+            "Warning: the file has the GPS position where it was made, and "
+            "readers can download it. To stop that, run this command again "
+            "with --undo.");
+    }
+    store_view_end(view);
+}
+
 static enum cli_exit run_release(struct cli_context *context,
                                  const struct cli_args *args)
 {
@@ -120,6 +141,9 @@ static enum cli_exit run_release(struct cli_context *context,
     } else if (code == CLI_DONE) {
         cli_note("Readers of this room get %s.",
                  undoes ? "only the quoted passages" : "the whole saved page");
+    }
+    if (code == CLI_DONE && !undoes) {
+        warn_of_position(context, &capture);
     }
     return code;
 }

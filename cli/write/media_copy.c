@@ -285,7 +285,8 @@ static enum cli_exit go_without_copy(const struct cli_place_file *file,
             trouble);
     }
     cli_note("Warning: no copy could be made, so readers get the file as it "
-             "is, and it may not play in every browser. %s",
+             "is%s, and it may not play in every browser. %s",
+             facts->has_metadata ? ", with its metadata" : "",
              explain(trouble).text);
     warn_of_whole_video(file, place);
     return CLI_DONE;
@@ -312,6 +313,45 @@ static enum cli_exit go_unexamined(const struct cli_place_file *file,
     return CLI_DONE;
 }
 
+static void tell_of_copy(const struct cli_place_file *file,
+                         const struct cli_post *copy)
+{
+    const char *what = copy->capture.derived == ASSAY_DERIVED_STILL
+                           ? "a still"
+                           : "a converted copy";
+
+    if (file->is_released) {
+        cli_note("Warning: the check shows %s, but your room has released the "
+                 "original, so readers can download it with its metadata. To "
+                 "stop that: assay room release --undo CAPTURE",
+                 what);
+    } else {
+        cli_note("Readers get %s without metadata, as a capture of its own.",
+                 what);
+    }
+}
+
+static enum cli_exit copy_if_needed(const struct cli_place_file *file,
+                                    const struct assay_place *place,
+                                    const struct fmt_media_facts *facts,
+                                    struct cli_post *copy)
+{
+    struct trouble trouble = {.err = ASSAY_OK};
+
+    if (facts->is_plain || place->show == ASSAY_SHOW_NOTHING) {
+        warn_of_whole_video(file, place);
+        return CLI_DONE;
+    }
+    ASSAY_CHECK(copy != NULL);
+    trouble.err = make_copy(file, place, copy, &trouble.errors);
+    if (trouble.err != ASSAY_OK) {
+        cli_post_clear(copy);
+        return go_without_copy(file, place, facts, &trouble);
+    }
+    tell_of_copy(file, copy);
+    return CLI_DONE;
+}
+
 enum cli_exit cli_media_copy(const struct cli_place_file *file,
                              const struct assay_place *place,
                              struct cli_post *copy)
@@ -323,26 +363,25 @@ enum cli_exit cli_media_copy(const struct cli_place_file *file,
     }
     struct trouble trouble = {.err = ASSAY_OK};
     const struct fmt_media_facts facts = examine(file, &trouble);
-    const bool is_shown = place->show != ASSAY_SHOW_NOTHING;
+    const enum cli_exit code =
+        trouble.err == ASSAY_OK ? copy_if_needed(file, place, &facts, copy)
+                                : go_unexamined(file, place, &facts, &trouble);
 
-    if (facts.has_position && (file->is_public || !is_shown)) {
+    if (code != CLI_DONE && file->is_unsigned) {
+        return code;
+    }
+    if (facts.has_position &&
+        (file->is_public || place->show == ASSAY_SHOW_NOTHING)) {
         warn_of_position(file);
     }
-    if (trouble.err != ASSAY_OK) {
-        return go_unexamined(file, place, &facts, &trouble);
-    }
-    if (facts.is_plain || !is_shown) {
-        warn_of_whole_video(file, place);
-        return CLI_DONE;
-    }
-    ASSAY_CHECK(copy != NULL);
-    trouble.err = make_copy(file, place, copy, &trouble.errors);
-    if (trouble.err != ASSAY_OK) {
-        cli_post_clear(copy);
-        return go_without_copy(file, place, &facts, &trouble);
-    }
-    cli_note("Readers get %s without metadata, as a capture of its own.",
-             copy->capture.derived == ASSAY_DERIVED_STILL ? "a still"
-                                                          : "a converted copy");
-    return CLI_DONE;
+    return code;
+}
+
+bool cli_media_has_position(struct store_ledger *ledger,
+                            const struct assay_capture *capture)
+{
+    const struct cli_place_file file = {.ledger = ledger, .capture = *capture};
+    struct trouble trouble = {.err = ASSAY_OK};
+
+    return examine(&file, &trouble).has_position;
 }

@@ -14,4 +14,8 @@ enum cli_exit cli_media_copy(const struct cli_place_file *file,
                              const struct assay_place *place,
                              struct cli_post *copy);
 
+/* Whether a picture or recording on this node has a GPS position. */
+bool cli_media_has_position(struct store_ledger *ledger,
+                            const struct assay_capture *capture);
+
 #endif

@@ -15,6 +15,8 @@ struct cli_place_file {
     struct assay_capture capture; /* Zeros if its record can't be read. */
     bool is_own; /* The capture is of the team that signs the place. */
     bool is_public;
+    bool is_unsigned; /* A refusal then leaves no record of the file. */
+    bool is_released; /* By assay room release. */
     bool is_withdrawn;
     bool is_dry_run;
     const char *prefix; /* Before a field's name in messages, such as "--". */

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "place_details.h"
 
+#include "../interrupt.h"
 #include "../report.h"
 #include "formats/fields/body_values.h"
 #include "originals.h"
 #include "place_checks.h"
 #include "store/desk/stage.h"
+#include "store/teams/choices.h"
 
 /* Leaves the number as it is if the option is not given. */
 static bool read_number(const struct cli_args *args, const char *name,
@@ -66,6 +68,7 @@ static enum cli_exit check_file(struct cli_statement *statement,
                                   .prefix = "--"};
     const struct assay_authority *by = NULL;
     struct assay_capture capture;
+    struct store_choice choice;
     struct store_stage stage;
     struct store_row row;
 
@@ -89,6 +92,8 @@ static enum cli_exit check_file(struct cli_statement *statement,
         by != NULL && assay_id_equal(&by->team, &statement->signer.team);
     file.is_public = !stage.waits;
     file.is_withdrawn = stage.is_dropped;
+    file.is_released = store_choice_get(statement->view, STORE_CHOICE_RELEASED,
+                                        &place->capture, &choice) == ASSAY_OK;
     if (row.record.body.data != NULL &&
         assay_capture_read(row.record.body, &capture, NULL) == ASSAY_OK) {
         file.capture = capture;
@@ -138,6 +143,31 @@ enum cli_exit cli_statement_try_details(const struct cli_statement *statement,
     return code == CLI_DONE ? cli_place_try(&file, &place) : code;
 }
 
+enum cli_exit cli_statement_check_new_file(struct cli_statement *statement,
+                                           const struct assay_capture *capture)
+{
+    const struct cli_place_file file = {
+        .ledger = statement->context->ledger,
+        .capture = *capture,
+        .is_own = true,
+        .is_public = true,
+        .is_unsigned = true,
+        .is_dry_run = statement->context->effect.is_dry_run,
+        .prefix = "--"};
+    struct assay_place place = {.has_capture = true};
+    enum cli_exit code = read_details(statement->args, &place);
+
+    if (code == CLI_DONE) {
+        code = cli_builder_option(statement->args, "quote", FMT_TEXT_LONG,
+                                  &place.exact);
+    }
+    if (code == CLI_DONE) {
+        code = cli_place_check(&file, &place, &statement->post);
+    }
+    statement->is_file_checked = true;
+    return cli_interrupt_has_come() ? CLI_INTERRUPTED : code;
+}
+
 enum cli_exit cli_statement_place(struct cli_statement *statement,
                                   struct assay_place *place_out)
 {
@@ -150,7 +180,8 @@ enum cli_exit cli_statement_place(struct cli_statement *statement,
     if (code == CLI_DONE) {
         code = read_details(args, place_out);
     }
-    if (code == CLI_DONE && place_out->has_capture) {
+    if (code == CLI_DONE && place_out->has_capture &&
+        !statement->is_file_checked) {
         code = check_file(statement, place_out);
     }
     if (code == CLI_DONE && statement->post.is_found &&

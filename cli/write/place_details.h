@@ -39,6 +39,11 @@ enum cli_exit cli_statement_try_quote(const struct cli_statement *statement,
 enum cli_exit cli_statement_try_details(const struct cli_statement *statement,
                                         const struct assay_capture *capture);
 
+/* Examines a file that is about to be published, and makes the copy that
+ * cli_statement_place then names. */
+enum cli_exit cli_statement_check_new_file(struct cli_statement *statement,
+                                           const struct assay_capture *capture);
+
 /* As cli_statement_quote, with these options, too. The place names a quoted
  * post; one that is new has zeros for its id until it is signed,
  * which writes to *place_out.

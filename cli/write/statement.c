@@ -228,12 +228,12 @@ static enum cli_exit make(struct cli_statement *statement,
     return code;
 }
 
-static void tell_of_saved_page(const struct cli_statement *statement)
+static void tell_of_capture(const struct cli_statement *statement)
 {
     char id[ASSAY_ID_TEXT_MAX];
 
     fmt_id_short(ASSAY_ID_CAPTURE, statement->saved.hash, 0, id);
-    cli_note("The saved page stays in the ledger%s. When you try again, give "
+    cli_note("The capture stays in the ledger%s. When you try again, give "
              "--capture %s in place of %s.",
              statement->signer.does_team_hold ? " as a draft"
                                               : ", where partners can get it",
@@ -264,7 +264,7 @@ enum cli_exit cli_statement_make(struct cli_context *context,
         exit_code = make(statement, form);
     }
     if (exit_code != CLI_DONE && statement->has_saved) {
-        tell_of_saved_page(statement);
+        tell_of_capture(statement);
     }
     cli_signer_clear(&statement->signer);
     assay_buffer_clear(&statement->quoted);

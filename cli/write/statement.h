@@ -24,7 +24,8 @@ struct cli_statement {
     struct cli_post post;
     struct assay_place *new_post; /* Its place, until it is signed; or NULL. */
     struct assay_id thread;
-    bool has_saved; /* The command has made this capture: */
+    bool is_file_checked; /* By cli_statement_check_new_file. */
+    bool has_saved;       /* The command has made this capture: */
     struct assay_id saved;
     void *request; /* The command's own. */
 };

@@ -12,6 +12,9 @@
 /* Enough for 2 GiB of video on one slow core. */
 #define TIME_MAX_S (6 * 3600)
 
+/* ffmpeg reports nothing while it moves the index to the front of the copy. */
+#define STALL_MAX_S (5 * 60)
+
 #define CHUNK_SIZE ((size_t)64 << 10)
 
 struct progress {
@@ -19,21 +22,30 @@ struct progress {
     uint64_t done_s;
     uint64_t total_s;
     struct fmt_media_errors *errors;
+    uint64_t sum; /* Of the frames, bytes and time in the last report. */
 };
+
+static uint64_t number_after(const char *key, const char *printed)
+{
+    const char *line = strstr(printed, key);
+
+    return line == NULL ? 0 : strtoumax(line + strlen(key), NULL, 10);
+}
 
 static bool read_progress(void *context, const char *printed)
 {
-    static const char key[] = "out_time_us=";
     struct progress *progress = context;
-    const char *line = strstr(printed, key);
+    const uint64_t at_us = number_after("out_time_us=", printed);
+    const uint64_t at_s = at_us / 1000000;
 
     fmt_media_errors_add(progress->errors, assay_bytes_of(printed));
-    if (line != NULL) {
-        const uint64_t at_s = strtoumax(line + strlen(key), NULL, 10) / 1000000;
-
-        if (at_s > progress->done_s && at_s <= progress->total_s) {
-            progress->done_s = at_s;
-        }
+    if (at_s > progress->done_s && at_s <= progress->total_s) {
+        progress->done_s = at_s;
+    }
+    /* The time alone may stand still once the shorter track has ended. */
+    if (strstr(printed, "progress=") != NULL) {
+        progress->sum = at_us + number_after("frame=", printed) +
+                        number_after("total_size=", printed);
     }
     return progress->conversion->goes_on(progress->conversion->context,
                                          progress->done_s, progress->total_s);
@@ -63,12 +75,14 @@ static enum assay_err encode(const struct fmt_conversion *conversion,
         "-f", facts->has_video ? "mp4" : "ipod",
         "-truncate", "0", "-y", SYSTEM_SANDBOX_OUTPUT, NULL};
     /* clang-format on */
-    struct progress progress = {conversion, 0, facts->duration_s, errors};
+    struct progress progress = {conversion, 0, facts->duration_s, errors, 0};
     const struct system_sandbox_job job = {.argv = argv,
                                            .input = conversion->input,
                                            .output = conversion->output,
                                            .output_max = conversion->size_max,
                                            .time_max_s = TIME_MAX_S,
+                                           .progress = &progress.sum,
+                                           .stall_max_s = STALL_MAX_S,
                                            .goes_on = read_progress,
                                            .context = &progress};
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A program that fails publishes nothing, and ends nothing else."""
 
+import contextlib
 import os
 import pathlib
 import shutil
@@ -82,6 +83,69 @@ def no_failure_shows_the_original(folder, _):
         check_copy(desk, capture, how)
 
 
+def bringing(path, how, *command):
+    return (*(command or ("claim", "add", "--text", "It sank.")), "--capture", path,
+            "--url", "https://example.org/v", "--show", how)
+
+
+def words_of(done):
+    same(done.returncode, 0)
+    return " ".join(done.stderr.split())
+
+
+def a_refused_file_is_not_published(folder, _):
+    desk, path = desk_that(folder, "no"), clip(folder, "-metadata", "location=+48.85+002.29/")
+    claim = desk.run("claim", "add", "--text", "It floats.")
+    before = desk.run("log")
+    for name, how in ("ffprobe", "player"), ("ffmpeg", "player"), ("ffmpeg", "picture"):
+        env = programs(folder, **{name: "#!/bin/sh\nkill -KILL $$\n"})
+        for command in (), ("source", "add", claim, "--stance", "supports"):
+            done = desk.attempt(*bringing(path, how, *command), env=env)
+            check_refusal(done, "was killed")
+            check("partners" not in done.stderr, done.stderr)
+    same(desk.run("log"), before)
+    check_copy(desk, path, "player")
+
+
+def an_interrupted_conversion_publishes_nothing(folder, _):
+    desk, path = desk_that(folder, "no"), clip(folder)
+    before = desk.run("log")
+    script = "#!/usr/bin/python3\nimport signal; signal.pause()"
+    command = desk.spawn(*bringing(path, "player"), env=programs(folder, ffmpeg=script))
+
+    def converts():
+        children = pathlib.Path(f"/proc/{command.pid}/task/{command.pid}/children").read_text()
+        with contextlib.suppress(OSError):
+            return any(b"libx264" in pathlib.Path(f"/proc/{pid}/cmdline").read_bytes()
+                       for pid in children.split())
+
+    until(converts, "the conversion begins")
+    command.send_signal(signal.SIGINT)
+    same(command.communicate()[0], "")
+    same(desk.run("log"), before)
+
+
+def without_ffmpeg_the_warning_names_the_metadata(folder, _):
+    desk, env = desk_that(folder, "no"), programs(folder)
+    pathlib.Path(folder, "ffmpeg").unlink()
+    said = words_of(desk.attempt(*bringing(clip(folder), "player"), env=env))
+    same(said.count("as it is, with its metadata"), 1)
+
+
+def releasing_a_position_warns(folder, _):
+    desk = desk_that(folder, "no")
+    for path, how in ((clip(folder, "-metadata", "location=+48.85+002.29/"), "player"),
+                      (photo_with_position(folder), "picture")):
+        capture = desk.run("capture", path)
+        said = words_of(desk.attempt("room", "release", capture))
+        check("GPS position" in said, said)
+        said = words_of(desk.attempt(*showing(capture, how)))
+        check("with its metadata" in said and "without metadata" not in said, said)
+        same(words_of(desk.attempt("room", "release", "--undo", capture)).count("GPS"), 0)
+    said = words_of(desk.attempt("room", "release", desk.run("capture", clip(folder))))
+    check("GPS" not in said, said)
+
+
 def a_probe_that_hangs_is_too_slow(folder, _):
     desk = desk_that(folder, "yes")
     capture = desk.run("capture", clip(folder))
@@ -157,5 +221,7 @@ def a_node_outlives_a_killed_helper(folder, start):
 
 
 main([no_failure_shows_the_original, a_probe_that_hangs_is_too_slow,
+      a_refused_file_is_not_published, an_interrupted_conversion_publishes_nothing,
+      without_ffmpeg_the_warning_names_the_metadata, releasing_a_position_warns,
       the_number_of_cores_changes_nothing, a_killed_decoder_is_not_taken_for_damage,
       a_killed_parser_is_not_taken_for_a_large_file, a_node_outlives_a_killed_helper])

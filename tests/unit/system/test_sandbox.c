@@ -178,6 +178,42 @@ static void time_memory_and_output_are_limited(void **state)
            "too large");
 }
 
+/* The job makes progress in its first twenty steps. */
+static bool count_step(void *context, const char *printed)
+{
+    uint64_t *steps = context;
+
+    (void)printed;
+    *steps += *steps < 20;
+    return true;
+}
+
+static void a_job_ends_once_it_makes_no_progress(void **state)
+{
+    FILE *input = tmpfile();
+    FILE *output = tmpfile();
+    uint64_t steps = 0;
+    const struct system_sandbox_job job = {
+        .argv = (const char *[]){"/usr/bin/python3", "-c",
+                                 "import signal; signal.pause()", NULL},
+        .input = fileno(input),
+        .output = fileno(output),
+        .output_max = 1,
+        .time_max_s = UINT_MAX,
+        .progress = &steps,
+        .stall_max_s = 1,
+        .goes_on = count_step,
+        .context = &steps};
+    enum system_failure failure;
+
+    (void)state;
+    assert_int_equal(system_sandbox_run_job(&job, &failure), ASSAY_E_LIMIT);
+    assert_int_equal(failure, SYSTEM_FAILURE_TOO_SLOW);
+    assert_int_equal(steps, 20);
+    (void)fclose(input);
+    (void)fclose(output);
+}
+
 static bool launches(enum system_child kind, int place, int flags)
 {
     struct system_process process = {.kind = kind,
@@ -219,6 +255,7 @@ int main(void)
         cmocka_unit_test(a_parser_opens_no_file_and_no_socket),
         cmocka_unit_test(a_parser_cannot_count_the_cores),
         cmocka_unit_test(time_memory_and_output_are_limited),
+        cmocka_unit_test(a_job_ends_once_it_makes_no_progress),
         cmocka_unit_test(a_launcher_adds_no_rights_to_a_descriptor),
     };
 
