@@ -289,24 +289,36 @@ void cli_report_refused(void *context, uint64_t offset,
                rule[0] == '\0' ? "" : ")");
 }
 
+static void report_damaged_record(const struct store_damaged_record *record)
+{
+    const bool is_on_claim =
+        record->kind == ASSAY_KIND_VERDICT || record->kind == ASSAY_KIND_SOURCE;
+    char name[ASSAY_ID_TEXT_MAX] = "unreadable";
+    char on[ASSAY_ID_TEXT_MAX] = "";
+
+    if (record->is_readable) {
+        fmt_id_short(assay_id_type_of_kind(record->kind), record->id.hash, 0,
+                     name);
+    }
+    if (!assay_id_equal(&record->on, &record->id)) {
+        fmt_id_short(is_on_claim ? ASSAY_ID_CLAIM : ASSAY_ID_RECORD,
+                     record->on.hash, 0, on);
+    }
+    cli_note("  record %" PRIu64 " (%s%s%s)", record->lsn, name,
+             on[0] == '\0' ? "" : ", on ", on);
+}
+
 void cli_report_damaged(const struct store_damaged *damaged)
 {
     if (damaged->count == 0) {
         return;
     }
-    cli_note("The ledger is damaged. This leaves out what depends on %s%zu "
+    cli_note("The ledger is damaged. This may leave out what depends on %s%zu "
              "record%s:",
              damaged->count == STORE_DAMAGED_MAX ? "at least " : "",
              damaged->count, damaged->count == 1 ? "" : "s");
     for (size_t i = 0; i < damaged->count; i++) {
-        const struct store_damaged_record *record = &damaged->list[i];
-        char name[ASSAY_ID_TEXT_MAX] = "unreadable";
-
-        if (record->is_readable) {
-            fmt_id_short(assay_id_type_of_kind(record->kind), record->id.hash,
-                         0, name);
-        }
-        cli_note("  record %" PRIu64 " (%s)", record->lsn, name);
+        report_damaged_record(&damaged->list[i]);
     }
     cli_note("To repair the ledger, run: assay check --repair");
 }

@@ -20,10 +20,13 @@ static void add(struct store_damaged *damaged,
     }
 }
 
-/* A view remembers names, so only its first entry would meet them. */
+/* A view remembers names, so only its first entry would meet them. A takedown
+ * works by its envelope, and its text is only the reason. */
 static bool costs_check(const struct store_damaged_record *record)
 {
-    return !record->is_readable || !store_kind_is_about_authors(record->kind);
+    return !record->is_readable ||
+           (!store_kind_is_about_authors(record->kind) &&
+            record->kind != ASSAY_KIND_TAKEDOWN);
 }
 
 static void note(struct store_view *view,
@@ -82,6 +85,14 @@ const struct store_damaged *store_damaged_met(struct store_view *view)
     return &store_view_root(view)->damaged;
 }
 
+void store_damaged_merge(struct store_damaged *into,
+                         const struct store_damaged *from)
+{
+    for (size_t i = 0; i < from->count; i++) {
+        add(into, &from->list[i]);
+    }
+}
+
 bool store_damaged_costs_checks(const struct store_damaged *damaged)
 {
     for (size_t i = 0; i < damaged->count; i++) {
@@ -128,6 +139,16 @@ enum assay_err store_readable_by_lsn(struct store_view *view, uint64_t lsn,
 {
     struct store_fence fence = store_fence_begin(view);
     const enum assay_err err = store_view_by_lsn(view, lsn, row_out);
+
+    return is_unreadable(&fence, err) ? ASSAY_E_NOT_FOUND : err;
+}
+
+enum assay_err store_readable_by_id(struct store_view *view,
+                                    const struct assay_id *id,
+                                    struct store_row *row_out)
+{
+    struct store_fence fence = store_fence_begin(view);
+    const enum assay_err err = store_view_by_id(view, id, row_out);
 
     return is_unreadable(&fence, err) ? ASSAY_E_NOT_FOUND : err;
 }

@@ -57,7 +57,10 @@ void store_damaged_check_bodies(struct store_view *view,
 /* What a view and all its masks have met. Valid until the view ends. */
 const struct store_damaged *store_damaged_met(struct store_view *view);
 
-/* Whether one of them is more than a changed text about a desk. */
+void store_damaged_merge(struct store_damaged *into,
+                         const struct store_damaged *from);
+
+/* Whether one of them would damage an entry; see store_fence_end. */
 bool store_damaged_costs_checks(const struct store_damaged *damaged);
 
 /* Fences may be nested; the outer one doesn't notice what an inner one has
@@ -66,15 +69,20 @@ struct store_fence store_fence_begin(struct store_view *view);
 
 /* Takes the result of reading the entry. Returns ASSAY_E_NOT_FOUND if the entry
  * is damaged, also if err is ASSAY_OK, so free it then. A changed text about a
- * desk, such as its profile, is only missing, and damages no entry. */
+ * desk, such as its profile, or of a takedown is only missing, and damages no
+ * entry. */
 ASSAY_MUST_CHECK
 enum assay_err store_fence_end(struct store_fence *fence, enum assay_err err);
 
-/* As store_view_by_lsn, store_view_next and store_list_next, but as if records
- * with a changed envelope were not there. */
+/* As store_view_by_lsn, store_view_by_id, store_view_next and store_list_next,
+ * but as if records with a changed envelope were not there. */
 ASSAY_MUST_CHECK
 enum assay_err store_readable_by_lsn(struct store_view *view, uint64_t lsn,
                                      struct store_row *row_out);
+ASSAY_MUST_CHECK
+enum assay_err store_readable_by_id(struct store_view *view,
+                                    const struct assay_id *id,
+                                    struct store_row *row_out);
 ASSAY_MUST_CHECK
 enum assay_err store_readable_next(struct store_view *view, uint64_t after_lsn,
                                    struct store_row *row_out);

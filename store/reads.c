@@ -73,3 +73,21 @@ void store_reads_note_bad_signature(void)
         current->has_bad_signature = true;
     }
 }
+
+void store_reads_spare_verdicts(void)
+{
+    struct store_reads *reads = store_reads_current();
+
+    if (reads != NULL) {
+        reads->spares_verdicts = true;
+    }
+}
+
+void store_reads_note_damaged(const struct store_damaged *damaged)
+{
+    struct store_reads *reads = store_reads_current();
+
+    if (reads != NULL) {
+        store_damaged_merge(&reads->damaged, damaged);
+    }
+}

@@ -24,7 +24,8 @@
 struct store_reads {
     uint64_t budget;                 /* The most reads; 0: any number. */
     const atomic_bool *is_cancelled; /* Another thread may set it. */
-    bool checks_bodies; /* In all views but batches; see damaged.h. */
+    bool checks_bodies;   /* In all views but batches; see damaged.h. */
+    bool spares_verdicts; /* Their bodies are not checked. */
     struct store_damaged damaged;
     bool has_bad_signature; /* Of a record that is shown with that mark. */
     uint64_t count;
@@ -39,6 +40,12 @@ bool store_reads_are_over_budget(const struct store_reads *reads);
 
 /* The thread's is_cancelled, for work that reads nothing; or NULL. */
 const atomic_bool *store_reads_cancellation(void);
+
+/* For work on this thread that shows no verdict's text or rating. */
+void store_reads_spare_verdicts(void);
+
+/* Tells this thread of the damaged records that other threads have met. */
+void store_reads_note_damaged(const struct store_damaged *damaged);
 
 /* The rest is for the store's own files. */
 

@@ -82,12 +82,13 @@ static enum assay_err load_row(struct store_view *view, uint64_t lsn,
     return ASSAY_OK;
 }
 
-static bool checks_bodies(const struct store_view *view)
+static bool checks_body(const struct store_view *view, uint64_t kind)
 {
     const struct store_reads *reads = store_reads_current();
 
     return view->checks_bodies ||
-           (reads != NULL && reads->checks_bodies && !view->is_batch);
+           (reads != NULL && reads->checks_bodies && !view->is_batch &&
+            !(reads->spares_verdicts && kind == ASSAY_KIND_VERDICT));
 }
 
 static enum assay_err read_row(struct store_view *view, uint64_t lsn,
@@ -117,7 +118,7 @@ static enum assay_err read_row(struct store_view *view, uint64_t lsn,
         !store_filter_picks(view->mask, row_out)) {
         row_out->record.body = ASSAY_BYTES_NONE;
     }
-    if (checks_bodies(view)) {
+    if (checks_body(view, row_out->record.payload.kind)) {
         (void)store_damaged_drop_body(view, row_out);
     }
     return ASSAY_OK;

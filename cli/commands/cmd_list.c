@@ -13,6 +13,7 @@
 #include "store/damaged.h"
 #include "store/fact_check/date.h"
 #include "store/lists.h"
+#include "store/reads.h"
 #include "store/view_rules.h"
 
 /* What is listed, and which records of it. */
@@ -296,6 +297,9 @@ static enum cli_exit list_records(struct cli_context *context,
     }
     if (code == CLI_DONE) {
         code = take_filter(context, args, view, &filter);
+    }
+    if (filter.kind == ASSAY_KIND_CLAIM) {
+        store_reads_spare_verdicts();
     }
     if (code == CLI_DONE) {
         code = cli_page_begin(&page, view, args, context->json);

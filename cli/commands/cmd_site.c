@@ -73,12 +73,8 @@ static enum cli_exit report_failure(const struct site *site, enum assay_err err)
         cli_report("%s is not up to date: %s.", name, site->why);
         return CLI_ENVIRONMENT;
     }
-    if (err == ASSAY_E_CORRUPT) {
-        cli_report("the ledger is damaged, so %s leaves some checks or texts "
-                   "out. Repair the ledger, and run the command again. See: "
-                   "assay check",
-                   name);
-        return CLI_ENVIRONMENT;
+    if (site->update.has_met_damage) {
+        return CLI_ENVIRONMENT; /* main.c names the records. */
     }
     return cli_report_err(name, err, NULL);
 }

@@ -32,41 +32,33 @@ enum cli_exit cli_page_begin(struct cli_page *page, struct store_view *view,
     return CLI_DONE;
 }
 
-static enum assay_err add_record(struct cli_page *page, struct store_row *row)
+static enum assay_err put_lines(struct cli_page *page, struct store_row *row)
 {
+    struct store_fence fence = store_fence_begin(page->view);
     struct store_item item;
-    json_t *record;
     enum assay_err err = store_item_fill(page->view, row, false, &item);
 
-    if (err == ASSAY_OK && page->list == NULL) {
+    if (err == ASSAY_OK) {
         err = store_version_fill(page->view, &item);
     }
-    if (err != ASSAY_OK) {
-        return err;
-    }
-    page->count++;
-    if (page->list == NULL) {
+    if (err == ASSAY_OK) {
+        page->count++;
         cli_record_lines(&page->term, page->view, &item);
-        return ASSAY_OK;
     }
-    record = fmt_doc_object(&page->doc);
-    web_record_put_whole(&page->doc, record, page->view, &item);
-    fmt_doc_add(&page->doc, page->list, record);
-    return ASSAY_OK;
+    return assay_allow_not_found(store_fence_end(&fence, err));
 }
 
 enum assay_err cli_page_add(struct cli_page *page, struct store_row *row)
 {
-    struct store_fence fence = store_fence_begin(page->view);
-    const size_t count = json_array_size(page->list);
-    const bool had_failed = page->doc.has_failed;
-    const enum assay_err err = store_fence_end(&fence, add_record(page, row));
-
-    if (fence.unreadable_lsn != 0) {
-        (void)json_array_remove(page->list, count);
-        page->doc.has_failed = had_failed;
+    if (page->list == NULL) {
+        return put_lines(page, row);
     }
-    return page->doc.has_failed ? ASSAY_E_NOMEM : assay_allow_not_found(err);
+    const size_t count = json_array_size(page->list);
+    const enum assay_err err =
+        web_record_add_whole(&page->doc, page->list, page->view, row);
+
+    page->count += json_array_size(page->list) - count;
+    return page->doc.has_failed ? ASSAY_E_NOMEM : err;
 }
 
 void cli_page_put_next(struct cli_page *page, json_t *document)

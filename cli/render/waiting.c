@@ -2,7 +2,9 @@
 #include "waiting.h"
 
 #include "record_text.h"
+#include "store/damaged.h"
 #include "store/fact_check/wordings.h"
+#include "store/refs.h"
 #include "web/item_id.h"
 #include "web/json/waiting.h"
 
@@ -54,6 +56,23 @@ static bool find_new_wording(struct store_view *view,
     }
     fmt_id_short(ASSAY_ID_CLAIM, wordings.current.hash, 0, id);
     return true;
+}
+
+static bool has_damaged_verdict(struct store_view *view,
+                                const struct assay_record *record)
+{
+    struct store_fence fence = store_fence_begin(view);
+    struct store_row row;
+    uint64_t lsn = 0;
+    enum assay_err err =
+        record->payload.kind == ASSAY_KIND_CLAIM ? ASSAY_OK : ASSAY_E_NOT_FOUND;
+
+    while (err == ASSAY_OK) {
+        err =
+            store_refs_next(view, &record->id, ASSAY_KIND_VERDICT, &lsn, &row);
+    }
+    return store_fence_end(&fence, assay_allow_not_found(err)) ==
+           ASSAY_E_NOT_FOUND;
 }
 
 static void put_reason(struct cli_term *term, const struct web_waiting *entry)
@@ -120,6 +139,10 @@ static void put_text(const struct listing *listing,
             term, CLI_WARN,
             "is on an earlier wording; sign it again: assay verdict add %s",
             claim);
+        cli_end(term);
+    } else if (has_damaged_verdict(page->view, &entry->item.row->record)) {
+        cli_put(term, CLI_WARN,
+                "has a damaged verdict; first run: assay check --repair");
         cli_end(term);
     } else {
         put_reason(term, entry);

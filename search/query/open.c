@@ -2,6 +2,7 @@
 #include "open.h"
 
 #include "store/changes/takedowns.h"
+#include "store/damaged.h"
 #include "store/lists.h"
 #include "store/teams/choices.h"
 #include "system/array.h"
@@ -93,7 +94,7 @@ static uint64_t claim_under(const struct search_filter *filter,
     for (int depth = 0;
          depth < DEPTH_MAX &&
          search_index_found(filter->index,
-                            store_view_by_id(filter->view, &id, &row));
+                            store_readable_by_id(filter->view, &id, &row));
          depth++) {
         const struct assay_id *on =
             assay_record_about(&row.record, ASSAY_REL_ON);
@@ -131,8 +132,11 @@ static void add_hidden(struct search_open *open, struct search_open_row end)
 
     (void)search_sql_ok(&filter->index->sql,
                         store_choice_list_hidden(filter->view, &hidden));
-    (void)search_sql_ok(&filter->index->sql,
-                        store_takedowns_list_signed(filter->view, &hidden));
+    struct store_fence fence = store_fence_begin(filter->view);
+
+    (void)search_index_found(
+        filter->index, store_fence_end(&fence, store_takedowns_list_signed(
+                                                   filter->view, &hidden)));
     const struct assay_id *ids = system_array_items(&hidden);
 
     for (size_t i = 0; i < hidden.len / sizeof(*ids) && has_room(open); i++) {

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "changes.h"
 
+#include "../damaged.h"
 #include "../erased.h"
 #include "../index.h"
 #include "../local.h"
@@ -255,7 +256,7 @@ static enum assay_err id_at(struct store_view *view, uint64_t lsn,
                             struct assay_id *id_out)
 {
     struct store_row row;
-    const enum assay_err err = store_view_by_lsn(view, lsn, &row);
+    const enum assay_err err = store_readable_by_lsn(view, lsn, &row);
 
     *id_out = err == ASSAY_OK ? row.record.id : (struct assay_id){{0}};
     return assay_allow_not_found(err);
@@ -275,7 +276,12 @@ static enum assay_err compare(struct store_view *view,
         now->last_lsn - old->last_lsn > records_max) {
         changes->is_all = true;
     } else if (err == ASSAY_OK) {
-        err = touch_records(view, old->last_lsn, &bytes, changes);
+        struct store_fence fence = store_fence_begin(view);
+
+        err = store_fence_end(
+            &fence, touch_records(view, old->last_lsn, &bytes, changes));
+        changes->is_all |= err == ASSAY_E_NOT_FOUND;
+        err = assay_allow_not_found(err);
     }
     changes->is_all |= memcmp(now->choices, old->choices, ASSAY_HASH_SIZE) != 0;
     if (err == ASSAY_OK) {

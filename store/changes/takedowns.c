@@ -33,7 +33,9 @@ enum assay_err store_takedowns_list_signed(struct store_view *view,
     uint64_t lsn = 0;
     enum assay_err err;
 
-    while ((err = store_list_next(view, &query, &lsn, &row)) == ASSAY_OK) {
+    /* A mask would read the records that are taken down. */
+    while ((err = store_list_next(store_view_root(view), &query, &lsn, &row)) ==
+           ASSAY_OK) {
         const struct assay_id *on =
             assay_record_about(&row.record, ASSAY_REL_ON);
 

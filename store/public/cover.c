@@ -13,6 +13,7 @@
 #include "../chain/stale_copy.h"
 #include "../chain/version.h"
 #include "../chain/wordings.h"
+#include "../damaged.h"
 #include "../erased.h"
 #include "../fact_check/parts.h"
 #include "../fact_check/wordings.h"
@@ -744,10 +745,16 @@ bool store_cover_is_possible(struct store_visibility *visibility)
         struct store_erased erased = {0};
         struct store_row row;
         uint64_t lsn = 0;
+        struct store_fence fence = store_fence_begin(view);
 
         visibility->knows_covers = true;
-        visibility->has_takedowns = store_visibility_is_ok(
-            visibility, store_list_next(view, &takedowns, &lsn, &row));
+        /* An unreadable one fails the walks that come to it, and no others. */
+        visibility->has_takedowns =
+            store_visibility_is_ok(
+                visibility,
+                store_fence_end(
+                    &fence, store_list_next(view, &takedowns, &lsn, &row))) ||
+            fence.unreadable_lsn != 0;
         visibility->has_removals = store_late_is_possible(visibility);
         visibility->has_erasures = store_visibility_is_ok(
             visibility, store_erased_next(view, &erased));

@@ -4,13 +4,20 @@
 #include "../damaged.h"
 #include "cover.h"
 
+static bool is_uncovered(struct store_visibility *room,
+                         const struct assay_record *record)
+{
+    return !store_cover_find(room, record, NULL);
+}
+
 static bool gives_body(void *context, const struct store_row *row)
 {
     struct store_export_view *masked = context;
-    const bool is_covered = masked->may_be_covered &&
-                            store_cover_find(&masked->room, &row->record, NULL);
 
-    return !is_covered && masked->room.err == ASSAY_OK;
+    return (!masked->may_be_covered ||
+            store_visibility_ask_apart(&masked->room, &row->record,
+                                       is_uncovered)) &&
+           masked->room.err == ASSAY_OK;
 }
 
 static void recover(void *context)

@@ -301,16 +301,19 @@ static bool shows_other(struct store_visibility *visibility,
            !has_covered_basis(visibility, record);
 }
 
-/* A link that decides no wording or rating must not carry the damage of one
- * check to another. */
-static bool shows_loose_link(struct store_visibility *visibility,
-                             const struct assay_record *link)
+bool store_visibility_ask_apart(struct store_visibility *visibility,
+                                const struct assay_record *record,
+                                store_visibility_ask_fn ask)
 {
+    if (record->payload.kind != ASSAY_KIND_LINK ||
+        store_links_gives_shape(record)) {
+        return ask(visibility, record);
+    }
     struct store_fence fence = store_fence_begin(visibility->view);
-    const bool is_shown = shows_other(visibility, link);
+    const bool answer = ask(visibility, record);
 
     if (store_fence_end(&fence, ASSAY_OK) != ASSAY_E_NOT_FOUND) {
-        return is_shown;
+        return answer;
     }
     store_visibility_recover(visibility);
     return false;
@@ -328,12 +331,8 @@ static bool shows(struct store_visibility *visibility,
     case ASSAY_KIND_SOURCE:
     case ASSAY_KIND_VERDICT:
         return shows_statement(visibility, record);
-    case ASSAY_KIND_LINK:
-        return !store_links_gives_shape(record)
-                   ? shows_loose_link(visibility, record)
-                   : shows_other(visibility, record);
     default:
-        return shows_other(visibility, record);
+        return store_visibility_ask_apart(visibility, record, shows_other);
     }
 }
 

@@ -58,6 +58,15 @@ void store_visibility_clear(struct store_visibility *visibility);
 /* After ASSAY_E_CORRUPT, forgets that and all that it knows about covers. */
 void store_visibility_recover(struct store_visibility *visibility);
 
+typedef bool (*store_visibility_ask_fn)(struct store_visibility *visibility,
+                                        const struct assay_record *record);
+
+/* Returns what ask says. A link that decides no wording or rating must not
+ * carry the damage of one check to another, so there damage just means no. */
+bool store_visibility_ask_apart(struct store_visibility *visibility,
+                                const struct assay_record *record,
+                                store_visibility_ask_fn ask);
+
 /* Empties one of its tables. */
 void store_visibility_forget(struct assay_id_entry **table);
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What has arrived since an LSN, which claims it concerns, and what was taken
  * down. */
+#include "../json/record.h"
 #include "../room/takedowns.h"
 #include "protocol/key.h"
 #include "routes.h"
@@ -44,8 +45,8 @@ struct changes {
 static bool find_claim(struct store_view *view, struct assay_id id,
                        struct store_row *row_out)
 {
-    for (int depth = 0;
-         depth < DEPTH_MAX && store_view_by_id(view, &id, row_out) == ASSAY_OK;
+    for (int depth = 0; depth < DEPTH_MAX &&
+                        store_readable_by_id(view, &id, row_out) == ASSAY_OK;
          depth++) {
         const struct assay_id *on =
             assay_record_about(&row_out->record, ASSAY_REL_ON);
@@ -168,10 +169,11 @@ static void add_takedown(struct web_call *call, struct web_takedowns *takedowns,
 {
     struct store_view *view = takedowns->unhidden.view;
     struct store_row row;
-    const char *word = store_visibility_is_ok(&takedowns->unhidden,
-                                              store_view_by_id(view, id, &row))
-                           ? web_takedowns_word(takedowns, &row)
-                           : NULL;
+    const char *word =
+        store_visibility_is_ok(&takedowns->unhidden,
+                               store_readable_by_id(view, id, &row))
+            ? web_takedowns_word(takedowns, &row)
+            : NULL;
 
     if (word == NULL) {
         return;
@@ -261,20 +263,18 @@ static enum assay_err add_record(struct changes *changes, json_t *records,
 {
     struct web_call *call = changes->call;
     struct store_fence fence = store_fence_begin(call->visit->view);
-    const size_t count = json_array_size(records);
-    const bool had_failed = call->doc.has_failed;
-    enum assay_err err = ASSAY_OK;
+    const bool is_shown = web_call_shows(call, row);
 
-    if (web_call_shows(call, row)) {
+    if (is_shown) {
         add_claims(changes, &row->record);
-        err = web_call_add_record(call, records, row);
     }
-    err = store_fence_end(&fence, err);
-    if (fence.unreadable_lsn != 0) {
-        (void)json_array_remove(records, count);
-        call->doc.has_failed = had_failed;
-    }
-    return assay_allow_not_found(err);
+    const enum assay_err err =
+        assay_allow_not_found(store_fence_end(&fence, ASSAY_OK));
+
+    return err == ASSAY_OK && is_shown && fence.unreadable_lsn == 0
+               ? web_record_add_whole(&call->doc, records, call->visit->view,
+                                      row)
+               : err;
 }
 
 /* The LSNs of dropped records may follow the last record. A mirror doesn't know

@@ -4,6 +4,7 @@
 #include "fields.h"
 #include "store/chain/version.h"
 #include "store/chain/wordings.h"
+#include "store/damaged.h"
 #include "store/order_terms.h"
 
 #include <stdlib.h>
@@ -227,7 +228,7 @@ static enum assay_id_type type_of(struct store_view *view,
 {
     struct store_row row;
 
-    return store_view_by_id(view, id, &row) == ASSAY_OK
+    return store_readable_by_id(view, id, &row) == ASSAY_OK
                ? assay_id_type_of_kind(row.record.payload.kind)
                : ASSAY_ID_RECORD;
 }
@@ -432,4 +433,27 @@ void web_record_put_whole(struct fmt_doc *doc, json_t *object,
                 said(doc, record, record->payload.grant, web_fields_of_grant));
     fmt_doc_put(doc, object, "body",
                 said(doc, record, record->body, web_fields_of_body));
+}
+
+enum assay_err web_record_add_whole(struct fmt_doc *doc, json_t *list,
+                                    struct store_view *view,
+                                    struct store_row *row)
+{
+    struct store_fence fence = store_fence_begin(view);
+    const bool had_failed = doc->has_failed;
+    json_t *object = fmt_doc_object(doc);
+    struct store_item item;
+    enum assay_err err = store_item_fill(view, row, false, &item);
+
+    if (err == ASSAY_OK) {
+        web_record_put_whole(doc, object, view, &item);
+    }
+    err = assay_allow_not_found(store_fence_end(&fence, err));
+    if (fence.unreadable_lsn != 0) {
+        doc->has_failed = had_failed;
+    } else if (err == ASSAY_OK) {
+        fmt_doc_add(doc, list, json_incref(object));
+    }
+    json_decref(object);
+    return err;
 }

@@ -21,6 +21,13 @@ void web_record_put_whole(struct fmt_doc *doc, json_t *object,
                           struct store_view *view,
                           const struct store_item *item);
 
+/* Adds a whole record to list, unless its state depends on a record with a
+ * damaged envelope. The view's errors. */
+ASSAY_MUST_CHECK
+enum assay_err web_record_add_whole(struct fmt_doc *doc, json_t *list,
+                                    struct store_view *view,
+                                    struct store_row *row);
+
 /* Puts word and rests_on, which are null unless the record is a verdict. */
 void web_record_stream_verdict(struct fmt_stream *out,
                                const struct store_item *item);

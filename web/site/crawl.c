@@ -169,10 +169,6 @@ static void write_group(struct web_crawl *job, struct group *group)
 {
     enum assay_err err = ASSAY_OK;
 
-    if (group->visit.room != NULL &&
-        web_visit_damaged(&group->visit)->count > 0) {
-        job->has_met_damage = true;
-    }
     web_visit_end(&group->visit);
     assay_buffer_clear(&group->inputs.list);
     for (size_t i = 0; i < group->count; i++) {
@@ -301,6 +297,10 @@ static void renew_group(struct crawl *crawl, struct web_path *first)
         reach(crawl, finding->path->links);
         join_claims_files(crawl, &group, finding->path);
         (void)pthread_cond_broadcast(&crawl->has_changed);
+    }
+    if (group.visit.room != NULL) {
+        store_damaged_merge(&crawl->job->damaged,
+                            web_visit_damaged(&group.visit));
     }
     (void)pthread_mutex_unlock(&crawl->lock);
     write_group(crawl->job, &group);

@@ -10,8 +10,7 @@
 #include "../request.h"
 #include "../room/room.h"
 #include "paths.h"
-
-#include <stdatomic.h>
+#include "store/damaged.h"
 
 /* Takes one file, on any thread. */
 typedef enum assay_err (*web_crawl_fn)(void *context, struct web_path *path,
@@ -26,7 +25,7 @@ struct web_crawl {
     web_crawl_fn take;
     void *context;
     bool is_cut; /* In and out: unchecked paths are left for later. */
-    atomic_bool has_met_damage; /* Something was left out for it. */
+    struct store_damaged damaged; /* What the answers have met. */
 };
 
 /* Marks the paths that links reach, and adds new ones. Answers those that are

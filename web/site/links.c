@@ -8,6 +8,7 @@
 #include "paths.h"
 #include "protocol/reading/ascii.h"
 #include "store/chain/wordings.h"
+#include "store/damaged.h"
 #include "store/desk/stale_causes.h"
 #include "store/public/cover.h"
 #include "system/array.h"
@@ -213,7 +214,10 @@ enum assay_err web_links_add_wordless(struct web_links *links)
     while (err == ASSAY_OK &&
            (err = store_takedown_next(visit.visibility->view, NULL,
                                       &takedown)) == ASSAY_OK) {
-        err = add_kept_wordings(links, visit.visibility, &takedown.on);
+        struct store_fence fence = store_fence_begin(visit.view);
+
+        err = assay_allow_not_found(store_fence_end(
+            &fence, add_kept_wordings(links, visit.visibility, &takedown.on)));
     }
     if (err == ASSAY_E_NOT_FOUND) {
         err = add_kept_fallen(links, visit.visibility);

@@ -9,6 +9,7 @@
 #include "protocol/key.h"
 #include "search/index/maintenance.h"
 #include "store/memo.h"
+#include "store/reads.h"
 #include "store/teams/own_teams_cache.h"
 #include "store/watch.h"
 #include "system/array.h"
@@ -359,7 +360,9 @@ enum assay_err web_update_run(struct web_update *update)
         if (err == ASSAY_OK && run.is_disk_full) {
             err = ASSAY_E_FULL;
         }
-        if (err == ASSAY_OK && run.crawl.has_met_damage) {
+        if (err == ASSAY_OK && run.crawl.damaged.count > 0) {
+            update->has_met_damage = true;
+            store_reads_note_damaged(&run.crawl.damaged);
             err = ASSAY_E_CORRUPT;
         }
         if (err == ASSAY_E_REMOTE) {

@@ -17,6 +17,7 @@ struct web_update {
     /* Told how many files were made, on any thread but by one at a time. */
     const struct store_watch *watch;
     /* Out: */
+    bool has_met_damage; /* All else is written; see store/reads.h. */
     size_t written_count;
     size_t unchanged_count;
     size_t removed_count;

@@ -26,8 +26,13 @@ DAMAGE = {
     "correction's envelope": ("The payroll says less.", True, True),
     "first wording": ("The keeper earns 5 million.", False, True),
     "first wording's envelope": ("The keeper earns 5 million.", True, True),
+    "partner's verdict": ("Our own count differs.", False, True),
     "profile": ("Call 555-1111", False, False),
 }
+# These cost no check, and not every list meets them.
+DOWN, REASON = "The pilot drinks.", "A court has ordered it."
+BYSTANDERS = [(REASON, False), (DOWN, False), (DOWN, True), ("Not ready yet.", False),
+              ("Not ready yet.", True)]
 
 # Each has the sound check, and the damaged one while that is sound.
 PATHS = ["", "list/", "checks/", "corrections/", "search/?q=harbour", "search/?topic=harbour",
@@ -41,8 +46,9 @@ COMMANDS = [["search", "harbour"], ["list", "claims", "--sort=newest"], ["inbox"
 FILES = ["index.html", "list/index.html", "corrections/index.html", "feed.atom",
          "api/v1/teams/{team}/feed.json"]
 # These only have to go on. Some list records, and keep the check's sound ones.
-OTHER_PATHS = ["api/v1/changes?limit=200", "sitemap-1.xml", "teams/", "api/v1/teams.json",
-                "search/?q=They+say+that+the+keeper+earns+many+million+each+year"]
+OTHER_PATHS = ["api/v1/changes?limit=200&takedowns=0", "sitemap-1.xml", "teams/",
+               "api/v1/teams.json",
+               "search/?q=They+say+that+the+keeper+earns+many+million+each+year"]
 OTHER_COMMANDS = [["list", "claims"], ["list", "verdicts"], ["list", "sources"], ["log"],
                    ["--json", "log"], ["list", "waiting"], ["stats"],
                    ["similar", "The pier is long, and the keeper earns 50 million."]]
@@ -67,6 +73,17 @@ def harbour_desk(folder):
                        "Payroll of the harbour", "The payroll says less.")
     desk.run("link", victim, "repeats", sound)
     quoted_claim(desk, "The ferry is late.")
+    partner = new_desk(folder, "partner")
+    partner.run("import", desk.export())
+    partner.add_verdict(victim, "false", "Our own count differs.")
+    desk.run("import", partner.export())
+    desk.trust(partner.team)
+    down = desk.add_claim(DOWN, "--topic=harbour")
+    desk.add_verdict(down, "true", "So they say.")
+    desk.run("takedown", down, "--reason", REASON)
+    desk.run("team", "profile", "--hold=yes")
+    draft = desk.add_claim("The tunnel leaks.")
+    desk.add_verdict(draft, "false", "Not ready yet.")
     desk.run("backup", desk.folder / "compact")
     os.replace(desk.folder / "compact", database(desk))
     (desk.path / "db/lock.mdb").unlink()
@@ -74,11 +91,14 @@ def harbour_desk(folder):
 
 
 def flip_bit(desk, words, is_in_envelope):
-    """Returns the words as they then read."""
-    envelope, body = next(each for each in records(desk) if words.encode() in (each[1] or b""))
+    """Returns the words as they then read. A takedown has none; it comes before the note that has
+    its reason."""
+    held = records(desk, "--unpublished")
+    index = next(n for n, each in enumerate(held) if words.encode() in (each[1] or b""))
+    envelope, body = held[index - (words == REASON)]
     data = bytearray(database(desk).read_bytes())
     at = data.index(envelope + body)
-    data[at if is_in_envelope else at + len(envelope) + body.index(words.encode())] ^= 1
+    data[at if is_in_envelope else at + len(envelope) + max(body.find(words.encode()), 0)] ^= 1
     database(desk).write_bytes(data)
     return chr(ord(words[0]) ^ 1) + words[1:]
 
@@ -111,7 +131,7 @@ def try_node(node, ids, is_lost, altered):
     faults = []
     for path in PATHS + OTHER_PATHS:
         status, text = fetch(node, path.format(**ids))
-        if status != 200 or altered in text:
+        if status != 200 or altered in text or DOWN in text:
             faults.append(f"{path}: {status}, or altered words")
         elif path in PATHS:
             faults += judge(path, text, is_lost, altered)
@@ -161,7 +181,8 @@ def lists_leave_out_only_the_damaged_check(folder, start):
         desk.run(*write_site)
         altered = flip_bit(desk, words, is_in_envelope)
         found = try_commands(desk, is_lost, altered)
-        desk.refuses("damaged", *write_site, "--full")
+        desk.refuses("may leave out", *write_site, "--full")
+        same((kind, desk.said.count("is damaged"), "  record " in desk.said), (kind, 1, True))
         found += try_site(site, ids, is_lost, altered)
         node = start(desk, "--http", "127.0.0.1:0")
         found += try_node(node, ids, is_lost, altered)
@@ -188,6 +209,48 @@ def the_index_is_made_beside_damage(folder, start):
         check(SOUND in desk.run("search", "harbour", code=4), kind)
 
 
+def takedowns_and_drafts_cost_no_check(folder, start):
+    sound, ids = harbour_desk(folder)
+    faults = []
+    for number, (words, is_in_envelope) in enumerate(BYSTANDERS):
+        desk, site = sound.copy("work"), sound.folder / f"site{number}"
+        altered = flip_bit(desk, words, is_in_envelope)
+        found = try_commands(desk, False, altered)
+        check(SOUND in desk.attempt("similar", "The pier is long.").stdout, desk.said)
+        desk.attempt("site", site, "--url", URL)
+        found += try_site(site, ids, False, altered) + list(found_in(site, [DOWN]))
+        node = start(desk, "--http", "127.0.0.1:0")
+        found += try_node(node, ids, False, altered)
+        node.end()
+        faults += [f"{words} {is_in_envelope}: {fault}" for fault in found]
+    check(not faults, "\n".join(faults))
+
+
+def changes_keep_the_records_after_a_damaged_envelope(folder, start):
+    sound, _ = harbour_desk(folder)
+    for words in "It is short.", REASON:
+        desk = sound.copy("work")
+        flip_bit(desk, words, True)
+        node = start(desk, "--http", "127.0.0.1:0")
+        changes = fetch(node, "api/v1/changes?limit=200")[1]
+        for text in changes, desk.run("--json", "log", code=4):
+            check("The keeper earns 5 million." in text, text)
+        check(DOWN not in changes + fetch(node, "")[1], "it is no longer taken down")
+        node.end()
+
+
+def messages_name_what_is_damaged(folder, _):
+    desk, ids = harbour_desk(folder)
+    other, corrected = desk.copy("other"), desk.copy("corrected")
+    flip_bit(desk, "Our own count differs.", False)
+    desk.refuses(f"on {ids['victim'][:14]}", "export", "--csv")
+    flip_bit(corrected, "The payroll says less.", False)
+    check("keeper earns 50" in corrected.run("list", "claims"), "the list is not complete")
+    flip_bit(other, "Not ready yet.", False)
+    waiting = other.run("list", "waiting", code=4)
+    check("has a damaged verdict" in waiting and "assay publish" not in waiting, waiting)
+
+
 def a_damaged_saved_file_costs_no_check(folder, start):
     desk, ids = harbour_desk(folder)
     page = desk.path / pages_of(desk)[0]
@@ -200,4 +263,5 @@ def a_damaged_saved_file_costs_no_check(folder, start):
 
 
 main([lists_leave_out_only_the_damaged_check, the_index_is_made_beside_damage,
-      a_damaged_saved_file_costs_no_check])
+      takedowns_and_drafts_cost_no_check, changes_keep_the_records_after_a_damaged_envelope,
+      messages_name_what_is_damaged, a_damaged_saved_file_costs_no_check])

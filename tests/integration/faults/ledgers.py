@@ -29,9 +29,9 @@ def database(ledger):
     return Path(ledger, "db", "data.mdb")
 
 
-def records(ledger):
+def records(ledger, *options):
     """The envelope and the body of each record, in the order of arrival."""
-    data = Path(ledger.export("export", "--all")).read_bytes()
+    data = Path(ledger.export("export", "--all", *options)).read_bytes()
     stream, items = io.BytesIO(data), []
     while stream.tell() < len(data):
         items.append(cbor2.load(stream))
