@@ -6,6 +6,7 @@
 #include "formats/image/container.h"
 #include "formats/media/convert.h"
 #include "formats/media/ffmpeg.h"
+#include "formats/media/kinds.h"
 #include "formats/media/position.h"
 #include "protocol/check.h"
 #include "protocol/reading/ascii.h"
@@ -21,6 +22,7 @@
 struct trouble {
     enum assay_err err;
     struct fmt_media_errors errors;
+    bool is_no_recording; /* Both ffprobe and its first bytes say so. */
 };
 
 struct explanation {
@@ -50,6 +52,8 @@ examine_recording(const struct cli_place_file *file, struct trouble *trouble)
         fmt_media_probe_with_errors(fd, &facts, &trouble->errors));
     if (trouble->err != ASSAY_OK) {
         facts.has_position = fmt_media_has_position(fd);
+        trouble->is_no_recording = trouble->err == ASSAY_E_MALFORMED &&
+                                   fmt_media_sniff_file(fd) == NULL;
     }
     system_files_close(fd);
     return facts;
@@ -302,7 +306,7 @@ static enum cli_exit go_unexamined(const struct cli_place_file *file,
     if (is_shown && facts->has_position) {
         return go_without_copy(file, place, facts, trouble);
     }
-    if (is_shown && !is_a_lack(trouble->err)) {
+    if (is_shown && !is_a_lack(trouble->err) && !trouble->is_no_recording) {
         return refuse(file, "the recording could not be examined for metadata",
                       trouble);
     }

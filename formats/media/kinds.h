@@ -10,7 +10,7 @@
 /* How many first bytes tell the kind. */
 #define FMT_MEDIA_HEAD_SIZE 1024
 
-enum fmt_container {
+enum fmt_media_container {
     FMT_CONTAINER_OTHER,
     FMT_CONTAINER_MP4,
     FMT_CONTAINER_MATROSKA,
@@ -23,7 +23,7 @@ struct fmt_media_kind {
     const char *extension; /* Without the dot. */
     bool is_video;
     bool is_playable; /* Browsers know the container. */
-    enum fmt_container container;
+    enum fmt_media_container container;
 };
 
 /* Each gives a static kind, or NULL. */
