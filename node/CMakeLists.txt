@@ -9,7 +9,7 @@ target_link_libraries(assay_node
   PRIVATE PkgConfig::INIH PkgConfig::MICROHTTPD PkgConfig::OPENSSL
     "${ASSAY_WSLAY}"
   PUBLIC assay_web PkgConfig::UV)
-set_source_files_properties(http/connections.c net/lookup_helper.c
+set_source_files_properties(http/connections.c
   PROPERTIES COMPILE_DEFINITIONS _GNU_SOURCE)
 
 add_executable(assayd main.c)

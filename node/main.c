@@ -3,7 +3,6 @@
 #include "node.h"
 
 #include "config/environment.h"
-#include "net/lookup_helper.h"
 #include "process/memory.h"
 #include "protocol/key.h"
 #include "store/guard.h"
@@ -78,9 +77,6 @@ int main(int argc, char **argv)
 {
     struct node_options options;
 
-    if (argc == 1 && strcmp(argv[0], NODE_LOOKUP_HELPER) == 0) {
-        return node_lookup_helper_main();
-    }
     size_pool();
     node_memory_keep_freed();
     (void)signal(SIGPIPE, SIG_IGN);

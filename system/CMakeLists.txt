@@ -13,7 +13,7 @@ endif()
 
 add_library(assay_system STATIC
   confinement.c environment.c failure.c helper.c http.c launcher.c library.c
-  process.c program.c proxy.c reason.c sandbox.c smtp.c)
+  lookup_helper.c process.c program.c proxy.c reason.c sandbox.c smtp.c)
 if(ASSAY_HAS_CURL)
   target_sources(assay_system PRIVATE http_transfer.c libcurl.c)
 endif()

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "lookup_helper.h"
 
+#include "confinement.h"
+#include "files.h"
+#include "process.h"
 #include "protocol/check.h"
-#include "system/confinement.h"
-#include "system/files.h"
-#include "system/process.h"
 
 #include <dlfcn.h>
 #include <errno.h>
@@ -22,6 +22,8 @@
 /* The helper's exit codes. */
 enum outcome { FOUND = 0, NO_SUCH_NAME = 2, NO_ANSWER = 3 };
 
+const char system_lookup_helper[] = "assay-lookup";
+
 static int ask_library(const char *host, const char *port,
                        const struct addrinfo *hints, struct addrinfo **list_out)
 {
@@ -34,7 +36,7 @@ static int ask_library(const char *host, const char *port,
     return ask(host, port, hints, list_out);
 }
 
-int node_lookup_helper_main(void)
+static enum outcome print_addresses(void)
 {
     const struct addrinfo hints = {.ai_socktype = SOCK_STREAM};
     struct system_confinement confinement = system_confinement_probe();
@@ -57,7 +59,14 @@ int node_lookup_helper_main(void)
         }
     }
     freeaddrinfo(list);
-    return FOUND;
+    return fflush(stdout) == 0 ? FOUND : NO_ANSWER;
+}
+
+__attribute__((constructor)) static void serve_if_helper(int argc, char **argv)
+{
+    if (argc == 1 && strcmp(argv[0], system_lookup_helper) == 0) {
+        _exit((int)print_addresses());
+    }
 }
 
 static bool is_resolver_out_of_reach(void)
@@ -72,7 +81,7 @@ static bool is_resolver_out_of_reach(void)
 /* False if no helper has run. The output ends with a NUL. */
 static bool run_helper(const char *host, struct system_output *result)
 {
-    const char *const argv[] = {NODE_LOOKUP_HELPER, NULL};
+    const char *const argv[] = {system_lookup_helper, NULL};
     const int input = memfd_create("name", MFD_CLOEXEC);
     const struct system_process helper = {.kind = SYSTEM_CHILD_SELF,
                                           .argv = argv,
