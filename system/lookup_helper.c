@@ -10,7 +10,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <netdb.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <sys/mman.h>
 #include <unistd.h>
@@ -36,36 +35,53 @@ static int ask_library(const char *host, const char *port,
     return ask(host, port, hints, list_out);
 }
 
-static enum outcome print_addresses(void)
+static enum outcome write_addresses(const struct addrinfo *list)
+{
+    struct assay_buffer lines = {0};
+    char text[NI_MAXHOST];
+
+    for (const struct addrinfo *at = list; at != NULL; at = at->ai_next) {
+        if (getnameinfo(at->ai_addr, at->ai_addrlen, text, sizeof(text), NULL,
+                        0, NI_NUMERICHOST) == 0) {
+            assay_buffer_add(&lines, assay_bytes_of(text));
+            assay_buffer_add_byte(&lines, '\n');
+        }
+    }
+    const bool is_written =
+        !lines.has_failed &&
+        system_files_write(STDOUT_FILENO, assay_buffer_bytes(&lines)) ==
+            ASSAY_OK;
+
+    assay_buffer_clear(&lines);
+    return is_written ? FOUND : NO_ANSWER;
+}
+
+static enum outcome serve(void)
 {
     const struct addrinfo hints = {.ai_socktype = SOCK_STREAM};
     struct system_confinement confinement = system_confinement_probe();
     struct addrinfo *list = NULL;
-    char text[NI_MAXHOST];
+    char host[NI_MAXHOST] = "";
 
     system_confinement_enter(NULL, 0, &confinement);
-    if (fgets(text, sizeof(text), stdin) == NULL) {
+    if (read(STDIN_FILENO, host, sizeof(host) - 1) <= 0) {
         return NO_SUCH_NAME;
     }
-    const int code = ask_library(text, NULL, &hints, &list);
+    const int code = ask_library(host, NULL, &hints, &list);
 
     if (code != 0) {
         return code == EAI_AGAIN ? NO_ANSWER : NO_SUCH_NAME;
     }
-    for (const struct addrinfo *at = list; at != NULL; at = at->ai_next) {
-        if (getnameinfo(at->ai_addr, at->ai_addrlen, text, sizeof(text), NULL,
-                        0, NI_NUMERICHOST) == 0) {
-            (void)puts(text);
-        }
-    }
+    const enum outcome outcome = write_addresses(list);
+
     freeaddrinfo(list);
-    return fflush(stdout) == 0 ? FOUND : NO_ANSWER;
+    return outcome;
 }
 
 __attribute__((constructor)) static void serve_if_helper(int argc, char **argv)
 {
     if (argc == 1 && strcmp(argv[0], system_lookup_helper) == 0) {
-        _exit((int)print_addresses());
+        _exit((int)serve());
     }
 }
 
@@ -95,8 +111,7 @@ static bool run_helper(const char *host, struct system_output *result)
         system_process_run(helper, limits, result) == ASSAY_OK;
 
     system_files_close(input);
-    assay_buffer_add(&result->output,
-                     (struct assay_bytes){(const uint8_t *)"", 1});
+    assay_buffer_add_byte(&result->output, 0);
     return has_run && !result->output.has_failed;
 }
 
