@@ -147,6 +147,10 @@ enum assay_err store_row_get(struct store_view *view, uint64_t lsn,
         prefetch(val);
         err = store_row_read((struct assay_bytes){val.mv_data, val.mv_size},
                              row_out);
+        /* A look-up that fails is no damage of this record. */
+        if (err == ASSAY_E_CORRUPT) {
+            store_damaged_note_unreadable(view, lsn);
+        }
     }
     return store_reads_note(view, err);
 }

@@ -66,13 +66,12 @@ static enum assay_err load_row(struct store_view *view, uint64_t lsn,
     struct store_raw_row raw;
     enum assay_err err = store_row_get(view, lsn, &raw);
 
-    if (err == ASSAY_OK) {
-        err = parse_row(view, &raw, id, &row_out->record);
-    }
-    if (err == ASSAY_E_CORRUPT) {
-        store_damaged_note_unreadable(view, lsn);
-    }
     if (err != ASSAY_OK) {
+        return err;
+    }
+    err = parse_row(view, &raw, id, &row_out->record);
+    if (err != ASSAY_OK) {
+        store_damaged_note_unreadable(view, lsn);
         return err;
     }
     row_out->lsn = lsn;

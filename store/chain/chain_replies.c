@@ -224,7 +224,7 @@ static enum assay_err fill_link(struct store_chain_walk *walk,
         other = assay_record_about(&row->record, ASSAY_REL_ON);
     }
     err = keep_other(walk, other, &link->other);
-    if (err == ASSAY_OK) {
+    if (err == ASSAY_OK && link->other.row != NULL) {
         link->other_text = claim_text(&link->other);
     }
     return err;
