@@ -380,10 +380,13 @@ enum assay_err system_launcher_start(const struct system_launcher_rules *rules)
 void system_launcher_stop(void)
 {
     (void)system_process_stop(launcher.pid, SIGKILL);
+    /* Nobody waits for a thread that looks up a name, so one may still ask. */
+    (void)pthread_mutex_lock(&launcher.lock);
     system_files_close(launcher.socket);
     launcher.pid = -1;
     launcher.socket = -1;
     system_process_delegate(NULL);
+    (void)pthread_mutex_unlock(&launcher.lock);
 }
 
 bool system_launcher_is_lost(void)
