@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * date_words.h - the words of dates, in the languages that
- * docs/fact-checkers/limits.md lists. Words are in lower case and NFC. Names
+ * docs/reference/formats.md lists. Words are in lower case and NFC. Names
  * may be cut to three letters.
  */
 #ifndef ASSAY_FORMATS_INPUT_DATE_WORDS_H

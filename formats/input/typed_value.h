@@ -2,7 +2,7 @@
 /*
  * typed_value.h - turns a value as a person gives it into the strict form of
  * records. Options and manifests both come through here;
- * docs/fact-checkers/limits.md has the rules.
+ * docs/reference/formats.md has the rules.
  */
 #ifndef ASSAY_FORMATS_INPUT_TYPED_VALUE_H
 #define ASSAY_FORMATS_INPUT_TYPED_VALUE_H

@@ -98,7 +98,7 @@ def wrong_settings(page, text):
                 if key not in SETTINGS.get(section, ()))
 
     keys = set(re.findall(r"`([a-z-]+)`\s+in\s+`assayd.conf`", text))
-    if page.parent.name == "operators":
+    if page.parent.name == "operators" or page.stem in ("settings", "upgrading"):
         keys.update(re.findall(r"`([a-z-]+) =", text))
         # In prose, a word with a hyphen is a key; tables have log events, too.
         prose = re.sub(r"^\|.*", "", text, flags=re.M)
@@ -107,7 +107,7 @@ def wrong_settings(page, text):
 
 
 def is_for_users(page):
-    return page.parent.name in ("fact-checkers", "operators")
+    return page.parent.name in ("fact-checkers", "operators", "reference")
 
 
 def wrong_pages():

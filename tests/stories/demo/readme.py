@@ -6,20 +6,9 @@ import re
 import subprocess
 
 from driver import ASSAY, ASSAYD, SOURCE, TIMEOUT_S, check, main, same, terminal
+from driver.guide import is_shown
 
 EXAMPLE = re.compile(r"^    \$ (.*)\n((?:(?:    (?!\$ ).*)?\n)*)", re.M)
-SHORT_ID = re.compile(r"\b([a-z]+1)[a-z0-9]{8,}")
-DAY = re.compile(r"\b\d\d? [A-Z][a-z]+ \d{4}\b")
-PROGRESS = re.compile(r".*\r")
-
-
-def plain(text):
-    return DAY.sub("DAY", SHORT_ID.sub(r"\1", PROGRESS.sub("", text))).strip("\n") + "\n"
-
-
-def pattern_of(shown):
-    lines = [line.removeprefix("    ") for line in plain(shown).splitlines()]
-    return "".join(r"(?:.*\n)*?" if line == "..." else re.escape(line) + "\n" for line in lines)
 
 
 def run_demo(folder, home):
@@ -45,7 +34,7 @@ def the_examples_work_as_typed(folder, _):
         code, seen = terminal.run(["sh", "-ec", f'cd "$0"\n{line}\n{command}', clone],
                                   HOME=home, TMPDIR=str(folder), LC_ALL="C.UTF-8", NO_COLOR="1")
         check(code == expected_code, f"{command}: {seen}")
-        return plain(seen)
+        return seen
 
     examples = EXAMPLE.findall((SOURCE / "README.md").read_text())
     same(len(examples), 7)
@@ -53,7 +42,7 @@ def the_examples_work_as_typed(folder, _):
           "no chain with a quote is shown whole")
     for command, shown in examples:
         seen = typed(command, int("✗" in shown))
-        check(re.fullmatch(pattern_of(shown), seen), f"{command} prints:\n{seen}")
+        check(is_shown(seen, re.sub(r"(?m)^    ", "", shown)), f"{command} prints:\n{seen}")
 
     opened = typed(examples[0][0] + " --brief | sed -n 's/^Open.*: //p' | sh")
     check("/capture.txt" in opened, opened)
