@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The browser has no code that plans an import. So the node runs `assay imports
+ * prepare`, which writes the import in a batch that it throws away, and keeps
+ * the records without signatures (store/transfer/unsigned_write.h).
+ */
 #include "prepared.h"
 
 #include "captures.h"

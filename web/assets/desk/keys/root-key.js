@@ -3,7 +3,16 @@
 // The root key and the spare key. The recovery file has the root key under the
 // recovery code, and the spare key under the emergency code. A thief of the
 // file and the daily code therefore can't replace the root key.
-// docs/engineers/architecture.md has the format.
+// Both codes have 120 random bits and can't be guessed, so a cheap key
+// derivation is enough: one pass of Argon2id over 1 MiB. The file is JSON:
+//
+//   {"format": "assay-recovery/1", "desk": "Harbor Desk",
+//    "keepers": [{"name": "Ann Lee", "key_file": "..."}, ...],
+//    "spare_key_file": "..."}
+//
+// Each key file is in base64, with its code as its passphrase. The spare key's
+// is optional. Released versions of the app require two keepers, so a file for
+// one person has the same entry twice.
 import { fromBase64, toBase64, toUtf8 } from "../../verify/bytes.js";
 import {
   keyName, makeKey, openKey, publicKeyIn, sealSeed, withSeed,
