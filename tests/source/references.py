@@ -13,6 +13,10 @@ PAGES = [*SOURCE.glob("*.md"), *SOURCE.glob("docs/**/*.md")]
 FOLDERS = [path.name for path in SOURCE.iterdir()
            if path.is_dir() and path.name not in ("build", ".git")]
 
+# The help and the messages of released programs send people there.
+RELEASED_PAGES = ["docs/manifest.md", "docs/engineers/manifest.md", "docs/engineers/json.md",
+                  "docs/engineers/desk-api.md", "docs/engineers/store.md"]
+
 
 def output(*command):
     return subprocess.check_output(command, text=True)
@@ -120,7 +124,7 @@ def wrong_pages():
 
 def main():
     os.chdir(SOURCE)
-    wrong = wrong_pages()
+    wrong = wrong_pages() + [page for page in RELEASED_PAGES if not os.path.exists(page)]
     for find, mistake in [(wrong_links, "[a](site.md#none)"),
                           (wrong_files, "`cli/none.c`"),
                           (wrong_commands, "`assay team none`"),
