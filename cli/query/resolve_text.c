@@ -3,6 +3,13 @@
  * The search proposes claims, and each gets a fit. Only those with the best fit
  * remain; a claim is chosen if it alone does. The order of the hits never
  * decides. For a reader, a claim that conflicts with the words is only listed.
+ *
+ * A claim's whole text is preferred to longer claims that contain it, provided
+ * that its desk is counted. Commands that only read also prefer a claim to its
+ * own parts, and name the words that it lacks. show, export and verify name
+ * claims as chain does. But verify takes its argument for a file if it is a
+ * single word, has a dot or a slash, or has words that don't all occur in one
+ * claim.
  */
 #include "resolve_text.h"
 

@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * In a team that keeps no drafts, the question comes when the file is captured.
+ * Otherwise it comes with the first claim or source that names the file. A web
+ * archive gets one question for all its pages.
+ */
 #include "file_question.h"
 
 #include "../interrupt.h"

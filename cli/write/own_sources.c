@@ -1,4 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The sources that --cite-all cites include colleagues' drafts, but no hidden,
+ * taken-down or retracted sources, and no discarded changes to a source.
+ */
 #include "own_sources.h"
 
 #include "../report.h"

@@ -1,5 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Hides a record from the ledger's rooms, and shows it again. */
+/*
+ * Hides a record from the ledger's rooms, and shows it again.
+ *
+ * Hiding a desk's newest wording hides its earlier ones, too, since a replaced
+ * wording may have had a name. A version that was hidden by itself needs its
+ * own undoing.
+ */
 #include "orders.h"
 
 #include "../fact_check/parts.h"

@@ -1,4 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A desk has a change if its server has sent the change back. It lacks the
+ * change by its own answer, or, if its node can't be reached, as far as this
+ * node knows. It is unknown if it has not answered or can't be asked. Each node
+ * asks for itself, so a server may know more than a laptop. The node asks less
+ * and less often, and stops after a week; assay sync makes it ask at once.
+ */
 #include "report.h"
 
 #include "../chain/wordings.h"

@@ -1,4 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Orders to hide or erase, and the closing of a report, are not signed. So the
+ * desk's other nodes accept them only from a node that the root key or a
+ * current editor has added. On a checker's laptop they affect only that laptop,
+ * until an editor adds it: the other nodes then carry out its earlier orders,
+ * too.
+ */
 #include "node_rights.h"
 
 #include "protocol/rules/holding.h"

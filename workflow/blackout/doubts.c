@@ -1,5 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Tells where a black-out may not do what was meant. */
+/*
+ * Tells where a black-out may not do what was meant.
+ *
+ * For words of five or more letters, a black-out warns of longer forms that
+ * stay readable, such as #FindAnnLee.
+ */
 #include "parts.h"
 
 #include "formats/quote/phrases.h"

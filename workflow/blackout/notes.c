@@ -1,4 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The desk keeps a hash of blacked-out words, so that it can warn of them
+ * later. A member could use that hash to test a guess at the words.
+ */
 #include "notes.h"
 
 #include "formats/quote/phrases.h"

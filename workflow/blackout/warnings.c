@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Commands warn of a picture, shown or not, only if its text was read before:
+ * by the desk app, a running node or assay similar. Of an import, only the
+ * first 2,000 records are examined.
+ */
 #include "warnings.h"
 
 #include "../publish/articles.h"

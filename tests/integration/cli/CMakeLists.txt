@@ -13,8 +13,6 @@ assay_script_test(NAME cli_forks
 assay_script_test(NAME cli_from_file
   COMMAND "${ASSAY_PYTHON3}" cli_from_file.py)
 assay_script_test(NAME cli_guesses COMMAND "${ASSAY_PYTHON3}" cli_guesses.py)
-assay_script_test(NAME cli_guide
-  COMMAND "${ASSAY_PYTHON3}" cli_guide.py TIMEOUT 300)
 assay_script_test(NAME cli_host_setup
   COMMAND "${ASSAY_PYTHON3}" cli_host_setup.py)
 assay_script_test(NAME cli_hostile

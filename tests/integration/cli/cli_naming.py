@@ -2,11 +2,21 @@
 """A claim is named by what people have. Commands that sign never guess."""
 import urllib.parse
 
-from driver import Ledger, check, main, new_desk, same, web
-from integration.cli.cli_guide import load_the_sample
+from driver import SOURCE, Ledger, check, main, new_desk, new_ledger, same, web
 
 PRIVATE = "--allow-private"
 RATE = ("--rating=false", "--rationale=See the gazette.")
+
+
+def load_the_sample(folder):
+    """Loads the sample thread; returns its ledger and the ids by their keys."""
+    ledger = new_ledger(folder, "sample")
+    for desk in ("Harbor", "Inland"):
+        ledger.run("key", "new", "--name", desk, stdin="")
+        ledger.run("team", "found", "--name",
+                   f"{desk} Desk (sample)", "--as", desk)
+    loaded = ledger.run("load", SOURCE / "samples/rare-earths-thread/manifest.json")
+    return ledger, dict(map(str.split, loaded.splitlines()))
 
 
 def named(ledger, text):

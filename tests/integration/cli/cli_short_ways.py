@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Follows the two recipes at the top of docs/fact-checkers/command-line.md.
+"""Follows the first check and the reading of a room in docs/fact-checkers/command-line.md.
 With --released, the room is one of a released version."""
 import json
 import pathlib
@@ -8,9 +8,10 @@ import shlex
 import sys
 
 from driver import RELEASED, SOURCE, Ledger, check, main, new_desk, same, until, web
-from integration.cli.cli_guide import COMMAND, PAGE
 from integration.cli.cli_naming import PRIVATE, add_quoted_check, shows_the_check
 
+COMMAND = re.compile(r"^    (?:\$ )?(assay (?:.*\\\n)*.*)$", re.M)
+PAGE = "<p>The new ferry will cut the crossing to 20 minutes.</p>\n"
 HTTP = "--http=127.0.0.1:0"
 OPEN = ("[network]", "allow = open", "open-at-room = yes")
 

@@ -2,6 +2,9 @@
 //
 // The text of an edited copy (records.md, 12.6): what is left of an original
 // once words are blacked out.
+//
+// A phone number is seven or more digits in a row, with spaces or dashes
+// between them.
 import { isCutAt } from "../../verify/cut.js";
 
 /** @import { Quote } from "./drafts.js" */

@@ -4,6 +4,9 @@
 // for the colleagues a little later. A draft names the verdicts that existed
 // when it was written, so it lapses once it has become a verdict. A form saves
 // only the fields that were changed in it, over the newest draft.
+//
+// If two people type in the same field, the later text is shown, and the
+// earlier versions have both.
 import { button } from "../page/controls.js";
 import { acts, fill, h } from "../page/dom.js";
 import { differing, pick, setValues, valuesOf } from "../page/form.js";

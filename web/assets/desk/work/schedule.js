@@ -2,6 +2,9 @@
 //
 // What a member can do about a scheduled publication. Only those who may
 // publish can cancel it. Its author can stop it by withdrawing the verdict.
+//
+// Stopping returns the author's text to the form. If an editor has edited that
+// text, only an editor can stop the publication.
 import { isLive } from "../core/wordings.js";
 import { FIRST, button, link, primary, textarea } from "../page/controls.js";
 import { ask } from "../page/dialog.js";

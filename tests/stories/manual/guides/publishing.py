@@ -1,0 +1,44 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Follows docs/fact-checkers/publishing.md, in a desk on two computers."""
+from driver import check, main, new_ledger, same, until
+from stories.manual.guides.people import TeamGuide
+
+
+def the_page_works(folder, start):
+    guide = TeamGuide("publishing", folder, start)
+    ann = guide.ledger()
+    for command in ('assay init --name "Harbor Desk"', "assay team profile --signoffs 1",
+                    "assayd --http ADDRESS &", "assay team invite --role checker"):
+        guide.type(command)
+    guide.type('assay team join LINK --name "Ben Ito" --allow-private', "ben")
+    (guide.folder / "reasons.md").write_text("It has **cracks**.\n", encoding="ascii")
+    guide.words["SCHEDULE"] = "record1..."
+
+    def waiting(*kinds):
+        return [ann.state(guide.ids[kind])["is_waiting"] for kind in kinds]
+
+    def the_draft_arrives():
+        until(lambda: "has cracks" in ann.attempt("show", guide.ids["verdict1"]).stdout,
+              "Ann has Ben's draft")
+        same(waiting("claim1", "verdict1"), [True, True])
+
+    def the_check_is_public():
+        same(waiting("claim1", "verdict1", "source1"), [False, False, False])
+
+    def name_a_server():
+        ann.run("desk", "remove", guide.node.id)  # Inviting Ben has added it.
+        guide.ids["node1"] = start(new_ledger(folder, "server")).ready()["node"][0]
+
+    def the_server_is_listed():
+        check(guide.ids["node1"] in ann.run("desk", "list"), "the server is no desk node")
+
+    guide.follow(
+        before={"Desk nodes": name_a_server},
+        after={"Writing the reasons": the_draft_arrives,
+               "Publish a check": the_check_is_public,
+               "Schedule a publication": lambda: same(waiting("claim1", "verdict1"), [True, True]),
+               "Desk nodes": the_server_is_listed})
+
+
+if __name__ == "__main__":
+    main([the_page_works])
