@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * proxy.h - which proxy a connection goes through. This is the one rule, for
- * the HTTP client and for nodes; docs/operators/connecting.md states it.
+ * the HTTP client and for nodes; docs/reference/settings.md states it.
  */
 #ifndef ASSAY_SYSTEM_PROXY_H
 #define ASSAY_SYSTEM_PROXY_H

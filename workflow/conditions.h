@@ -10,7 +10,7 @@
  *
  * A condition is *lasting* once it has outlived its kind's patience. Only then
  * does it disturb people. To add a kind, give it a row in conditions.c and in
- * docs/operators/operations.md.
+ * docs/reference/conditions.md.
  *
  * A memo carries the conditions' times over a restart. They are then only
  * *remembered*: nobody is shown them, but one that is set again gets its time

@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A rehearsal starts no node, asks no peer or bucket, and doesn't write to the
+ * repository. Of a restic repository, it also reads and checks all other
+ * backups. It removes its temporary folder, also after Ctrl-C.
+ */
 #include "rehearsal.h"
 
 #include "../interrupt.h"

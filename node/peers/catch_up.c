@@ -1,4 +1,67 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Until a restored node has caught up:
+ *
+ * - The room, the desk app and /health answer 503. In the first eight seconds,
+ *   requests wait instead.
+ * - Peers get no texts or files from the backup, and the node visits no watched
+ *   website.
+ * - "assay site" and imports of checks wait for the node. Other commands work,
+ *   so you can hide, erase and take down.
+ *
+ * If no node is running, "assay site", imports and "assay export" only warn
+ * that the ledger is behind, and "assay sync ADDRESS" sends the backup's texts
+ * and files without waiting. "assay resume" ends both the wait and the
+ * warnings; use it also for a ledger that has no running node.
+ *
+ * How long it waits for a peer or mirror that:
+ *
+ * - does not exist: not at all
+ * - is not connected: 5 seconds; up to 15 while a connection is being made
+ * - is only an ally, and no connection to it is being made: 5 seconds, or until
+ *   another ally is connected
+ * - is connected: until it has answered, but no longer than a minute without
+ *   new data, or 15 minutes in all
+ *
+ * A node that has peers but can't write to its own disk keeps answering 503.
+ *
+ * Which changes since the backup are recovered depends on who answers:
+ *
+ * - any peer: what was published, retracted and taken down; moves; partnerships
+ *   that an editor ended
+ * - a desk's other nodes: also its drafts, partners, and what was hidden or
+ *   erased
+ * - a mirror: the same as from a peer; also what was hidden, omitted or erased,
+ *   all ended partnerships, and whom you no longer host or trust. A mirror of
+ *   0.2.0 gives nothing back
+ *
+ * The node does not recover which teams you began to trust or host, which desks
+ * you closed, or which invitations were made. Repeat those changes yourself;
+ * "assay status" lists the teams that only a mirror hosts or trusts. If you
+ * have no mirror, or the desk has no other node, also repeat the changes that
+ * only such a node could have sent back.
+ *
+ * "assay status" then lists:
+ *
+ * - Nodes that could not be asked. The log lists them, too. The restored node
+ *   asks them when they connect. Until then, readers may see checks whose
+ *   removal only those nodes know of. The status also says if no node was asked
+ *   at all. In a large alliance, one member's answer stands for all, so the
+ *   others are not listed.
+ * - Teams whose hosting or trust differed on a mirror. The restored node stops
+ *   hosting or trusting a team if a mirror no longer does. That can be wrong if
+ *   the mirror was already out of date at the time of the backup. "assay host
+ *   open TEAM" and "assay trust add TEAM" bring the team back. If a mirror
+ *   connects only after the wait, the node lists these differences but does not
+ *   apply them.
+ * - Refused nodes. The status lists up to 32 nodes whose connections were
+ *   refused in the first day after the restore. The node does not know a
+ *   partner that a desk gained after the backup, and refuses it. Takedowns that
+ *   only this partner has are missing until the desks are partners again.
+ * - The condition backup-old. A restored node doesn't know of the backups that
+ *   were made before the restore. If its settings have a url or a backup
+ *   folder, it reports this condition until you make a new whole backup.
+ */
 #include "catch_up.h"
 
 #include "../process/clock.h"

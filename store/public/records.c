@@ -1,4 +1,33 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A record of a team that the room doesn't show appears in two cases only:
+ *
+ * - Another team, whose objections your room does show, has passed the record
+ *   on with "assay carry". A verdict that was passed on does not count in what
+ *   desks found.
+ * - It is a claim, a source or a saved page that a shown record uses.
+ *
+ * If such a team corrects a claim that the room shows, the claim's page and the
+ * lists say so. They don't give the new wording.
+ *
+ * You can hide any record, or a whole team. Everything that is said about the
+ * record is hidden with it: for a claim, its verdicts, sources, objections and
+ * saved pages. Hiding a correction does not bring back the verdict that it
+ * replaced. Hiding a saved page hides every capture of the same bytes.
+ *
+ * Each wording of a claim (each version of its text) is a separate record, and
+ * so is each joined claim. The command names these other records. --all hides
+ * every wording; you have to hide a joined claim separately.
+ *
+ * Wordings that are published after you hide or erase a claim are hidden, too,
+ * until you run --undo on one of them. The clock of whoever signed a wording
+ * decides whether it counts as later. An editor's takedown depends on no clock,
+ * and also holds in partners' rooms.
+ *
+ * A proof may still hold a hidden record's signed envelope, which has no words.
+ * Anybody can learn the ids of hidden and erased records, so that copies in
+ * other databases can be removed, too.
+ */
 #include "visibility.h"
 
 #include "../chain/links.h"

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * visibility.h - decides which records a reading room shows.
- * docs/operators/site.md has the rules. Pages ask through web/room/visit.h. Not
- * installed.
+ * records.c and docs/operators/site.md have the rules. Pages ask through
+ * web/room/visit.h. Not installed.
  */
 #ifndef ASSAY_STORE_PUBLIC_VISIBILITY_H
 #define ASSAY_STORE_PUBLIC_VISIBILITY_H

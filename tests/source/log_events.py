@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""docs/operators/operations.md explains every event that the node's log can
+"""docs/reference/conditions.md explains every event that the node's log can
 have, and no others."""
 import os
 import re
@@ -23,7 +23,7 @@ def read_node():
 
 def read_table():
     """The events of the page, from the first column of their table."""
-    path = os.path.join(SOURCE, "docs/operators/operations.md")
+    path = os.path.join(SOURCE, "docs/reference/conditions.md")
     with open(path, encoding="utf-8") as file:
         table = file.read().split("\n| event |")[1].split("\n\n")[0]
     return {event for line in table.splitlines()[2:]

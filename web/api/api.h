@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * api.h - the API and the feeds of the reading room (docs/operators/http.md).
+ * api.h - the API and the feeds of the reading room (docs/reference/api.md).
  */
 #ifndef ASSAY_WEB_API_API_H
 #define ASSAY_WEB_API_API_H

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * answer.h - finds the page for an address (docs/operators/site.md).
+ * answer.h - finds the page for an address (docs/reference/api.md).
  */
 #ifndef ASSAY_WEB_PAGES_ANSWER_H
 #define ASSAY_WEB_PAGES_ANSWER_H

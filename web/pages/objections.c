@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * An objection is headed "Response" if its team has the name of the claim's
+ * speaker. Under "The desk's answer", readers see the note that you give with
+ * "assay carry OBJECTION --note TEXT".
+ */
 #include "objections.h"
 
 #include "citations.h"

@@ -1,4 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * sitemap.xml leads to sitemap-1.xml and so on, each of which covers 4,096 of
+ * the ledger's records and lists the claims among them. The sitemaps list only
+ * the English pages, and each page names its versions in other languages.
+ * Drafts and hidden, erased or withdrawn claims are left out. "assay site"
+ * needs --url for them.
+ */
 #include "site_files.h"
 
 #include "../html/look.h"

@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A desk's texts about itself. Each is CommonMark like a verdict's reasons, but
+ * without pictures, and has up to 16,384 bytes. If the operator hides the
+ * record of a text, the room shows the text before it.
+ */
 #include "team_texts.h"
 
 #include "reasons.h"

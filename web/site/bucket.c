@@ -1,4 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * If the store fails after the first run, --follow says so and tries again
+ * every five seconds. Objects that you add yourself are left alone. Only --full
+ * notices that one of the room's objects was changed or deleted. The object
+ * .assay-bucket marks the folder as a room's. Let only one ledger write there:
+ * a run with another ledger replaces the whole room.
+ */
 #include "bucket.h"
 
 #include "protocol/key.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * moved.h - leads the old addresses of a desk that has moved, or of a server
- * that was renamed, to the new room. docs/operators/backup.md says which.
+ * that was renamed, to the new room. moved.c says which.
  */
 #ifndef ASSAY_WEB_SITE_MOVED_H
 #define ASSAY_WEB_SITE_MOVED_H

@@ -114,7 +114,7 @@ def set_up_the_server():
     assert "<script" in sh("curl -sSL http://desk.example/desk/")
     assert DRAFT in sh(f"{EDITOR} {link.split('=')[1]} '{DRAFT}'")
     assert not follow("server", "assay host setup desk.example --backup")
-    assert "Finished" in follow("server", "systemctl start")
+    assert "Finished" in follow("server", "systemctl start assay-backup\njournalctl")
     assert "assay-backup.timer" in sh("systemctl list-timers")
 
 
@@ -172,9 +172,12 @@ def connect_a_partner():
 
 def dress_and_translate_the_room():
     sh(f"base64 -d <<<{LOGO} >logo.png", "ann")
-    follow("site", "assay team profile", "ann")
+    follow("site", "assay team profile --site-name", "ann")
+    sh("echo 'We read the timetables.' >method.md", "ann")
+    follow("site", "assay team profile --about", "ann")
     follow("site", "assay site", "ann")
     assert all(holds(f"/home/ann/public/{tag}", "Harbor Facts") for tag in ("es", "ar"))
+    assert holds("/home/ann/public", "We read the timetables.")
     for tag, start in ("it", '{"language"'), ("es", '{"rating.mixed"'):
         append(LEDGER / f"languages/{tag}.json", block("site", start))
     sh(f"chown -R assay: {LEDGER}/languages; chmod -R go= {LEDGER}/languages\n"
@@ -184,18 +187,19 @@ def dress_and_translate_the_room():
 
 
 def choose_what_the_room_shows():
-    for start, is_shown in ("--reason", False), ("--undo", True), ("--r", False):
-        follow("site", f"assay hide claim1... {start}", claim=ids[HIDDEN])
+    hide = "--reason 'names a minor'"
+    for option, is_shown in (hide, False), ("--undo", True), (hide, False):
+        sh(f"assay hide {ids[HIDDEN]} {option}")
         assert (HIDDEN in get("list/")) == is_shown
     assert get(f"api/v1/captures/{ids['page']}/bytes") != PAGE
     follow("site", "assay room release", capture=ids["page"])
     follow("site", "install -d")
     assert [holds("/var/www/checks", text)
             for text in (PUBLIC, HIDDEN, DRAFT)] == [True, False, False]
-    until(lambda: PUBLIC in follow("http", "curl"), "the public claim")
+    until(lambda: PUBLIC in follow("api", "curl"), "the public claim")
     assert (json.loads(get("api/v1/claims?limit=0")) ==
-            json.loads(block("http", '{"type"')))
-    sample = json.loads(block("http", '{"format"'))
+            json.loads(block("api", '{"type"')))
+    sample = json.loads(block("api", '{"format"'))
     changes = json.loads(get("api/v1/changes?after=0&takedowns=0"))
     for member, value in sample.items():
         assert isinstance(changes[member], type(value)), member
@@ -204,7 +208,7 @@ def choose_what_the_room_shows():
        "/etc/caddy/assay.caddy; systemctl reload caddy" % ids["ann"])
     # The desk's site is on the loopback.
     sh(block("site", "assay room confirm").strip() + " --allow-private")
-    assert "desk.example" in sh("assay room list")
+    assert "desk.example" in follow("site", "assay room list")
 
     sh(f"assay room show {ids['ann']} --ours")
     sh(f"curl -fsS -d team={ids['ann']} --data-urlencode 'text={CONTACT}' "
@@ -214,10 +218,10 @@ def choose_what_the_room_shows():
 
 def erase():
     def in_files(start, **values):
-        sh(f"cd {FILES}\n" + block("corrections", start, **values))
+        sh(f"cd {FILES}\n" + block("backup", start, **values))
 
     sh(f"assay backup {FILES}/march.mdb")
-    in_files("assay erase", claim=ids[ERASED])
+    in_files("assay erase ", claim=ids[ERASED])
     sh(f"assay backup {FILES}/june.mdb")
     assert holds(FILES, ERASED)
     in_files("assay --ledger NEW")
@@ -228,16 +232,17 @@ def erase():
     sh("assay import /tmp/all", "ida")
     assert holds("/home/ida", ERASED)
     sh(f"install -o ida {FILES}/erasures.list /home/ida")
-    follow("corrections", "assay erasures import", "ida")
+    follow("backup", "assay erasures import", "ida")
     until(lambda: not holds("/home/ida", ERASED), "the erasure")
 
     own = claim("A slip of the pen.", "ida")
     sync("ida")
     assert holds(LEDGER, "A slip of the pen.")
-    take_down, show_again = block("corrections", "assay takedown", claim=own).splitlines()
+    take_down = f"assay takedown {own} --reason 'It names a minor.'"
+    show_again = f"assay takedown {own} --undo"
     assert "It names a minor." in sh(f"{take_down}\nassay room list", "ida")
     assert "It names a minor." not in sh(f"{show_again}\nassay room list", "ida")
-    follow("corrections", "assay retract", "ida", claim=own)
+    sh(f"assay retract {own} --erase --all --reason 'It named a private person.'", "ida")
     sync("ida")
     until(lambda: "A slip of the pen." not in sh(f"assay show {own}"), "the text is gone")
 
@@ -248,6 +253,13 @@ def watch_metrics():
     assert "assayd_ledger_blocked 0" in metrics
     append("/tmp/alarms.conf", block("operations", "[alarms]"))
     sh("assayd --check-config --config /tmp/alarms.conf")
+    assert ids["node"] in follow("operations", "assay status")
+
+
+def check_other_settings():
+    for page, start in ("operations", "[policy]"), ("backup", "[backup]"), ("http", "[http]"):
+        append(f"/tmp/{page}.conf", block(page, start))
+        sh(f"assayd --check-config --config /tmp/{page}.conf")
 
 
 def name_a_mail_server():
@@ -280,6 +292,7 @@ def host_a_guest():
     sh(f"mkdir guest; cd guest; {EDITOR} {links[0].split('=')[1]} 'A guest.'")
     [guest] = [desk["id"] for desk in
                json.loads(sh("assay host list --json"))["desks"] if desk["is_guest"]]
+    assert "desks/" in follow("hosting", "assay host list")
     sh(f"assay host close {guest}")
     follow("backup", "assay host remove", TEAM=guest)
     assert guest not in sh("assay team list")
@@ -293,7 +306,7 @@ def upgrade():
     assert "Usage: assay search" in follow("upgrading", "assay --version")
     before = service("MainPID")
     sh("rm assay_0.deb; cp /steps/assay_*.deb .")
-    follow("upgrading", "systemctl start")
+    follow("server", "systemctl start assay-backup\napt-get")
     assert service("MainPID") != before
 
 
@@ -399,6 +412,7 @@ def back_up_and_restore():
     follow("backup", "assay backup")
     assert holds(SAFE, CONTACT) and not holds(SAFE, "SQLite format")
     assert not sh(f"find {SAFE} -perm /077")
+    follow("backup", "assay restore --rehearse")
     get_a_new_server()
     follow("backup", f"assay --ledger {LEDGER} restore")
     sh("assay host setup desk.example")
@@ -431,7 +445,7 @@ def restore_a_folder_by_setup():
 
 
 def bring_the_server_back():
-    follow("server", "systemctl start")
+    follow("server", "systemctl start assay-backup\njournalctl")
     sh("cp /etc/assay/backup.password password")
     get_a_new_server()
     assert not follow("server", "RESTIC_PASSWORD_FILE")
@@ -471,7 +485,7 @@ def upgrade_a_server_that_was_set_up_by_hand():
 
     # The page's own lines for nginx do the same.
     site = Path("/etc/nginx/conf.d/assay.conf").read_text()
-    for line in block("connecting", "proxy_http_version").splitlines():
+    for line in block("server", "proxy_http_version").splitlines():
         assert line in site
 
 
@@ -508,6 +522,7 @@ def main():
                  restore_a_folder_by_setup):
         step()
         nothing_is_lost_or_shown()
+    check_other_settings()
     change_the_host_name()
     protect_the_node_key()
     upgrade_a_server_that_was_set_up_by_hand()
