@@ -1,4 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The file's hash is checked, and it is copied into a private folder under
+ * $TMPDIR. HTML, SVG and text are shown through view.html beside the copy, in a
+ * frame without scripts or remote images and styles. MHTML, PDF, PNG, JPEG,
+ * GIF, WebP, MP4, QuickTime, MP3, Ogg, WAV and FLAC go to xdg-open if their
+ * first bytes fit the type. Other types are not opened.
+ */
 
 #include "viewer.h"
 

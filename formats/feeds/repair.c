@@ -1,4 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A feed or sitemap is read whole even if it has a stray &, an entity of HTML
+ * or a control character, or if the server prints warnings after it or in the
+ * 64 KiB before it. If it is cut off or its tags don't match, Assay takes the
+ * articles before the damage and reports it.
+ */
 #include "repair.h"
 
 #include "../text/characters.h"

@@ -1,5 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* How a finding looks: as a band at a picture's foot, and on a card. */
+/* How a finding looks: as a band at a picture's foot, and on a card.
+ *
+ * The band along the foot has the finding's sign and words and the desks'
+ * names, in the page's language. The words are repeated faintly over the rest,
+ * so that a piece which is cut out still has them. A picture that is too small
+ * or narrow for the band is enlarged or gets a margin.
+ */
 #include "painter.h"
 
 /* From web/assets/room.css. */

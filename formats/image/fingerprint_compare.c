@@ -1,6 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Two fingerprints are of one picture if many spots have nearly the same hash,
- * and one scale and shift lays those spots on each other. */
+ * and one scale and shift lays those spots on each other.
+ *
+ * A fingerprint has up to 256 spots. They must line up in at least 55% of the
+ * overlap. That share is shown as "alike". If more than 12% of the sharp detail
+ * then differs on the same background (overlap.h), the pictures share only
+ * their layout.
+ */
 #include "fingerprint.h"
 
 #define DISTANCE_MAX 13 /* Bits of 63. */

@@ -1,4 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Up to ten languages are used at once. If more are installed, the picture's
+ * main script decides: five of its languages are used, then English and the
+ * commonest other scripts. A package such as tesseract-ocr-script-latn covers
+ * more of one script.
+ */
 #include "ocr_languages.h"
 
 #include <stdbool.h>

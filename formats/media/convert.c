@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A copy has one size throughout: a part of another shape gets black bars.
+ */
 #include "convert.h"
 
 #include "arguments.h"

@@ -1,4 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * In right-to-left text, "36 F-35" and "F-35 36" look the same. They are told
+ * apart if the PDF draws them in reading order, as LibreOffice does. In
+ * Chromium's PDFs, the number always comes out after the Latin word, and two
+ * numbers such as "12 500" are read as one. A word with vowel signs can have a
+ * space in it.
+ *
+ * A line that mixes directions and has no punctuation at either end can have
+ * its parts in the wrong order. Its direction is guessed from its letters, and
+ * then from those of the whole page.
+ */
 #include "direction.h"
 
 #include <unictype.h>

@@ -1,4 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * In languages that are written without spaces, such as Chinese and Thai, only
+ * cuts in numbers are noticed.
+ */
 #include "cut.h"
 
 #include "protocol/text.h"

@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A link to a passage with ",-" in its "#:~:text=" opens the right page once it
+ * is guarded, but may not mark the passage. Files of refused rows have the same
+ * guards.
+ */
 #include "formulas.h"
 
 #include "../text/characters.h"

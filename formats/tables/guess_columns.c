@@ -1,4 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * For some headings, the column's contents decide. Status is the rating if it
+ * has rating words and no other column is the rating. State or Stage is the
+ * status if a cell has a word such as "Draft". Published, Approved and the like
+ * are the status if they have only yes and no. Evidence is the rationale if it
+ * has prose without addresses and no other column is the rationale.
+ *
+ * Without a header, the first column of sentences is the claim. A column of
+ * rating words, addresses or dates is recognised if it is the only one of its
+ * kind.
+ */
 #include "guess_columns.h"
 
 #include "../url/split.h"

@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Assay matches the files' columns by their field, so one file may say "Claim"
+ * and the next "Behauptung". A file that can't be read, or has no claim or
+ * rating, is named with the reason and doesn't stop the others.
+ */
 #include "join.h"
 
 #include "dictionary.h"

@@ -1,4 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * If two different ratings or speakers with one id are equally near, the review
+ * is refused.
+ */
 #include "json_nodes.h"
 
 #include "system/array.h"

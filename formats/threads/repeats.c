@@ -10,6 +10,11 @@
  * Each phrase has a list of its passages in reading order. A passage leaves the
  * list when it is found, or when its own post is reached. Links are numbers
  * from 1, and 0 ends a list.
+ *
+ * A paragraph or line is not its author's own if it stands wholly in quotation
+ * marks or italics, and repeats somebody else's post above it. In Discourse and
+ * in chats, any earlier post counts. On the page of a forum that Assay doesn't
+ * know, it can't tell quoted words from the page's own.
  */
 #include "repeats.h"
 

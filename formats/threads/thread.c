@@ -3,6 +3,22 @@
  * A file's content says which service it is from, since names and media types
  * are whatever a browser chose. The readers are tried in turn; the first that
  * finds a post also gets the further answers.
+ *
+ * A post's link stays on the host that served it, so a site that answers like
+ * Bluesky gets no link to bsky.app. The exception is a Mastodon server that
+ * passes on another server's post. Mastodon's authors are named with their
+ * server, as in ann@social.example, if the thread has an address.
+ *
+ * The title and address of a link card, on Bluesky and Mastodon, stand with the
+ * words that the post quotes. They are not its author's own, so to quote the
+ * title, save the linked page.
+ *
+ * An emoji that a forum sends as a picture stands in the text by its name, such
+ * as :roll_eyes:.
+ *
+ * Of a file that is cut off, the whole posts before the cut are read. A
+ * WhatsApp export has no mark at its end, so a cut within a message goes
+ * unnoticed. A cut ZIP can't be read.
  */
 #include "services.h"
 

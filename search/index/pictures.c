@@ -1,4 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A running node reads pictures in the background, the newest first. assay
+ * search reads for three seconds, and says if some are left. Screenshots of
+ * saved pages are not indexed. The text is never in a record, and erasing the
+ * picture removes it from the cache and the index.
+ */
 #include "pictures.h"
 
 #include "../words/image_words.h"

@@ -1,4 +1,19 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A rating from elsewhere needs a sure boundary at both ends: a sentence's
+ * punctuation, or the edge of a post, turn, paragraph or list item. A line
+ * break is not enough, since the next line may deny the words. So in a plain
+ * text, put an empty line below a heading. A line with only a post's author and
+ * date needs none. Captions without punctuation get only "perhaps related".
+ *
+ * No rating from elsewhere goes on a question, a part of a longer sentence or
+ * number, a sentence with an emoji, or one that is quoted within a paragraph or
+ * follows a colon or an ellipsis. In a forum or chat, none goes on a sentence
+ * with "I" if the claim has no speaker. These are not noticed: irony, an emoji
+ * after the full stop, struck-out words, a denial in the next sentence, and the
+ * middle of a long quotation. A rare abbreviation can pass for the end of a
+ * sentence.
+ */
 #include "elsewhere.h"
 
 #include "../similar/sentence.h"

@@ -1,4 +1,29 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Each claim is listed once, at its best match. Matches rank in this order:
+ *
+ * 1. the words side by side in the claim;
+ * 2. all words in the claim;
+ * 3. the claim together with its speaker, topics and quotes;
+ * 4. a verdict's reasons, its rating word or its note of correction;
+ * 5. a source's note or quote, an objection, or the note of an approval or a
+ *    link;
+ * 6. a saved page's title, then its text. A saved page is listed as a separate
+ *    hit;
+ * 7. the claim with other forms of the words;
+ * 8. the claim with typing errors.
+ *
+ * In groups 1 to 3, 7 and 8, shorter claims come first. In the others, the
+ * record that reached the ledger last comes first. A record that is dated more
+ * than a day after its arrival goes by its arrival. If no claim has all of a
+ * reader's three or more words, the room lists those that have more than half.
+ *
+ * New records don't shift the pages, and a cursor stays valid when the index is
+ * rebuilt. A claim can be missed or listed twice only if its own position
+ * changes, through a new verdict or a new claim by its speaker. After a few
+ * thousand claims that don't match, a node returns the hits so far with a
+ * cursor.
+ */
 #include "search.h"
 
 #include "../index/update.h"

@@ -1,4 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * An edited copy is also found by its original, in the desk that has it.
+ * Captures whose bytes are not in the ledger are not found. The first search
+ * decodes every saved picture, and every search compares with all fingerprints.
+ * Erasing a capture or a quote empties their cache.
+ */
 #include "image_search.h"
 
 #include "../query/hits.h"

@@ -1,4 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The claims of a pair come from two teams, or from the archives of two desks.
+ * They have similar words, or appeared at an address that has at most four
+ * claims. Claims in different languages are paired by a shared address, or by
+ * the sentence model if it is on. Claims with a link of any kind between them
+ * are left out.
+ */
 #include "matches.h"
 
 #include "../query/filter.h"

@@ -1,4 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The page is saved once it has loaded and the network has been quiet for half
+ * a second. If it never goes quiet, the page is saved a quarter of the timeout
+ * after its HTML was read, with a note. A PDF or other file is saved without
+ * the browser. The WARC file is of a separate, plain request just before, and
+ * is left out if that gets an error.
+ *
+ * Resources at private addresses are left out, with a note. The proxy blocks
+ * Chromium's own requests, which include fetching a certificate that a server
+ * forgot to send. WebRTC over UDP, QUIC and downloads are off. Chromium checks
+ * certificates against its own store, and doesn't get the environment variables
+ * with the node's settings or credentials.
+ */
 #include "browser.h"
 
 #include "tab.h"

@@ -5,6 +5,14 @@
  * Many articles have such addresses, too. So without posts, the fetch is
  * refused only if the page itself looks like a gate (hollow_page.h), or if the
  * host is the service's own.
+ *
+ * A fetch is partial if posts have come before an error or a limit; those posts
+ * are kept. A refusal has the exit code 3. The further responses go into the
+ * page's WARC file.
+ *
+ * If the page is refused or is a gate, but the service's API gives the posts,
+ * Assay saves the API's answers under the API's address. --url finds that copy
+ * by the address that you captured, as it finds a page by a short link.
  */
 #include "live_thread.h"
 

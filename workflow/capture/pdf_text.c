@@ -1,4 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A quote that is not in the reconstructed text is also looked for in the
+ * output of pdftotext -raw, from which older versions took their quotes. That
+ * output loses superscripts, and reverses right-to-left words. A quote that is
+ * only there is accepted with a warning and without a page number. Older
+ * versions search only that output, so they don't find a quote that is
+ * right-to-left, has a superscript or continues across a page header.
+ */
 #include "pdf_text.h"
 
 #include "formats/pdf/ligatures.h"

@@ -1,4 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Each capture names the program that wrote the archive. The server's response
+ * is kept as a small WARC file without cookies, unless the entry is a revisit
+ * or a resource. Titles come from a WACZ file's list of pages, and screenshots
+ * (urn:view:, urn:fullPage:) become pictures.
+ *
+ * Each record's length and digests (MD5, SHA-1, SHA-224, SHA-256, SHA-512) are
+ * checked, as are the checksums of gzip and ZIP. After a wrong length, the
+ * reader searches for the next record, and warns if that might be only part of
+ * the damaged one. The exit code is 0 if a page was saved, 1 if the archive
+ * lacks the address, and 3 if nothing could be saved.
+ */
 #include "web_archive.h"
 
 #include "archived_page.h"

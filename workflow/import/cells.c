@@ -1,4 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A speaker that only repeats the name of the desk or of the review's author is
+ * left out. So is filler, such as N/A, #REF!, a number as the rationale, or the
+ * date 1899-12-30, and a source that is not an address. An address in a
+ * sentence keeps its own brackets, and loses the sentence's full stop.
+ */
 #include "cells.h"
 
 #include "formats/input/date.h"

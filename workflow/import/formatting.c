@@ -1,4 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Hiding or striking out a row that is already imported doesn't withdraw its
+ * check. Striking out a word that is already signed only gives a note.
+ */
 #include "formatting.h"
 
 #include "cells.h"

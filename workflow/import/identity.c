@@ -1,4 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Capitals, spacing and the style of quotation marks don't count. Addresses are
+ * compared as in a search, except that a #place, a video's minute and a copy in
+ * the Wayback Machine make another address. Without an address, claim and
+ * speaker count, and an erased check is recognised only by its exact words.
+ * Whoever has the ledger can test a guess against the marks of erased checks.
+ */
 #include "identity.h"
 
 #include "protocol/hash.h"

@@ -1,4 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Another desk's check isn't added if a team that counts has signed it. --own
+ * is refused for a file with several desks on several sites. The question sites
+ * is asked if a check:
+ *
+ * - is on your host but not below your address, and doesn't name your desk. On
+ *   a social network, the host alone is never your address. With --own, it asks
+ *   only if the row names another desk;
+ * - is in an article of a watched website, but has its address on another site
+ *   or another organisation as its author, also with --own; or
+ * - comes with --own in a file whose sites or bylines show several desks.
+ *
+ * If a row names no desk, its site stands for the desk. For a copy in the
+ * Wayback Machine or a similar archive, that is the site inside the address;
+ * without one, it is "an unnamed desk". Archived copies of the desk's own
+ * checks need --own.
+ */
 #include "own_checks.h"
 
 #include "cells.h"

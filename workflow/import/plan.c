@@ -1,4 +1,24 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The guide has the usual cases. These are the others, by what the row does:
+ *
+ * - It has a text that was corrected here and not rated again: the verdict is
+ *   signed for that text.
+ * - It only adds details to a claim from another file, or has the same words in
+ *   another format: already here, with a note.
+ * - It has a rating in another direction and a new rationale, but the old
+ *   assay-headline: refused without --force.
+ * - It is a version that was since replaced from another file or by hand: kept
+ *   out.
+ * - It is in the file twice: the later date counts. With one date and two
+ *   ratings, both rows are refused.
+ * - It has the address of another row, and another claim: a check of its own.
+ * - Its check has an edit that waits for approval, or two current versions:
+ *   refused until that is settled.
+ *
+ * --force takes each row as it is, so it also removes a speaker whose cell is
+ * empty.
+ */
 #include "plan.h"
 
 #include "addresses.h"

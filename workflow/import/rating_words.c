@@ -1,4 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The rating comes from the whole phrase, never from a number beside it.
+ * Another desk's check with an unknown phrase is imported with the words but no
+ * rating.
+ *
+ * A known phrase may be followed by an explanation that has no other rating in
+ * it, as in "Incorrect. Only children ride free." After true or mostly true,
+ * the explanation must be one plain sentence without a denial or a "but".
+ * Anything else, such as "Verified: fake", raises the question ratings for a
+ * check of your own. To give it another rating than the one shown, name the
+ * whole phrase in the map.
+ */
 #include "rating_words.h"
 
 #include "protocol/reading/ascii.h"

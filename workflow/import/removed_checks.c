@@ -1,4 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A new or reworded row is kept out if it has the address or the claim of an
+ * erased check, also of one that was written by hand. A row that would change a
+ * hidden or taken-down check, or has its address or claim, is kept out even
+ * with --force.
+ *
+ * These rows are kept out without --force: one that is much like a hidden or
+ * taken-down check; one that would change a check with blacked-out words; and a
+ * new one whose address differs from a removed check's only by a #fragment.
+ */
 #include "removed_checks.h"
 
 #include "../blackout/warnings.h"

@@ -1,4 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A title stays the first paragraph of the reasons if it repeats the claim or
+ * asks a question, since it would lead with the rumour, and if the reasons
+ * already begin with it. A title that has once been the first paragraph stays
+ * there. In a file, a new title alone, without reasons, changes nothing.
+ */
 #include "titles.h"
 
 #include "formats/tables/dictionary.h"

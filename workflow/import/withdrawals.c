@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A withdrawal retracts the verdict with its earlier versions at once. It needs
+ * the same role as assay retract, and so does removing a source. The question
+ * disappears if the page comes back first.
+ */
 #include "withdrawals.h"
 
 #include "../signed_article.h"

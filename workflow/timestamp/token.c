@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Whether a certificate was revoked is not checked. A token may name its signer
+ * by a key identifier. Such a token is checked here, but openssl ts -verify
+ * can't read it, and older versions call it damaged.
+ */
 #include "token.h"
 
 #include "protocol/key.h"

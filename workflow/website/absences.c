@@ -1,4 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A visit misses an article that gives 404, has lost its markup, or redirects
+ * to the front page, a login form, another article or another site.
+ *
+ * A server error, a timeout, a 403 and a challenge or maintenance page never
+ * count, nor does a visit on which all articles give 404 or have lost their
+ * markup. The exception is a small site: your only article counts as missed if
+ * it gives 404, and your last two do once the feed and sitemap have dropped
+ * them. If an article never had markup, Assay can't tell it from a "not found"
+ * page with status 200.
+ */
 #include "absences.h"
 
 #include "catch_up.h"

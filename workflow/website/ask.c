@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Requests carry If-None-Match and If-Modified-Since. Nothing is fetched while
+ * robots.txt gives a server error. The download of a Google sheet doesn't
+ * consult Google's robots.txt.
+ */
 #include "ask.h"
 
 #include "formats/feeds/listing.h"

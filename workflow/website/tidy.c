@@ -1,4 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * When a desk erases a record, its copies of a watched spreadsheet and of all
+ * waiting articles are deleted; the next visit fetches them again. The
+ * addresses of articles that were read and that no record has are forgotten.
+ * Such an article is read again only if a feed or sitemap reports a change.
+ */
 #include "tidy.h"
 
 #include "protocol/kinds/verdict.h"
