@@ -6,10 +6,7 @@
  *
  * A claim's whole text is preferred to longer claims that contain it, provided
  * that its desk is counted. Commands that only read also prefer a claim to its
- * own parts, and name the words that it lacks. show, export and verify name
- * claims as chain does. But verify takes its argument for a file if it is a
- * single word, has a dot or a slash, or has words that don't all occur in one
- * claim.
+ * own parts, and name the words that it lacks.
  */
 #include "resolve_text.h"
 

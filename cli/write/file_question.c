@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * In a team that keeps no drafts, the question comes when the file is captured.
- * Otherwise it comes with the first claim or source that names the file. A web
- * archive gets one question for all its pages.
+ * Callers ask about a file when it is captured if the team keeps no drafts, and
+ * otherwise with the first claim or source that names it.
  */
 #include "file_question.h"
 

@@ -1,19 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A file stays in the desk if it is a chat, or can't be read to its end and so
- * could be one: it is too large or cut off, a read fails, its format's program
- * or library is missing, or it is a locked or damaged PDF or ZIP, a ZIP of
- * threads or transcripts or with a PDF, mail or archive in it, a mail with
- * attachments, or another archive. Saved pages of WhatsApp Web, X's direct
- * messages, backups of SMS and sigtop's exports of Signal stay, too, also
- * inside a ZIP.
- *
- * A claim or source then names a copy of the quoted words. If these can't be
- * looked for in the file, the copy's title says that they are unchecked. A
- * waiting file that has such a copy stays an original whenever it is named or
- * saved again. A picture or recording that the desk app keeps as an original is
- * refused, and so is publishing an older version's draft that names a whole
- * chat.
+ * workflow/capture/file_kind.h says which files stay in the desk. A claim or
+ * source then names a copy of the quoted words. A waiting file that has such a
+ * copy stays an original whenever it is named again, or a file with the same
+ * bytes is saved.
  */
 #include "originals.h"
 

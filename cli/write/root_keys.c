@@ -1,4 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * An interrupted rotation is simply run again. It may leave a key called
+ * NAME.after-1, which is of no use.
+ */
 #include "root_keys.h"
 
 #include <sodium.h>

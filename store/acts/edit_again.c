@@ -1,13 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The result is an edit like any other, and needs the desk's sign-offs. If the
- * check has the changes already, the overtaken edit is only discarded. If both
- * have changed the same field, the edit is refused. A retracted verdict comes
- * back only as an update or a correction.
- *
- * Blacked-out words never return. If a black-out has erased the version that
- * the edit began from, only a new wording and new sources can be applied, and
- * the edit is refused if its headline or reasons differ from the current ones.
+ * The edit is refused if it has changed a field that the current version has
+ * changed, too. Blacked-out words never return with it.
  */
 #include "edit_again.h"
 

@@ -1,13 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * What a writer may call minor. That is less than what readers accept
+/* What a writer may call minor. That is less than what readers accept
  * (protocol/rules/minor_edit.h), since their rule has to know every language
- * alike, and can never change.
- *
- * The denials and numbers in words are those that a search knows. A slip in one
- * may be mended, such as "milion" or "nto". Letters that touch a number are
- * part of it, so mending "2th" is not minor.
- */
+ * alike, and can never change. */
 #include "edit.h"
 
 #include "judge.h"

@@ -2,11 +2,8 @@
 /*
  * Erases bodies in this ledger, and lifts such an erasure.
  *
- * An erasure takes along a source's earlier versions, and those before a
- * verdict's minor edits. A version that was erased by itself needs its own
- * undoing, unless all of the claim's erasures are lifted. If the newest wording
- * is erased, its page says that the text is not available, and no earlier
- * wording takes its place.
+ * An earlier version that was erased by an order of its own needs its own
+ * undoing, unless all of the claim's erasures are lifted.
  */
 #include "orders.h"
 

@@ -2,9 +2,8 @@
 /*
  * Hides a record from the ledger's rooms, and shows it again.
  *
- * Hiding a desk's newest wording hides its earlier ones, too, since a replaced
- * wording may have had a name. A version that was hidden by itself needs its
- * own undoing.
+ * An earlier version that was hidden by an order of its own needs its own
+ * undoing.
  */
 #include "orders.h"
 

@@ -1,18 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * Withdraws a record with what belongs to it.
- *
- * With all its parts, a claim takes along its team's other wordings, their
- * verdicts, sources, objections and links, and the pages that it quotes. A
- * verdict takes its earlier versions, its objections, and the sources on its
- * claim that it cites. A source takes its objections and the page that it
- * quotes. A saved page always takes its archive, picture, converted copies and
- * stills. A draft takes no published record, except saved pages that nothing
- * else uses.
- *
- * Erasing also withdraws the sign-offs that have remarks. The verdict is then
- * no longer approved, so the page shows neither it nor its retraction.
- */
+/* Withdraws a record with what belongs to it. */
 #include "planner.h"
 
 #include "../fact_check/parts.h"

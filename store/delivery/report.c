@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A desk has a change if its server has sent the change back. It lacks the
- * change by its own answer, or, if its node can't be reached, as far as this
- * node knows. It is unknown if it has not answered or can't be asked. Each node
- * asks for itself, so a server may know more than a laptop. The node asks less
- * and less often, and stops after a week; assay sync makes it ask at once.
+ * A report has only the answers that this ledger's node has got, so a server
+ * may know more than a laptop. A desk that had a change still counts as having
+ * it after it has gone back to an older backup.
  */
 #include "report.h"
 

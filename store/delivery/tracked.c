@@ -1,10 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * A team's newest 256 changes are tracked. Minor edits are left out, and so are
- * changes that reach this node more than four weeks after they were signed.
- * Desks that hold a check only through others are not asked. Nor is a desk that
- * had a change asked again, even if it goes back to an older backup.
- */
+/* Minor edits are not tracked. */
 #include "tracked.h"
 
 #include "../chain/wordings.h"

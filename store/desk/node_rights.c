@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Orders to hide or erase, and the closing of a report, are not signed. So the
- * desk's other nodes accept them only from a node that the root key or a
- * current editor has added. On a checker's laptop they affect only that laptop,
- * until an editor adds it: the other nodes then carry out its earlier orders,
- * too.
+ * The unsigned decisions include orders to hide or erase, and the closing of a
+ * report. A node's right is judged as of now, so once an editor adds a
+ * checker's laptop, the other nodes carry out its earlier orders, too.
  */
 #include "node_rights.h"
 

@@ -1,11 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * An alliance is large if more than eight servers of other members have an
- * address. A node is then connected to five to eight of them, and swaps one
- * every 10 to 20 minutes; the keeper need not be among them. In a small
- * alliance it dials every member. It dials partners and its own desks' further
- * servers until it has 40 peers, not counting those that are only allies.
- */
 #include "large_alliances.h"
 
 #include "known_nodes.h"

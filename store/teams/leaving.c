@@ -1,12 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * A server that is off or cut off tells the alliance of the leaving later, for
- * up to 30 days. A member whose program is too old for this counts the desk
- * until the keeper expels it. A desk that joins again before it is expelled
- * counts again without a new admission. A command without an editor's key
- * leaves unsigned, so an older backup may undo it, and the members count the
- * desk until it is expelled.
- */
 #include "leaving.h"
 
 #include "own_teams_cache.h"

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * A team's own ledgers are its desk nodes, and any ledger with a key that has
- * signed for it. They also keep a copy if another node of the desk has ordered
- * the erasure, for seven days after they learn of it. When the time is up, the
- * node deletes the copy; without a node, assay check or the next command that
- * writes does.
+ * signed for it. For another node's order, the seven days begin when the order
+ * arrives. The node sweeps when the time is up; without a node, assay check or
+ * the next command that writes does.
  */
 #include "erase_aside.h"
 

@@ -7,8 +7,6 @@
  *
  * The copy is stored as if the member had uploaded it. It thus counts against
  * the same quotas, and is deleted if nobody signs it.
- *
- * The server converts one file at a time for each desk, and two in all.
  */
 #include "media_convert.h"
 

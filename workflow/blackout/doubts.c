@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Tells where a black-out may not do what was meant.
- *
- * For words of five or more letters, a black-out warns of longer forms that
- * stay readable, such as #FindAnnLee.
+ * Tells where a black-out may not do what was meant: where it finds the words
+ * nowhere, or leaves a longer form readable, such as #FindAnnLee.
  */
 #include "parts.h"
 

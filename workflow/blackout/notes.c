@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The desk keeps a hash of blacked-out words, so that it can warn of them
- * later. A member could use that hash to test a guess at the words.
+ * The note of a black-out has hashes of the words, so a member could use it to
+ * test a guess at them.
  */
 #include "notes.h"
 

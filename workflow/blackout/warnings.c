@@ -1,9 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * Commands warn of a picture, shown or not, only if its text was read before:
- * by the desk app, a running node or assay similar. Of an import, only the
- * first 2,000 records are examined.
- */
 #include "warnings.h"
 
 #include "../publish/articles.h"
@@ -246,8 +241,9 @@ static void read_file(struct search *search, const struct assay_place *place)
 }
 
 /* Reading a picture takes seconds, and other writers would wait for that. So
- * only the words that were read before are searched. Other desks get the file
- * also if readers are not shown it. */
+ * only words are searched that the desk app, a running node or assay similar
+ * has read before. Other desks get the file also if readers are not shown it.
+ */
 static void read_picture(struct search *search, const struct assay_place *place)
 {
     struct assay_buffer text = {0};

@@ -2,9 +2,6 @@
 //
 // The text of an edited copy (records.md, 12.6): what is left of an original
 // once words are blacked out.
-//
-// A phone number is seven or more digits in a row, with spaces or dashes
-// between them.
 import { isCutAt } from "../../verify/cut.js";
 
 /** @import { Quote } from "./drafts.js" */
@@ -25,6 +22,7 @@ const IN_WORD = new RegExp(
 );
 
 const MAIL = /[\p{L}\p{N}._%+'-]{1,64}@[\p{L}\p{N}-]+(?:\.[\p{L}\p{N}-]+)+/gu;
+// Seven or more digits, with a few spaces or signs between them.
 const PHONE = /\(?\+?\p{Nd}(?:[\p{Zs}\p{Pd}\p{Cf}()./]{0,3}\p{Nd}){6,30}/gu;
 const NO_PHONE = [
   /^\(?(?:\d\d?[./-] ?\d\d?[./-] ?(?:19|20)\d\d)(?:\D+\d\d?)?$/, // A date.

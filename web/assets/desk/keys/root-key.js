@@ -3,8 +3,8 @@
 // The root key and the spare key. The recovery file has the root key under the
 // recovery code, and the spare key under the emergency code. A thief of the
 // file and the daily code therefore can't replace the root key.
-// Both codes have 120 random bits and can't be guessed, so a cheap key
-// derivation is enough: one pass of Argon2id over 1 MiB. The file is JSON:
+//
+// The file is JSON:
 //
 //   {"format": "assay-recovery/1", "desk": "Harbor Desk",
 //    "keepers": [{"name": "Ann Lee", "key_file": "..."}, ...],
@@ -35,7 +35,7 @@ const ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
 // A code has 120 random bits, so it needs no costly hash against guessing.
 const CODE_LENGTH = 24;
-const CODE_COST = [1, 2 ** 20];
+const CODE_COST = [1, 2 ** 20]; // One pass of Argon2id over 1 MiB.
 
 /** @param {string} typed A code, however it was copied from paper. */
 export const tidyCode = (typed) =>

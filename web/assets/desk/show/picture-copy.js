@@ -2,6 +2,9 @@
 //
 // Makes the copy of a picture. It is drawn anew, so it has only pixels: those
 // of the canvas that the member sees, with areas blacked out.
+//
+// A JPEG stays a JPEG, and other pictures that the browser can read become a
+// PNG. An animation keeps only its first frame.
 import { button, newId, quietButton } from "../page/controls.js";
 import { acts, fill, h } from "../page/dom.js";
 import { whisper } from "../page/stage.js";

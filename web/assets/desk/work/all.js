@@ -2,9 +2,6 @@
 //
 // The screen "All work". Its filter and its page are in the address, so that
 // Back and bookmarks keep them.
-//
-// A check is listed under everybody who wrote, approved or remarked on a part
-// of it. Its date is that of its last verdict, in UTC.
 import { input, link, select, submit, worded } from "../page/controls.js";
 import { acts, h, list, said } from "../page/dom.js";
 import { form } from "../page/form.js";

@@ -2,6 +2,10 @@
 //
 // What a record waits for, and what a member can do about it: approve, edit,
 // send back or publish.
+//
+// An editor who changes a colleague's draft signs it as their own verdict,
+// which needs the approvals of any verdict of theirs. Without a change, it is
+// an ordinary approval.
 import { button, hotkey, link, primary } from "../page/controls.js";
 import { eitherOf, t, when } from "../page/words.js";
 import { changeApprovalRule } from "../people/approval-rule.js";

@@ -3,9 +3,7 @@
 // The desk has rated another desk's claim, which is gone. A claim in the desk's
 // own words takes its place, and the verdict's form then opens on that claim.
 //
-// Nothing is copied from the partner's claim, and the rating and the date stay.
-// The result is a draft in any desk. It is not offered while the verdict is
-// under review, hidden or taken down.
+// Nothing is copied from the other desk's claim, not even its places.
 import { isLive, ownReplacements } from "../core/wordings.js";
 import { button, hotkey, link, primary } from "../page/controls.js";
 import { ask } from "../page/dialog.js";

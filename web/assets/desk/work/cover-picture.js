@@ -2,10 +2,6 @@
 //
 // Blacks out more of a picture that a check has already. The new copy takes the
 // old one's place, and goes out with the check's edit.
-//
-// The copy is upright, with at most 4 million pixels and 8,192 on a side. A
-// JPEG or HEIC becomes a JPEG, other pictures a PNG, and an animation keeps
-// only its first frame.
 import { ignoring } from "../core/error.js";
 import { ask } from "../page/dialog.js";
 import { h } from "../page/dom.js";

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The box that takes in an address, a post, a text or a file.
+//
+// An address inside a text is never taken for the place that the text is from.
 import { hotkey, input, submit, textarea } from "../page/controls.js";
 import { h, isAddress } from "../page/dom.js";
 import { acceptFiles, form } from "../page/form.js";

@@ -3,8 +3,7 @@
 // Turns other text into CommonMark: what a word processor puts on the
 // clipboard, and the plain reasons of an older verdict.
 //
-// Of a pasted text, a table becomes a list of its rows. Pictures and struck-out
-// words are left out.
+// A pasted table becomes a list of its rows.
 import { readReasons } from "../../verify/view/reasons.js";
 import Turndown from "./vendor/turndown/turndown.browser.es.js";
 

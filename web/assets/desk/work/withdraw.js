@@ -2,6 +2,9 @@
 //
 // Withdrawing, discarding and erasing: each shows its effect first, and
 // afterwards what stays.
+//
+// One withdrawal takes up to 256 records. A larger check needs assay retract
+// --all.
 import { mayRetract } from "../core/index.js";
 import { FIRST, checkbox, quietButton, textarea } from "../page/controls.js";
 import { ask } from "../page/dialog.js";
