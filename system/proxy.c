@@ -1,21 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * $no_proxy may contain host names (which include their subdomains), IP
- * addresses, networks such as 10.0.0.0/8, or a star for all hosts. A network
- * matches only hosts that are given as IP addresses. After each redirect, Assay
- * decides again whether to use the proxy.
- *
- * $HTTPS_PROXY, $ALL_PROXY and $NO_PROXY work, too. An empty variable counts as
- * not set. If $ASSAY_PROXY has the wrong form, a request that needs it fails
- * and says so.
- *
- * Pages, links and the addresses in other desks' records may lead only to
- * public addresses. With a proxy, Assay looks the name up first and refuses it
- * if any address is private. A name that this machine can't resolve is left to
- * the proxy, unless it has no dot or ends in a private domain such as
- * .internal. The proxy looks the name up again and may get another answer, so
- * let the proxy refuse private networks, too. A page that is saved through a
- * proxy does not record the web server's IP address.
+ * $no_proxy may have host names (which include their subdomains), IP addresses,
+ * networks such as 10.0.0.0/8, or a star for all hosts. A network matches only
+ * hosts that are given as IP addresses. An empty variable counts as not set.
  */
 #include "proxy.h"
 

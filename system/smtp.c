@@ -1,10 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The node logs in with PLAIN or LOGIN, and tries other methods only if the
- * server offers neither. It greets the server with the machine's name if that
- * has a domain, and otherwise with the domain of from. Addresses must be in
- * ASCII, so write other domains in Punycode. If a mail fails, the log and
- * "assay status" quote the mail server's answer.
+ * The greeting has the machine's name if that has a domain, and otherwise the
+ * sender's domain.
  */
 #include "smtp.h"
 

@@ -1,10 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Fetches a backup from a restic repository into $TMPDIR, or else /var/tmp.
- * --day takes the last backup of that day, by the clock of the machine that
- * made it, or the last up to a time; a time without a zone is UTC. If there is
- * none, the times of all backups are listed. To use a repository's newest
- * backup for --erasures, first restore it into another folder.
+ * A day means the last backup of that day, by the clock of the machine that
+ * made it. A time without a zone is UTC.
  */
 #include "fetch.h"
 

@@ -1,10 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * For four weeks after a restore, a repository deletes only backups that are
- * more than four weeks old, so that an operator who went back too far can
- * restore again. The same holds after the ledger's cache folder was deleted, or
- * after an upgrade from version 0.2.0.
- */
 #include "history.h"
 
 #include "restic.h"

@@ -1,8 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A rehearsal starts no node, asks no peer or bucket, and doesn't write to the
- * repository. Of a restic repository, it also reads and checks all other
- * backups. It removes its temporary folder, also after Ctrl-C.
+ * The check starts no node and asks no peer or bucket, so it is safe beside the
+ * running server.
  */
 #include "rehearsal.h"
 

@@ -1,22 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Backups in a restic repository. Assay says so when it creates a repository.
- * If a repository that this ledger has used before is missing, the backup fails
- * until its disk is mounted or "restic init" is run. A repository with another
- * node's backups is refused.
- *
- * restic counts the backups to keep separately for each path of the backup
- * folder, so after a change of that path, the earlier ones need "restic
- * forget". Newer versions of restic keep retrying a repository that they can't
- * reach, so that failure may show only after many minutes.
- *
- * A restore writes the repository's password to settings/backup.password again,
- * and into the folder of --config.
- *
- * The first "assay host setup" makes its own password for its restic
- * repository. If you move from a container to such a server and want to keep
- * the repository, put the container's password into /etc/assay/backup.password
- * before the first "assay host setup".
+ * Newer versions of restic keep retrying a repository that they can't reach, so
+ * that failure may show only after many minutes.
  */
 #include "restic.h"
 

@@ -1,4 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A repository that this ledger has used before is never created anew, since
+ * its disk may only be unmounted. One with another node's backups is refused.
+ */
 #include "upload.h"
 
 #include "../report.h"

@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * What brief_sources.c has said below a source is not said again here.
+ */
 #include "brief_problems.h"
 
 #include "brief_words.h"

@@ -1,4 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A new state of a record needs a kind of problem here, or the short chain will
+ * not report it.
+ */
 #include "problems.h"
 
 #include "formats/quote/cut.h"

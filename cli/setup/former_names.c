@@ -1,14 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * Former host names are kept in the node and in Caddy, also with --restore if
- * the backup has the settings. Invitations at a former name lead to the new
- * one, and stay valid.
- *
- * A TLS certificate that you gave to "assay host setup --cert" is kept for the
- * former name, in /etc/assay/tls-former-NAME.pem. To renew it, put the new
- * certificate and its private key into that file, and run setup again. The node
- * doesn't warn you before a former name's certificate expires.
- */
 #include "former_names.h"
 
 #include "../report.h"

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The server's nightly backup. "assay host setup --restore" never replaces a
- * ledger. A folder from "assay backup --all" has no certificate and no
- * password, so a restore from one needs --cert and --backup again.
+ * A restore never replaces a ledger.
  */
 #include "nightly.h"
 

@@ -1,13 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * "assay host setup" passes the proxy to Caddy as HTTPS_PROXY, for all its
- * sites, so each setup then restarts Caddy. Debian's Caddy prints its
- * variables, with the proxy's password, so setup discards its standard output
- * in /etc/systemd/system/caddy.service.d/assay.conf. Its log still goes to the
- * journal.
- *
- * With Caddy 2.6, a script that posts to the desk API should use HTTP/2, as
- * browsers do: over HTTP/1.1, a long answer is cut now and then.
+ * Caddy gets the proxy as HTTPS_PROXY, for all its sites, so each setup then
+ * restarts it. Debian's Caddy prints its variables, with the proxy's password,
+ * so a file in UNIT_FOLDER discards its standard output. Its log still goes to
+ * the journal.
  */
 #include "web_server.h"
 

@@ -1,17 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * Answers have an ETag, are compressed with zstd or gzip, and can be fetched by
- * one Range. Browsers revalidate pages and data each time, shared caches after
- * 20 seconds. So hidden or erased text is gone within a minute, unless you tell
- * a CDN to ignore Cache-Control. The node's own cache (80 MiB) keeps an answer
- * for up to ten seconds, and never past a write that changes it. Searches have
- * their own threads of lower priority, so pages don't queue behind them. See
- * performance.
- *
- * Video and sound are sent from the disk, uncompressed, and never enter the
- * node's cache. Each request, also for a range, is checked against what is
- * hidden. Hiding a file doesn't stop a download that has already begun.
- */
 #include "cache.h"
 
 #include "system/array.h"

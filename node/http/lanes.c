@@ -1,20 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Readers can't hold up /health or the desk app, which have threads of their
- * own. A page that needs much work waits behind other such pages, not in front
- * of ordinary ones. A crowd that asks for one page lets others pass, but
- * requests for many large pages can still delay them. Equal requests share
- * their work, and it ends once all their clients have left. After one second, a
- * client that has only closed its sending side counts as gone.
- *
- * Searches have their own threads of lower priority.
- *
- * Two dedicated threads render pictures, stills and link previews, so pages
- * never wait for them. A file occupies only one of the two, and the rendered
- * pictures stay in the ledger's cache. A request waits in the queue for up to
- * four times the request timeout, request-seconds. A damaged file gets 404. A
- * file that exceeds a limit of time or size gets 503, and is tried again after
- * ten minutes. "assay site" leaves out both kinds of file.
+ * A client that has only closed its sending side counts as gone after GRACE_MS.
  */
 #include "lanes.h"
 

@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Peers that connect at the room's address. If the web server is listed under
- * proxies in [http], connections-per-address in [network] applies to each
- * client address in X-Forwarded-For. Nodes send something at least every 15
- * seconds, so a web server's usual timeouts don't cut them off.
+ * Behind a trusted web server, the limit of connections for each address
+ * applies to the client in X-Forwarded-For.
  */
 #include "peer_door.h"
 

@@ -1,15 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * A reload applies all settings of [http] but listen, and closes open
- * connections if one of them has changed. A request for an unknown host gets
- * 421. If a read of the ledger fails, the request gets 500.
- *
- * Pages allow no inline script and load nothing from other sites. Only the card
- * can be framed. No other site can post. Any site can read the API (CORS),
- * unless the room was only started by "assay open" or "assay desk". A saved
- * page is a sandboxed attachment; a picture is served only if its first bytes
- * are those of PNG, JPEG, WebP or GIF.
- */
 #include "server.h"
 
 #include "../net/net.h"

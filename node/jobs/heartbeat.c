@@ -1,14 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Conditions that concern only one desk's partner, alliance or website don't
- * stop the heartbeat. A condition that the node finds again after a restart
- * keeps its start time, and editors get no second notice of it. Guest desks
- * hear only of their own partners, alliances and websites.
- *
- * If a condition was lasting before a restart, the node sends no heartbeat
- * while it finds out whether the cause has gone. That takes between two and ten
- * minutes. Some faults show only later, for example when the next mail is sent.
- * The node then sends heartbeats until it meets the fault again.
+ * A condition that was lasting before a restart stops the heartbeat until the
+ * node knows whether its cause has gone, for at most DOUBT_S. Some faults show
+ * only later, as when the next mail is sent, so the heartbeat goes on until
+ * then.
  */
 #include "heartbeat.h"
 

@@ -1,21 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A guest desk's members must confirm their mail address. Until they do, mails
- * to that address contain no text that the desk chose. Each desk can send 30
- * test notices a day.
- *
- * Notices to a chat need no setting. The chat's webhook must have a public
- * address, unless "private-links = yes" is in [network], and redirects are not
- * followed. Microsoft Teams and Discord need other formats; Teams is reported
- * to accept a notice and show nothing.
- *
- * A sentence model whose server answers 503 counts as failed after a minute. A
- * mail server counts as failed if it refuses the connection, the login or the
- * sender. It also counts as failed if it refuses two different recipients
- * without accepting a mail in between, or refuses the only address that your
- * own desks have. So one dead mailbox among several raises no alarm. When it
- * counts refused recipients, the node ignores test notices, guest desks'
- * notices, and a mail that is refused just after the server accepted another.
+ * The mail server counts as failed if it refuses the connection, the login or
+ * the sender. One dead mailbox among several must raise no alarm. So refused
+ * recipients count only if there are two different ones without an accepted
+ * mail in between, or if the node's own desks have no other address. Tests,
+ * guests' notices and a refusal just after an accepted mail never count.
  */
 #include "notices.h"
 

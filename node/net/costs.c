@@ -1,10 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * Comparing ledgers is rate-limited. After a burst of a few seconds, the
- * unknown nodes behind one IP address get about a tenth of the node's time. The
- * limit does not apply to nodes that the configuration names, or to "assay
- * sync".
- */
 #include "costs.h"
 
 #include <string.h>

@@ -1,16 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * If a room's address redirects, nodes and "assay sync" follow up to five
- * redirects (301, 302, 303, 307 or 308). Each must lead to peer in a room, or
- * to the room's own address with its final /. The new address is under the same
- * rules as the first: it needs a trusted certificate, and it may be private
- * only if the first may. A redirect from https:// to http:// is refused. The
- * node that answers must have the same id.
- *
- * All this applies to a node that Assay already knows. If you give "assay sync"
- * a room's address without a node's id, it meets the room anew. It then asks
- * about the teams of whichever room the redirect leads to, and remembers that
- * room's address and node.
+ * A redirect must lead to "peer" in a room, or to the room's own address with
+ * its final slash, and never from https to http.
  */
 #include "redirect.h"
 

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Commands such as "assay status" ask the node through this socket, which only
- * the ledger's owner and root can open. All other commands read and write the
- * ledger themselves, and the node passes on what they write at once.
+ * Only the ledger's owner and root can open the socket.
  */
 #include "control_socket.h"
 

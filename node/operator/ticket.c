@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A ticket is the access token in the address of the operator's page, which
- * "assay open --operator" gets from the control socket. It works for an hour,
- * or until the node restarts. No client gets in without one, not even from the
- * loopback.
+ * A ticket is the access token in the address of the operator's page. A restart
+ * ends all tickets.
  */
 #include "ticket.h"
 

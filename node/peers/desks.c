@@ -1,15 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * "assay hide", "assay hide --undo" and "assay erase" of a desk's record reach
- * the desk's other nodes within seconds, or when they next connect. These are
- * the nodes under Settings, or in "assay desk list"; partners' nodes are not
- * told. A node accepts such an order only from a node that the root key or an
- * editor has added. The desk can't undo what a node's own operator has hidden
- * or erased if that node only trusts the desk, hosts it as a guest or has
- * closed it.
- *
- * Hiding a whole desk affects only the server that hides it.
- */
 #include "desks.h"
 
 #include "../process/clock.h"

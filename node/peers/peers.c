@@ -1,4 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * No other file of this folder has a timer for later work: each says when it
+ * has something to do next, and this file sets one timer.
+ */
 #include "peers_internal.h"
 
 #include "../net/web_wire.h"

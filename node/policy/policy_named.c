@@ -1,23 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * - A team's records may refer to records of teams that you don't follow.
- *   named-quota limits how many of these the node keeps each day on behalf of
- *   one team, including the earlier records of their logs. The node fetches the
- *   rest on later days.
- * - The node also gets the corrections of every record that it holds. A log has
- *   no gaps, so a correction brings its team's earlier records along, up to
- *   named-quota of them a day for that team. If there are more, the correction
- *   waits, and the node logs a warning. With "keep = cited", it fetches that
- *   team's saved files only for the checks that teams which you follow refer
- *   to.
- * - The daily quotas go by days in UTC. A restart sets the day's counts back to
- *   0.
- *
- * Your own teams are those that a key in the ledger has signed for. Anybody can
- * make your key a member of a team; that alone changes nothing. A new member of
- * a team runs "assay trust add TEAM" and can speak for it once its records have
- * arrived. If the records arrived in another way, the member passes "--team
- * TEAM" when they first sign.
+ * The quotas go by days in UTC. Their counts are in memory, so a restart sets
+ * them back to 0.
  */
 #include "policy_named.h"
 

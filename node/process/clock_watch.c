@@ -1,14 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Without a restart, the node accepts a jump of the clock once the clock has
- * moved on by another day. It can't notice a clock that was already wrong at
- * its start.
- *
- * A machine that has slept has not jumped. But a virtual machine, such as
- * Docker's on a Mac, is paused while its host sleeps, and then sets its clock.
- * The node can't tell that from a jump, so a scheduled check can go out about a
- * day after it is due, or after the machine wakes if that is later. Pauses
- * count towards that day, and further nights don't make the delay longer.
+ * A clock that was already wrong at the node's start goes unnoticed.
  */
 #include "clock_watch.h"
 

@@ -1,9 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * Lines about unknown nodes that connect are limited to two a second after the
- * first thousand; left-out=N counts the others. What peers send is quoted, so
- * that it can't forge a line or control a terminal.
- */
 #include "log.h"
 
 #include "protocol/check.h"

@@ -1,4 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * An import and a node share this writer. They differ only in their threads, in
+ * what they do when the disk is full, and in whom they tell the results. The
+ * desk app's API writes a batch of its own, since a member's call is stored
+ * whole or not at all.
+ */
 #include "writer.h"
 
 /* Forgets the results of a batch. Its settled waiters are freed if it is

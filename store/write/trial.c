@@ -1,4 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A record's id doesn't depend on its signature. So a dry run can make the real
+ * write without a signing key.
+ */
 #include "trial.h"
 
 #include "batch_internal.h"

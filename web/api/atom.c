@@ -3,24 +3,15 @@
  * The newest checks as Atom (RFC 4287). An entry is a check, so that a
  * correction or retraction replaces the old finding in a feed reader.
  *
- * /feed.atom and /team/ID/feed.atom have the 50 newest checked claims. A title
- * begins with the finding, and ends with a dated note if the check is under
- * review or has changed. These entries are followed by up to 50 checks with a
- * recent retraction and 50 with a recent review. A check keeps its entry's id
- * through all of this, also when it is reworded or erased, so feed readers
- * replace the old text.
+ * The newest checks are followed by those with a recent retraction or review,
+ * up to ENTRIES_MAX of each. A title begins with the finding, and ends with a
+ * dated note if the check is under review or has changed. A part of a split
+ * claim has an entry of its own only in a search by words or address, and after
+ * a retraction or review.
  *
- * A split claim has one entry, with the findings of its parts. A part has an
- * entry of its own only in a search by words or address, and after a retraction
- * or review.
- *
- * Both feeds take the filters of claims except sort, as in
- * /feed.atom?topic=ai&rating=false. A search by words (q) gives only matches,
- * never similar claims. Unknown parameters are ignored. If a check no longer
- * matches the filter after a correction, the feed still has it, with its new
- * finding, as long as the correction is among the ledger's 500 newest verdicts.
- * The retraction of an erased claim appears in every feed. A static site has
- * only the unfiltered feeds.
+ * A check that a correction has taken out of a feed's filter stays in the feed
+ * while the correction is among the newest CHANGES_MAX verdicts. The retraction
+ * of an erased claim is in every feed.
  */
 #include "routes.h"
 

@@ -7,16 +7,6 @@
  * or it has read enough. A page token is "SKIP.CURSOR": where the search goes
  * on, and how many fitting claims to pass over there. Similar claims have no
  * cursors, so for them only the number grows.
- *
- * The answer has the claims with a current verdict, or with another desk's
- * check that was imported. One request looks at up to 800 claims, so a page can
- * be short or empty and still have a nextPageToken. Other parameters, such as
- * fields, are ignored. Each rating applies to the claim's text in the response,
- * which may say the opposite of the query.
- *
- * Google's clients send a long query as a form, by POST with
- * "X-HTTP-Method-Override: GET". The node treats that as the GET that it stands
- * for, so the address and the form can have 12 KiB together.
  */
 #include "routes.h"
 

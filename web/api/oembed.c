@@ -3,22 +3,9 @@
  * A claim's card for publishing systems (oEmbed 1.0). They keep the answer for
  * years, so it has no word of the check: only the card is corrected or erased.
  *
- * It also works in a desk's own room, and the card has the language of the
- * pasted page.
- *
- * Its parameters:
- *
- * - url: a claim's page or card in this room. For oembed.json it is optional
- *   and need only have the claim's id, so links from before a move still work
- * - maxwidth, maxheight: pixels; the card is at most 640 wide, and its initial
- *   height is 340
- * - format: json; any other gets 501
- *
- * A claim that is unknown, a draft, hidden or erased gets 404; a missing url or
- * a wrong number, 400. Publishing systems cache the answer, so the answer has
- * neither the claim nor the finding: only a frame, and a link for readers
- * without JavaScript. WordPress keeps a frame between 200 and 1,000 pixels
- * high.
+ * For oembed.json, the parameter url is optional and need only have the claim's
+ * id, so links from before a move still work. WordPress keeps a frame between
+ * 200 and 1,000 pixels high.
  */
 #include "routes.h"
 

@@ -1,46 +1,18 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * In a room of several desks, or where your desk has no rating or several
- * different ones, a *finding* sums up the verdicts instead. The finding appears
- * before the claim in headlines, titles, link previews, lists, feeds and cards.
- * It includes the verdicts on joined claims, too. Each desk counts once. A desk
- * that only repeats another counted check adds nothing to the count.
+ * Where the site's desk has no single rating, a finding sums up the verdicts,
+ * also those on joined claims. Each desk counts once, and one that only repeats
+ * another counted check adds nothing.
  *
- * Each wording, and when it is used:
+ * - "3 desks: false": the checks agree.
+ * - "3 desks: misleading to false": they differ in degree.
+ * - "Desks differ": they differ in more than degree.
+ * - "One desk ...": one desk made all the checks, and they differ. They are
+ *   "contradicting" if one is true or mostly true, and another misleading,
+ *   mostly false or false.
  *
- * - "False": one check; if the desk has its own name for the rating, that name
- *   is shown
- * - "3 desks: false": the checks agree
- * - "3 desks: misleading to false": they differ in degree
- * - "Desks differ": they differ in more than degree
- * - "One desk: misleading to false": one desk made all the checks, and they
- *   differ in degree
- * - "One desk, different verdicts": one desk's checks differ in more than
- *   degree
- * - "One desk, contradicting verdicts": one of a desk's verdicts is true or
- *   mostly true, and another is misleading, mostly false or false
- * - "Not checked yet": no desk that counts has published a verdict
- * - "Verdict not available here": the ledger lacks the text of the only
- *   verdict, as after a repair, until a peer or a backup brings it back
- * - "Reworded, not rated again": the claim's text was changed, and only the
- *   earlier text has a verdict
- * - "Earlier wording": on a page as of an earlier day, or in a file: a wording
- *   with another text has replaced this one
- * - "Rests on a check that has changed": your verdict repeats a partner's,
- *   which has changed or was retracted
- * - "Verdict taken down": no verdict counts, and one is hidden, taken down,
- *   late, or repeats words that another desk has removed
- * - "Removed": no verdict counts, and a verdict or the claim was erased
- * - "Verdict retracted": no verdict counts, and a desk has retracted one, or a
- *   sign-off that it needed
- * - "Checked elsewhere": no verdict counts, and a source reports another desk's
- *   check
- * - "Withdrawn": the desk has withdrawn its entry of the claim
- *
- * A check that "rests on a check that has changed" never leads the front page.
- * If your room shows the partner's current verdict, that stands beside the
- * entry and on the check's page, as "Valley Facts now rates it". It is never
- * given as your rating.
+ * Without a verdict that counts, the words name the check's state (check_state
+ * in docs/engineers/json.md).
  */
 #include "finding.h"
 

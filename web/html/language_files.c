@@ -1,14 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The texts are plain text: markup in them is shown, not run. "Check it
- * yourself" uses the same file. Whole backups keep the folder, and all rooms of
- * a node share it.
- *
- * If a language file has a mistake, "assay site" and "assay prove --html" name
- * the file, the line or message, and what is wrong, and write nothing. The node
- * logs the same, and goes on without that message or file. Messages with
- * unknown names are ignored. A file has at most 512 KiB, and a room 64
- * languages.
+ * A wrong message or file is reported and left out. Messages with unknown names
+ * are ignored.
  */
 #include "language_files.h"
 

@@ -1,12 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * Pages load nothing from other sites and set no cookies. JavaScript adds
- * search results as you type, copy buttons and "Check it yourself"; all else
- * works without it. Characters that reorder text are shown by number, such as
- * [U+202E].
- *
- * The room's links have whole ids, and dates are in UTC.
- */
 #include "layout.h"
 
 #include "formats/url/split.h"

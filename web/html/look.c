@@ -1,19 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The desk app and the command line can both set a room's look, and the most
- * recent change applies. Text gets the nearest shade of the colour that is
- * legible, in light and in dark mode; findings keep their colours. The logo is
- * also the icon, unless it is wide. A title in [http] overrides the name,
- * except in a desk's own room.
- *
- * The name, colour and logo are stored in a signed, public record of the desk,
- * so they go along when it moves. That record is left out of proofs, and of the
- * data with which a desk introduces itself to a partner. The file of "assay
- * prove --html" has the name and the colour.
- *
- * The name, colour and logo always apply to the desk's room in desks/TEAM/.
- * They apply to the room at the server's address only if that room belongs to
- * this desk alone. The profiles of partners and guests never change that room.
+ * Text gets the nearest shade of the desk's colour that is legible, in light
+ * and in dark mode; findings keep their colours. The logo is also the icon,
+ * unless it is wide.
  */
 #include "look.h"
 

@@ -1,15 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A claim's preview picture has 1,200 by 630 pixels, and is in the page's
- * language. Other pages have a preview without a finding. Its address changes
- * with the finding. A node answers an older address with the current picture;
- * in static files the older one is deleted. A claim that is hidden, erased or a
- * draft has none.
- *
- * "assay site" needs --url for these pictures, and writes one for each claim
- * and language; identical pictures are hard links to one file. Without the
- * packages that draw text, all pages get Assay's plain picture, and "assay
- * site" names the missing package. Restart the node after installing it.
+ * A picture's address changes with the finding, and an older address gets the
+ * current picture. Without the libraries that draw text, all pages get the
+ * plain picture.
  */
 #include "preview.h"
 

@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Where verdicts stand side by side, the top of the page has the site's own
+ * notice, or else those of the first NOTICES_MAX verdicts that have one. A long
+ * note is cut there, and is whole at its verdict.
+ */
 #include "changes.h"
 
 #include "article.h"

@@ -1,4 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * An article (article.h) has its parts in this order:
+ *
+ * - the headline, the claim with its rating, the date and the byline;
+ * - the notice of a correction, and the ratings of a few other desks;
+ * - the picture in which the claim was made, and the reasons;
+ * - the sources with their quotes, and where the claim was said;
+ * - other desks' verdicts, objections, and the folded history.
+ *
+ * Every address that a check has had shows its current page, and names that as
+ * canonical. Nothing is shown of an overtaken edit.
+ */
 #include "claim.h"
 
 #include "../html/finding.h"

@@ -1,4 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Another desk "disagrees" if its rating differs in more than degree, and
+ * "agrees" if it has reached the same rating by itself. The verdict is "based
+ * on" its check if it repeats that. In all other cases, that desk only "rates
+ * it". Those that disagree come first.
+ */
 #include "claim_header.h"
 
 #include "../html/verdict_walk.h"

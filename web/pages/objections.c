@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * An objection is headed "Response" if its team has the name of the claim's
- * speaker. Under "The desk's answer", readers see the note that you give with
- * "assay carry OBJECTION --note TEXT".
+ * speaker. The desk's answer is the note with which it has carried the
+ * objection.
  */
 #include "objections.h"
 

@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * sitemap.xml leads to sitemap-1.xml and so on, each of which covers 4,096 of
- * the ledger's records and lists the claims among them. The sitemaps list only
- * the English pages, and each page names its versions in other languages.
- * Drafts and hidden, erased or withdrawn claims are left out. "assay site"
- * needs --url for them.
+ * Each sitemap lists the claims among SITEMAP_RECORDS records of the ledger,
+ * without the hidden, erased and withdrawn ones. It has only the English pages,
+ * since each page names its other languages.
  */
 #include "site_files.h"
 

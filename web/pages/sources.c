@@ -5,6 +5,11 @@
  *
  * A fold begins open if it has something that readers must not miss: a doubt,
  * an objection, or a picture or recording that the desk has chosen to show.
+ *
+ * A withdrawn source leaves a struck-out line, unless it is erased, taken down
+ * or hidden, or was entered again with the same side, quote and page. A
+ * withdrawn link without a copy also goes if a later such link on that claim is
+ * erased or hidden.
  */
 #include "sources.h"
 

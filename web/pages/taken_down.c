@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A check that its desk has taken down answers with status 404, and says who
- * took it down and when. A static site has only its usual page for 404.
+ * The page has the status 404, and says who took the check down and when.
  */
 #include "taken_down.h"
 

@@ -1,8 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A desk's texts about itself. Each is CommonMark like a verdict's reasons, but
- * without pictures, and has up to 16,384 bytes. If the operator hides the
- * record of a text, the room shows the text before it.
+ * Each text is CommonMark like a verdict's reasons, but without pictures.
  */
 #include "team_texts.h"
 

@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Quotes stand in the text's order if their checks sent the same post or the
+ * whole text, and otherwise by the claims' dates. Exactly the same pasted text
+ * is the same thread.
+ */
 #include "thread.h"
 
 #include "../room/quoted.h"

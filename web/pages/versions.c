@@ -1,35 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * A page has its check once. The notice of a correction or an update stands
- * below the byline. If the verdicts stand side by side, the top has the site's
- * own notice, or else those of the first three verdicts that have one, each
- * with its desk's name. A note of more than 200 bytes is cut there, and is
- * whole at the verdict.
- *
- * What the page shows of each:
- *
- * - an earlier version of a verdict: It is in the fold "Earlier versions of the
- *   verdict", with its rating, byline, notice and objections. Its headline,
- *   reasons, article, sources, words and speaker appear only if they differ
- *   from the next version's.
- * - an earlier wording: It is in the fold "Earlier versions of the claim", with
- *   the words, or the speaker and date, that differ. A wording that differs
- *   only in places or topics is left out.
- * - an edit that missed a correction or a retraction: Nothing is shown of it.
- * - two versions that colleagues wrote at the same time: Both are shown, each
- *   with its words and speaker if those differ. A notice says that the desk has
- *   two versions.
- * - a retracted verdict, while another one counts: Lists, feeds and cards say
- *   "Another rating was taken back".
- *
- * If two such versions have different ratings, no list, Atom feed, card or
- * search gives either rating or headline as the desk's finding, and the page
- * has no ClaimReview. Exports of verdicts have both until the desk has chosen.
- * The folds work without scripts.
- *
- * Every address that a check has had shows its current page, and names that as
- * canonical. A static site has the page, card, proof and JSON of each of them.
- */
 #include "versions.h"
 
 #include "../json/chain.h"

@@ -1,4 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A wording shows the words, or the speaker and date, that differ. One that
+ * differs only in places or topics is left out.
+ */
 #include "wordings.h"
 
 #include "../json/chain.h"

@@ -1,25 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * "assay chain", "search" and "site" count the same teams as a server's first
- * desk, unless --team names another. A desk that is expelled from an alliance
- * stays hosted.
- *
- * If a desk was created with a setup code from "assay desk code", rather than
- * with a link from "assay host invite", your server both hosts and trusts it.
- * All desks on the server count its verdicts, and "assay trust remove" ends the
- * hosting as well as the trust. After "assay host open TEAM", the desk stays
- * hosted whether you trust it or not.
- *
- * Desks from setup codes share the room at the server's address. That room
- * counts another desk's verdicts as a partner's only if every desk in the room
- * is its partner. If a desk has further partners, the app gives it links to the
- * desk's own room, desks/TEAM/. Its old links keep working.
- *
- * If the shared room already counts a partner, the next desk from a setup code
- * does not join that room, because the partner's verdicts would then disappear
- * from it. The new desk becomes a guest with a room of its own, and your server
- * still trusts it.
- */
 #include "desk_room.h"
 
 #include "../query.h"

@@ -1,9 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * If a screenshot is higher than 1,080 pixels, the room shows only the separate
- * picture of the first screen that "assay capture --browser" signs with it. If
- * there is no such picture, as with a page from a web archive, readers get
- * none. "assay hide" removes a screenshot from the room.
+ * Of a screenshot that is higher than one screen, readers get only the separate
+ * picture of the first screen that was signed with it. If there is none, as for
+ * a page from a web archive, they get no picture.
  */
 #include "page_picture.h"
 

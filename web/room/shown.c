@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The checked picture has the finding wherever the page shows it, also as a
+ * source's file, copy or still. A player has the finding in its frame and on
+ * its preview picture.
+ */
 #include "shown.h"
 
 #include "protocol/reading/ascii.h"

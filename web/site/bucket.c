@@ -1,10 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * If the store fails after the first run, --follow says so and tries again
- * every five seconds. Objects that you add yourself are left alone. Only --full
- * notices that one of the room's objects was changed or deleted. The object
- * .assay-bucket marks the folder as a room's. Let only one ledger write there:
- * a run with another ledger replaces the whole room.
+ * Objects without our mark are left alone. Only a full run notices that one of
+ * ours was changed or deleted.
  */
 #include "bucket.h"
 

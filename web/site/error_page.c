@@ -1,10 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A browser gets a page for the statuses 400, 404, 405, 413, 414, 429, 500 and
- * 503. It is in the language of the address, or else in the browser's. The API,
- * and clients that don't ask for text/html, get JSON. With 429, Retry-After
- * says when the rate limit allows the client's next request. Pages ignore a
- * parameter that is not UTF-8, unless it is the text of a search.
+ * A page is in the language of the address, or else in the browser's. The API,
+ * and clients that don't ask for text/html, get JSON.
  */
 #include "error_page.h"
 

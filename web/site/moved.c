@@ -1,28 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * After a desk has moved, the old server answers:
+ * After a desk has moved, these lead to the same path in its new room:
  *
- * - everything below desks/TEAM/: a redirect to the same path in the new room
- * - the room at the server's own address, if it was this desk's alone: a
- *   redirect to the same path in the new room
- * - the room at the server's own address, if the desk shared it with others:
- *   pages, cards, feeds and API addresses with the id of the desk or of its
- *   checks: a redirect, unless a desk that stays has judged the claim, too
- * - a reader's report: refused, with the new address
- * - desk/: says where the desk is now
+ * - everything below desks/TEAM/;
+ * - the room at the server's own address, if it was this desk's alone;
+ * - in a shared room, the addresses with the id of the desk or of its checks,
+ *   unless a desk that stays has judged the claim, too.
  *
- * The old server hands the desk over in one atomic step, so whatever a member
- * saves either reaches the new server or is refused. The new server has to
- * reach the old one's room. The old room's title, and teams that only "assay
- * room show" added, stay behind. So does the note of which file each imported
- * check came from, so importing a row again after rewriting its claim creates a
- * second check. The teams that the old server trusted become the desk's
- * partners, unless the desk was a guest.
- *
- * Partners and the alliance find the new server by the desk's own records. The
- * old server stops being one of the desk's servers, and gets no more drafts.
- * The two nodes stay connected, so peers that know only the old one, such as
- * those of older versions, still exchange published records with the desk.
+ * A reader's report is refused, with the new address.
  */
 #include "moved.h"
 

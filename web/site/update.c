@@ -1,30 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A later run rebuilds only the pages that new records affect. It goes through
- * all pages:
- *
- * - after a change of members, names, trust or the room's choices;
- * - after hiding or erasing;
- * - after an update, a reboot or an interrupted run;
- * - if it can't write to the ledger's folder.
- *
- * When "assay site" goes through all pages, it handles the pages that were
- * taken down or corrected first, even if the takedown or correction arrives
- * during the pass.
- *
- * --follow checks the folder at least every 30 seconds, and reads language
- * files only when it starts. A run checks at most 4,096 of the site's files for
- * damage; --full compares all.
- *
- * The file .assay-site lists the room's files, and the command leaves any
- * others in the folder alone. If that list is truncated, the command still
- * recognises the pages of checks by their paths. On a full disk, it deletes
- * every file that it can't bring up to date, and then fails.
- *
- * In static files, a claim whose text was erased has no page or card; a node
- * says that it was removed. The search reads the lists, about 100 claims a
- * request, and finds claims, speakers, desks, topics and the addresses where a
- * claim was made. oembed.json ignores its parameters.
+ * A run goes through all files after a change of members, names, trust or the
+ * room's choices, and after hiding or erasing. It also does so after an
+ * upgrade, a reboot or an interrupted run, and if it can't write to the
+ * ledger's folder. Pages that were taken down or corrected then come first,
+ * even if that happens during the run.
  */
 #include "update.h"
 

@@ -1,14 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * If the bucket is gone for good, "assay files move disk --abandon" forgets its
- * address and access key, and keeps the files on the disk and in the cache. You
- * can then move them to a new bucket. The key that decrypts the old objects
- * stays in the ledger and its backups. If the old bucket works again, "assay
- * files move ADDRESS --take-over" finds its files, and deletes those that were
- * erased meanwhile. If you have started to use a new bucket, first move its
- * files to the disk. If the old bucket was not encrypted, you also have to
- * delete its marker object, which the command names.
- */
 #include "abandoned.h"
 
 #include "listing.h"

@@ -1,13 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * With "--backup yes", each whole backup, also the nightly one, fetches the
- * files that it lacks, and drops the erased ones. The backup holds the files
- * unencrypted, so its folder needs space for all files, and so does a restored
- * ledger. On a server from "assay host setup", that folder is in
- * /var/backups/assay. If the store is down, the backup saves all else, says how
- * many files it lacks, and exits with 0. The condition stays until a backup has
- * every file. A node that makes its own backups logs event=backup-incomplete,
- * and tries again every hour.
+ * Each backup fetches the files that it lacks, and holds them unencrypted. If
+ * the store is down, it saves all else, and counts as incomplete until one has
+ * every file.
  */
 #include "backup.h"
 

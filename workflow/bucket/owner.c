@@ -1,9 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * An older backup can open an encrypted bucket only if it has the node.key from
- * which the encryption key was derived. After restoring a backup from before
- * the move, give "assay files move" the bucket's address again.
- */
 #include "owner.h"
 
 #include "formats/url/split.h"
