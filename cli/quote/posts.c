@@ -1,17 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Words outside the posts, or with --in-source, are quoted from the saved file
- * like any page. The picture that --browser takes stays with the thread: beside
- * a post, it could put a rating on other people's words. If messages of several
- * days in a chat have the quoted words, the quote gets no day.
- *
- * A saved thread stays while any check quotes it. Hiding the last such check
- * hides the thread, and withdrawing that check with --all withdraws it. Hiding
- * a post's capture stops the room from showing the thread's whole text. Hiding
- * or erasing the thread does the same to the desk's captures of its posts. A
- * black-out of its words erases the thread, and the checks keep their posts. A
- * thread that was captured as a draft without --url or --captured-at counts as
- * a private original.
+ * like any page. If messages of several days in a chat have the quoted words,
+ * the quote gets no day.
  */
 #include "posts.h"
 

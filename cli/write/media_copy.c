@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A refusal gives its cause, such as a lack of time, memory or room, and quotes
+ * ffmpeg's reason. With --capture FILE, neither a refusal nor Ctrl-C during the
+ * conversion publishes the file.
+ */
 #include "media_copy.h"
 
 #include "../interrupt.h"

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A feed or sitemap is read whole even if it has a stray &, an entity of HTML
- * or a control character, or if the server prints warnings after it or in the
- * 64 KiB before it. If it is cut off or its tags don't match, Assay takes the
- * articles before the damage and reports it.
+ * The faults are a stray &, an entity of HTML, a control character, and a
+ * server's warnings before or after the document. Of one that is cut off or
+ * whose tags don't match, a visit takes the articles before the damage, and
+ * reports it.
  */
 #include "repair.h"
 

@@ -1,7 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * A copy has one size throughout: a part of another shape gets black bars.
- */
 #include "convert.h"
 
 #include "arguments.h"

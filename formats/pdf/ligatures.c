@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * This fails on a page where pdftohtml sees other letters than pdftotext, as
- * with text beyond the page's edge or some calligraphic fonts in Chromium's
+ * The method fails on a page where pdftohtml sees other letters than pdftotext,
+ * as with text beyond the page's edge or some calligraphic fonts in Chromium's
  * PDFs. There, only impossible spellings are corrected, so lam and alef can be
  * reversed, also in a signed quote. Such quotes are still found.
  */

@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The time and memory needed to find a quote grow in proportion to the text.
+ */
 #include "matches.h"
 
 #include "cut.h"

@@ -5,9 +5,9 @@
  * 1. --dates day-first or --dates month-first.
  * 2. The column's name, such as Date (DD/MM/YYYY), unless most unambiguous
  *    dates contradict it.
- * 3. The dates that can be read in only one way, such as 25/4/2024. Assay
- *    ignores them if they are too few to trust, or look like a typing error, as
- *    a single 4/13 does among the April dates 3/4 and 5/4.
+ * 3. The dates that can be read in only one way, such as 25/4/2024. They are
+ *    ignored if they are too few to trust, or look like a typing error, as a
+ *    single 4/13 does among the April dates 3/4 and 5/4.
  * 4. Dots, as in 3.4.2024. They mean that the day is first, unless another date
  *    in the column clearly has its month first.
  */

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Assay matches the files' columns by their field, so one file may say "Claim"
+ * The files' columns are matched by their field, so one file may say "Claim"
  * and the next "Behauptung". A file that can't be read, or has no claim or
  * rating, is named with the reason and doesn't stop the others.
  */

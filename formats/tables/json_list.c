@@ -1,13 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * Each object is a row, and each of its fields a column. The names of nested
- * fields are joined by dots, as in rating.label, and the values of a list are
- * the lines of one cell. Names such as fields.Claim and title.rendered are
- * recognised as Claim and title.
- *
- * false and numbers are ignored as a speaker, title or rationale, here or in
- * ClaimReview. In a plain list, false is a rating only if another row has true.
- */
 #include "json_list.h"
 
 #include "../text/characters.h"

@@ -1,8 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * If no sheet has a header with a claim and a rating, the likeliest one is
- * read, so that a person can name its columns.
- */
 #include "spreadsheet.h"
 
 #include "continued.h"

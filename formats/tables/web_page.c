@@ -3,7 +3,8 @@
  * The page fills the gaps of an incomplete review. Its canonical address stands
  * in for a missing or relative one. The article's date stands in for a missing
  * one, unless the review is that of another page. A post's address among the
- * speaker's links (sameAs) is a place where the claim was made.
+ * speaker's links (sameAs) is a place where the claim was made; a link to a
+ * profile is not.
  *
  * Pages that were joined with cat are read one by one, and those without markup
  * are listed.

@@ -1,12 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * Bluesky says when it first saw a post, since authors choose their posts'
- * dates there. Reddit, Discourse, Mastodon, Telegram's JSON and WhatsApp mark
- * edits. Translations are known from Discourse's JSON, and from ?tl= in an
- * address of Reddit or Discourse. Only Telegram marks forwards; their sender
- * doesn't become a claim's speaker. A gallery on a saved page of Reddit counts
- * as one attachment.
- */
 #include "origin.h"
 
 #include "../input/date.h"

@@ -13,8 +13,8 @@
  *
  * A paragraph or line is not its author's own if it stands wholly in quotation
  * marks or italics, and repeats somebody else's post above it. In Discourse and
- * in chats, any earlier post counts. On the page of a forum that Assay doesn't
- * know, it can't tell quoted words from the page's own.
+ * in chats, any earlier post counts. On the page of an unknown forum, quoted
+ * words can't be told from the page's own.
  */
 #include "repeats.h"
 

@@ -10,8 +10,7 @@
  * server, as in ann@social.example, if the thread has an address.
  *
  * The title and address of a link card, on Bluesky and Mastodon, stand with the
- * words that the post quotes. They are not its author's own, so to quote the
- * title, save the linked page.
+ * words that the post quotes. They are not its author's own.
  *
  * An emoji that a forum sends as a picture stands in the text by its name, such
  * as :roll_eyes:.

@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * In a saved page or a web archive, bylines have times too. There, turns are a
+ * chat only if they have a messenger's own form, or if several people speak and
+ * one of them returns.
+ */
 #include "turn_survey.h"
 
 #include "../text/characters.h"

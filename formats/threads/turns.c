@@ -4,20 +4,10 @@
  * turn has a name, a time and words, and becomes a post. In a transcript, one
  * speaker's cues or lines are joined, since a sentence may run across them.
  *
- * One speaker's cues are joined, and a line that rolls up in automatic captions
- * is read once. A quote from a turn gets the turn's name as its speaker, so
- * check that it is a name. Commands don't sign one word without a time, such as
- * "Fact:", as a speaker; the desk app offers it in the form. If a line may
- * begin somebody else's turn, as a briefing's "Q" or "van der Berg:" does, the
- * words from there on have no speaker. In captions, a whole turn loses its
- * speaker if a dash follows a sentence, a bracket or a quotation within a line.
- * In a transcript, "BIRCH" counts as the speaker "Ann Birch".
- *
- * In a saved page or a web archive, bylines have times too. There, turns are a
- * chat only if they have a messenger's own form, or if several people speak and
- * one of them returns. In a local file, JSON with a sender, a date and a text
- * counts as a chat, and so can a part of a transcript that begins after the
- * first minute.
+ * A line that rolls up in automatic captions is read once. If a line may begin
+ * somebody else's turn, as a briefing's "Q" or "van der Berg:" does, the words
+ * from there on have no speaker. In captions, a whole turn loses its speaker if
+ * a dash follows a sentence, a bracket or a quotation within a line.
  */
 #include "services.h"
 

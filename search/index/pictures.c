@@ -2,8 +2,10 @@
 /*
  * A running node reads pictures in the background, the newest first. assay
  * search reads for three seconds, and says if some are left. Screenshots of
- * saved pages are not indexed. The text is never in a record, and erasing the
- * picture removes it from the cache and the index.
+ * saved pages are not indexed. Pictures are read again when the installed
+ * languages change. The text is never in a record, and erasing the picture
+ * removes it from the cache and the index. After any erasure, a search reads
+ * the pictures among its hits again.
  */
 #include "pictures.h"
 

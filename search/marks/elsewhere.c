@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A rating from elsewhere needs a sure boundary at both ends: a sentence's
- * punctuation, or the edge of a post, turn, paragraph or list item. A line
- * break is not enough, since the next line may deny the words. So in a plain
- * text, put an empty line below a heading. A line with only a post's author and
- * date needs none. Captions without punctuation get only "perhaps related".
+ * A sure boundary is a sentence's punctuation, or the edge of a post, turn,
+ * paragraph or list item. A line break is not enough, since the next line may
+ * deny the words. So a heading in a plain text needs an empty line below it,
+ * unless it has only a post's author and date. Captions without punctuation get
+ * only "perhaps related".
  *
  * No rating from elsewhere goes on a question, a part of a longer sentence or
  * number, a sentence with an emoji, or one that is quoted within a paragraph or

@@ -1,10 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * Words that a desk has quoted from this very text keep their rating, also as
- * part of a sentence. The copy of a chat's message doesn't say which message it
- * was, so this holds in a chat only if no other sentence there has the quoted
- * words.
- */
 #include "verbatim.h"
 
 #include "../words/words.h"

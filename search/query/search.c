@@ -15,8 +15,7 @@
  *
  * In groups 1 to 3, 7 and 8, shorter claims come first. In the others, the
  * record that reached the ledger last comes first. A record that is dated more
- * than a day after its arrival goes by its arrival. If no claim has all of a
- * reader's three or more words, the room lists those that have more than half.
+ * than a day after its arrival goes by its arrival.
  *
  * New records don't shift the pages, and a cursor stays valid when the index is
  * rebuilt. A claim can be missed or listed twice only if its own position

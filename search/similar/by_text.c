@@ -1,27 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The answers, and when they are given:
+ * A hit is likely the same claim if it has nearly the same text, or a clear
+ * lead over its rivals. A short text never gets that answer if it replaces
+ * words of the claim or adds a negation.
  *
- * - Likely the same claim: the best hit has nearly the same text; or it scores
- *   1.5 times the mean of the next five hits, and your text contains over a
- *   third of its four-letter sequences. Other versions of the same rumour don't
- *   count among the five. A short text never gets this answer if it replaces
- *   words of the claim or adds a negation.
- * - except for a number, a name: nearly all other words are the same, but each
- *   text has a number or a capitalised word that the other lacks.
- * - except for a negation: nearly all other words are the same, but only one
- *   text has "not", "never", "false" or the like, in 14 languages.
- * - except for a word: nearly all words are the same, and the difference is not
- *   a number, name or negation. In any language, you also get this answer if
- *   just one word or ending differs.
- * - except for the order: two words have changed sides, as in "A attacked B".
- * - Partly the same words: it shares some of your words, or has them with
- *   typing errors. It may say the opposite.
- * - Related in meaning: only the model finds it. The model can't tell a claim
- *   from its opposite.
- * - Only a little alike: it shares a word or two. If there is nothing better,
- *   the answer begins with "Nothing found". The exit code is still 0, since
- *   claims are listed.
+ * If nearly all other words are the same, the answer names the difference:
+ *
+ * - a number or a name: each text has a number or a capitalised word that the
+ *   other lacks;
+ * - a negation: only one text has "not", "never", "false" or the like, in 14
+ *   languages;
+ * - the order: two words have changed sides, as in "A attacked B";
+ * - a word: any other difference, also of just one word or ending.
+ *
+ * If all hits are only a little alike, assay similar begins with "Nothing
+ * found", but exits with 0, since it lists claims.
  *
  * Stems follow the claim's language in 28 languages, and English otherwise. In
  * a ledger with more than 16,384 claims, the commonest pieces are scored only

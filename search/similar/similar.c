@@ -1,4 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * If no claim has all of a reader's three or more words, those with more than
+ * half of them are listed as the most similar. With a model, related claims
+ * follow the matches of two or more words.
+ *
+ * A thread's address also finds the checks of its posts, but marks none as
+ * likely the same claim.
+ */
 #include "similar.h"
 
 #include "../model/model.h"

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * shown.h - which pictures, stills and players a claim's page has
- * (docs/fact-checkers/evidence.md). The public gets these files only below the
+ * (docs/reference/formats.md). The public gets these files only below the
  * page, so they go when it goes.
  */
 #ifndef ASSAY_WEB_ROOM_SHOWN_H

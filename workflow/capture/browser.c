@@ -6,11 +6,7 @@
  * the browser. The WARC file is of a separate, plain request just before, and
  * is left out if that gets an error.
  *
- * Resources at private addresses are left out, with a note. The proxy blocks
- * Chromium's own requests, which include fetching a certificate that a server
- * forgot to send. WebRTC over UDP, QUIC and downloads are off. Chromium checks
- * certificates against its own store, and doesn't get the environment variables
- * with the node's settings or credentials.
+ * Resources at private addresses are left out, with a note.
  */
 #include "browser.h"
 

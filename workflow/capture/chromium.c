@@ -1,4 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Chromium's own requests are blocked, so it can't fetch a certificate that a
+ * server forgot to send. It checks certificates against its own store. WebRTC
+ * over UDP, QUIC and downloads are off, and it doesn't get the environment
+ * variables with the node's settings or credentials.
+ */
 
 #include "chromium.h"
 

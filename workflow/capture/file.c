@@ -1,10 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * Truncation is detected in MP4, QuickTime, 3GP, WebM, Matroska, Ogg, AVI, WAV
- * and MP3 files that state their length. Looking for tracks and for a truncated
- * MP3 file needs ffmpeg; without it, the file is still saved. An MP4 or 3GP
- * file whose name ends in .m4a is sound.
- */
 #include "file.h"
 
 #include "formats/input/media_type.h"

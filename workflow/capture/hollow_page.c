@@ -1,20 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Assay treats a page as a redirect if it has at most 400 bytes of text, and a
+ * A page counts as a redirect if it has at most 400 bytes of text, and a
  * Refresh header or <meta http-equiv="refresh"> that opens another address
- * within 10 seconds. A refresh within <noscript> is followed only to another
- * site. To keep the forwarding page itself, give its --media-type.
+ * within 10 seconds.
  *
  * A copy is empty if it has no text, or only a script and words such as
  * "Loading" or a request to enable JavaScript.
  *
  * A gate is a page for a login or a verification, or one that says that you are
- * leaving the site. Assay knows it by its structure: it has less than 600 bytes
- * of text, with a form, a script or a link to go on. A longer gate is taken for
- * an ordinary page, except at the hosts of Reddit, Bluesky and Hacker News. An
- * article whose address only looks like a thread's is saved as a page. At an
- * address that is no thread's, assay capture only warns of a login page and
- * saves it, since you may want it.
+ * leaving the site. It has less than 600 bytes of text, with a form, a script
+ * or a link to go on. A longer one passes for an ordinary page.
  */
 #include "hollow_page.h"
 

@@ -11,8 +11,8 @@
  * page's WARC file.
  *
  * If the page is refused or is a gate, but the service's API gives the posts,
- * Assay saves the API's answers under the API's address. --url finds that copy
- * by the address that you captured, as it finds a page by a short link.
+ * the API's answers are saved under the API's address. --url finds that copy by
+ * the address that was asked for, as it finds a page by a short link.
  */
 #include "live_thread.h"
 

@@ -1,9 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * A quoted post is gone if it was deleted or its words were edited out, but not
- * if a copy merely lacks it. A PDF is compared only if poppler finds the quote
- * in the older copy. Scans and edited copies are not compared.
- */
 #include "newer_copy.h"
 
 #include "formats/quote/matches.h"

@@ -4,6 +4,11 @@
  * left out. So is filler, such as N/A, #REF!, a number as the rationale, or the
  * date 1899-12-30, and a source that is not an address. An address in a
  * sentence keeps its own brackets, and loses the sentence's full stop.
+ *
+ * If the markup has no date or no language, the verdict gets the page's, or
+ * else the feed's. The claim doesn't get this language, since it may have been
+ * said in another. A signed check is not changed only to add the language or
+ * the feed's date.
  */
 #include "cells.h"
 

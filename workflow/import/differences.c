@@ -1,24 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A check has moved if its old page redirects here or names this one as
- * canonical. It has also moved if the old page is not found, and this page has
- * the same claim, and the same rating or date. A new check never replaces
- * another page's check.
- *
  * A title, reasons, a topic or the claim's date that the page no longer has is
  * removed from the check. A new title alone replaces only the headline, unless
  * the check was given another rating by hand and lost the title. A correction
  * or move doesn't wait for the answer about a removal. Without a note, no cause
  * is stated. A check that is restored unchanged is no correction.
- *
- * A check from a sheet, or one that was written by hand, belongs to the page at
- * its address. One that was withdrawn by hand, hidden, taken down or erased
- * stays out.
- *
- * If the markup has no date or no language, the verdict gets the page's date or
- * language, or else the feed's. The claim doesn't get this language, since it
- * may have been said in another. A check that is already signed is not changed
- * only to add the language or the feed's date.
  */
 #include "differences.h"
 

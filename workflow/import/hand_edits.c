@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Once a cell has caught up with a hand edit, any later change of that cell
- * comes in, also one back to the first value. The desk app notes this only in
- * an import that signs something. A cell that changes to a value which was
- * since edited away is left out, and reported once.
+ * Once a cell has caught up with a hand edit, it may also go back to its first
+ * value. The desk app marks the new base only in an import that signs
+ * something. A cell that changes to a value which was since edited away is left
+ * out, and reported once.
  */
 #include "hand_edits.h"
 

@@ -1,21 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The rules in full. Unless it is rated true or mostly true, a row is asked
- * about if its claim:
+ * The headline is the title in the file or markup, or one of the page's titles
+ * and h1, apart from a label or the site's name. Without a title, the address
+ * stands in. For a claim without a named speaker and a full stop, it is enough
+ * that the address has most of its words, or begins with its label. The row's
+ * own rating word counts as a verdict in the claim.
  *
- * - is the article's headline, apart from a label or the site's name. Assay
- *   compares it with the title in the file or markup and with the page's titles
- *   and h1; without a title, with the address. If the claim has no named
- *   speaker and no full stop, it is enough that the address has most of its
- *   words, or begins with its label;
- * - contains a verdict, such as "Hoax: ...", "video does not show" or the row's
- *   own rating word;
- * - contains a denial and says much the same as the headline;
- * - contains a denial, is short, has no full stop and names no speaker; or
- * - is in a file that seems to list findings. Assay looks at the first 200 rows
- *   that aren't rated true or mostly true. It asks about all if most of them,
- *   and at least three, are doubtful; or if there are at least five, and more
- *   than three in four contain a denial.
+ * A file is judged by its first 200 rows that aren't rated true or mostly true.
+ * All are asked about if most of them, and at least three, are doubtful; or if
+ * there are at least five, and more than three in four contain a denial.
  */
 #include "headlines.h"
 

@@ -4,9 +4,9 @@
  * is refused for a file with several desks on several sites. The question sites
  * is asked if a check:
  *
- * - is on your host but not below your address, and doesn't name your desk. On
- *   a social network, the host alone is never your address. With --own, it asks
- *   only if the row names another desk;
+ * - is on the desk's host but not below its address, and doesn't name the desk.
+ *   On a social network, the host alone is never the desk's address. With
+ *   --own, it is asked only if the row names another desk;
  * - is in an article of a watched website, but has its address on another site
  *   or another organisation as its author, also with --own; or
  * - comes with --own in a file whose sites or bylines show several desks.

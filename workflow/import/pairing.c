@@ -1,4 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A check has moved if its old page redirects to the new one or names it as
+ * canonical. It has also moved if the old page is not found, and the new one
+ * has the same claim, and the same rating or date.
+ *
+ * A check from a sheet, or one that was written by hand, belongs to the page at
+ * its address. One that was withdrawn by hand, hidden, taken down or erased
+ * stays out.
+ */
 #include "pairing.h"
 
 #include "articles.h"

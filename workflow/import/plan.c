@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * The guide has the usual cases. These are the others, by what the row does:
+ * What becomes of a row in the rarer cases:
  *
  * - It has a text that was corrected here and not rated again: the verdict is
  *   signed for that text.
@@ -10,8 +10,8 @@
  *   assay-headline: refused without --force.
  * - It is a version that was since replaced from another file or by hand: kept
  *   out.
- * - It is in the file twice: the later date counts. With one date and two
- *   ratings, both rows are refused.
+ * - It is in the file twice: the later date counts, with a note if a speaker or
+ *   place is lost. With one date and two ratings, both rows are refused.
  * - It has the address of another row, and another claim: a check of its own.
  * - Its check has an edit that waits for approval, or two current versions:
  *   refused until that is settled.

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * questions.h - what an import asks a person, and the answers in its map
- * (docs/fact-checkers/importing.md, "Questions").
+ * (docs/engineers/json.md, "The questions of an import").
  *
  * A question is about a column or a status, and has one answer; or about a
  * group of rows, and has an answer for each. A row's code is a hash of what it

@@ -7,9 +7,8 @@
  * A known phrase may be followed by an explanation that has no other rating in
  * it, as in "Incorrect. Only children ride free." After true or mostly true,
  * the explanation must be one plain sentence without a denial or a "but".
- * Anything else, such as "Verified: fake", raises the question ratings for a
- * check of your own. To give it another rating than the one shown, name the
- * whole phrase in the map.
+ * Anything else, such as "Verified: fake", raises the question ratings for the
+ * desk's own check, unless the map names the whole phrase.
  */
 #include "rating_words.h"
 

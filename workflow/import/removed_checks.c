@@ -5,7 +5,7 @@
  * hidden or taken-down check, or has its address or claim, is kept out even
  * with --force.
  *
- * These rows are kept out without --force: one that is much like a hidden or
+ * These rows come in only with --force: one that is much like a hidden or
  * taken-down check; one that would change a check with blacked-out words; and a
  * new one whose address differs from a removed check's only by a #fragment.
  */

@@ -5,9 +5,9 @@
  *
  * A server error, a timeout, a 403 and a challenge or maintenance page never
  * count, nor does a visit on which all articles give 404 or have lost their
- * markup. The exception is a small site: your only article counts as missed if
- * it gives 404, and your last two do once the feed and sitemap have dropped
- * them. If an article never had markup, Assay can't tell it from a "not found"
+ * markup. The exception is a small site: its only article counts as missed if
+ * it gives 404, and its last two do once the feed and sitemap have dropped
+ * them. If an article never had markup, it can't be told from a "not found"
  * page with status 200.
  */
 #include "absences.h"

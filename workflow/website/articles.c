@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Without a feed, and if the sitemap has no dates, the first visit reads the 30
- * articles at each end of it. Each later visit reads:
+ * After the first, each visit reads:
  *
  * - every new article;
  * - every article that a feed, a sitemap or WordPress reports as changed,
  *   however old it is;
  * - up to 100 articles that have left a sitemap, and 30 that an earlier visit
- *   didn't find or whose withdrawal waits for your answer;
+ *   didn't find or whose withdrawal waits for an answer;
  * - the page from which a new article's claim was already signed;
  * - the 30 articles with markup or a signed check that were read longest ago,
  *   10 from the last 14 days, and 5 without markup.
@@ -15,8 +14,7 @@
  * Only the markup, a lost link, and a title, date or language that the check
  * takes from the page count as a change. If at least ten articles have changed,
  * and they are most of those that were read again, the visit warns and reads
- * all the others. If a sitemap gives new dates to most of its entries, and to
- * more than 100, those dates are ignored.
+ * all the others.
  */
 #include "articles.h"
 

@@ -1,7 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * These articles never keep one with markup from being proposed. An import
- * without --archive ignores them, and they don't change the exit code.
+ * Old articles without markup never keep one with markup from being proposed.
+ * An import without --archive ignores them, and they don't change the exit
+ * code.
  */
 #include "backlog.h"
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Up to 300 of the newest unsigned addresses are read, before any withdrawal is
- * proposed.
+ * The newest unsigned addresses are read before any withdrawal is proposed.
  */
 #include "catch_up.h"
 

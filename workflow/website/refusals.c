@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * If the feed or sitemap works but no article can be read, every visit fails
- * with exit code 4, and a node reports the condition website. The message names
- * the user agent that the site's owner should allow in the firewall or in
- * robots.txt. Each visit tries at least one article, and reads the others as
- * soon as that one comes. A refused article among readable ones gives only a
- * note. A challenge or maintenance page with status 200 is a refusal, too.
- * Assay knows one by common English phrases, or because the server sends it in
- * place of all articles that had markup. A visit also fails if all articles
- * give 404. If all articles have lost their markup, each visit warns you but
- * doesn't fail, so that you can still sign articles without markup.
+ * with exit code 4, and a node reports the condition website. Each visit tries
+ * at least one article, and reads the others as soon as that one comes. A
+ * refused article among readable ones gives only a note.
+ *
+ * A challenge or maintenance page with status 200 is a refusal, too. It is
+ * known by common English phrases, or because the server sends it in place of
+ * all articles that had markup. A visit also fails if all articles give 404. If
+ * all articles have lost their markup, each visit warns but doesn't fail, so
+ * that articles without markup can still be signed.
  */
 #include "refusals.h"
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * website.h - what a team knows about the articles at a web address: which
- * there are, and which are new or changed. docs/fact-checkers/importing.md has
- * the rules.
+ * there are, and which are new or changed. docs/reference/formats.md has the
+ * rules, under "What a visit reads".
  *
  * An article is pending from the visit that finds it new or changed until an
  * import settles it. Only website_visit uses the network. The other functions

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // Compares a claim's page with what its proof says that it must show
-// (docs/fact-checkers/verifier.md).
+// (../README.md, "What is checked on a page").
 import { indexBy, remembered } from "../collections.js";
 import { idOf } from "../id.js";
 import { KIND, RELATION } from "../kinds.js";
