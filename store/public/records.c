@@ -1,32 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A record of a team that the room doesn't show appears in two cases only:
+ * A record of a team that the room doesn't show appears in two cases only: a
+ * team whose objections the room shows has carried it, or it is a claim, source
+ * or saved page that a shown record uses. A carried verdict counts in no
+ * finding. If such a team corrects a claim that the room shows, pages say so
+ * without the new wording.
  *
- * - Another team, whose objections your room does show, has passed the record
- *   on with "assay carry". A verdict that was passed on does not count in what
- *   desks found.
- * - It is a claim, a source or a saved page that a shown record uses.
+ * All that is said about a hidden record is hidden with it. Hiding a correction
+ * does not bring back the verdict that it replaced, and hiding a saved page
+ * hides every capture of the same bytes. Other wordings and joined claims are
+ * separate records. But wordings that are published after a claim was hidden
+ * or erased are hidden, too, until that is undone for one of them; the signer's
+ * clock decides what is later. A takedown depends on no clock.
  *
- * If such a team corrects a claim that the room shows, the claim's page and the
- * lists say so. They don't give the new wording.
- *
- * You can hide any record, or a whole team. Everything that is said about the
- * record is hidden with it: for a claim, its verdicts, sources, objections and
- * saved pages. Hiding a correction does not bring back the verdict that it
- * replaced. Hiding a saved page hides every capture of the same bytes.
- *
- * Each wording of a claim (each version of its text) is a separate record, and
- * so is each joined claim. The command names these other records. --all hides
- * every wording; you have to hide a joined claim separately.
- *
- * Wordings that are published after you hide or erase a claim are hidden, too,
- * until you run --undo on one of them. The clock of whoever signed a wording
- * decides whether it counts as later. An editor's takedown depends on no clock,
- * and also holds in partners' rooms.
- *
- * A proof may still hold a hidden record's signed envelope, which has no words.
- * Anybody can learn the ids of hidden and erased records, so that copies in
- * other databases can be removed, too.
+ * A proof may still hold a hidden record's envelope, which has no words. The
+ * ids of hidden and erased records are public, so that other databases can
+ * remove their copies.
  */
 #include "visibility.h"
 
