@@ -318,7 +318,7 @@ static void visit_wording(const struct store_chain *whole,
         is_first ? STORE_EVENT_ENTERED : STORE_EVENT_REWORDED, &claim->item);
 
     const bool is_minor =
-        !is_first && store_wordings_unmended(whole, claim) != claim;
+        !is_first && store_wordings_is_minor_edit(whole, claim);
 
     event.kind = is_minor ? STORE_EVENT_MINOR_EDIT : event.kind;
     if (!claim->item.publication.is_copy &&

@@ -36,6 +36,12 @@ static const struct store_chain *mended_by(const struct store_chain *whole,
     return NULL;
 }
 
+bool store_wordings_is_minor_edit(const struct store_chain *whole,
+                                  const struct store_chain *claim)
+{
+    return mended_by(whole, claim) != NULL;
+}
+
 const struct store_chain *
 store_wordings_unmended(const struct store_chain *whole,
                         const struct store_chain *claim)

@@ -9,6 +9,10 @@
 #include "../chain/chain.h"
 #include "../chain/wordings.h"
 
+/* Whether a claim is a minor edit of another of the check's wordings. */
+bool store_wordings_is_minor_edit(const struct store_chain *whole,
+                                  const struct store_chain *claim);
+
 /* The wording that came before a claim's minor edits; it may be the claim. */
 const struct store_chain *
 store_wordings_unmended(const struct store_chain *whole,
