@@ -56,7 +56,9 @@ enum job {
     JOBS_SINGLE = JOB_FILE | JOBS_WEB | JOB_ARCHIVED_PAGE
 };
 
-#define FOR_WEB "needs a web address that begins with https:// or http://"
+#define FOR_WEB                                                                \
+    "is for fetching, not for a file. Leave it out, or give a web address in " \
+    "place of the file"
 #define FOR_SINGLE "describes one page. Choose the page with --url URL"
 
 /* The jobs that each option is for. */

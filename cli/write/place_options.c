@@ -152,7 +152,8 @@ static enum cli_exit place_texts(const struct cli_args *args,
 
 static enum cli_exit check_options(const struct cli_args *args)
 {
-    const bool has_capture = cli_args_has(args, "capture");
+    const bool has_capture =
+        cli_args_has(args, "capture") || cli_args_has(args, "save");
 
     if (!cli_args_has(args, "quote") &&
         (cli_args_has(args, "prefix") || cli_args_has(args, "suffix"))) {
@@ -166,7 +167,7 @@ static enum cli_exit check_options(const struct cli_args *args)
     }
     if (cli_args_has(args, "in-source") &&
         (!has_capture || !cli_args_has(args, "quote"))) {
-        cli_report("--in-source needs a --capture and a --quote");
+        cli_report("--in-source needs a --quote, and --capture or --save");
         return CLI_USAGE;
     }
     return CLI_DONE;

@@ -225,7 +225,7 @@ def mistakes_are_explained(folder, _start):
             ((desk.web.url("/"), "--url", "https://a.example/"), "--url"),
             ((page, "--allow-private"), "--allow-private"),
             ((), "give one file"),
-            ((page, "--browser"), "needs a web address"),
+            ((page, "--browser"), "is for fetching, not for a file"),
             ((page, "--all"), "--warc"),
             (("--warc", page, desk.web.url("/")), "--url"),
             (("--warc", page, "--title", "A"), "one page"),

@@ -58,6 +58,9 @@ def a_first_check_takes_four_commands(folder, _start):
     same(desk.ids("sources"), [source])
     desk.run(*add[:-1], claim, url, *saved, "--quote=20 minutes")
     same(desk.ids("captures"), captures)
+    in_source = desk.run(*add, claim, url, PRIVATE, "--quote=<p>", "--in-source")
+    same([each["place"]["found_in"] for each in desk.json("chain", claim)["sources"]
+          if each["record"]["id"] == in_source], ["source"])
     desk.refuses("a source's id", "link", site.url("/ferry"), "rests-on", source, code=2)
 
     # A draft's page waits with it, and is published with it.
