@@ -1,4 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * With --follow, the command checks the folder at least every 30 seconds, and
+ * tries a failed bucket again every five. It reads language files only when it
+ * starts.
+ *
+ * If the disk fills up, it deletes every file that it can't bring up to date,
+ * and then fails.
+ */
 #include "../bucket.h"
 #include "../context.h"
 #include "../interrupt.h"

@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A room may be given by its address alone. Only its certificate then proves
+ * the ids of its node and teams, so it needs https://, or --allow-private in
+ * the user's own network. The address of a team's page trusts only that team.
+ */
 #include "rooms.h"
 
 #include "../optional_ledger.h"

@@ -1,4 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * The type comes from the first of these that applies:
+ *
+ * - the signature of a binary format: PDF, pictures, sound, video, ZIP, gzip or
+ *   WARC;
+ * - a common extension. But a web page named .pdf or .jpg is text/html, and
+ *   MHTML named .html is multipart/related;
+ * - the text of the first HEAD_MAX bytes (sniff.h), which is text/plain if it
+ *   has no control characters and no other type fits.
+ *
+ * Anything else is application/octet-stream.
+ */
 #include "media_type.h"
 
 #include "../text/encoding.h"

@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Truncation shows in MP4, QuickTime, 3GP, WebM, Matroska, Ogg, AVI, WAV and
+ * MP3 files that state their length. It takes ffmpeg to look for tracks and to
+ * detect a truncated MP3 file; without it, the file is still saved.
+ */
 #include "cut.h"
 
 #include "kinds.h"

@@ -3,6 +3,11 @@
  * A link to a passage with ",-" in its "#:~:text=" opens the right page once it
  * is guarded, but may not mark the passage. Files of refused rows have the same
  * guards.
+ *
+ * In an address, ",-" becomes ",%2d", and ",+" becomes "%2c+". An import
+ * removes these escapes only if the file still has its column assay-record. A
+ * text also gets the invisible guard after a quotation mark at the start of its
+ * cell.
  */
 #include "formulas.h"
 

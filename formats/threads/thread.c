@@ -18,6 +18,19 @@
  * Of a file that is cut off, the whole posts before the cut are read. A
  * WhatsApp export has no mark at its end, so a cut within a message goes
  * unnoticed. A cut ZIP can't be read.
+ *
+ * The services differ in what they say of a post's origin:
+ *
+ * - when they first saw it: only Bluesky, whose authors choose their posts'
+ *   dates;
+ * - that it was edited: Reddit, Discourse, Mastodon, Telegram's JSON and
+ *   WhatsApp;
+ * - that it is a translation: Discourse's JSON, and an address of Reddit or
+ *   Discourse with ?tl=;
+ * - that it was forwarded: only Telegram. The user's screen names both sender
+ *   and origin, and the sender doesn't become the claim's speaker;
+ * - how many attachments were left out: all. A gallery on a saved page of
+ *   Reddit counts as one.
  */
 #include "services.h"
 

@@ -1,4 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * A correction may come from a team that the node doesn't follow. By default,
+ * such a team's saved files are fetched only for the checks that followed teams
+ * refer to.
+ */
 #include "captures_look.h"
 
 #include "protocol/kinds/capture.h"

@@ -1,5 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What differs between two configurations, and what may change under way. */
+/*
+ * What differs between two configurations, and what may change under way.
+ *
+ * A reload that changes a setting of the HTTP server closes its open
+ * connections. Of those settings, only listen needs a restart.
+ */
 #include "config_internal.h"
 
 #include "protocol/check.h"

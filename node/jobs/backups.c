@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* A node that was off at the hour of its backup makes up for it. */
 #include "backups.h"
 
 #include "../process/clock.h"

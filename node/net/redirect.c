@@ -2,6 +2,10 @@
 /*
  * A redirect must lead to "peer" in a room, or to the room's own address with
  * its final slash, and never from https to http.
+ *
+ * Nodes follow up to five redirects to the same node. The new address may be
+ * private only if the first may. assay sync with an address alone meets the
+ * room anew, and remembers where the redirect leads.
  */
 #include "redirect.h"
 

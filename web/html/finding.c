@@ -13,6 +13,15 @@
  *
  * Without a verdict that counts, the words name the check's state (check_state
  * in docs/engineers/json.md).
+ *
+ * Titles, previews, lists, feeds and cards have the rating of the site's desk,
+ * and name a desk that disagrees. If a verdict that it has borrowed from a
+ * partner has changed, the partner's current rating stands beside it, never as
+ * the desk's own, and the check never leads the front page.
+ *
+ * If a desk has two versions with different ratings, no list, Atom feed, card
+ * or search gives either as its finding, and the page has no ClaimReview.
+ * Exports of verdicts have both until the desk has chosen.
  */
 #include "finding.h"
 

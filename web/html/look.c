@@ -3,6 +3,10 @@
  * Text gets the nearest shade of the desk's colour that is legible, in light
  * and in dark mode; findings keep their colours. The logo is also the icon,
  * unless it is wide.
+ *
+ * A look applies only to the desk's own room. In STORE_DESKS_FOLDER, the
+ * setting title doesn't override it. Proofs leave it out, but the single file
+ * of assay prove --html has the name and the colour.
  */
 #include "look.h"
 

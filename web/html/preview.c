@@ -3,6 +3,9 @@
  * A picture's address changes with the finding, and an older address gets the
  * current picture. Without the libraries that draw text, all pages get the
  * plain picture.
+ *
+ * assay site then names the missing package. A node needs a restart once it is
+ * installed.
  */
 #include "preview.h"
 

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Each text is CommonMark like a verdict's reasons, but without pictures.
+ *
+ * If the record of a text is hidden, the page has the text before it.
  */
 #include "team_texts.h"
 

@@ -2,7 +2,7 @@
 /*
  * The checked picture has the finding wherever the page shows it, also as a
  * source's file, copy or still. A player has the finding in its frame and on
- * its preview picture.
+ * its preview picture, and the screenshot of a saved page in its frame.
  */
 #include "shown.h"
 

@@ -1,5 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A notice as a message of RFC 5322. */
+/*
+ * A notice as a message of RFC 5322.
+ *
+ * Until a guest desk's member has confirmed an address, mails to it contain no
+ * text that the desk chose.
+ */
 #include "send.h"
 
 #include "protocol/utf8.h"
