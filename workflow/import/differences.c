@@ -4,7 +4,8 @@
  * removed from the check. A new title alone replaces only the headline, unless
  * the check was given another rating by hand and lost the title. A correction
  * or move doesn't wait for the answer about a removal. Without a note, no cause
- * is stated. A check that is restored unchanged is no correction.
+ * is stated. An article that was gone and comes back unchanged gets its check
+ * again, and readers see no correction.
  */
 #include "differences.h"
 
