@@ -2,10 +2,6 @@
 /*
  * A day means the last backup of that day, by the clock of the machine that
  * made it. A time without a zone is UTC.
- *
- * The backup is fetched into $TMPDIR, or else /var/tmp. The repository's
- * password is written to settings/backup.password in the ledger's folder, and
- * into the folder of --config.
  */
 #include "fetch.h"
 

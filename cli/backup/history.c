@@ -1,9 +1,4 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * After a restore, a repository keeps all backups that are younger than four
- * weeks, for four weeks. The same happens if the ledger's folder cache/ is
- * deleted, and after an upgrade from 0.2.0.
- */
 #include "history.h"
 
 #include "restic.h"

@@ -138,7 +138,8 @@ static bool may_be_restored(const struct cli_restic *restic,
 }
 
 /* A restore may have gone back too far. So for four weeks, the backups of the
- * restored state displace no others, which expire only by their age. */
+ * restored state displace no others, which expire only by their age. The same
+ * holds if cache/ was deleted, and after an upgrade from 0.2.0. */
 static bool expire(struct cli_restic *restic, const struct cli_upload *upload)
 {
     bool keeps_all = may_be_restored(restic, upload);

@@ -57,8 +57,8 @@ enum job {
 };
 
 #define FOR_WEB                                                                \
-    "is for fetching, not for a file. Leave it out, or give a web address in " \
-    "place of the file"
+    "is for fetching, not for a file or an archive. Leave it out, or give "    \
+    "only a web address"
 #define FOR_SINGLE "describes one page. Choose the page with --url URL"
 
 /* The jobs that each option is for. */

@@ -245,8 +245,8 @@ const struct cli_command cli_cmd_room_reports = {
     .arguments = "",
     .options = options,
     .details = "Reports come from \"Tell the desk about a mistake\" on a "
-               "claim's page. They reach only the desk's own nodes and whole "
-               "backups. Closing a report "
+               "claim's page. They reach only the desk's own nodes, and "
+               "backups of these or of the desk. Closing a report "
                "deletes its text and contact. The desk then sees that the "
                "operator has closed it, or the editor whose key --as names.",
     .example = "assay room reports",

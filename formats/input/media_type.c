@@ -6,8 +6,8 @@
  *   WARC;
  * - a common extension. But a web page named .pdf or .jpg is text/html, and
  *   MHTML named .html is multipart/related;
- * - the text of the first HEAD_MAX bytes (sniff.h), which is text/plain if it
- *   has no control characters and no other type fits.
+ * - the text of the first HEAD_MAX bytes, as sniff.h reads it. It is
+ *   text/plain if it has no control characters and no other type fits.
  *
  * Anything else is application/octet-stream.
  */

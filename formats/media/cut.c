@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * Truncation shows in MP4, QuickTime, 3GP, WebM, Matroska, Ogg, AVI, WAV and
- * MP3 files that state their length. It takes ffmpeg to look for tracks and to
- * detect a truncated MP3 file; without it, the file is still saved.
+ * Truncation shows in MP4, QuickTime, 3GP, WebM, Matroska, Ogg, AVI and WAV
+ * files that state their length. Only ffmpeg finds a truncated MP3 file, or one
+ * without tracks; without ffmpeg, such a file is saved.
  */
 #include "cut.h"
 

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * A client that has only closed its sending side counts as gone after GRACE_MS.
+ *
+ * Requests for many large pages can still delay ordinary ones.
  */
 #include "lanes.h"
 

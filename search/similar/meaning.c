@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * Turning the model on or off needs no restart of the node. Without a node,
- * each search makes the vectors of up to 64 new claims, and assay model use
- * makes the rest.
+ * each assay similar makes the vectors of up to 64 new claims, and assay model
+ * use makes the rest.
  */
 #include "meaning.h"
 

@@ -22,6 +22,9 @@
  * If a desk has two versions with different ratings, no list, Atom feed, card
  * or search gives either as its finding, and the page has no ClaimReview.
  * Exports of verdicts have both until the desk has chosen.
+ *
+ * If one verdict is retracted while another counts, lists, feeds and cards say
+ * "Another rating was taken back".
  */
 #include "finding.h"
 

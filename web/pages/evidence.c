@@ -1,4 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * Video and sound are sent uncompressed. Each request for them is checked
+ * against what is hidden, but hiding doesn't stop a download that has begun.
+ */
 #include "evidence.h"
 
 #include "../html/finding.h"

@@ -1,9 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
  * An entry has the picture in which its claim was made, with the rating across
- * it, if the claim's page shows that picture. If one verdict is retracted while
- * another counts, the entry says "Another rating was taken back", as feeds and
- * cards do.
+ * it, if the claim's page shows that picture.
  */
 #include "hits.h"
 

@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * A request waits for its drawing up to four times the setting request-seconds.
  * A damaged file gets 404. One that exceeds a limit of time or size gets 503,
  * and is tried again after PAUSE_S. Static sites leave out both.
  */

@@ -1,10 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/*
- * A notice as a message of RFC 5322.
- *
- * Until a guest desk's member has confirmed an address, mails to it contain no
- * text that the desk chose.
- */
+/* A notice as a message of RFC 5322. */
 #include "send.h"
 
 #include "protocol/utf8.h"
