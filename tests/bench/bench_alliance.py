@@ -261,7 +261,8 @@ def main():
     parser.add_argument("--desks", type=int, default=170, help="10 to 200")
     parser.add_argument("--steps", nargs="*", choices=STEPS, default=STEPS)
     parser.add_argument("--idle", type=float, default=120, help="seconds to watch the idle nodes")
-    parser.add_argument("--backlog-desks", type=int, help="how many stay on for the backlog")
+    parser.add_argument("--backlog-desks", type=int, default=20,
+                        help="how many stay on for the backlog; each checks 20,000 records")
     parser.add_argument("--released", action="store_true",
                         help="a third of the nodes are those of RELEASED_ASSAYD")
     parser.add_argument("--way", choices=["link", "peers"], help="run only this one")
