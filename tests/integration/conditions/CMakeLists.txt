@@ -7,6 +7,7 @@ assay_script_test(NAME conditions_damage
   COMMAND "${ASSAY_PYTHON3}" damage.py TIMEOUT 300)
 assay_script_test(NAME conditions_damaged_lists
   COMMAND "${ASSAY_PYTHON3}" damaged_lists.py TIMEOUT 300)
+assay_needs(libxlsxwriter-dev conditions_damaged_lists)
 assay_script_test(NAME conditions_wrong_clock
   COMMAND "${ASSAY_PYTHON3}" wrong_clock.py)
 assay_script_test(NAME conditions_network LABELS tsan TIMEOUT 600

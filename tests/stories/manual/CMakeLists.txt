@@ -11,3 +11,4 @@ foreach(script IN LISTS guides)
   assay_script_test(NAME manual_${name} TIMEOUT 300
     COMMAND "${ASSAY_PYTHON3}" "${script}")
 endforeach()
+assay_needs(libxlsxwriter-dev manual_importing)
