@@ -6,8 +6,8 @@ import os
 import struct
 import time
 
-from driver import check, main, new_desk, new_ledger, until
-from driver.programs import SOURCE, preloading
+from driver import Clock, check, main, new_desk, new_ledger, until
+from driver.programs import SOURCE
 
 LIBRARY = os.environ.get(
     "ASSAY_COUNT_ROWS", f"{SOURCE}/build/debug/tests/driver/libassay_count_rows.so")
@@ -62,9 +62,13 @@ def requests_for(claim):
 
 
 class Counter:
+    """It also counts what a node's periodic jobs read, such as the daily check that begins
+    a minute after the start. So the timers all but stand still."""
+
     def __init__(self, desk):
         self.path = desk.write("rows", bytes(8))
-        self.env = preloading(LIBRARY, ASSAY_TEST_ROWS=str(self.path))
+        self.env = dict(Clock(desk.folder, slowdown=1000).env, ASSAY_TEST_ROWS=str(self.path))
+        self.env["LD_PRELOAD"] += f":{LIBRARY}"
 
     def read(self):
         with open(self.path, "rb") as file:
