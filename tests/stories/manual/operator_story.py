@@ -305,9 +305,18 @@ def host_a_guest():
 def upgrade():
     assert "Usage: assay search" in follow("upgrading", "assay --version")
     before = service("MainPID")
-    sh("rm assay_0.deb; cp /steps/assay_*.deb .")
+    sh("mv assay_0.deb old.deb; cp /steps/assay_*.deb .")
+    follow("server", "assay backup --all")
     follow("server", "systemctl start assay-backup\napt-get")
     assert service("MainPID") != before
+
+
+def go_back_after_the_upgrade():
+    follow("server", "systemctl stop")
+    assert sh("dpkg-query --show assay").split() == ["assay", "0.0.1"]
+    sh(f"rm -r {FILES}/before-upgrade {FILES}/db-after-upgrade")
+    nothing_is_lost_or_shown()
+    follow("server", "systemctl start assay-backup\napt-get")
 
 
 def replace_a_stolen_node_key():
@@ -515,7 +524,7 @@ def main():
     choose_what_the_room_shows()
     dress_and_translate_the_room()
     for step in (erase, watch_metrics, name_a_proxy, name_a_mail_server,
-                 host_a_guest, upgrade,
+                 host_a_guest, upgrade, go_back_after_the_upgrade,
                  repair_damage, replace_a_stolen_node_key, repair_the_clock,
                  use_the_socket_unit, bring_the_server_back,
                  back_up_and_restore, bring_back_a_snapshot,
