@@ -7,6 +7,7 @@ and one line of history. An update or a correction is a new verdict, so it may
 also differ in what belongs to a verdict: date, credit, review and replies."""
 
 import collections
+import datetime
 import difflib
 import json
 import re
@@ -181,11 +182,29 @@ def patterns_of_word(rating, word):
             re.escape(MESSAGES[f"rating.{rating}"]), STAMP]
 
 
+def day_of(text):
+    return datetime.datetime.strptime(text, "%d %B %Y")
+
+
+def listed_without_partner(before, after):
+    """The list of corrections goes by the newest verdict of any desk. If that was the
+    partner's, the check falls back there, in date and place. Gives before with that change."""
+    surface = "/corrections/"
+    if not (before.texts[surface] and after.texts[surface]):
+        return before
+    old, new = (re.search(f" · ({DATE})", each.texts[surface])[1] for each in (before, after))
+    expect(day_of(new) <= day_of(old) and after.places[surface] >= before.places[surface],
+           "Edits: a minor edit lifts a check among the corrections", old, new)
+    row = before.texts[surface].replace(f" · {old}", f" · {new}", 1)
+    return before._replace(texts={**before.texts, surface: row},
+                           places={**before.places, surface: after.places[surface]})
+
+
 def expect_partner_set_apart(before, after, field):
     """A partner has rated other words, whatever the desk calls its edit. So that rating
     doesn't count for the new ones."""
     expect(not has_partner(after), "Edits: a partner's rating is on words that it hasn't rated")
-    expect_minor(before, after,
+    expect_minor(listed_without_partner(before, after), after,
                  (*field, *OF_THE_PARTNER, r'\{"of the verdict[^\n]*', r", <bdi>Valley</bdi>"))
 
 

@@ -101,6 +101,9 @@ RARE = {
     "a minor edit keeps the order of the desks":
         "add checker 623, approve, take_in archivist 614, join root 601, partner_judges 27, "
         "edit editor 661",
+    "a partner's verdict that is set apart no longer dates a correction":
+        "add checker desk 208, approve editor desk 796, edit root node 612, night editor 246, "
+        "partner_judges neighbour node 336, edit editor node 459",
     "a hidden verdict takes along the version before its minor edit":
         "add root desk 793, edit editor raw 870, hide_verdict 10",
     "a minor edit leaves the notice of an earlier retraction":
