@@ -187,16 +187,18 @@ def day_of(text):
 
 
 def listed_without_partner(before, after):
-    """The list of corrections goes by the newest verdict of any desk. If that was the
-    partner's, the check falls back there, in date and place. Gives before with that change."""
+    """A partner's newer verdict gives a check its date and place among the corrections.
+    Without it, the check may fall back there, but not behind the date of the desk's own
+    verdict. Gives before with that change."""
     surface = "/corrections/"
-    if not (before.texts[surface] and after.texts[surface]):
+    rows = before.texts[surface], after.texts[surface], after.texts["/checks/"]
+    if not all(rows):
         return before
-    old, new = (re.search(f" · ({DATE})", each.texts[surface])[1] for each in (before, after))
-    expect(day_of(new) <= day_of(old) and after.places[surface] >= before.places[surface],
-           "Edits: a minor edit lifts a check among the corrections", old, new)
-    row = before.texts[surface].replace(f" · {old}", f" · {new}", 1)
-    return before._replace(texts={**before.texts, surface: row},
+    old, new, own = (re.search(DATE, row)[0] for row in rows)
+    expect(day_of(own) <= day_of(new) <= day_of(old) and
+           after.places[surface] >= before.places[surface],
+           "Edits: a wrong date or place among the corrections", old, new, own)
+    return before._replace(texts={**before.texts, surface: rows[0].replace(old, new, 1)},
                            places={**before.places, surface: after.places[surface]})
 
 
