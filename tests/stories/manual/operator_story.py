@@ -312,9 +312,19 @@ def upgrade():
 
 
 def go_back_after_the_upgrade():
+    """No peer has the newer draft, or knows of the hiding."""
+    draft = claim("The lighthouse is for sale.")
+    sync("ann")
+    sh(f"assay hide {ids[PUBLIC]} --reason 'a mistake'")
     follow("server", "systemctl stop")
+    follow("server", "mv /var/lib/assay/db")
     assert sh("dpkg-query --show assay").split() == ["assay", "0.0.1"]
-    sh(f"rm -r {FILES}/before-upgrade {FILES}/db-after-upgrade")
+    assert "The lighthouse is for sale." in sh(f"assay show {draft}")
+    claims = get("list/")
+    assert "Wheat is dear." in claims
+    assert PUBLIC not in claims and "The lighthouse" not in claims
+    sh(f"assay hide {ids[PUBLIC]} --undo\n"
+       f"cd {FILES}; rm -r before-upgrade db-after-upgrade newer.*")
     nothing_is_lost_or_shown()
     follow("server", "systemctl start assay-backup\napt-get")
 
