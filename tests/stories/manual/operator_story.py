@@ -306,7 +306,7 @@ def upgrade():
     assert "Usage: assay search" in follow("upgrading", "assay --version")
     before = service("MainPID")
     sh("mv assay_0.deb old.deb; cp /steps/assay_*.deb .")
-    follow("server", "assay backup --all")
+    follow("server", "assay --ledger /var/lib/assay backup")
     follow("server", "systemctl start assay-backup\napt-get")
     assert service("MainPID") != before
 
