@@ -113,9 +113,8 @@ def check_pages(check, get):
     sources = [each for each in check.sources if check.may_show(each) and not each.reason]
     for part in check.counting() + sources:
         expect(part.marker in page, "the page lacks a published text", part.marker)
-    for verdict in check.standing()[-1:]:
-        if check.may_show(verdict):
-            check_date(verdict, page)
+    for verdict in check.last_readable():
+        check_date(verdict, page)
     for wording in check.public_wordings():
         for id in wording.ids[wording.first_public:]:
             check_headline(check, get(f"card/{id}/"), "on a card")
@@ -203,8 +202,10 @@ def check_exports(world, model):
     feed = office.run("export", "--feed", world.team, "--url", URL, code=(0, 1))
     check_secrets(sheet + feed, model.secrets(), " in an export")
     for check in model.checks:
-        for verdict in check.standing()[-1:]:
-            if check.is_shown() and check.may_show(verdict):
+        for verdict in filter(check.is_outdated, check.verdicts):
+            expect(verdict.marker not in sheet + feed, "an outdated verdict is exported")
+        for verdict in check.last_readable():
+            if check.is_shown():
                 rows = [row for row in csv.reader(io.StringIO(sheet))
                         if verdict.marker in "".join(row)]
                 expect(len(rows) == 1 and verdict.wording.marker in rows[0][0],

@@ -104,6 +104,10 @@ RARE = {
     "a partner's verdict that is set apart no longer dates a correction":
         "add checker desk 208, approve editor desk 796, edit root node 612, night editor 246, "
         "partner_judges neighbour node 336, edit editor node 459",
+    "a verdict on earlier words stays out when its correction is withdrawn":
+        "take_in checker desk 780, take_in editor command 29, withdraw root desk 554",
+    "a minor edit of the claim makes earlier words, too":
+        "add, approve, judge root 10, edit root 30, withdraw root 40",
     "a hidden verdict takes along the version before its minor edit":
         "add root desk 793, edit editor raw 870, hide_verdict 10",
     "a minor edit leaves the notice of an earlier retraction":

@@ -153,9 +153,16 @@ class Check:
         """Harbor's verdicts that are not withdrawn; the last one counts."""
         return [each for each in self.verdicts if not each.is_withdrawn]
 
+    def is_outdated(self, verdict):
+        """Reworded since, and all newer verdicts are withdrawn (records.md, 12.13)."""
+        later = self.wordings[self.wordings.index(verdict.wording) + 1:]
+        rated = [each for each in self.verdicts if each.wording in later]
+        return bool(rated) and all(each.is_withdrawn for each in rated)
+
     def last_readable(self):
         """If the last verdict is hidden, no earlier one counts (records.md, 9.7)."""
-        return [each for each in self.standing()[-1:] if self.may_show(each)]
+        return [each for each in self.standing()[-1:]
+                if self.may_show(each) and not self.is_outdated(each)]
 
     def counting(self):
         """A retracted or erased claim stays joined (records.md, 9.6)."""
