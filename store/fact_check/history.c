@@ -8,7 +8,7 @@
 struct noticing {
     const struct store_chain *whole;
     const struct assay_id *team;
-    bool has_all_blackouts; /* Also other teams'. */
+    bool is_for_export; /* Of one team's check, without those joined to it. */
     struct store_event last;
 };
 
@@ -506,11 +506,33 @@ static bool takes_notice(const struct noticing *noticing,
                : comes_before(&noticing->last, event);
 }
 
+/* Whether a record is on a joined claim that is no wording of the check, or is
+ * that claim. */
+static bool is_of_other_check(const struct store_chain *whole,
+                              const struct store_item *item)
+{
+    for (size_t at = 1; at <= whole->joined_count; at++) {
+        const struct store_chain *chain = store_chain_at(whole, at);
+
+        if (item == &chain->item ||
+            (item->is_held &&
+             assay_record_names(&item->row->record, ASSAY_REL_ON,
+                                &chain->item.id))) {
+            return !store_wordings_have(whole, chain);
+        }
+    }
+    return false;
+}
+
 static void notice(void *context, const struct store_event *event)
 {
     struct noticing *noticing = context;
     const struct assay_authority *by = event->of->validity.authority;
 
+    if (noticing->is_for_export &&
+        is_of_other_check(noticing->whole, event->of)) {
+        return;
+    }
     if (event->kind == STORE_EVENT_RETRACTED &&
         is_restored(noticing->whole, event->of)) {
         return;
@@ -522,8 +544,7 @@ static void notice(void *context, const struct store_event *event)
     }
     if (event->kind >= STORE_EVENT_REWORDED &&
         (noticing->team == NULL || event->kind <= STORE_EVENT_WITHDRAWN ||
-         (event->kind == STORE_EVENT_BLACKED_OUT &&
-          noticing->has_all_blackouts) ||
+         (event->kind == STORE_EVENT_BLACKED_OUT && !noticing->is_for_export) ||
          assay_id_equal(&by->team, noticing->team)) &&
         takes_notice(noticing, event)) {
         noticing->last = *event;
@@ -662,7 +683,7 @@ struct store_event store_history_notice(const struct store_chain *whole,
                                         const struct assay_id *team)
 {
     struct noticing noticing = {
-        .whole = whole, .team = team, .has_all_blackouts = team == NULL};
+        .whole = whole, .team = team, .is_for_export = team != NULL};
 
     if (team == NULL && whole->summary.is_own) {
         noticing.team = &whole->summary.desk;

@@ -56,9 +56,9 @@ void store_history_each(const struct store_chain *whole, store_event_fn visit,
                         void *context);
 
 /* What readers must know besides the finding: an open review, or else the last
- * change, or else the last black-out. Only of one team; with NULL, of the
- * desk whose own check it is, or else of any.
- * Zeros if there is none. */
+ * change, or else the last black-out. With a team, only of that team's check,
+ * and not of a joined one. With NULL, of the desk whose own check it is, or
+ * else of any. Zeros if there is none. */
 struct store_event store_history_notice(const struct store_chain *whole,
                                         const struct assay_id *team);
 
