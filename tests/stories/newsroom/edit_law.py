@@ -30,13 +30,18 @@ STAMP = r"\?v=\w{8}"
 WORDING = rf'<p class="small">{MESSAGES["verdict.wording"]}.*?</p>'
 # That of the page's article.
 BYLINE = r'(?<=</div>\n<p class="said facts"><span>).*?(?=</span>)'
+# An endorsement that is no approval stays with the version that it names.
+AGREEMENT = (r'<p class="small" data-record="\w+">' +
+             MESSAGES["verdict.agrees"].format(name="<bdi>[^<]*</bdi>") + ".*?</p>")
 NOTICES = r'<(div|p) class="notice">.*?</\1>'
 # How ClaimReview and the feed's titles tell of a change.
 CHANGES = "|".join(re.escape(words) for key, words in MESSAGES.items() if key.startswith("change."))
 TOLD = (r'"dateModified": ?"[^"]*",', r'"correction": ?\{.*?\},', rf" – ({CHANGES}), ({DATE})",
         r'<p dir="auto"><strong>.*?</p>')
+REVIEW_IN_TITLE = " – " + MESSAGES["verdict.review"].format(date=f"({DATE})")
 # What belongs to one verdict: notices, replies, a review, dates and credit.
-OF_A_VERDICT = (NOTICES, r'<div class="objection".*?(?=</article>|</li>|<h2)', *TOLD, DATE,
+OF_A_VERDICT = (NOTICES, r'<div class="objection".*?(?=</article>|</li>|<h2)', *TOLD,
+                REVIEW_IN_TITLE, DATE, AGREEMENT,
                 r'(?<=</h3>)\s*<p class="small">.*?</p>', BYLINE, r"<small[ >].*?</small>",
                 r'"of the verdict[^\n]*', '"creativeWorkStatus": "Under review",')
 # A partner's verdict may be about other words now, or rest on one that is replaced.
@@ -75,7 +80,7 @@ def verdict_facts(verdict):
             "stale": verdict["stale_source"] and verdict["stale_source"]["cause"],
             "of the verdict": [
                 verdict["public_since"], verdict["joint_part"], credit["record"]["key"],
-                [each["record"]["key"] for each in credit["endorsements"]],
+                [each["record"]["key"] for each in credit["endorsements"] if each["counts"]],
                 bool(verdict["record"]["state"]["review"]),
                 verdict["rests_on"] and verdict["rests_on"]["state"]]}
 
@@ -164,7 +169,7 @@ def added_events(before, after):
 def expect_minor(before, after, field):
     """field has the patterns of the old and the new value, wherever they stand."""
     expect_no_loss(before, after)
-    expect_same_texts(before, after, (WORDING, *field))
+    expect_same_texts(before, after, (WORDING, AGREEMENT, *field))
     expect(before.places == after.places, "Edits: a place in a list has changed",
            before.places, after.places)
     events = added_events(before, after)
@@ -202,10 +207,22 @@ def listed_without_partner(before, after):
                            places={**before.places, surface: after.places[surface]})
 
 
+def without_joint_headline(before, after):
+    """If a desk's joined checks differ, their headline sums up all desks. Without the partner,
+    that headline and the page's layout change; the audit compares them with the model. Gives
+    before with those changes, which leaves the chain and ClaimReview to compare."""
+    if not (has_partner(before) and not has_partner(after) and
+            re.search(r'class="finding[^>]*>One desk', after.texts["/checks/"])):
+        return before
+    kept = {surface: before.texts[surface] for surface in ("chain", "ClaimReview")}
+    return before._replace(texts={**after.texts, **kept})
+
+
 def expect_partner_set_apart(before, after, field):
     """A partner has rated other words, whatever the desk calls its edit. So that rating
     doesn't count for the new ones."""
     expect(not has_partner(after), "Edits: a partner's rating is on words that it hasn't rated")
+    before = without_joint_headline(before, after)
     expect_minor(listed_without_partner(before, after), after,
                  (*field, *OF_THE_PARTNER, r'\{"of the verdict[^\n]*', r", <bdi>Valley</bdi>"))
 
@@ -213,6 +230,7 @@ def expect_partner_set_apart(before, after, field):
 def expect_explained(before, after, field, note):
     """For an update or a correction, with its note for readers."""
     expect_no_loss(before, after)
+    before = without_joint_headline(before, after)
     patterns = (*field, *OF_A_VERDICT, *OF_THE_PARTNER)
     # It may come into a list, also in the place of a joined check.
     entered = [surface for surface, at in before.places.items() if at is None]

@@ -108,6 +108,21 @@ RARE = {
         "take_in checker desk 780, take_in editor command 29, withdraw root desk 554",
     "a minor edit of the claim makes earlier words, too":
         "add, approve, judge root 10, edit root 30, withdraw root 40",
+    "an update ends a review, and a minor edit keeps it":
+        "add, approve, doubt 10, edit root 0, edit root 10",
+    "a checker's agreement stays with its version":
+        "add archivist 388, approve checker 252, approve root 211, edit checker node 308",
+    "an export has no correction of a joined check":
+        "take_in root node 500, add checker 839, approve editor 177, drop root 395, "
+        "join root desk 963, edit checker 695",
+    "an export has no review of a joined check":
+        "take_in, add, approve, join, doubt 11, edit root 0",
+    "a correction takes a partner's rating out of the headline of joined checks":
+        "add editor desk 863, approve root 613, partner_judges editor desk 542, "
+        "take_in archivist raw 528, join editor node 730, edit checker desk 536",
+    "a minor edit takes a partner's rating out of the headline of joined checks":
+        "add editor desk 863, approve root 613, partner_judges editor desk 542, "
+        "take_in archivist raw 528, join editor node 730, edit checker desk 36",
     "a hidden verdict takes along the version before its minor edit":
         "add root desk 793, edit editor raw 870, hide_verdict 10",
     "a minor edit leaves the notice of an earlier retraction":

@@ -188,8 +188,10 @@ class Check:
         if any(check.verdicts for check in self.joined):  # Then no other desk's stands in.
             counting = [each for each in counting if each.desk == "harbor"]
         verdicts = [each for each in counting if each.wording in current]
-        if verdicts:
-            verdicts = [each for each in self.counting() if each.wording in current]
+        if verdicts:  # A partner's verdict doesn't follow a minor edit of the words.
+            todays = [check.current() for check in self.joined]
+            verdicts += [each for each in self.counting()
+                         if each not in counting and each.wording in todays]
         if counting and not verdicts:
             return words in (self.headlines_without_verdict(current)
                              or ["Reworded, not rated again"])
