@@ -506,8 +506,28 @@ static bool takes_notice(const struct noticing *noticing,
                : comes_before(&noticing->last, event);
 }
 
-/* Whether a record is on a joined claim that is no wording of the check, or is
- * that claim. */
+/* Whether a verdict on one of the check's wordings follows this one, as when a
+ * desk has left a partner's claim for its own words. */
+static bool is_earlier_version(const struct store_chain *whole,
+                               const struct store_item *item)
+{
+    for (size_t at = 0; at <= whole->joined_count; at++) {
+        const struct store_chain *chain = store_chain_at(whole, at);
+
+        for (size_t i = 0; i < chain->verdict_count; i++) {
+            const struct store_chain_verdict *later = &chain->verdicts[i];
+
+            if (store_wordings_have(whole, chain) && is_public(later) &&
+                assay_record_names(&later->item.row->record,
+                                   ASSAY_REL_SUPERSEDES, &item->id)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* Whether a record is a joined claim, or on one, and no part of this check. */
 static bool is_of_other_check(const struct store_chain *whole,
                               const struct store_item *item)
 {
@@ -518,7 +538,8 @@ static bool is_of_other_check(const struct store_chain *whole,
             (item->is_held &&
              assay_record_names(&item->row->record, ASSAY_REL_ON,
                                 &chain->item.id))) {
-            return !store_wordings_have(whole, chain);
+            return !store_wordings_have(whole, chain) &&
+                   !is_earlier_version(whole, item);
         }
     }
     return false;

@@ -33,6 +33,9 @@ BYLINE = r'(?<=</div>\n<p class="said facts"><span>).*?(?=</span>)'
 # An endorsement that is no approval stays with the version that it names.
 AGREEMENT = (r'<p class="small" data-record="\w+">' +
              MESSAGES["verdict.agrees"].format(name="<bdi>[^<]*</bdi>") + ".*?</p>")
+# In a list, with its summary on the front page, and in the feed, with its verdict's time.
+HEADLINE = (r'<span class="finding.*?</span>', r"(?<=</a>)\s*<p[ >].*?</p>",
+            r"(?<=<title>).*?(?= – Claim)", r"<published>.*?</published>")
 NOTICES = r'<(div|p) class="notice">.*?</\1>'
 # How ClaimReview and the feed's titles tell of a change.
 CHANGES = "|".join(re.escape(words) for key, words in MESSAGES.items() if key.startswith("change."))
@@ -207,22 +210,27 @@ def listed_without_partner(before, after):
                            places={**before.places, surface: after.places[surface]})
 
 
-def without_joint_headline(before, after):
+def without_headline(view):
+    """Of the page, only the notices and the byline are left."""
+    texts = {surface: without(HEADLINE, text) for surface, text in view.texts.items()}
+    parts = re.finditer(f"{NOTICES}|{BYLINE}", without(OF_THE_PARTNER, view.texts["page"]), re.S)
+    return view._replace(texts={**texts, "page": "\n".join(each[0] for each in parts)})
+
+
+def comparable(before, after):
     """If a desk's joined checks differ, their headline sums up all desks. Without the partner,
-    that headline and the page's layout change; the audit compares them with the model. Gives
-    before with those changes, which leaves the chain and ClaimReview to compare."""
-    if not (has_partner(before) and not has_partner(after) and
+    that headline and the page's layout change. The audit compares the headline with the model."""
+    if (has_partner(before) and not has_partner(after) and
             re.search(r'class="finding[^>]*>One desk', after.texts["/checks/"])):
-        return before
-    kept = {surface: before.texts[surface] for surface in ("chain", "ClaimReview")}
-    return before._replace(texts={**after.texts, **kept})
+        return without_headline(before), without_headline(after)
+    return before, after
 
 
 def expect_partner_set_apart(before, after, field):
     """A partner has rated other words, whatever the desk calls its edit. So that rating
     doesn't count for the new ones."""
     expect(not has_partner(after), "Edits: a partner's rating is on words that it hasn't rated")
-    before = without_joint_headline(before, after)
+    before, after = comparable(before, after)
     expect_minor(listed_without_partner(before, after), after,
                  (*field, *OF_THE_PARTNER, r'\{"of the verdict[^\n]*', r", <bdi>Valley</bdi>"))
 
@@ -230,7 +238,7 @@ def expect_partner_set_apart(before, after, field):
 def expect_explained(before, after, field, note):
     """For an update or a correction, with its note for readers."""
     expect_no_loss(before, after)
-    before = without_joint_headline(before, after)
+    before, after = comparable(before, after)
     patterns = (*field, *OF_A_VERDICT, *OF_THE_PARTNER)
     # It may come into a list, also in the place of a joined check.
     entered = [surface for surface, at in before.places.items() if at is None]
