@@ -460,52 +460,6 @@ static bool is_new_version(const struct store_chain *whole,
                                                 ASSAY_REL_SUPERSEDES) != NULL;
 }
 
-/* Whether the team has published a new version since it retracted this one. A
- * withdrawal retracts all versions, so the new one need not name this one. */
-static bool is_restored(const struct store_chain *whole,
-                        const struct store_item *retracted)
-{
-    for (size_t at = 0; at <= whole->joined_count; at++) {
-        const struct store_chain *chain = store_chain_at(whole, at);
-
-        for (size_t i = 0; i < chain->verdict_count; i++) {
-            const struct store_item *later = &chain->verdicts[i].item;
-
-            if (is_public(&chain->verdicts[i]) && !later->is_retracted &&
-                !assay_record_names(&retracted->row->record,
-                                    ASSAY_REL_SUPERSEDES, &later->id) &&
-                later->publication.time_s >= retracted->retracted_s &&
-                has_same_team(later, retracted) &&
-                is_new_version(whole, &chain->verdicts[i])) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
-/* The team's own corrections go before another desk's rewording. */
-static bool takes_notice(const struct noticing *noticing,
-                         const struct store_event *event)
-{
-    const struct store_event *both[] = {&noticing->last, event};
-    bool is_foreign[2];
-
-    if (noticing->last.of == NULL) {
-        return true;
-    }
-    for (size_t i = 0; i < 2; i++) {
-        const struct assay_authority *by = both[i]->of->validity.authority;
-
-        is_foreign[i] = noticing->team != NULL && by != NULL &&
-                        both[i]->kind == STORE_EVENT_REWORDED &&
-                        !assay_id_equal(&by->team, noticing->team);
-    }
-    return is_foreign[0] != is_foreign[1]
-               ? is_foreign[0]
-               : comes_before(&noticing->last, event);
-}
-
 /* Whether a verdict on one of the check's wordings follows this one, as when a
  * desk has left a partner's claim for its own words. */
 static bool is_earlier_version(const struct store_chain *whole,
@@ -545,6 +499,53 @@ static bool is_of_other_check(const struct store_chain *whole,
     return false;
 }
 
+/* Whether the team has published a new version since it retracted this one. A
+ * withdrawal retracts all versions, so the new one need not name this one. */
+static bool is_restored(const struct store_chain *whole,
+                        const struct store_item *retracted, bool is_for_export)
+{
+    for (size_t at = 0; at <= whole->joined_count; at++) {
+        const struct store_chain *chain = store_chain_at(whole, at);
+
+        for (size_t i = 0; i < chain->verdict_count; i++) {
+            const struct store_item *later = &chain->verdicts[i].item;
+
+            if (is_public(&chain->verdicts[i]) && !later->is_retracted &&
+                !assay_record_names(&retracted->row->record,
+                                    ASSAY_REL_SUPERSEDES, &later->id) &&
+                later->publication.time_s >= retracted->retracted_s &&
+                has_same_team(later, retracted) &&
+                is_new_version(whole, &chain->verdicts[i]) &&
+                (!is_for_export || !is_of_other_check(whole, later))) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* The team's own corrections go before another desk's rewording. */
+static bool takes_notice(const struct noticing *noticing,
+                         const struct store_event *event)
+{
+    const struct store_event *both[] = {&noticing->last, event};
+    bool is_foreign[2];
+
+    if (noticing->last.of == NULL) {
+        return true;
+    }
+    for (size_t i = 0; i < 2; i++) {
+        const struct assay_authority *by = both[i]->of->validity.authority;
+
+        is_foreign[i] = noticing->team != NULL && by != NULL &&
+                        both[i]->kind == STORE_EVENT_REWORDED &&
+                        !assay_id_equal(&by->team, noticing->team);
+    }
+    return is_foreign[0] != is_foreign[1]
+               ? is_foreign[0]
+               : comes_before(&noticing->last, event);
+}
+
 static void notice(void *context, const struct store_event *event)
 {
     struct noticing *noticing = context;
@@ -555,7 +556,7 @@ static void notice(void *context, const struct store_event *event)
         return;
     }
     if (event->kind == STORE_EVENT_RETRACTED &&
-        is_restored(noticing->whole, event->of)) {
+        is_restored(noticing->whole, event->of, noticing->is_for_export)) {
         return;
     }
     /* Another desk has withdrawn a wording that this check doesn't show. */
@@ -626,7 +627,7 @@ bool store_history_is_taken_back(const struct store_chain *whole,
     if (!verdict->item.is_retracted) {
         return store_history_is_changed(whole, verdict);
     }
-    if (!is_restored(whole, &verdict->item)) {
+    if (!is_restored(whole, &verdict->item, false)) {
         return true;
     }
     const struct store_chain_verdict *next =

@@ -32,6 +32,19 @@ def a_later_review_of_a_joined_check_hides_no_correction(folder, _):
     check(notices(desk) == {"It is free.": "error", "It costs nothing.": "review"}, rows(desk))
 
 
+def a_correction_of_a_joined_check_hides_no_change(folder, _):
+    desk = new_desk(folder)
+    kept, twin = desk.add_claim("It is free."), desk.add_claim("It costs nothing.")
+    desk.run("retract", desk.add_verdict(kept, "true", "Yes."), "--reason=We misread.")
+    next_second()
+    desk.add_verdict(kept, "false", "No.")
+    desk.add_verdict(twin, "true", "Yes.")
+    desk.run("link", twin, "same-as", kept)
+    check(notices(desk) == {"It is free.": "changed", "It costs nothing.": ""}, rows(desk))
+    desk.run("edit", twin, "--rating=false", "--rationale=No.", "--correction=We erred.")
+    check(notices(desk) == {"It is free.": "changed", "It costs nothing.": "error"}, rows(desk))
+
+
 def a_correction_stays_when_a_desk_carries_on_in_its_own_words(folder, _):
     desk, partner = new_desk(folder), new_desk(folder, "partner")
     theirs = partner.add_claim("It is free.")
@@ -49,5 +62,6 @@ if __name__ == "__main__":
     main([
         a_withdrawn_duplicate_is_no_correction,
         a_later_review_of_a_joined_check_hides_no_correction,
+        a_correction_of_a_joined_check_hides_no_change,
         a_correction_stays_when_a_desk_carries_on_in_its_own_words,
     ])
