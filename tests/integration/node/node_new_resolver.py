@@ -49,6 +49,7 @@ def peers_are_found(folder, start):
     for _ in range(2):
         use_link()
         node.ledger.run("sync", address.replace("127.0.0.1", "desk"))
+        node.wait("peer-closed")  # A sync over an open link would look no name up.
     node.ledger.run("sync", address.replace("127.0.0.1", "nobody"), code=4)
     RESOLVER.write_text("nameserver 127.0.0.2\n")  # Nobody listens there.
     node.ledger.refuses("no name server", "sync", address.replace("127.0.0.1", "desk"), code=4)
