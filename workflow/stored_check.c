@@ -10,6 +10,7 @@
 #include "store/desk/gate.h"
 #include "store/desk/stage.h"
 #include "store/fact_check/date.h"
+#include "store/fact_check/notice.h"
 #include "store/fact_check/state.h"
 #include "store/fact_check/verdicts.h"
 #include "store/fact_check/wordings.h"
@@ -298,7 +299,7 @@ static enum assay_err follow_summary(struct store_view *view,
     if (err != ASSAY_OK) {
         return err;
     }
-    struct store_event notice = store_history_notice(chain, team);
+    struct store_event notice = store_notice_of(chain, team);
     const bool is_rated =
         counts_in(chain, &held->item.id) &&
         !store_state_is_doubled(chain, &held->item) &&

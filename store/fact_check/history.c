@@ -5,13 +5,6 @@
 #include "protocol/rules/article.h"
 #include "wordings.h"
 
-struct noticing {
-    const struct store_chain *whole;
-    const struct assay_id *team;
-    bool is_for_export; /* Of one team's check, without those joined to it. */
-    struct store_event last;
-};
-
 static bool is_public(const struct store_chain_verdict *verdict)
 {
     return verdict->is_published &&
@@ -421,26 +414,6 @@ static struct store_event blackout_before(const struct store_chain *whole,
     return last;
 }
 
-/* A black-out must not push a correction out of the notice. */
-static int weight_of(const struct store_event *event)
-{
-    if (event->kind == STORE_EVENT_BLACKED_OUT) {
-        return 0;
-    }
-    return event->kind == STORE_EVENT_REVIEW ? 2 : 1;
-}
-
-/* Within a second, what concerns a later record is later. */
-static bool comes_before(const struct store_event *a,
-                         const struct store_event *b)
-{
-    if (weight_of(a) != weight_of(b)) {
-        return weight_of(a) < weight_of(b);
-    }
-    return a->time_s != b->time_s ? a->time_s < b->time_s
-                                  : a->of->row->lsn <= b->of->row->lsn;
-}
-
 static bool is_replaced_by(const struct store_chain_verdict *earlier,
                            const struct store_chain_verdict *later)
 {
@@ -481,9 +454,8 @@ static bool is_earlier_version(const struct store_chain *whole,
     return false;
 }
 
-/* Whether a record is a joined claim, or on one, and no part of this check. */
-static bool is_of_other_check(const struct store_chain *whole,
-                              const struct store_item *item)
+bool store_history_is_of_other_check(const struct store_chain *whole,
+                                     const struct store_item *item)
 {
     for (size_t at = 1; at <= whole->joined_count; at++) {
         const struct store_chain *chain = store_chain_at(whole, at);
@@ -499,10 +471,10 @@ static bool is_of_other_check(const struct store_chain *whole,
     return false;
 }
 
-/* Whether the team has published a new version since it retracted this one. A
- * withdrawal retracts all versions, so the new one need not name this one. */
-static bool is_restored(const struct store_chain *whole,
-                        const struct store_item *retracted, bool is_for_export)
+/* A withdrawal retracts all versions, so the new one need not name this one. */
+bool store_history_is_restored(const struct store_chain *whole,
+                               const struct store_item *retracted,
+                               bool is_for_export)
 {
     for (size_t at = 0; at <= whole->joined_count; at++) {
         const struct store_chain *chain = store_chain_at(whole, at);
@@ -516,61 +488,13 @@ static bool is_restored(const struct store_chain *whole,
                 later->publication.time_s >= retracted->retracted_s &&
                 has_same_team(later, retracted) &&
                 is_new_version(whole, &chain->verdicts[i]) &&
-                (!is_for_export || !is_of_other_check(whole, later))) {
+                (!is_for_export ||
+                 !store_history_is_of_other_check(whole, later))) {
                 return true;
             }
         }
     }
     return false;
-}
-
-/* The team's own corrections go before another desk's rewording. */
-static bool takes_notice(const struct noticing *noticing,
-                         const struct store_event *event)
-{
-    const struct store_event *both[] = {&noticing->last, event};
-    bool is_foreign[2];
-
-    if (noticing->last.of == NULL) {
-        return true;
-    }
-    for (size_t i = 0; i < 2; i++) {
-        const struct assay_authority *by = both[i]->of->validity.authority;
-
-        is_foreign[i] = noticing->team != NULL && by != NULL &&
-                        both[i]->kind == STORE_EVENT_REWORDED &&
-                        !assay_id_equal(&by->team, noticing->team);
-    }
-    return is_foreign[0] != is_foreign[1]
-               ? is_foreign[0]
-               : comes_before(&noticing->last, event);
-}
-
-static void notice(void *context, const struct store_event *event)
-{
-    struct noticing *noticing = context;
-    const struct assay_authority *by = event->of->validity.authority;
-
-    if (noticing->is_for_export &&
-        is_of_other_check(noticing->whole, event->of)) {
-        return;
-    }
-    if (event->kind == STORE_EVENT_RETRACTED &&
-        is_restored(noticing->whole, event->of, noticing->is_for_export)) {
-        return;
-    }
-    /* Another desk has withdrawn a wording that this check doesn't show. */
-    if (event->kind == STORE_EVENT_WITHDRAWN &&
-        !store_item_is_withdrawn(&noticing->whole->shown->item)) {
-        return;
-    }
-    if (event->kind >= STORE_EVENT_REWORDED &&
-        (noticing->team == NULL || event->kind <= STORE_EVENT_WITHDRAWN ||
-         (event->kind == STORE_EVENT_BLACKED_OUT && !noticing->is_for_export) ||
-         assay_id_equal(&by->team, noticing->team)) &&
-        takes_notice(noticing, event)) {
-        noticing->last = *event;
-    }
 }
 
 const char *store_event_name(enum store_event_kind kind)
@@ -627,7 +551,7 @@ bool store_history_is_taken_back(const struct store_chain *whole,
     if (!verdict->item.is_retracted) {
         return store_history_is_changed(whole, verdict);
     }
-    if (!is_restored(whole, &verdict->item, false)) {
+    if (!store_history_is_restored(whole, &verdict->item, false)) {
         return true;
     }
     const struct store_chain_verdict *next =
@@ -699,19 +623,6 @@ void store_history_each(const struct store_chain *whole, store_event_fn visit,
          event.of != NULL; event = blackout_before(whole, event.time_s)) {
         visit(context, &event);
     }
-}
-
-struct store_event store_history_notice(const struct store_chain *whole,
-                                        const struct assay_id *team)
-{
-    struct noticing noticing = {
-        .whole = whole, .team = team, .is_for_export = team != NULL};
-
-    if (team == NULL && whole->summary.is_own) {
-        noticing.team = &whole->summary.desk;
-    }
-    store_history_each(whole, notice, &noticing);
-    return noticing.last;
 }
 
 struct store_event store_history_blackout(const struct store_chain *whole)

@@ -43,6 +43,16 @@ bool store_history_is_changed(const struct store_chain *whole,
 bool store_history_is_taken_back(const struct store_chain *whole,
                                  const struct store_chain_verdict *verdict);
 
+/* Whether a record is a joined claim, or on one, and no part of this check. */
+bool store_history_is_of_other_check(const struct store_chain *whole,
+                                     const struct store_item *item);
+
+/* Whether the team has published a new version since it retracted this one. For
+ * an export, a version of a joined check doesn't count. */
+bool store_history_is_restored(const struct store_chain *whole,
+                               const struct store_item *retracted,
+                               bool is_for_export);
+
 /* The publication of a verdict: a first one, or one that replaces another. For
  * a moved verdict, it is that at the first address. */
 struct store_event store_history_of(const struct store_chain *whole,
@@ -54,13 +64,6 @@ typedef void (*store_event_fn)(void *context, const struct store_event *event);
  * claims joined to it, in no order. */
 void store_history_each(const struct store_chain *whole, store_event_fn visit,
                         void *context);
-
-/* What readers must know besides the finding: an open review, or else the last
- * change, or else the last black-out. With a team, only of that team's check,
- * and not of a joined one. With NULL, of the desk whose own check it is, or
- * else of any. Zeros if there is none. */
-struct store_event store_history_notice(const struct store_chain *whole,
-                                        const struct assay_id *team);
 
 /* The last black-out; zeros if there was none. */
 struct store_event store_history_blackout(const struct store_chain *whole);

@@ -3,7 +3,7 @@
 
 #include "../damaged.h"
 #include "../fact_check/date.h"
-#include "../fact_check/history.h"
+#include "../fact_check/notice.h"
 #include "../fact_check/state.h"
 #include "cover.h"
 #include "reader_view.h"
@@ -66,7 +66,7 @@ static enum store_withheld first_reason(struct store_visibility *room,
 static void summarize(const struct store_chain *chain, struct reading *reading)
 {
     const struct store_chain_verdict *lead = chain->summary.lead;
-    const struct store_event notice = store_history_notice(chain, NULL);
+    const struct store_event notice = store_notice_of(chain, NULL);
     struct store_public_check *check = &reading->check;
 
     check->state = chain->state;

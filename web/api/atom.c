@@ -25,6 +25,7 @@
 #include "formats/text/display.h"
 #include "store/damaged.h"
 #include "store/fact_check/date.h"
+#include "store/fact_check/notice.h"
 #include "store/fact_check/wordings.h"
 #include "store/lists.h"
 
@@ -179,7 +180,7 @@ static void write_entry(struct web_html *xml, struct web_visit *visit,
                         const struct entry *entry)
 {
     const struct store_chain *chain = entry->chain;
-    const struct store_event notice = store_history_notice(chain, NULL);
+    const struct store_event notice = store_notice_of(chain, NULL);
     const uint64_t last_s = updated_s(visit->view, chain);
     const uint64_t first_s = store_date_in_list(chain, entry->published_s);
 

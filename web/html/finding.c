@@ -30,6 +30,7 @@
 
 #include "formats/quote/cut.h"
 #include "protocol/reading/ascii.h"
+#include "store/fact_check/notice.h"
 #include "store/fact_check/wordings.h"
 #include "verdict_walk.h"
 
@@ -308,7 +309,7 @@ void web_finding_title(struct web_html *html, const struct store_chain *chain)
 
 void web_finding_news(struct web_html *html, const struct store_chain *chain)
 {
-    const struct store_event notice = store_history_notice(chain, NULL);
+    const struct store_event notice = store_notice_of(chain, NULL);
 
     write_title(html, chain, chain->shown);
     if (notice.kind != STORE_EVENT_NONE) {

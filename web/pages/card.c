@@ -5,6 +5,7 @@
 #include "../html/look.h"
 #include "../html/verdict_walk.h"
 #include "parts.h"
+#include "store/fact_check/notice.h"
 
 /* With these, a card stays below 10 KB with its style and script. */
 #define CLAIM_LEN_MAX 300
@@ -58,7 +59,7 @@ static void write_change(struct web_html *html, const struct store_chain *chain,
 static void write_check(struct web_page *page, const struct store_chain *chain)
 {
     struct web_html *html = &page->html;
-    const struct store_event last = store_history_notice(chain, NULL);
+    const struct store_event last = store_notice_of(chain, NULL);
     struct web_verdict_walk walk = {.whole = chain,
                                     .first = chain->summary.lead};
     size_t count = 0;

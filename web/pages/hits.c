@@ -14,6 +14,7 @@
 #include "parts.h"
 #include "places.h"
 #include "store/fact_check/date.h"
+#include "store/fact_check/notice.h"
 #include "store/fact_check/wordings.h"
 
 #define BRIEF_COUNT 3
@@ -185,7 +186,7 @@ static void write_facts(struct web_page *page, const struct search_hit *hit)
     struct web_html *html = &page->html;
     const struct store_chain_verdict *verdicts[DESKS_MAX + 1];
     size_t count = web_verdict_teams(hit->chain, DESKS_MAX + 1, verdicts);
-    const struct store_event notice = store_history_notice(hit->chain, NULL);
+    const struct store_event notice = store_notice_of(hit->chain, NULL);
     WEB_HTML(html, "<small>");
     for (size_t i = 0; i < count; i++) {
         WEB_HTML(html, "{}{}",

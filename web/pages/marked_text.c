@@ -7,6 +7,7 @@
 #include "protocol/reading/ascii.h"
 #include "protocol/text.h"
 #include "search/query/hits.h"
+#include "store/fact_check/notice.h"
 #include "system/array.h"
 
 #define CLAIM_LEN_MAX 240
@@ -70,7 +71,7 @@ void web_margin_check(struct web_page *page,
     struct web_html *html = &page->html;
     const struct store_chain_verdict *verdicts[DESKS_MAX];
     const size_t count = web_verdict_teams(chain, DESKS_MAX, verdicts);
-    const struct store_event notice = store_history_notice(chain, NULL);
+    const struct store_event notice = store_notice_of(chain, NULL);
     const struct store_chain_verdict *leading = web_finding_headline(chain);
     const bool has_unsettled = web_verdicts_have_unsettled(chain);
     const enum store_state state = chain->state;
