@@ -309,6 +309,16 @@ def upgrade():
     follow("server", "assay --ledger /var/lib/assay backup")
     follow("server", "systemctl start assay-backup\napt-get")
     assert service("MainPID") != before
+    assert ids["node"] in follow("server", "assay --version")
+
+
+def go_back_without_an_export():
+    sh(f"systemctl stop assayd; systemctl reset-failed; rm -r {LEDGER}/db")
+    follow("server", "assay --ledger /var/lib/assay restore")
+    sh("systemctl start assayd")
+    until(lambda: "Wheat is dear." in get("list/"), "the node has caught up")
+    assert PUBLIC not in get("list/")
+    assert "The lighthouse" not in sh("assay list claims")
 
 
 def go_back_after_the_upgrade():
@@ -323,6 +333,7 @@ def go_back_after_the_upgrade():
     claims = get("list/")
     assert "Wheat is dear." in claims
     assert PUBLIC not in claims and "The lighthouse" not in claims
+    go_back_without_an_export()
     sh(f"assay hide {ids[PUBLIC]} --undo\n"
        f"cd {FILES}; rm -r before-upgrade db-after-upgrade newer.*")
     nothing_is_lost_or_shown()
@@ -463,9 +474,18 @@ def restore_a_folder_by_setup():
     assert not holds(LEDGER, CONTACT)
 
 
+def restore_a_chosen_day():
+    restore = block("backup", "RESTIC_PASSWORD_FILE").strip()
+    listed = sh(f"! {restore} 2>&1")
+    newest = max(re.findall(r"^ +(\d{4}-\d\d-\d\d)T", listed, re.M))
+    sh(restore.replace("2026-03-04", newest))
+    assert PUBLIC in sh(f"assay --ledger earlier show {ids[PUBLIC]}; rm -r earlier")
+
+
 def bring_the_server_back():
     follow("server", "systemctl start assay-backup\njournalctl")
     sh("cp /etc/assay/backup.password password")
+    restore_a_chosen_day()
     get_a_new_server()
     assert not follow("server", "RESTIC_PASSWORD_FILE")
     assert "allow = open" in Path(CONF).read_text()

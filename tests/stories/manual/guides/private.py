@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Follows docs/fact-checkers/private.md."""
-from driver import main, same
+import json
+
+from driver import check, main, same
 from driver.guide import Guide
 
 CHAT = """\
@@ -25,9 +27,30 @@ def the_page_works(folder, _start):
                   if words.encode() in public], list(wanted))
         return look
 
-    guide.follow(after={
+    def kept_aside():
+        erasures = json.loads(guide.type("assay erasures list --json"))["erasures"]
+        return [erasure["id"] for erasure in erasures if erasure["aside_until"]]
+
+    def files_with_the_number():
+        return guide.type("grep -rl '07700 900456' ann || true")
+
+    def choose_a_record():
+        check(files_with_the_number(), "the number is not kept aside")
+        guide.words["RECORD"] = kept_aside()[0]
+
+    def erase_the_others():
+        check(guide.words["RECORD"] not in kept_aside(), "the record is still kept aside")
+        for record in kept_aside():
+            guide.type(f"assay erase {record} --reason 'A request.'")
+        same(files_with_the_number(), "")
+        partners_get("is poisoned")()
+        guide.type("assay search found water clean")
+
+    request = "When somebody asks you to remove their data"
+    guide.follow(before={request: choose_a_record}, after={
         "Files at the command line": partners_get("is poisoned", "Ms Lee", "07700 900456"),
-        "Blacking out later": partners_get("is poisoned")})
+        "Blacking out later": partners_get("is poisoned"),
+        request: erase_the_others})
 
 
 if __name__ == "__main__":
