@@ -127,7 +127,9 @@ export class Person {
       if (location.hash === to) dispatchEvent(new Event("hashchange"));
       else location.hash = to;
     }, `#${route}`);
-    await this.page.waitForFunction((old) => !old.isConnected, before);
+    // A screen that was loading before may come first. It is inert, and takes no text.
+    await this.page.waitForFunction(
+      (old) => !old.isConnected && !document.getElementById("main").inert, before);
   }
 
   /** Presses a button that downloads, and returns the file's path. */
