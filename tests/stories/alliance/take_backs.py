@@ -85,9 +85,8 @@ class World:
         if is_off:
             start([desk])
         alliance.members.remove(desk)
-        until(lambda: any(member["has_left"] and member["id"] == desk.team
-                          for each in alliance.keeper.ledger.json("partner", "list")["desks"][0]["alliances"]
-                          for member in each["members"]), f"the keeper hears that {desk} has left")
+        for member in alliance.members:
+            until(lambda: knows_of_leaving(member, desk), f"{member} hears that {desk} has left")
 
     def separate(self):
         pair = self.chance.choice(sorted(self.partners, key=lambda pair: sorted(map(repr, pair))))
@@ -103,6 +102,12 @@ class World:
             found += [other for other in self.ties_of(desk)
                       if other not in found and other.ledger.has_record(made.claim)]
         return found
+
+
+def knows_of_leaving(desk, leaver):
+    alliances = desk.ledger.json("partner", "list")["desks"][0]["alliances"]
+    return any(member["has_left"] and member["id"] == leaver.team
+               for alliance in alliances for member in alliance["members"])
 
 
 def has_words(desk, record):
