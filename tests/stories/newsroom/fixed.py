@@ -92,6 +92,9 @@ RARE = {
     "a check is erased on which a neighbour has a private note":
         "take_in archivist desk 599, take_down neighbour node 984, steal operator altered 651, "
         "erase root command 723",
+    "a neighbour's erasure reaches only its own private note":
+        "add archivist desk 432, approve root command 78, take_down neighbour command 645, "
+        "erase neighbour altered 879",
     "a client erases a verdict with the version before its minor edit":
         "add root desk 793, edit editor raw 870, withdraw root desk 273",
     "an edit keeps the word of the sheet":

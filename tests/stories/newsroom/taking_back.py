@@ -143,6 +143,15 @@ def wait_until_heard(turn, laptop):
         turn.world.wait(lambda: next(turns), "the nodes' timers")
 
 
+def out_of_reach(turn):
+    """What an order without the right must not change at the server. The neighbour's
+    node does have a say over the private notes of its own desk."""
+    server = turn.world.server
+    own_notes = ("note", turn.world.teams["dune"]) if turn.who == "neighbour" else None
+    return server.hidden(), {id: each for id, each in server.records().items()
+                             if (each["kind"], each["log"]) != own_notes}
+
+
 def order(turn, *words):
     """An unsigned order. Those who have no say over the office or the server give
     it on their own node. Gives whether the model has to follow."""
@@ -151,7 +160,7 @@ def order(turn, *words):
     if turn.who in OPERATORS:
         return turn.attempt(True, words)
     view = readers_view(world, turn.model, turn.check)
-    before = world.server.hidden(), world.server.records()
+    before = out_of_reach(turn)
     turn.way = "node"
     turn.count()
     laptop = turn.machine()
@@ -159,8 +168,7 @@ def order(turn, *words):
     wait_until_heard(turn, laptop)
     world.close_laptop()
     turn.expect_unchanged(view)
-    expect((world.server.hidden(), world.server.records()) == before,
-           f"{turn.step.action} works without the right")
+    expect(out_of_reach(turn) == before, f"{turn.step.action} works without the right")
     return False
 
 
