@@ -145,11 +145,14 @@ def wait_until_heard(turn, laptop):
 
 def out_of_reach(turn):
     """What an order without the right must not change at the server. The neighbour's
-    node does have a say over the private notes of its own desk."""
+    node may erase the words of its own desk's private notes, but the notes stay."""
+    def fixed_part(record):
+        is_own_note = (turn.who == "neighbour" and record["kind"] == "note" and
+                       record["log"] == turn.world.teams["dune"])
+        return record["state"]["validity"] if is_own_note else record
+
     server = turn.world.server
-    own_notes = ("note", turn.world.teams["dune"]) if turn.who == "neighbour" else None
-    return server.hidden(), {id: each for id, each in server.records().items()
-                             if (each["kind"], each["log"]) != own_notes}
+    return server.hidden(), {id: fixed_part(each) for id, each in server.records().items()}
 
 
 def order(turn, *words):
