@@ -117,6 +117,16 @@ def start(desks):
         desk.wait_until_ready()
 
 
+def hears(desk, leaver):
+    """Waits until the desk knows that the other has left an alliance."""
+    def has_left():
+        alliances = desk.ledger.json("partner", "list")["desks"][0]["alliances"]
+        return any(each["has_left"] and each["id"] == leaver.team
+                   for alliance in alliances for each in alliance["members"])
+
+    until(has_left, f"{desk} hears that {leaver} has left")
+
+
 class Alliance:
     def __init__(self, name, keeper):
         self.name, self.keeper, self.members = name, keeper, [keeper]

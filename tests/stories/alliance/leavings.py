@@ -2,7 +2,7 @@
 """A desk leaves two alliances while its node is off. One of them is dead. In the other,
 the keeper is off, and the next member has left, too. The last member still hears of it."""
 
-from desks import Alliance, Desk, start, stop
+from desks import Alliance, Desk, hears, start, stop
 
 from driver import until
 from driver.router import enter
@@ -17,14 +17,6 @@ def found(name, keeper, *members):
     for member in members:
         until(lambda: all(member.ledger.has_record(other.team) for other in alliance.members),
               f"{member} knows all of {name}")
-
-
-def hears(desk, leaver):
-    def has_left():
-        (alliance, *_) = desk.ledger.json("partner", "list")["desks"][0]["alliances"]
-        return any(each["has_left"] and each["id"] == leaver.team for each in alliance["members"])
-
-    until(has_left, f"{desk} hears that {leaver} has left")
 
 
 enter()

@@ -14,7 +14,7 @@ import dataclasses
 import json
 import random
 
-from desks import Alliance, Desk, start, stop
+from desks import Alliance, Desk, hears, start, stop
 
 from driver import check, files_with, same, until
 from driver.router import Faults, enter
@@ -86,7 +86,7 @@ class World:
             start([desk])
         alliance.members.remove(desk)
         for member in alliance.members:
-            until(lambda: knows_of_leaving(member, desk), f"{member} hears that {desk} has left")
+            hears(member, desk)
 
     def separate(self):
         pair = self.chance.choice(sorted(self.partners, key=lambda pair: sorted(map(repr, pair))))
@@ -102,12 +102,6 @@ class World:
             found += [other for other in self.ties_of(desk)
                       if other not in found and other.ledger.has_record(made.claim)]
         return found
-
-
-def knows_of_leaving(desk, leaver):
-    alliances = desk.ledger.json("partner", "list")["desks"][0]["alliances"]
-    return any(member["has_left"] and member["id"] == leaver.team
-               for alliance in alliances for member in alliance["members"])
 
 
 def has_words(desk, record):
