@@ -7,6 +7,7 @@
  */
 #include "orders.h"
 
+#include "../chain/draft_copy.h"
 #include "../fact_check/parts.h"
 #include "../fact_check/wordings.h"
 #include "../log.h"
@@ -105,20 +106,31 @@ static enum assay_err keep_later_hidden(struct store_batch *batch,
 }
 
 /* Those that a retraction has cut off, and today's with their drafts. */
-static void find_wordings(struct store_walk *walk,
-                          const struct assay_record *claim)
+static void take_wordings(struct store_walk *walk, const struct assay_id *claim)
 {
     static const enum store_scope scopes[] = {STORE_EVER_PUBLIC,
                                               STORE_FOR_DESK};
     struct store_lineage wordings;
 
     for (size_t scope = 0; scope < sizeof(scopes) / sizeof(*scopes); scope++) {
-        store_walk_ok(walk, store_wordings_list(walk->view, &claim->id,
+        store_walk_ok(walk, store_wordings_list(walk->view, claim,
                                                 scopes[scope], &wordings));
-        for (size_t i = 1; i < wordings.count; i++) {
+        for (size_t i = 0; i < wordings.count; i++) {
             store_walk_take_id(walk, &wordings.entries[i].id);
         }
         store_lineage_clear(&wordings);
+    }
+}
+
+/* The links of a draft that was blacked out have passed to its copy. */
+static void find_wordings(struct store_walk *walk,
+                          const struct assay_record *claim)
+{
+    struct assay_id copy = claim->id;
+
+    take_wordings(walk, &claim->id);
+    if (store_walk_ok(walk, store_draft_copy_follow(walk->view, &copy))) {
+        take_wordings(walk, &copy);
     }
 }
 

@@ -172,31 +172,6 @@ static bool is_kept(const struct store_order_terms *terms,
     return false;
 }
 
-/* An operator's decision passes to the later wordings that it has not kept; one
- * without terms, to those published after it. It ends at a wording about which
- * the operator has decided since. */
-static void inherit(struct question *question,
-                    const struct store_lineage *earlier, size_t index,
-                    uint64_t at_s, struct assay_bytes reason)
-{
-    const struct store_lineage_entry *entries = earlier->entries;
-    const struct store_order_terms terms = store_order_terms_read(reason);
-    const bool has_terms = terms.reach != STORE_ORDER_BY_CLOCK;
-    bool passes = has_terms
-                      ? !is_kept(&terms, &entries[entries[index].from_index].id)
-                      : at_s <= entries[index].linked_s;
-
-    for (size_t at = index; passes && at != 0;) {
-        at = entries[at].from_index;
-        passes = store_visibility_decided_at(question->visibility,
-                                             &entries[at].id) <= at_s;
-    }
-    if (passes) {
-        set_hidden(&question->cover, &entries[index].id, at_s);
-        question->cover.is_late |= has_terms;
-    }
-}
-
 /* The record may come without its body, so it is read again. */
 static bool is_unedited_copy(struct question *question,
                              const struct assay_id *id)
@@ -230,60 +205,129 @@ static bool find_original(struct question *question,
            assay_id_equal(&teams[0], &teams[1]);
 }
 
-/* Whether the order to hide a wording passes to another one, about which the
- * operator has not decided since. Orders without terms don't. */
-static bool hides_along(struct store_visibility *visibility,
-                        const struct assay_id *wording,
-                        const struct assay_id *other)
+/* False, and the id stays, if the claim is no blacked-out copy. */
+static bool move_to_original(struct question *question, struct assay_id *claim)
 {
-    const struct assay_bytes reason =
-        store_visibility_reason(visibility, wording);
+    struct store_row copy;
+    struct store_row original;
+    const bool is_copy =
+        is_ok(question,
+              store_view_by_id(question->visibility->view, claim, &copy)) &&
+        find_original(question, &copy.record, &original);
 
-    return store_visibility_has(visibility, STORE_CHOICE_HIDDEN, wording) &&
-           store_visibility_decided_at(visibility, wording) >
-               store_visibility_decided_at(visibility, other) &&
-           store_order_terms_read(reason).reach != STORE_ORDER_BY_CLOCK;
+    if (is_copy) {
+        *claim = original.record.id;
+    }
+    return is_copy;
 }
 
-/* No link leads from the copy of a draft to its original. Finds the draft that
- * hides a claim, unless the operator has decided about a later copy since. */
-static bool find_hidden_draft(struct question *question,
-                              const struct assay_id *claim,
-                              struct assay_id *draft_out)
+/* A copy replaces the same wordings as its original does. So the order on one
+ * of these spares the copy if it has kept an original, or if the operator has
+ * shown an original since. */
+static bool spares_original(struct question *question, struct assay_id copy,
+                            const struct store_order_terms *terms,
+                            uint64_t at_s)
 {
     struct store_visibility *visibility = question->visibility;
-    struct assay_id decided = *claim; /* The copy with the last decision. */
-    struct store_row rows[2];
-    bool goes_on =
-        store_visibility_hides_anything(visibility) &&
-        is_ok(question, store_view_by_id(visibility->view, claim, &rows[0]));
 
-    for (size_t step = 0; goes_on && step < ASSAY_ORIGINALS_MAX; step++) {
-        struct store_row *draft = &rows[(step + 1) % 2];
-
-        goes_on = find_original(question, &rows[step % 2].record, draft) &&
-                  !store_visibility_is_published(visibility, &draft->record);
-        if (goes_on && hides_along(visibility, &draft->record.id, &decided)) {
-            *draft_out = draft->record.id;
+    for (size_t step = 0;
+         step < ASSAY_ORIGINALS_MAX && move_to_original(question, &copy);
+         step++) {
+        if (is_kept(terms, &copy) ||
+            (store_visibility_decided_at(visibility, &copy) > at_s &&
+             !store_visibility_has(visibility, STORE_CHOICE_HIDDEN, &copy))) {
             return true;
-        }
-        if (goes_on &&
-            store_visibility_decided_at(visibility, &draft->record.id) >
-                store_visibility_decided_at(visibility, &decided)) {
-            decided = draft->record.id;
         }
     }
     return false;
 }
 
-/* Finds the record whose order hides a claim: itself, or its draft. */
+/* An operator's decision passes to the later wordings that it has not kept; one
+ * without terms, to those published after it. It ends at a wording about which
+ * the operator has decided since. */
+static void inherit(struct question *question,
+                    const struct store_lineage *earlier, size_t index,
+                    uint64_t at_s, struct assay_bytes reason)
+{
+    const struct store_lineage_entry *entries = earlier->entries;
+    const struct store_order_terms terms = store_order_terms_read(reason);
+    const bool has_terms = terms.reach != STORE_ORDER_BY_CLOCK;
+    bool passes = has_terms
+                      ? !is_kept(&terms, &entries[entries[index].from_index].id)
+                      : at_s <= entries[index].linked_s;
+
+    for (size_t at = index; passes && at != 0;) {
+        at = entries[at].from_index;
+        passes = store_visibility_decided_at(question->visibility,
+                                             &entries[at].id) <= at_s &&
+                 !spares_original(question, entries[at].id, &terms, at_s);
+    }
+    if (passes) {
+        set_hidden(&question->cover, &entries[index].id, at_s);
+        question->cover.is_late |= has_terms;
+    }
+}
+
+/* Whether the order to hide a wording passes to another one, about which the
+ * operator last decided at other_s. Orders without terms don't. */
+static bool hides_along(struct store_visibility *visibility,
+                        const struct assay_id *wording, uint64_t other_s)
+{
+    const struct assay_bytes reason =
+        store_visibility_reason(visibility, wording);
+
+    return store_visibility_has(visibility, STORE_CHOICE_HIDDEN, wording) &&
+           store_visibility_decided_at(visibility, wording) > other_s &&
+           store_order_terms_read(reason).reach != STORE_ORDER_BY_CLOCK;
+}
+
+static uint64_t later_decision(struct store_visibility *visibility,
+                               const struct assay_id *id, uint64_t other_s)
+{
+    const uint64_t at_s = store_visibility_decided_at(visibility, id);
+
+    return at_s > other_s ? at_s : other_s;
+}
+
+/* Finds the original whose order hides a copy: one that has not kept the copy,
+ * unless the operator has decided about a later copy since. */
+static bool find_hidden_original(struct question *question,
+                                 const struct assay_id *claim,
+                                 struct assay_id *original_out)
+{
+    struct store_visibility *visibility = question->visibility;
+    struct assay_id original = *claim;
+    uint64_t decided_s = 0;
+
+    for (size_t step = 0; step < ASSAY_ORIGINALS_MAX &&
+                          store_visibility_hides_anything(visibility);
+         step++) {
+        const struct assay_id copy = original;
+
+        if (!move_to_original(question, &original)) {
+            break;
+        }
+        const struct store_order_terms terms = store_order_terms_read(
+            store_visibility_reason(visibility, &original));
+
+        decided_s = later_decision(visibility, &copy, decided_s);
+        if (hides_along(visibility, &original, decided_s) &&
+            !is_kept(&terms, &copy)) {
+            *original_out = original;
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Finds the record whose order hides a claim: itself, or an original. */
 static bool find_hiding(struct question *question, const struct assay_id *claim,
                         struct assay_id *hidden_out)
 {
     *hidden_out = *claim;
     return store_visibility_has(question->visibility, STORE_CHOICE_HIDDEN,
                                 claim) ||
-           find_hidden_draft(question, claim, hidden_out);
+           find_hidden_original(question, claim, hidden_out);
 }
 
 static void look_at_earlier(struct question *question,
@@ -356,23 +400,38 @@ static bool is_upheld(struct question *question, const struct assay_id *id)
            store_visibility_upholds(question->visibility, &row.record);
 }
 
-/* Of the wordings that replace the first in turn, one that hides it; or NULL.
- */
-static const struct assay_id *
-find_hidden_later(struct store_visibility *visibility,
-                  const struct assay_joined *all)
+/* When the operator last decided about a claim or one of its originals. */
+static uint64_t last_decision(struct question *question, struct assay_id claim)
+{
+    uint64_t at_s = store_visibility_decided_at(question->visibility, &claim);
+
+    for (size_t step = 0;
+         step < ASSAY_ORIGINALS_MAX && move_to_original(question, &claim);
+         step++) {
+        at_s = later_decision(question->visibility, &claim, at_s);
+    }
+    return at_s;
+}
+
+/* Of the wordings that replace the first in turn, and their originals, finds
+ * one that hides it. */
+static bool find_hidden_later(struct question *question,
+                              const struct assay_joined *all,
+                              struct assay_id *hidden_out)
 {
     const struct assay_joined_claim *at = &all->claims[0];
+    const uint64_t decided_s = last_decision(question, at->id);
 
     for (size_t step = 0; step < all->count && at->is_replaced; step++) {
         const size_t next = assay_joining_index(all, &at->replaced_by);
 
-        if (hides_along(visibility, &at->replaced_by, &all->claims[0].id)) {
-            return &at->replaced_by;
+        if (find_hiding(question, &at->replaced_by, hidden_out) &&
+            hides_along(question->visibility, hidden_out, decided_s)) {
+            return true;
         }
         at = next < all->count ? &all->claims[next] : at;
     }
-    return NULL;
+    return false;
 }
 
 /* Two colleagues may have reworded a claim at the same time. */
@@ -399,18 +458,17 @@ static void look_at_later(struct question *question,
 {
     struct store_visibility *visibility = question->visibility;
     struct store_wordings wordings;
+    struct assay_id hidden;
 
     if (question->cover.is_hidden || !is_of_this_room(question, claim) ||
         !is_ok(question, store_wordings_find(visibility->view, claim,
                                              STORE_FOR_PUBLIC, &wordings))) {
         return;
     }
-    const struct assay_id *hidden =
-        find_hidden_later(visibility, &wordings.all);
-
-    if (hidden != NULL && !has_other_successor(question, &wordings)) {
-        set_hidden(&question->cover, hidden,
-                   store_visibility_decided_at(visibility, hidden));
+    if (find_hidden_later(question, &wordings.all, &hidden) &&
+        !has_other_successor(question, &wordings)) {
+        set_hidden(&question->cover, &hidden,
+                   store_visibility_decided_at(visibility, &hidden));
         question->cover.is_replaced = true;
     }
 }
@@ -467,11 +525,11 @@ static void look_at_originals(struct question *question,
     struct assay_validity *validity = NULL;
     struct store_erased erased;
     struct store_row rows[2];
-    struct assay_id draft;
+    struct assay_id hidden;
 
     if (record->payload.kind == ASSAY_KIND_CLAIM &&
-        find_hidden_draft(question, &record->id, &draft)) {
-        look_for_hiding(question, &draft);
+        find_hidden_original(question, &record->id, &hidden)) {
+        look_for_hiding(question, &hidden);
     }
     for (size_t step = 0; step < ASSAY_ORIGINALS_MAX &&
                           find_original(question, record, &rows[step % 2]);
@@ -720,6 +778,27 @@ bool store_cover_is_hidden_apart(struct store_visibility *visibility,
                 store_visibility_decided_at(visibility, id) ||
             !assay_bytes_equal(store_visibility_reason(visibility, version),
                                store_visibility_reason(visibility, id)));
+}
+
+bool store_cover_is_hidden_draft(struct store_visibility *visibility,
+                                 const struct assay_record *claim)
+{
+    struct store_lineage later;
+    struct store_cover cover;
+
+    if (store_visibility_is_published(visibility, claim) ||
+        !store_cover_find(visibility, claim, &cover) || cover.is_late ||
+        cover.is_taken_down || !hides_along(visibility, &cover.hidden, 0)) {
+        return false;
+    }
+    const bool is_last =
+        store_visibility_is_ok(visibility,
+                               store_wordings_list(visibility->view, &claim->id,
+                                                   STORE_EVER_LATER, &later)) &&
+        later.count == 1;
+
+    store_lineage_clear(&later);
+    return is_last;
 }
 
 bool store_cover_is_decided(struct store_visibility *visibility,

@@ -2,6 +2,7 @@
 /* Lists the checks that a black-out covers, and their parts. */
 #include "parts.h"
 
+#include "store/chain/draft_copy.h"
 #include "store/desk/files.h"
 #include "store/desk/stage.h"
 #include "store/fact_check/parts.h"
@@ -51,7 +52,8 @@ static bool is_covered(struct gathering *gathering,
 {
     if (record->payload.kind == ASSAY_KIND_CLAIM) {
         return !gathering->is_check_covered &&
-               store_cover_find(&gathering->room, record, NULL);
+               store_cover_find(&gathering->room, record, NULL) &&
+               !store_cover_is_hidden_draft(&gathering->room, record);
     }
     return store_cover_is_decided(&gathering->room, record, STORE_BOND_COPIES,
                                   &record->id) ||
@@ -292,36 +294,6 @@ static void add_sharing(struct gathering *gathering, struct assay_id file)
     }
 }
 
-/* No link leads from a draft to its copy, and the black-out of another check
- * doesn't tell the copy's id. False if the claim has no such copy. */
-static bool move_to_copy(struct gathering *gathering, struct assay_id *claim)
-{
-    struct blackout *blackout = gathering->blackout;
-    struct store_stage stage;
-    struct store_item item;
-    struct store_row row;
-    uint64_t lsn = 0;
-
-    if (!blackout_is_ok(blackout,
-                        store_item_find(gathering->view, claim, &row, &item)) ||
-        !item.is_waiting || !item.is_blacked_out) {
-        return false;
-    }
-    while (blackout_is_ok(blackout,
-                          store_refs_next(gathering->view, claim,
-                                          ASSAY_KIND_CLAIM, &lsn, &row))) {
-        if (assay_record_names(&row.record, ASSAY_REL_EDITED_FROM, claim) &&
-            blackout_is_ok(blackout,
-                           store_stage_of(gathering->view, &row, &stage)) &&
-            stage.author != NULL &&
-            assay_id_equal(&stage.author->team, &blackout->by.team)) {
-            *claim = row.record.id;
-            return true;
-        }
-    }
-    return false;
-}
-
 static void begin(struct gathering *gathering, struct blackout *blackout,
                   struct store_view *view)
 {
@@ -344,13 +316,10 @@ static void end(struct gathering *gathering)
 void blackout_gather(struct blackout *blackout, struct store_view *view)
 {
     struct gathering gathering;
-    size_t step = 0;
 
     begin(&gathering, blackout, view);
-    while (step < ASSAY_ORIGINALS_MAX &&
-           move_to_copy(&gathering, &blackout->claim)) {
-        step++;
-    }
+    /* The black-out of another check doesn't tell the copy's id. */
+    blackout_is_ok(blackout, store_draft_copy_follow(view, &blackout->claim));
     add_check(&gathering, &blackout->claim);
     add_rest(&gathering, 0);
     if (blackout->check_count > 0) {

@@ -77,6 +77,10 @@ RARE = {
     "a hidden check lends no rating to a joined one": "take_in, add, approve, hide, join",
     "a late wording stays out of the proof": "add, approve, race, drop editor desk 113",
     "the copy of a hidden draft stays hidden": "add editor, hide, black_out, approve root, unhide",
+    "a hidden draft hides its later wording": "add, hide, reword, judge, approve, unhide",
+    "a black-out keeps a hidden draft with its later wording":
+        "add archivist command 954, hide operator desk 644, reword checker command 624, "
+        "black_out editor node 686, judge checker node 289, approve editor raw 176, unhide",
     "a new wording keeps the sources of a check that is taken down":
         "add root desk, source root desk, take_down, reword checker desk, judge root desk",
     "a draft is reworded twice": "add, reword, reword desk, approve, judge 10, approve",

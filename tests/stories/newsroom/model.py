@@ -104,7 +104,9 @@ class Check:
         return not self.is_dropped and not self.wiped_at
 
     def is_covered(self):
-        return bool(self.takedowns) or any(each.is_hidden for each in self.public_wordings())
+        """The hiding of a draft passes to the wording that is published in its place."""
+        return bool(self.takedowns) or (
+            self.current().is_public and any(each.is_hidden for each in self.wordings))
 
     def is_shown(self):
         return self.current().is_public and self.is_whole() and not self.is_covered()

@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "draft_copy.h"
+
+#include "../log.h"
+#include "../refs.h"
+#include "chain.h"
+#include "protocol/rules/publication.h"
+
+static enum assay_err find_team(struct store_view *view,
+                                const struct assay_record *record,
+                                struct assay_id *team_out)
+{
+    struct store_log log;
+    const enum assay_err err =
+        store_log_find(view, assay_record_log(record), &log);
+
+    if (err == ASSAY_OK) {
+        *team_out = log.team;
+    }
+    return err;
+}
+
+/* ASSAY_E_NOT_FOUND if the claim has no such copy. */
+static enum assay_err move_to_copy(struct store_view *view,
+                                   struct assay_id *claim)
+{
+    struct assay_id teams[2];
+    struct store_item item;
+    struct store_row row;
+    uint64_t lsn = 0;
+    enum assay_err err = store_item_find(view, claim, &row, &item);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    if (!item.is_waiting || !item.is_blacked_out) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    err = find_team(view, &row.record, &teams[0]);
+    while (err == ASSAY_OK &&
+           (err = store_refs_next(view, claim, ASSAY_KIND_CLAIM, &lsn, &row)) ==
+               ASSAY_OK) {
+        if (!assay_record_names(&row.record, ASSAY_REL_EDITED_FROM, claim)) {
+            continue;
+        }
+        err = find_team(view, &row.record, &teams[1]);
+        if (err == ASSAY_OK && assay_id_equal(&teams[0], &teams[1])) {
+            *claim = row.record.id;
+            return ASSAY_OK;
+        }
+        err = assay_allow_not_found(err);
+    }
+    return err;
+}
+
+enum assay_err store_draft_copy_follow(struct store_view *view,
+                                       struct assay_id *claim)
+{
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t step = 0; err == ASSAY_OK && step < ASSAY_ORIGINALS_MAX;
+         step++) {
+        err = move_to_copy(view, claim);
+    }
+    return assay_allow_not_found(err);
+}

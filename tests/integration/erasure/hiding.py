@@ -1,0 +1,124 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A black-out changes nothing about which wordings and sources an operator has hidden."""
+
+from driver import main, new_desk, same
+from integration.erasure.removing import NAME, WHY, public
+
+
+class Check:
+    """Each wording has the name, a mark and a source. It begins as a draft."""
+
+    def __init__(self, folder, name):
+        self.desk = new_desk(folder, name)
+        self.desk.run("team", "profile", "--hold", "yes")
+        self.wordings, self.marks = [], []
+        self.reword()
+
+    def reword(self):
+        wording, source = f"zzwording{len(self.wordings)}", f"zzsource{len(self.wordings)}"
+        command = ("correct", self.newest) if self.wordings else ("add",)
+        self.newest = self.desk.run("claim", *command, "--text", f"{NAME} stole {wording}.")
+        self.desk.run("source", "add", self.newest, "--url", "https://b.example/",
+                      "--stance", "context", "--note", f"{NAME} saw {source}.")
+        self.wordings.append(self.newest)
+        self.marks += wording, source
+
+    def publish(self):
+        self.desk.run("verdict", "add", self.newest, "--rating", "false", "--rationale", "No.",
+                      "--publish")
+
+    def black_out(self, words=NAME):
+        self.newest = self.desk.run("blackout", self.newest, "--words", words).split()[0]
+
+    def hide(self, index, *options):
+        """Names a wording by the id that it had before any black-out."""
+        self.desk.run("hide", self.wordings[index], *options)
+
+    def public(self):
+        return {mark[2:] for mark in public(self.desk, *self.marks)}
+
+
+def reworded(folder, name, *are_published):
+    check = Check(folder, name)
+    for index, is_published in enumerate(are_published):
+        if index > 0:
+            check.reword()
+        if is_published:
+            check.publish()
+    return check
+
+
+def a_hidden_draft_hides_its_later_wordings(folder, _):
+    for count in 1, 2:
+        check = Check(folder, f"desk{count}")
+        check.hide(0, *WHY)
+        for _ in range(count):
+            check.reword()
+        check.black_out()
+        check.black_out("stole")
+        check.publish()
+        same(check.public(), set())
+        check.hide(0, "--undo")
+        same(check.public(), {f"wording{count}", *(f"source{at}" for at in range(count + 1))})
+
+
+def a_hidden_rewording_is_not_lost(folder, _):
+    check = reworded(folder, "desk", True, False)
+    check.hide(1)
+    check.black_out()
+    same(check.public(), {"wording0", "source0"})
+    check.publish()
+    same(check.public(), set())
+    check.hide(1, "--undo")
+    same(check.public(), {"wording0", "source0", "wording1", "source1"})
+
+
+def an_earlier_wording_does_not_lead_again(folder, _):
+    check = reworded(folder, "desk", True, True)
+    check.hide(1)
+    check.black_out()
+    same(check.public(), set())
+    check.hide(1, "--undo")
+    same(check.public(), {"wording0", "source0", "wording1", "source1"})
+
+
+def an_earlier_wording_that_was_shown_again_stays(folder, _):
+    check = reworded(folder, "desk", True, True)
+    check.hide(1)
+    check.hide(0, "--undo")
+    check.black_out()
+    same(check.public(), {"wording0", "source0"})
+
+
+def a_wording_that_the_order_kept_stays(folder, _):
+    for number, is_published in enumerate((True, False)):
+        check = reworded(folder, f"desk{number}", is_published, True)
+        check.hide(0)
+        for words in NAME, "stole":
+            check.black_out(words)
+            same(check.public(), {"wording1", "source1"})
+
+
+def a_later_wording_that_was_shown_again_stays(folder, _):
+    check = reworded(folder, "desk", True)
+    check.hide(0)
+    check.reword()
+    check.publish()
+    check.hide(1, "--undo")
+    check.black_out()
+    same(check.public(), {"wording1", "source1"})
+
+
+def the_old_id_of_a_draft_names_all_wordings(folder, _):
+    check = reworded(folder, "desk", True, False)
+    check.black_out()
+    check.hide(1, "--all")
+    same(check.public(), set())
+    check.hide(1, "--all", "--undo")
+    same(check.public(), {"wording0", "source0"})
+
+
+main([a_hidden_draft_hides_its_later_wordings, a_hidden_rewording_is_not_lost,
+      an_earlier_wording_does_not_lead_again, an_earlier_wording_that_was_shown_again_stays,
+      a_wording_that_the_order_kept_stays, a_later_wording_that_was_shown_again_stays,
+      the_old_id_of_a_draft_names_all_wordings])
