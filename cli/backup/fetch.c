@@ -49,7 +49,10 @@ static bool choose(struct cli_restic *restic, const char *day,
             return true;
         }
     }
-    return cli_restic_fail(restic, "the repository has no backup of a ledger.");
+    return cli_restic_fail(restic,
+                           "the repository has no backup that Assay has put "
+                           "there. If you ran restic backup yourself, fetch "
+                           "the folder with restic restore, and restore that.");
 }
 
 static void list_since(const struct cli_restic *restic, uint64_t since_s)

@@ -159,13 +159,16 @@ static void warn(struct cli_statement *statement, struct store_act *act)
 static void tell_of_erasure(const struct cli_statement *statement,
                             const struct store_withdrawal *withdrawal)
 {
+    const bool takes_all = withdrawal->reach == STORE_WITH_PARTS;
+
     cli_erasing_warn(statement->context);
     if (store_erase_aside_has(statement->context->ledger, &withdrawal->id)) {
         cli_note("Your team's own ledgers keep a hidden copy of the text for "
                  "seven days, in case a stolen key erased it. To delete it "
-                 "here now: assay erase %s%s",
+                 "here now%s: assay erase %s%s",
+                 takes_all ? ", along with your reason" : "",
                  cli_args_positional(statement->args, 0),
-                 withdrawal->reach == STORE_WITH_PARTS ? " --all" : "");
+                 takes_all ? " --all" : "");
     }
 }
 

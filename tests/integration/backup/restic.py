@@ -115,6 +115,22 @@ def a_day_is_chosen_and_only_that_node_goes_on(folder, _start):
     same(os.listdir(desk.temporary), [])
 
 
+def a_repository_filled_by_hand_is_not_called_empty(folder, _start):
+    desk = with_repository(new_desk(folder))
+    claim = desk.add_claim("The ferry is free.")
+    desk.run("backup", "--all", desk.folder / "copy")
+    desk.password = desk.folder / "password"
+    desk.password.write_text("secret\n")
+    restic(desk, "init")
+    restic(desk, "backup", "--host=office", desk.folder / "copy")
+    new = with_repository(Ledger(folder, "new"))
+    new.refuses("restic restore, and restore that", "restore", desk.repository, stdin="secret\n")
+    fetched = desk.folder / "fetched"
+    restic(desk, "restore", "latest", "--target", fetched)
+    new.run("restore", f"{fetched}{desk.folder}/copy")
+    same(new.claims(), [claim])
+
+
 def newer_backups_outlast_a_restore_for_four_weeks(folder, _start):
     desk = new_desk(folder)
     clock = Clock(desk.folder)
@@ -211,6 +227,7 @@ def a_silent_repository_holds_up_neither_ctrl_c_nor_the_node(folder, start):
 main([the_node_backs_up_at_its_hour_and_after_a_missed_one,
       only_restic_clears_its_failure,
       a_day_is_chosen_and_only_that_node_goes_on,
+      a_repository_filled_by_hand_is_not_called_empty,
       newer_backups_outlast_a_restore_for_four_weeks,
       a_rehearsal_changes_nothing_and_finds_damage,
       a_silent_repository_holds_up_neither_ctrl_c_nor_the_node])

@@ -27,6 +27,7 @@ def withdrawing_offers_what_belongs_to_a_check(folder, _):
     check(desk.state(desk.capture)["body"] == "held", "a page in use is gone")
     desk.sign(*words, "--all", code=1)
     desk.sign("retract", other, "--erase", "--all", "--reason", "Private")
+    check("along with your reason: assay erase" in " ".join(desk.said.split()), desk.said)
     check(traces_in(desk) == {"aside"}, traces_in(desk))
     desk.erase_check()
 
