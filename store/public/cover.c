@@ -15,15 +15,15 @@
 #include "../chain/wordings.h"
 #include "../damaged.h"
 #include "../erased.h"
-#include "../fact_check/parts.h"
 #include "../fact_check/wordings.h"
 #include "../handle.h"
 #include "../lists.h"
-#include "../order_terms.h"
 #include "borrowed_words.h"
 #include "late.h"
+#include "originals.h"
 #include "protocol/id_table.h"
 #include "protocol/rules/publication.h"
+#include "wording_orders.h"
 
 #include <stdlib.h>
 
@@ -159,329 +159,20 @@ static bool passes_all(enum store_bond bond)
            store_belongs(STORE_TO_TAKE_DOWN, bond, false);
 }
 
-static bool is_kept(const struct store_order_terms *terms,
-                    const struct assay_id *wording)
+static void look_for_passed_order(struct question *question,
+                                  const struct assay_id *claim)
 {
-    struct assay_id kept;
-
-    for (size_t i = 0; store_order_terms_kept(terms, i, &kept); i++) {
-        if (assay_id_equal(&kept, wording)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* The record may come without its body, so it is read again. */
-static bool is_unedited_copy(struct question *question,
-                             const struct assay_id *id)
-{
-    struct store_row row;
-
-    return is_ok(question,
-                 store_view_by_id(question->visibility->view, id, &row)) &&
-           store_parts_is_unedited_copy(&row.record);
-}
-
-/* Finds the record of which this one is a copy, unless that is the private
- * original of an edited file. */
-static bool find_original(struct question *question,
-                          const struct assay_record *copy,
-                          struct store_row *original_out)
-{
-    const struct assay_id *id = assay_record_about(copy, ASSAY_REL_EDITED_FROM);
-    struct assay_id teams[2];
-
-    return id != NULL &&
-           is_ok(question, store_view_by_id(question->visibility->view, id,
-                                            original_out)) &&
-           original_out->record.payload.kind == copy->payload.kind &&
-           (copy->payload.kind != ASSAY_KIND_CAPTURE ||
-            store_visibility_is_published(question->visibility,
-                                          &original_out->record) ||
-            is_unedited_copy(question, &copy->id)) &&
-           find_team(question->visibility, copy, &teams[0]) &&
-           find_team(question->visibility, &original_out->record, &teams[1]) &&
-           assay_id_equal(&teams[0], &teams[1]);
-}
-
-/* False, and the id stays, if the claim is no blacked-out copy. */
-static bool move_to_original(struct question *question, struct assay_id *claim)
-{
-    struct store_row copy;
-    struct store_row original;
-    const bool is_copy =
-        is_ok(question,
-              store_view_by_id(question->visibility->view, claim, &copy)) &&
-        find_original(question, &copy.record, &original);
-
-    if (is_copy) {
-        *claim = original.record.id;
-    }
-    return is_copy;
-}
-
-/* A copy replaces the same wordings as its original does. So the order on one
- * of these spares the copy if it has kept an original, or if the operator has
- * shown an original since. */
-static bool spares_original(struct question *question, struct assay_id copy,
-                            const struct store_order_terms *terms,
-                            uint64_t at_s)
-{
-    struct store_visibility *visibility = question->visibility;
-
-    for (size_t step = 0;
-         step < ASSAY_ORIGINALS_MAX && move_to_original(question, &copy);
-         step++) {
-        if (is_kept(terms, &copy) ||
-            (store_visibility_decided_at(visibility, &copy) > at_s &&
-             !store_visibility_has(visibility, STORE_CHOICE_HIDDEN, &copy))) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* An operator's decision passes to the later wordings that it has not kept; one
- * without terms, to those published after it. It ends at a wording about which
- * the operator has decided since. */
-static void inherit(struct question *question,
-                    const struct store_lineage *earlier, size_t index,
-                    uint64_t at_s, struct assay_bytes reason)
-{
-    const struct store_lineage_entry *entries = earlier->entries;
-    const struct store_order_terms terms = store_order_terms_read(reason);
-    const bool has_terms = terms.reach != STORE_ORDER_BY_CLOCK;
-    bool passes = has_terms
-                      ? !is_kept(&terms, &entries[entries[index].from_index].id)
-                      : at_s <= entries[index].linked_s;
-
-    for (size_t at = index; passes && at != 0;) {
-        at = entries[at].from_index;
-        passes = store_visibility_decided_at(question->visibility,
-                                             &entries[at].id) <= at_s &&
-                 !spares_original(question, entries[at].id, &terms, at_s);
-    }
-    if (passes) {
-        set_hidden(&question->cover, &entries[index].id, at_s);
-        question->cover.is_late |= has_terms;
-    }
-}
-
-/* Whether the order to hide a wording passes to another one, about which the
- * operator last decided at other_s. Orders without terms don't. */
-static bool hides_along(struct store_visibility *visibility,
-                        const struct assay_id *wording, uint64_t other_s)
-{
-    const struct assay_bytes reason =
-        store_visibility_reason(visibility, wording);
-
-    return store_visibility_has(visibility, STORE_CHOICE_HIDDEN, wording) &&
-           store_visibility_decided_at(visibility, wording) > other_s &&
-           store_order_terms_read(reason).reach != STORE_ORDER_BY_CLOCK;
-}
-
-static uint64_t later_decision(struct store_visibility *visibility,
-                               const struct assay_id *id, uint64_t other_s)
-{
-    const uint64_t at_s = store_visibility_decided_at(visibility, id);
-
-    return at_s > other_s ? at_s : other_s;
-}
-
-/* Finds the original whose order hides a copy: one that has not kept the copy,
- * unless the operator has decided about a later copy since. */
-static bool find_hidden_original(struct question *question,
-                                 const struct assay_id *claim,
-                                 struct assay_id *original_out)
-{
-    struct store_visibility *visibility = question->visibility;
-    struct assay_id original = *claim;
-    uint64_t decided_s = 0;
-
-    for (size_t step = 0; step < ASSAY_ORIGINALS_MAX &&
-                          store_visibility_hides_anything(visibility);
-         step++) {
-        const struct assay_id copy = original;
-
-        if (!move_to_original(question, &original)) {
-            break;
-        }
-        const struct store_order_terms terms = store_order_terms_read(
-            store_visibility_reason(visibility, &original));
-
-        decided_s = later_decision(visibility, &copy, decided_s);
-        if (hides_along(visibility, &original, decided_s) &&
-            !is_kept(&terms, &copy)) {
-            *original_out = original;
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Finds the record whose order hides a claim: itself, or an original. */
-static bool find_hiding(struct question *question, const struct assay_id *claim,
-                        struct assay_id *hidden_out)
-{
-    *hidden_out = *claim;
-    return store_visibility_has(question->visibility, STORE_CHOICE_HIDDEN,
-                                claim) ||
-           find_hidden_original(question, claim, hidden_out);
-}
-
-static void look_at_earlier(struct question *question,
-                            const struct assay_id *claim)
-{
-    struct store_visibility *visibility = question->visibility;
-    struct store_lineage earlier;
-    struct store_erased erased;
-
-    is_ok(question, store_wordings_list(visibility->view, claim,
-                                        STORE_EVER_EARLIER, &earlier));
-    for (size_t i = 1; i < earlier.count && !question->cover.is_hidden; i++) {
-        const struct assay_id *id = &earlier.entries[i].id;
-        struct assay_id hidden;
-
-        if (store_belongs(STORE_TO_HIDE, STORE_BOND_NEW_WORDINGS, false) &&
-            find_hiding(question, id, &hidden)) {
-            inherit(question, &earlier, i,
-                    store_visibility_decided_at(visibility, &hidden),
-                    store_visibility_reason(visibility, &hidden));
-        }
-        if (store_belongs(STORE_TO_ERASE, STORE_BOND_NEW_WORDINGS, false) &&
-            is_ok(question, store_erased_get(visibility->view, id, &erased)) &&
-            erased.order == STORE_ORDER_ERASE) {
-            inherit(question, &earlier, i, erased.at_s, erased.reason);
-        }
-    }
-    store_lineage_clear(&earlier);
-}
-
-/* The sources of a replaced draft go out, but not its link to the wording
- * before it. So it inherits what the wording that was published in its place
- * does. */
-static void look_past_draft(struct question *question,
-                            const struct assay_id *draft)
-{
-    struct store_lineage later;
-    size_t at = 1;
-
-    is_ok(question, store_wordings_list(question->visibility->view, draft,
-                                        STORE_EVER_LATER, &later));
-    while (at < later.count &&
-           store_is_draft(question->visibility->view, &later.entries[at].id)) {
-        at++;
-    }
-    if (at < later.count) {
-        look_at_earlier(question, &later.entries[at].id);
-    }
-    store_lineage_clear(&later);
-}
-
-static bool is_of_this_room(struct question *question,
-                            const struct assay_id *id)
-{
-    struct store_row row;
-    struct assay_id team;
-
-    return is_ok(question,
-                 store_view_by_id(question->visibility->view, id, &row)) &&
-           find_team(question->visibility, &row.record, &team) &&
-           store_visibility_is_room_of(question->visibility, &team);
-}
-
-static bool is_upheld(struct question *question, const struct assay_id *id)
-{
-    struct store_row row;
-
-    return is_ok(question,
-                 store_view_by_id(question->visibility->view, id, &row)) &&
-           store_visibility_upholds(question->visibility, &row.record);
-}
-
-/* When the operator last decided about a claim or one of its originals. */
-static uint64_t last_decision(struct question *question, struct assay_id claim)
-{
-    uint64_t at_s = store_visibility_decided_at(question->visibility, &claim);
-
-    for (size_t step = 0;
-         step < ASSAY_ORIGINALS_MAX && move_to_original(question, &claim);
-         step++) {
-        at_s = later_decision(question->visibility, &claim, at_s);
-    }
-    return at_s;
-}
-
-/* Of the wordings that replace the first in turn, and their originals, finds
- * one that hides it. */
-static bool find_hidden_later(struct question *question,
-                              const struct assay_joined *all,
-                              struct assay_id *hidden_out)
-{
-    const struct assay_joined_claim *at = &all->claims[0];
-    const uint64_t decided_s = last_decision(question, at->id);
-
-    for (size_t step = 0; step < all->count && at->is_replaced; step++) {
-        const size_t next = assay_joining_index(all, &at->replaced_by);
-
-        if (find_hiding(question, &at->replaced_by, hidden_out) &&
-            hides_along(question->visibility, hidden_out, decided_s)) {
-            return true;
-        }
-        at = next < all->count ? &all->claims[next] : at;
-    }
-    return false;
-}
-
-/* Two colleagues may have reworded a claim at the same time. */
-static bool has_other_successor(struct question *question,
-                                const struct store_wordings *wordings)
-{
-    for (size_t i = 0; i < wordings->all.count; i++) {
-        const struct assay_joined_claim *other = &wordings->all.claims[i];
-
-        if (!other->is_replaced &&
-            !assay_id_equal(&other->id, &wordings->current) &&
-            !store_visibility_has(question->visibility, STORE_CHOICE_HIDDEN,
-                                  &other->id) &&
-            is_upheld(question, &other->id)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Hiding a desk's newer wording must not put an older one in its place. */
-static void look_at_later(struct question *question,
-                          const struct assay_id *claim)
-{
-    struct store_visibility *visibility = question->visibility;
-    struct store_wordings wordings;
-    struct assay_id hidden;
-
-    if (question->cover.is_hidden || !is_of_this_room(question, claim) ||
-        !is_ok(question, store_wordings_find(visibility->view, claim,
-                                             STORE_FOR_PUBLIC, &wordings))) {
+    if (question->cover.is_hidden) {
         return;
     }
-    if (find_hidden_later(question, &wordings.all, &hidden) &&
-        !has_other_successor(question, &wordings)) {
-        set_hidden(&question->cover, &hidden,
-                   store_visibility_decided_at(visibility, &hidden));
-        question->cover.is_replaced = true;
+    const struct store_passed_order order =
+        store_wording_order_find(question->visibility, claim);
+
+    if (order.is_found) {
+        set_hidden(&question->cover, &order.wording, order.at_s);
+        question->cover.is_late |= order.is_late;
+        question->cover.is_replaced |= order.is_replaced;
     }
-}
-
-static bool has_order(struct question *question, const struct assay_id *id)
-{
-    struct store_erased erased;
-    struct assay_id hidden;
-
-    return find_hiding(question, id, &hidden) ||
-           (is_ok(question,
-                  store_erased_get(question->visibility->view, id, &erased)) &&
-            erased.order == STORE_ORDER_ERASE);
 }
 
 static void look_at_wordings(struct question *question,
@@ -499,14 +190,12 @@ static void look_at_wordings(struct question *question,
                                         STORE_EVER_PUBLIC, &all));
     for (size_t i = 0; i < all.count; i++) {
         look_along(question, STORE_BOND_WORDINGS, &all.entries[i].id);
-        has_orders |= all.count > 1 && has_order(question, &all.entries[i].id);
+        has_orders |=
+            all.count > 1 && store_wording_order_exists(question->visibility,
+                                                        &all.entries[i].id);
     }
     if (has_orders) {
-        look_at_earlier(question, claim);
-        look_at_later(question, claim);
-        if (store_is_draft(question->visibility->view, claim)) {
-            look_past_draft(question, claim);
-        }
+        look_for_passed_order(question, claim);
     } else if (all.count > 1 && !question->has_met_takedown) {
         store_lineage_clear(untouched);
         *untouched = all;
@@ -528,11 +217,12 @@ static void look_at_originals(struct question *question,
     struct assay_id hidden;
 
     if (record->payload.kind == ASSAY_KIND_CLAIM &&
-        find_hidden_original(question, &record->id, &hidden)) {
+        store_wording_order_find_original(visibility, &record->id, &hidden)) {
         look_for_hiding(question, &hidden);
     }
-    for (size_t step = 0; step < ASSAY_ORIGINALS_MAX &&
-                          find_original(question, record, &rows[step % 2]);
+    for (size_t step = 0;
+         step < ASSAY_ORIGINALS_MAX &&
+         store_original_find(visibility, record, &rows[step % 2]);
          step++) {
         const uint64_t copied_s = record->payload.time_s;
 
@@ -778,27 +468,6 @@ bool store_cover_is_hidden_apart(struct store_visibility *visibility,
                 store_visibility_decided_at(visibility, id) ||
             !assay_bytes_equal(store_visibility_reason(visibility, version),
                                store_visibility_reason(visibility, id)));
-}
-
-bool store_cover_is_hidden_draft(struct store_visibility *visibility,
-                                 const struct assay_record *claim)
-{
-    struct store_lineage later;
-    struct store_cover cover;
-
-    if (store_visibility_is_published(visibility, claim) ||
-        !store_cover_find(visibility, claim, &cover) || cover.is_late ||
-        cover.is_taken_down || !hides_along(visibility, &cover.hidden, 0)) {
-        return false;
-    }
-    const bool is_last =
-        store_visibility_is_ok(visibility,
-                               store_wordings_list(visibility->view, &claim->id,
-                                                   STORE_EVER_LATER, &later)) &&
-        later.count == 1;
-
-    store_lineage_clear(&later);
-    return is_last;
 }
 
 bool store_cover_is_decided(struct store_visibility *visibility,

@@ -59,11 +59,6 @@ bool store_cover_is_hidden_apart(struct store_visibility *visibility,
                                  const struct assay_id *version,
                                  const struct assay_id *id);
 
-/* Whether a claim is a draft that nothing published has replaced, and whose
- * only cover is an order that will hide its blacked-out copy, too. */
-bool store_cover_is_hidden_draft(struct store_visibility *visibility,
-                                 const struct assay_record *claim);
-
 /* Whether a decision on that very id passes along a bond to a record. */
 bool store_cover_is_decided(struct store_visibility *visibility,
                             const struct assay_record *record,

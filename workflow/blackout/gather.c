@@ -12,6 +12,7 @@
 #include "store/public/cover.h"
 #include "store/public/file_cover.h"
 #include "store/public/removal.h"
+#include "store/public/wording_orders.h"
 #include "store/refs.h"
 #include "system/array.h"
 
@@ -46,14 +47,24 @@ static void weigh_verdict(struct gathering *gathering,
     }
 }
 
+/* The copy of a hidden draft hides the same wordings as the draft would. */
+static bool is_wording_covered(struct gathering *gathering,
+                               const struct assay_record *claim)
+{
+    struct store_cover cover;
+
+    return store_cover_find(&gathering->room, claim, &cover) &&
+           (cover.is_late || cover.is_taken_down ||
+            !store_wording_order_is_on_last_draft(&gathering->room, claim));
+}
+
 /* What is covered through another record stays so through that one's copy. */
 static bool is_covered(struct gathering *gathering,
                        const struct assay_record *record)
 {
     if (record->payload.kind == ASSAY_KIND_CLAIM) {
         return !gathering->is_check_covered &&
-               store_cover_find(&gathering->room, record, NULL) &&
-               !store_cover_is_hidden_draft(&gathering->room, record);
+               is_wording_covered(gathering, record);
     }
     return store_cover_is_decided(&gathering->room, record, STORE_BOND_COPIES,
                                   &record->id) ||

@@ -82,6 +82,15 @@ def an_earlier_wording_does_not_lead_again(folder, _):
     same(check.public(), {"wording0", "source0", "wording1", "source1"})
 
 
+def hiding_an_original_does_not_show_its_copy(folder, _):
+    check = reworded(folder, "desk", True, True)
+    check.hide(1)
+    check.black_out()
+    for _ in range(3):  # Each order is at least a second later than the last on its record.
+        check.hide(0)
+    same(check.public(), set())
+
+
 def an_earlier_wording_that_was_shown_again_stays(folder, _):
     check = reworded(folder, "desk", True, True)
     check.hide(1)
@@ -121,4 +130,4 @@ def the_old_id_of_a_draft_names_all_wordings(folder, _):
 main([a_hidden_draft_hides_its_later_wordings, a_hidden_rewording_is_not_lost,
       an_earlier_wording_does_not_lead_again, an_earlier_wording_that_was_shown_again_stays,
       a_wording_that_the_order_kept_stays, a_later_wording_that_was_shown_again_stays,
-      the_old_id_of_a_draft_names_all_wordings])
+      hiding_an_original_does_not_show_its_copy, the_old_id_of_a_draft_names_all_wordings])
