@@ -7,12 +7,13 @@
  */
 #include "orders.h"
 
-#include "../chain/draft_copy.h"
+#include "../chain/claim_copy.h"
 #include "../fact_check/parts.h"
 #include "../fact_check/wordings.h"
 #include "../log.h"
 #include "../public/cover.h"
 #include "../write/batch_internal.h"
+#include "protocol/rules/publication.h"
 #include "system/array.h"
 
 /* What keeps a record out of the room of its own team. */
@@ -106,37 +107,38 @@ static enum assay_err keep_later_hidden(struct store_batch *batch,
 }
 
 /* Those that a retraction has cut off, and today's with their drafts. */
-static void take_wordings(struct store_walk *walk, const struct assay_id *claim)
+static void find_wordings(struct store_walk *walk,
+                          const struct assay_record *claim)
 {
     static const enum store_scope scopes[] = {STORE_EVER_PUBLIC,
                                               STORE_FOR_DESK};
     struct store_lineage wordings;
 
     for (size_t scope = 0; scope < sizeof(scopes) / sizeof(*scopes); scope++) {
-        store_walk_ok(walk, store_wordings_list(walk->view, claim,
+        store_walk_ok(walk, store_wordings_list(walk->view, &claim->id,
                                                 scopes[scope], &wordings));
-        for (size_t i = 0; i < wordings.count; i++) {
+        for (size_t i = 1; i < wordings.count; i++) {
             store_walk_take_id(walk, &wordings.entries[i].id);
         }
         store_lineage_clear(&wordings);
     }
 }
 
-/* The links of a draft that was blacked out have passed to its copy. */
-static void find_wordings(struct store_walk *walk,
-                          const struct assay_record *claim)
-{
-    struct assay_id copy = claim->id;
-
-    take_wordings(walk, &claim->id);
-    if (store_walk_ok(walk, store_draft_copy_follow(walk->view, &copy))) {
-        take_wordings(walk, &copy);
-    }
-}
-
 static const struct store_walk_rules rules = {
     .find = {[STORE_BOND_WORDINGS] = find_wordings,
              [STORE_BOND_EARLIER_EDITS] = store_parts_find_mended}};
+
+/* The old id of a blacked-out claim also names its copies. */
+static void take_with_copies(struct store_walk *walk, struct assay_id id)
+{
+    store_walk_take_id(walk, &id);
+    for (size_t step = 0;
+         step < ASSAY_ORIGINALS_MAX &&
+         store_walk_ok(walk, store_claim_copy_next(walk->view, &id));
+         step++) {
+        store_walk_take_id(walk, &id);
+    }
+}
 
 /* Lists the records that get an entry; rooms derive the rest from these. An
  * earlier version that is hidden for a reason of its own keeps that. */
@@ -156,15 +158,20 @@ static enum assay_err list_hidden(struct store_view *view,
 
     walk.err = store_lsn_set_init(&found, store_view_last_lsn(view));
     SYSTEM_ARRAY_ADD(ids, order->id);
-    if (store_walk_ok(&walk, store_view_by_id(view, &order->id, &row))) {
-        store_walk_take(&walk, &row);
-        store_walk_step(&walk, &row.record,
-                        STORE_BOND(WORDINGS) | STORE_BOND(EARLIER_EDITS));
+    take_with_copies(&walk, order->id);
+    const size_t named_count = found.count;
+
+    for (size_t i = 0; i < named_count; i++) {
+        if (store_walk_ok(&walk,
+                          store_view_by_lsn(view, found.list[i], &row))) {
+            store_walk_step(&walk, &row.record,
+                            STORE_BOND(WORDINGS) | STORE_BOND(EARLIER_EDITS));
+        }
     }
     for (size_t i = 1; i < found.count; i++) {
         if (store_walk_ok(&walk,
                           store_view_by_lsn(view, found.list[i], &row)) &&
-            (order->takes_all ||
+            (order->takes_all || i < named_count ||
              !store_cover_is_hidden_apart(&room, &row.record.id, &order->id))) {
             SYSTEM_ARRAY_ADD(ids, row.record.id);
         }

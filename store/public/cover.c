@@ -159,19 +159,13 @@ static bool passes_all(enum store_bond bond)
            store_belongs(STORE_TO_TAKE_DOWN, bond, false);
 }
 
-static void look_for_passed_order(struct question *question,
-                                  const struct assay_id *claim)
+static void note_order(struct store_cover *cover,
+                       struct store_passed_order order)
 {
-    if (question->cover.is_hidden) {
-        return;
-    }
-    const struct store_passed_order order =
-        store_wording_order_find(question->visibility, claim);
-
-    if (order.is_found) {
-        set_hidden(&question->cover, &order.wording, order.at_s);
-        question->cover.is_late |= order.is_late;
-        question->cover.is_replaced |= order.is_replaced;
+    if (order.is_found && !cover->is_hidden) {
+        set_hidden(cover, &order.wording, order.at_s);
+        cover->is_late |= order.is_late;
+        cover->is_replaced |= order.is_replaced;
     }
 }
 
@@ -195,7 +189,8 @@ static void look_at_wordings(struct question *question,
                                                         &all.entries[i].id);
     }
     if (has_orders) {
-        look_for_passed_order(question, claim);
+        note_order(&question->cover,
+                   store_wording_order_find(question->visibility, claim));
     } else if (all.count > 1 && !question->has_met_takedown) {
         store_lineage_clear(untouched);
         *untouched = all;
@@ -214,11 +209,11 @@ static void look_at_originals(struct question *question,
     struct assay_validity *validity = NULL;
     struct store_erased erased;
     struct store_row rows[2];
-    struct assay_id hidden;
 
     if (record->payload.kind == ASSAY_KIND_CLAIM &&
-        store_wording_order_find_original(visibility, &record->id, &hidden)) {
-        look_for_hiding(question, &hidden);
+        assay_record_about(record, ASSAY_REL_EDITED_FROM) != NULL) {
+        note_order(&question->cover, store_wording_order_find_on_original(
+                                         visibility, &record->id));
     }
     for (size_t step = 0;
          step < ASSAY_ORIGINALS_MAX &&

@@ -118,9 +118,11 @@ static bool hides_along(struct store_visibility *visibility,
            store_order_terms_read(reason).reach != STORE_ORDER_BY_CLOCK;
 }
 
-bool store_wording_order_find_original(struct store_visibility *visibility,
-                                       const struct assay_id *claim,
-                                       struct assay_id *original_out)
+/* Finds the original whose order hides a copy: one that has not kept the copy,
+ * unless the operator has decided about a later copy since. */
+static bool find_hidden_original(struct store_visibility *visibility,
+                                 const struct assay_id *claim,
+                                 struct assay_id *original_out)
 {
     struct assay_id original = *claim;
     uint64_t decided_s = 0;
@@ -153,7 +155,63 @@ static bool find_hiding(struct store_visibility *visibility,
 {
     *hidden_out = *claim;
     return store_visibility_has(visibility, STORE_CHOICE_HIDDEN, claim) ||
-           store_wording_order_find_original(visibility, claim, hidden_out);
+           find_hidden_original(visibility, claim, hidden_out);
+}
+
+static bool has_erasure(struct store_visibility *visibility,
+                        const struct assay_id *claim,
+                        struct store_erased *erased_out)
+{
+    return store_visibility_is_ok(
+               visibility,
+               store_erased_get(visibility->view, claim, erased_out)) &&
+           erased_out->order == STORE_ORDER_ERASE;
+}
+
+/* The signer's clock may be ahead of the operator's. */
+static uint64_t signed_at(const struct store_row *row)
+{
+    const uint64_t time_s = row->record.payload.time_s;
+
+    return time_s < row->received_s ? time_s : row->received_s;
+}
+
+/* Finds the order that had erased a draft here before another node copied it,
+ * unless the operator has decided about the copy since. The id becomes the
+ * draft's. The copy of a published claim has a link, along which orders pass.
+ */
+static bool find_erased_draft(struct store_visibility *visibility,
+                              struct assay_id *claim,
+                              struct store_erased *erased_out)
+{
+    const struct assay_id asked = *claim;
+    struct store_row copy;
+
+    for (size_t step = 0;
+         step < ASSAY_ORIGINALS_MAX &&
+         store_visibility_is_ok(
+             visibility, store_view_by_id(visibility->view, claim, &copy));
+         step++) {
+        const uint64_t copied_s = signed_at(&copy);
+
+        if (!move_to_original(visibility, claim) ||
+            !store_is_draft(visibility->view, claim)) {
+            break;
+        }
+        if (has_erasure(visibility, claim, erased_out) &&
+            erased_out->at_s < copied_s) {
+            return last_decision(visibility, asked) <= erased_out->at_s;
+        }
+    }
+    return false;
+}
+
+/* Finds the order that erases a claim, or the draft of which it is a copy. */
+static bool find_erasure(struct store_visibility *visibility,
+                         struct assay_id claim, struct store_erased *erased_out)
+{
+    return has_erasure(visibility, &claim, erased_out) ||
+           find_erased_draft(visibility, &claim, erased_out);
 }
 
 static void look_at_earlier(struct store_visibility *visibility,
@@ -177,9 +235,7 @@ static void look_at_earlier(struct store_visibility *visibility,
                     store_visibility_reason(visibility, &hidden), order);
         }
         if (store_belongs(STORE_TO_ERASE, STORE_BOND_NEW_WORDINGS, false) &&
-            store_visibility_is_ok(
-                visibility, store_erased_get(visibility->view, id, &erased)) &&
-            erased.order == STORE_ORDER_ERASE) {
+            find_erasure(visibility, *id, &erased)) {
             inherit(visibility, &earlier, i, erased.at_s, erased.reason, order);
         }
     }
@@ -261,13 +317,14 @@ static bool find_hidden_later(struct store_visibility *visibility,
 static bool has_other_successor(struct store_visibility *visibility,
                                 const struct store_wordings *wordings)
 {
+    struct assay_id hidden;
+
     for (size_t i = 0; i < wordings->all.count; i++) {
         const struct assay_joined_claim *other = &wordings->all.claims[i];
 
         if (!other->is_replaced &&
             !assay_id_equal(&other->id, &wordings->current) &&
-            !store_visibility_has(visibility, STORE_CHOICE_HIDDEN,
-                                  &other->id) &&
+            !find_hiding(visibility, &other->id, &hidden) &&
             is_upheld(visibility, &other->id)) {
             return true;
         }
@@ -306,10 +363,24 @@ bool store_wording_order_exists(struct store_visibility *visibility,
     struct assay_id hidden;
 
     return find_hiding(visibility, claim, &hidden) ||
-           (store_visibility_is_ok(
-                visibility,
-                store_erased_get(visibility->view, claim, &erased)) &&
-            erased.order == STORE_ORDER_ERASE);
+           find_erasure(visibility, *claim, &erased);
+}
+
+struct store_passed_order
+store_wording_order_find_on_original(struct store_visibility *visibility,
+                                     const struct assay_id *copy)
+{
+    struct store_passed_order order = {.wording = *copy};
+    struct store_erased erased;
+
+    if (find_hidden_original(visibility, copy, &order.wording)) {
+        order.is_found = true;
+        order.at_s = store_visibility_decided_at(visibility, &order.wording);
+    } else if (find_erased_draft(visibility, &order.wording, &erased)) {
+        order.is_found = true;
+        order.at_s = erased.at_s;
+    }
+    return order;
 }
 
 struct store_passed_order
@@ -339,6 +410,7 @@ bool store_wording_order_is_on_last_draft(struct store_visibility *visibility,
         !hides_along(visibility, &hidden, 0)) {
         return false;
     }
+    /* This scope leaves out links that are drafts. */
     const bool is_last =
         store_visibility_is_ok(visibility,
                                store_wordings_list(visibility->view, &claim->id,

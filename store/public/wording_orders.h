@@ -29,11 +29,10 @@ struct store_passed_order
 store_wording_order_find(struct store_visibility *visibility,
                          const struct assay_id *claim);
 
-/* Finds the original whose order hides a copy: one that has not kept the copy,
- * unless the operator has decided about a later copy since. */
-bool store_wording_order_find_original(struct store_visibility *visibility,
-                                       const struct assay_id *claim,
-                                       struct assay_id *original_out);
+/* Finds an order that has passed to a blacked-out copy from an original. */
+struct store_passed_order
+store_wording_order_find_on_original(struct store_visibility *visibility,
+                                     const struct assay_id *copy);
 
 /* Whether a claim is a draft that nothing published has replaced, and is hidden
  * by an order that will hide its blacked-out copy, too. */

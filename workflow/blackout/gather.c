@@ -2,7 +2,7 @@
 /* Lists the checks that a black-out covers, and their parts. */
 #include "parts.h"
 
-#include "store/chain/draft_copy.h"
+#include "store/chain/claim_copy.h"
 #include "store/desk/files.h"
 #include "store/desk/stage.h"
 #include "store/fact_check/parts.h"
@@ -330,7 +330,8 @@ void blackout_gather(struct blackout *blackout, struct store_view *view)
 
     begin(&gathering, blackout, view);
     /* The black-out of another check doesn't tell the copy's id. */
-    blackout_is_ok(blackout, store_draft_copy_follow(view, &blackout->claim));
+    blackout_is_ok(blackout,
+                   store_claim_copy_skip_drafts(view, &blackout->claim));
     add_check(&gathering, &blackout->claim);
     add_rest(&gathering, 0);
     if (blackout->check_count > 0) {

@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """A black-out changes nothing about which wordings and sources an operator has hidden."""
 
-from driver import main, new_desk, same
+import shutil
+
+from driver import Clock, Ledger, main, new_desk, same
 from integration.erasure.removing import NAME, WHY, public
 
 
@@ -10,9 +12,23 @@ class Check:
 
     def __init__(self, folder, name):
         self.desk = new_desk(folder, name)
+        self.clock, self.now_s = Clock(self.desk.folder), 0
+        self.desk.env = self.clock.env
         self.desk.run("team", "profile", "--hold", "yes")
         self.wordings, self.marks = [], []
         self.reword()
+
+    def wait(self):
+        self.now_s += 100
+        self.clock.set(self.now_s)
+
+    def new_server(self):
+        server = Ledger(self.desk.folder, f"{self.desk.path.name}-server")
+        shutil.copytree(self.desk.path, server.path, dirs_exist_ok=True)
+        return server
+
+    def send(self, server):
+        server.run("import", self.desk.export("export", "--all", "--unpublished"))
 
     def reword(self):
         wording, source = f"zzwording{len(self.wordings)}", f"zzsource{len(self.wordings)}"
@@ -86,8 +102,8 @@ def hiding_an_original_does_not_show_its_copy(folder, _):
     check = reworded(folder, "desk", True, True)
     check.hide(1)
     check.black_out()
-    for _ in range(3):  # Each order is at least a second later than the last on its record.
-        check.hide(0)
+    check.wait()
+    check.hide(0)
     same(check.public(), set())
 
 
@@ -127,7 +143,70 @@ def the_old_id_of_a_draft_names_all_wordings(folder, _):
     same(check.public(), {"wording0", "source0"})
 
 
+def the_old_id_of_a_wording_names_its_copy(folder, _):
+    check = reworded(folder, "desk", True)
+    for words in NAME, "stole":
+        check.black_out(words)
+        for _ in range(2):
+            check.hide(0)
+            same(check.public(), set())
+        check.hide(0, "--undo")
+        same(check.public(), {"wording0", "source0"})
+
+
+def the_old_id_of_an_earlier_wording_spares_the_newest(folder, _):
+    check = reworded(folder, "desk", True, True)
+    check.black_out()
+    check.hide(0)
+    same(check.public(), {"wording1", "source1"})
+
+
+def two_hidden_rewordings_hide_the_first(folder, _):
+    check = reworded(folder, "desk", True, True)
+    check.desk.run("team", "profile", "--hold", "no")
+    other = check.desk.add_claim(f"{NAME} took it.")
+    check.desk.run("link", other, "replaces", check.wordings[0])
+    check.desk.run("hide", other)
+    check.hide(1)
+    same(check.public(), set())
+    check.black_out()
+    same(check.public(), set())
+
+
+def a_draft_that_is_erased_here_is_not_shown_in_a_copy(folder, _):
+    for count in 0, 1:
+        check = Check(folder, f"desk{count}")
+        server = check.new_server()
+        server.env = check.desk.env
+        server.run("erase", check.newest, *WHY)
+        check.wait()
+        for _ in range(count):
+            check.reword()
+        check.black_out()
+        check.publish()
+        check.send(server)
+        same(public(server, *check.marks), set())
+        server.run("hide", check.newest, "--undo")
+        same(public(server, f"zzwording{count}"), {f"zzwording{count}"})
+
+
+def erasing_what_lies_aside_spares_the_copy(folder, _):
+    """The desk's clock is ahead of the server's."""
+    check = Check(folder, "desk")
+    server = check.new_server()
+    check.wait()
+    check.black_out()
+    check.publish()
+    check.send(server)
+    for ledger in check.desk, server:
+        ledger.run("erase", check.wordings[0], *WHY)
+        same(public(ledger, *check.marks), set(check.marks))
+
+
 main([a_hidden_draft_hides_its_later_wordings, a_hidden_rewording_is_not_lost,
-      an_earlier_wording_does_not_lead_again, an_earlier_wording_that_was_shown_again_stays,
-      a_wording_that_the_order_kept_stays, a_later_wording_that_was_shown_again_stays,
-      hiding_an_original_does_not_show_its_copy, the_old_id_of_a_draft_names_all_wordings])
+      an_earlier_wording_does_not_lead_again, hiding_an_original_does_not_show_its_copy,
+      an_earlier_wording_that_was_shown_again_stays, a_wording_that_the_order_kept_stays,
+      a_later_wording_that_was_shown_again_stays, the_old_id_of_a_draft_names_all_wordings,
+      the_old_id_of_a_wording_names_its_copy, the_old_id_of_an_earlier_wording_spares_the_newest,
+      two_hidden_rewordings_hide_the_first, a_draft_that_is_erased_here_is_not_shown_in_a_copy,
+      erasing_what_lies_aside_spares_the_copy])

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#include "draft_copy.h"
+#include "claim_copy.h"
 
 #include "../log.h"
 #include "../refs.h"
 #include "chain.h"
 #include "protocol/rules/publication.h"
+#include "withheld.h"
 
 static enum assay_err find_team(struct store_view *view,
                                 const struct assay_record *record,
@@ -20,9 +21,8 @@ static enum assay_err find_team(struct store_view *view,
     return err;
 }
 
-/* ASSAY_E_NOT_FOUND if the claim has no such copy. */
-static enum assay_err move_to_copy(struct store_view *view,
-                                   struct assay_id *claim)
+enum assay_err store_claim_copy_next(struct store_view *view,
+                                     struct assay_id *claim)
 {
     struct assay_id teams[2];
     struct store_item item;
@@ -33,7 +33,7 @@ static enum assay_err move_to_copy(struct store_view *view,
     if (err != ASSAY_OK) {
         return err;
     }
-    if (!item.is_waiting || !item.is_blacked_out) {
+    if (row.record.payload.kind != ASSAY_KIND_CLAIM || !item.is_blacked_out) {
         return ASSAY_E_NOT_FOUND;
     }
     err = find_team(view, &row.record, &teams[0]);
@@ -53,14 +53,15 @@ static enum assay_err move_to_copy(struct store_view *view,
     return err;
 }
 
-enum assay_err store_draft_copy_follow(struct store_view *view,
-                                       struct assay_id *claim)
+enum assay_err store_claim_copy_skip_drafts(struct store_view *view,
+                                            struct assay_id *claim)
 {
     enum assay_err err = ASSAY_OK;
 
-    for (size_t step = 0; err == ASSAY_OK && step < ASSAY_ORIGINALS_MAX;
+    for (size_t step = 0; err == ASSAY_OK && step < ASSAY_ORIGINALS_MAX &&
+                          store_is_draft(view, claim);
          step++) {
-        err = move_to_copy(view, claim);
+        err = store_claim_copy_next(view, claim);
     }
     return assay_allow_not_found(err);
 }

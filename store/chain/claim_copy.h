@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * claim_copy.h - finds the claim that its team's black-out has put in the place
+ * of another. It needs no link, since a draft's copy has none. Errors are the
+ * view's. Not installed.
+ */
+#ifndef ASSAY_STORE_CHAIN_CLAIM_COPY_H
+#define ASSAY_STORE_CHAIN_CLAIM_COPY_H
+
+#include "../view.h"
+
+/* Replaces the id of a blacked-out claim by that of its copy.
+ * ASSAY_E_NOT_FOUND for any other id, which stays. */
+ASSAY_MUST_CHECK
+enum assay_err store_claim_copy_next(struct store_view *view,
+                                     struct assay_id *claim);
+
+/* Does so for as long as the id is that of a blacked-out draft. */
+ASSAY_MUST_CHECK
+enum assay_err store_claim_copy_skip_drafts(struct store_view *view,
+                                            struct assay_id *claim);
+
+#endif
