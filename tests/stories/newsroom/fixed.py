@@ -77,6 +77,10 @@ RARE = {
     "a hidden check lends no rating to a joined one": "take_in, add, approve, hide, join",
     "a late wording stays out of the proof": "add, approve, race, drop editor desk 113",
     "the copy of a hidden draft stays hidden": "add editor, hide, black_out, approve root, unhide",
+    "a waiting verdict brings no retracted rating back":
+        "add, approve, judge checker, withdraw, approve, judge checker 10, approve",
+    "a withdrawn claim is erased and given anew":
+        "add, approve, partner_judges, drop editor 170, erase editor 330, reword root 413",
     "a hidden draft hides its later wording": "add, hide, reword, judge, approve, unhide",
     "a black-out keeps a hidden draft with its later wording":
         "add archivist command 954, hide operator desk 644, reword checker command 624, "

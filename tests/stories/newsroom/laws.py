@@ -146,6 +146,8 @@ class Laws:
 
     def check_independence(self, room, verdict, claim, finding):
         before = self.findings.get((room.desk, verdict))
+        if before and finding and (before.state, finding.state) == ("withdrawn", "reworded"):
+            return  # A withdrawn claim whose text is erased can be given anew.
         if before and (not finding or before[:2] != finding[:2]):
             expect(is_excepted(room, verdict, claim),
                    "Independence: another desk has changed a check", room.desk, before, finding)

@@ -48,6 +48,7 @@ class Verdict(Text):
         self.label = None  # The word of its desk, sheet or article.
         self.own_day = None  # On which it became public.
         self.stated_day = None  # Of an import.
+        self.repeats = None  # The published verdict whose rating it was written with.
 
     @property
     def word(self):
@@ -132,9 +133,11 @@ class Check:
         return [state for state, holds in found.items() if holds]
 
     def is_stale(self, verdict):
-        """On a draft that was reworded since."""
+        """On a draft that was reworded since, or it would bring back a rating that was
+        retracted since (records.md, 12.13)."""
         wording = verdict.wording
-        return not wording.is_public and wording is not self.wordings[-1]
+        return (not wording.is_public and wording is not self.wordings[-1] or
+                bool(verdict.repeats and verdict.repeats.is_withdrawn))
 
     def going_with(self, wording):
         """A wording's sources, and all others if it is the newest."""

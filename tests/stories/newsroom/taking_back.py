@@ -26,9 +26,12 @@ def operators_reason(turn):
 
 @action(2, fits=Check.standing, commands="retract")
 def withdraw(turn, check):
-    """A published verdict. The odd variants erase it."""
+    """A published verdict. The odd variants erase it. A scheduled verdict with its rating
+    would go out overtaken, which the model doesn't follow, so that hour is cancelled."""
     verdict = check.standing()[turn.variant // 2 % len(check.standing())]
     erases = turn.variant % 2 == 1
+    if turn.is_editor and check.pending and check.pending.repeats is verdict:
+        clear_hour(turn, check)
     if turn.attempt(turn.is_editor,
                     ["retract", verdict.id, "--reason", "Wrong.", *["--erase"] * erases],
                     ["retract", verdict.id, "Wrong.", {"erase": erases}],
@@ -122,6 +125,8 @@ def black_out(turn, check):
         if check.schedule and world.office.records()[check.schedule]["state"]["retraction"]:
             check.schedule = None
         turn.identify(check.own_texts())
+        if check.pending and not check.is_stale(check.pending):
+            check.pending.repeats = None  # Its base is now the blacked-out original.
         if check.is_covered():  # The copies are taken down.
             check.takedowns += [each["id"] for each in turn.new_records
                                 if each["kind"] == "takedown" and

@@ -100,6 +100,7 @@ def new_verdict(turn, check):
     verdict = turn.text(turn.rating(), check.wordings[-1], sort=Verdict)
     verdict.label = turn.model.words.get(verdict.rating)
     for last in check.standing()[-1:]:
+        verdict.repeats = last if last.rating == verdict.rating else None
         if last.rating == verdict.rating and not last.is_wiped:
             verdict.stated_day = last.stated_day
             verdict.label = last.label or verdict.label
