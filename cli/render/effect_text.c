@@ -99,7 +99,9 @@ static const struct group reasons[] = {
      "To delete one on your own nodes: assay erase RECORD"},
     {"missing", "These would stay, because their text is not in this ledger:",
      "These stay, because their text is not in this ledger:",
-     "Run the command again on a desk node that has it."},
+     "Run the command again on a desk node that has it. If an operator has "
+     "erased one, other desks still have it. To erase it there, too: assay "
+     "retract RECORD --erase"},
     {"damaged",
      "These texts are damaged, and would stay. They may have the words:",
      "These texts are damaged, and stay. They may have the words:",

@@ -2,11 +2,11 @@
 /* Withdraws a record with what belongs to it. */
 #include "planner.h"
 
+#include "../chain/erasure_request.h"
 #include "../fact_check/parts.h"
 #include "../fact_check/still_replaces.h"
 #include "../fact_check/verdicts.h"
 #include "../public/removal.h"
-#include "../refs.h"
 #include "protocol/kind_row.h"
 #include "protocol/kinds/erased_article.h"
 #include "system/array.h"
@@ -20,27 +20,10 @@ struct withdrawing {
     size_t count; /* Of the retractions so far. */
 };
 
-/* Whether a retraction that counts asks to erase the record. */
 static bool has_erasure(struct store_act *act, const struct store_item *target)
 {
-    struct store_view *view = store_act_view(act);
-    struct store_item item;
-    struct store_row row;
-    uint64_t lsn = 0;
-
-    while (
-        store_act_found(act, store_refs_next(view, &target->id,
-                                             ASSAY_KIND_RETRACT, &lsn, &row))) {
-        if (assay_record_names(&row.record, ASSAY_REL_ERASES, &target->id) &&
-            store_act_ok(act, store_item_fill(view, &row, false, &item)) &&
-            item.validity.state == ASSAY_STANDS &&
-            assay_validity_may_retract(item.validity.authority,
-                                       &target->row->record,
-                                       target->validity.authority)) {
-            return true;
-        }
-    }
-    return false;
+    return store_act_found(
+        act, store_erasure_request_find(store_act_view(act), target));
 }
 
 /* A retraction is final: a second one says nothing new, unless it asks for the

@@ -4,6 +4,7 @@
 
 #include "notes.h"
 #include "store/chain/chain.h"
+#include "store/chain/erasure_request.h"
 #include "store/desk/schedule.h"
 #include "store/desk/stage.h"
 #include "store/lists.h"
@@ -368,6 +369,30 @@ static void decide(const struct step *step)
     }
 }
 
+/* A text that only an operator has erased can't be searched, and other desks
+ * still have it. */
+static void list_erased_here(struct blackout *blackout, struct store_view *view)
+{
+    struct store_item item;
+    struct store_row row;
+
+    for (size_t i = 0; i < blackout->part_count; i++) {
+        const struct blackout_part *part = &blackout->parts[i];
+        const struct blackout_remainder missing = {part->id, "missing", true};
+
+        if (part->is_ours && !part->is_draft &&
+            blackout_is_ok(blackout,
+                           store_view_by_lsn(view, part->lsn, &row)) &&
+            row.is_erased &&
+            blackout_is_ok(blackout,
+                           store_item_fill(view, &row, false, &item)) &&
+            !blackout_is_ok(blackout,
+                            store_erasure_request_find(view, &item))) {
+            SYSTEM_ARRAY_ADD(&blackout->remainders, missing);
+        }
+    }
+}
+
 static enum blackout_refusal refusal_of(const struct blackout *blackout)
 {
     const struct assay_id *files = system_array_items(&blackout->files);
@@ -436,6 +461,7 @@ enum assay_err blackout_plan(struct blackout *blackout, struct store_view *view)
     each_part(blackout, view, 0, decide);
     each_part(blackout, view, 0, list_linked);
     each_part(blackout, view, 0, list_same_file);
+    list_erased_here(blackout, view);
     blackout_is_ok(blackout, assay_buffer_err(&blackout->remainders));
     blackout->refusal = refusal_of(blackout);
     if (blackout->refusal == BLACKOUT_FINDS_NOTHING &&

@@ -203,10 +203,28 @@ def erasing_what_lies_aside_spares_the_copy(folder, _):
         same(public(ledger, *check.marks), set(check.marks))
 
 
+def a_black_out_names_what_only_an_operator_has_erased(folder, _):
+    check = reworded(folder, "desk", True, True)
+    desk, first = check.desk, check.wordings[0]
+
+    def missing():
+        effect = desk.json("blackout", check.newest, "--words", NAME, "--dry-run")
+        return [each["id"] for each in effect["stays"] if each["reason"] == "missing"]
+
+    server = check.new_server()
+    desk.run("erase", first, *WHY)
+    same(missing(), [first])
+    desk.run("retract", first, "--erase", *WHY)
+    same(missing(), [])
+    check.black_out()
+    check.send(server)
+    same(public(server, NAME, "zzwording1"), {"zzwording1"})
+
+
 main([a_hidden_draft_hides_its_later_wordings, a_hidden_rewording_is_not_lost,
       an_earlier_wording_does_not_lead_again, hiding_an_original_does_not_show_its_copy,
       an_earlier_wording_that_was_shown_again_stays, a_wording_that_the_order_kept_stays,
       a_later_wording_that_was_shown_again_stays, the_old_id_of_a_draft_names_all_wordings,
       the_old_id_of_a_wording_names_its_copy, the_old_id_of_an_earlier_wording_spares_the_newest,
       two_hidden_rewordings_hide_the_first, a_draft_that_is_erased_here_is_not_shown_in_a_copy,
-      erasing_what_lies_aside_spares_the_copy])
+      erasing_what_lies_aside_spares_the_copy, a_black_out_names_what_only_an_operator_has_erased])
