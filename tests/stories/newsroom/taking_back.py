@@ -103,8 +103,13 @@ def show_again(turn, check):
         check.takedowns = []
 
 
-@action(2, fits=lambda check: has_command("blackout") and not check.is_blacked_out,
-        commands="blackout")
+def may_black_out(check):
+    """Beside a wording that an operator has erased, partners would keep the name."""
+    return (has_command("blackout") and not check.is_blacked_out and
+            len({each.is_wiped for each in check.wordings}) == 1)
+
+
+@action(2, fits=may_black_out, commands="blackout")
 def black_out(turn, check):
     """An editor's verdict needs a sign-off, so she needs the keeper's code, which
     only the app asks for. Others can black out a draft that is all their own,

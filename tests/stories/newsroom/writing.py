@@ -226,10 +226,15 @@ def night(turn):
             check.schedule, check.planned = None, []
 
 
-@action(2, fits=lambda check: check.current().is_public, commands="link")
+def may_join(check):
+    """An operator's erasure covers later links, which the model doesn't follow."""
+    return check.current().is_public and not check.wiped_at
+
+
+@action(2, fits=may_join, commands="link")
 def join(turn, check):
     """Editors join pairs. Others also try to replace one claim with another."""
-    others = [each for each in turn.model.checks if each.current().is_public and
+    others = [each for each in turn.model.checks if may_join(each) and
               each is not check and len(each.joined + check.joined) == 2]
     if not others:
         return
