@@ -84,13 +84,14 @@ static enum assay_err show_again(struct store_batch *batch,
 /* Hiding a claim anew gives the decision a new time. The wordings that it has
  * covered so far need entries of their own first. */
 static enum assay_err keep_later_hidden(struct store_batch *batch,
-                                        const struct store_order_request *order)
+                                        const struct assay_id *claim,
+                                        struct assay_bytes reason)
 {
     struct store_lineage later;
     struct store_cover cover;
     struct store_row row;
-    enum assay_err err = store_wordings_list(
-        store_batch_view(batch), &order->id, STORE_EVER_LATER, &later);
+    enum assay_err err = store_wordings_list(store_batch_view(batch), claim,
+                                             STORE_EVER_LATER, &later);
 
     for (size_t i = later.count; err == ASSAY_OK && i > 1; i--) {
         const struct assay_id *wording = &later.entries[i - 1].id;
@@ -98,12 +99,11 @@ static enum assay_err keep_later_hidden(struct store_batch *batch,
         err = find_cover(batch, wording, &row, &cover);
         if (err == ASSAY_OK && cover.is_hidden && !cover.is_replaced &&
             !assay_id_equal(&cover.hidden, wording)) {
-            err = put_order(batch, wording, order->reason);
+            err = put_order(batch, wording, reason);
         }
     }
     store_lineage_clear(&later);
-    return err == ASSAY_OK ? store_order_spare_successors(batch, &order->id)
-                           : err;
+    return err == ASSAY_OK ? store_order_spare_successors(batch, claim) : err;
 }
 
 /* Those that a retraction has cut off, and today's with their drafts. */
@@ -140,11 +140,17 @@ static void take_with_copies(struct store_walk *walk, struct assay_id id)
     }
 }
 
+/* The record that was named comes first, and its copies next. */
+struct targets {
+    struct assay_buffer ids;
+    size_t named_count;
+};
+
 /* Lists the records that get an entry; rooms derive the rest from these. An
  * earlier version that is hidden for a reason of its own keeps that. */
 static enum assay_err list_hidden(struct store_view *view,
                                   const struct store_order_request *order,
-                                  struct assay_buffer *ids)
+                                  struct targets *targets)
 {
     struct store_visibility room = {.ledger = store_view_ledger(view),
                                     .view = view};
@@ -157,10 +163,11 @@ static enum assay_err list_hidden(struct store_view *view,
     struct store_row row;
 
     walk.err = store_lsn_set_init(&found, store_view_last_lsn(view));
-    SYSTEM_ARRAY_ADD(ids, order->id);
+    SYSTEM_ARRAY_ADD(&targets->ids, order->id);
     take_with_copies(&walk, order->id);
     const size_t named_count = found.count;
 
+    targets->named_count = named_count > 0 ? named_count : 1;
     for (size_t i = 0; i < named_count; i++) {
         if (store_walk_ok(&walk,
                           store_view_by_lsn(view, found.list[i], &row))) {
@@ -173,7 +180,7 @@ static enum assay_err list_hidden(struct store_view *view,
                           store_view_by_lsn(view, found.list[i], &row)) &&
             (order->takes_all || i < named_count ||
              !store_cover_is_hidden_apart(&room, &row.record.id, &order->id))) {
-            SYSTEM_ARRAY_ADD(ids, row.record.id);
+            SYSTEM_ARRAY_ADD(&targets->ids, row.record.id);
         }
     }
     store_lsn_set_clear(&found);
@@ -181,23 +188,47 @@ static enum assay_err list_hidden(struct store_view *view,
     return walk.err == ASSAY_OK ? room.err : walk.err;
 }
 
-/* The first id is the one that was named. Without takes_all, the others are
- * shown again only with that one. */
-static enum assay_err carry_out(struct store_batch *batch,
-                                const struct store_order_request *order,
-                                const struct assay_buffer *list)
+/* Copies come before their original. Its order would pass through them to the
+ * later wordings, which their own orders have to keep. */
+static enum assay_err hide_all(struct store_batch *batch,
+                               const struct store_order_request *order,
+                               const struct targets *targets)
 {
-    const struct assay_id *ids = system_array_items(list);
-    bool has_changed = false;
-    enum assay_err err = assay_buffer_err(list);
+    const struct assay_id *ids = system_array_items(&targets->ids);
+    const size_t named_count = targets->named_count;
+    enum assay_err err = ASSAY_OK;
 
-    for (size_t i = 0; err == ASSAY_OK && i < list->len / sizeof(*ids); i++) {
-        err = order->is_undo ? show_again(batch, &ids[i])
-                             : put_order(batch, &ids[i], order->reason);
+    for (size_t i = 0; err == ASSAY_OK && !order->takes_all && i < named_count;
+         i++) {
+        err = keep_later_hidden(batch, &ids[i], order->reason);
+    }
+    for (size_t i = named_count; err == ASSAY_OK && i > 0; i--) {
+        err = put_order(batch, &ids[i - 1], order->reason);
+    }
+    for (size_t i = named_count;
+         err == ASSAY_OK && i < targets->ids.len / sizeof(*ids); i++) {
+        err = assay_allow_not_found(put_order(batch, &ids[i], order->reason));
+    }
+    return err;
+}
+
+/* Without takes_all, the others are shown again only with one that was named.
+ */
+static enum assay_err show_all(struct store_batch *batch,
+                               const struct store_order_request *order,
+                               const struct targets *targets)
+{
+    const struct assay_id *ids = system_array_items(&targets->ids);
+    bool has_changed = false;
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t i = 0;
+         err == ASSAY_OK && i < targets->ids.len / sizeof(*ids) &&
+         (order->takes_all || i < targets->named_count || has_changed);
+         i++) {
+        err = show_again(batch, &ids[i]);
         has_changed |= err == ASSAY_OK;
-        if (order->takes_all || i > 0) {
-            err = assay_allow_not_found(err);
-        }
+        err = assay_allow_not_found(err);
     }
     return err == ASSAY_OK && !has_changed ? ASSAY_E_NOT_FOUND : err;
 }
@@ -205,15 +236,17 @@ static enum assay_err carry_out(struct store_batch *batch,
 enum assay_err store_order_hide(struct store_batch *batch,
                                 const struct store_order_request *request)
 {
-    struct assay_buffer ids = {0};
-    enum assay_err err = list_hidden(store_batch_view(batch), request, &ids);
+    struct targets targets = {.named_count = 0};
+    enum assay_err err =
+        list_hidden(store_batch_view(batch), request, &targets);
 
-    if (err == ASSAY_OK && !request->is_undo && !request->takes_all) {
-        err = keep_later_hidden(batch, request);
+    if (err == ASSAY_OK) {
+        err = assay_buffer_err(&targets.ids);
     }
     if (err == ASSAY_OK) {
-        err = carry_out(batch, request, &ids);
+        err = request->is_undo ? show_all(batch, request, &targets)
+                               : hide_all(batch, request, &targets);
     }
-    assay_buffer_clear(&ids);
+    assay_buffer_clear(&targets.ids);
     return err;
 }

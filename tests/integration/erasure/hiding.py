@@ -221,10 +221,41 @@ def a_black_out_names_what_only_an_operator_has_erased(folder, _):
     same(public(server, NAME, "zzwording1"), {"zzwording1"})
 
 
+def the_old_id_of_an_earlier_draft_spares_the_newest(folder, _):
+    check = reworded(folder, "desk", False, False)
+    check.black_out()
+    check.publish()
+    check.hide(0)
+    same(check.public(), {"wording1", "source1"})
+
+
+def the_old_id_of_a_draft_shows_its_copy_again(folder, _):
+    check = Check(folder, "desk")
+    check.hide(0)
+    check.reword()
+    check.black_out()
+    check.publish()
+    check.hide(1, "--undo")
+    same(check.public(), {"wording1", "source1"})
+
+
+def hiding_again_by_an_old_id_covers_the_later_wordings(folder, _):
+    check = reworded(folder, "desk", True, False)
+    check.hide(1)
+    check.black_out()
+    check.reword()
+    check.publish()
+    check.wait()
+    check.hide(1)
+    same(check.public(), set())
+
+
 main([a_hidden_draft_hides_its_later_wordings, a_hidden_rewording_is_not_lost,
       an_earlier_wording_does_not_lead_again, hiding_an_original_does_not_show_its_copy,
       an_earlier_wording_that_was_shown_again_stays, a_wording_that_the_order_kept_stays,
       a_later_wording_that_was_shown_again_stays, the_old_id_of_a_draft_names_all_wordings,
       the_old_id_of_a_wording_names_its_copy, the_old_id_of_an_earlier_wording_spares_the_newest,
       two_hidden_rewordings_hide_the_first, a_draft_that_is_erased_here_is_not_shown_in_a_copy,
-      erasing_what_lies_aside_spares_the_copy, a_black_out_names_what_only_an_operator_has_erased])
+      erasing_what_lies_aside_spares_the_copy, a_black_out_names_what_only_an_operator_has_erased,
+      the_old_id_of_an_earlier_draft_spares_the_newest, the_old_id_of_a_draft_shows_its_copy_again,
+      hiding_again_by_an_old_id_covers_the_later_wordings])
