@@ -63,5 +63,6 @@ enum assay_err store_claim_copy_skip_drafts(struct store_view *view,
          step++) {
         err = store_claim_copy_next(view, claim);
     }
-    return assay_allow_not_found(err);
+    err = assay_allow_not_found(err);
+    return err == ASSAY_OK ? store_view_err(view) : err;
 }

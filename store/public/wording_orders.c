@@ -195,7 +195,7 @@ static bool find_erased_draft(struct store_visibility *visibility,
         const uint64_t copied_s = signed_at(&copy);
 
         if (!move_to_original(visibility, claim) ||
-            !store_is_draft(visibility->view, claim)) {
+            store_is_published(visibility->view, claim)) {
             break;
         }
         if (has_erasure(visibility, claim, erased_out) &&
