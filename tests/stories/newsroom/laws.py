@@ -146,7 +146,8 @@ class Laws:
 
     def check_independence(self, room, verdict, claim, finding):
         before = self.findings.get((room.desk, verdict))
-        if before and finding and (before.state, finding.state) == ("withdrawn", "reworded"):
+        if (before and finding and (before.state, finding.state) == ("withdrawn", "reworded") and
+                self.world.office.records()[before.page]["state"]["body"] == "erased"):
             return  # A withdrawn claim whose text is erased can be given anew.
         if before and (not finding or before[:2] != finding[:2]):
             expect(is_excepted(room, verdict, claim),
