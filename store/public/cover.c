@@ -49,20 +49,6 @@ static bool is_known_uncovered(const struct store_visibility *visibility,
     return assay_id_table_find(visibility->uncovered, id) != NULL;
 }
 
-static bool find_team(struct store_visibility *visibility,
-                      const struct assay_record *record,
-                      struct assay_id *team_out)
-{
-    struct assay_validity *validity = NULL;
-    const struct assay_authority *author =
-        store_visibility_judge(visibility, record, &validity).authority;
-
-    if (author != NULL) {
-        *team_out = author->team;
-    }
-    return author != NULL;
-}
-
 /* RECORDS 15.2: "A room MUST NOT serve the body of a record that a takedown
  * covers if the takedown is of that record's team, or if the room belongs to
  * the takedown's team and not also to the record's team." */
@@ -306,7 +292,7 @@ static void look_at(struct question *question,
     if (record->payload.kind != ASSAY_KIND_FOUND) {
         look_for_hiding(question, &record->id);
     }
-    if (!find_team(question->visibility, record, &team)) {
+    if (!store_visibility_find_team(question->visibility, record, &team)) {
         set_hidden(&question->cover, &record->id, 0);
     } else if (!question->visibility->ignores_hidden_teams) {
         look_for_hiding(question, &team);
@@ -395,7 +381,7 @@ bool store_cover_find(struct store_visibility *visibility,
 
     if ((store_cover_is_possible(visibility) || may_borrow) &&
         !is_known_uncovered(visibility, &record->id)) {
-        (void)find_team(visibility, record, &question.team);
+        (void)store_visibility_find_team(visibility, record, &question.team);
         walk(&question, record);
         if (question.as_edit.is_taken_down && !question.cover.is_taken_down) {
             question.cover.is_down_only_as_edit =
@@ -472,7 +458,7 @@ bool store_cover_is_decided(struct store_visibility *visibility,
     struct question question = {.visibility = visibility};
 
     if (store_cover_is_possible(visibility)) {
-        (void)find_team(visibility, record, &question.team);
+        (void)store_visibility_find_team(visibility, record, &question.team);
         look_along(&question, bond, id);
     }
     return question.cover.is_taken_down || question.cover.is_hidden;

@@ -14,28 +14,12 @@ static bool is_unedited_copy(struct store_visibility *visibility,
            store_parts_is_unedited_copy(&row.record);
 }
 
-static bool is_same_team(struct store_visibility *visibility,
-                         const struct assay_record *a,
-                         const struct assay_record *b)
-{
-    struct assay_validity *validity = NULL;
-    const struct assay_authority *author =
-        store_visibility_judge(visibility, a, &validity).authority;
-
-    if (author == NULL) {
-        return false;
-    }
-    const struct assay_id team = author->team;
-
-    author = store_visibility_judge(visibility, b, &validity).authority;
-    return author != NULL && assay_id_equal(&author->team, &team);
-}
-
 bool store_original_find(struct store_visibility *visibility,
                          const struct assay_record *copy,
                          struct store_row *original_out)
 {
     const struct assay_id *id = assay_record_about(copy, ASSAY_REL_EDITED_FROM);
+    struct assay_id teams[2];
 
     return id != NULL &&
            store_visibility_is_ok(
@@ -45,5 +29,8 @@ bool store_original_find(struct store_visibility *visibility,
            (copy->payload.kind != ASSAY_KIND_CAPTURE ||
             store_visibility_is_published(visibility, &original_out->record) ||
             is_unedited_copy(visibility, &copy->id)) &&
-           is_same_team(visibility, copy, &original_out->record);
+           store_visibility_find_team(visibility, copy, &teams[0]) &&
+           store_visibility_find_team(visibility, &original_out->record,
+                                      &teams[1]) &&
+           assay_id_equal(&teams[0], &teams[1]);
 }

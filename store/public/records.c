@@ -49,6 +49,20 @@ store_visibility_judge(struct store_visibility *visibility,
     return result;
 }
 
+bool store_visibility_find_team(struct store_visibility *visibility,
+                                const struct assay_record *record,
+                                struct assay_id *team_out)
+{
+    struct assay_validity *validity = NULL;
+    const struct assay_authority *author =
+        store_visibility_judge(visibility, record, &validity).authority;
+
+    if (author != NULL) {
+        *team_out = author->team;
+    }
+    return author != NULL;
+}
+
 unsigned store_visibility_withholds(struct store_visibility *visibility,
                                     const struct assay_record *record,
                                     unsigned asked)

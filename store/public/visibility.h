@@ -113,6 +113,11 @@ store_visibility_judge(struct store_visibility *visibility,
                        const struct assay_record *record,
                        struct assay_validity **validity_out);
 
+/* The team that speaks in a record; false if that is not known. */
+bool store_visibility_find_team(struct store_visibility *visibility,
+                                const struct assay_record *record,
+                                struct assay_id *team_out);
+
 /* As store_why_withheld, with the reasons that depend on the room. */
 unsigned store_visibility_withholds(struct store_visibility *visibility,
                                     const struct assay_record *record,

@@ -268,18 +268,13 @@ static void look_past_draft(struct store_visibility *visibility,
 static bool is_of_this_room(struct store_visibility *visibility,
                             const struct assay_id *id)
 {
-    struct assay_validity *validity = NULL;
     struct store_row row;
+    struct assay_id team;
 
-    if (!store_visibility_is_ok(visibility,
-                                store_view_by_id(visibility->view, id, &row))) {
-        return false;
-    }
-    const struct assay_authority *author =
-        store_visibility_judge(visibility, &row.record, &validity).authority;
-
-    return author != NULL &&
-           store_visibility_is_room_of(visibility, &author->team);
+    return store_visibility_is_ok(
+               visibility, store_view_by_id(visibility->view, id, &row)) &&
+           store_visibility_find_team(visibility, &row.record, &team) &&
+           store_visibility_is_room_of(visibility, &team);
 }
 
 static bool is_upheld(struct store_visibility *visibility,
