@@ -140,7 +140,19 @@ static void take_with_copies(struct store_walk *walk, struct assay_id id)
     }
 }
 
-/* The record that was named comes first, and its copies next. */
+/* Sources and verdicts without the words stay on a blacked-out claim. */
+static void take_originals(struct store_walk *walk, struct assay_id id)
+{
+    for (size_t step = 0;
+         step < ASSAY_ORIGINALS_MAX &&
+         store_walk_ok(walk, store_claim_copy_previous(walk->view, &id));
+         step++) {
+        store_walk_take_id(walk, &id);
+    }
+}
+
+/* The record that was named comes first, and its copies next. An undoing counts
+ * its originals as named, too. */
 struct targets {
     struct assay_buffer ids;
     size_t named_count;
@@ -165,6 +177,9 @@ static enum assay_err list_hidden(struct store_view *view,
     walk.err = store_lsn_set_init(&found, store_view_last_lsn(view));
     SYSTEM_ARRAY_ADD(&targets->ids, order->id);
     take_with_copies(&walk, order->id);
+    if (order->is_undo) {
+        take_originals(&walk, order->id);
+    }
     const size_t named_count = found.count;
 
     targets->named_count = named_count > 0 ? named_count : 1;

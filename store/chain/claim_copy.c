@@ -21,14 +21,14 @@ static enum assay_err find_team(struct store_view *view,
     return err;
 }
 
-enum assay_err store_claim_copy_next(struct store_view *view,
-                                     struct assay_id *claim)
+/* Finds the next copy of a blacked-out claim, as store_refs_next() does. */
+static enum assay_err find_copy(struct store_view *view, struct assay_id claim,
+                                uint64_t *lsn, struct assay_id *copy_out)
 {
     struct assay_id teams[2];
     struct store_item item;
     struct store_row row;
-    uint64_t lsn = 0;
-    enum assay_err err = store_item_find(view, claim, &row, &item);
+    enum assay_err err = store_item_find(view, &claim, &row, &item);
 
     if (err != ASSAY_OK) {
         return err;
@@ -38,17 +38,54 @@ enum assay_err store_claim_copy_next(struct store_view *view,
     }
     err = find_team(view, &row.record, &teams[0]);
     while (err == ASSAY_OK &&
-           (err = store_refs_next(view, claim, ASSAY_KIND_CLAIM, &lsn, &row)) ==
+           (err = store_refs_next(view, &claim, ASSAY_KIND_CLAIM, lsn, &row)) ==
                ASSAY_OK) {
-        if (!assay_record_names(&row.record, ASSAY_REL_EDITED_FROM, claim)) {
+        if (!assay_record_names(&row.record, ASSAY_REL_EDITED_FROM, &claim)) {
             continue;
         }
         err = find_team(view, &row.record, &teams[1]);
         if (err == ASSAY_OK && assay_id_equal(&teams[0], &teams[1])) {
-            *claim = row.record.id;
+            *copy_out = row.record.id;
             return ASSAY_OK;
         }
         err = assay_allow_not_found(err);
+    }
+    return err;
+}
+
+enum assay_err store_claim_copy_next(struct store_view *view,
+                                     struct assay_id *claim)
+{
+    uint64_t lsn = 0;
+
+    return find_copy(view, *claim, &lsn, claim);
+}
+
+enum assay_err store_claim_copy_previous(struct store_view *view,
+                                         struct assay_id *claim)
+{
+    struct store_row row;
+    enum assay_err err = store_view_by_id(view, claim, &row);
+
+    if (err != ASSAY_OK) {
+        return err;
+    }
+    const struct assay_id *named =
+        assay_record_about(&row.record, ASSAY_REL_EDITED_FROM);
+
+    if (named == NULL) {
+        return ASSAY_E_NOT_FOUND;
+    }
+    const struct assay_id original = *named;
+    struct assay_id copy;
+    uint64_t lsn = 0;
+
+    /* Two nodes may each have made a copy. */
+    do {
+        err = find_copy(view, original, &lsn, &copy);
+    } while (err == ASSAY_OK && !assay_id_equal(&copy, claim));
+    if (err == ASSAY_OK) {
+        *claim = original;
     }
     return err;
 }

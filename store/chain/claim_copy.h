@@ -15,7 +15,14 @@ ASSAY_MUST_CHECK
 enum assay_err store_claim_copy_next(struct store_view *view,
                                      struct assay_id *claim);
 
-/* Does so for as long as the id is that of a blacked-out draft. */
+/* Replaces the id of a copy by that of its blacked-out claim.
+ * ASSAY_E_NOT_FOUND for any other id, which stays. */
+ASSAY_MUST_CHECK
+enum assay_err store_claim_copy_previous(struct store_view *view,
+                                         struct assay_id *claim);
+
+/* Replaces the id of a blacked-out draft by that of its copy, for as long as it
+ * is one. */
 ASSAY_MUST_CHECK
 enum assay_err store_claim_copy_skip_drafts(struct store_view *view,
                                             struct assay_id *claim);

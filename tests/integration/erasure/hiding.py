@@ -250,6 +250,41 @@ def hiding_again_by_an_old_id_covers_the_later_wordings(folder, _):
     same(check.public(), set())
 
 
+def showing_a_copy_again_shows_the_sources_of_its_originals(folder, _):
+    check = Check(folder, "inherited")
+    check.hide(0)
+    check.reword()
+    check.black_out()
+    check.publish()
+    check.black_out("stole")
+    check.desk.run("hide", check.newest, "--undo")
+    same(check.public(), {"wording1", "source1"})
+
+    for number, options in enumerate(((), ("--all",))):
+        check = reworded(folder, f"own{number}", True)
+        check.hide(0, *options)
+        for words in "stole", NAME:
+            check.black_out(words)
+        check.desk.run("hide", check.newest, "--undo")
+        same(check.public(), {"wording0", "source0"})
+        same(public(check.desk, NAME), set())
+
+
+def showing_a_copy_again_does_not_show_a_rival_copy(folder, _):
+    check = reworded(folder, "desk", True)
+    desk = check.desk
+    desk.add_member("cyd", "editor")
+    laptop = check.new_server()
+    rival = laptop.by("cyd", "blackout", check.newest, "--words", "stole").split()[0]
+    check.hide(0)
+    copy = desk.by("desk", "blackout", check.newest, "--words", NAME).split()[0]
+    desk.run("import", laptop.export())
+    desk.run("hide", rival)
+    desk.run("hide", copy, "--undo")
+    same(desk.hidden(), [rival])
+    same(public(desk, NAME), set())
+
+
 main([a_hidden_draft_hides_its_later_wordings, a_hidden_rewording_is_not_lost,
       an_earlier_wording_does_not_lead_again, hiding_an_original_does_not_show_its_copy,
       an_earlier_wording_that_was_shown_again_stays, a_wording_that_the_order_kept_stays,
@@ -258,4 +293,6 @@ main([a_hidden_draft_hides_its_later_wordings, a_hidden_rewording_is_not_lost,
       two_hidden_rewordings_hide_the_first, a_draft_that_is_erased_here_is_not_shown_in_a_copy,
       erasing_what_lies_aside_spares_the_copy, a_black_out_names_what_only_an_operator_has_erased,
       the_old_id_of_an_earlier_draft_spares_the_newest, the_old_id_of_a_draft_shows_its_copy_again,
-      hiding_again_by_an_old_id_covers_the_later_wordings])
+      hiding_again_by_an_old_id_covers_the_later_wordings,
+      showing_a_copy_again_shows_the_sources_of_its_originals,
+      showing_a_copy_again_does_not_show_a_rival_copy])
