@@ -81,6 +81,23 @@ static enum assay_err show_again(struct store_batch *batch,
     return store_choice_take(batch, STORE_CHOICE_HIDDEN, &shown);
 }
 
+static enum assay_err show_if_hidden(struct store_batch *batch,
+                                     const struct assay_id *id,
+                                     bool *has_changed)
+{
+    const enum assay_err err = show_again(batch, id);
+
+    *has_changed |= err == ASSAY_OK;
+    return assay_allow_not_found(err);
+}
+
+static bool is_hidden_by_earlier(const struct store_cover *cover,
+                                 const struct assay_id *wording)
+{
+    return cover->is_hidden && !cover->is_replaced &&
+           !assay_id_equal(&cover->hidden, wording);
+}
+
 /* Hiding a claim anew gives the decision a new time. The wordings that it has
  * covered so far need entries of their own first. */
 static enum assay_err keep_later_hidden(struct store_batch *batch,
@@ -97,8 +114,7 @@ static enum assay_err keep_later_hidden(struct store_batch *batch,
         const struct assay_id *wording = &later.entries[i - 1].id;
 
         err = find_cover(batch, wording, &row, &cover);
-        if (err == ASSAY_OK && cover.is_hidden && !cover.is_replaced &&
-            !assay_id_equal(&cover.hidden, wording)) {
+        if (err == ASSAY_OK && is_hidden_by_earlier(&cover, wording)) {
             err = put_order(batch, wording, reason);
         }
     }
@@ -140,19 +156,7 @@ static void take_with_copies(struct store_walk *walk, struct assay_id id)
     }
 }
 
-/* Sources and verdicts without the words stay on a blacked-out claim. */
-static void take_originals(struct store_walk *walk, struct assay_id id)
-{
-    for (size_t step = 0;
-         step < ASSAY_ORIGINALS_MAX &&
-         store_walk_ok(walk, store_claim_copy_previous(walk->view, &id));
-         step++) {
-        store_walk_take_id(walk, &id);
-    }
-}
-
-/* The record that was named comes first, and its copies next. An undoing counts
- * its originals as named, too. */
+/* The record that was named comes first, and its copies next. */
 struct targets {
     struct assay_buffer ids;
     size_t named_count;
@@ -177,9 +181,6 @@ static enum assay_err list_hidden(struct store_view *view,
     walk.err = store_lsn_set_init(&found, store_view_last_lsn(view));
     SYSTEM_ARRAY_ADD(&targets->ids, order->id);
     take_with_copies(&walk, order->id);
-    if (order->is_undo) {
-        take_originals(&walk, order->id);
-    }
     const size_t named_count = found.count;
 
     targets->named_count = named_count > 0 ? named_count : 1;
@@ -227,23 +228,70 @@ static enum assay_err hide_all(struct store_batch *batch,
     return err;
 }
 
-/* Without takes_all, the others are shown again only with one that was named.
- */
+/* ASSAY_E_NOT_FOUND if showing a claim would also show a later wording that
+ * still has its text. */
+static enum assay_err check_later_are_shown(struct store_batch *batch,
+                                            const struct assay_id *claim)
+{
+    struct store_lineage later;
+    struct store_cover cover;
+    struct store_row row;
+    enum assay_err err = store_wordings_list(store_batch_view(batch), claim,
+                                             STORE_EVER_LATER, &later);
+
+    for (size_t i = 1; err == ASSAY_OK && i < later.count; i++) {
+        const struct assay_id *wording = &later.entries[i].id;
+
+        err = find_cover(batch, wording, &row, &cover);
+        if (err == ASSAY_OK && !row.is_erased &&
+            is_hidden_by_earlier(&cover, wording)) {
+            err = ASSAY_E_NOT_FOUND;
+        }
+    }
+    store_lineage_clear(&later);
+    return err;
+}
+
+/* Sources and verdicts stay on a claim when it is blacked out, so it is shown
+ * again with its copy. It stays hidden if a colleague has made another copy or
+ * wording of it, which may have the words for which it was hidden. */
+static enum assay_err show_originals(struct store_batch *batch,
+                                     struct assay_id id, bool *has_changed)
+{
+    enum assay_err err = ASSAY_OK;
+
+    for (size_t step = 0; err == ASSAY_OK && step < ASSAY_ORIGINALS_MAX;
+         step++) {
+        err = store_claim_copy_previous(store_batch_view(batch), &id);
+        if (err == ASSAY_OK) {
+            err = check_later_are_shown(batch, &id);
+        }
+        if (err == ASSAY_OK) {
+            err = show_if_hidden(batch, &id, has_changed);
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
+/* Without takes_all, earlier versions are shown again only if the record that
+ * was named was hidden. */
 static enum assay_err show_all(struct store_batch *batch,
                                const struct store_order_request *order,
                                const struct targets *targets)
 {
     const struct assay_id *ids = system_array_items(&targets->ids);
+    const size_t count = targets->ids.len / sizeof(*ids);
     bool has_changed = false;
     enum assay_err err = ASSAY_OK;
 
     for (size_t i = 0;
-         err == ASSAY_OK && i < targets->ids.len / sizeof(*ids) &&
+         err == ASSAY_OK && i < count &&
          (order->takes_all || i < targets->named_count || has_changed);
          i++) {
-        err = show_again(batch, &ids[i]);
-        has_changed |= err == ASSAY_OK;
-        err = assay_allow_not_found(err);
+        err = show_if_hidden(batch, &ids[i], &has_changed);
+    }
+    for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
+        err = show_originals(batch, ids[i], &has_changed);
     }
     return err == ASSAY_OK && !has_changed ? ASSAY_E_NOT_FOUND : err;
 }
@@ -257,6 +305,9 @@ enum assay_err store_order_hide(struct store_batch *batch,
 
     if (err == ASSAY_OK) {
         err = assay_buffer_err(&targets.ids);
+    }
+    if (err == ASSAY_OK) {
+        err = store_order_follow_decisions(batch, &request->id);
     }
     if (err == ASSAY_OK) {
         err = request->is_undo ? show_all(batch, request, &targets)

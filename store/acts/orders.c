@@ -92,6 +92,14 @@ enum assay_err store_order_reason(struct store_view *view,
     return err;
 }
 
+static void move_clock_past(struct store_batch *batch, uint64_t at_s,
+                            uint64_t until_s)
+{
+    if (at_s >= batch->now_s && at_s < until_s) {
+        batch->now_s = at_s + 1;
+    }
+}
+
 enum assay_err store_order_spare_successors(struct store_batch *batch,
                                             const struct assay_id *id)
 {
@@ -101,12 +109,34 @@ enum assay_err store_order_spare_successors(struct store_batch *batch,
                                                    STORE_EVER_LATER, &later);
 
     for (size_t i = 1; i < later.count; i++) {
-        const uint64_t linked_s = later.entries[i].linked_s;
-
-        if (linked_s >= batch->now_s && linked_s < until_s) {
-            batch->now_s = linked_s + 1;
-        }
+        move_clock_past(batch, later.entries[i].linked_s, until_s);
     }
     store_lineage_clear(&later);
     return err;
+}
+
+enum assay_err store_order_follow_decisions(struct store_batch *batch,
+                                            const struct assay_id *id)
+{
+    static const enum store_scope scopes[] = {STORE_EVER_PUBLIC,
+                                              STORE_FOR_DESK};
+    const uint64_t until_s = batch->now_s + AHEAD_MAX_S;
+    struct store_view *view = store_batch_view(batch);
+    struct store_visibility room = {.ledger = store_view_ledger(view),
+                                    .view = view};
+    struct store_lineage wordings;
+
+    for (size_t scope = 0; scope < sizeof(scopes) / sizeof(*scopes); scope++) {
+        store_visibility_is_ok(
+            &room, store_wordings_list(view, id, scopes[scope], &wordings));
+        for (size_t i = 1; i < wordings.count; i++) {
+            move_clock_past(
+                batch,
+                store_visibility_decided_at(&room, &wordings.entries[i].id),
+                until_s);
+        }
+        store_lineage_clear(&wordings);
+    }
+    store_visibility_clear(&room);
+    return room.err;
 }

@@ -58,4 +58,10 @@ ASSAY_MUST_CHECK
 enum assay_err store_order_spare_successors(struct store_batch *batch,
                                             const struct assay_id *id);
 
+/* The later of two decisions about a claim's wordings counts. This moves the
+ * batch's clock past those that have just been made. */
+ASSAY_MUST_CHECK
+enum assay_err store_order_follow_decisions(struct store_batch *batch,
+                                            const struct assay_id *id);
+
 #endif

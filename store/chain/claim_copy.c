@@ -79,15 +79,19 @@ enum assay_err store_claim_copy_previous(struct store_view *view,
     const struct assay_id original = *named;
     struct assay_id copy;
     uint64_t lsn = 0;
+    bool has_copy = false;
 
-    /* Two nodes may each have made a copy. */
-    do {
-        err = find_copy(view, original, &lsn, &copy);
-    } while (err == ASSAY_OK && !assay_id_equal(&copy, claim));
-    if (err == ASSAY_OK) {
-        *claim = original;
+    while ((err = find_copy(view, original, &lsn, &copy)) == ASSAY_OK) {
+        if (!assay_id_equal(&copy, claim)) {
+            return ASSAY_E_NOT_FOUND;
+        }
+        has_copy = true;
     }
-    return err;
+    if (err != ASSAY_E_NOT_FOUND || !has_copy) {
+        return err;
+    }
+    *claim = original;
+    return ASSAY_OK;
 }
 
 enum assay_err store_claim_copy_skip_drafts(struct store_view *view,

@@ -15,7 +15,7 @@ ASSAY_MUST_CHECK
 enum assay_err store_claim_copy_next(struct store_view *view,
                                      struct assay_id *claim);
 
-/* Replaces the id of a copy by that of its blacked-out claim.
+/* Replaces the id of a blacked-out claim's only copy by that of the claim.
  * ASSAY_E_NOT_FOUND for any other id, which stays. */
 ASSAY_MUST_CHECK
 enum assay_err store_claim_copy_previous(struct store_view *view,

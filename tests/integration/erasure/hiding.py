@@ -40,8 +40,7 @@ class Check:
         self.marks += wording, source
 
     def publish(self):
-        self.desk.run("verdict", "add", self.newest, "--rating", "false", "--rationale", "No.",
-                      "--publish")
+        return self.desk.add_verdict(self.newest, "false", "No.", "--publish")
 
     def black_out(self, words=NAME):
         self.newest = self.desk.run("blackout", self.newest, "--words", words).split()[0]
@@ -270,19 +269,69 @@ def showing_a_copy_again_shows_the_sources_of_its_originals(folder, _):
         same(public(check.desk, NAME), set())
 
 
-def showing_a_copy_again_does_not_show_a_rival_copy(folder, _):
-    check = reworded(folder, "desk", True)
-    desk = check.desk
-    desk.add_member("cyd", "editor")
-    laptop = check.new_server()
-    rival = laptop.by("cyd", "blackout", check.newest, "--words", "stole").split()[0]
+def showing_a_copy_again_does_not_show_a_colleagues_version(folder, _):
+    versions = ("blackout", "--words", "stole"), ("claim", "correct", "--text", f"{NAME} took it.")
+    for number, command in enumerate(versions):
+        check = Check(folder, f"desk{number}")
+        desk, draft = check.desk, check.newest
+        desk.add_member("cyd", "editor")
+        laptop = check.new_server()
+        if "correct" in command:
+            laptop.by("cyd", "publish", draft)
+        check.hide(0)
+        check.wait()
+        version = laptop.by("cyd", *command, draft).split()[0]
+        laptop.add_verdict(version, "false", "No.", "--publish", by="cyd")
+        copy = desk.by(f"desk{number}", "blackout", draft, "--words", NAME).split()[0]
+        desk.run("import", laptop.export())
+        desk.run("hide", copy, "--undo")
+        same(desk.hidden(), [draft])
+        same(public(desk, NAME), set())
+
+
+def showing_all_wordings_again_leaves_no_order(folder, _):
+    check = Check(folder, "desk")
+    check.hide(0, "--all")
+    check.reword()
+    check.black_out()
+    check.publish()
+    check.desk.run("hide", check.newest, "--all", "--undo")
+    same(check.public(), {"source0", "wording1", "source1"})
+    same(check.desk.hidden(), [])
+
+
+def the_last_of_two_quick_orders_counts(folder, _):
+    """Decisions about one wording in the same second are dated ahead of the clock."""
+    check = reworded(folder, "desk", True, True)
+    for _ in range(5):
+        check.hide(0)
+        check.hide(0, "--undo")
+    check.hide(1)
+    same(check.public(), set())
+
+    check = Check(folder, "drafts")
     check.hide(0)
-    copy = desk.by("desk", "blackout", check.newest, "--words", NAME).split()[0]
-    desk.run("import", laptop.export())
-    desk.run("hide", rival)
-    desk.run("hide", copy, "--undo")
-    same(desk.hidden(), [rival])
-    same(public(desk, NAME), set())
+    check.reword()
+    check.hide(1)
+    for _ in range(5):
+        check.hide(0)
+    check.hide(1, "--undo")
+    check.publish()
+    same(check.public(), {"wording1", "source1"})
+
+
+def the_copies_of_a_hidden_check_are_no_late_edits(folder, _):
+    check = reworded(folder, "desk", True)
+
+    def late():
+        return [each["id"] for each in check.desk.json("room", "list")["late"]]
+
+    check.hide(0)
+    check.black_out()
+    same(late(), [])
+    check.reword()
+    check.publish()
+    same(late()[:1], [check.newest])
 
 
 main([a_hidden_draft_hides_its_later_wordings, a_hidden_rewording_is_not_lost,
@@ -295,4 +344,6 @@ main([a_hidden_draft_hides_its_later_wordings, a_hidden_rewording_is_not_lost,
       the_old_id_of_an_earlier_draft_spares_the_newest, the_old_id_of_a_draft_shows_its_copy_again,
       hiding_again_by_an_old_id_covers_the_later_wordings,
       showing_a_copy_again_shows_the_sources_of_its_originals,
-      showing_a_copy_again_does_not_show_a_rival_copy])
+      showing_a_copy_again_does_not_show_a_colleagues_version,
+      showing_all_wordings_again_leaves_no_order, the_last_of_two_quick_orders_counts,
+      the_copies_of_a_hidden_check_are_no_late_edits])
