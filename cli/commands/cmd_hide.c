@@ -5,6 +5,7 @@
 #include "../write/room_choice.h"
 #include "formats/text/display.h"
 #include "store/acts/orders.h"
+#include "store/chain/wordings.h"
 #include "store/lists.h"
 #include "store/public/late_list.h"
 #include "store/refs.h"
@@ -14,6 +15,9 @@
 
 /* Bytes of a reason: a paragraph. */
 #define REASON_MAX 1024
+
+#define WRITE_AGAIN                                                            \
+    "If you serve static files, write them again with assay site."
 
 /* Whether a claim or a source of another check names a capture. */
 static bool is_used_elsewhere(struct web_visit *visit,
@@ -80,8 +84,11 @@ static void look_at_check(struct cli_context *context,
     if (err == ASSAY_OK &&
         web_visit_chain(&visit, id, &options, &chain) == ASSAY_OK) {
         for (size_t i = 0; i < chain->joined_count; i++) {
-            if (!chain->joined[i].item.is_waiting) {
-                SYSTEM_ARRAY_ADD(versions, chain->joined[i].item.id);
+            const struct store_item *version = &chain->joined[i].item;
+
+            /* The id of a blacked-out one names its copy. */
+            if (!version->is_waiting && !version->is_blacked_out) {
+                SYSTEM_ARRAY_ADD(versions, version->id);
             }
         }
         for (size_t i = 0; i < chain->place_count; i++) {
@@ -151,6 +158,43 @@ static void tell_what_stays(struct cli_context *context,
     store_visibility_clear(&room);
 }
 
+static bool has_hidden_wording(struct cli_context *context,
+                               const struct assay_id *id)
+{
+    struct store_lineage wordings = {0};
+    struct store_view *view = NULL;
+    bool is_found = false;
+
+    if (cli_context_view(context, STORE_NOW, &view) == CLI_DONE &&
+        store_wordings_list(view, id, STORE_FOR_DESK, &wordings) == ASSAY_OK) {
+        for (size_t i = 1; i < wordings.count && !is_found; i++) {
+            is_found =
+                store_cover_of(view, NULL, &wordings.entries[i].id).is_hidden;
+        }
+    }
+    store_lineage_clear(&wordings);
+    store_view_end(view);
+    return is_found;
+}
+
+static void tell_of_undoing(struct cli_context *context,
+                            const struct store_order_request *order,
+                            const char *text)
+{
+    if (cli_cover_of(context, &order->id).is_hidden) {
+        cli_note("Readers still don't see the record. It is hidden along with "
+                 "another one, such as its claim. See: assay room list");
+        return;
+    }
+    cli_note("The record is no longer hidden. " WRITE_AGAIN);
+    if (!order->takes_all && has_hidden_wording(context, &order->id)) {
+        cli_note("Another wording of this claim stays hidden, with the sources "
+                 "and verdicts that were added to it. To show all wordings: "
+                 "assay hide %s --all --undo",
+                 text);
+    }
+}
+
 /* CLI_NO if there was nothing to undo. */
 static enum cli_exit change(struct cli_context *context,
                             const struct store_order_request *order)
@@ -190,19 +234,18 @@ static enum cli_exit run(struct cli_context *context,
     if (!undoes) {
         look_at_check(context, &id, &versions);
     }
-    code = change(context,
-                  &(struct store_order_request){id, reason, takes_all, undoes});
+    const struct store_order_request order = {id, reason, takes_all, undoes};
+
+    code = change(context, &order);
     if (code == CLI_NO) {
         cli_report("%s is not hidden. See: assay room list", text);
-    } else if (code == CLI_DONE) {
-        cli_note(
-            "%s If you serve static files, write them again with assay site.",
-            undoes ? "The record is no longer hidden."
-                   : "The record is hidden from readers of this room. Peers "
-                     "still get it.");
+    } else if (code == CLI_DONE && undoes) {
+        tell_of_undoing(context, &order, text);
         (void)cli_cover_warn_if_local(context, &id);
-    }
-    if (code == CLI_DONE && !undoes) {
+    } else if (code == CLI_DONE) {
+        cli_note("The record is hidden from readers of this room. Peers still "
+                 "get it. " WRITE_AGAIN);
+        (void)cli_cover_warn_if_local(context, &id);
         tell_what_stays(context, &id, &versions);
     }
     assay_buffer_clear(&versions);

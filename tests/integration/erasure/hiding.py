@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A black-out changes nothing about which wordings and sources an operator has hidden."""
 
+import re
 import shutil
 
 from driver import Clock, Ledger, main, new_desk, same
@@ -334,6 +335,37 @@ def the_copies_of_a_hidden_check_are_no_late_edits(folder, _):
     same(late()[:1], [check.newest])
 
 
+def hints_do_not_name_a_blacked_out_wording(folder, _):
+    check = reworded(folder, "desk", True, True)
+    check.black_out()
+    check.desk.run("hide", check.newest)
+    hint, = re.findall(r"assay (hide \S+ --undo)", " ".join(check.desk.said.split()))
+    check.desk.run(*hint.split())
+    same(check.public(), {"wording0", "source0"})
+
+
+def an_undoing_says_what_stays_hidden(folder, _):
+    def has_said(words):
+        return words in " ".join(check.desk.said.split())
+
+    for number, is_published in enumerate((True, False)):
+        check = reworded(folder, f"desk{number}", is_published)
+        check.hide(0)
+        check.reword()
+        verdict = check.publish()
+        check.desk.run("hide", verdict)
+        check.desk.run("hide", verdict, "--undo")
+        same((has_said("still don't see"), has_said("no longer hidden")), (True, False))
+        check.black_out()
+        check.desk.run("hide", check.newest, "--undo")
+        same(has_said(f"assay hide {check.newest} --all --undo"), True)
+        check.desk.run("hide", check.newest, "--all", "--undo")
+        same(public(check.desk, NAME, "zzsource0"), {"zzsource0"})
+        check.desk.run("hide", check.newest)
+        check.desk.run("hide", check.newest, "--undo")
+        same(has_said("stays hidden"), False)
+
+
 main([a_hidden_draft_hides_its_later_wordings, a_hidden_rewording_is_not_lost,
       an_earlier_wording_does_not_lead_again, hiding_an_original_does_not_show_its_copy,
       an_earlier_wording_that_was_shown_again_stays, a_wording_that_the_order_kept_stays,
@@ -346,4 +378,5 @@ main([a_hidden_draft_hides_its_later_wordings, a_hidden_rewording_is_not_lost,
       showing_a_copy_again_shows_the_sources_of_its_originals,
       showing_a_copy_again_does_not_show_a_colleagues_version,
       showing_all_wordings_again_leaves_no_order, the_last_of_two_quick_orders_counts,
-      the_copies_of_a_hidden_check_are_no_late_edits])
+      the_copies_of_a_hidden_check_are_no_late_edits, hints_do_not_name_a_blacked_out_wording,
+      an_undoing_says_what_stays_hidden])
