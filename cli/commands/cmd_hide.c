@@ -5,6 +5,7 @@
 #include "../write/room_choice.h"
 #include "formats/text/display.h"
 #include "store/acts/orders.h"
+#include "store/chain/claim_copy.h"
 #include "store/chain/wordings.h"
 #include "store/lists.h"
 #include "store/public/late_list.h"
@@ -158,15 +159,15 @@ static void tell_what_stays(struct cli_context *context,
     store_visibility_clear(&room);
 }
 
-static bool has_hidden_wording(struct cli_context *context,
-                               const struct assay_id *id)
+static bool has_hidden_wording(struct cli_context *context, struct assay_id id)
 {
     struct store_lineage wordings = {0};
     struct store_view *view = NULL;
     bool is_found = false;
 
     if (cli_context_view(context, STORE_NOW, &view) == CLI_DONE &&
-        store_wordings_list(view, id, STORE_FOR_DESK, &wordings) == ASSAY_OK) {
+        store_claim_copy_skip_drafts(view, &id) == ASSAY_OK &&
+        store_wordings_list(view, &id, STORE_FOR_DESK, &wordings) == ASSAY_OK) {
         for (size_t i = 1; i < wordings.count && !is_found; i++) {
             is_found =
                 store_cover_of(view, NULL, &wordings.entries[i].id).is_hidden;
@@ -187,7 +188,7 @@ static void tell_of_undoing(struct cli_context *context,
         return;
     }
     cli_note("The record is no longer hidden. " WRITE_AGAIN);
-    if (!order->takes_all && has_hidden_wording(context, &order->id)) {
+    if (!order->takes_all && has_hidden_wording(context, order->id)) {
         cli_note("Another wording of this claim stays hidden, with the sources "
                  "and verdicts that were added to it. To show all wordings: "
                  "assay hide %s --all --undo",

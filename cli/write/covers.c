@@ -67,7 +67,7 @@ void cli_cover_tell_takedown(const struct cli_context *context,
         cli_note(
             "%s is taken down, so readers don't see it. See: assay room list",
             text);
-    } else if (cover.is_late) {
+    } else if (store_cover_is_late_edit(cover)) {
         cli_note("Readers don't see %s: its check was removed by somebody who "
                  "had not seen it. See: assay room list",
                  text);
@@ -76,7 +76,8 @@ void cli_cover_tell_takedown(const struct cli_context *context,
                  "node changed the original meanwhile. If that was a second "
                  "black-out, black out the words of both again.",
                  text);
-    } else if (cover.is_hidden && assay_id_equal(&cover.hidden, id)) {
+    } else if (cover.is_copy ||
+               (cover.is_hidden && assay_id_equal(&cover.hidden, id))) {
         cli_note("%s is hidden, so readers don't see it. See: assay room list",
                  text);
     } else if (has_stale_verdict(view, id)) {

@@ -91,13 +91,6 @@ static enum assay_err show_if_hidden(struct store_batch *batch,
     return assay_allow_not_found(err);
 }
 
-static bool is_hidden_by_earlier(const struct store_cover *cover,
-                                 const struct assay_id *wording)
-{
-    return cover->is_hidden && !cover->is_replaced &&
-           !assay_id_equal(&cover->hidden, wording);
-}
-
 /* Hiding a claim anew gives the decision a new time. The wordings that it has
  * covered so far need entries of their own first. */
 static enum assay_err keep_later_hidden(struct store_batch *batch,
@@ -114,7 +107,8 @@ static enum assay_err keep_later_hidden(struct store_batch *batch,
         const struct assay_id *wording = &later.entries[i - 1].id;
 
         err = find_cover(batch, wording, &row, &cover);
-        if (err == ASSAY_OK && is_hidden_by_earlier(&cover, wording)) {
+        if (err == ASSAY_OK && cover.is_hidden && !cover.is_replaced &&
+            !assay_id_equal(&cover.hidden, wording)) {
             err = put_order(batch, wording, reason);
         }
     }
@@ -228,43 +222,40 @@ static enum assay_err hide_all(struct store_batch *batch,
     return err;
 }
 
-/* ASSAY_E_NOT_FOUND if showing a claim would also show a later wording that
- * still has its text. */
-static enum assay_err check_later_are_shown(struct store_batch *batch,
-                                            const struct assay_id *claim)
+/* ASSAY_E_NOT_FOUND if the original was blacked out as a draft, since its copy
+ * then has no link to it. */
+static enum assay_err check_is_linked(struct store_view *view,
+                                      const struct assay_id *copy,
+                                      const struct assay_id *original)
 {
-    struct store_lineage later;
-    struct store_cover cover;
-    struct store_row row;
-    enum assay_err err = store_wordings_list(store_batch_view(batch), claim,
-                                             STORE_EVER_LATER, &later);
+    struct store_lineage earlier;
+    enum assay_err err =
+        store_wordings_list(view, copy, STORE_EVER_EARLIER, &earlier);
 
-    for (size_t i = 1; err == ASSAY_OK && i < later.count; i++) {
-        const struct assay_id *wording = &later.entries[i].id;
-
-        err = find_cover(batch, wording, &row, &cover);
-        if (err == ASSAY_OK && !row.is_erased &&
-            is_hidden_by_earlier(&cover, wording)) {
-            err = ASSAY_E_NOT_FOUND;
-        }
+    if (err == ASSAY_OK && !store_lineage_has(&earlier, original)) {
+        err = ASSAY_E_NOT_FOUND;
     }
-    store_lineage_clear(&later);
+    store_lineage_clear(&earlier);
     return err;
 }
 
-/* Sources and verdicts stay on a claim when it is blacked out, so it is shown
- * again with its copy. It stays hidden if a colleague has made another copy or
- * wording of it, which may have the words for which it was hidden. */
+/* Sources and verdicts stay on a published claim when it is blacked out, so it
+ * is shown again with its copy. Nothing stays on a draft, and only its order
+ * withholds a wording that a colleague has made of it meanwhile. */
 static enum assay_err show_originals(struct store_batch *batch,
-                                     struct assay_id id, bool *has_changed)
+                                     struct assay_id id, bool takes_drafts,
+                                     bool *has_changed)
 {
+    struct store_view *view = store_batch_view(batch);
     enum assay_err err = ASSAY_OK;
 
     for (size_t step = 0; err == ASSAY_OK && step < ASSAY_ORIGINALS_MAX;
          step++) {
-        err = store_claim_copy_previous(store_batch_view(batch), &id);
-        if (err == ASSAY_OK) {
-            err = check_later_are_shown(batch, &id);
+        const struct assay_id copy = id;
+
+        err = store_claim_copy_previous(view, &id);
+        if (err == ASSAY_OK && !takes_drafts) {
+            err = check_is_linked(view, &copy, &id);
         }
         if (err == ASSAY_OK) {
             err = show_if_hidden(batch, &id, has_changed);
@@ -273,8 +264,8 @@ static enum assay_err show_originals(struct store_batch *batch,
     return assay_allow_not_found(err);
 }
 
-/* Without takes_all, earlier versions are shown again only if the record that
- * was named was hidden. */
+/* Without takes_all, the earlier edits of a source or verdict are shown again
+ * only if it was hidden itself. */
 static enum assay_err show_all(struct store_batch *batch,
                                const struct store_order_request *order,
                                const struct targets *targets)
@@ -291,7 +282,7 @@ static enum assay_err show_all(struct store_batch *batch,
         err = show_if_hidden(batch, &ids[i], &has_changed);
     }
     for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
-        err = show_originals(batch, ids[i], &has_changed);
+        err = show_originals(batch, ids[i], order->takes_all, &has_changed);
     }
     return err == ASSAY_OK && !has_changed ? ASSAY_E_NOT_FOUND : err;
 }
@@ -306,8 +297,10 @@ enum assay_err store_order_hide(struct store_batch *batch,
     if (err == ASSAY_OK) {
         err = assay_buffer_err(&targets.ids);
     }
-    if (err == ASSAY_OK) {
-        err = store_order_follow_decisions(batch, &request->id);
+    const struct assay_id *ids = system_array_items(&targets.ids);
+
+    for (size_t i = 0; err == ASSAY_OK && i < targets.named_count; i++) {
+        err = store_order_follow_decisions(batch, &ids[i]);
     }
     if (err == ASSAY_OK) {
         err = request->is_undo ? show_all(batch, request, &targets)

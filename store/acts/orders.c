@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "orders.h"
 
+#include "../chain/claim_copy.h"
 #include "../handle.h"
 #include "../log.h"
 #include "../public/cover.h"
 #include "../public/removal.h"
 #include "../write/batch_internal.h"
+#include "protocol/rules/publication.h"
 #include "system/array.h"
 
 /* How far the clock of an honest signer may be ahead. */
@@ -115,6 +117,23 @@ enum assay_err store_order_spare_successors(struct store_batch *batch,
     return err;
 }
 
+/* The last decision about a claim or one of its originals. */
+static uint64_t last_decided_at(struct store_visibility *room,
+                                struct assay_id claim)
+{
+    uint64_t last_s = 0;
+    bool has_next = true;
+
+    for (size_t step = 0; has_next && step <= ASSAY_ORIGINALS_MAX; step++) {
+        const uint64_t at_s = store_visibility_decided_at(room, &claim);
+
+        last_s = at_s > last_s ? at_s : last_s;
+        has_next = store_visibility_is_ok(
+            room, store_claim_copy_previous(room->view, &claim));
+    }
+    return last_s;
+}
+
 enum assay_err store_order_follow_decisions(struct store_batch *batch,
                                             const struct assay_id *id)
 {
@@ -131,9 +150,7 @@ enum assay_err store_order_follow_decisions(struct store_batch *batch,
             &room, store_wordings_list(view, id, scopes[scope], &wordings));
         for (size_t i = 1; i < wordings.count; i++) {
             move_clock_past(
-                batch,
-                store_visibility_decided_at(&room, &wordings.entries[i].id),
-                until_s);
+                batch, last_decided_at(&room, wordings.entries[i].id), until_s);
         }
         store_lineage_clear(&wordings);
     }

@@ -152,6 +152,7 @@ static void note_order(struct store_cover *cover,
         set_hidden(cover, &order.wording, order.at_s);
         cover->is_late |= order.is_late;
         cover->is_replaced |= order.is_replaced;
+        cover->is_copy |= order.is_on_original;
     }
 }
 

@@ -23,6 +23,7 @@ struct store_cover {
     bool is_stale_copy; /* Hidden by the rule of ../chain/stale_copy.h. */
     bool is_borrowed;   /* Hidden by the rule of borrowed_words.h. */
     bool is_replaced;   /* Hidden with the wording that replaces it. */
+    bool is_copy;       /* Hidden with a wording that was blacked out since. */
     bool is_late;       /* A removal or an operator's order had not seen it. */
     bool needs_editor;  /* It was a signed removal (late.h). */
 };
@@ -30,6 +31,13 @@ struct store_cover {
 static inline bool store_cover_is_any(struct store_cover cover)
 {
     return cover.is_taken_down || cover.is_hidden || cover.is_late;
+}
+
+/* Whether somebody has to read a record and decide about it. The black-out of a
+ * hidden check is no edit: undoing the order shows its copies. */
+static inline bool store_cover_is_late_edit(struct store_cover cover)
+{
+    return cover.needs_editor || (cover.is_late && !cover.is_copy);
 }
 
 /* Whether any holds: for the record itself, for what it is on, or through

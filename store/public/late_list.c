@@ -9,7 +9,6 @@
 #include "protocol/record/envelope.h"
 #include "removal.h"
 #include "system/array.h"
-#include "wording_orders.h"
 
 static bool is_bare(struct store_visibility *visibility,
                     const struct store_row *row)
@@ -23,19 +22,6 @@ static bool is_bare(struct store_visibility *visibility,
             store_cover_find_id(visibility, on, &cover) && cover.is_late);
 }
 
-/* A black-out of a hidden check is no edit. The order on the original is
- * listed, and undoing it shows the copies. */
-static bool is_hidden_as_copy(struct store_visibility *visibility,
-                              const struct assay_id *id)
-{
-    struct assay_id claim;
-
-    return store_visibility_is_ok(
-               visibility,
-               store_removal_claim_of(visibility->view, id, &claim)) &&
-           store_wording_order_find_on_original(visibility, &claim).is_found;
-}
-
 static void add_if_late(struct store_visibility *visibility,
                         const struct assay_id *claim,
                         const struct store_row *row, struct assay_buffer *items)
@@ -43,8 +29,8 @@ static void add_if_late(struct store_visibility *visibility,
     const struct assay_record *record = &row->record;
     struct store_cover cover;
 
-    if (store_cover_find(visibility, record, &cover) && cover.is_late &&
-        (cover.needs_editor || !is_hidden_as_copy(visibility, &record->id)) &&
+    if (store_cover_find(visibility, record, &cover) &&
+        store_cover_is_late_edit(cover) &&
         store_visibility_is_published(visibility, record) &&
         (row->is_erased || store_visibility_upholds(visibility, record))) {
         const struct store_late_item item = {*claim, record->id, row->lsn,

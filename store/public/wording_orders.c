@@ -370,6 +370,7 @@ store_wording_order_find_on_original(struct store_visibility *visibility,
 
     if (find_hidden_original(visibility, copy, &order.wording)) {
         order.is_found = true;
+        order.is_on_original = true;
         order.at_s = store_visibility_decided_at(visibility, &order.wording);
     } else if (find_erased_draft(visibility, &order.wording, &erased)) {
         order.is_found = true;
@@ -383,6 +384,7 @@ store_wording_order_find(struct store_visibility *visibility,
                          const struct assay_id *claim)
 {
     struct store_passed_order order = {.is_found = false};
+    struct assay_id original;
 
     look_at_earlier(visibility, claim, &order);
     if (!order.is_found) {
@@ -391,6 +393,8 @@ store_wording_order_find(struct store_visibility *visibility,
     if (!order.is_found && store_is_draft(visibility->view, claim)) {
         look_past_draft(visibility, claim, &order);
     }
+    order.is_on_original =
+        order.is_found && find_hidden_original(visibility, claim, &original);
     return order;
 }
 

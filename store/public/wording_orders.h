@@ -16,8 +16,9 @@ struct store_passed_order {
     bool is_found;
     struct assay_id wording; /* The one from which it has passed. */
     uint64_t at_s;
-    bool is_late;     /* It has terms, and has passed forward. */
-    bool is_replaced; /* It has passed back. */
+    bool is_late;        /* It has terms, and has passed forward. */
+    bool is_replaced;    /* It has passed back. */
+    bool is_on_original; /* The claim is a copy of a hidden wording. */
 };
 
 /* Whether a claim is hidden or erased by an order that may pass on. */

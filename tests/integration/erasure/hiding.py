@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A black-out changes nothing about which wordings and sources an operator has hidden."""
 
+import itertools
 import re
 import shutil
 
@@ -271,23 +272,26 @@ def showing_a_copy_again_shows_the_sources_of_its_originals(folder, _):
 
 
 def showing_a_copy_again_does_not_show_a_colleagues_version(folder, _):
-    versions = ("blackout", "--words", "stole"), ("claim", "correct", "--text", f"{NAME} took it.")
-    for number, command in enumerate(versions):
-        check = Check(folder, f"desk{number}")
-        desk, draft = check.desk, check.newest
+    commands = ("blackout", "--words", "stole"), ("claim", "correct", "--text", f"{NAME} took it.")
+    cases = itertools.product(commands, (False, True), (False, True))
+    for number, (command, is_published, comes_later) in enumerate(cases):
+        name = f"desk{number}"
+        check = reworded(folder, name, is_published)
+        desk, original = check.desk, check.newest
         desk.add_member("cyd", "editor")
         laptop = check.new_server()
-        if "correct" in command:
-            laptop.by("cyd", "publish", draft)
+        laptop.env = desk.env
+        if "correct" in command and not is_published:
+            laptop.by("cyd", "publish", original)
         check.hide(0)
         check.wait()
-        version = laptop.by("cyd", *command, draft).split()[0]
+        version = laptop.by("cyd", *command, original).split()[0]
         laptop.add_verdict(version, "false", "No.", "--publish", by="cyd")
-        copy = desk.by(f"desk{number}", "blackout", draft, "--words", NAME).split()[0]
-        desk.run("import", laptop.export())
-        desk.run("hide", copy, "--undo")
-        same(desk.hidden(), [draft])
-        same(public(desk, NAME), set())
+        copy = desk.by(name, "blackout", original, "--words", NAME).split()[0]
+        steps = [("import", laptop.export()), ("hide", copy, "--undo")]
+        for step in reversed(steps) if comes_later else steps:
+            desk.run(*step)
+        same((number, public(desk, NAME)), (number, set()))
 
 
 def showing_all_wordings_again_leaves_no_order(folder, _):
@@ -310,13 +314,23 @@ def the_last_of_two_quick_orders_counts(folder, _):
     check.hide(1)
     same(check.public(), set())
 
+    check = reworded(folder, "copies", False, False)
+    check.black_out()
+    for _ in range(5):
+        check.hide(1)
+        check.hide(1, "--undo")
+    check.hide(0)
+    check.publish()
+    same(check.public(), set())
+
     check = Check(folder, "drafts")
     check.hide(0)
     check.reword()
     check.hide(1)
     for _ in range(5):
         check.hide(0)
-    check.hide(1, "--undo")
+    check.black_out()
+    check.desk.run("hide", check.newest, "--undo")
     check.publish()
     same(check.public(), {"wording1", "source1"})
 
@@ -330,9 +344,15 @@ def the_copies_of_a_hidden_check_are_no_late_edits(folder, _):
     check.hide(0)
     check.black_out()
     same(late(), [])
+    check.desk.run("show", check.newest)
+    same("is hidden" in check.desk.said, True)
     check.reword()
     check.publish()
     same(late()[:1], [check.newest])
+    check.hide(1, "--all")
+    check.black_out()
+    check.desk.run("hide", check.newest, "--undo")
+    same(late(), [])
 
 
 def hints_do_not_name_a_blacked_out_wording(folder, _):
@@ -357,8 +377,8 @@ def an_undoing_says_what_stays_hidden(folder, _):
         check.desk.run("hide", verdict, "--undo")
         same((has_said("still don't see"), has_said("no longer hidden")), (True, False))
         check.black_out()
-        check.desk.run("hide", check.newest, "--undo")
-        same(has_said(f"assay hide {check.newest} --all --undo"), True)
+        check.hide(1, "--undo")
+        same(has_said(f"assay hide {check.wordings[1]} --all --undo"), True)
         check.desk.run("hide", check.newest, "--all", "--undo")
         same(public(check.desk, NAME, "zzsource0"), {"zzsource0"})
         check.desk.run("hide", check.newest)
