@@ -182,7 +182,15 @@ static void tell_of_undoing(struct cli_context *context,
                             const struct store_order_request *order,
                             const char *text)
 {
-    if (cli_cover_of(context, &order->id).is_hidden) {
+    const struct store_cover cover = cli_cover_of(context, &order->id);
+
+    if (cover.is_stale_copy) {
+        cli_note("Readers still don't see the record, because another node "
+                 "changed its original during a black-out. See: assay show %s",
+                 text);
+        return;
+    }
+    if (cover.is_hidden) {
         cli_note("Readers still don't see the record. It is hidden along with "
                  "another one, such as its claim. See: assay room list");
         return;

@@ -243,8 +243,7 @@ static enum assay_err check_is_linked(struct store_view *view,
  * is shown again with its copy. Nothing stays on a draft, and only its order
  * withholds a wording that a colleague has made of it meanwhile. */
 static enum assay_err show_originals(struct store_batch *batch,
-                                     struct assay_id id, bool takes_drafts,
-                                     bool *has_changed)
+                                     struct assay_id id, bool *has_changed)
 {
     struct store_view *view = store_batch_view(batch);
     enum assay_err err = ASSAY_OK;
@@ -254,7 +253,7 @@ static enum assay_err show_originals(struct store_batch *batch,
         const struct assay_id copy = id;
 
         err = store_claim_copy_previous(view, &id);
-        if (err == ASSAY_OK && !takes_drafts) {
+        if (err == ASSAY_OK) {
             err = check_is_linked(view, &copy, &id);
         }
         if (err == ASSAY_OK) {
@@ -282,7 +281,7 @@ static enum assay_err show_all(struct store_batch *batch,
         err = show_if_hidden(batch, &ids[i], &has_changed);
     }
     for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
-        err = show_originals(batch, ids[i], order->takes_all, &has_changed);
+        err = show_originals(batch, ids[i], &has_changed);
     }
     return err == ASSAY_OK && !has_changed ? ASSAY_E_NOT_FOUND : err;
 }

@@ -292,9 +292,16 @@ def showing_a_copy_again_does_not_show_a_colleagues_version(folder, _):
         for step in reversed(steps) if comes_later else steps:
             desk.run(*step)
         same((number, public(desk, NAME)), (number, set()))
+        if not is_published:
+            desk.run("hide", copy)
+            desk.run("hide", copy, "--all", "--undo")
+            same((number, public(desk, NAME)), (number, set()))
+        elif "blackout" in command and not comes_later:
+            desk.run("hide", copy, "--undo")
+            same("another node" in " ".join(desk.said.split()), True)
 
 
-def showing_all_wordings_again_leaves_no_order(folder, _):
+def showing_all_wordings_again_shows_a_drafts_sources(folder, _):
     check = Check(folder, "desk")
     check.hide(0, "--all")
     check.reword()
@@ -302,7 +309,6 @@ def showing_all_wordings_again_leaves_no_order(folder, _):
     check.publish()
     check.desk.run("hide", check.newest, "--all", "--undo")
     same(check.public(), {"source0", "wording1", "source1"})
-    same(check.desk.hidden(), [])
 
 
 def the_last_of_two_quick_orders_counts(folder, _):
@@ -397,6 +403,6 @@ main([a_hidden_draft_hides_its_later_wordings, a_hidden_rewording_is_not_lost,
       hiding_again_by_an_old_id_covers_the_later_wordings,
       showing_a_copy_again_shows_the_sources_of_its_originals,
       showing_a_copy_again_does_not_show_a_colleagues_version,
-      showing_all_wordings_again_leaves_no_order, the_last_of_two_quick_orders_counts,
+      showing_all_wordings_again_shows_a_drafts_sources, the_last_of_two_quick_orders_counts,
       the_copies_of_a_hidden_check_are_no_late_edits, hints_do_not_name_a_blacked_out_wording,
       an_undoing_says_what_stays_hidden])
