@@ -159,23 +159,39 @@ static void tell_what_stays(struct cli_context *context,
     store_visibility_clear(&room);
 }
 
-static bool has_hidden_wording(struct cli_context *context, struct assay_id id)
+static void tell_of_hidden_wordings(struct cli_context *context,
+                                    const struct store_order_request *order,
+                                    const char *text)
 {
     struct store_lineage wordings = {0};
     struct store_view *view = NULL;
-    bool is_found = false;
+    struct assay_id id = order->id;
+    bool has_hidden = false;
 
     if (cli_context_view(context, STORE_NOW, &view) == CLI_DONE &&
         store_claim_copy_skip_drafts(view, &id) == ASSAY_OK &&
         store_wordings_list(view, &id, STORE_FOR_DESK, &wordings) == ASSAY_OK) {
-        for (size_t i = 1; i < wordings.count && !is_found; i++) {
-            is_found =
-                store_cover_of(view, NULL, &wordings.entries[i].id).is_hidden;
+        for (size_t i = 1; i < wordings.count; i++) {
+            const struct assay_id *wording = &wordings.entries[i].id;
+            const struct store_cover cover =
+                store_cover_of(view, NULL, wording);
+
+            /* No undoing shows a stale copy. */
+            if (cover.is_stale_copy) {
+                cli_cover_tell_takedown(context, view, wording);
+            } else {
+                has_hidden |= cover.is_hidden;
+            }
         }
+    }
+    if (has_hidden && !order->takes_all) {
+        cli_note("Another wording of this claim stays hidden, with the sources "
+                 "and verdicts that were added to it. To show all wordings: "
+                 "assay hide %s --all --undo",
+                 text);
     }
     store_lineage_clear(&wordings);
     store_view_end(view);
-    return is_found;
 }
 
 static void tell_of_undoing(struct cli_context *context,
@@ -196,12 +212,7 @@ static void tell_of_undoing(struct cli_context *context,
         return;
     }
     cli_note("The record is no longer hidden. " WRITE_AGAIN);
-    if (!order->takes_all && has_hidden_wording(context, order->id)) {
-        cli_note("Another wording of this claim stays hidden, with the sources "
-                 "and verdicts that were added to it. To show all wordings: "
-                 "assay hide %s --all --undo",
-                 text);
-    }
+    tell_of_hidden_wordings(context, order, text);
 }
 
 /* CLI_NO if there was nothing to undo. */

@@ -297,8 +297,10 @@ def showing_a_copy_again_does_not_show_a_colleagues_version(folder, _):
             desk.run("hide", copy, "--all", "--undo")
             same((number, public(desk, NAME)), (number, set()))
         elif "blackout" in command and not comes_later:
-            desk.run("hide", copy, "--undo")
-            same("another node" in " ".join(desk.said.split()), True)
+            for named in copy, original:
+                desk.run("hide", named, "--undo")
+                said = " ".join(desk.said.split())
+                same(("another node" in said, "--all" in said), (True, False))
 
 
 def showing_all_wordings_again_shows_a_drafts_sources(folder, _):
