@@ -25,6 +25,13 @@ struct cli_publishing {
     bool has_public;  /* A part of a check was public at once. */
     bool has_removal; /* So was a retraction or a takedown. */
     bool is_warned;   /* The ledger's owner knows that records stay public. */
+
+    /* What became of an earlier schedule, as in struct store_outcome. */
+    unsigned hints;
+    struct assay_id ended;
+    uint64_t ended_s;
+    /* The command that schedules the new draft, without its hour; or empty. */
+    char again[sizeof("endorse ") + ASSAY_ID_TEXT_MAX];
 };
 
 /* What a person has said about the command's local file. */

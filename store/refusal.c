@@ -114,8 +114,8 @@ static const struct {
     [STORE_REFUSAL_RATED_LATER] =
         {"dropped", "Readers get the verdict on a newer wording. Edit that."},
     [STORE_REFUSAL_OVERTAKEN] =
-        {"changed", "The check was corrected or retracted after this edit "
-                    "began. Apply the edit again, or discard it."},
+        {"changed", "The check was corrected, retracted or blacked out after "
+                    "this draft began. Apply it again, or discard it."},
     [STORE_REFUSAL_NOT_OVERTAKEN] =
         {"changed", "This is no edit that waits to be applied again."},
     [STORE_REFUSAL_NOT_FALLEN] =
@@ -138,6 +138,13 @@ static const struct {
     [STORE_REFUSAL_FALLEN_BY_HAND] =
         {"invalid", "Such a record can't be signed again. Repeat the step that "
                     "made it, and dismiss the row in the inbox."},
+    [STORE_REFUSAL_CLAIM_REMOVED] =
+        {"dropped", "The claim was withdrawn after this was written."},
+    [STORE_REFUSAL_RESERVED_DRAFT] =
+        {"scheduled", "A verdict that was scheduled would go out with this."},
+    [STORE_REFUSAL_BLACKED_OUT] =
+        {"edits-removed", "This edit has changed a text in which words were "
+                          "blacked out. Make its changes by hand."},
 };
 
 const char *store_refusal_code(enum store_refusal refusal)

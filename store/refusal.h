@@ -88,7 +88,12 @@ enum store_refusal {
     STORE_REFUSAL_FALLEN_IS_STALE,
     STORE_REFUSAL_FALLEN_IS_REMOVED,
     STORE_REFUSAL_FALLEN_HAS_RIVAL,
-    STORE_REFUSAL_FALLEN_BY_HAND
+    STORE_REFUSAL_FALLEN_BY_HAND,
+
+    /* Drafts that have waited. */
+    STORE_REFUSAL_CLAIM_REMOVED,
+    STORE_REFUSAL_RESERVED_DRAFT,
+    STORE_REFUSAL_BLACKED_OUT
 };
 
 /* The error code of docs/engineers/desk-api.md, such as "forbidden". Several

@@ -4,6 +4,8 @@
 #include "../interrupt.h"
 #include "../report.h"
 #include "protocol/kinds/team.h"
+#include "store/acts/cancel.h"
+#include "store/desk/schedule.h"
 #include "store/transfer/unsigned_write.h"
 
 /* Entries of about that holding.h may add. */
@@ -28,13 +30,22 @@ void cli_batch_begin(struct cli_batch_signer *writer)
 enum cli_exit cli_batch_end(struct cli_batch_signer *writer)
 {
     struct cli_context *context = writer->context;
+
+    /* A browser signs only the records that it expects of an import. */
+    if (writer->code == CLI_DONE && writer->count > 0 &&
+        context->unsigned_fd == 0) {
+        store_act_cancel_stale(&writer->act);
+        writer->code = cli_act_check(context, &writer->act, NULL);
+    }
     const bool has_records =
         cli_batch_ok(writer, assay_buffer_err(&writer->marks)) &&
         writer->count + context->publishing.released_count > 0;
 
     if ((has_records || (writer->has_marks && writer->code == CLI_DONE)) &&
         context->unsigned_fd == 0) {
-        return cli_context_batch_end(context, writer->batch, CLI_DONE);
+        (void)cli_batch_ok(writer, store_schedule_give_back(
+                                       writer->batch, writer->before_lsn));
+        return cli_context_batch_end(context, writer->batch, writer->code);
     }
     if (has_records) {
         (void)cli_batch_ok(

@@ -178,8 +178,11 @@ static void tell(struct cli_statement *statement,
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    static const struct cli_statement_form form = {
-        .name = "correct", .read = read_request, .plan = plan, .then = tell};
+    static const struct cli_statement_form form = {.name = "correct",
+                                                   .read = read_request,
+                                                   .plan = plan,
+                                                   .then = tell,
+                                                   .offers_hour = true};
     struct correction correction = {0};
 
     if (cli_args_has(args, "speaker") && cli_args_has(args, "no-speaker")) {

@@ -14,7 +14,9 @@
 #include "store/acts/merge.h"
 #include "store/acts/sources.h"
 #include "store/chain/original.h"
+#include "store/chain/withheld.h"
 #include "store/chain/wordings.h"
+#include "store/desk/schedule.h"
 
 #include <string.h>
 
@@ -240,6 +242,30 @@ static enum cli_exit read_source(const struct cli_statement *statement,
     return CLI_DONE;
 }
 
+/* Whether the argument is a draft that an edit takes only if it is named. */
+static bool names_draft(const struct cli_statement *statement,
+                        struct assay_id *id_out)
+{
+    const char *text = cli_args_positional(statement->args, 0);
+    enum assay_err err = ASSAY_OK;
+    struct store_schedule schedule;
+    struct assay_id_prefix prefix;
+    struct store_row row;
+
+    if (assay_id_parse(assay_bytes_of(text), &prefix, NULL) != ASSAY_OK ||
+        prefix.type != ASSAY_ID_VERDICT ||
+        cli_context_row(statement->view, text, ASSAY_KIND_VERDICT, &row) !=
+            CLI_DONE ||
+        !store_is_draft(statement->view, &row.record.id)) {
+        return false;
+    }
+    *id_out = row.record.id;
+    return store_is_stale_draft(statement->view, &statement->signer.team,
+                                &row.record, &err) ||
+           store_schedule_of_draft(statement->view, &statement->signer.team,
+                                   &row.record, &schedule) == ASSAY_OK;
+}
+
 /* Without --from, the edit begins from the newest versions. */
 static enum cli_exit read_versions(const struct cli_statement *statement,
                                    struct request *request)
@@ -258,6 +284,11 @@ static enum cli_exit read_versions(const struct cli_statement *statement,
         return code;
     }
     store_act_begin_reading(&act, statement->view, &statement->signer.grant);
+    act.publishes = statement->context->publishing.is_asked;
+    act.at_s = statement->context->publishing.at_s;
+    if (from == NULL && names_draft(statement, &request->from)) {
+        request->edit.from_verdict = &request->from;
+    }
     store_edit_begin(&act, &request->edit, versions);
     request->from = versions->verdicts[STORE_FROM].id;
     request->edit.from_verdict =
@@ -652,7 +683,8 @@ static enum cli_exit read_overtaken(const struct cli_statement *statement,
     request->before.verdict = request->versions.verdicts[STORE_FROM].fields;
     request->after.claim =
         again->wording.is_there ? again->wording.fields : request->before.claim;
-    request->after.verdict = again->verdict.fields;
+    request->after.verdict = again->verdict.is_there ? again->verdict.fields
+                                                     : request->before.verdict;
     return cli_act_check(statement->context, &act, "again");
 }
 
@@ -667,7 +699,7 @@ static enum cli_exit read_again(struct cli_statement *statement)
     }
     if (code == CLI_DONE) {
         code = cli_context_record(statement->view, cli_args_positional(args, 0),
-                                  ASSAY_KIND_VERDICT, &request->from);
+                                  0, &request->from);
     }
     if (code == CLI_DONE) {
         store_again_clear(&request->again);
@@ -690,8 +722,12 @@ static void plan_again(struct cli_statement *statement, struct store_act *act,
     struct request *request = statement->request;
 
     (void)text;
-    request->again.edit.wording = &request->after.claim;
-    request->again.edit.verdict = &request->after.verdict;
+    if (request->again.wording.is_there) {
+        request->again.edit.wording = &request->after.claim;
+    }
+    if (request->again.verdict.is_there) {
+        request->again.edit.verdict = &request->after.verdict;
+    }
     store_again_apply(act, &request->again);
 }
 
@@ -705,7 +741,7 @@ static void warn_again(struct cli_statement *statement, struct store_act *act)
         target.row.record.payload.kind == ASSAY_KIND_RETRACT) {
         cli_note("The check has these changes already, so the edit is only "
                  "discarded.");
-    } else if (store_act_find(act, &request->again.verdict.id, 0, &target) &&
+    } else if (store_act_find(act, &request->again.id, 0, &target) &&
                !store_act_may_retract(act, &target.item)) {
         cli_note("You may not retract the overtaken edit. It stays in assay "
                  "list stale until an editor discards it.");
@@ -715,12 +751,16 @@ static void warn_again(struct cli_statement *statement, struct store_act *act)
 static enum cli_exit run(struct cli_context *context,
                          const struct cli_args *args)
 {
-    static const struct cli_statement_form form = {
-        .name = "edit", .read = read_request, .plan = plan, .warn = warn};
+    static const struct cli_statement_form form = {.name = "edit",
+                                                   .read = read_request,
+                                                   .plan = plan,
+                                                   .warn = warn,
+                                                   .offers_hour = true};
     static const struct cli_statement_form again = {.name = "again",
                                                     .read = read_again,
                                                     .plan = plan_again,
-                                                    .warn = warn_again};
+                                                    .warn = warn_again,
+                                                    .offers_hour = true};
     struct request request = {.cites.count = 0};
 
     context->publishing.is_asked = cli_args_has(args, "publish");
@@ -772,8 +812,13 @@ const struct cli_command cli_cmd_edit = {
         "parts; a script names them.\n\nWith "
         "--from, only the fields that differ from that version "
         "are changed, and the command refuses if a colleague has changed one "
-        "of them meanwhile.\n\nAn edit that missed a correction or a "
-        "retraction doesn't count, and assay list stale lists it. Give its id "
+        "of them meanwhile.\n\nAn edit leaves alone a draft that was "
+        "scheduled, unless you give that draft's id. "
+        "While it is still scheduled, an edit without --publish and without a "
+        "cause of its own changes that draft, and cancels its schedule."
+        "\n\nAn edit that missed a correction, a "
+        "retraction or a black-out doesn't count, and assay list stale lists "
+        "it. Give its id "
         "with --again to lay its changes over the current version. --again "
         "also takes the id from a row \"Invalid work\" of the inbox, and signs "
         "that work anew: a removal at once, and a check as a draft unless you "

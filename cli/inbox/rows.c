@@ -53,6 +53,9 @@ static const char *detail_of(const struct listing *listing,
         [WEB_INBOX_LENT] = "inbox.lent",
         [WEB_INBOX_UNDELIVERED] = "notices.failure"};
 
+    if (item->kind == WEB_INBOX_STOPPED || item->kind == WEB_INBOX_WITHDRAWN) {
+        return message(listing, "inbox.why", web_inbox_kind_name(item->kind));
+    }
     if (item->kind == WEB_INBOX_STALE) {
         return item->cause != NULL ? "One of its sources is in doubt."
                                    : "The check that it rests on has changed.";

@@ -14,11 +14,13 @@ enum step_flag {
     FOR_EDITORS = 4,
     WITH_CAUSE = 8, /* Only for an item that has one. */
     WITHOUT_CAUSE = 16,
-    WITH_ORIGINAL = 32
+    WITH_ORIGINAL = 32,
+    WITH_HOUR = 64 /* Only while the hour of an earlier schedule is to come. */
 };
 
 /* Writes a command, without "assay", and returns its purpose. */
-typedef const char *(*advise_fn)(const struct web_inbox_item *item,
+typedef const char *(*advise_fn)(struct store_view *view,
+                                 const struct web_inbox_item *item,
                                  char command_out[CLI_ADVICE_MAX]);
 
 /* In a command, expand() fills in a name in braces. Words in capitals are for
@@ -40,24 +42,31 @@ struct writer {
     json_t *list;
 };
 
-static const char *settle(const struct web_inbox_item *item,
+static const char *settle(struct store_view *view,
+                          const struct web_inbox_item *item,
                           char command_out[CLI_ADVICE_MAX])
 {
     struct store_unsettled unsettled = {.claim = item->claim,
                                         .id = item->subject};
+    struct store_row row;
 
+    if (store_view_by_id(view, &item->subject, &row) == ASSAY_OK) {
+        unsettled.kind = row.record.payload.kind;
+    }
     while (strcmp(store_unsettled_name(unsettled.cause), item->cause) != 0) {
         unsettled.cause++;
     }
     return cli_unsettled_advise(&unsettled, command_out);
 }
 
-static const char *mend(const struct web_inbox_item *item,
+static const char *mend(struct store_view *view,
+                        const struct web_inbox_item *item,
                         char command_out[CLI_ADVICE_MAX])
 {
     struct store_changed_check check = {.wording = item->claim,
                                         .change = STORE_CHECK_COPY_WITHHELD};
 
+    (void)view;
     while (strcmp(store_check_change_name(check.change), item->cause) != 0) {
         check.change++;
     }
@@ -89,6 +98,12 @@ static const struct step steps[] = {
      "edit {subject} --again --publish", NULL},
     {WEB_INBOX_TAKE_DOWN, SIGNS, NULL, "to take it down",
      "takedown {claim}", NULL},
+    {WEB_INBOX_WITHDRAWN, WHOLE_LEDGER, NULL, "to read why it was withdrawn",
+     "show {other}", NULL},
+    {WEB_INBOX_WITHDRAWN, SIGNS, "retract", "to withdraw it, an editor runs",
+     "retract {subject} --reason TEXT", NULL},
+    {WEB_INBOX_WITHDRAWN, SIGNS, NULL, "to remove its text, an editor runs",
+     "retract {subject} --erase --reason TEXT", NULL},
     {WEB_INBOX_CANCELLED, SIGNS, "public", "to take it down",
      "takedown {claim}", NULL},
     {WEB_INBOX_CANCELLED, SIGNS, "withheld", "to publish it after all",
@@ -99,7 +114,9 @@ static const struct step steps[] = {
      "room list", NULL},
     {WEB_INBOX_CONCURRENT, SIGNS, NULL, NULL, NULL, settle},
     {WEB_INBOX_OVERTAKEN, SIGNS, NULL, NULL, NULL, settle},
-    {WEB_INBOX_OVERTAKEN, SIGNS, NULL, "to discard it",
+    {WEB_INBOX_OVERTAKEN, SIGNS, "overtaken", "to discard it",
+     "retract {subject} --reason TEXT", NULL},
+    {WEB_INBOX_OVERTAKEN, SIGNS, "after-retraction", "to discard it",
      "retract {subject} --reason TEXT", NULL},
     {WEB_INBOX_SET_ASIDE, SIGNS, NULL, NULL, NULL, settle},
     {WEB_INBOX_STOPPED, SIGNS, NULL, "to cancel the schedule",
@@ -113,10 +130,16 @@ static const struct step steps[] = {
      "verdict add {claim}", NULL},
     {WEB_INBOX_APPROVAL, WHOLE_LEDGER, NULL,
      "to send it back with a comment, open it in the app", "desk", NULL},
+    {WEB_INBOX_APPROVAL, SIGNS | WITH_HOUR, NULL,
+     "to approve it for the hour that it had", "endorse {subject} --at {hour}",
+     NULL},
     {WEB_INBOX_APPROVAL, SIGNS, NULL, "to approve it",
      "endorse {subject}", NULL},
     {WEB_INBOX_NO_APPROVER, 0, NULL, "to invite another editor",
      "team invite --role editor", NULL},
+    {WEB_INBOX_PUBLISH, SIGNS | WITH_HOUR, NULL,
+     "to schedule it for the hour that it had", "publish {subject} --at {hour}",
+     NULL},
     {WEB_INBOX_PUBLISH, SIGNS, NULL, "to publish it",
      "publish {subject}", NULL},
     {WEB_INBOX_PUBLISH, SIGNS, NULL, "to discard it",
@@ -246,6 +269,13 @@ static void expand(struct writer *writer, const char *name)
         add_id(writer, ASSAY_ID_CLAIM, &item->claim);
     } else if (begins(name, "{subject}")) {
         add_subject(writer);
+    } else if (begins(name, "{other}")) {
+        add_id(writer, ASSAY_ID_RECORD, &item->other);
+    } else if (begins(name, "{hour}")) {
+        char hour[FMT_TIME_MAX];
+
+        (void)fmt_time_rfc3339(item->at_s, hour);
+        add(writer, hour);
     } else if (begins(name, "{team}")) {
         add_id(writer, ASSAY_ID_TEAM, &item->subject);
     } else if (begins(name, "{report}")) {
@@ -295,8 +325,9 @@ static void add_step(struct writer *writer, const struct step *step)
     char advised[CLI_ADVICE_MAX];
 
     if (step->advise != NULL) {
-        fmt_doc_put_word(doc, object, "purpose",
-                         step->advise(writer->item, advised));
+        fmt_doc_put_word(
+            doc, object, "purpose",
+            step->advise(writer->inbox->call.view, writer->item, advised));
         write_command(writer, advised, step->flags);
     } else {
         fmt_doc_put_word(doc, object, "purpose", step->purpose);
@@ -311,7 +342,9 @@ static bool applies(const struct writer *writer, const struct step *step)
     const struct web_inbox_item *item = writer->item;
     const bool is_checker = writer->member != NULL &&
                             writer->member->authority.role != ASSAY_ROLE_EDITOR;
+    const bool has_hour = item->at_s > writer->inbox->call.request->now_s;
     const unsigned unfit = (is_checker ? FOR_EDITORS : 0U) |
+                           (has_hour ? 0U : WITH_HOUR) |
                            (item->can_take_over ? 0U : WITH_ORIGINAL) |
                            (item->cause != NULL ? WITHOUT_CAUSE : WITH_CAUSE);
 

@@ -169,12 +169,18 @@ static void write_record(struct writer *writer, const json_t *entry,
     }
     memcpy(id.hash, prefix.bytes, sizeof(id.hash));
     if (store_item_find(writer->view, &id, &row, &item) == ASSAY_OK) {
-        /* What goes out for good is shown with its words. */
-        const bool goes_out = item.is_waiting && writer->is_planned &&
+        /* What goes out for good is shown with all its words. */
+        const bool goes_out = writer->is_planned &&
+                              assay_bytes_equal(fmt_doc_text(entry, "change"),
+                                                assay_bytes_of("published"));
+        const bool is_draft = item.is_waiting && writer->is_planned &&
                               json_object_get(entry, "change") != NULL;
 
-        (goes_out ? cli_record_lines : cli_record_subject)(&writer->term,
-                                                           writer->view, &item);
+        (is_draft || goes_out ? cli_record_lines : cli_record_subject)(
+            &writer->term, writer->view, &item);
+        if (goes_out) {
+            cli_record_texts(&writer->term, &row.record);
+        }
     }
 }
 
@@ -185,6 +191,7 @@ static void write_groups(struct writer *writer, const char *list,
 
     for (; group->word != NULL; group++) {
         const char *heading = writer->is_planned ? group->planned : group->done;
+        const bool shows_all = strcmp(group->word, "published") == 0;
         size_t count = 0;
 
         for (size_t i = 0; heading != NULL && i < json_array_size(entries);
@@ -198,11 +205,16 @@ static void write_groups(struct writer *writer, const char *list,
             if (count == 0) {
                 say(writer, heading);
             }
-            if (count++ < SHOWN_MAX) {
+            if (count++ < SHOWN_MAX || shows_all) {
                 write_record(writer, entry, "id");
             }
         }
-        say_rest(writer, count);
+        if (!shows_all) {
+            say_rest(writer, count);
+        } else if (count > 0 &&
+                   json_array_size(entries) == WEB_EFFECT_LIST_MAX) {
+            say(writer, "There may be more.");
+        }
         if (count > 0 && group->advice == remove_part) {
             cli_putf(&writer->term, CLI_PLAIN, "%s %s", remove_part,
                      writer->remover);
@@ -271,6 +283,10 @@ static void write_schedules(struct writer *writer)
                  json_string_value(json_object_get(entry, "at")));
         cli_end(&writer->term);
         write_record(writer, entry, "on");
+        if (json_is_true(json_object_get(entry, "needs_cancelling"))) {
+            say(writer, "But only an editor can cancel that. Until one does, a "
+                        "computer that has not synced may still publish it.");
+        }
     }
     say_rest(writer, json_array_size(schedules));
 }

@@ -4,6 +4,7 @@
 #include "formats/text/display.h"
 #include "render_tree.h"
 #include "store/chain/version.h"
+#include "store/desk/schedule.h"
 #include "store/fact_check/wordings.h"
 #include "web/json/fields.h"
 
@@ -213,6 +214,63 @@ void cli_record_current(struct cli_term *term, struct store_view *view,
     }
 }
 
+/* A list shows about so much of a record's gist. */
+#define GIST_SHOWN 40
+
+static void keep_texts(struct web_fields *fields, struct assay_bytes gist)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < fields->count; i++) {
+        const struct web_field *field = &fields->items[i];
+        const bool is_shown_whole =
+            gist.len <= GIST_SHOWN && field->text.data == gist.data;
+
+        if (field->type == WEB_FIELD_TEXT && !field->is_absent &&
+            field->text.len > 0 && !is_shown_whole) {
+            fields->items[count++] = *field;
+        }
+    }
+    fields->count = count;
+}
+
+void cli_record_texts(struct cli_term *term, const struct assay_record *record)
+{
+    struct web_fields *fields =
+        record->body.data != NULL ? malloc(sizeof(*fields)) : NULL;
+
+    if (fields != NULL && web_fields_of_body(record, fields) == ASSAY_OK) {
+        keep_texts(fields, web_fields_gist(record));
+        write_fields(term, fields);
+    }
+    free(fields);
+}
+
+/* The body of a schedule is its plan, which names the drafts. */
+static void write_plan(struct cli_term *term, struct store_view *view,
+                       const struct store_row *row)
+{
+    struct store_schedule schedule;
+    struct assay_record verdict;
+    char when[FMT_TIME_MAX];
+
+    if (row->record.payload.kind != ASSAY_KIND_SCHEDULE ||
+        store_schedule_of(view, row, &schedule) != ASSAY_OK ||
+        schedule.at_s == 0) {
+        return;
+    }
+    fmt_time_words(schedule.at_s, when);
+    put_label(term, "scheduled for");
+    cli_put(term, CLI_PLAIN, when);
+    cli_end(term);
+    if (store_schedule_planned(view, &schedule, ASSAY_KIND_VERDICT, &verdict)) {
+        put_label(term, "verdict");
+        put_id(term, ASSAY_ID_VERDICT, verdict.id.hash);
+        cli_end(term);
+        (void)write_said(term, &verdict);
+    }
+}
+
 enum assay_err cli_record_text(struct cli_term *term, struct store_view *view,
                                const struct store_item *item)
 {
@@ -234,5 +292,6 @@ enum assay_err cli_record_text(struct cli_term *term, struct store_view *view,
     }
     write_about(term, view, &record->payload);
     write_place(term, view, item->row);
+    write_plan(term, view, item->row);
     return write_said(term, record);
 }

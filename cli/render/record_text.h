@@ -13,6 +13,10 @@ ASSAY_MUST_CHECK
 enum assay_err cli_record_text(struct cli_term *term, struct store_view *view,
                                const struct store_item *item);
 
+/* Writes the texts of a record's body that its entry in a list leaves out or
+ * cuts, each with its name. */
+void cli_record_texts(struct cli_term *term, const struct assay_record *record);
+
 /* Writes where an earlier version or wording leads, if it is one. */
 void cli_record_current(struct cli_term *term, struct store_view *view,
                         const struct store_item *item);

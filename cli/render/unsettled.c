@@ -11,11 +11,16 @@
 
 static const char *const explanations[] = {
     [STORE_UNSETTLED_OVERTAKEN] =
-        "this edit missed a correction, so readers don't get it. Discard it "
-        "with assay retract, or lay its changes over the current version",
+        "this edit missed a correction or a black-out, so readers don't get "
+        "it. "
+        "Discard it with assay retract, or lay its changes over the current "
+        "version",
     [STORE_UNSETTLED_RETRACTED] =
         "this edit missed a retraction, so readers don't get it. Discard it "
         "with assay retract, or bring the verdict back with its changes",
+    [STORE_UNSETTLED_REMOVED] =
+        "the claim of this draft was withdrawn, so it can't be published. To "
+        "discard it",
     [STORE_UNSETTLED_SET_ASIDE] =
         "this wording missed another change, so readers don't get it. If you "
         "still want it, edit the check",
@@ -103,12 +108,15 @@ const char *cli_unsettled_advise(const struct store_unsettled *item,
     char verdict[ASSAY_ID_TEXT_MAX];
 
     fmt_id_short(ASSAY_ID_CLAIM, item->claim.hash, 0, claim);
-    fmt_id_short(ASSAY_ID_VERDICT, item->id.hash, 0, verdict);
+    fmt_id_short(assay_id_type_of_kind(item->kind), item->id.hash, 0, verdict);
     if (store_unsettled_is_news(item)) {
         (void)snprintf(command_out, CLI_ADVICE_MAX, "chain %s", claim);
     } else if (item->cause == STORE_UNSETTLED_SET_ASIDE) {
         (void)snprintf(command_out, CLI_ADVICE_MAX,
                        "edit %s --text TEXT --correction TEXT", claim);
+    } else if (item->cause == STORE_UNSETTLED_REMOVED) {
+        (void)snprintf(command_out, CLI_ADVICE_MAX, "retract %s --reason TEXT",
+                       verdict);
     } else if (item->cause == STORE_UNSETTLED_CONCURRENT) {
         (void)snprintf(command_out, CLI_ADVICE_MAX,
                        "edit %s --from %s --correction TEXT", claim, verdict);

@@ -28,10 +28,12 @@ static void put_schedule(struct cli_term *term,
                  "editor cancels it and schedules it again",
                  when);
     } else {
-        cli_putf(term, CLI_WARN,
-                 "won't go out at %s: a part was withdrawn or replaced, or its "
-                 "author's key is no longer valid",
-                 when);
+        cli_putf(
+            term, CLI_WARN,
+            "won't go out at %s: the check has changed, or its author's key "
+            "is no longer valid. Until it is cancelled, a computer that "
+            "has not synced may still publish it",
+            when);
     }
     cli_end(term);
     cli_putf(term, CLI_PLAIN, "to cancel: assay retract %s", id);
@@ -98,6 +100,15 @@ static void put_reason(struct cli_term *term, const struct web_waiting *entry)
         cli_put_text(term, CLI_PLAIN, entry->editors[i], CLI_LINE);
     }
     cli_end(term);
+    if (entry->schedule.state == STORE_SCHEDULE_OVER &&
+        entry->earlier_at_s != 0) {
+        char when[FMT_TIME_MAX];
+
+        fmt_time_words(entry->earlier_at_s, when);
+        cli_putf(term, CLI_PLAIN, "was scheduled for %s, which is cancelled",
+                 when);
+        cli_end(term);
+    }
     if (entry->item.row->record.payload.kind == ASSAY_KIND_IMPORT) {
         cli_putf(term, CLI_PLAIN, "to read its checks: assay imports show %s",
                  id);

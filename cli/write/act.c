@@ -6,6 +6,7 @@
 #include "input.h"
 #include "refusals.h"
 #include "released_files.h"
+#include "schedules.h"
 #include "visibility.h"
 
 enum cli_exit cli_act_options(struct cli_context *context,
@@ -70,6 +71,7 @@ enum cli_exit cli_act_check(struct cli_context *context, struct store_act *act,
         context->effect.subject = outcome->subject;
         context->effect.has_subject = true;
     }
+    cli_schedules_note(context, act);
     publishing->has_public |= outcome->has_public_check;
     publishing->has_removal |= outcome->has_public_removal;
     publishing->held_count += outcome->draft_count;

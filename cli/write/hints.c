@@ -4,11 +4,24 @@
 #include "../report.h"
 #include "formats/text/display.h"
 
+void cli_hints_tell_of_left(const struct store_outcome *outcome)
+{
+    char id[ASSAY_ID_TEXT_MAX];
+
+    fmt_id_short(assay_id_type_of_kind(outcome->left_kind), outcome->left.hash,
+                 0, id);
+    cli_note("The draft %s was scheduled, discarded or overtaken, so this edit "
+             "leaves it alone. To edit that draft instead: assay edit %s",
+             id, id);
+}
+
 void cli_hints_report(const struct store_outcome *outcome)
 {
     char id[ASSAY_ID_TEXT_MAX];
 
-    if ((outcome->hints & STORE_HINT_OTHER_WORDING) != 0) {
+    if ((outcome->hints & STORE_HINT_DRAFT_LEFT) != 0) {
+        cli_hints_tell_of_left(outcome);
+    } else if ((outcome->hints & STORE_HINT_OTHER_WORDING) != 0) {
         fmt_id_short(ASSAY_ID_CLAIM, outcome->newer_wording.hash, 0, id);
         cli_note("This claim has a corrected wording. See: assay chain %s", id);
     }
@@ -33,6 +46,11 @@ void cli_hints_report(const struct store_outcome *outcome)
         cli_note("A new source of yours stays a draft, since a minor edit "
                  "takes only those that you name with --cite. See: assay list "
                  "waiting");
+    }
+    if ((outcome->hints & STORE_HINT_BLACKED_OUT) != 0) {
+        cli_note("Warning: words were blacked out in this check since the "
+                 "draft began. Assay has kept the bars that it could place, "
+                 "but can't know those words. Read the new version.");
     }
     if ((outcome->hints & STORE_HINT_NOTE_LEFT_OUT) != 0) {
         cli_note(

@@ -9,4 +9,7 @@
 
 void cli_hints_report(const struct store_outcome *outcome);
 
+/* Says only which draft an edit leaves alone, which may explain a refusal. */
+void cli_hints_tell_of_left(const struct store_outcome *outcome);
+
 #endif

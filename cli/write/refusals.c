@@ -3,6 +3,7 @@
 
 #include "../report.h"
 #include "formats/text/display.h"
+#include "hints.h"
 #include "protocol/buffer.h"
 
 #include <stdio.h>
@@ -156,8 +157,18 @@ static const struct row {
      "once. Nothing was saved. Add --publish to replace it now, or --at TIME "
      "to replace it later."},
     {STORE_REFUSAL_SCHEDULED, CLI_REFUSED, NULL,
-     "this check was scheduled for {time}. Cancel that first: assay retract "
-     "{id}"},
+     "this check was scheduled for {time}. For another hour, give --at TIME. "
+     "To publish it now, cancel that first: assay retract {id}"},
+    {STORE_REFUSAL_RESERVED_DRAFT, CLI_REFUSED, NULL,
+     "this edit would also publish {id}, which was scheduled for later. To "
+     "publish both then, give --at TIME in place of --publish."},
+    {STORE_REFUSAL_CLAIM_REMOVED, CLI_REFUSED, NULL,
+     "your desk has withdrawn the claim of {id}, so nothing was saved. To "
+     "discard the draft: assay retract {id}"},
+    {STORE_REFUSAL_BLACKED_OUT, CLI_REFUSED, NULL,
+     "words were blacked out in a text that this draft has changed, and Assay "
+     "can't tell which they are. Make the change with assay edit, and discard "
+     "the draft with assay retract."},
     {STORE_REFUSAL_NOT_FOR_LATER, CLI_REFUSED, "source",
      "a schedule can't replace the published source {id}. Publish the edit "
      "without --at when it is due."},
@@ -241,12 +252,15 @@ static const struct row {
      "readers get your verdict on a newer wording of that claim, so this one "
      "would not count. Use assay edit, or name that wording: {id}"},
     {STORE_REFUSAL_OVERTAKEN, CLI_REFUSED, NULL,
-     "the check was corrected or retracted after this edit began, and the edit "
-     "would undo that. Discard it with assay retract, or lay its changes over "
+     "the check was corrected, retracted or blacked out after this draft "
+     "began, "
+     "and the draft would undo that. Discard it with assay retract, or lay its "
+     "changes over "
      "the current version: assay edit {id} --again"},
     {STORE_REFUSAL_NOT_OVERTAKEN, CLI_REFUSED, NULL,
-     "--again is for an edit that missed a correction or retraction, and {id} "
-     "is none that waits. They are listed by: assay list stale"},
+     "--again is for an edit that missed a correction, a retraction or a "
+     "black-out, and {id} is none that waits. They are listed by: assay list "
+     "stale"},
     {STORE_REFUSAL_EDITS_REMOVED, CLI_REFUSED, "again",
      "this edit would bring back words of {id} that readers no longer get. If "
      "it was only retracted, add --update TEXT or --correction TEXT. Otherwise "
@@ -336,6 +350,9 @@ enum cli_exit cli_refusal_report(const struct store_outcome *outcome,
     for (size_t i = 0; i < sizeof(rows) / sizeof(rows[0]); i++) {
         if (fits(&rows[i], outcome, command)) {
             report(rows[i].sentence, outcome);
+            if ((outcome->hints & STORE_HINT_DRAFT_LEFT) != 0) {
+                cli_hints_tell_of_left(outcome);
+            }
             return rows[i].code;
         }
     }

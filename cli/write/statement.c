@@ -3,8 +3,11 @@
 
 #include "../report.h"
 #include "../terminal/lines.h"
+#include "confirm.h"
 #include "formats/text/display.h"
 #include "input.h"
+#include "schedules.h"
+#include "store/acts/cancel.h"
 
 #include "protocol/rules/holding.h"
 #include "system/array.h"
@@ -73,6 +76,7 @@ struct attempt {
     struct store_act act;
     bool has_warned;
     enum assay_id_type type; /* Of the outcome's id. */
+    uint64_t offered_s;      /* The hour to offer for a new draft; or 0. */
 };
 
 static void warn(struct cli_statement *statement, struct attempt *attempt,
@@ -118,11 +122,13 @@ static enum cli_exit plan(struct cli_statement *statement,
     cli_act_begin(statement->context, batch, &statement->signer, act);
     if (act->err == ASSAY_OK) {
         attempt->form->plan(statement, act, assay_bytes_of(text));
+        store_act_cancel_stale(act);
     }
     if (act->err == ASSAY_OK) {
         act->err =
             store_view_by_id(store_act_view(act), &act->outcome.id, &row);
     }
+    const bool publishes = act->outcome.released_count > 0;
     const enum cli_exit code =
         cli_act_check(statement->context, act, attempt->form->name);
 
@@ -133,7 +139,15 @@ static enum cli_exit plan(struct cli_statement *statement,
         return tell_of_repeat(&row.record);
     }
     attempt->type = assay_id_type_of_kind(row.record.payload.kind);
+    const uint64_t earlier_s = cli_schedules_earlier_hour(act);
+
+    attempt->offered_s =
+        earlier_s != 0 && cli_schedules_may_schedule(act) ? earlier_s : 0;
     if (!attempt->has_warned) {
+        if (earlier_s != 0 && publishes &&
+            statement->context->effect.agreed == NULL) {
+            cli_schedules_warn(earlier_s);
+        }
         warn(statement, attempt, &row.record.payload);
     }
     return CLI_DONE;
@@ -208,11 +222,16 @@ static enum cli_exit make(struct cli_statement *statement,
     const char *given = cli_args_value(statement->args, text.option);
     const bool will_type = (given != NULL || text.hint != NULL) &&
                            !cli_input_is_given(statement->args, &text);
+    const bool may_offer = form->offers_hour && !context->publishing.is_asked &&
+                           cli_confirm_asks(statement->args);
     enum cli_exit code = read_request(statement, form);
 
     if (code == CLI_DONE && !context->effect.is_dry_run &&
-        (will_type || statement->signer.key.is_encrypted)) {
+        (will_type || may_offer || statement->signer.key.is_encrypted)) {
         code = try_first(statement, &attempt, will_type ? NOT_WRITTEN : given);
+    }
+    if (code == CLI_DONE && may_offer && attempt.offered_s != 0) {
+        code = cli_schedules_offer(context, attempt.offered_s);
     }
     if (code == CLI_DONE) {
         code = cli_statement_read(context, &statement->signer, statement->args,

@@ -5,6 +5,7 @@
 #include "../terminal/term.h"
 #include "departure.h"
 #include "formats/text/display.h"
+#include "schedules.h"
 #include "store/contents.h"
 #include "store/desk/stage.h"
 #include "system/files.h"
@@ -72,6 +73,7 @@ void cli_visibility_tell(struct cli_context *context)
         cli_note(
             "Public: anybody who gets this ledger's records can read this.");
     }
+    cli_schedules_tell(publishing);
     if (publishing->at_s == 0 &&
         (count > 0 || publishing->has_public || publishing->has_removal)) {
         cli_departure_tell(context);

@@ -99,14 +99,12 @@ bool node_known_is_partner(const struct node_known *known,
 
 /* The remembered entries come last. */
 bool node_known_is_only_remembered(const struct node_known *known,
-                                   const struct assay_key *node,
-                                   bool needs_address)
+                                   const struct assay_key *node)
 {
     for (size_t i = 0; i < known->nodes.count; i++) {
         const struct store_known_node *entry = &known->nodes.list[i];
 
-        if (assay_key_equal(&entry->key, node) &&
-            (!needs_address || entry->address[0] != '\0')) {
+        if (assay_key_equal(&entry->key, node) && entry->address[0] != '\0') {
             return entry->is_remembered;
         }
     }

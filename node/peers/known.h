@@ -40,11 +40,9 @@ bool node_known_is_only_ally(const struct node_known *known,
 bool node_known_is_partner(const struct node_known *known,
                            const struct assay_key *node);
 
-/* Whether the list names a node only as a remembered desk peer. With
- * needs_address, entries without an address don't count. */
+/* Whether the list has an address of a node only as a remembered desk peer. */
 bool node_known_is_only_remembered(const struct node_known *known,
-                                   const struct assay_key *node,
-                                   bool needs_address);
+                                   const struct assay_key *node);
 
 /* Adds the allies to a buffer of struct assay_ally, each once. */
 void node_known_list_allies(const struct node_known *known,

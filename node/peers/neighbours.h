@@ -94,10 +94,6 @@ bool node_neighbours_is_kept(const struct node_neighbours *neighbours,
 bool node_neighbours_dials_from_memory(const struct node_neighbours *neighbours,
                                        const struct assay_key *node);
 
-/* Whether nothing else names it either, such as the list of allowed nodes. */
-bool node_neighbours_is_only_remembered(
-    const struct node_neighbours *neighbours, const struct assay_key *node);
-
 /* Whether it is kept, or one of the nodes that the ledger's desks work with. */
 bool node_neighbours_is_known(const struct node_neighbours *neighbours,
                               const struct assay_key *node);

@@ -265,19 +265,8 @@ static bool is_given_by_operator(const struct node_neighbours *neighbours,
 bool node_neighbours_dials_from_memory(const struct node_neighbours *neighbours,
                                        const struct assay_key *node)
 {
-    return node_known_is_only_remembered(&neighbours->known, node, true) &&
+    return node_known_is_only_remembered(&neighbours->known, node) &&
            !is_given_by_operator(neighbours, node);
-}
-
-bool node_neighbours_is_only_remembered(
-    const struct node_neighbours *neighbours, const struct assay_key *node)
-{
-    const struct node_config *config = neighbours->given->config;
-
-    return node_known_is_only_remembered(&neighbours->known, node, false) &&
-           !is_given_by_operator(neighbours, node) &&
-           !node_list_has_key(&config->allow, node) &&
-           !node_config_has_mirror(config, node);
 }
 
 bool node_neighbours_is_known(const struct node_neighbours *neighbours,

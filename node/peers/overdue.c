@@ -47,23 +47,13 @@ static struct node_overdue_peer *find_or_add(struct node_overdue *overdue,
     return &overdue->peers[index];
 }
 
-/* A remembered desk peer may be a laptop that is shut, so it counts only once
- * it is connected. */
-static bool is_hoped_for(const struct node_link *link,
-                         const struct node_neighbours *neighbours)
-{
-    return link->state < NODE_LINK_OPEN && link->purpose == NODE_FOR_MEMBERS &&
-           node_neighbours_dials_from_memory(neighbours, &link->address.node);
-}
-
 static bool awaits_link(const struct node_overdue *overdue,
-                        const struct node_links *links,
-                        const struct node_neighbours *neighbours)
+                        const struct node_links *links)
 {
     const struct node_link *link = NULL;
 
     while ((link = node_links_after(links, link)) != NULL) {
-        if (link->state != NODE_LINK_OVER && !is_hoped_for(link, neighbours) &&
+        if (link->state != NODE_LINK_OVER &&
             (link->node == NULL || !has_answered(overdue, link->node))) {
             return true;
         }
@@ -79,8 +69,7 @@ static bool awaits_named(const struct node_overdue *overdue,
 
     for (size_t i = 0; (node = node_neighbours_named_at(neighbours, i)) != NULL;
          i++) {
-        if (!assay_key_equal(node, own) && !has_answered(overdue, node) &&
-            !node_neighbours_is_only_remembered(neighbours, node)) {
+        if (!assay_key_equal(node, own) && !has_answered(overdue, node)) {
             return true;
         }
     }
@@ -137,7 +126,7 @@ bool node_overdue_must_wait(const struct node_overdue *overdue,
         return false;
     }
     /* Nobody calls a node that lives for one sync. */
-    return awaits_link(overdue, links, neighbours) ||
+    return awaits_link(overdue, links) ||
            (waited_ms < ABSENT_MS && !given->is_alone &&
             awaits_named(overdue, &given->key->pair.key, neighbours));
 }

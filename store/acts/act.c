@@ -8,6 +8,7 @@
 #include "../view_rules.h"
 #include "../write/batch_end.h"
 #include "../write/trial.h"
+#include "cancel.h"
 #include "successors.h"
 #include "system/array.h"
 
@@ -123,6 +124,7 @@ void store_act_begin(struct store_act *act, struct store_batch *batch,
     if (secret == NULL) {
         store_trial_mark(batch);
     }
+    act->begin_lsn = store_view_last_lsn(store_act_view(act));
     find_author(act, grant);
 }
 
@@ -166,8 +168,12 @@ enum assay_err store_act_end(struct store_act *act)
     if (act->secret == NULL) {
         store_batch_abort(act->batch);
     } else {
+        store_act_cancel_stale(act);
         if (act->err == ASSAY_OK && act->schedule_lsn != 0) {
             schedule(act);
+        }
+        if (act->err == ASSAY_OK) {
+            act->err = store_schedule_give_back(act->batch, act->begin_lsn);
         }
         act->err = store_batch_end(act->batch, act->err);
     }

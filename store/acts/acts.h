@@ -55,7 +55,12 @@ enum store_hint {
     STORE_HINT_NO_SIGNOFF = 256,     /* Only an editor's approval counts. */
     STORE_HINT_MORE_REVIEWS = 512,   /* Other editors' reviews go on. */
     STORE_HINT_DOWN_ALREADY = 1024,
-    STORE_HINT_SOURCE_STAYS = 2048 /* A draft that a minor edit doesn't cite. */
+    STORE_HINT_SOURCE_STAYS = 2048,   /* A minor edit doesn't cite the draft. */
+    STORE_HINT_CANCELLED = 4096,      /* The act has ended a schedule, */
+    STORE_HINT_MOVED = 8192,          /* or made another in its place, */
+    STORE_HINT_NOT_CANCELLED = 16384, /* or stopped one that it can't cancel. */
+    STORE_HINT_DRAFT_LEFT = 32768,    /* The edit is not laid over a draft. */
+    STORE_HINT_BLACKED_OUT = 65536    /* The draft had missed a black-out. */
 };
 
 struct store_outcome {
@@ -86,6 +91,11 @@ struct store_outcome {
     size_t signoffs_lacking;
     uint64_t scheduled_s;
     struct assay_fault fault; /* Of a malformed body. */
+
+    struct assay_id ended; /* The schedule of the hints about one, */
+    uint64_t ended_s;      /* and its hour. */
+    struct assay_id left;  /* Of STORE_HINT_DRAFT_LEFT, */
+    uint64_t left_kind;    /* which is a verdict or a claim. */
 };
 
 /* What one member does in one batch. */
@@ -110,6 +120,9 @@ struct store_act {
     bool will_publish;   /* The caller publishes later in this batch. */
     bool is_for_old_app; /* It refuses marks that came after its release. */
     bool omits_past; /* It refuses an edit that names a retracted verdict. */
+    /* It refuses retractions that the member has not asked for. */
+    bool omits_retractions;
+    uint64_t begin_lsn; /* The act's records come after it. */
 };
 
 /* Begins an act under a grant, and takes the batch. secret is borrowed; NULL
@@ -128,7 +141,8 @@ enum assay_err store_act_begin_as(struct store_act *act,
                                   const struct assay_id *team, uint64_t now_s);
 
 /* Commits the batch, or aborts it after a failure and without a secret. With
- * at_s, the approval or verdict and the publication go into a schedule. */
+ * at_s, the last approval and the publication go into a schedule. A schedule
+ * that the act has made stale is cancelled. */
 ASSAY_MUST_CHECK
 enum assay_err store_act_end(struct store_act *act);
 
@@ -236,7 +250,8 @@ void store_act_edit(struct store_act *act, const struct store_edit *edit);
 void store_act_approve(struct store_act *act, const struct assay_id *id,
                        struct assay_bytes note);
 
-/* Publishes a draft and what goes with it. A claim stands for its verdict. */
+/* Publishes a draft and what goes with it. A claim stands for its verdict. With
+ * at_s, this takes the place of an earlier schedule of the check. */
 void store_act_publish(struct store_act *act, const struct assay_id *id);
 
 /* Lets out late records (docs/engineers/records.md, 15.5). */
@@ -279,6 +294,7 @@ struct store_withdrawal {
     const struct store_eraser *eraser; /* Only Assay's programs have one. */
 };
 
+/* A waiting edit is discarded whole, with its wording and its sources. */
 void store_act_withdraw(struct store_act *act,
                         const struct store_withdrawal *withdrawal);
 

@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "edit.h"
 
-#include "../desk/schedule.h"
 #include "../fact_check/wordings.h"
 #include "../publish/same_verdict.h"
 #include "judge.h"
@@ -310,8 +309,8 @@ static bool sign(struct store_editing *editing,
 }
 
 /* A team without drafts publishes as it writes, unless a sign-off is needed.
- * Only what it chose to keep, such as a claim that waits for its verdict,
- * stays. */
+ * Only what it chose to keep stays: a claim that waits for its verdict, or what
+ * it has scheduled. */
 static bool publishes_anyway(const struct store_editing *editing)
 {
     const struct store_act *act = editing->act;
@@ -319,21 +318,38 @@ static bool publishes_anyway(const struct store_editing *editing)
     const bool has_verdict = editing->verdicts[STORE_NEWEST].is_there ||
                              (wanted != NULL && wanted->rating != 0);
 
-    return !act->makes_drafts && editing->claims[STORE_PUBLIC].is_there &&
+    return !act->makes_drafts && !editing->is_reserved &&
+           editing->claims[STORE_PUBLIC].is_there &&
            assay_holding_may_release(&act->by) &&
            (act->by.signoffs == 0 || !has_verdict);
 }
 
-/* The scheduled verdict would stand beside the edit's, and not replace it. */
-static void check_schedule(struct store_act *act, const struct assay_id *claim)
+/* A change of the claim alone is no reason to publish a reserved verdict. */
+static void check_reserved(const struct store_editing *editing,
+                           const struct store_edit_decision *decision)
 {
-    struct store_schedule schedule;
+    const struct store_edited_verdict *verdicts = editing->verdicts;
+    struct store_act *act = editing->act;
+    const bool takes_along =
+        editing->is_reserved && editing->claims[STORE_PUBLIC].is_there &&
+        verdicts[STORE_NEWEST].is_there && !verdicts[STORE_PUBLIC].is_there &&
+        !decision->has_new_fields && !editing->edit->resends;
 
-    if (store_act_found(act, store_schedule_find(store_act_view(act), claim,
-                                                 &act->by, &schedule))) {
-        act->outcome.scheduled_s = schedule.at_s;
-        (void)store_act_need(act, false, STORE_REFUSAL_SCHEDULED, &schedule.id);
-    }
+    (void)store_act_need(act, !takes_along || !act->publishes || act->at_s != 0,
+                         STORE_REFUSAL_RESERVED_DRAFT,
+                         &verdicts[STORE_NEWEST].id);
+}
+
+/* The same edit for another hour only moves the draft that has it. */
+static bool only_moves(const struct store_editing *editing,
+                       struct store_edit_decision *decision)
+{
+    const struct store_edited_verdict *newest =
+        &editing->verdicts[STORE_NEWEST];
+
+    decision->last =
+        newest->is_there ? newest->id : editing->claims[STORE_NEWEST].id;
+    return editing->is_reserved && editing->act->at_s != 0;
 }
 
 static void carry_out(struct store_editing *editing)
@@ -349,14 +365,13 @@ static void carry_out(struct store_editing *editing)
         (void)store_act_need(act, !store_item_is_withdrawn(&claim.item),
                              STORE_REFUSAL_DROPPED, &claim.item.id);
     }
-    if (editing->verdicts[STORE_PUBLIC].is_there) {
-        check_schedule(act, &editing->claims[STORE_NEWEST].id);
-        check_schedule(act, &editing->claims[STORE_PUBLIC].id);
-    }
     act->publishes |= publishes_anyway(editing);
+    act->makes_drafts |= editing->is_reserved;
     decide(editing, &decision);
-    (void)store_act_need(act, sign(editing, &decision), STORE_REFUSAL_UNCHANGED,
-                         NULL);
+    check_reserved(editing, &decision);
+    (void)store_act_need(
+        act, sign(editing, &decision) || only_moves(editing, &decision),
+        STORE_REFUSAL_UNCHANGED, NULL);
     store_act_publish_new(act, &decision.last);
     act->outcome.id = decision.last;
     act->makes_drafts = makes_drafts;

@@ -14,10 +14,11 @@
  * The verdict is signed again even if only the claim or a source has changed.
  * It is what editors approve, and it is never without the words that it rates.
  *
- * edit_versions.c reads, edit_drafts.c says which drafts may go along,
- * edit_evidence.c finds what the verdict cites, edit_cause.c judges the cause,
- * edit_minor.c says what is minor, and edit.c merges and signs. edit_again.c
- * makes an edit of an overtaken one.
+ * edit_versions.c reads, edit_left.c says which drafts it leaves alone,
+ * edit_drafts.c says which drafts may go along, edit_evidence.c finds what the
+ * verdict cites, edit_cause.c judges the cause, edit_minor.c says what is
+ * minor, and edit.c merges and signs. edit_again.c makes an edit of one that is
+ * stale or overtaken.
  */
 #ifndef ASSAY_STORE_ACTS_EDIT_H
 #define ASSAY_STORE_ACTS_EDIT_H
@@ -58,6 +59,8 @@ struct store_editing {
     struct store_edited_claim claims[STORE_VERSIONS];
     struct store_edited_verdict verdicts[STORE_VERSIONS];
     const struct assay_id *set_aside; /* As in struct store_rewording. */
+    struct assay_id left_wording;     /* What set_aside may point to. */
+    bool is_reserved; /* The newest verdict or wording is or was scheduled. */
     size_t wording_count;
     size_t public_count; /* Laptops that were offline may each publish one. */
     bool is_covered;     /* The public verdict alone is hidden or taken down. */
@@ -107,6 +110,16 @@ void store_edited_copy_verdict(struct store_act *act, const struct assay_id *id,
 
 /* Reads the versions, and names in the draft what the next verdict replaces. */
 void store_editing_read(struct store_editing *editing);
+
+/* Takes the drafts that the edit is not laid over out of the open verdicts. */
+void store_editing_leave_drafts(struct store_editing *editing,
+                                struct store_succession *succession);
+
+/* Whether the edit begins from the published wording, although the newest one
+ * waits. It comes after that. */
+bool store_editing_leaves_wording(struct store_editing *editing,
+                                  const struct store_succession *succession,
+                                  const struct assay_id *named);
 
 /* Reads them for a member who is about to edit, and sets the edit's claim to
  * the wording to begin from: that of from_verdict, or else the newest. */

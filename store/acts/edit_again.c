@@ -9,6 +9,7 @@
 #include "../chain/version.h"
 #include "../chain/wordings.h"
 #include "../public/unsettled.h"
+#include "edit_again_draft.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/record/earlier.h"
 #include "sources.h"
@@ -16,24 +17,6 @@
 
 #define APPLIED "It was applied again to the newer version."
 #define BODIES_SIZE 4096
-
-/* A black-out may have put a copy in a version's place. */
-static struct assay_id newest_copy(struct store_act *act,
-                                   const struct assay_id *id)
-{
-    struct store_view *view = store_act_view(act);
-    struct assay_validity *validity = NULL;
-    struct store_target target;
-
-    if (store_act_find(act, id, 0, &target) &&
-        store_act_ok(act, store_view_validity(view, &validity)) &&
-        store_act_ok(act,
-                     assay_publication_follow(store_view_logs(view), validity,
-                                              &target.row.record))) {
-        return target.row.record.id;
-    }
-    return *id;
-}
 
 static struct assay_id claim_of(struct store_act *act,
                                 const struct assay_id *verdict)
@@ -46,23 +29,42 @@ static struct assay_id claim_of(struct store_act *act,
             : NULL;
 
     if (claim != NULL) {
-        return newest_copy(act, claim);
+        return store_again_newest_copy(act, claim);
     }
     (void)store_act_need(act, false, STORE_REFUSAL_TEXT_MISSING, verdict);
     return *verdict;
 }
 
-static bool waits(struct store_act *act, const struct store_target *verdict)
+static bool is_overtaken(struct store_act *act,
+                         const struct store_target *verdict)
 {
     enum store_version_state state = STORE_VERSION_NONE;
 
-    return store_act_ok(act,
+    return verdict->row.record.payload.kind == ASSAY_KIND_VERDICT &&
+           store_act_ok(act,
                         store_version_state(store_act_view(act),
                                             &verdict->row.record, &state)) &&
-           store_act_need(act, store_act_is_own(act, &verdict->item),
-                          STORE_REFUSAL_OTHER_DESK, &verdict->item.id) &&
-           store_act_need(act, state == STORE_VERSION_OVERTAKEN,
-                          STORE_REFUSAL_NOT_OVERTAKEN, &verdict->item.id);
+           state == STORE_VERSION_OVERTAKEN;
+}
+
+/* Whether a record is one to apply again; else the act is refused. */
+static bool waits(struct store_act *act, const struct store_target *edit,
+                  struct store_stale_draft *stale_out)
+{
+    const struct assay_id *id = &edit->item.id;
+
+    *stale_out = (struct store_stale_draft){.missed = STORE_MISSED_NOTHING};
+    if (store_act_need(act, store_act_is_own(act, &edit->item),
+                       STORE_REFUSAL_OTHER_DESK, id) &&
+        edit->item.is_waiting) {
+        store_again_test_draft(act, edit, stale_out);
+    }
+    return store_act_need(act, stale_out->missed != STORE_MISSED_REMOVAL,
+                          STORE_REFUSAL_CLAIM_REMOVED, id) &&
+           store_act_need(act,
+                          stale_out->missed != STORE_MISSED_NOTHING ||
+                              is_overtaken(act, edit),
+                          STORE_REFUSAL_NOT_OVERTAKEN, id);
 }
 
 static bool has_source(const struct store_again *again,
@@ -151,15 +153,21 @@ static void read_versions(struct store_act *act, const struct assay_id *id,
     struct store_target earlier;
 
     if (!store_act_find(act, id, ASSAY_KIND_VERDICT, &target) ||
-        !waits(act, &target) ||
-        !store_act_need(act, !store_act_is_covered_alone(act, &target.item),
+        !store_act_need(act,
+                        target.item.is_waiting ||
+                            !store_act_is_covered_alone(act, &target.item),
                         STORE_REFUSAL_EDITS_REMOVED, id)) {
         return;
     }
     const struct assay_id *named;
     size_t at = 0;
 
-    again->edit.cause = STORE_EDIT_MINOR;
+    /* A draft may replace a verdict without a cause, and is not minor then. */
+    again->edit.cause = assay_record_about(&target.row.record,
+                                           ASSAY_REL_MINOR_EDIT_OF) != NULL ||
+                                target.item.is_overtaken
+                            ? STORE_EDIT_MINOR
+                            : STORE_EDIT_UNSTATED;
     note_version(again, &target.item);
     note_sources(act, &target.item, again);
     while ((named = assay_next_earlier(&target.row.record, &at)) != NULL) {
@@ -176,13 +184,16 @@ static void read_versions(struct store_act *act, const struct assay_id *id,
                                                        &again->from));
 }
 
-static void read_evidence(struct store_again *again)
+static void read_evidence(struct store_act *act, struct store_again *again)
 {
     const struct store_draft *named = &again->verdict.named;
 
     for (size_t i = 0; i < named->about_count; i++) {
         if (named->about[i].relation == ASSAY_REL_CITES) {
-            SYSTEM_ARRAY_ADD(&again->cites, named->about[i].id);
+            const struct assay_id id =
+                store_again_cited(act, again, &named->about[i].id);
+
+            SYSTEM_ARRAY_ADD(&again->cites, id);
         } else if (named->about[i].relation == ASSAY_REL_RESTS_ON &&
                    again->evidence.basis == NULL) {
             again->evidence.basis = &named->about[i].id;
@@ -275,36 +286,64 @@ static void begin_from_current(struct store_act *act,
     assay_buffer_clear(&current.word);
 }
 
-void store_again_read(struct store_act *act, const struct assay_id *verdict,
-                      struct store_again *again)
+static void read_edit(struct store_act *act, struct store_again *again)
 {
-    const struct assay_id id = newest_copy(act, verdict);
     struct store_target from;
 
-    system_arena_init(&again->bodies, BODIES_SIZE);
-    read_versions(act, &id, again);
-    const struct assay_id wording = claim_of(act, &id);
-
-    store_edited_copy_verdict(act, &id, &again->verdict);
-    store_edited_copy_claim(act, &wording, &again->wording);
+    read_versions(act, &again->id, again);
     again->edit.claim = claim_of(act, &again->from);
     if (store_act_find(act, &again->from, 0, &from) &&
         from.item.body != STORE_BODY_HELD) {
         begin_from_current(act, &from.row.record, again);
     }
-    read_evidence(again);
-    again->edit.wording =
-        again->wording.is_there ? &again->wording.fields : NULL;
     again->edit.from_verdict = &again->from;
+    again->edit.restores = true;
+}
+
+static void read_verdict(struct store_act *act, bool is_edit,
+                         struct store_again *again)
+{
+    const struct assay_id wording = claim_of(act, &again->id);
+
+    store_edited_copy_verdict(act, &again->id, &again->verdict);
+    store_edited_copy_claim(act, &wording, &again->wording);
+    again->edit.claim = wording;
+    if (is_edit) {
+        read_edit(act, again);
+    }
     again->edit.verdict = &again->verdict.fields;
     again->edit.evidence = &again->evidence;
     again->edit.note = assay_buffer_bytes(&again->note);
+}
+
+void store_again_read(struct store_act *act, const struct assay_id *id,
+                      struct store_again *again)
+{
+    struct store_stale_draft stale;
+    struct store_target edit;
+
+    system_arena_init(&again->bodies, BODIES_SIZE);
+    again->id = store_again_newest_copy(act, id);
+    if (!store_act_find(act, &again->id, 0, &edit) ||
+        !waits(act, &edit, &stale)) {
+        return;
+    }
+    again->missed = stale.missed;
+    if (edit.row.record.payload.kind == ASSAY_KIND_VERDICT) {
+        read_verdict(act, stale.has_verdict || !edit.item.is_waiting, again);
+    }
+    if (edit.item.is_waiting) {
+        store_again_read_draft(act, &edit, &stale, again);
+    } else {
+        check_bars(act, &again->from, &again->verdict.body);
+        check_bars(act, &again->edit.claim, &again->wording.body);
+    }
+    read_evidence(act, again);
+    again->edit.wording =
+        again->wording.is_there ? &again->wording.fields : NULL;
     again->edit.sources = system_array_items(&again->sources);
     again->edit.source_count =
         again->sources.len / sizeof(*again->edit.sources);
-    again->edit.restores = true;
-    check_bars(act, &again->from, &again->verdict.body);
-    check_bars(act, &again->edit.claim, &again->wording.body);
     (void)store_act_ok(act, assay_buffer_err(&again->note));
     (void)store_act_ok(act, assay_buffer_err(&again->cites));
     (void)store_act_ok(act, assay_buffer_err(&again->sources));
@@ -318,7 +357,8 @@ static bool has_public_wording_aside(struct store_act *act,
     struct store_wordings wordings;
     struct store_target wording;
 
-    return store_act_find(act, &again->wording.id, 0, &wording) &&
+    return again->wording.is_there &&
+           store_act_find(act, &again->wording.id, 0, &wording) &&
            store_item_is_live(&wording.item) && !wording.item.is_waiting &&
            store_act_ok(act, store_wordings_find(store_act_view(act),
                                                  &again->wording.id,
@@ -330,35 +370,47 @@ static bool has_public_wording_aside(struct store_act *act,
 static void discard(struct store_act *act, const struct store_again *again)
 {
     store_act_withdraw(
-        act, &(struct store_withdrawal){.id = again->verdict.id,
+        act, &(struct store_withdrawal){.id = again->id,
                                         .reason = assay_bytes_of(APPLIED),
                                         .reach = STORE_ALONE});
 }
 
+/* The old edit goes first: the new one is not laid over it, and a schedule has
+ * no room for a retraction. */
 void store_again_apply(struct store_act *act, const struct store_again *again)
 {
     const bool has_aside = has_public_wording_aside(act, again);
-    const struct store_outcome before = act->outcome;
+    struct store_stale_draft stale;
     struct store_target edit;
 
-    if (!store_act_find(act, &again->verdict.id, 0, &edit) ||
-        !waits(act, &edit)) {
+    if (!store_act_find(act, &again->id, 0, &edit) ||
+        !waits(act, &edit, &stale)) {
         return;
     }
     const bool may_discard = store_act_may_retract(act, &edit.item);
+    const bool makes_drafts = act->makes_drafts;
+    const bool is_reserved = store_again_is_reserved(act, &edit);
 
+    if (may_discard) {
+        discard(act, again);
+    }
+    const struct store_outcome discarded = act->outcome;
+
+    act->outcome.has_subject = false;
+    act->makes_drafts |= is_reserved;
     store_act_edit_replacing(act, &again->edit,
                              has_aside ? &again->wording.id : NULL);
-    const struct store_outcome outcome = act->outcome;
-
+    act->makes_drafts = makes_drafts;
     if (act->err == ASSAY_E_REFUSED &&
-        outcome.refusal == STORE_REFUSAL_UNCHANGED) {
+        act->outcome.refusal == STORE_REFUSAL_UNCHANGED) {
         act->err = ASSAY_OK;
-        act->outcome = before;
-        discard(act, again);
-    } else if (act->err == ASSAY_OK && may_discard) {
-        discard(act, again);
-        act->outcome = act->err == ASSAY_OK ? outcome : act->outcome;
+        act->outcome = discarded;
+        (void)store_act_need(act, may_discard, STORE_REFUSAL_NOT_THE_AUTHOR,
+                             &again->id);
+    }
+    act->outcome.hints &= ~(unsigned)STORE_HINT_DRAFT_LEFT;
+    if (again->missed == STORE_MISSED_BLACKOUT) {
+        act->outcome.hints |= STORE_HINT_BLACKED_OUT;
     }
 }
 

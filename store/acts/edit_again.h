@@ -1,12 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /*
- * edit_again.h - applies an overtaken edit to the version that readers have now
- * (RECORDS 12.13). It is an ordinary edit: from the version that its author
- * had, to what they made of it. Not installed.
+ * edit_again.h - applies a stale draft or an overtaken edit to the version that
+ * readers have now (RECORDS 12.13 and 12.14). It is an ordinary edit: from the
+ * version that its author had, to what they made of it. Not installed.
  */
 #ifndef ASSAY_STORE_ACTS_EDIT_AGAIN_H
 #define ASSAY_STORE_ACTS_EDIT_AGAIN_H
 
+#include "../desk/stale_draft.h"
 #include "edit.h"
 #include "system/arena.h"
 
@@ -15,6 +16,8 @@ struct store_again {
     /* It has the overtaken edit's cause and note, which the caller may replace.
      * Only an update or a correction brings back a retracted verdict. */
     struct store_edit edit;
+    struct assay_id id; /* A verdict; or a wording or source without one. */
+    enum store_missed missed; /* Nothing, unless it is a draft. */
     struct assay_id from;
     struct store_edited_verdict verdict;
     struct store_edited_claim wording;
@@ -26,7 +29,7 @@ struct store_again {
 };
 
 /* Reads the edit into copies. The act may be one that only reads. */
-void store_again_read(struct store_act *act, const struct assay_id *verdict,
+void store_again_read(struct store_act *act, const struct assay_id *id,
                       struct store_again *again);
 
 /* Makes the edit, and retracts the overtaken one if the member may. If the

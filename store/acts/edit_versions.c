@@ -226,6 +226,30 @@ static void check_undivided(struct store_act *act, const struct assay_id *named,
     }
 }
 
+static void clear_claim(struct store_edited_claim *claim)
+{
+    assay_buffer_clear(&claim->body);
+    claim->is_there = false;
+}
+
+/* A wording that the edit brings takes the place of the one that it leaves. */
+static void begin_from_public(struct store_editing *editing)
+{
+    struct store_edited_claim *claims = editing->claims;
+    const struct assay_id *published = &claims[STORE_PUBLIC].id;
+
+    editing->left_wording = claims[STORE_NEWEST].id;
+    if (editing->set_aside == NULL) {
+        editing->set_aside = &editing->left_wording;
+    }
+    if (assay_id_equal(&claims[STORE_FROM].id, &editing->left_wording)) {
+        clear_claim(&claims[STORE_FROM]);
+        store_edited_copy_claim(editing->act, published, &claims[STORE_FROM]);
+    }
+    clear_claim(&claims[STORE_NEWEST]);
+    store_edited_copy_claim(editing->act, published, &claims[STORE_NEWEST]);
+}
+
 static void read_versions(struct store_editing *editing,
                           const struct assay_id *named)
 {
@@ -235,6 +259,10 @@ static void read_versions(struct store_editing *editing,
     if (store_succession_find(editing->act, &editing->claims[STORE_NEWEST].id,
                               &succession)) {
         check_undivided(editing->act, named, succession.chain);
+        store_editing_leave_drafts(editing, &succession);
+        if (store_editing_leaves_wording(editing, &succession, named)) {
+            begin_from_public(editing);
+        }
         read_verdicts(editing, &succession);
         store_act_hint_at_rest(editing->act, &succession, &editing->draft);
     }
@@ -271,6 +299,7 @@ void store_edit_begin(struct store_act *act, struct store_edit *edit,
     editing->act = act;
     editing->edit = edit;
     read_versions(editing, edit->from_verdict != NULL ? &edit->claim : &named);
+    edit->claim = editing->claims[STORE_FROM].id;
     if (edit->from_verdict == NULL) {
         store_editing_check_named(editing, &named, NULL);
     }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "planner.h"
 
+#include "../desk/stale_draft.h"
 #include "../public/cover.h"
 #include "../publish/edited.h"
 #include "../publish/mark_new_record.h"
@@ -18,8 +19,7 @@ static const enum store_refusal mark_refusals[] = {
 
 static bool can_be_scheduled(enum assay_kind kind)
 {
-    return kind == ASSAY_KIND_VERDICT || kind == ASSAY_KIND_ENDORSE ||
-           kind == ASSAY_KIND_PUBLISH;
+    return kind == ASSAY_KIND_ENDORSE || kind == ASSAY_KIND_PUBLISH;
 }
 
 static bool is_about_same(const struct assay_record *record,
@@ -185,6 +185,12 @@ bool store_act_may_retract(const struct store_act *act,
 bool store_act_is_publishing(const struct store_act *act)
 {
     return act->publishes || act->at_s != 0;
+}
+
+bool store_act_is_stale(struct store_act *act, const struct assay_record *draft)
+{
+    return store_is_stale_draft(store_act_view(act), &act->by.team, draft,
+                                &act->err);
 }
 
 bool store_act_is_covered_alone(struct store_act *act,

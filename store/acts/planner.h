@@ -73,6 +73,10 @@ bool store_act_may_retract(const struct store_act *act,
 
 bool store_act_is_publishing(const struct store_act *act);
 
+/* As store_is_stale_draft, for the member's team. */
+bool store_act_is_stale(struct store_act *act,
+                        const struct assay_record *draft);
+
 /* As store_edited_is_covered_alone, for the team's own room. */
 bool store_act_is_covered_alone(struct store_act *act,
                                 const struct store_item *item);

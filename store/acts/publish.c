@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "publish.h"
 
+#include "../chain/withheld.h"
+#include "../chain/wordings.h"
 #include "../handle.h"
 #include "../public/late_list.h"
 #include "../public/removal.h"
 #include "../publish/release.h"
 #include "../refs.h"
+#include "cancel.h"
 #include "protocol/rules/holding.h"
 #include "protocol/rules/trace.h"
 #include "sources.h"
@@ -56,9 +59,12 @@ static struct assay_id write_publish(struct store_act *act,
 static struct assay_id release_with(struct store_act *act,
                                     const struct assay_id *id, bool is_asked)
 {
-    struct store_release plan = {0};
+    /* A plan is tested again at its hour, when nothing is fresh. */
+    struct store_release plan = {.fresh_lsn =
+                                     act->at_s == 0 ? act->begin_lsn : 0};
     struct assay_id last = {{0}};
 
+    store_act_make_way(act, id);
     if (act->err == ASSAY_OK) {
         act->err = is_asked ? store_release_plan(store_act_view(act), &act->by,
                                                  id, &plan)
@@ -75,28 +81,77 @@ static struct assay_id release_with(struct store_act *act,
 }
 
 /* Adds the team's verdict that waits on a claim. Of several, a person has to
- * choose one. */
+ * choose one. A stale one is added only if there is no other, to be refused. */
 static void add_waiting(struct store_act *act, const struct assay_id *claim,
                         struct assay_buffer *ids)
 {
     struct store_view *view = store_act_view(act);
     struct store_stage stage;
     struct store_row row;
+    struct assay_id stale;
     const size_t len = ids->len;
+    bool has_stale = false;
     uint64_t cursor = 0;
 
     while (store_act_found(act, store_refs_next(view, claim, ASSAY_KIND_VERDICT,
                                                 &cursor, &row)) &&
            store_act_ok(act, store_stage_of(view, &row, &stage))) {
-        if (stage.waits && !stage.is_dropped &&
-            assay_record_is_on(&row.record, claim) &&
-            assay_id_equal(&stage.author->team, &act->by.team)) {
+        if (!stage.waits || stage.is_dropped ||
+            !assay_record_is_on(&row.record, claim) ||
+            !assay_id_equal(&stage.author->team, &act->by.team)) {
+            continue;
+        }
+        if (store_act_is_stale(act, &row.record)) {
+            stale = row.record.id;
+            has_stale = true;
+        } else {
             SYSTEM_ARRAY_ADD(ids, row.record.id);
         }
+    }
+    if (has_stale && ids->len == len) {
+        SYSTEM_ARRAY_ADD(ids, stale);
     }
     (void)store_act_ok(act, assay_buffer_err(ids));
     (void)store_act_need(act, ids->len - len <= sizeof(*claim),
                          STORE_REFUSAL_SEVERAL_VERDICTS, claim);
+}
+
+/* Finds the schedule that has or had a record. */
+static bool find_schedule(struct store_act *act, const struct assay_id *id,
+                          struct store_schedule *schedule_out)
+{
+    struct store_target draft;
+
+    return store_act_find(act, id, 0, &draft) && draft.item.is_waiting &&
+           store_act_found(
+               act, store_schedule_of_draft(store_act_view(act), &act->by.team,
+                                            &draft.row.record, schedule_out));
+}
+
+/* The member's remark, if her sign-off of a verdict is only in a plan. An app
+ * signs no words that it has not sent. */
+static struct assay_bytes planned_note(struct store_act *act,
+                                       const struct assay_id *verdict,
+                                       struct assay_buffer *copy)
+{
+    struct store_schedule schedule;
+    struct assay_record signoff;
+    struct assay_note note;
+
+    if (act->secret == NULL || !find_schedule(act, verdict, &schedule) ||
+        !store_schedule_planned(store_act_view(act), &schedule,
+                                ASSAY_KIND_ENDORSE, &signoff) ||
+        !assay_record_is_on(&signoff, verdict) ||
+        !assay_key_equal(&signoff.key, &act->by.key) ||
+        signoff.body.data == NULL ||
+        assay_note_read(ASSAY_KIND_ENDORSE, signoff.body, &note, NULL) !=
+            ASSAY_OK ||
+        note.text.len == 0) {
+        return ASSAY_BYTES_NONE;
+    }
+    assay_buffer_add(copy, note.text);
+    (void)store_act_ok(act, assay_buffer_err(copy));
+    return assay_buffer_bytes(copy);
 }
 
 static void approve(struct store_act *act, const struct store_item *verdict,
@@ -104,6 +159,7 @@ static void approve(struct store_act *act, const struct store_item *verdict,
 {
     const struct assay_id id = verdict->id;
     struct store_draft approval = store_draft_on(ASSAY_KIND_ENDORSE, &id);
+    struct assay_buffer remark = {0};
 
     (void)store_act_need(act, store_act_is_own(act, verdict),
                          STORE_REFUSAL_OTHER_DESK, &id);
@@ -115,10 +171,15 @@ static void approve(struct store_act *act, const struct store_item *verdict,
     if (act->by.role != ASSAY_ROLE_EDITOR) {
         act->outcome.hints |= STORE_HINT_NO_SIGNOFF;
     }
+    if (note.data == NULL) {
+        note = planned_note(act, &id, &remark);
+    }
+    store_act_make_way(act, &id);
     store_act_put_once(act, &approval, note);
     if (!act->outcome.is_repeat) {
         (void)release_with(act, &id, act->at_s != 0);
     }
+    assay_buffer_clear(&remark);
 }
 
 /* Returns whether the verdict is published now. */
@@ -223,7 +284,7 @@ void store_act_publish_new(struct store_act *act, const struct assay_id *id)
 
     if (store_act_is_publishing(act) && store_act_find(act, id, 0, &target) &&
         assay_holding_is_marked(&target.row.record)) {
-        (void)release_with(act, id, true);
+        (void)release_with(act, &target.item.id, true);
     }
 }
 
@@ -273,6 +334,75 @@ void store_act_approve(struct store_act *act, const struct assay_id *id,
     }
 }
 
+/* A scheduled edit may be on a wording that waits, too. */
+static struct assay_id wording_to_publish(struct store_act *act,
+                                          const struct store_target *named)
+{
+    const struct assay_id id = named->item.id;
+    struct store_wordings wordings;
+    struct store_schedule schedule;
+    struct assay_buffer verdicts = {0};
+
+    if (named->row.record.payload.kind != ASSAY_KIND_CLAIM ||
+        named->item.is_waiting ||
+        !store_act_ok(act, store_wordings_find(store_act_view(act), &id,
+                                               STORE_FOR_DESK, &wordings)) ||
+        !store_is_draft(store_act_view(act), &wordings.current)) {
+        return id;
+    }
+    add_waiting(act, &id, &verdicts);
+    const bool has_own = verdicts.len > 0;
+
+    add_waiting(act, &wordings.current, &verdicts);
+    const bool is_meant =
+        !has_own &&
+        find_schedule(act,
+                      verdicts.len > 0 ? system_array_items(&verdicts)
+                                       : &wordings.current,
+                      &schedule);
+
+    assay_buffer_clear(&verdicts);
+    return is_meant ? wordings.current : id;
+}
+
+/* To move a plan of an earlier release, its verdict has to be a draft first. */
+static void put_planned_verdict(struct store_act *act,
+                                const struct assay_id *claim)
+{
+    struct store_schedule schedule;
+
+    if (act->at_s != 0 && act->secret != NULL &&
+        store_act_found(act, store_schedule_find(store_act_view(act), claim,
+                                                 &act->by, &schedule))) {
+        (void)store_act_ok(
+            act, store_schedule_put_verdict(act->batch, &schedule.id));
+    }
+}
+
+/* Whether a scheduled verdict lacks just the sign-off that its plan has, and
+ * the member can give that anew. */
+static bool moves_signoff(struct store_act *act, const struct assay_id *id,
+                          struct store_target *verdict_out)
+{
+    struct store_approvals approvals;
+    struct store_schedule schedule;
+
+    return act->at_s != 0 && !act->omits_retractions &&
+           act->by.role == ASSAY_ROLE_EDITOR &&
+           find_schedule(act, id, &schedule) &&
+           schedule.state != STORE_SCHEDULE_OVER &&
+           store_schedule_releases(store_act_view(act), &schedule, id) &&
+           store_act_find(act, id, 0, verdict_out) &&
+           verdict_out->row.record.payload.kind == ASSAY_KIND_VERDICT &&
+           store_act_ok(
+               act, store_stage_approvals(store_act_view(act), id,
+                                          verdict_out->item.validity.authority,
+                                          &approvals)) &&
+           approvals.lacking == 1 &&
+           !store_act_is_own_work(act, &verdict_out->item) &&
+           !store_approvals_have(&approvals, &act->by);
+}
+
 void store_act_publish(struct store_act *act, const struct assay_id *id)
 {
     struct assay_buffer verdicts = {0};
@@ -283,10 +413,17 @@ void store_act_publish(struct store_act *act, const struct assay_id *id)
                         STORE_REFUSAL_STAYS_INSIDE, id)) {
         return;
     }
-    add_waiting(act, id, &verdicts);
-    if (act->err == ASSAY_OK) {
-        act->outcome.id = release_with(
-            act, verdicts.len > 0 ? system_array_items(&verdicts) : id, true);
+    const struct assay_id named = wording_to_publish(act, &target);
+
+    put_planned_verdict(act, &named);
+    add_waiting(act, &named, &verdicts);
+    const struct assay_id *draft =
+        verdicts.len > 0 ? system_array_items(&verdicts) : &named;
+
+    if (moves_signoff(act, draft, &target)) {
+        approve(act, &target.item, ASSAY_BYTES_NONE);
+    } else if (act->err == ASSAY_OK) {
+        act->outcome.id = release_with(act, draft, true);
     }
     assay_buffer_clear(&verdicts);
 }

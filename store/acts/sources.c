@@ -207,7 +207,9 @@ struct assay_id store_act_newest_source(struct store_act *act,
            store_act_ok(act, store_item_fill(store_act_view(act), &next.row,
                                              false, &next.item))) {
         if (!assay_record_names(&next.row.record, ASSAY_REL_EDIT_OF, &at) ||
-            !store_act_is_own(act, &next.item) || next.item.is_overtaken) {
+            !store_act_is_own(act, &next.item) || next.item.is_overtaken ||
+            (next.item.is_waiting && !next.item.is_retracted &&
+             store_act_is_stale(act, &next.row.record))) {
             continue;
         }
         if (store_item_is_live(&next.item)) {

@@ -7,6 +7,7 @@
 #include "../fact_check/still_replaces.h"
 #include "../fact_check/verdicts.h"
 #include "../public/removal.h"
+#include "discard.h"
 #include "protocol/kind_row.h"
 #include "protocol/kinds/erased_article.h"
 #include "system/array.h"
@@ -227,6 +228,9 @@ void store_act_withdraw(struct store_act *act,
         if (find_retractable(act, &withdrawal->along.items[i], &other)) {
             SYSTEM_ARRAY_ADD(&parts, other.item.id);
         }
+    }
+    if (parts.len > 0) {
+        store_act_list_edit(act, &withdrawal->id, &parts);
     }
     if (withdrawal->reach == STORE_WITH_VERSIONS && !named.item.is_waiting) {
         list_other_versions(&withdrawing, &named.row.record, &parts, &versions);

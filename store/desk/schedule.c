@@ -1,39 +1,45 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "schedule.h"
 
+#include "../chain/withheld.h"
 #include "../lists.h"
+#include "../log.h"
 #include "../refs.h"
 #include "../teams/restored.h"
-#include "../write/batch.h"
 #include "../write/batch_end.h"
 #include "protocol/record/grant.h"
+#include "protocol/rules/holding.h"
 #include "stage.h"
+#include "stale_draft.h"
 #include "system/array.h"
 
 /* A schedule is on a claim, and a sign-off is two steps away from that. */
 #define CHECK_STEPS_MAX 2
 
-/* Stops the schedule if a record of its plan releases something dropped. */
-static enum assay_err check_released(struct store_view *view,
-                                     const struct assay_payload *payload,
-                                     struct store_schedule *schedule)
+/* Notes whether a planned record, or what it releases, may no longer go out. */
+static enum assay_err check_planned(struct store_view *view,
+                                    const struct assay_id *team,
+                                    const struct assay_record *planned,
+                                    struct store_schedule *schedule)
 {
+    const struct assay_payload *payload = &planned->payload;
     struct store_stage stage;
     struct store_row row;
+    enum assay_err err = ASSAY_OK;
 
-    for (size_t i = 0; i < payload->about_count; i++) {
-        enum assay_err err =
-            payload->about[i].relation == ASSAY_REL_RELEASES
-                ? store_stage_find(view, &payload->about[i].id, &row, &stage)
-                : ASSAY_E_NOT_FOUND;
-
-        if (err == ASSAY_OK && stage.is_dropped) {
-            schedule->state = STORE_SCHEDULE_STOPPED;
-        } else if (err != ASSAY_OK && err != ASSAY_E_NOT_FOUND) {
-            return err;
-        }
+    schedule->is_stale |= store_is_stale_draft(view, team, planned, &err);
+    for (size_t i = 0; err == ASSAY_OK && i < payload->about_count; i++) {
+        err = payload->about[i].relation == ASSAY_REL_RELEASES
+                  ? store_stage_find(view, &payload->about[i].id, &row, &stage)
+                  : ASSAY_E_NOT_FOUND;
+        schedule->is_stale |=
+            err == ASSAY_OK &&
+            (stage.is_dropped ||
+             (stage.waits &&
+              store_is_stale_draft(view, team, &row.record, &err)));
+        err = assay_allow_not_found(err);
     }
-    return ASSAY_OK;
+    return err;
 }
 
 /* Stops the schedule if the last record of its plan would fall. */
@@ -64,32 +70,42 @@ static enum assay_err check_stands(struct store_view *view,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
-static enum assay_err judge_plan(struct store_view *view,
-                                 const struct assay_plan *plan,
-                                 struct store_schedule *schedule)
+/* If the last record is stored, all are. ASSAY_E_NOT_FOUND if it isn't. */
+static enum assay_err find_last(struct store_view *view,
+                                const struct assay_plan *plan)
 {
     struct assay_id last;
     struct store_row row;
-    enum assay_err err =
+    const enum assay_err err =
         assay_record_id(plan->items[plan->count - 1].envelope, &last);
 
-    if (err == ASSAY_OK) {
-        err = store_view_by_id(view, &last, &row);
+    return err == ASSAY_OK ? store_view_by_id(view, &last, &row) : err;
+}
+
+static enum assay_err judge_plan(struct store_view *view,
+                                 const struct store_row *row,
+                                 const struct assay_plan *plan,
+                                 struct store_schedule *schedule)
+{
+    struct assay_record planned;
+    struct store_stage stage;
+    enum assay_err err = store_stage_of(view, row, &stage);
+
+    if (err != ASSAY_OK || stage.is_dropped) {
+        return err;
     }
-    if (err != ASSAY_E_NOT_FOUND) {
-        return err; /* If the last record is stored, all are. */
-    }
-    schedule->state = STORE_SCHEDULE_SET;
-    schedule->at_s = plan->at_s;
-    err = ASSAY_OK;
+    const struct assay_id team = stage.author->team;
+
     for (size_t i = 0; err == ASSAY_OK && i < plan->count; i++) {
         err = assay_record_parse(plan->items[i].envelope, plan->items[i].body,
-                                 &row.record, NULL);
+                                 &planned, NULL);
         if (err == ASSAY_OK) {
-            err = check_released(view, &row.record.payload, schedule);
+            err = check_planned(view, &team, &planned, schedule);
         }
     }
-    return err == ASSAY_OK ? check_stands(view, &row.record, schedule) : err;
+    schedule->state =
+        schedule->is_stale ? STORE_SCHEDULE_STOPPED : STORE_SCHEDULE_SET;
+    return err == ASSAY_OK ? check_stands(view, &planned, schedule) : err;
 }
 
 enum assay_err store_schedule_of(struct store_view *view,
@@ -97,15 +113,15 @@ enum assay_err store_schedule_of(struct store_view *view,
                                  struct store_schedule *schedule_out)
 {
     struct store_schedule schedule = {.id = row->record.id, .lsn = row->lsn};
-    struct store_stage stage = {.is_dropped = true};
     struct assay_plan plan = {.count = 0};
     enum assay_err err = ASSAY_OK;
 
     if (assay_plan_read(&row->record, &plan)) {
-        err = store_stage_of(view, row, &stage);
+        schedule.at_s = plan.at_s;
+        err = find_last(view, &plan);
     }
-    if (err == ASSAY_OK && !stage.is_dropped) {
-        err = judge_plan(view, &plan, &schedule);
+    if (err == ASSAY_E_NOT_FOUND) {
+        err = judge_plan(view, row, &plan, &schedule);
     }
     if (schedule.state == STORE_SCHEDULE_SET &&
         store_restored_suspends(view, &schedule.id)) {
@@ -133,31 +149,163 @@ bool store_schedule_is_restored(struct store_view *view,
            schedule.is_restored;
 }
 
+/* Moves to a team's next schedule on a record, whatever its state. */
+static enum assay_err next_on(struct store_view *view,
+                              const struct assay_id *team,
+                              const struct assay_id *on, struct store_row *row,
+                              struct store_schedule *schedule_out)
+{
+    struct store_log log;
+    uint64_t cursor = row->lsn;
+    enum assay_err err;
+
+    do {
+        err = store_refs_next(view, on, ASSAY_KIND_SCHEDULE, &cursor, row);
+        if (err == ASSAY_OK) {
+            err = store_log_find(view, assay_record_log(&row->record), &log);
+        }
+    } while (err == ASSAY_OK && !assay_id_equal(&log.team, team));
+    return err == ASSAY_OK ? store_schedule_of(view, row, schedule_out) : err;
+}
+
+/* One that is set goes before a stopped one, and that before one that is over.
+ */
+static void keep_weightier(struct store_schedule *kept,
+                           const struct store_schedule *other)
+{
+    static const int weights[] = {[STORE_SCHEDULE_OVER] = 0,
+                                  [STORE_SCHEDULE_STOPPED] = 1,
+                                  [STORE_SCHEDULE_SET] = 2};
+
+    if (weights[other->state] > weights[kept->state] ||
+        (other->state == kept->state && other->lsn > kept->lsn)) {
+        *kept = *other;
+    }
+}
+
 enum assay_err store_schedule_find(struct store_view *view,
                                    const struct assay_id *on,
                                    const struct assay_authority *member,
                                    struct store_schedule *schedule_out)
 {
-    struct store_schedule schedule = {.state = STORE_SCHEDULE_OVER};
-    struct store_stage stage;
-    struct store_row row;
-    uint64_t cursor = 0;
-    enum assay_err err = ASSAY_OK;
+    const struct assay_id team = member->team;
+    struct store_schedule found = {.state = STORE_SCHEDULE_OVER};
+    struct store_schedule schedule;
+    struct store_row row = {.lsn = 0};
+    enum assay_err err;
 
-    while (err == ASSAY_OK && schedule.state == STORE_SCHEDULE_OVER) {
-        err = store_refs_next(view, on, ASSAY_KIND_SCHEDULE, &cursor, &row);
-        if (err == ASSAY_OK) {
-            err = store_stage_of(view, &row, &stage);
-        }
-        if (err == ASSAY_OK && !stage.is_dropped &&
-            assay_id_equal(&stage.author->team, &member->team)) {
-            err = store_schedule_of(view, &row, &schedule);
+    while ((err = next_on(view, &team, on, &row, &schedule)) == ASSAY_OK) {
+        keep_weightier(&found, &schedule);
+    }
+    if (err != ASSAY_E_NOT_FOUND || found.state == STORE_SCHEDULE_OVER) {
+        return err;
+    }
+    *schedule_out = found;
+    return ASSAY_OK;
+}
+
+/* Of an erased plan, only the times tell what it may have had. */
+static enum assay_err look_for_plan(struct store_view *view,
+                                    const struct assay_id *team,
+                                    const struct assay_record *draft,
+                                    struct store_schedule *found)
+{
+    const struct assay_id *on = assay_record_about(draft, ASSAY_REL_ON);
+    struct store_schedule schedule;
+    struct store_row row = {.lsn = 0};
+    enum assay_err err;
+
+    while ((err = next_on(view, team, on != NULL ? on : &draft->id, &row,
+                          &schedule)) == ASSAY_OK) {
+        const bool has_draft =
+            row.is_erased
+                ? row.record.payload.time_s >= draft->payload.time_s
+                : store_schedule_releases(view, &schedule, &draft->id);
+
+        if (has_draft) {
+            keep_weightier(found, &schedule);
         }
     }
-    if (err == ASSAY_OK) {
-        *schedule_out = schedule;
+    return assay_allow_not_found(err);
+}
+
+enum assay_err store_schedule_of_draft(struct store_view *view,
+                                       const struct assay_id *team,
+                                       const struct assay_record *draft,
+                                       struct store_schedule *schedule_out)
+{
+    const struct assay_payload *payload = &draft->payload;
+    struct store_schedule found = {.state = STORE_SCHEDULE_OVER};
+    struct store_row earlier;
+    enum assay_err err = look_for_plan(view, team, draft, &found);
+
+    for (size_t i = 0; err == ASSAY_OK && i < payload->about_count; i++) {
+        const struct assay_about *about = &payload->about[i];
+
+        if ((about->relation == ASSAY_REL_SUPERSEDES ||
+             about->relation == ASSAY_REL_EDITED_FROM) &&
+            store_is_draft(view, &about->id) &&
+            store_view_by_id(view, &about->id, &earlier) == ASSAY_OK) {
+            err = look_for_plan(view, team, &earlier.record, &found);
+        }
     }
-    return err;
+    if (err != ASSAY_OK || found.lsn == 0) {
+        return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
+    }
+    *schedule_out = found;
+    return ASSAY_OK;
+}
+
+static bool find_released(struct store_view *view,
+                          const struct assay_payload *publish,
+                          enum assay_kind kind, struct assay_record *record_out)
+{
+    struct store_row row;
+
+    for (size_t i = 0; i < publish->about_count; i++) {
+        if (publish->about[i].relation == ASSAY_REL_RELEASES &&
+            store_view_by_id(view, &publish->about[i].id, &row) == ASSAY_OK &&
+            row.record.payload.kind == (uint64_t)kind) {
+            *record_out = row.record;
+            return true;
+        }
+    }
+    return false;
+}
+
+bool store_schedule_planned(struct store_view *view,
+                            const struct store_schedule *schedule,
+                            enum assay_kind kind,
+                            struct assay_record *record_out)
+{
+    struct assay_plan plan;
+    struct store_row row;
+
+    if (store_view_by_id(view, &schedule->id, &row) != ASSAY_OK ||
+        !assay_plan_read(&row.record, &plan)) {
+        return false;
+    }
+    for (size_t i = 0; i < plan.count; i++) {
+        if (assay_record_parse(plan.items[i].envelope, plan.items[i].body,
+                               record_out, NULL) == ASSAY_OK &&
+            (record_out->payload.kind == (uint64_t)kind ||
+             find_released(view, &record_out->payload, kind, record_out))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool store_schedule_builds_on(struct store_view *view,
+                              const struct store_schedule *schedule,
+                              const struct assay_id *id)
+{
+    struct assay_record verdict;
+
+    return store_schedule_planned(view, schedule, ASSAY_KIND_VERDICT,
+                                  &verdict) &&
+           (assay_record_names(&verdict, ASSAY_REL_SUPERSEDES, id) ||
+            assay_record_names(&verdict, ASSAY_REL_CITES, id));
 }
 
 bool store_schedule_names(struct store_view *view,
@@ -287,8 +435,10 @@ enum assay_err store_schedule_next(struct store_ledger *ledger,
     return err;
 }
 
+/* Stores a plan's records, or only the verdict with which it begins. */
 static enum assay_err put_plan(struct store_batch *batch,
-                               const struct assay_record *schedule)
+                               const struct assay_record *schedule,
+                               bool only_verdict)
 {
     uint8_t body[ASSAY_RECORD_MAX];
     struct assay_record record = *schedule;
@@ -297,6 +447,9 @@ static enum assay_err put_plan(struct store_batch *batch,
     bool has_new_body = false;
     enum assay_err err = ASSAY_OK;
 
+    if (schedule->body.data == NULL) {
+        return ASSAY_E_NOT_FOUND;
+    }
     /* Rows move while a batch writes. */
     memcpy(body, schedule->body.data, schedule->body.len);
     record.body.data = body;
@@ -306,6 +459,11 @@ static enum assay_err put_plan(struct store_batch *batch,
     for (size_t i = 0; err == ASSAY_OK && i < plan.count; i++) {
         err = assay_record_open(plan.items[i].envelope, plan.items[i].body,
                                 &record, NULL);
+        if (err == ASSAY_OK && only_verdict &&
+            (record.payload.kind != ASSAY_KIND_VERDICT ||
+             !assay_holding_is_marked(&record))) {
+            break;
+        }
         if (err == ASSAY_OK) {
             err = store_batch_put(batch, &record, &lsn, &has_new_body);
         }
@@ -314,9 +472,53 @@ static enum assay_err put_plan(struct store_batch *batch,
     return err;
 }
 
+enum assay_err store_schedule_put_verdict(struct store_batch *batch,
+                                          const struct assay_id *schedule)
+{
+    struct store_row row;
+    enum assay_err err =
+        store_view_by_id(store_batch_view(batch), schedule, &row);
+
+    if (err == ASSAY_OK && row.record.payload.kind == ASSAY_KIND_SCHEDULE) {
+        err = put_plan(batch, &row.record, true);
+    }
+    /* A plan that its log can't take must not keep anybody from cancelling. */
+    if (err == ASSAY_E_AUTH || err == ASSAY_E_PREV || err == ASSAY_E_SEQ ||
+        err == ASSAY_E_FROZEN || err == ASSAY_E_SIGNATURE) {
+        return ASSAY_OK;
+    }
+    return assay_allow_not_found(err);
+}
+
+enum assay_err store_schedule_give_back(struct store_batch *batch,
+                                        uint64_t after_lsn)
+{
+    const struct store_list_query query = {.list = STORE_LIST_KIND,
+                                           .kind = ASSAY_KIND_RETRACT};
+    struct store_row row;
+    enum assay_err err = ASSAY_OK;
+
+    while (err == ASSAY_OK &&
+           (err = store_list_next(store_batch_view(batch), &query, &after_lsn,
+                                  &row)) == ASSAY_OK) {
+        const struct assay_id *on =
+            assay_record_about(&row.record, ASSAY_REL_ON);
+
+        if (on != NULL &&
+            assay_record_about(&row.record, ASSAY_REL_CANCELS) != NULL &&
+            assay_record_about(&row.record, ASSAY_REL_ERASES) == NULL) {
+            const struct assay_id schedule = *on;
+
+            err = store_schedule_put_verdict(batch, &schedule);
+        }
+    }
+    return assay_allow_not_found(err);
+}
+
 /* RECORDS 12.3: "A node that has the plan MUST store all its records in one
  * step once the plan's time has come, unless they would fall, or the schedule
- * or a record that the plan releases is dropped (as defined below)." */
+ * or a record that the plan releases is dropped (as defined below), or stale
+ * (section 12.14)." */
 enum assay_err store_schedule_keep(struct store_ledger *ledger,
                                    const struct assay_id *id, uint64_t now_s)
 {
@@ -335,7 +537,7 @@ enum assay_err store_schedule_keep(struct store_ledger *ledger,
     }
     if (err == ASSAY_OK) {
         err = schedule.state == STORE_SCHEDULE_SET && schedule.at_s <= now_s
-                  ? put_plan(batch, &row.record)
+                  ? put_plan(batch, &row.record, false)
                   : ASSAY_E_NOT_FOUND;
     }
     return store_batch_end(batch, err);

@@ -7,12 +7,13 @@
 #define ASSAY_STORE_DESK_SCHEDULE_H
 
 #include "../view.h"
+#include "../write/batch.h"
 #include "protocol/kinds/plan.h"
 
 enum store_schedule_state {
     STORE_SCHEDULE_OVER, /* Carried out, cancelled, or without a plan. */
     STORE_SCHEDULE_SET,
-    STORE_SCHEDULE_STOPPED /* A part was dropped, or its author's key ended. */
+    STORE_SCHEDULE_STOPPED /* It is stale, or its author's key has ended. */
 };
 
 struct store_schedule {
@@ -23,6 +24,7 @@ struct store_schedule {
     /* It is stopped since it came from a backup or a desk's file: it may have
      * been cancelled after that copy was made. */
     bool is_restored;
+    bool is_stale; /* A draft that it would publish is dropped or stale. */
 };
 
 /* The state of a schedule record. The view's errors; ASSAY_E_NOMEM. */
@@ -36,13 +38,23 @@ enum assay_err store_schedule_of(struct store_view *view,
 bool store_schedule_is_restored(struct store_view *view,
                                 const struct assay_record *record);
 
-/* Finds a schedule on a record that is not over and is by the team of member;
- * ASSAY_E_NOT_FOUND. */
+/* Finds a schedule on a record that is not over and is by the team of member,
+ * one that is set first; ASSAY_E_NOT_FOUND. */
 ASSAY_MUST_CHECK
 enum assay_err store_schedule_find(struct store_view *view,
                                    const struct assay_id *on,
                                    const struct assay_authority *member,
                                    struct store_schedule *schedule_out);
+
+/* Finds the last schedule that was to publish a draft, or a draft from which
+ * that one was made, even if it is cancelled. Such a draft is reserved: it goes
+ * out only if a member asks for just that. at_s is 0 if the plan is erased.
+ * ASSAY_E_NOT_FOUND, the view's errors and ASSAY_E_NOMEM. */
+ASSAY_MUST_CHECK
+enum assay_err store_schedule_of_draft(struct store_view *view,
+                                       const struct assay_id *team,
+                                       const struct assay_record *draft,
+                                       struct store_schedule *schedule_out);
 
 /* Whether a planned record names id with this relation; false on any error. */
 bool store_schedule_names(struct store_view *view,
@@ -67,6 +79,29 @@ ASSAY_MUST_CHECK
 enum assay_err store_schedule_cancelled(struct store_view *view,
                                         const struct store_row *row,
                                         struct store_cancelled *cancelled_out);
+
+/* Finds a record of a kind that a schedule would store or publish. It borrows
+ * from the view. False on any error. */
+bool store_schedule_planned(struct store_view *view,
+                            const struct store_schedule *schedule,
+                            enum assay_kind kind,
+                            struct assay_record *record_out);
+
+/* Whether the verdict of a schedule replaces or cites a record. */
+bool store_schedule_builds_on(struct store_view *view,
+                              const struct store_schedule *schedule,
+                              const struct assay_id *id);
+
+/* Releases before 0.6.0 kept a verdict only in its plan. This stores it, as the
+ * draft that it is. The errors of a batch. */
+ASSAY_MUST_CHECK
+enum assay_err store_schedule_put_verdict(struct store_batch *batch,
+                                          const struct assay_id *schedule);
+
+/* Does so for each schedule that a record after an LSN has cancelled. */
+ASSAY_MUST_CHECK
+enum assay_err store_schedule_give_back(struct store_batch *batch,
+                                        uint64_t after_lsn);
 
 /* Finds the next schedule that is set, after *cursor_lsn (begin with 0);
  * ASSAY_E_NOT_FOUND. */

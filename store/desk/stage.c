@@ -47,9 +47,9 @@ enum assay_err store_stage_of(struct store_view *view,
         err = find_newer(view, &item, &is_replaced);
     }
     if (err == ASSAY_OK) {
-        *stage_out = (struct store_stage){
-            item.validity.authority, item.is_waiting, is_gone || is_replaced,
-            is_replaced, item.is_overtaken};
+        *stage_out =
+            (struct store_stage){item.validity.authority, item.is_waiting,
+                                 is_gone || is_replaced, is_replaced};
     }
     return err;
 }

@@ -10,10 +10,9 @@
 
 struct store_stage {
     const struct assay_authority *author; /* NULL only if it is dropped. */
-    bool waits;        /* Its words are for the desk alone. */
-    bool is_dropped;   /* It fell, or was retracted, erased or replaced. */
-    bool is_replaced;  /* Only the last of these. */
-    bool is_overtaken; /* As in struct store_item. */
+    bool waits;       /* Its words are for the desk alone. */
+    bool is_dropped;  /* It fell, or was retracted, erased or replaced. */
+    bool is_replaced; /* Only the last of these. */
 };
 
 ASSAY_MUST_CHECK

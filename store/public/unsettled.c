@@ -11,8 +11,13 @@
 #include "unsettled.h"
 
 #include "../chain/version.h"
+#include "../chain/withheld.h"
 #include "../chain/wordings.h"
+#include "../desk/stage.h"
 #include "../desk/stale_causes.h"
+#include "../desk/stale_draft.h"
+#include "../desk/unreleased.h"
+#include "../log.h"
 #include "../refs.h"
 #include "../view_memo.h"
 #include "cover.h"
@@ -120,8 +125,10 @@ static bool has_saw(const struct assay_record *record)
 static void add(struct search *search, enum store_unsettled_cause cause,
                 const struct store_row *row, const struct assay_id *other)
 {
-    struct store_unsettled item = {
-        .cause = cause, .id = row->record.id, .lsn = row->lsn};
+    struct store_unsettled item = {.cause = cause,
+                                   .id = row->record.id,
+                                   .kind = row->record.payload.kind,
+                                   .lsn = row->lsn};
     struct store_wordings wordings;
     struct assay_id claim;
 
@@ -161,6 +168,7 @@ static void add_overtaken(struct search *search, const struct store_row *edit)
     struct assay_id from;
 
     if (record->body.data == NULL ||
+        store_is_draft(search->view, &record->id) ||
         !has_state(search, record, STORE_VERSION_OVERTAKEN) ||
         is_named(search, ASSAY_KIND_VERDICT,
                  &(struct assay_about){ASSAY_REL_SUPERSEDES, record->id}) ||
@@ -301,7 +309,7 @@ static void look_at_link(struct search *search, const struct assay_record *link)
         !read_claim(&ends.old, &ends.old_fields)) {
         return;
     }
-    if (is_set_aside(search, &ends)) {
+    if (!ends.next.item.is_waiting && is_set_aside(search, &ends)) {
         add(search, STORE_UNSETTLED_SET_ASIDE, &ends.next.row, NULL);
     } else if (!has_saw(link) && has_named_wrong_speaker(search, &ends)) {
         add(search, STORE_UNSETTLED_SPEAKER, &ends.old.row, NULL);
@@ -388,6 +396,72 @@ static void look_at(struct search *search, uint64_t lsn)
     }
 }
 
+/* A wording or source that came with a verdict is listed as that verdict. */
+static bool has_verdict(struct search *search, const struct assay_id *draft)
+{
+    struct store_row row;
+    uint64_t lsn = 0;
+
+    return is_ok(search, store_refs_next(search->view, draft,
+                                         ASSAY_KIND_VERDICT, &lsn, &row));
+}
+
+static enum store_unsettled_cause
+cause_of(struct search *search, const struct store_stale_draft *stale)
+{
+    struct store_row base;
+    struct assay_id current;
+
+    if (stale->missed == STORE_MISSED_REMOVAL) {
+        return STORE_UNSETTLED_REMOVED;
+    }
+    return stale->has_verdict &&
+                   is_ok(search, store_view_by_id(search->view, &stale->verdict,
+                                                  &base)) &&
+                   !is_ok(search, store_version_current(search->view,
+                                                        &base.record, &current))
+               ? STORE_UNSETTLED_RETRACTED
+               : STORE_UNSETTLED_OVERTAKEN;
+}
+
+static void look_at_draft(struct search *search, uint64_t lsn)
+{
+    struct store_stale_draft stale;
+    struct store_stage stage;
+    struct store_row row;
+    struct assay_id from;
+
+    if (!is_ok(search, store_view_by_lsn(search->view, lsn, &row)) ||
+        row.record.body.data == NULL || !is_own(search, &row.record) ||
+        !is_ok(search, store_stale_draft_of(search->view, search->team,
+                                            &row.record, &stale)) ||
+        stale.missed == STORE_MISSED_NOTHING ||
+        !is_ok(search, store_stage_of(search->view, &row, &stage)) ||
+        !stage.waits || stage.is_dropped ||
+        (row.record.payload.kind != ASSAY_KIND_VERDICT &&
+         has_verdict(search, &row.record.id))) {
+        return;
+    }
+    const bool has_from = is_ok(
+        search, store_unsettled_began_from(search->view, &row.record, &from));
+
+    add(search, cause_of(search, &stale), &row, has_from ? &from : NULL);
+}
+
+static void look_at_drafts(struct search *search)
+{
+    struct assay_buffer drafts = {0};
+
+    is_ok(search, store_unreleased_list(search->view, &drafts));
+    const uint64_t *lsns = system_array_items(&drafts);
+
+    for (size_t i = 0;
+         search->room.err == ASSAY_OK && i < drafts.len / sizeof(*lsns); i++) {
+        look_at_draft(search, lsns[i]);
+    }
+    assay_buffer_clear(&drafts);
+}
+
 static enum assay_err list_team(struct store_view *view,
                                 const struct assay_id *team,
                                 const struct assay_buffer *causes,
@@ -406,6 +480,7 @@ static enum assay_err list_team(struct store_view *view,
          search.room.err == ASSAY_OK && i < causes->len / sizeof(*lsns); i++) {
         look_at(&search, lsns[i]);
     }
+    look_at_drafts(&search);
     while (search.room.err == ASSAY_OK &&
            is_ok(&search, store_takedown_next(view, NULL, &takedown))) {
         if (assay_id_equal(&takedown.team, team)) {
@@ -468,14 +543,39 @@ enum assay_err store_unsettled_list(struct store_view *view,
     return err == ASSAY_OK ? assay_buffer_err(items) : err;
 }
 
+static enum assay_err move_to_base(struct store_view *view,
+                                   struct assay_record *draft)
+{
+    struct store_stale_draft stale = {.has_verdict = false};
+    struct store_log log;
+    struct store_row base;
+    enum assay_err err = store_log_find(view, assay_record_log(draft), &log);
+
+    if (err == ASSAY_OK) {
+        err = store_stale_draft_of(view, &log.team, draft, &stale);
+    }
+    if (err == ASSAY_OK) {
+        err = stale.has_verdict ? store_view_by_id(view, &stale.verdict, &base)
+                                : ASSAY_E_NOT_FOUND;
+    }
+    if (err == ASSAY_OK) {
+        *draft = base.record;
+    }
+    return err;
+}
+
 enum assay_err store_unsettled_began_from(struct store_view *view,
                                           const struct assay_record *edit,
                                           struct assay_id *from_out)
 {
     struct assay_validity *validity = NULL;
     struct assay_record from = *edit;
-    enum assay_err err = store_version_before_overtaken(view, &from);
+    enum assay_err err =
+        store_is_draft(view, &edit->id) ? move_to_base(view, &from) : ASSAY_OK;
 
+    if (err == ASSAY_OK) {
+        err = store_version_before_overtaken(view, &from);
+    }
     if (err == ASSAY_OK) {
         err = store_view_validity(view, &validity);
     }
@@ -491,8 +591,8 @@ enum assay_err store_unsettled_began_from(struct store_view *view,
 const char *store_unsettled_name(enum store_unsettled_cause cause)
 {
     static const char *const names[] = {
-        "overtaken", "after-retraction", "set-aside", "concurrent",
-        "outdated",  "speaker",          "taken-down"};
+        "overtaken",  "after-retraction", "after-removal", "set-aside",
+        "concurrent", "outdated",         "speaker",       "taken-down"};
 
     return names[cause];
 }

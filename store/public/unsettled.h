@@ -11,8 +11,10 @@
 #include "protocol/buffer.h"
 
 enum store_unsettled_cause {
-    STORE_UNSETTLED_OVERTAKEN, /* The last of a row of overtaken edits. */
+    /* The last of a row of overtaken edits, or a stale draft. */
+    STORE_UNSETTLED_OVERTAKEN,
     STORE_UNSETTLED_RETRACTED, /* The same, and no version is current. */
+    STORE_UNSETTLED_REMOVED,   /* A draft whose claim was withdrawn. */
     STORE_UNSETTLED_SET_ASIDE, /* A wording without a verdict. */
     STORE_UNSETTLED_CONCURRENT,
     /* Releases before 0.5.0 gave readers something else: */
@@ -25,6 +27,7 @@ struct store_unsettled {
     enum store_unsettled_cause cause;
     struct assay_id claim; /* The check's current wording. */
     struct assay_id id;    /* The version or wording. */
+    uint64_t kind;
     uint64_t lsn;
     /* The version that an overtaken edit began from, or a second concurrent
      * one; else zeros. */
@@ -45,8 +48,8 @@ enum assay_err store_unsettled_list(struct store_view *view,
                                     size_t team_count,
                                     struct assay_buffer *items);
 
-/* Finds the version that an overtaken edit began from, or its blacked-out copy.
- */
+/* Finds the version that an overtaken or stale edit began from, or its
+ * blacked-out copy. ASSAY_E_NOT_FOUND for a first verdict. */
 ASSAY_MUST_CHECK
 enum assay_err store_unsettled_began_from(struct store_view *view,
                                           const struct assay_record *edit,

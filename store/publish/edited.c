@@ -31,14 +31,32 @@ static const char *minor_source_obstacle(const struct assay_record *next,
     return assay_minor_source_obstacle(&now, &then);
 }
 
-/* A black-out takes its words out of drafts, too. */
+/* Only new reasons and a new headline may follow those that are covered. */
+static bool repeats_words(const struct assay_record *next,
+                          const struct assay_record *old)
+{
+    struct assay_verdict now;
+    struct assay_verdict then;
+
+    if (assay_record_about(next, ASSAY_REL_SAW) == NULL) {
+        return true;
+    }
+    return next->body.data != NULL && old->body.data != NULL &&
+           assay_verdict_read(next->body, &now, NULL) == ASSAY_OK &&
+           assay_verdict_read(old->body, &then, NULL) == ASSAY_OK &&
+           (assay_bytes_equal(now.rationale, then.rationale) ||
+            (then.headline.len > 0 &&
+             assay_bytes_equal(now.headline, then.headline)));
+}
+
+/* What follows a retracted version is stale instead (stale_draft.h). */
 static void compare(struct checking *checking, const struct assay_record *next,
                     const struct store_item *old)
 {
     const struct assay_record *record = &old->row->record;
     struct store_release *plan = checking->plan;
     const bool is_removed =
-        !old->is_blacked_out &&
+        !old->is_retracted && repeats_words(next, record) &&
         (!store_item_is_live(old) ||
          store_edited_is_covered_alone(&checking->room, record));
 
@@ -52,8 +70,12 @@ static void compare(struct checking *checking, const struct assay_record *next,
 }
 
 static enum assay_err check_record(struct checking *checking,
-                                   const struct assay_record *next)
+                                   const struct store_row *draft)
 {
+    const struct assay_record *next = &draft->record;
+    const uint64_t fresh_lsn = checking->plan->fresh_lsn;
+    /* Whoever writes a verdict now knows what is covered. */
+    const bool has_waited = fresh_lsn == 0 || draft->lsn <= fresh_lsn;
     struct store_item old;
     struct store_row row;
     enum assay_err err = ASSAY_OK;
@@ -62,7 +84,9 @@ static enum assay_err check_record(struct checking *checking,
         const struct assay_about *about = &next->payload.about[i];
 
         if (about->relation != ASSAY_REL_EDIT_OF &&
-            about->relation != ASSAY_REL_MINOR_EDIT_OF) {
+            about->relation != ASSAY_REL_MINOR_EDIT_OF &&
+            !(about->relation == ASSAY_REL_SAW && has_waited &&
+              next->payload.kind == ASSAY_KIND_VERDICT)) {
             continue;
         }
         err = store_item_find(checking->room.view, &about->id, &row, &old);
@@ -105,21 +129,29 @@ static bool find_own_verdict(struct store_view *view,
     return false;
 }
 
+bool store_edited_last_verdict(struct store_view *view,
+                               const struct assay_id *draft,
+                               struct store_row *row_out)
+{
+    struct store_row row;
+    uint64_t cursor = 0;
+    bool has_verdict = find_own_verdict(view, draft, row_out);
+
+    while (store_refs_next(view, draft, ASSAY_KIND_VERDICT, &cursor, &row) ==
+           ASSAY_OK) {
+        *row_out = row;
+        has_verdict = true;
+    }
+    return has_verdict;
+}
+
 bool store_edited_is_discarded(struct store_view *view,
                                const struct assay_id *draft)
 {
     struct store_item verdict;
     struct store_row last;
-    struct store_row row;
-    uint64_t cursor = 0;
-    bool has_verdict = find_own_verdict(view, draft, &last);
 
-    while (store_refs_next(view, draft, ASSAY_KIND_VERDICT, &cursor, &row) ==
-           ASSAY_OK) {
-        last = row;
-        has_verdict = true;
-    }
-    return has_verdict &&
+    return store_edited_last_verdict(view, draft, &last) &&
            store_item_fill(view, &last, false, &verdict) == ASSAY_OK &&
            verdict.is_retracted;
 }
@@ -198,7 +230,7 @@ enum assay_err store_edited_check(struct store_view *view,
     for (size_t i = 0; err == ASSAY_OK && i < plan->records.count; i++) {
         err = store_view_by_lsn(view, plan->records.list[i], &row);
         if (err == ASSAY_OK) {
-            err = check_record(&checking, &row.record);
+            err = check_record(&checking, &row);
         }
     }
     err = err == ASSAY_OK ? checking.room.err : err;

@@ -15,8 +15,12 @@
 bool store_edited_is_covered_alone(struct store_visibility *room,
                                    const struct assay_record *record);
 
-/* Whether the last verdict that came with a draft, or names it, was withdrawn.
- */
+/* Finds the last verdict that came with a draft, or names it. */
+bool store_edited_last_verdict(struct store_view *view,
+                               const struct assay_id *draft,
+                               struct store_row *row_out);
+
+/* Whether that verdict was withdrawn. */
 bool store_edited_is_discarded(struct store_view *view,
                                const struct assay_id *draft);
 

@@ -14,6 +14,7 @@ struct named {
     bool has_draft;
     bool has_publish;
     bool replaces_public;
+    bool replaces_ready; /* A draft that needs no sign-off. */
 };
 
 static bool is_part_of_check(enum assay_kind kind)
@@ -102,6 +103,9 @@ static enum assay_err look_at(struct store_view *view,
     named->replaces_public |=
         about->relation == ASSAY_REL_SUPERSEDES && !stage.waits &&
         store_why_withheld(view, &row.record, STORE_IS_RETRACTED) == 0;
+    named->replaces_ready |= about->relation == ASSAY_REL_SUPERSEDES &&
+                             stage.waits && !stage.is_dropped &&
+                             stage.author->signoffs == 0;
     if (!stage.waits && stage.author != NULL &&
         !assay_id_equal(&stage.author->team, team)) {
         name_release(view, &row.record, record);
@@ -151,7 +155,8 @@ enum assay_err store_mark_new_record(struct store_view *view,
                !(author->makes_drafts && is_of_check)) {
         *mark_out =
             is_of_check ? STORE_MARKED_PUBLIC_CHECK : STORE_MARKED_PUBLIC;
-    } else if (named.replaces_public && !author->may_replace) {
+    } else if (named.replaces_public && !named.replaces_ready &&
+               !author->may_replace) {
         *mark_out = STORE_MARKED_REPLACES_PUBLIC;
     } else if (record->about_count == ASSAY_LIST_MAX) {
         *mark_out = STORE_MARKED_NAMES_TOO_MANY;

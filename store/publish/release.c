@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "release.h"
 
+#include "../desk/stale_draft.h"
 #include "bundle.h"
 #include "edited.h"
 #include "protocol/kinds/plan.h"
+#include "protocol/record/earlier.h"
 #include "protocol/rules/holding.h"
 #include "same_verdict.h"
 
@@ -42,6 +44,44 @@ static enum assay_err check_on(struct store_view *view, bool is_verdict,
     return err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
 }
 
+/* Whether an edit of a published verdict has nothing that a schedule keeps. */
+static bool is_other_edit(struct store_view *view,
+                          const struct assay_record *record,
+                          const struct store_release *plan)
+{
+    bool is_other =
+        record->payload.kind == ASSAY_KIND_VERDICT && assay_has_earlier(record);
+    struct store_row row;
+
+    for (size_t i = 0; is_other && i < plan->records.count; i++) {
+        is_other =
+            store_view_by_lsn(view, plan->records.list[i], &row) == ASSAY_OK &&
+            !store_schedule_releases(view, &plan->schedule, &row.record.id);
+    }
+    return is_other;
+}
+
+/* What is scheduled goes out earlier only after a cancellation. */
+static enum assay_err check_schedule(struct store_view *view,
+                                     const struct assay_authority *by,
+                                     const struct assay_record *record,
+                                     struct store_release *plan)
+{
+    struct store_schedule *schedule = &plan->schedule;
+    enum assay_err err = assay_allow_not_found(
+        store_schedule_of_draft(view, &by->team, record, schedule));
+
+    if (err == ASSAY_OK && schedule->state == STORE_SCHEDULE_OVER) {
+        err = store_schedule_find(view, &plan->check, by, schedule);
+        if (err != ASSAY_OK || is_other_edit(view, record, plan)) {
+            *schedule = (struct store_schedule){.state = STORE_SCHEDULE_OVER};
+        }
+    }
+    store_release_refuse_if(plan, schedule->state != STORE_SCHEDULE_OVER,
+                            STORE_REFUSAL_SCHEDULED, record);
+    return assay_allow_not_found(err);
+}
+
 static enum assay_err check_subject(struct store_view *view,
                                     const struct assay_authority *by,
                                     const struct assay_record *record,
@@ -65,11 +105,8 @@ static enum assay_err check_subject(struct store_view *view,
         plan, stage->waits && store_same_verdict_ends_review(view, record),
         STORE_REFUSAL_UNDER_REVIEW, record);
     plan->check = on != NULL ? *on : record->id;
-    enum assay_err err =
-        store_schedule_find(view, &plan->check, by, &plan->schedule);
-    store_release_refuse_if(plan, err == ASSAY_OK, STORE_REFUSAL_SCHEDULED,
-                            record);
-    err = err == ASSAY_E_NOT_FOUND ? ASSAY_OK : err;
+    enum assay_err err = check_schedule(view, by, record, plan);
+
     if (err == ASSAY_OK && is_verdict && !stage->is_dropped) {
         err = store_stage_approvals(view, &record->id, stage->author,
                                     &plan->approvals);
@@ -101,6 +138,49 @@ static void check_whole(struct store_view *view,
     plan->is_incomplete |= lacks_record || lacks_text;
 }
 
+/* A stale part makes the whole edit wait. A discarded draft is only that. */
+static enum assay_err gather(struct store_view *view,
+                             const struct assay_id *team,
+                             const struct assay_record *record,
+                             const struct store_stage *stage,
+                             struct store_release *plan)
+{
+    enum assay_err err =
+        store_lsn_set_init(&plan->records, store_view_last_lsn(view));
+
+    if (err == ASSAY_OK) {
+        err = store_bundle_gather(view, team, record, &plan->records);
+    }
+    if (err == ASSAY_OK && !stage->is_dropped) {
+        err = store_edited_check(
+            view, team,
+            assay_record_about(record, ASSAY_REL_MINOR_EDIT_OF) != NULL, plan);
+    }
+    return err == ASSAY_OK && !stage->is_dropped
+               ? store_release_check_stale(view, team, plan)
+               : err;
+}
+
+enum assay_err store_release_check_stale(struct store_view *view,
+                                         const struct assay_id *team,
+                                         struct store_release *plan)
+{
+    struct store_stale_draft stale = {.missed = STORE_MISSED_NOTHING};
+    struct store_row row;
+    enum assay_err err = store_stale_draft_among(
+        view, team, &plan->records,
+        plan->fresh_lsn != 0 ? plan->fresh_lsn : UINT64_MAX, &row);
+
+    if (err == ASSAY_OK) {
+        err = store_stale_draft_of(view, team, &row.record, &stale);
+        store_release_refuse_if(plan, stale.missed == STORE_MISSED_REMOVAL,
+                                STORE_REFUSAL_CLAIM_REMOVED, &row.record);
+        store_release_refuse_if(plan, true, STORE_REFUSAL_OVERTAKEN,
+                                &row.record);
+    }
+    return assay_allow_not_found(err);
+}
+
 enum assay_err store_release_plan(struct store_view *view,
                                   const struct assay_authority *by,
                                   const struct assay_id *id,
@@ -111,26 +191,11 @@ enum assay_err store_release_plan(struct store_view *view,
     enum assay_err err = store_stage_find(view, id, &row, &stage);
 
     if (err == ASSAY_OK) {
-        err = store_lsn_set_init(&plan->records, store_view_last_lsn(view));
+        err = gather(view, &by->team, &row.record, &stage, plan);
     }
     if (err == ASSAY_OK) {
-        err = store_bundle_gather(view, &by->team, &row.record, &plan->records);
-    }
-    /* Its wording is set aside, which must not pass for the cause. */
-    const bool is_overtaken =
-        err == ASSAY_OK && stage.is_overtaken && !stage.is_dropped;
-
-    if (err == ASSAY_OK && !is_overtaken) {
         err = check_subject(view, by, &row.record, &stage, plan);
     }
-    if (err == ASSAY_OK) {
-        err = store_edited_check(
-            view, &by->team,
-            assay_record_about(&row.record, ASSAY_REL_MINOR_EDIT_OF) != NULL,
-            plan);
-    }
-    store_release_refuse_if(plan, is_overtaken, STORE_REFUSAL_OVERTAKEN,
-                            &row.record);
     for (size_t i = 0; err == ASSAY_OK && i < plan->records.count; i++) {
         err = store_view_by_lsn(view, plan->records.list[i], &row);
         if (err == ASSAY_OK) {
@@ -160,10 +225,16 @@ enum assay_err store_release_after_signoff(struct store_view *view,
         err = store_stage_approvals(view, verdict, stage.author,
                                     &plan->approvals);
     }
-    const bool is_last = plan->approvals.count > 0 &&
-                         plan->approvals.lacking == 0 &&
-                         by->role == ASSAY_ROLE_EDITOR;
-    return is_last ? store_release_plan(view, by, verdict, plan) : err;
+    if (err == ASSAY_OK && plan->approvals.count > 0 &&
+        plan->approvals.lacking == 0 && by->role == ASSAY_ROLE_EDITOR) {
+        return store_release_plan(view, by, verdict, plan);
+    }
+    /* Nobody approves what can't go out. */
+    if (err == ASSAY_OK) {
+        err = gather(view, &by->team, &row.record, &stage, plan);
+    }
+    store_lsn_set_empty(&plan->records);
+    return err;
 }
 
 enum assay_err store_release_next_record(struct store_view *view,

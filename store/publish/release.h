@@ -21,6 +21,12 @@ ASSAY_MUST_CHECK enum assay_err store_release_after_signoff(
     struct store_view *view, const struct assay_authority *by,
     const struct assay_id *verdict, struct store_release *plan);
 
+/* Notes as an obstacle that one of a plan's records is stale (stale_draft.h).
+ */
+ASSAY_MUST_CHECK enum assay_err
+store_release_check_stale(struct store_view *view, const struct assay_id *team,
+                          struct store_release *plan);
+
 /* Fills in what a publish record releases: the plan's records from *next on, as
  * many as fit. Advances *next. */
 ASSAY_MUST_CHECK enum assay_err

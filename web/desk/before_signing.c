@@ -5,10 +5,12 @@
 #include "protocol/rules/holding.h"
 #include "store/chain/picture.h"
 #include "store/desk/last_good.h"
+#include "store/desk/stale_draft.h"
 #include "store/fact_check/parts.h"
 #include "store/fact_check/still_replaces.h"
 #include "store/fact_check/verdicts.h"
 #include "store/public/removal.h"
+#include "store/publish/edited.h"
 #include "store/publish/release.h"
 #include "store/teams/profile.h"
 #include "workflow/import/erasure_marks.h"
@@ -48,6 +50,25 @@ static enum assay_err put_cancels(struct web_desk_call *call,
     return err;
 }
 
+/* Whether an edit need not be laid over a draft (store/acts/edit_left.c). */
+static bool may_be_left(struct web_desk_call *call,
+                        const struct assay_record *draft)
+{
+    const struct assay_id *team = &call->me.team;
+    enum assay_err err = ASSAY_OK;
+    struct store_schedule schedule;
+    struct store_row verdict;
+
+    if (!web_desk_is_ours(call, draft)) {
+        return false;
+    }
+    return store_is_stale_draft(call->view, team, draft, &err) ||
+           store_schedule_of_draft(call->view, team, draft, &schedule) ==
+               ASSAY_OK ||
+           (draft->payload.kind == ASSAY_KIND_CLAIM &&
+            store_edited_last_verdict(call->view, &draft->id, &verdict));
+}
+
 static enum assay_err add_record(struct web_desk_call *call,
                                  const struct assay_id *id, json_t *list)
 {
@@ -69,6 +90,8 @@ static enum assay_err add_record(struct web_desk_call *call,
     }
     json_t *entry = web_entry(call, &row);
     fmt_doc_put_bool(&call->doc, entry, "is_dropped", stage.is_dropped);
+    fmt_doc_put_bool(&call->doc, entry, "may_be_left",
+                     stage.waits && may_be_left(call, &row.record));
     err = assay_holding_release(store_view_logs(call->view), validity,
                                 &row.record, &other);
     fmt_doc_put_id(&call->doc, entry, "released_by", ASSAY_ID_RECORD,

@@ -216,3 +216,11 @@ const struct assay_authority *web_desk_signer(const struct web_desk_call *call,
 
     return store_authority_may_sign(signer) ? signer : NULL;
 }
+
+enum assay_err web_desk_refuse_closed(struct web_desk_call *call)
+{
+    return web_desk_refuse(
+        call, WEB_CLOSED,
+        "The operator has closed your desk. You can still read and download "
+        "everything, and cancel a scheduled publication.");
+}

@@ -83,7 +83,8 @@ struct web_desk_call {
     json_t *in;
     json_t *out;
     struct fmt_doc doc;
-    struct assay_authority me;  /* Zeros without a session. */
+    struct assay_authority me; /* Zeros without a session. */
+    bool is_closed; /* It writes, although the operator has closed the desk. */
     struct web_desk_room own;   /* With a session: the room of its readers, */
     struct store_teams counted; /* and whom it counts besides trusted teams. */
     struct web_caller caller;
@@ -113,6 +114,8 @@ static inline enum assay_err web_desk_refuse(struct web_desk_call *call,
     web_desk_put_problem(call, refusal, detail);
     return ASSAY_E_ACCESS;
 }
+
+enum assay_err web_desk_refuse_closed(struct web_desk_call *call);
 
 /* Begins and ends the view of a call that reads. Ending twice does no harm. */
 enum assay_err web_desk_begin_view(struct web_desk_call *call);

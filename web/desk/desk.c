@@ -145,10 +145,10 @@ static enum assay_err find_desk(struct web_desk_call *call,
 
     if (err == ASSAY_OK && hosting.state == STORE_HOSTING_CLOSED &&
         (route->flags & (WRITES | CHANGES)) != 0) {
-        return web_desk_refuse(
-            call, WEB_CLOSED,
-            "The operator has closed your desk. You can still read and "
-            "download everything.");
+        call->is_closed = true;
+        if (route->answer != web_desk_write) {
+            return web_desk_refuse_closed(call);
+        }
     }
     if (err == ASSAY_OK) {
         err =

@@ -29,6 +29,7 @@ static const struct {
 } kinds[WEB_INBOX_KIND_COUNT] = {
     [WEB_INBOX_FALLEN] = {"fallen", "today", AUTHOR_AND_EDITORS, true},
     [WEB_INBOX_TAKE_DOWN] = {"take-down", "today", EDITORS, true},
+    [WEB_INBOX_WITHDRAWN] = {"withdrawn", "today", AUTHOR_AND_EDITORS, true},
     [WEB_INBOX_CANCELLED] = {"cancelled", "today", EDITORS, true},
     [WEB_INBOX_LATE] = {"late", "today", EDITORS, true},
     [WEB_INBOX_CONCURRENT] = {"concurrent", "today", PUBLISHERS, true},
@@ -61,6 +62,7 @@ static const struct web_inbox_source sources[] = {
     {web_inbox_add_fallen, WEB_INBOX_UNTIL_WRITE},
     {web_inbox_add_drafts, WEB_INBOX_UNTIL_WRITE},
     {web_inbox_add_take_downs, WEB_INBOX_UNTIL_WRITE},
+    {web_inbox_add_withdrawn, WEB_INBOX_UNTIL_WRITE},
     {web_inbox_add_cancelled, WEB_INBOX_UNTIL_WRITE},
     {web_inbox_add_late, WEB_INBOX_MAY_LAG},
     {web_inbox_add_unsettled, WEB_INBOX_MAY_LAG},
@@ -265,6 +267,7 @@ const struct assay_id *web_inbox_done_on(const struct web_inbox_item *item)
     /* These stay closed when their claim gets a new wording. */
     const bool stays_closed =
         item->kind == WEB_INBOX_FALLEN || item->kind == WEB_INBOX_TAKE_DOWN ||
+        item->kind == WEB_INBOX_WITHDRAWN ||
         item->kind == WEB_INBOX_CONCURRENT ||
         item->kind == WEB_INBOX_SET_ASIDE || item->kind == WEB_INBOX_UPGRADED;
 

@@ -29,6 +29,7 @@
 enum web_inbox_kind {
     WEB_INBOX_FALLEN,
     WEB_INBOX_TAKE_DOWN,
+    WEB_INBOX_WITHDRAWN,
     WEB_INBOX_CANCELLED,
     WEB_INBOX_LATE,
     WEB_INBOX_CONCURRENT,
@@ -73,6 +74,7 @@ struct web_inbox_item {
     bool can_take_over; /* What its subject had copied has a new version. */
     bool was_public;    /* Readers had the work that has fallen. */
     bool is_quiet;      /* It causes no notice. */
+    uint64_t at_s;      /* The hour for which a draft was scheduled; or 0. */
     const char *cause;  /* Static; or NULL. */
     /* The grants of a draft's author and of those who have approved it. */
     struct assay_id signers[1 + ASSAY_SIGNOFFS_MAX];

@@ -59,6 +59,9 @@ static json_t *json_of(struct web_desk_call *call,
     fmt_doc_put(doc, object, "claim", web_entry_of(call, &item->claim));
     fmt_doc_put(doc, object, "subject", web_entry_of(call, &item->subject));
     fmt_doc_put(doc, object, "other", web_entry_of(call, &item->other));
+    if (item->at_s != 0) {
+        fmt_doc_put_time(doc, object, "was_scheduled_for", item->at_s);
+    }
     fmt_doc_put_bool(doc, object, "was_public", item->was_public);
     fmt_doc_put(doc, object, "fallen", web_inbox_fallen_records(call, item));
     fmt_doc_put(doc, object, "late", web_inbox_late_records(call, item));

@@ -10,6 +10,7 @@
 #include "protocol/rules/publication.h"
 #include "store/chain/wordings.h"
 #include "store/lists.h"
+#include "store/publish/edited.h"
 #include "store/refs.h"
 
 /* How far back a request to take down is found, among the ledger's notes. */
@@ -42,8 +43,8 @@ static bool is_listed(const struct web_inbox *inbox,
     return false;
 }
 
-/* An edit that is scheduled is stored only at its hour. Until then, the draft
- * that it replaces still waits. */
+/* A release before 0.6.0 stores a scheduled edit only at its hour. Until then,
+ * the draft that it replaces still waits. */
 static bool has_scheduled_edit(struct store_view *view,
                                const struct web_waiting *waiting)
 {
@@ -88,6 +89,10 @@ static bool choose_kind(struct web_desk_call *call,
         if (web_inbox_is_cancelled(call->view, &row->record.id)) {
             return false;
         }
+        if (wording->is_rewording &&
+            store_edited_is_discarded(call->view, &row->record.id)) {
+            return false;
+        }
         /* An author who could have published has asked nobody to. */
         item->is_quiet =
             assay_holding_may_release(waiting->item.validity.authority);
@@ -122,6 +127,7 @@ static void add_draft(void *context, const struct web_waiting *waiting)
     const struct store_row *row = waiting->item.row;
     struct web_inbox_item item = {.order = row->lsn,
                                   .subject = row->record.id,
+                                  .at_s = waiting->earlier_at_s,
                                   .is_import = row->record.payload.kind ==
                                                ASSAY_KIND_IMPORT};
     struct web_wording wording = {.is_stranded = false};

@@ -27,6 +27,8 @@ json_t *web_inbox_fallen_records(struct web_desk_call *call,
  */
 enum assay_err web_inbox_add_cancelled(struct web_desk_call *call,
                                        struct web_inbox *inbox);
+enum assay_err web_inbox_add_withdrawn(struct web_desk_call *call,
+                                       struct web_inbox *inbox);
 
 /* Whether a draft is part of such a check. */
 bool web_inbox_is_cancelled(struct store_view *view,

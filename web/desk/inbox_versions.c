@@ -3,6 +3,7 @@
  * (store/public/unsettled.h); what removals have left (leftovers.h there). */
 #include "inbox_sources.h"
 
+#include "store/desk/schedule.h"
 #include "store/public/leftovers.h"
 #include "store/public/unsettled.h"
 #include "system/array.h"
@@ -31,11 +32,16 @@ static enum assay_err add_item(struct web_desk_call *call,
                                   .is_quiet = store_unsettled_is_news(found),
                                   .cause = store_unsettled_name(found->cause),
                                   .signer_count = 1};
+    struct store_schedule schedule;
     struct store_row row;
     const enum assay_err err = store_view_by_id(call->view, &found->id, &row);
 
     if (err != ASSAY_OK) {
         return assay_allow_not_found(err);
+    }
+    if (store_schedule_of_draft(call->view, &call->me.team, &row.record,
+                                &schedule) == ASSAY_OK) {
+        item.at_s = schedule.at_s;
     }
     item.signers[0] = row.record.payload.auth;
     return web_inbox_add(inbox, &item,

@@ -6,7 +6,10 @@
 #include "protocol/kinds/body.h"
 #include "protocol/rules/holding.h"
 #include "store/chain/basis.h"
+#include "store/chain/withheld.h"
+#include "store/desk/schedule.h"
 #include "store/desk/stage.h"
+#include "store/desk/stale_draft.h"
 #include "store/publish/reach.h"
 #include "store/teams/access_entries.h"
 #include "store/teams/invitation.h"
@@ -36,6 +39,12 @@ static enum assay_err refuse_record(struct web_desk_call *call,
                    rule != NULL ? rule : assay_err_phrase(err));
     return web_desk_refuse(
         call, err == ASSAY_E_LIMIT ? WEB_TOO_LONG : WEB_INVALID, detail);
+}
+
+static enum assay_err refuse_changed(struct web_desk_call *call)
+{
+    return web_desk_refuse(call, WEB_STALE,
+                           "A colleague has changed the check. Read it again.");
 }
 
 static enum assay_err read_posted(struct web_desk_call *call,
@@ -207,9 +216,59 @@ static enum assay_err put(struct web_desk_call *call,
     return err;
 }
 
+/* A closed desk may still cancel what it has scheduled. */
+static bool cancels_schedule(struct web_desk_call *call,
+                             const struct assay_record *record)
+{
+    const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
+    struct store_schedule schedule;
+    struct store_row row;
+
+    return record->payload.kind == ASSAY_KIND_RETRACT && on != NULL &&
+           store_view_by_id(call->view, on, &row) == ASSAY_OK &&
+           row.record.payload.kind == ASSAY_KIND_SCHEDULE &&
+           store_schedule_of(call->view, &row, &schedule) == ASSAY_OK &&
+           schedule.state != STORE_SCHEDULE_OVER;
+}
+
+/* A draft may have become stale since the app got its plan. */
+static bool releases_stale(struct web_desk_call *call,
+                           const struct assay_payload *payload,
+                           uint64_t after_lsn)
+{
+    enum assay_err err = ASSAY_OK;
+    struct store_row row;
+
+    for (size_t i = 0; i < payload->about_count; i++) {
+        const struct assay_id *id = &payload->about[i].id;
+
+        if (payload->about[i].relation == ASSAY_REL_RELEASES &&
+            store_is_draft(call->view, id) &&
+            store_view_by_id(call->view, id, &row) == ASSAY_OK &&
+            row.lsn <= after_lsn &&
+            store_is_stale_draft(call->view, &call->me.team, &row.record,
+                                 &err)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum assay_err take_new(struct web_desk_call *call,
+                               const struct assay_record *record,
+                               uint64_t after_lsn)
+{
+    if (call->is_closed && !cancels_schedule(call, record)) {
+        return web_desk_refuse_closed(call);
+    }
+    return releases_stale(call, &record->payload, after_lsn)
+               ? refuse_changed(call)
+               : web_desk_put_record(call, record);
+}
+
 /* A record that is held was sent again after a lost answer. */
 static enum assay_err take(struct web_desk_call *call, const json_t *pair,
-                           bool is_trial)
+                           bool is_trial, uint64_t after_lsn)
 {
     struct posted posted;
     struct store_row held;
@@ -218,7 +277,7 @@ static enum assay_err take(struct web_desk_call *call, const json_t *pair,
     if (err == ASSAY_OK) {
         err = store_view_by_id(call->view, &posted.record.id, &held);
         if (err == ASSAY_E_NOT_FOUND) {
-            return web_desk_put_record(call, &posted.record);
+            return take_new(call, &posted.record, after_lsn);
         }
     }
     return err;
@@ -262,9 +321,16 @@ static enum assay_err take_all(struct web_desk_call *call,
     enum assay_err err =
         is_trial ? ASSAY_OK : web_desk_spend(call, WEB_COST_RECORD, count);
     for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
-        err = take(call, json_array_get(records, i), is_trial);
+        err = take(call, json_array_get(records, i), is_trial, after_lsn);
     }
-    return err == ASSAY_OK ? web_desk_check_outcome(call, after_lsn) : err;
+    if (err == ASSAY_OK) {
+        err = web_desk_check_outcome(call, after_lsn);
+    }
+    if (err == ASSAY_OK && !is_trial) {
+        err = store_schedule_give_back(call->batch, after_lsn);
+        call->view = store_batch_view(call->batch);
+    }
+    return err;
 }
 
 enum assay_err web_desk_put_record(struct web_desk_call *call,
@@ -289,9 +355,7 @@ enum assay_err web_desk_check_outcome(struct web_desk_call *call,
            (err = store_view_next(call->view, row.lsn, &row)) == ASSAY_OK) {
         for (size_t i = 0; i < payload->about_count; i++) {
             if (is_overtaken(call, payload->kind, &payload->about[i])) {
-                return web_desk_refuse(
-                    call, WEB_STALE,
-                    "A colleague has changed the check. Read it again.");
+                return refuse_changed(call);
             }
         }
     }

@@ -143,26 +143,6 @@ static enum assay_err compare_check(struct web_comparison *comparison,
     return err;
 }
 
-/* An update that is scheduled would follow the retraction of its verdict. */
-static bool loses_verdict(struct web_comparison *comparison,
-                          const struct assay_id *on)
-{
-    const struct assay_id *subject = comparison->request->subject;
-    struct store_view *view = comparison->before.view;
-    struct assay_id claim;
-    struct assay_id page;
-    struct store_row row;
-
-    return subject != NULL &&
-           store_view_by_id(view, subject, &row) == ASSAY_OK &&
-           row.record.payload.kind == ASSAY_KIND_VERDICT &&
-           store_lsn_set_has(&comparison->removed, row.lsn) &&
-           store_removal_claim_of(view, on, &claim) == ASSAY_OK &&
-           store_wordings_public(view, &claim, &page) == ASSAY_OK &&
-           store_view_by_id(view, &page, &row) == ASSAY_OK &&
-           store_lsn_set_has(&comparison->claims, row.lsn);
-}
-
 static enum assay_err compare_schedule(struct web_comparison *comparison,
                                        const struct store_row *row)
 {
@@ -187,8 +167,7 @@ static enum assay_err compare_schedule(struct web_comparison *comparison,
     const bool is_set = after.state == STORE_SCHEDULE_SET;
     const bool is_concerned =
         was_set != is_set ||
-        (is_set && (store_lsn_set_has(&comparison->records, row->lsn) ||
-                    loses_verdict(comparison, on)));
+        (is_set && store_lsn_set_has(&comparison->records, row->lsn));
     json_t *entry =
         is_concerned ? web_effect_entry(comparison, "schedules") : NULL;
     if (entry != NULL) {
@@ -198,6 +177,9 @@ static enum assay_err compare_schedule(struct web_comparison *comparison,
                           comparison->before.view, on);
         fmt_doc_put_time(&comparison->doc, entry, "at", before.at_s);
         fmt_doc_put_bool(&comparison->doc, entry, "goes_out", is_set);
+        fmt_doc_put_bool(&comparison->doc, entry, "needs_cancelling",
+                         after.state == STORE_SCHEDULE_STOPPED &&
+                             after.is_stale);
     }
     return ASSAY_OK;
 }

@@ -7,6 +7,7 @@
 #include "protocol/rules/trace.h"
 #include "store/chain/withheld.h"
 #include "store/desk/imports.h"
+#include "store/desk/stale_draft.h"
 #include "store/desk/unreleased.h"
 #include "store/lists.h"
 #include "store/log.h"
@@ -85,9 +86,16 @@ static enum assay_err find_reason(struct store_view *view,
     const struct assay_authority *author = entry->item.validity.authority;
     const struct assay_record *record = &entry->item.row->record;
     const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
-    enum assay_err err = store_schedule_find(
-        view, on != NULL ? on : &record->id, author, &entry->schedule);
+    struct store_schedule earlier;
+    enum assay_err err =
+        store_schedule_of_draft(view, &author->team, record, &earlier);
 
+    entry->was_scheduled = err == ASSAY_OK;
+    entry->earlier_at_s = entry->was_scheduled ? earlier.at_s : 0;
+    if (assay_allow_not_found(err) == ASSAY_OK) {
+        err = store_schedule_find(view, on != NULL ? on : &record->id, author,
+                                  &entry->schedule);
+    }
     if (err == ASSAY_OK && record->payload.kind != ASSAY_KIND_SCHEDULE &&
         !store_schedule_releases(view, &entry->schedule, &record->id)) {
         entry->schedule.state = STORE_SCHEDULE_OVER; /* It came later. */
@@ -259,8 +267,13 @@ static enum assay_err add(const struct walk *walk, struct store_row *row,
     if (err == ASSAY_OK) {
         err = cover(walk->view, &entry, shown);
     }
-    /* An overtaken edit can't go out, and neither can what would go with it. */
-    if (err == ASSAY_OK && !stage.is_overtaken) {
+    /* A stale draft can't go out, and neither can what would go with it. Its
+     * schedule still has to be cancelled. */
+    const bool is_stale = store_is_stale_draft(walk->view, &stage.author->team,
+                                               &row->record, &err);
+
+    if (err == ASSAY_OK &&
+        (!is_stale || entry.schedule.state != STORE_SCHEDULE_OVER)) {
         walk->visit(walk->context, &entry);
     }
     return err;
@@ -610,5 +623,10 @@ void web_waiting_put(struct fmt_doc *doc, json_t *record,
         fmt_doc_put_time(doc, record, "publish_at", entry->schedule.at_s);
     } else {
         fmt_doc_put_null(doc, record, "publish_at");
+    }
+    if (!is_scheduled && entry->earlier_at_s != 0) {
+        fmt_doc_put_time(doc, record, "was_scheduled_for", entry->earlier_at_s);
+    } else {
+        fmt_doc_put_null(doc, record, "was_scheduled_for");
     }
 }

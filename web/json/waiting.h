@@ -17,6 +17,8 @@ struct web_waiting {
     struct store_item item;
     size_t record_count;
     struct store_schedule schedule;
+    bool was_scheduled;    /* It, or a draft that it was made from, */
+    uint64_t earlier_at_s; /* for this hour; 0 if that is erased. */
     struct store_approvals approvals;
     struct assay_bytes editors[WEB_EDITORS_MAX]; /* Who can still sign off. */
     size_t editor_count;

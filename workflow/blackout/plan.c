@@ -329,16 +329,37 @@ static void list_same_file(const struct step *step)
     }
 }
 
-/* A set hour can't go on without its claim, so it is cancelled. */
+static bool changes_plan(const struct step *step,
+                         const struct store_schedule *schedule)
+{
+    const struct blackout *blackout = step->blackout;
+
+    for (size_t i = 0; i < blackout->part_count; i++) {
+        const struct blackout_part *part = &blackout->parts[i];
+
+        if ((part->is_erased || part->is_copied) &&
+            (store_schedule_releases(step->view, schedule, &part->id) ||
+             store_schedule_builds_on(step->view, schedule, &part->id))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A plan can't go on without its parts, so it is cancelled. A checker who may
+ * not do that can still black out her own drafts, but not their claim. */
 static void decide_schedule(const struct step *step)
 {
     struct store_schedule schedule = {.state = STORE_SCHEDULE_OVER};
+    const bool may_cancel =
+        step->blackout->by.role == ASSAY_ROLE_EDITOR || step->part->is_signers;
 
     blackout_is_ok(step->blackout,
                    store_schedule_of(step->view, step->row, &schedule));
     step->part->is_erased =
         step->part->has_words ||
-        (schedule.state != STORE_SCHEDULE_OVER && names_copied(step));
+        (schedule.state != STORE_SCHEDULE_OVER &&
+         (names_copied(step) || (may_cancel && changes_plan(step, &schedule))));
 }
 
 static void decide(const struct step *step)

@@ -2,6 +2,7 @@
 #include "publish_import.h"
 
 #include "store/desk/imports.h"
+#include "store/publish/release.h"
 #include "store/refs.h"
 #include "system/array.h"
 
@@ -138,6 +139,9 @@ enum assay_err publish_import(struct store_view *view,
     while (has_found(&walk, store_import_step(view, &last.record, &row)) &&
            has_found(&walk, store_stage_of(view, &row, &stage))) {
         look_at(&walk, &row.record, &stage);
+    }
+    if (walk.err == ASSAY_OK) {
+        walk.err = store_release_check_stale(view, &by->team, plan);
     }
     plan->reason =
         plan->is_incomplete ? STORE_REFUSAL_TEXT_MISSING : plan->reason;

@@ -38,6 +38,7 @@ const SCREENS = {
   all: allScreen,
   quote: quoteScreen,
   judge: (session, id) => claimScreen(session, id, true),
+  amend: (session, id) => claimScreen(session, id, true, true),
   claim: claimScreen,
   import: importScreen,
   website: websiteScreen,

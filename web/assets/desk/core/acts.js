@@ -116,7 +116,8 @@ export const publish = async (member, id, { at } = {}) => ({
   ...await act(
     member,
     { act: "publish", id, at: hourOf(at) },
-    { publishes: true, showsPage: true },
+    // To move a schedule, the sign-off in its plan is given anew.
+    { publishes: true, approves: at !== undefined, showsPage: true },
   ),
   id,
 });

@@ -52,7 +52,7 @@ const givenIn = (typed) =>
   Object.entries(typed).flatMap(([name, it]) => (it === undefined ? [] : name));
 
 /** @type {(member: Member, id: string, kind: string) => Promise<Json>} */
-async function entryOfKind({ call }, id, kind) {
+export async function entryOfKind({ call }, id, kind) {
   const entry = await entryOf(call, id);
 
   need(entry.kind === kind, "invalid", `This is not a ${kind}.`);
@@ -188,7 +188,9 @@ export async function editSource(member, id, typed) {
 }
 
 /** @type {(member: Member, edit: Edit) => Promise<Json>} */
-async function changedVerdict(member, { from: id, verdict = {}, cause }) {
+export async function changedVerdict(
+  member, { from: id, verdict = {}, cause },
+) {
   const from =
     id ? recordOf(await entryOfKind(member, id, "verdict")) : undefined;
   const before = from ? fieldsOf(from) : {};
@@ -231,84 +233,4 @@ export const edit = (member, typed) =>
       ...{ claim, verdict, sources, text, showsPage: true },
       publishes: publish || at !== undefined || !holds(batch),
     });
-  });
-
-/**
- * Whether an edit has come of a version, or of one that is now blacked out.
- * @type {(edit: SignedRecord, from: SignedRecord) => boolean}
- */
-const descends = (edit, from) => named(edit, RELATION.supersedes)
-  .some((id) => [from.id, ...named(from, RELATION.editedFrom)].includes(id));
-
-/**
- * The wording that a verdict is on, or its blacked-out copy.
- * @type {(member: Member, verdict: SignedRecord) => Promise<SignedRecord>}
- */
-async function wordingUnder(member, verdict) {
-  const id = formatId("claim", named(verdict, RELATION.on)[0]);
-  const claim = recordOf(await entryOfKind(member, id, "claim"));
-
-  if (claim.body) return claim;
-  return ownParts(await chain(member, id))
-    .map((part) => recordOf(part.claim.record))
-    .find((it) => named(it, RELATION.editedFrom).includes(claim.id)) ?? claim;
-}
-
-/**
- * What the author of an overtaken edit has changed in sources that a colleague
- * has edited, too. The last version comes first.
- * @type {(member: Member, edit: SignedRecord, claim: string) =>
- *   Promise<Change[]>}
- */
-async function overtakenSources(member, edit, claim) {
-  const entries = ownParts(await chain(member, claim))
-    .flatMap((part) => part.sources).map((it) => it.record)
-    .filter((it) => it.state.retraction && recordOf(it).auth === edit.auth)
-    .sort((a, b) => Number(recordOf(b).seq) - Number(recordOf(a).seq));
-  const changes = await Promise.all(entries.map(async (entry) => {
-    const made = recordOf(entry);
-    const by = await entryOf(member.call, entry.state.retraction.by);
-    const [id] = named(recordOf(by), RELATION.on);
-
-    if (!made.body || id === made.id) return [];
-    const from = recordOf(await entryOf(member.call, formatId("source", id)));
-
-    return [{ from, fields: fieldsOf(made) }];
-  }));
-
-  return changes.flat();
-}
-
-/**
- * Lays what an overtaken edit has changed since a version over the current one,
- * and retracts that edit.
- * @param {Member} member
- * @param {{edit: string, from: string, cause: string, what?: Typed,
- *   publish?: boolean}} typed
- * @returns {Promise<Json>}
- */
-export const editAgain = (member, typed) =>
-  write(member, ["editAgain", typed], async (batch) => {
-    const { edit: applies, cause, publish } = typed;
-    const [made, from] = await Promise.all([applies, typed.from].map(
-      async (id) => recordOf(await entryOfKind(member, id, "verdict"))));
-    const [next, old] = await Promise.all(
-      [made, from].map((it) => wordingUnder(member, it)));
-    const own =
-      await changedVerdict(member, { claim: "", from: applies, cause });
-    const text = input.text("what", typed.what);
-    const id = formatId("claim", old.id);
-    const sources = await overtakenSources(member, made, id);
-
-    expect(descends(made, from));
-    return signPlan(
-      batch,
-      { act: "edit-again", id, edit: applies, cause, text, publish },
-      {
-        ...{ applies, text, sources, publishes: publish || !holds(batch) },
-        claim: { from: old, fields: fieldsOf(next.body ? next : old) },
-        // Where a black-out has erased that version, no field may change.
-        verdict: { ...own, from, ...(!from.body && { fields: {} }) },
-      },
-    );
   });

@@ -7,6 +7,7 @@ import { KIND, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { fieldsOf } from "./drafts.js";
 import { expect } from "./error.js";
+import { isBarred, isOfEdit } from "./guard-drafts.js";
 import { CHANGE } from "./guard-fields.js";
 import { hex } from "./input.js";
 import { hasOnly, isEqual } from "./planned.js";
@@ -16,7 +17,7 @@ import { hasOnly, isEqual } from "./planned.js";
 /** @import { Plan } from "./planned.js" */
 
 const { on, saw, stillReplaces, supersedes } = RELATION;
-const APPLIED = "It was applied again to the newer version.";
+export const APPLIED = "It was applied again to the newer version.";
 
 /**
  * Whether a version is one of the overtaken edits that led to another.
@@ -31,7 +32,7 @@ export async function checkApplied(plan, retraction) {
   const [edit] = await plan.find([hex(plan.wish.applies ?? "")]);
   const [old] = await plan.named(retraction, on);
 
-  expect(old.id === edit.id ||
+  expect(old.id === edit.id || await isOfEdit(plan, edit.id, old.id) ||
     (isOfRow(plan, edit, old.id) && old.id !== plan.wish.verdict?.from?.id));
   expect(isEqual(fieldsOf(retraction), { 1: APPLIED }));
   expect(hasOnly(retraction, on, saw, stillReplaces));
@@ -48,7 +49,8 @@ function hasChange(record, { fields, from } = { fields: {} }) {
   return Object.keys({ ...before, ...fields }).map(Number)
     .filter((key) => record.kind !== KIND.verdict || key !== CHANGE)
     .every((key) => [before, now]
-      .some((it) => isEqual({ 1: it[key] }, { 1: fields[key] })));
+      .some((it) => isEqual({ 1: it[key] }, { 1: fields[key] }) ||
+        isBarred(it[key], fields[key])));
 }
 
 /**
@@ -56,11 +58,13 @@ function hasChange(record, { fields, from } = { fields: {} }) {
  * @param {Plan} plan
  */
 export async function checkNothingLost(plan) {
-  if (plan.records.some(({ kind }) => kind === KIND.verdict)) return;
+  if (plan.records.some(({ kind }) =>
+    kind === KIND.verdict || kind === KIND.claim)) return;
   const [wording] = await plan.find([hex((await plan.chain()).current)]);
   const verdicts = plan.own(await plan.openVerdicts());
 
   expect(plan.records.every(({ kind }) => kind === KIND.retract));
   expect(hasChange(wording, plan.wish.claim));
-  expect(verdicts.some((it) => hasChange(it, plan.wish.verdict)));
+  expect(Object.keys(plan.wish.verdict?.fields ?? {}).length === 0 ||
+    verdicts.some((it) => hasChange(it, plan.wish.verdict)));
 }

@@ -12,6 +12,7 @@ import { fieldsOf } from "./drafts.js";
 import { expect, need } from "./error.js";
 import { recordOf } from "./evidence.js";
 import { waits } from "./holding.js";
+import { isBarred } from "./guard-drafts.js";
 import { hex } from "./input.js";
 import { hasOnly, isEqual } from "./planned.js";
 import { endsOf, isLive, ownParts, sameBranch } from "./wordings.js";
@@ -45,17 +46,23 @@ const isSame = (a, b) => isEqual({ 1: a }, { 1: b });
 function checkFields(plan, planned, { fields, from }, newest, settled = []) {
   const before = from && fieldsOf(from);
   const all = Object.assign({}, fields, planned, ...newest.map(fieldsOf));
+  /**
+   * A draft that is applied again gets the bars of a black-out.
+   * @type {(value: unknown, asked: unknown) => boolean}
+   */
+  const isAsAsked = (value, asked) => isSame(value, asked) ||
+    Boolean(plan.wish.applies && isBarred(value, asked));
 
   for (const key of Object.keys(all).map(Number)) {
     if (settled.includes(key)) continue;
-    if (newest.length === 0 || !isSame(before?.[key], fields[key])) {
-      expect(isSame(planned[key], fields[key]));
+    if (newest.length === 0 || !isAsAsked(before?.[key], fields[key])) {
+      expect(isAsAsked(planned[key], fields[key]));
       continue;
     }
     const giver = newest.find((it) => isSame(fieldsOf(it)[key], planned[key]));
 
     expect(giver);
-    if (!isSame(planned[key], fields[key])) checkSeen(plan.member, giver);
+    if (!isAsAsked(planned[key], fields[key])) checkSeen(plan.member, giver);
   }
 }
 
@@ -67,7 +74,8 @@ function checkCaptures(record, places) {
 }
 
 /**
- * The wording that has taken the place of the act's, if one has.
+ * The wording that has taken the place of the act's, if one has. If the edit
+ * may leave that alone, the published one follows.
  * @type {(plan: Plan) => Promise<SignedRecord[]>}
  */
 async function newestWording(plan) {
@@ -76,9 +84,15 @@ async function newestWording(plan) {
   const links = chain.rewordings.map(recordOf).map(endsOf);
   const current = hex(chain.current);
 
-  if (current === plan.id || !plan.isOwn(plan.id)) return [];
-  expect(links.some(([next]) => next === current));
-  return plan.find([current]);
+  if (!plan.isOwn(plan.id)) return [];
+  const [wording] = await plan.find([current]);
+  const published = chain.last_published && plan.mayLeave(current)
+    ? await plan.find([hex(chain.last_published)])
+    : [];
+
+  if (current === plan.id && published.length === 0) return [];
+  expect(current === plan.id || links.some(([next]) => next === current));
+  return [wording, ...published];
 }
 
 /** @type {(plan: Plan) => Promise<Json[]>} The verdicts that it can replace. */
@@ -441,9 +455,10 @@ export async function checkVerdict(plan, verdict) {
   expect(named(verdict, saw).every((id) => old.some((it) => it.id === id)));
   checkDrafter(plan, verdict);
   if (!plan.has(claim)) {
-    const [wording] = isEdit ? await newestWording(plan) : [];
+    const wordings = isEdit ? await newestWording(plan) : [];
+    const wording = wordings.find(({ id }) => id === claim);
 
-    expect(claim === (wording?.id ?? plan.id));
+    expect(wording ?? (wordings.length === 0 && claim === plan.id));
     if (wording) checkSeen(plan.member, wording);
   }
   await checkReplaced(plan, old);

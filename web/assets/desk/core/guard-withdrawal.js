@@ -11,6 +11,7 @@ import { fieldsOf } from "./drafts.js";
 import { expect, ignoring } from "./error.js";
 import { recordOf } from "./evidence.js";
 import { isOfRow } from "./guard-again.js";
+import { isOfEdit } from "./guard-drafts.js";
 import { hex } from "./input.js";
 import { readGrant } from "./member.js";
 import { hasOnly, isEqual } from "./planned.js";
@@ -161,9 +162,13 @@ export async function checkWithdrawn(plan, retraction) {
 export async function checkReach(plan) {
   const { reach, along = [] } = plan.wish.withdraws ?? {};
   const asked = [plan.id, ...along.map(hex)];
-  const more = plan.records.flatMap((retraction) => named(retraction, on))
-    .filter((id) => !asked.includes(id));
+  const more = [];
 
+  for (const id of plan.records.flatMap((it) => named(it, on))) {
+    if (!asked.includes(id) && !await isOfEdit(plan, plan.id, id)) {
+      more.push(id);
+    }
+  }
   if (reach === "versions") {
     for (const it of await plan.find(more)) {
       const isVersion =

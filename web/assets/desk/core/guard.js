@@ -9,7 +9,8 @@ import { named } from "../../verify/payload.js";
 import { checkReleases, checkSeen } from "./bundle.js";
 import { fieldsOf } from "./drafts.js";
 import { expect } from "./error.js";
-import { checkApplied, checkNothingLost } from "./guard-again.js";
+import { APPLIED, checkApplied, checkNothingLost } from "./guard-again.js";
+import { isCancellation } from "./guard-drafts.js";
 import { checkFallen } from "./guard-fallen.js";
 import {
   CAUSES, CHANGE, checkClaim, checkSource, checkVerdict,
@@ -40,7 +41,7 @@ import { endsOf } from "./wordings.js";
  * @property {boolean} [waits] Every record is a draft.
  * @property {string[]} [admits]
  * @property {{reach: string, erase: boolean, along: string[]}} [withdraws]
- * @property {string} [applies] The overtaken edit that it takes the place of.
+ * @property {string} [applies] The stale or overtaken edit that it replaces.
  * @property {{fallen: SignedRecord[], claim?: string}} [again] The fallen work
  *   that it signs again.
  * @property {"down" | "again"} [takes]
@@ -170,7 +171,7 @@ async function checkRetraction(plan, retraction) {
   if (plan.wish.withdraws) return checkWithdrawn(plan, retraction);
   const [old] = await plan.named(retraction, on);
 
-  if (plan.wish.applies && old.kind === KIND.verdict) {
+  if (plan.wish.applies && says(retraction, APPLIED)) {
     return checkApplied(plan, retraction);
   }
   expect(hasOnly(retraction, on));
@@ -232,14 +233,33 @@ async function checkSchedule(plan, id) {
 }
 
 /**
+ * Gives the other records of a plan.
+ * @type {(batch: Batch, whole: Plan) => Promise<SignedRecord[]>}
+ */
+async function checkCancellations(batch, whole) {
+  const rest = [];
+
+  for (const record of whole.records) {
+    if (await isCancellation(whole, record)) {
+      await checkMarks(batch, whole, record);
+    } else {
+      rest.push(record);
+    }
+  }
+  return rest;
+}
+
+/**
  * Throws "node-lies", or "changed" if a plan has words that the member hasn't
  * seen.
  * @param {Batch} batch
- * @param {SignedRecord[]} records
+ * @param {SignedRecord[]} all
  * @param {Wish} wish
  * @param {{id: string, scheduled_on?: string}} outcome
  */
-export async function checkPlan(batch, records, wish, outcome) {
+export async function checkPlan(batch, all, wish, outcome) {
+  const records =
+    await checkCancellations(batch, new Plan(batch.member, all, wish));
   const plan = new Plan(batch.member, records, wish);
   /** @param {number} kind */
   const count = (kind) => records.filter((it) => it.kind === kind).length;

@@ -7,9 +7,8 @@ import { blackingOut } from "./blacking-out.js";
 import * as captures from "./captures.js";
 import { downloadAll, restore } from "./desk-file.js";
 import * as drafts from "./drafts.js";
-import {
-  carryOn, edit, editAgain, editSource, reword, split,
-} from "./editing.js";
+import { editAgain } from "./edit-again.js";
+import { carryOn, edit, editSource, reword, split } from "./editing.js";
 import { need } from "./error.js";
 import { importing } from "./importing.js";
 import { inboxCalls } from "./inbox.js";

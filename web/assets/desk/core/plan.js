@@ -130,6 +130,7 @@ export async function signPlan(batch, request, wish) {
   const isTried = Boolean(rehearsal ?? agreed);
   const plan = await call("plan", {
     ...request, now: now(), imagine: isTried, knows_saw: true, knows_past: true,
+    knows_cancelling: true,
   });
   /** @type {SignedRecord[]} */
   const records = plan.records.map(parsed);
@@ -149,7 +150,7 @@ export async function signPlan(batch, request, wish) {
   }
   const { id } = batch.records[first + main];
   const from = records.findIndex(({ kind }) =>
-    [KIND.verdict, KIND.endorse, KIND.publish].includes(Number(kind)));
+    kind === KIND.endorse || kind === KIND.publish);
 
   if (at === undefined) return outcomeOf(plan, id);
   const on = hex(plan.scheduled_on);

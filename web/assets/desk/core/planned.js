@@ -174,12 +174,34 @@ export class Plan {
       .filter(({ record }) => record.speaker?.team === this.member.me.team);
   }
 
-  /** Those that nothing has replaced or ended. */
+  /**
+   * Whether an edit need not be laid over a draft: it is stale, was scheduled,
+   * or is discarded in this plan.
+   * @param {string} id Of a record that was found.
+   */
+  mayLeave(id) {
+    const isDiscarded = this.records.some((it) =>
+      it.kind === KIND.retract && named(it, RELATION.on).includes(id));
+
+    return this.waits(id) && (isDiscarded || this.entries.get(id).may_be_left);
+  }
+
+  /** Those that nothing has replaced or ended, and that no edit leaves. */
   async openVerdicts() {
-    return (await this.ownVerdicts())
+    const open = (await this.ownVerdicts())
       .filter(({ is_superseded: isOld, version, record: { state } }) =>
         !isOld && state.stands && !state.retraction &&
         version?.state !== "overtaken");
+    const { isEdit, from } = this.wish.verdict ?? {};
+    const taken = this.records.flatMap((it) => named(it, RELATION.supersedes));
+    const drafts = isEdit ? open.filter(({ record }) => waits(record)) : [];
+    const left = (await this.find(drafts.map(({ record }) => hex(record.id))))
+      .filter(({ id }) => id !== from?.id && this.mayLeave(id))
+      .flatMap((it) => [it.id, ...named(it, RELATION.supersedes)])
+      .filter((id) => !taken.includes(id));
+
+    return open.filter(({ record }) =>
+      !waits(record) || !left.includes(hex(record.id)));
   }
 
   /** The desk's links of the check's newest wording. */

@@ -77,12 +77,11 @@ const distinct = (checks) =>
   [...new Map(checks.map((c) => [`${c.before}\n${c.after}`, c])).values()];
 
 /** @param {Json} schedule */
-const scheduleRow = ({ on, at, goes_out }) =>
-  h(
-    "a",
-    { href: `#claim=${on}`, target: "_blank" },
-    t(goes_out ? "effect.kept" : "effect.stopped", { time: when(at) }),
-  );
+function scheduleRow({ on, at, goes_out, needs_cancelling }) {
+  const ended = needs_cancelling ? "effect.not-cancelled" : "effect.stopped";
+  const words = t(goes_out ? "effect.kept" : ended, { time: when(at) });
+  return h("a", { href: `#claim=${on}`, target: "_blank" }, words);
+}
 
 /** @param {Json} effect */
 export const schedulesView = ({ schedules }) =>
@@ -206,6 +205,7 @@ export function publicationView(desk, { effect, page }) {
       h("div", "effect", effect.warnings.map(warningView)),
     effect.stays.some((/** @type {Json} */ it) => it.reason === "speaker") &&
       h("p", "notice", t("publish.speaker")),
+    effect.schedules.length > 0 && h("div", "effect", schedulesView(effect)),
     page ? pageFrame(desk, page) : h("p", "notice", t("publish.no-page")),
     h(
       "div",

@@ -13,7 +13,7 @@ import { editedSources } from "./check.js";
 import { begunSources, sharedDraft } from "./draft.js";
 import { formValues } from "./form-values.js";
 import { sendBackButton } from "./inside.js";
-import { askToPublish, askWithPage } from "./publish.js";
+import { askToPublish, askWithPage, earlierHour } from "./publish.js";
 import { scheduleControls } from "./schedule.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
@@ -77,7 +77,8 @@ export function leadingEntry(check) {
 }
 
 /**
- * A scheduled edit is stored only at its hour, so the draft before it waits.
+ * A release before 0.6.0 stores a scheduled edit only at its hour, so the draft
+ * before it waits.
  * @type {(check: Check, entry: Json) => boolean}
  */
 export function hasScheduledEdit(check, entry) {
@@ -116,7 +117,8 @@ const isLastApproval = ({ signoffs_lacking: lacking, state }) =>
 /** @type {(session: Session, entry: Json) => Promise<boolean>} */
 export const askToApprove = (session, entry) =>
   isLastApproval(entry)
-    ? askToPublish(session, (d, at) => d.approve(entry.id, { at }))
+    ? askToPublish(session, (d, at) => d.approve(entry.id, { at }), undefined,
+      earlierHour(entry))
     : askWithPage(session, "approve", (d) => d.approve(entry.id));
 
 /** @type {(session: Session, check: Check, entry: Json) => unknown} */
@@ -164,8 +166,9 @@ function controlsFor(session, check, entry) {
   if (entry.waits_for === "signoff") {
     return approvalControls(session, check, entry);
   }
-  const publish = () =>
-    askToPublish(session, (d, at) => d.publish(entry.id, { at }));
+  const publish = () => askToPublish(
+    session, (d, at) => d.publish(entry.id, { at }), undefined,
+    earlierHour(entry));
   return [
     session.overview.me.may_publish &&
       button("publish.open", publish, primary("p")),

@@ -33,16 +33,23 @@ const unique = (items) =>
 const isVersionOf = (next, old) =>
   named(recordOf(next.record), RELATION.editOf).includes(hex(old.record.id));
 
+/** @param {Json} entry Whether a waiting record is or was scheduled. */
+export const isReserved = (entry) =>
+  Boolean(entry.schedule ?? entry.was_scheduled_for);
+
 /**
  * Opens a check in its current wording, with what is on the earlier ones.
  * @param {import("../session.js").Session} session
  * @param {string} wording
+ * @param {boolean} leavesDrafts For an edit of the published version, while a
+ *   scheduled one waits.
  */
-export async function loadCheck({ desk, overview }, wording) {
+export async function loadCheck(
+  { desk, overview }, wording, leavesDrafts = false,
+) {
   let chain = await desk.chain(wording);
-  if (chain.current !== chain.claim.record.id) {
-    chain = await desk.chain(chain.current);
-  }
+  const wanted = (leavesDrafts && chain.last_published) || chain.current;
+  if (wanted !== chain.claim.record.id) chain = await desk.chain(wanted);
   /** @type {string} */
   const id = chain.claim.record.id;
   /** @param {Json} item */
@@ -55,14 +62,17 @@ export async function loadCheck({ desk, overview }, wording) {
   /** @type {Json[]} */
   const ours = own.flatMap((evidence) => evidence.verdicts).filter(isOurs);
   /** @type {Json[]} */
-  const waiting = chain.waiting;
+  const waiting = chain.waiting
+    .filter((/** @type {Json} */ it) => !leavesDrafts || !isReserved(it));
   const former = takenOver(chain, isOurs);
   const inherited = former
     .flatMap((evidence) => evidence.sources)
     .filter(({ record }) => !record.state.is_waiting);
   const versions = unique([...own.flatMap((e) => e.sources), ...inherited])
     .filter(isOurs)
-    .filter(isLive);
+    .filter(isLive)
+    .filter(({ record }) => !leavesDrafts || !record.state.is_waiting ||
+      waiting.some((it) => it.id === record.id));
   const sources = versions
     .filter((old) => !versions.some((next) => isVersionOf(next, old)))
     .filter((it) => !isNewSource(it, versions) || !isDiscarded(it, ours))

@@ -212,8 +212,10 @@ function isTimeToWrite({ overview }, check) {
  * @param {Session} session
  * @param {string} id Of any wording of the claim.
  */
-export async function claimScreen(session, id, wantsForm = false) {
-  const live = await watch(() => loadCheck(session, id));
+export async function claimScreen(
+  session, id, wantsForm = false, leavesDrafts = false,
+) {
+  const live = await watch(() => loadCheck(session, id, leavesDrafts));
   const isWriting = isLive(live.data.chain.claim) &&
     (wantsForm || isTimeToWrite(session, live.data));
   const { body, bar } =

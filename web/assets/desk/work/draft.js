@@ -222,16 +222,15 @@ export class Draft {
     return { ...own, ...(newest && valuesIn(data, newest.value)), ...changed };
   }
 
-  /** @param {number} [at] The hour for which this text is being planned. */
-  async send(at) {
+  async send() {
     const { name, typedAt, live: { data } } = this;
     const own = this.read();
     const version = crypto.randomUUID();
     this.pause();
     try {
-      const values = at ? own : await this.overNewest(own);
+      const values = await this.overNewest(own);
       if (differing(values, own).length === 0) this.known.add(version);
-      const draft = { base: baseOf(data), version, values, typedAt, at };
+      const draft = { base: baseOf(data), version, values, typedAt };
       await this.desk.note("draft", data.id,
         { ...draft, wording: data.id, writers: writersOf(data) });
       this.sharedAt = Date.now();

@@ -25,7 +25,9 @@ import {
   borrowedSources, citesOf, claimEditOf, editOf, hasReaders, isReworded,
 } from "./edit-request.js";
 import { claimFields, keepsHeadline } from "./form-values.js";
-import { askToPublish, publishMinorEdit, showPage } from "./publish.js";
+import {
+  askToPublish, earlierHour, publishMinorEdit, showPage,
+} from "./publish.js";
 import { reasonsField } from "./reasons.js";
 import { offerSpeaker } from "./speaker.js";
 import { versionsButton } from "./versions.js";
@@ -138,19 +140,19 @@ function warnOfDiscarded({ ours, published, sources, chain }) {
  * @type {(editing: Editing, edit: Edit) => Promise<Edit | false>}
  */
 async function publish(editing, edit) {
-  const { session, live, draft } = editing;
+  const { session, live: { data: check } } = editing;
+  const earlier = earlierHour(leadingEntry(check));
   let last = edit;
   /** @type {Act} */
-  async function act(acts, at) {
-    // A planned verdict is stored only at its hour. The draft keeps its text.
-    if (at) await draft.send(at);
+  function act(acts, at) {
     last = { ...edit, at, publish: !at };
     return acts.edit(last);
   }
-  const isMinor = sendingKey(editing) === "judge.cause.minor.do";
-  const confirm = isMinor ? publishMinorEdit : askToPublish;
+  const isMinor = sendingKey(editing) === "judge.cause.minor.do" && !earlier;
 
-  return await confirm(session, act, live.data) && last;
+  return await (isMinor
+    ? publishMinorEdit(session, act, check)
+    : askToPublish(session, act, check, earlier)) && last;
 }
 
 /** @type {(editing: Editing, edit: Edit) => Promise<Edit>} */
@@ -259,14 +261,23 @@ function writingStep(editing, submits) {
 }
 
 /**
+ * Whether the form began from the verdict that a schedule has.
+ * @type {(began: Check, entry: Json) => boolean}
+ */
+const editsScheduled = ({ waiting }, { id, kind, schedule }) =>
+  kind === "verdict" &&
+  waiting.some((it) => it.id === id && it.schedule === schedule);
+
+/**
  * Whether somebody has scheduled or withdrawn the check meanwhile. While a
  * stopped schedule waits to be cancelled, its author can write on.
  * @type {(editing: Editing) => boolean}
  */
 const isOvertaken = ({ session, live: { data: now }, base }) =>
   Boolean(newestVerdict(base.check) && !newestVerdict(now)) ||
-  now.waiting.some((it) => it.waits_for === "hour") ||
-  (session.overview.me.may_publish && now.waiting.some((it) => it.schedule)) ||
+  now.waiting.some((it) => it.waits_for === "hour"
+    ? !editsScheduled(base.check, it)
+    : it.schedule && session.overview.me.may_publish && !it.is_restored) ||
   !isLive(now.chain.claim);
 
 /** @type {(check: Check) => Step} */

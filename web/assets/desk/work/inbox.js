@@ -22,7 +22,7 @@ import { reportRow } from "./reports.js";
 import { letOut, takeDown } from "./takedown.js";
 import { concurrentView, overtakenView, setAsideView } from "./unsettled.js";
 import { takeOver } from "./verdicts.js";
-import { withdraw } from "./withdraw.js";
+import { mayWithdraw, withdraw } from "./withdraw.js";
 
 /** @typedef {import("../page/dom.js").Json} Json */
 /** @typedef {import("../session.js").Session} Session */
@@ -192,6 +192,15 @@ const ROWS = {
     fallenView(session, item),
   ],
   "take-down": takeDownRow,
+  withdrawn: (session, item) => [
+    colleagueRow(session, item),
+    h("p", "small", t("inbox.why.withdrawn")),
+    prose(item.other?.body?.reason),
+    session.overview.me.may_publish && mayWithdraw(session, item.subject) &&
+      acts(button("inbox.withdrawn.do", () => withdraw(session, item.subject))),
+  ],
+  stopped: (session, item) =>
+    [colleagueRow(session, item), h("p", "small", t("inbox.why.stopped"))],
   cancelled: (_, item) =>
     [headOf(item), prose(t(`inbox.cancelled.${item.cause}`))],
   late: lateRow,

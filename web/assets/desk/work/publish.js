@@ -26,6 +26,8 @@ import {
  *   Promise<unknown>} Act
  */
 
+const HOUR_S = 3600;
+
 /**
  * An effect doesn't list what the act itself signs, so a form gives its check.
  * @type {(session: Session, act: Act, check?: Check) => Promise<Tried>}
@@ -83,18 +85,75 @@ async function tryLater(desk, act, shown, at) {
   return later;
 }
 
-function timeFields() {
+function hourField() {
   const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+  return [
+    input("hour", "publish.hour", { type: "datetime-local" }),
+    h("p", "small", t("publish.zone", { zone })),
+  ];
+}
+
+function timeFields() {
   const times = worded("publish.time", ["now", "later"]);
   const time = choice("time", "publish.time", times, "in-line");
   time.querySelector("input")?.setAttribute("data-start", "");
-  const hour = input("hour", "publish.hour", { type: "datetime-local" });
-  const hint = h("p", "small", t("publish.zone", { zone }));
-  return [time, h("div", "if-later", hour, hint)];
+  return [time, h("div", "if-later", hourField())];
 }
 
-/** @type {(session: Session, act: Act, check?: Check) => Promise<boolean>} */
-export async function askToPublish(session, act, check) {
+/** @param {number} at Gives it as the value of a field for day and time. */
+function localHour(at) {
+  const date = new Date(at * 1000);
+
+  date.setMinutes(date.getMinutes() - date.getTimezoneOffset());
+  return date.toISOString().slice(0, "YYYY-MM-DDThh:mm".length);
+}
+
+/**
+ * The field has no seconds, so an hour that stays is kept as it was.
+ * @type {(hour: string, earlier?: number) => number}
+ */
+const timeOf = (hour, earlier) => (earlier && hour === localHour(earlier)
+  ? earlier
+  : new Date(hour).getTime() / 1000);
+
+/**
+ * The hour for which a draft is or was scheduled, if that is still to come.
+ * @type {(entry?: Json) => number | undefined}
+ */
+export function earlierHour(entry) {
+  const at = Date.parse(entry?.publish_at ?? entry?.was_scheduled_for);
+
+  return at > Date.now() ? at / 1000 : undefined;
+}
+
+/**
+ * Asks for another hour. The page is shown, since the check may have got
+ * further sources.
+ * @type {(session: Session, act: Act, earlier?: number) => Promise<boolean>}
+ */
+export async function askToMove(session, act, earlier) {
+  const { desk } = session;
+  const tried = earlier ?? Math.ceil(Date.now() / 1000) + HOUR_S;
+  /** @type {Act} */
+  const first = (acts, at = tried) => act(acts, at);
+  const trial = await tryOut(session, first);
+  /** @param {Json} values */
+  async function send({ hour }) {
+    if (!hour) throw problem("date", "hour");
+    const at = timeOf(hour, earlier);
+    return act(desk.agreeing(await tryLater(desk, first, trial, at)), at);
+  }
+  const values = earlier ? { hour: localHour(earlier) } : {};
+  return ask(
+    "reschedule", { send, values }, hourField(), triedView(session, trial));
+}
+
+/**
+ * It proposes the hour that the draft had, if it had one.
+ * @type {(session: Session, act: Act, check?: Check, earlier?: number) =>
+ *   Promise<boolean>}
+ */
+export async function askToPublish(session, act, check, earlier) {
   const { desk } = session;
   const trial = await tryOut(session, act, check);
   const recovery = await recoveryStep(session);
@@ -103,13 +162,15 @@ export async function askToPublish(session, act, check) {
     const { time, hour } = values;
     if (time === "later" && !hour) throw problem("date", "hour");
     await recovery.confirm(values);
-    const at = time === "later" ? new Date(hour).getTime() / 1000 : undefined;
+    const at = time === "later" ? timeOf(hour, earlier) : undefined;
     const agreed = at ? await tryLater(desk, act, trial, at) : trial;
     return act(desk.agreeing(agreed), at);
   }
+  const values =
+    earlier ? { time: "later", hour: localHour(earlier) } : { time: "now" };
   return ask(
     "publish",
-    { send, values: { time: "now" } },
+    { send, values },
     timeFields(),
     recovery.view,
     triedView(session, trial),

@@ -1,17 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // What a member can do about a scheduled publication. Only those who may
-// publish can cancel it. Its author can stop it by withdrawing the verdict.
+// publish can move, edit or cancel it. Its author can stop it by withdrawing
+// the verdict.
 //
 // Stopping returns the author's text to the form. If an editor has edited that
 // text, only an editor can stop the publication.
 import { isLive } from "../core/wordings.js";
-import { FIRST, button, link, primary, textarea } from "../page/controls.js";
+import {
+  FIRST, button, hotkey, link, primary, textarea,
+} from "../page/controls.js";
 import { ask } from "../page/dialog.js";
 import { h } from "../page/dom.js";
 import { t } from "../page/words.js";
 import { startDraft } from "./draft.js";
 import { formValues } from "./form-values.js";
+import { askToMove, earlierHour } from "./publish.js";
 import { mayWithdraw } from "./withdraw.js";
 
 /** @import { Json } from "../page/dom.js" */
@@ -52,7 +56,16 @@ export function scheduleControls(session, check, entry) {
   const { desk, overview: { me } } = session;
   const send = () => desk.retract(entry.schedule, t("unschedule.done"));
   if (me.may_publish) {
-    return button("unschedule", () => ask("unschedule", { send }));
+    const mayMove = entry.kind === "verdict" &&
+      (entry.waits_for === "hour" || entry.is_restored) &&
+      !session.overview.is_closed;
+    const move = () => askToMove(
+      session, (d, at) => d.publish(entry.id, { at }), earlierHour(entry));
+    return [
+      button("unschedule", () => ask("unschedule", { send })),
+      mayMove && button("reschedule.open", move),
+      mayMove && link("approve.revise", `#judge=${check.id}`, hotkey("e")),
+    ];
   }
   if (entry.waits_for === "stopped") {
     return link("check.judge", `#judge=${check.id}`, primary("e"));

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 //
-// The inbox's rows for edits that have crossed (records.md, 12.13): one that is
-// overtaken, a wording that is set aside, and two versions that both count.
+// The inbox's rows for edits that have crossed (records.md, 12.13 and 12.14):
+// one that is stale or overtaken, a wording that is set aside, and two versions
+// that both count.
 import { mayRetract } from "../core/index.js";
+import { isLive } from "../core/wordings.js";
 import {
   button, choice, link, quietButton, textarea, worded,
 } from "../page/controls.js";
@@ -14,7 +16,9 @@ import { authorOf, excerpt } from "../show/finding.js";
 import { changesView, verdictView, wordingChanges } from "../show/verdict.js";
 import { loadCheck, replacedBy, wordingOf } from "./check.js";
 import { formValues } from "./form-values.js";
+import { askToPublish, earlierHour } from "./publish.js";
 
+/** @import { Acts } from "../core/index.js" */
 /** @import { Json } from "../page/dom.js" */
 /** @import { Session } from "../session.js" */
 /** @import { Check } from "./check.js" */
@@ -25,15 +29,17 @@ const CAUSES = ["minor", "new-facts", "error"];
 
 /**
  * Of several overtaken edits in a row, the weightiest gives cause and note.
- * @type {(check: Check, edit: Json) => {cause: string, what: string}}
+ * @type {(check: Check, edit: Json) => {cause?: string, what?: string}}
  */
 function causeOf(check, edit) {
   const [{ cause, what }] = [edit, ...replacedBy(check, edit)]
-    .filter(({ version }) => version?.state === "overtaken")
+    .filter((it) => it === edit || it.version?.state === "overtaken")
     .map((it) => formValues(it))
     .sort((a, b) => CAUSES.indexOf(b.cause) - CAUSES.indexOf(a.cause));
 
-  return { cause: cause || "minor", what };
+  const isOvertaken = edit.version?.state === "overtaken";
+
+  return { cause: cause || (isOvertaken ? "minor" : undefined), what };
 }
 
 /** @type {(check: Check, from: Json, edit: Json) => unknown} */
@@ -46,44 +52,80 @@ function changesOf(check, from, edit) {
   ];
 }
 
-const restoringFields = () => [
-  h("p", "notice", t("again.retracted")),
-  choice("cause", "judge.cause", worded("judge.cause", CAUSES.slice(1))),
+/** @param {boolean} restores A minor edit brings back no verdict. */
+const causeFields = (restores) => [
+  restores && h("p", "notice", t("again.retracted")),
+  choice(
+    "cause", "judge.cause", worded("judge.cause", CAUSES.slice(+restores))),
   textarea("what", "judge.what", { rows: 2 }),
 ];
 
+/** @param {Json} record Of a claim. */
+const wordingView = ({ body: { text, speaker, said: day } = {} }) => [
+  prose(text),
+  byline(speaker && t("check.speaker", { name: speaker }), day),
+];
+
+/**
+ * What is applied, and with which cause. A first verdict has no earlier one.
+ * @type {(check: Check, item: Json) =>
+ *   {view: unknown, cause?: string, what?: string}}
+ */
+function readEdit(check, { subject, other }) {
+  const [edit, from] = [subject, other]
+    .map((it) => check.ours.find(({ record }) => record.id === it?.id));
+
+  if (subject.kind === "claim") return { view: wordingView(subject) };
+  if (!edit || !isLive(edit) || (other && !from)) throw problem("changed");
+  return from
+    ? { view: changesOf(check, from, edit), ...causeOf(check, edit) }
+    : { view: verdictView(edit, []) };
+}
+
 /** @type {(session: Session, item: Json) => Promise<void>} */
-async function applyAgain(session, { claim, subject, other }) {
+async function applyAgain(session, item) {
+  const { claim, subject, other } = item;
   const { me } = session.overview;
   const check = await loadCheck(session, claim.id);
-  const [edit, from] = [subject, other]
-    .map(({ id }) => check.ours.find(({ record }) => record.id === id));
-
-  if (edit?.version?.state !== "overtaken" || !from) throw problem("changed");
-  const restores = check.published.length + check.drafts.length === 0;
-  // A draft stays a draft, and gets its approvals like any other.
+  const { view, ...stated } = readEdit(check, item);
+  const restores =
+    Boolean(other) && check.published.length + check.drafts.length === 0;
+  const needsCause = restores || (!stated.cause && check.published.length > 0);
+  // A draft gets its approvals like any other. An edit that needs none can't be
+  // a draft, so the member sees the page, and says when it goes out.
   const publish = me.may_publish && !me.signoffs && !subject.state.is_waiting;
-  const stated = causeOf(check, edit);
+  const asksForHour = me.may_publish && !me.signoffs && !publish &&
+    (check.published.length > 0 || restores);
   let news = "";
 
-  /** @param {Json} values */
-  async function send(values) {
-    const { cause, what } = restores ? values : stated;
+  /** @type {(acts: Acts, values: Json, how: Json) => Promise<void>} */
+  async function apply(acts, values, how) {
+    const { cause, what } = needsCause ? values : stated;
 
-    if (!cause) throw problem("needs-cause", "cause");
-    const outcome = await session.desk.editAgain(
-      { edit: subject.id, from: other.id, cause, what, publish },
+    if (needsCause && !cause) throw problem("needs-cause", "cause");
+    const outcome = await acts.editAgain(
+      { edit: subject.id, from: other?.id, cause, what, ...how },
     ).catch((/** @type {Json} */ error) => {
       // The usual advice is about a form.
       throw error.code === "conflict" ? problem("again-conflict") : error;
     });
 
     news = outcome.is_published ? "again.published" : "again.waits";
-    if (!outcome.id.startsWith("verdict1")) news = "again.same";
+    if (outcome.id.startsWith("record1")) news = "again.same";
   }
-  const fields = [changesOf(check, from, edit), restores && restoringFields()];
+  /** @type {Json} */
+  let answers = {};
+  /** @param {Json} values */
+  const send = async (values) => (asksForHour
+    ? void (answers = values)
+    : apply(session.desk, values, { publish }));
+  const fields = [view, needsCause && causeFields(restores)];
 
-  if (await ask("again", { send }, fields)) announce(t(news));
+  if (!await ask("again", { send }, fields)) return;
+  if (asksForHour && !await askToPublish(session,
+    (acts, at) => apply(acts, answers, { publish: !at, at }), undefined,
+    earlierHour(item))) return;
+  announce(t(news));
 }
 
 /** @type {(session: Session, edit: Json) => Promise<boolean>} */
@@ -97,8 +139,11 @@ export function overtakenView(session, item) {
 
   return [
     h("p", "small", t(`unsettled.${cause}`)),
+    subject.kind === "source" &&
+      [prose(subject.body?.title), prose(subject.body?.note), editLink(item)],
     acts(
-      button("again.open", () => applyAgain(session, item)),
+      cause !== "after-removal" && subject.kind !== "source" &&
+        button("again.open", () => applyAgain(session, item)),
       mayRetract(session.overview.me, subject) &&
         quietButton("again.discard.open", () => discard(session, subject)),
     ),
@@ -110,16 +155,11 @@ const editLink = ({ claim }) =>
   acts(link("check.correct", `#judge=${claim.id}`));
 
 /** @param {Json} item */
-export function setAsideView(item) {
-  const { text, speaker, said: day } = item.subject.body ?? {};
-
-  return [
-    h("p", "small", t("unsettled.set-aside")),
-    prose(text),
-    byline(speaker && t("check.speaker", { name: speaker }), day),
-    editLink(item),
-  ];
-}
+export const setAsideView = (item) => [
+  h("p", "small", t("unsettled.set-aside")),
+  wordingView(item.subject),
+  editLink(item),
+];
 
 /** @param {Json} entry Of a verdict. */
 const versionView = (entry) => verdictView(

@@ -2,14 +2,14 @@
 //
 // The published verdicts on a check's page: the desk's own, and other desks'.
 import { isLive } from "../core/wordings.js";
-import { button, folded } from "../page/controls.js";
+import { button, folded, link } from "../page/controls.js";
 import { acts, h, said } from "../page/dom.js";
 import { go, refresh } from "../page/stage.js";
 import { day, section, t, when } from "../page/words.js";
 import { requireRecovery } from "../people/recovery.js";
 import { authorOf, deskOf, statement } from "../show/finding.js";
 import { aside, sourceList, verdictView } from "../show/verdict.js";
-import { citedBy, draftsBehind, wordingOf } from "./check.js";
+import { citedBy, draftsBehind, isReserved, wordingOf } from "./check.js";
 import { startDraft } from "./draft.js";
 import { formValues } from "./form-values.js";
 import { requestButton } from "./inside.js";
@@ -128,6 +128,8 @@ function ourRow(session, check, verdict) {
   const tools = acts(
     mayTakeOver(check, verdict) &&
       button("check.take-over", () => takeOver(session, check, record.id)),
+    check.drafts.length > 0 && check.waiting.some(isReserved) &&
+      link("check.correct.published", `#amend=${check.id}`),
     doubtButton(session, record),
     removeButton(session, "verdict.remove", record) ||
       (!check.chain.is_taken_down &&

@@ -15,7 +15,7 @@ import {
   hasScheduledEdit, leadingEntry, undecided, waitingStep,
 } from "./approve.js";
 import { bothVersions } from "./both-versions.js";
-import { citedBy, editedSources, replacedBy, wordingOf } from "./check.js";
+import { citedBy, replacedBy, wordingOf } from "./check.js";
 import { begunSources, sharedDraft } from "./draft.js";
 import { callsItselfMinor, keepsHeadline } from "./form-values.js";
 import { isDiscarded, isNewSource } from "./new-sources.js";
@@ -144,47 +144,28 @@ function content(session, check, entry) {
 }
 
 /**
- * The links of the current wording that are not published yet.
- * @type {(check: Check) => Json[]}
+ * The new sources that go when an edit is discarded. The node adds its other
+ * parts.
+ * @type {(check: Check, entry: Json) => Json[] | undefined}
  */
-const draftLinks = ({ id, chain }) =>
-  chain.rewordings.filter(
-    (/** @type {Json} */ { state, about }) =>
-      state.is_waiting && about[0].id === id,
-  );
+function sourcesOfEdit(check, entry) {
+  const isRated = check.published.length > 0;
 
-/**
- * What goes when an edit is discarded. Otherwise the next one would have it.
- * @type {(check: Check, entry: Json) => Json[]}
- */
-function partsOfEdit(check, entry) {
-  const { record: wording } = check.chain.claim;
-  const isEdit = entry.kind === "verdict" && check.published.length > 0;
-
-  if (entry.is_rewording) {
-    const begun = check.published.length > 0 ? begunSources(check) : [];
-
-    return [...draftLinks(check), ...begun.map(({ record }) => record)];
-  }
-  if (!isEdit) return [];
-  return [
-    ...wording.state.is_waiting ? [wording, ...draftLinks(check)] : [],
-    ...editedSources(check).map(([, { record }]) => record),
-    ...check.sources
-      .filter((it) => isNewSource(it, check.allSources))
-      .filter((it) => isDiscarded(it, check.ours, entry.id))
-      .map(({ record }) => record),
-  ];
+  if (entry.is_rewording) return isRated ? begunSources(check) : [];
+  if (entry.kind !== "verdict" || !isRated) return undefined;
+  return check.sources
+    .filter((it) => isNewSource(it, check.allSources))
+    .filter((it) => isDiscarded(it, check.ours, entry.id));
 }
 
 /** @type {(session: Session, check: Check) => unknown} */
 export function waitingSection(session, check) {
   /** @param {Json} entry */
   function discard(entry) {
-    const along = partsOfEdit(check, entry)
-      .filter((it) => it.id !== entry.id && mayWithdraw(session, it))
-      .map(({ id }) => id);
-    return withdraw(session, entry, along.length > 0 ? { along } : {});
+    const along = sourcesOfEdit(check, entry)
+      ?.filter(({ record }) => mayWithdraw(session, record))
+      .map(({ record }) => record.id);
+    return withdraw(session, entry, along ? { along } : {});
   }
   /** @param {Json} entry The bar has the step of the leading one. */
   function row(entry) {

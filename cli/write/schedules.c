@@ -1,0 +1,142 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "schedules.h"
+
+#include "../report.h"
+#include "confirm.h"
+#include "formats/text/display.h"
+#include "protocol/rules/holding.h"
+#include "store/desk/schedule.h"
+#include "web/item_id.h"
+
+#define ENDINGS                                                                \
+    (STORE_HINT_CANCELLED | STORE_HINT_MOVED | STORE_HINT_NOT_CANCELLED)
+
+static bool find_draft(struct store_act *act, struct store_target *draft_out)
+{
+    return store_item_find(store_act_view(act), &act->outcome.id,
+                           &draft_out->row, &draft_out->item) == ASSAY_OK &&
+           draft_out->item.is_waiting &&
+           (draft_out->row.record.payload.kind == ASSAY_KIND_VERDICT ||
+            draft_out->row.record.payload.kind == ASSAY_KIND_CLAIM);
+}
+
+/* The verdict that an act has approved or published. */
+static bool find_released(struct store_act *act, struct store_row *row_out)
+{
+    struct store_view *view = store_act_view(act);
+    struct store_row last;
+
+    if (store_view_by_id(view, &act->outcome.id, &last) != ASSAY_OK) {
+        return false;
+    }
+    const struct assay_payload *payload = &last.record.payload;
+
+    for (size_t i = 0; i < payload->about_count; i++) {
+        if ((payload->kind == ASSAY_KIND_ENDORSE ||
+             payload->kind == ASSAY_KIND_PUBLISH) &&
+            store_view_by_id(view, &payload->about[i].id, row_out) ==
+                ASSAY_OK &&
+            row_out->record.payload.kind == ASSAY_KIND_VERDICT) {
+            return true;
+        }
+    }
+    *row_out = last;
+    return payload->kind == ASSAY_KIND_VERDICT ||
+           payload->kind == ASSAY_KIND_CLAIM;
+}
+
+uint64_t cli_schedules_earlier_hour(struct store_act *act)
+{
+    struct store_schedule schedule;
+    struct store_row row;
+
+    return act->at_s == 0 && find_released(act, &row) &&
+                   store_schedule_of_draft(store_act_view(act), &act->by.team,
+                                           &row.record,
+                                           &schedule) == ASSAY_OK &&
+                   schedule.at_s > act->now_s
+               ? schedule.at_s
+               : 0;
+}
+
+bool cli_schedules_may_schedule(struct store_act *act)
+{
+    struct store_target draft;
+
+    return find_draft(act, &draft) && assay_holding_may_release(&act->by) &&
+           (act->by.signoffs == 0 ||
+            draft.row.record.payload.kind == ASSAY_KIND_CLAIM);
+}
+
+enum cli_exit cli_schedules_offer(struct cli_context *context, uint64_t at_s)
+{
+    char question[sizeof("Schedule the new version for , too") + FMT_TIME_MAX];
+    char when[FMT_TIME_MAX];
+    bool is_yes = false;
+
+    fmt_time_words(at_s, when);
+    (void)snprintf(question, sizeof(question),
+                   "Schedule the new version for %s, too", when);
+    const enum cli_exit code = cli_confirm_choose(question, &is_yes);
+
+    context->publishing.is_asked |= is_yes;
+    context->publishing.at_s = is_yes ? at_s : 0;
+    return code;
+}
+
+void cli_schedules_warn(uint64_t at_s)
+{
+    char when[FMT_TIME_MAX];
+
+    (void)fmt_time_rfc3339(at_s, when);
+    cli_note("Warning: this publishes now what was scheduled for later. To "
+             "keep that hour, add: --at %s",
+             when);
+}
+
+void cli_schedules_note(struct cli_context *context, struct store_act *act)
+{
+    struct cli_publishing *publishing = &context->publishing;
+    struct store_target draft;
+    char id[ASSAY_ID_TEXT_MAX];
+
+    if ((act->outcome.hints & ENDINGS) == 0) {
+        return;
+    }
+    publishing->hints = act->outcome.hints & ENDINGS;
+    publishing->ended = act->outcome.ended;
+    publishing->ended_s = act->outcome.ended_s;
+    if (cli_schedules_earlier_hour(act) != 0 && find_draft(act, &draft)) {
+        web_item_id(&draft.item, 0, id);
+        (void)snprintf(publishing->again, sizeof(publishing->again), "%s %s",
+                       cli_schedules_may_schedule(act) ? "publish" : "endorse",
+                       id);
+    }
+}
+
+void cli_schedules_tell(const struct cli_publishing *publishing)
+{
+    char id[ASSAY_ID_TEXT_MAX];
+    char when[FMT_TIME_MAX];
+
+    fmt_time_words(publishing->ended_s, when);
+    fmt_id_short(ASSAY_ID_RECORD, publishing->ended.hash, 0, id);
+    if ((publishing->hints & STORE_HINT_NOT_CANCELLED) != 0) {
+        cli_note("Warning: the earlier version may still go out at %s, from a "
+                 "computer that has not synced. You can't cancel that. Ask an "
+                 "editor, who finds it in the inbox, to run: assay retract %s",
+                 when, id);
+    } else if (publishing->hints != 0 && publishing->at_s != 0) {
+        cli_note("This replaces the schedule for %s.", when);
+    } else if (publishing->hints != 0) {
+        cli_note("The publication that was scheduled for %s is cancelled.",
+                 when);
+    }
+    if (publishing->again[0] != '\0') {
+        (void)fmt_time_rfc3339(publishing->ended_s, when);
+        cli_note("To schedule the new version for the same hour%s: assay %s "
+                 "--at %s",
+                 publishing->again[0] == 'e' ? ", an editor runs" : "",
+                 publishing->again, when);
+    }
+}

@@ -1,0 +1,172 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "cancel.h"
+
+#include "../chain/wordings.h"
+#include "../desk/schedule.h"
+#include "../handle.h"
+#include "../lists.h"
+#include "../public/cover.h"
+#include "../public/removal.h"
+#include "../refs.h"
+
+#define STALE "The check has changed since it was scheduled."
+#define MOVED "The check was scheduled anew."
+
+static bool find_own(struct store_act *act, struct store_target *target,
+                     struct store_schedule *schedule_out)
+{
+    struct store_view *view = store_act_view(act);
+
+    return store_act_ok(act,
+                        store_schedule_of(view, &target->row, schedule_out)) &&
+           schedule_out->state != STORE_SCHEDULE_OVER &&
+           store_act_ok(act, store_item_fill(view, &target->row, false,
+                                             &target->item)) &&
+           store_act_is_own(act, &target->item);
+}
+
+static void cancel(struct store_act *act, const struct store_target *target,
+                   const struct store_schedule *schedule, enum store_hint hint)
+{
+    struct store_draft retraction =
+        store_draft_on(ASSAY_KIND_RETRACT, &schedule->id);
+
+    act->outcome.ended = schedule->id;
+    act->outcome.ended_s = schedule->at_s;
+    if (act->omits_retractions || !store_act_may_retract(act, &target->item)) {
+        act->outcome.hints |= STORE_HINT_NOT_CANCELLED;
+        return;
+    }
+    act->outcome.hints |= (unsigned)hint;
+    (void)store_act_put_note(
+        act, &retraction,
+        assay_bytes_of(hint == STORE_HINT_MOVED ? MOVED : STALE));
+}
+
+static bool is_down(struct store_view *view, const struct assay_id *team,
+                    const struct assay_id *id)
+{
+    return store_cover_of(view, team, id).is_taken_down;
+}
+
+/* Whether the batch takes down the claim that a schedule is on, or a record
+ * that its plan's verdict replaces or cites. */
+static bool takes_down(struct store_act *act, struct store_view *before,
+                       const struct store_target *target,
+                       const struct store_schedule *schedule)
+{
+    const struct store_list_query query = {.list = STORE_LIST_KIND,
+                                           .kind = ASSAY_KIND_TAKEDOWN};
+    const struct assay_id *on =
+        assay_record_about(&target->row.record, ASSAY_REL_ON);
+    struct store_view *view = store_act_view(act);
+    const struct assay_id *team = &act->by.team;
+    uint64_t lsn = store_view_last_lsn(before);
+    struct assay_id wording;
+    struct store_row row;
+    bool is_found = false;
+
+    while (on != NULL && !is_found &&
+           store_act_found(act, store_list_next(view, &query, &lsn, &row))) {
+        const struct assay_id *down =
+            assay_record_about(&row.record, ASSAY_REL_ON);
+
+        is_found =
+            (down != NULL && store_schedule_builds_on(view, schedule, down)) ||
+            (store_act_found(act, store_wordings_public(view, on, &wording)) &&
+             is_down(view, team, &wording) && !is_down(before, team, &wording));
+    }
+    return is_found;
+}
+
+static bool is_ended(struct store_act *act, const struct store_target *target,
+                     const struct store_schedule *schedule)
+{
+    struct store_ledger *ledger = store_view_ledger(store_act_view(act));
+    struct store_view *before = NULL;
+    struct store_schedule then;
+    struct store_row row;
+    const bool has_ended =
+        store_act_ok(act, store_view_begin(ledger, STORE_NOW, &before)) &&
+        store_act_found(act, store_view_by_id(before, &schedule->id, &row)) &&
+        store_act_ok(act, store_schedule_of(before, &row, &then)) &&
+        ((schedule->is_stale && !then.is_stale) ||
+         takes_down(act, before, target, schedule));
+
+    store_view_end(before);
+    return has_ended;
+}
+
+void store_act_cancel_stale(struct store_act *act)
+{
+    const struct store_list_query query = {.list = STORE_LIST_KIND,
+                                           .kind = ASSAY_KIND_SCHEDULE};
+    struct store_schedule schedule;
+    struct store_target target;
+    uint64_t lsn = 0;
+
+    while (act->err == ASSAY_OK && act->schedule_lsn == 0 &&
+           store_act_found(act, store_list_next(store_act_view(act), &query,
+                                                &lsn, &target.row))) {
+        if (find_own(act, &target, &schedule) &&
+            is_ended(act, &target, &schedule)) {
+            cancel(act, &target, &schedule, STORE_HINT_CANCELLED);
+        }
+    }
+}
+
+static void cancel_on(struct store_act *act, const struct assay_id *on)
+{
+    struct store_schedule schedule;
+    struct store_target target;
+    uint64_t lsn = 0;
+
+    while (store_act_found(act, store_refs_next(store_act_view(act), on,
+                                                ASSAY_KIND_SCHEDULE, &lsn,
+                                                &target.row))) {
+        if (find_own(act, &target, &schedule)) {
+            cancel(act, &target, &schedule, STORE_HINT_MOVED);
+        }
+    }
+}
+
+/* A further source doesn't take the place of its check's verdict. */
+static void cancel_earlier(struct store_act *act, const struct assay_id *id)
+{
+    struct store_wordings wordings;
+    struct store_schedule own;
+    struct store_target target;
+    struct assay_id claim;
+
+    if (!store_act_find(act, id, 0, &target)) {
+        return;
+    }
+    if (target.row.record.payload.kind == ASSAY_KIND_VERDICT) {
+        if (store_act_found(
+                act, store_removal_claim_of(store_act_view(act), id, &claim)) &&
+            store_act_found(act,
+                            store_wordings_find(store_act_view(act), &claim,
+                                                STORE_FOR_DESK, &wordings))) {
+            for (size_t i = 0; i < wordings.all.count; i++) {
+                cancel_on(act, &wordings.all.claims[i].id);
+            }
+        }
+    } else if (store_act_found(act, store_schedule_of_draft(
+                                        store_act_view(act), &act->by.team,
+                                        &target.row.record, &own)) &&
+               !store_schedule_planned(store_act_view(act), &own,
+                                       ASSAY_KIND_VERDICT,
+                                       &target.row.record) &&
+               store_act_find(act, &own.id, 0, &target) &&
+               find_own(act, &target, &own)) {
+        cancel(act, &target, &own, STORE_HINT_MOVED);
+    }
+}
+
+void store_act_make_way(struct store_act *act, const struct assay_id *id)
+{
+    if (act->at_s != 0 && act->schedule_lsn == 0) {
+        cancel_earlier(act, id);
+    }
+    store_act_cancel_stale(act);
+}

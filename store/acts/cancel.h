@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * cancel.h - whatever ends a plan cancels its schedule. Not installed.
+ *
+ * A node that knows why a plan is stale doesn't carry it out. But a laptop may
+ * not know, and then only a retraction with "cancels" makes other nodes
+ * withhold what it publishes (RECORDS 12.3). So no planner has to think of
+ * schedules: the batch is compared with the ledger before it.
+ */
+#ifndef ASSAY_STORE_ACTS_CANCEL_H
+#define ASSAY_STORE_ACTS_CANCEL_H
+
+#include "planner.h"
+
+/* Cancels the team's schedules that the batch has made stale, or whose check it
+ * has taken down. A second call does nothing, and neither does one after the
+ * act has begun a plan of its own. */
+void store_act_cancel_stale(struct store_act *act);
+
+/* Comes before a record is approved or published. It does the same, and with
+ * at_s it also cancels the check's other schedules. */
+void store_act_make_way(struct store_act *act, const struct assay_id *id);
+
+#endif

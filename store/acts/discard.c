@@ -1,0 +1,167 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "discard.h"
+
+#include "../chain/wordings.h"
+#include "../publish/edited.h"
+#include "protocol/record/earlier.h"
+#include "system/array.h"
+
+struct discarding {
+    struct store_act *act;
+    struct store_target named;
+    struct store_wordings wordings;
+    struct assay_buffer *ids;
+};
+
+static bool goes(const struct discarding *discarding, const struct assay_id *id)
+{
+    return assay_id_equal(id, &discarding->named.item.id) ||
+           system_array_has_id(system_array_items(discarding->ids),
+                               discarding->ids->len / ASSAY_ID_SIZE, id);
+}
+
+static void add(struct discarding *discarding, const struct store_item *item)
+{
+    if (item->is_waiting && !item->is_retracted &&
+        store_act_may_retract(discarding->act, item) &&
+        !goes(discarding, &item->id)) {
+        SYSTEM_ARRAY_ADD(discarding->ids, item->id);
+    }
+}
+
+/* They would come back in its place. */
+static void add_earlier_drafts(struct discarding *discarding,
+                               const struct store_target *verdict)
+{
+    const struct assay_id *id;
+    struct store_target earlier;
+    size_t at = 0;
+
+    while ((id = assay_next_earlier(&verdict->row.record, &at)) != NULL) {
+        if (store_act_found(discarding->act,
+                            store_item_find(store_act_view(discarding->act), id,
+                                            &earlier.row, &earlier.item)) &&
+            earlier.item.validity.authority != NULL &&
+            assay_validity_same_person(earlier.item.validity.authority,
+                                       verdict->item.validity.authority)) {
+            add(discarding, &earlier.item);
+        }
+    }
+}
+
+static void add_verdicts(struct discarding *discarding)
+{
+    const struct store_target *named = &discarding->named;
+    struct store_target verdict;
+    uint64_t cursor = 0;
+
+    if (named->row.record.payload.kind == ASSAY_KIND_VERDICT) {
+        add_earlier_drafts(discarding, named);
+        return;
+    }
+    while (store_act_next_own(discarding->act, &named->item.id,
+                              ASSAY_KIND_VERDICT, &cursor, &verdict)) {
+        add(discarding, &verdict.item);
+        add_earlier_drafts(discarding, &verdict);
+    }
+}
+
+/* Whether verdicts name a record, and all of them go. */
+static bool is_only_theirs(struct discarding *discarding,
+                           const struct assay_id *id)
+{
+    struct store_target verdict;
+    uint64_t cursor = 0;
+    bool is_named = false;
+
+    while (store_act_next_own(discarding->act, id, ASSAY_KIND_VERDICT, &cursor,
+                              &verdict)) {
+        if (!goes(discarding, &verdict.item.id)) {
+            return false;
+        }
+        is_named = true;
+    }
+    return is_named;
+}
+
+static void add_wording(struct discarding *discarding,
+                        const struct assay_id *id)
+{
+    struct store_act *act = discarding->act;
+    struct store_target target;
+    uint64_t cursor = 0;
+
+    if (!store_act_find(act, id, 0, &target) || !target.item.is_waiting) {
+        return;
+    }
+    if (is_only_theirs(discarding, id)) {
+        add(discarding, &target.item);
+    }
+    while (goes(discarding, id) &&
+           store_act_next_own(act, id, ASSAY_KIND_LINK, &cursor, &target)) {
+        if (assay_record_is_on(&target.row.record, id)) {
+            add(discarding, &target.item);
+        }
+    }
+}
+
+static void add_source_versions(struct discarding *discarding,
+                                const struct assay_id *claim)
+{
+    struct store_act *act = discarding->act;
+    struct store_view *view = store_act_view(act);
+    struct store_target source;
+    struct store_row verdict;
+    uint64_t cursor = 0;
+
+    while (
+        store_act_next_own(act, claim, ASSAY_KIND_SOURCE, &cursor, &source)) {
+        if (source.item.is_waiting &&
+            store_edited_published(view, &source.row.record) != NULL &&
+            store_edited_last_verdict(view, &source.item.id, &verdict) &&
+            goes(discarding, &verdict.record.id)) {
+            add(discarding, &source.item);
+        }
+    }
+}
+
+/* The claim of a waiting verdict or wording, if readers have that check. */
+static const struct assay_id *claim_of_edit(struct store_act *act,
+                                            const struct store_target *named)
+{
+    const struct assay_record *record = &named->row.record;
+    const bool is_verdict = record->payload.kind == ASSAY_KIND_VERDICT;
+    const struct assay_id *claim =
+        is_verdict ? assay_record_about(record, ASSAY_REL_ON) : &record->id;
+    struct assay_id published;
+
+    if (claim == NULL || !named->item.is_waiting ||
+        (!is_verdict && record->payload.kind != ASSAY_KIND_CLAIM) ||
+        !store_act_found(act, store_wordings_public(store_act_view(act), claim,
+                                                    &published))) {
+        return NULL;
+    }
+    return claim;
+}
+
+void store_act_list_edit(struct store_act *act, const struct assay_id *id,
+                         struct assay_buffer *ids)
+{
+    struct discarding discarding = {.act = act, .ids = ids};
+    const struct assay_id *claim = store_act_find(act, id, 0, &discarding.named)
+                                       ? claim_of_edit(act, &discarding.named)
+                                       : NULL;
+    const struct assay_joined *all = &discarding.wordings.all;
+
+    if (claim == NULL || act->omits_retractions ||
+        !store_act_ok(act, store_wordings_find(store_act_view(act), claim,
+                                               STORE_FOR_DESK,
+                                               &discarding.wordings))) {
+        return;
+    }
+    add_verdicts(&discarding);
+    for (size_t i = 0; i < all->count; i++) {
+        add_wording(&discarding, &all->claims[i].id);
+        add_source_versions(&discarding, &all->claims[i].id);
+    }
+}

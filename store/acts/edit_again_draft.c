@@ -1,0 +1,299 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "edit_again_draft.h"
+
+#include "../chain/withheld.h"
+#include "../chain/wordings.h"
+#include "../desk/schedule.h"
+#include "../desk/stage.h"
+#include "../public/removal.h"
+#include "../publish/edited.h"
+#include "../view_rules.h"
+#include "bars.h"
+#include "sources.h"
+#include "system/array.h"
+
+struct assay_id store_again_newest_copy(struct store_act *act,
+                                        const struct assay_id *id)
+{
+    struct store_view *view = store_act_view(act);
+    struct assay_validity *validity = NULL;
+    struct store_target target;
+
+    if (store_act_find(act, id, 0, &target) &&
+        store_act_ok(act, store_view_validity(view, &validity)) &&
+        store_act_ok(act,
+                     assay_publication_follow(store_view_logs(view), validity,
+                                              &target.row.record))) {
+        return target.row.record.id;
+    }
+    return *id;
+}
+
+void store_again_test_draft(struct store_act *act,
+                            const struct store_target *draft,
+                            struct store_stale_draft *stale_out)
+{
+    const struct assay_record *record = &draft->row.record;
+    const struct assay_id *on = assay_record_about(record, ASSAY_REL_ON);
+    struct store_view *view = store_act_view(act);
+    struct store_stage stage;
+    struct store_row claim;
+
+    if (!store_act_ok(act, store_stage_of(view, &draft->row, &stage)) ||
+        stage.is_dropped ||
+        !store_act_ok(act, store_stale_draft_of(view, &act->by.team, record,
+                                                stale_out))) {
+        return;
+    }
+    if (stale_out->missed == STORE_MISSED_NOTHING && on != NULL &&
+        record->payload.kind == ASSAY_KIND_VERDICT &&
+        store_act_found(act, store_stage_find(view, on, &claim, &stage)) &&
+        stage.is_replaced) {
+        stale_out->missed = STORE_MISSED_CHANGE;
+    }
+}
+
+/* A source that a colleague has withdrawn stays so. */
+static void add_source(struct store_act *act, const struct store_target *draft,
+                       struct store_again *again)
+{
+    const struct assay_bytes body = draft->row.record.body;
+    const struct assay_id *published =
+        store_edited_published(store_act_view(act), &draft->row.record);
+    struct store_source_edit edit;
+    struct store_target newest;
+
+    if (published == NULL) {
+        return;
+    }
+    edit.from = store_again_newest_copy(act, published);
+    const struct assay_id id = store_act_newest_source(act, &edit.from);
+    const struct assay_bytes copy = {
+        system_arena_copy(&again->bodies, body.data, body.len), body.len};
+
+    if (!store_act_find(act, &id, 0, &newest) ||
+        !store_item_is_live(&newest.item)) {
+        act->outcome.hints |= STORE_HINT_SOURCE_DROPPED;
+    } else if (store_act_ok(act,
+                            copy.data != NULL
+                                ? assay_source_read(copy, &edit.source, NULL)
+                                : ASSAY_E_NOMEM)) {
+        SYSTEM_ARRAY_ADD(&again->sources, edit);
+    }
+}
+
+/* Adds the versions of published sources that came with the verdict. */
+static void add_sources(struct store_act *act, struct store_again *again)
+{
+    struct store_lineage wordings = {NULL, 0};
+    struct store_view *view = store_act_view(act);
+    struct store_target source;
+    struct store_row verdict;
+
+    (void)store_act_ok(act, store_wordings_list(view, &again->wording.id,
+                                                STORE_FOR_DESK, &wordings));
+    for (size_t i = 0; i < wordings.count; i++) {
+        uint64_t cursor = 0;
+
+        while (store_act_next_own(act, &wordings.entries[i].id,
+                                  ASSAY_KIND_SOURCE, &cursor, &source)) {
+            if (source.item.is_waiting &&
+                store_edited_last_verdict(view, &source.item.id, &verdict) &&
+                assay_id_equal(&verdict.record.id, &again->id)) {
+                add_source(act, &source, again);
+            }
+        }
+    }
+    store_lineage_clear(&wordings);
+}
+
+static struct assay_bytes body_of(struct store_act *act,
+                                  const struct assay_id *id)
+{
+    struct store_target target;
+
+    return store_act_find(act, id, 0, &target) &&
+                   store_act_need(act, target.item.body == STORE_BODY_HELD,
+                                  STORE_REFUSAL_BLACKED_OUT, id)
+               ? target.row.record.body
+               : ASSAY_BYTES_NONE;
+}
+
+static bool is_copy(struct store_act *act, const struct assay_id *id)
+{
+    struct store_target target;
+
+    return store_act_find(act, id, 0, &target) &&
+           target.item.publication.is_copy;
+}
+
+static void add_text(struct assay_buffer *texts, struct assay_bytes copy,
+                     struct assay_bytes *draft)
+{
+    const struct store_barred_text text = {copy, draft};
+
+    SYSTEM_ARRAY_ADD(texts, text);
+}
+
+static void list_verdict(struct store_act *act, struct store_again *again,
+                         struct assay_buffer *texts)
+{
+    struct assay_verdict *draft = &again->verdict.fields;
+    struct assay_verdict copy = {0};
+
+    if (again->edit.from_verdict != NULL) {
+        (void)store_act_ok(
+            act, assay_verdict_read(body_of(act, &again->from), &copy, NULL));
+    }
+    add_text(texts, copy.headline, &draft->headline);
+    add_text(texts, copy.rationale, &draft->rationale);
+    add_text(texts, copy.label, &draft->label);
+    add_text(texts, ASSAY_BYTES_NONE, &again->edit.note);
+}
+
+/* Topics and places lose their words without a bar, so those of the copy stay.
+ */
+static void list_wording(struct store_act *act, struct store_again *again,
+                         struct assay_buffer *texts)
+{
+    struct assay_claim *draft = &again->wording.fields;
+    const struct assay_bytes body = body_of(act, &again->edit.claim);
+    const struct assay_bytes kept = {
+        system_arena_copy(&again->bodies, body.data, body.len), body.len};
+    struct assay_claim copy;
+
+    if (!store_act_ok(act, kept.data != NULL
+                               ? assay_claim_read(kept, &copy, NULL)
+                               : ASSAY_E_NOMEM)) {
+        return;
+    }
+    if (is_copy(act, &again->edit.claim)) {
+        draft->topics = copy.topics;
+        draft->place_count = copy.place_count;
+        memcpy(draft->places, copy.places, sizeof(copy.places));
+    }
+    add_text(texts, copy.text, &draft->text);
+    add_text(texts, copy.speaker, &draft->speaker);
+}
+
+static void list_source(struct store_act *act, struct store_again *again,
+                        struct store_source_edit *edit,
+                        struct assay_buffer *texts)
+{
+    const struct assay_bytes body = body_of(act, &edit->from);
+    const struct assay_bytes kept = {
+        system_arena_copy(&again->bodies, body.data, body.len), body.len};
+    struct assay_source copy;
+
+    if (!store_act_ok(act, kept.data != NULL
+                               ? assay_source_read(kept, &copy, NULL)
+                               : ASSAY_E_NOMEM)) {
+        return;
+    }
+    if (is_copy(act, &edit->from)) {
+        edit->source.place = copy.place;
+    }
+    add_text(texts, copy.title, &edit->source.title);
+    add_text(texts, copy.note, &edit->source.note);
+}
+
+static void carry_bars(struct store_act *act, struct store_again *again)
+{
+    struct store_source_edit *sources = (void *)again->sources.data;
+    struct assay_buffer texts = {0};
+
+    if (again->verdict.is_there) {
+        list_verdict(act, again, &texts);
+    }
+    if (again->wording.is_there) {
+        list_wording(act, again, &texts);
+    }
+    for (size_t i = 0; i < again->sources.len / sizeof(*sources); i++) {
+        list_source(act, again, &sources[i], &texts);
+    }
+    if (store_act_ok(act, assay_buffer_err(&texts))) {
+        store_act_carry_bars(act, system_array_items(&texts),
+                             texts.len / sizeof(struct store_barred_text),
+                             &again->bodies);
+    }
+    assay_buffer_clear(&texts);
+}
+
+/* Without a verdict to begin from, the edit begins from the published wording,
+ * or else from the desk's newest one, which it leaves as it is. */
+static void choose_wording(struct store_act *act,
+                           const struct store_stale_draft *stale,
+                           struct store_again *again)
+{
+    struct store_wordings wordings;
+    const bool has_own =
+        stale->has_wording && again->wording.is_there &&
+        store_is_draft(store_act_view(act), &again->wording.id);
+
+    if (has_own) {
+        again->edit.claim = store_again_newest_copy(act, &stale->wording);
+    } else if (store_act_ok(act, store_wordings_find(
+                                     store_act_view(act), &again->edit.claim,
+                                     STORE_FOR_DESK, &wordings))) {
+        again->edit.claim = wordings.current;
+        again->wording.is_there = false;
+    }
+}
+
+void store_again_read_draft(struct store_act *act,
+                            const struct store_target *draft,
+                            const struct store_stale_draft *stale,
+                            struct store_again *again)
+{
+    const struct assay_record *record = &draft->row.record;
+
+    if (record->payload.kind == ASSAY_KIND_VERDICT) {
+        add_sources(act, again);
+    } else if (record->payload.kind == ASSAY_KIND_CLAIM) {
+        store_edited_copy_claim(act, &record->id, &again->wording);
+        again->edit.claim = record->id;
+        again->edit.cause =
+            again->wording.is_minor ? STORE_EDIT_MINOR : STORE_EDIT_UNSTATED;
+    } else if (store_act_ok(act, store_removal_claim_of(store_act_view(act),
+                                                        &record->id,
+                                                        &again->edit.claim))) {
+        add_source(act, draft, again);
+    }
+    if (again->edit.from_verdict == NULL) {
+        choose_wording(act, stale, again);
+    }
+    if (act->err == ASSAY_OK && stale->missed == STORE_MISSED_BLACKOUT) {
+        carry_bars(act, again);
+    }
+}
+
+/* The draft's own versions of sources are signed anew, too. */
+struct assay_id store_again_cited(struct store_act *act,
+                                  const struct store_again *again,
+                                  const struct assay_id *source)
+{
+    struct store_target cited;
+
+    if (again->missed == STORE_MISSED_NOTHING ||
+        !store_act_found(act, store_item_find(store_act_view(act), source,
+                                              &cited.row, &cited.item))) {
+        return *source;
+    }
+    const struct assay_id *published =
+        cited.item.is_waiting
+            ? store_edited_published(store_act_view(act), &cited.row.record)
+            : NULL;
+
+    return store_again_newest_copy(act, published != NULL ? published : source);
+}
+
+bool store_again_is_reserved(struct store_act *act,
+                             const struct store_target *draft)
+{
+    struct store_schedule schedule;
+
+    return draft->item.is_waiting &&
+           store_act_found(
+               act, store_schedule_of_draft(store_act_view(act), &act->by.team,
+                                            &draft->row.record, &schedule));
+}

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+//
+// Checks what a plan does about drafts and schedules that the member has not
+// named (guard.js). None of it gives readers anything.
+
+import { KIND, RELATION } from "../../verify/kinds.js";
+import { named } from "../../verify/payload.js";
+import { fieldsOf } from "./drafts.js";
+import { hasOnly, isEqual } from "./planned.js";
+
+/** @import { SignedRecord } from "../../verify/record.js" */
+/** @import { Plan } from "./planned.js" */
+
+const { on } = RELATION;
+const BAR = "█";
+const CANCELLED = [
+  "The check has changed since it was scheduled.",
+  "The check was scheduled anew.",
+];
+
+/**
+ * Whether a record cancels a schedule of the desk, as any act may.
+ * @type {(plan: Plan, record: SignedRecord) => Promise<boolean>}
+ */
+export async function isCancellation(plan, record) {
+  if (record.kind !== KIND.retract || !hasOnly(record, on) ||
+    !CANCELLED.some((text) => isEqual(fieldsOf(record), { 1: text }))) {
+    return false;
+  }
+  const old = await plan.named(record, on);
+
+  return old.length === 1 && old[0].kind === KIND.schedule &&
+    plan.isOwn(old[0].id);
+}
+
+/**
+ * Whether a draft may go with another one of its check that is discarded.
+ * @type {(plan: Plan, subject: string, id: string) => Promise<boolean>}
+ */
+export async function isOfEdit(plan, subject, id) {
+  const [, part] = await plan.find([subject, id]);
+  const isPart = [KIND.claim, KIND.link, KIND.source, KIND.verdict]
+    .includes(Number(part.kind));
+
+  return isPart && plan.waits(subject) && plan.waits(id) && plan.isOwn(id) &&
+    Boolean((await plan.chain()).last_published) &&
+    plan.hadWording(named(part, on)[0] ?? id);
+}
+
+/**
+ * Whether a text is another, but for bars in the place of some words.
+ * @type {(barred: unknown, text: unknown) => boolean}
+ */
+export function isBarred(barred, text) {
+  if (typeof barred !== "string" || typeof text !== "string") return false;
+  const [first, ...pieces] = barred.split(BAR);
+  const last = pieces.pop();
+  let at = first.length;
+
+  if (last === undefined || !text.startsWith(first)) return false;
+  for (const piece of pieces) {
+    const found = text.indexOf(piece, at + 1);
+
+    if (found < 0) return false;
+    at = found + piece.length;
+  }
+  return text.endsWith(last) && text.length - last.length > at;
+}
