@@ -3,6 +3,7 @@
 add_subdirectory(alliance)
 add_subdirectory(bad_hour)
 add_subdirectory(demo)
+add_subdirectory(drafts)
 add_subdirectory(history)
 add_subdirectory(life)
 add_subdirectory(manual)
