@@ -157,14 +157,18 @@ static const struct row {
      "once. Nothing was saved. Add --publish to replace it now, or --at TIME "
      "to replace it later."},
     {STORE_REFUSAL_SCHEDULED, CLI_REFUSED, NULL,
-     "this check was scheduled for {time}. For another hour, give --at TIME. "
-     "To publish it now, cancel that first: assay retract {id}"},
+     "this check was scheduled for {time}. Cancel that first, or give another "
+     "hour with --at TIME. To cancel: assay retract {id}"},
     {STORE_REFUSAL_RESERVED_DRAFT, CLI_REFUSED, NULL,
      "this edit would also publish {id}, which was scheduled for later. To "
      "publish both then, give --at TIME in place of --publish."},
     {STORE_REFUSAL_CLAIM_REMOVED, CLI_REFUSED, NULL,
      "your desk has withdrawn the claim of {id}, so nothing was saved. To "
      "discard the draft: assay retract {id}"},
+    {STORE_REFUSAL_LACKS_MINOR_EDIT, CLI_REFUSED, NULL,
+     "the published check has had a minor edit since this draft began. First "
+     "bring the two together, with --at TIME if it needs no sign-off: assay "
+     "edit {id} --again"},
     {STORE_REFUSAL_BLACKED_OUT, CLI_REFUSED, NULL,
      "words were blacked out in a text that this draft has changed, and Assay "
      "can't tell which they are. Make the change with assay edit, and discard "

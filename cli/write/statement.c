@@ -222,11 +222,17 @@ static enum cli_exit make(struct cli_statement *statement,
     const char *given = cli_args_value(statement->args, text.option);
     const bool will_type = (given != NULL || text.hint != NULL) &&
                            !cli_input_is_given(statement->args, &text);
-    const bool may_offer = form->offers_hour && !context->publishing.is_asked &&
-                           cli_confirm_asks(statement->args);
     enum cli_exit code = read_request(statement, form);
+    const bool publishes = context->publishing.is_asked ||
+                           cli_args_has(statement->args, "publish");
+    const bool may_offer = form->offers_hour && !publishes &&
+                           statement->new_post == NULL &&
+                           cli_confirm_asks(statement->args);
+    /* Nothing can be published with a post that is not signed yet. */
+    const bool may_try = !context->effect.is_dry_run &&
+                         !(publishes && statement->new_post != NULL);
 
-    if (code == CLI_DONE && !context->effect.is_dry_run &&
+    if (code == CLI_DONE && may_try &&
         (will_type || may_offer || statement->signer.key.is_encrypted)) {
         code = try_first(statement, &attempt, will_type ? NOT_WRITTEN : given);
     }

@@ -283,7 +283,8 @@ static void look_for_rewording(struct search *search,
     }
 }
 
-/* Moves from a blacked-out copy to its first original. */
+/* Moves from a blacked-out copy to its first original. The copy of a draft is a
+ * version of its own. */
 static void move_to_original(struct search *search, struct assay_record *record)
 {
     struct assay_record original;
@@ -291,7 +292,8 @@ static void move_to_original(struct search *search, struct assay_record *record)
     for (size_t step = 0;
          step < ASSAY_ORIGINALS_MAX &&
          load(search, assay_record_about(record, ASSAY_REL_EDITED_FROM),
-              record->payload.kind, &original);
+              record->payload.kind, &original) &&
+         publication_of(search, &original).was_public;
          step++) {
         *record = original;
     }

@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-#define BAR_SIZE (sizeof(STORE_BAR) - 1)
+#define BLOCK_SIZE (sizeof(STORE_BAR) - 1)
 
 /* So many bytes on each side of a bar tell where it is. */
 #define CONTEXT_MAX 16
@@ -19,6 +19,12 @@
 struct cursor {
     struct assay_bytes text;
     size_t pos;
+};
+
+/* Words of the draft, and the bar that the copy has for them. */
+struct barred {
+    struct assay_bytes words;
+    struct assay_bytes bar;
 };
 
 static bool has_at(struct assay_bytes text, size_t pos, struct assay_bytes part)
@@ -36,19 +42,20 @@ static size_t find(struct assay_bytes text, size_t pos, struct assay_bytes part)
     return pos;
 }
 
-/* Takes the text before the next bar, and that bar. */
-static struct assay_bytes next_piece(struct cursor *copy)
+/* Takes the text before the next bar, and that bar, which has several blocks.
+ */
+static struct assay_bytes next_piece(struct cursor *copy,
+                                     struct assay_bytes *bar_out)
 {
+    const struct assay_bytes block = assay_bytes_of(STORE_BAR);
     const size_t begin = copy->pos;
-    const size_t end = find(copy->text, begin, assay_bytes_of(STORE_BAR));
+    const size_t end = find(copy->text, begin, block);
 
-    copy->pos = end + BAR_SIZE;
+    for (copy->pos = end; has_at(copy->text, copy->pos, block);) {
+        copy->pos += BLOCK_SIZE;
+    }
+    *bar_out = assay_ascii_slice(copy->text, end, copy->pos);
     return assay_ascii_slice(copy->text, begin, end);
-}
-
-static bool is_read(const struct cursor *copy)
-{
-    return copy->pos > copy->text.len;
 }
 
 /* Moves to where the words begin that follow a piece. */
@@ -103,43 +110,45 @@ static bool find_words(const struct store_barred_text *text,
 {
     struct cursor copy = {text->copy, 0};
     struct cursor draft = {*text->draft, 0};
-    struct assay_bytes before = next_piece(&copy);
+    struct barred barred;
+    struct assay_bytes before = next_piece(&copy, &barred.bar);
 
-    while (draft.text.len > 0 && !is_read(&copy)) {
-        const struct assay_bytes after = next_piece(&copy);
+    while (draft.text.len > 0 && barred.bar.len > 0) {
+        struct assay_bytes next_bar;
+        const struct assay_bytes after = next_piece(&copy, &next_bar);
         const size_t end = pass(&draft, before)
-                               ? end_of_words(&draft, after, is_read(&copy))
+                               ? end_of_words(&draft, after, next_bar.len == 0)
                                : 0;
 
         if (end <= draft.pos) {
             return false;
         }
-        const struct assay_bytes words =
-            assay_ascii_slice(draft.text, draft.pos, end);
-
-        if (!may_be_name(words)) {
+        barred.words = assay_ascii_slice(draft.text, draft.pos, end);
+        if (!may_be_name(barred.words)) {
             return false;
         }
-        SYSTEM_ARRAY_ADD(found, words);
+        SYSTEM_ARRAY_ADD(found, barred);
         draft.pos = end;
         before = after;
+        barred.bar = next_bar;
     }
     return true;
 }
 
-/* The length of the longest of the words that stands at a position, or 0. */
-static size_t words_at(struct assay_bytes text, size_t pos,
-                       const struct assay_buffer *found)
+/* The longest of the words that begin at a position; or NULL. */
+static const struct barred *words_at(struct assay_bytes text, size_t pos,
+                                     const struct assay_buffer *found)
 {
-    const struct assay_bytes *words = system_array_items(found);
-    size_t len = 0;
+    const struct barred *all = system_array_items(found);
+    const struct barred *longest = NULL;
 
-    for (size_t i = 0; i < found->len / sizeof(*words); i++) {
-        if (words[i].len > len && has_at(text, pos, words[i])) {
-            len = words[i].len;
+    for (size_t i = 0; i < found->len / sizeof(*all); i++) {
+        if (has_at(text, pos, all[i].words) &&
+            (longest == NULL || all[i].words.len > longest->words.len)) {
+            longest = &all[i];
         }
     }
-    return len;
+    return longest;
 }
 
 static void put_bars(struct store_act *act, struct assay_bytes *text,
@@ -149,12 +158,12 @@ static void put_bars(struct store_act *act, struct assay_bytes *text,
     struct assay_buffer out = {0};
 
     for (size_t pos = 0; pos < text->len;) {
-        const size_t len = words_at(*text, pos, found);
+        const struct barred *barred = words_at(*text, pos, found);
 
-        assay_buffer_add(&out, len > 0
-                                   ? assay_bytes_of(STORE_BAR)
+        assay_buffer_add(&out, barred != NULL
+                                   ? barred->bar
                                    : assay_ascii_slice(*text, pos, pos + 1));
-        pos += len > 0 ? len : 1;
+        pos += barred != NULL ? barred->words.len : 1;
     }
     if (store_act_ok(act, assay_buffer_err(&out)) && out.len > 0) {
         const uint8_t *copy = system_arena_copy(arena, out.data, out.len);

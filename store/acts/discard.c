@@ -29,10 +29,14 @@ static void add(struct discarding *discarding, const struct store_item *item)
     }
 }
 
-/* They would come back in its place. */
+/* They come back in its place only if their author takes back her last step,
+ * and they can still go out. */
 static void add_earlier_drafts(struct discarding *discarding,
                                const struct store_target *verdict)
 {
+    const bool is_undone =
+        verdict == &discarding->named &&
+        store_act_is_own_work(discarding->act, &verdict->item);
     const struct assay_id *id;
     struct store_target earlier;
     size_t at = 0;
@@ -43,7 +47,10 @@ static void add_earlier_drafts(struct discarding *discarding,
                                             &earlier.row, &earlier.item)) &&
             earlier.item.validity.authority != NULL &&
             assay_validity_same_person(earlier.item.validity.authority,
-                                       verdict->item.validity.authority)) {
+                                       verdict->item.validity.authority) &&
+            earlier.item.is_waiting &&
+            (!is_undone ||
+             store_act_is_stale(discarding->act, &earlier.row.record))) {
             add(discarding, &earlier.item);
         }
     }
@@ -84,24 +91,15 @@ static bool is_only_theirs(struct discarding *discarding,
     return is_named;
 }
 
+/* Its links stay, since they tell which new sources were of the edit. */
 static void add_wording(struct discarding *discarding,
                         const struct assay_id *id)
 {
-    struct store_act *act = discarding->act;
-    struct store_target target;
-    uint64_t cursor = 0;
+    struct store_target wording;
 
-    if (!store_act_find(act, id, 0, &target) || !target.item.is_waiting) {
-        return;
-    }
-    if (is_only_theirs(discarding, id)) {
-        add(discarding, &target.item);
-    }
-    while (goes(discarding, id) &&
-           store_act_next_own(act, id, ASSAY_KIND_LINK, &cursor, &target)) {
-        if (assay_record_is_on(&target.row.record, id)) {
-            add(discarding, &target.item);
-        }
+    if (store_act_find(discarding->act, id, 0, &wording) &&
+        is_only_theirs(discarding, id)) {
+        add(discarding, &wording.item);
     }
 }
 
@@ -164,4 +162,20 @@ void store_act_list_edit(struct store_act *act, const struct assay_id *id,
         add_wording(&discarding, &all->claims[i].id);
         add_source_versions(&discarding, &all->claims[i].id);
     }
+}
+
+bool store_act_is_discarded(struct store_act *act,
+                            const struct store_item *item)
+{
+    const uint64_t kind = item->row->record.payload.kind;
+    struct store_row verdict;
+    struct store_item last;
+
+    return (kind == ASSAY_KIND_CLAIM || kind == ASSAY_KIND_SOURCE) &&
+           item->is_waiting && item->is_retracted &&
+           store_edited_last_verdict(store_act_view(act), &item->id,
+                                     &verdict) &&
+           store_act_ok(act, store_item_fill(store_act_view(act), &verdict,
+                                             false, &last)) &&
+           last.is_retracted && last.retracted_s == item->retracted_s;
 }

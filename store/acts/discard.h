@@ -10,13 +10,17 @@
 
 /*
  * Adds the ids of the edit that a verdict or a wording is a part of, apart from
- * that record: its author's earlier drafts, its wordings and their links, and
- * its versions of published sources. It adds nothing unless the record waits
- * and readers have its check. What a colleague's draft needs, or the member may
- * not retract, is left out. New sources need no retraction, since they stay
- * with their edit (../publish/new_sources.h).
+ * that record: its wordings, its versions of published sources,
+ * and, if a colleague rejects it, its author's earlier drafts. It adds nothing
+ * unless the record waits and readers have its check. What a colleague's draft
+ * needs, or the member may not retract, is left out. New sources need no
+ * retraction, since they stay with their edit (../publish/new_sources.h).
  */
 void store_act_list_edit(struct store_act *act, const struct assay_id *id,
                          struct assay_buffer *ids);
+
+/* Whether a record is a wording or source that has gone with its edit. */
+bool store_act_is_discarded(struct store_act *act,
+                            const struct store_item *item);
 
 #endif

@@ -7,10 +7,35 @@
 #include "../desk/stage.h"
 #include "../public/removal.h"
 #include "../publish/edited.h"
+#include "../refs.h"
 #include "../view_rules.h"
 #include "bars.h"
 #include "sources.h"
 #include "system/array.h"
+
+/* Each step leads to a later record, so the walk ends. */
+static struct assay_id newest_draft_copy(struct store_act *act,
+                                         struct assay_id id)
+{
+    struct store_target copy;
+    uint64_t cursor = 0;
+
+    if (!store_act_find(act, &id, 0, &copy)) {
+        return id;
+    }
+    const uint64_t kind = copy.row.record.payload.kind;
+
+    while (store_act_found(act, store_refs_next(store_act_view(act), &id, kind,
+                                                &cursor, &copy.row)) &&
+           store_act_ok(act, store_item_fill(store_act_view(act), &copy.row,
+                                             false, &copy.item))) {
+        if (assay_record_names(&copy.row.record, ASSAY_REL_EDITED_FROM, &id) &&
+            store_act_is_own(act, &copy.item)) {
+            id = copy.item.id;
+        }
+    }
+    return id;
+}
 
 struct assay_id store_again_newest_copy(struct store_act *act,
                                         const struct assay_id *id)
@@ -19,7 +44,10 @@ struct assay_id store_again_newest_copy(struct store_act *act,
     struct assay_validity *validity = NULL;
     struct store_target target;
 
-    if (store_act_find(act, id, 0, &target) &&
+    if (store_act_find(act, id, 0, &target) && target.item.is_waiting) {
+        return newest_draft_copy(act, target.item.id);
+    }
+    if (act->err == ASSAY_OK &&
         store_act_ok(act, store_view_validity(view, &validity)) &&
         store_act_ok(act,
                      assay_publication_follow(store_view_logs(view), validity,
@@ -40,15 +68,18 @@ void store_again_test_draft(struct store_act *act,
     struct store_row claim;
 
     if (!store_act_ok(act, store_stage_of(view, &draft->row, &stage)) ||
-        stage.is_dropped ||
+        !store_draft_is_open(view, &draft->row, &stage) ||
         !store_act_ok(act, store_stale_draft_of(view, &act->by.team, record,
                                                 stale_out))) {
         return;
     }
-    if (stale_out->missed == STORE_MISSED_NOTHING && on != NULL &&
-        record->payload.kind == ASSAY_KIND_VERDICT &&
+    const bool is_stranded =
+        on != NULL && record->payload.kind == ASSAY_KIND_VERDICT &&
         store_act_found(act, store_stage_find(view, on, &claim, &stage)) &&
-        stage.is_replaced) {
+        stage.is_replaced;
+
+    if (stale_out->missed == STORE_MISSED_NOTHING &&
+        (is_stranded || stale_out->lacks_minor_edit)) {
         stale_out->missed = STORE_MISSED_CHANGE;
     }
 }

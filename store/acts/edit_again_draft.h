@@ -12,8 +12,9 @@
 struct assay_id store_again_newest_copy(struct store_act *act,
                                         const struct assay_id *id);
 
-/* As store_stale_draft_of. A verdict on a draft that was reworded has missed a
- * change, too, and a draft that is dropped has missed nothing. */
+/* As store_stale_draft_of. A verdict on a draft that was reworded, or that
+ * lacks a minor edit, has missed a change, too, and a draft that is dropped has
+ * missed nothing. */
 void store_again_test_draft(struct store_act *act,
                             const struct store_target *draft,
                             struct store_stale_draft *stale_out);

@@ -5,7 +5,7 @@
 #include "edit.h"
 
 #include "../desk/schedule.h"
-#include "../desk/stage.h"
+#include "../desk/stale_draft.h"
 #include "../publish/edited.h"
 #include "protocol/record/earlier.h"
 
@@ -93,6 +93,17 @@ static bool is_left(struct store_editing *editing,
     const bool is_taken = is_meant || !has_public(succession) ||
                           continues(editing, draft, &schedule);
 
+    struct store_stale_draft stale = {.lacks_minor_edit = false};
+
+    /* The edit would replace that minor edit, and undo it unseen. */
+    if (is_taken) {
+        (void)store_act_ok(editing->act,
+                           store_stale_draft_of(store_act_view(editing->act),
+                                                &editing->act->by.team, record,
+                                                &stale));
+    }
+    (void)store_act_need(editing->act, !stale.lacks_minor_edit,
+                         STORE_REFUSAL_LACKS_MINOR_EDIT, &record->id);
     editing->is_reserved |= is_taken;
     return !is_taken;
 }

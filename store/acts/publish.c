@@ -160,6 +160,7 @@ static void approve(struct store_act *act, const struct store_item *verdict,
     const struct assay_id id = verdict->id;
     struct store_draft approval = store_draft_on(ASSAY_KIND_ENDORSE, &id);
     struct assay_buffer remark = {0};
+    struct store_schedule schedule;
 
     (void)store_act_need(act, store_act_is_own(act, verdict),
                          STORE_REFUSAL_OTHER_DESK, &id);
@@ -178,6 +179,12 @@ static void approve(struct store_act *act, const struct store_item *verdict,
     store_act_put_once(act, &approval, note);
     if (!act->outcome.is_repeat) {
         (void)release_with(act, &id, act->at_s != 0);
+    } else if (find_schedule(act, &id, &schedule) &&
+               store_schedule_releases(store_act_view(act), &schedule,
+                                       &act->outcome.id)) {
+        /* A node that missed the cancellation has stored the planned one. */
+        act->outcome.is_repeat = false;
+        act->outcome.id = release_with(act, &id, true);
     }
     assay_buffer_clear(&remark);
 }

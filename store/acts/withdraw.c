@@ -239,7 +239,10 @@ void store_act_withdraw(struct store_act *act,
 
     act->outcome.id = named.item.retracted_by;
     act->outcome.is_repeat = count == 0 && withdrawal->reach == STORE_ALONE;
-    (void)store_act_need(act, count > 0 || act->outcome.is_repeat,
+    /* Scripts of earlier releases retract each part of an edit. */
+    (void)store_act_need(act,
+                         count > 0 || act->outcome.is_repeat ||
+                             store_act_is_discarded(act, &named.item),
                          STORE_REFUSAL_ALREADY_WITHDRAWN, &withdrawal->id);
     (void)store_act_need(act, count <= STORE_BATCH_RECORDS_MAX,
                          STORE_REFUSAL_TOO_MANY, &withdrawal->id);

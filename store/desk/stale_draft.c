@@ -74,6 +74,14 @@ static bool is_minor(const struct assay_record *record)
     return assay_record_about(record, ASSAY_REL_MINOR_EDIT_OF) != NULL;
 }
 
+/* Whether readers prefer a verdict to a minor edit beside it (RECORDS 12.13).
+ */
+static bool overtakes(const struct assay_record *verdict)
+{
+    return !is_minor(verdict) &&
+           assay_record_about(verdict, ASSAY_REL_EDITED_FROM) == NULL;
+}
+
 /* Whether the draft replaces no published version that follows this one. */
 static bool is_base(struct test *test, const struct held *version)
 {
@@ -104,7 +112,7 @@ static bool has_missed_retraction(struct test *test, const struct held *base)
         return true;
     }
     if (!is_ok(test, store_lsn_of(test->view, &draft->id, &draft_lsn))) {
-        return base->item.retracted_s > draft->payload.time_s;
+        return base->item.retracted_s >= draft->payload.time_s;
     }
     return is_ok(test, store_lsn_of(test->view, &base->item.retracted_by,
                                     &retraction_lsn)) &&
@@ -112,12 +120,12 @@ static bool has_missed_retraction(struct test *test, const struct held *base)
            base->item.retracted_s >= draft->payload.time_s;
 }
 
-static bool is_missed_change(const struct test *test, const struct held *base,
-                             const struct held *later)
+static bool is_missed(const struct test *test, const struct held *base,
+                      const struct held *later)
 {
     const struct assay_record *record = &later->row.record;
 
-    return assay_names_earlier(record, &base->item.id) && !is_minor(record) &&
+    return assay_names_earlier(record, &base->item.id) &&
            later->item.publication.was_public && !later->item.is_retracted &&
            !later->item.is_overtaken &&
            !assay_names_earlier(test->draft, &record->id) &&
@@ -140,8 +148,12 @@ static void test_base(struct test *test, const struct held *base)
                 has_missed_retraction(test, base),
             STORE_MISSED_RETRACTION);
     while (next_own(test, &base->item.id, ASSAY_KIND_VERDICT, &lsn, &later)) {
-        note_if(test, is_missed_change(test, base, &later),
-                STORE_MISSED_CHANGE);
+        if (is_missed(test, base, &later)) {
+            test->found.lacks_minor_edit |= is_minor(&later.row.record);
+            note_if(test,
+                    !is_minor(&later.row.record) || !overtakes(test->draft),
+                    STORE_MISSED_CHANGE);
+        }
         /* The black-out of a later version may have left this one alone. */
         note_if(test,
                 later.item.is_blacked_out &&
@@ -343,6 +355,25 @@ bool store_is_stale_draft(struct store_view *view, const struct assay_id *team,
         *err = store_stale_draft_of(view, team, draft, &stale);
     }
     return *err == ASSAY_OK && stale.missed != STORE_MISSED_NOTHING;
+}
+
+bool store_draft_is_open(struct store_view *view, const struct store_row *row,
+                         const struct store_stage *stage)
+{
+    const struct assay_id *id = &row->record.id;
+    bool is_open = stage->waits && (!stage->is_dropped || stage->is_replaced);
+    struct store_row link;
+    uint64_t lsn = 0;
+
+    if (!is_open || !stage->is_replaced) {
+        return is_open;
+    }
+    is_open = row->record.payload.kind == ASSAY_KIND_CLAIM;
+    while (is_open && store_refs_next(view, id, ASSAY_KIND_LINK, &lsn, &link) ==
+                          ASSAY_OK) {
+        is_open = !assay_record_names(&link.record, ASSAY_REL_REPLACES, id);
+    }
+    return is_open;
 }
 
 enum assay_err store_stale_draft_among(struct store_view *view,

@@ -12,9 +12,8 @@
  *
  * A draft builds on up to three things, which are tested in this order: the
  * published verdict that it replaces, the published wording of its claim, and
- * the published sources of which it is or cites a version. A minor edit of the
- * verdict changes no decision, so it makes a draft stale only if both reword
- * the claim.
+ * the published sources of which it is or cites a version. A minor edit changes
+ * no decision, so it makes a draft stale only if readers would get both.
  *
  * Errors are the view's and ASSAY_E_NOMEM.
  */
@@ -22,7 +21,7 @@
 #define ASSAY_STORE_DESK_STALE_DRAFT_H
 
 #include "../lsn_set.h"
-#include "../view.h"
+#include "stage.h"
 
 /* What a draft has missed, the weightiest last. */
 enum store_missed {
@@ -35,6 +34,7 @@ enum store_missed {
 
 struct store_stale_draft {
     enum store_missed missed;
+    bool lacks_minor_edit; /* It may go out, and overtakes that edit then. */
     /* The published versions that it builds on, whether it is stale or not: */
     bool has_verdict;
     struct assay_id verdict;
@@ -53,6 +53,11 @@ enum assay_err store_stale_draft_of(struct store_view *view,
 bool store_is_stale_draft(struct store_view *view, const struct assay_id *team,
                           const struct assay_record *draft,
                           enum assay_err *err);
+
+/* Whether a record still waits to be published or applied again. A wording does
+ * even if another is current, unless that one was made from it. */
+bool store_draft_is_open(struct store_view *view, const struct store_row *row,
+                         const struct store_stage *stage);
 
 /* Finds the first of some drafts that is stale; ASSAY_E_NOT_FOUND. Those after
  * fresh_lsn are being written, so they have missed nothing. */

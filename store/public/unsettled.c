@@ -437,7 +437,7 @@ static void look_at_draft(struct search *search, uint64_t lsn)
                                             &row.record, &stale)) ||
         stale.missed == STORE_MISSED_NOTHING ||
         !is_ok(search, store_stage_of(search->view, &row, &stage)) ||
-        !stage.waits || stage.is_dropped ||
+        !store_draft_is_open(search->view, &row, &stage) ||
         (row.record.payload.kind != ASSAY_KIND_VERDICT &&
          has_verdict(search, &row.record.id))) {
         return;

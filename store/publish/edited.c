@@ -56,8 +56,8 @@ static void compare(struct checking *checking, const struct assay_record *next,
     const struct assay_record *record = &old->row->record;
     struct store_release *plan = checking->plan;
     const bool is_removed =
-        !old->is_retracted && repeats_words(next, record) &&
-        (!store_item_is_live(old) ||
+        !old->is_blacked_out && repeats_words(next, record) &&
+        (old->body != STORE_BODY_HELD || old->validity.state != ASSAY_STANDS ||
          store_edited_is_covered_alone(&checking->room, record));
 
     store_release_refuse_if(plan, is_removed, STORE_REFUSAL_EDITS_REMOVED,

@@ -141,15 +141,22 @@ static void check_whole(struct store_view *view,
 /* A stale part makes the whole edit wait. A discarded draft is only that. */
 static enum assay_err gather(struct store_view *view,
                              const struct assay_id *team,
-                             const struct assay_record *record,
+                             const struct store_row *row,
                              const struct store_stage *stage,
                              struct store_release *plan)
 {
+    const struct assay_record *record = &row->record;
     enum assay_err err =
         store_lsn_set_init(&plan->records, store_view_last_lsn(view));
 
     if (err == ASSAY_OK) {
         err = store_bundle_gather(view, team, record, &plan->records);
+    }
+    /* A wording that another has pushed aside is in no bundle. */
+    if (stage->is_dropped && store_draft_is_open(view, row, stage)) {
+        store_release_refuse_if(plan,
+                                store_is_stale_draft(view, team, record, &err),
+                                STORE_REFUSAL_OVERTAKEN, record);
     }
     if (err == ASSAY_OK && !stage->is_dropped) {
         err = store_edited_check(
@@ -191,7 +198,7 @@ enum assay_err store_release_plan(struct store_view *view,
     enum assay_err err = store_stage_find(view, id, &row, &stage);
 
     if (err == ASSAY_OK) {
-        err = gather(view, &by->team, &row.record, &stage, plan);
+        err = gather(view, &by->team, &row, &stage, plan);
     }
     if (err == ASSAY_OK) {
         err = check_subject(view, by, &row.record, &stage, plan);
@@ -231,7 +238,7 @@ enum assay_err store_release_after_signoff(struct store_view *view,
     }
     /* Nobody approves what can't go out. */
     if (err == ASSAY_OK) {
-        err = gather(view, &by->team, &row.record, &stage, plan);
+        err = gather(view, &by->team, &row, &stage, plan);
     }
     store_lsn_set_empty(&plan->records);
     return err;

@@ -5,6 +5,7 @@
 #include "notes.h"
 #include "protocol/rules/article.h"
 #include "store/chain/chain.h"
+#include "store/desk/schedule.h"
 #include "store/fact_check/verdicts.h"
 #include "store/fact_check/wordings.h"
 #include "store/public/file_cover.h"
@@ -230,6 +231,24 @@ static void mark_removal(struct blackout *blackout, struct store_view *view,
 }
 
 /* The last retraction in a check stands for its whole black-out. */
+/* A node that misses the black-out carries out the plan all the same. */
+static void name_cancelled(struct blackout *blackout, struct store_view *view,
+                           const struct blackout_part *schedule,
+                           struct store_draft *retraction)
+{
+    struct store_cancelled cancelled = {.count = 0};
+    struct store_row row;
+
+    if (blackout_is_ok(blackout,
+                       store_view_by_lsn(view, schedule->lsn, &row))) {
+        blackout_is_ok(blackout,
+                       store_schedule_cancelled(view, &row, &cancelled));
+    }
+    for (size_t i = 0; i < cancelled.count; i++) {
+        add_about(blackout, retraction, ASSAY_REL_CANCELS, cancelled.ids[i]);
+    }
+}
+
 static void erase(struct blackout *blackout, struct store_batch *batch,
                   const struct blackout_part *part, bool is_last)
 {
@@ -244,6 +263,9 @@ static void erase(struct blackout *blackout, struct store_batch *batch,
     add_about(blackout, &record, ASSAY_REL_EDITED_FROM, part->id);
     if (part->has_moved) {
         add_about(blackout, &record, ASSAY_REL_MINOR_EDIT_OF, part->moved_from);
+    }
+    if (part->kind == ASSAY_KIND_SCHEDULE) {
+        name_cancelled(blackout, store_batch_view(batch), part, &record);
     }
     if (is_last) {
         mark_removal(blackout, store_batch_view(batch),

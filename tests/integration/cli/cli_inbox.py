@@ -179,8 +179,10 @@ def a_stopped_schedule_is_cancelled(folder, _start):
     desk = new_desk(folder)
     desk.run("team", "profile", "--hold=yes")
     claim, _ = rated(desk, "The zoo is closing.")
+    laptop = desk.copy("laptop")
     desk.run("publish", claim, "--at=2200-01-01")
-    desk.run("claim", "correct", claim, "--text=The old zoo is closing.")
+    laptop.run("claim", "correct", claim, "--text=The old zoo is closing.")
+    desk.run("import", laptop.export("export", "--all", "--unpublished"))
     deal_with(desk, "stopped")
 
 

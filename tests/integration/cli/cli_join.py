@@ -238,18 +238,18 @@ def a_removed_member_loses_the_connection(folder, start):
           "the node is refused")
 
 
-def a_remembered_node_makes_no_schedule_wait(folder, start):
+def a_remembered_node_that_is_off_holds_up_no_schedule(folder, start):
     team = Team(folder, start, signoffs=0)
     team.ann.run("team", "profile", "--hold", "yes")
     team.admit_ben()
     team.ann.node.end()
-    slow = Clock(folder, slowdown=100)
-    slow.set(2 * HOUR)
+    later = Clock(folder)
+    later.set(2 * HOUR)
     for ledger in team.ann, team.ben:
         claim = ledger.add_claim(f"The ferry of {ledger.path.name} is free.")
         ledger.add_verdict(claim, "false", "It is not.")
         schedule = ledger.run("publish", claim, "--at", int(time.time()) + HOUR)
-        start(ledger, env=slow.env).wait("published", schedule=schedule)
+        start(ledger, env=later.env).wait("published", schedule=schedule)
         ledger.node.kill()
 
 
@@ -292,6 +292,6 @@ if __name__ == "__main__":
           an_earlier_link_ends_the_wait_too, a_member_without_the_root_key_cannot_invite,
           bad_links_leave_nothing_behind, a_link_works_for_one_person,
           both_go_on_after_ctrl_c_and_after_a_no, a_removed_member_loses_the_connection,
-          a_remembered_node_makes_no_schedule_wait, a_desk_peer_is_remembered_until_it_is_removed,
+          a_remembered_node_that_is_off_holds_up_no_schedule, a_desk_peer_is_remembered_until_it_is_removed,
           only_a_clear_answer_after_the_characters_counts, a_foreign_link_makes_no_peer,
           inviting_says_what_it_sets_up_and_what_is_missing, a_newcomer_is_told_to_wait])

@@ -2,62 +2,16 @@
 //
 // Overtaken edits in the inbox, and what the client signs for them.
 import assert from "node:assert/strict";
-import fs from "node:fs";
 
-import { Ledger, check, startNode, until } from "../../driver/index.js";
-import { draft, hire, logIn, newDesk, refuses } from "./support.js";
+import { check } from "../../driver/index.js";
+import { edits, harbor, has, onLaptop, published, readersGet } from "./apart.js";
+import { logIn, refuses } from "./support.js";
 
-const harbor = await newDesk("Harbor", { signoffs: 0 });
-const { ann, ledger, node } = harbor;
+const { ann, node } = harbor;
 const REVERSE = { verdict: { rating: "true" }, cause: "error", what: "We misread it." };
-let count = 0;
-
-async function published(text) {
-  const made = await draft(ann, text);
-  await ann.chain(made.claim);
-  await ann.publish(made.verdict);
-  await ann.chain(made.claim);
-  return { claim: made.claim, from: made.verdict };
-}
-
-/** A new member works on a copy of the server, and then hands the work in. */
-async function onLaptop(role, work, meanwhile) {
-  const member = await hire(harbor, `Bo ${++count}`, role, role === "editor" ? 0 : 1);
-  const laptop = new Ledger(`laptop-${count}`);
-  const filter = (path) => !/\.sock$|node\.key$/.test(path);
-  fs.cpSync(ledger.folder, laptop.folder, { recursive: true, filter });
-  const away = await startNode(laptop);
-  const made = await work(await logIn(away, member));
-  await away.stop();
-  await meanwhile();
-  laptop.run("export", "--all", "--unpublished", "-o", `${laptop.folder}.assay`);
-  ledger.run("import", `${laptop.folder}.assay`);
-  return { member: await logIn(node, member), made };
-}
-
-const edits = (base, change) => async (member) => {
-  await member.chain(base.claim);
-  return member.edit({ ...base, ...change });
-};
-
-async function has(member, ...kinds) {
-  const { items } = await until(`an inbox of [${kinds}]`, async () => {
-    const inbox = await member.inbox();
-    return inbox.items.map(({ kind }) => kind).join() === kinds.join() && inbox;
-  });
-  if (items[0]) await member.chain(items[0].claim.id);
-  return items[0];
-}
 
 const again = ({ subject, other }, more) =>
   ({ edit: subject.id, from: other.id, cause: "minor", publish: true, ...more });
-
-async function readersGet(claim) {
-  const chain = await ann.chain((await ann.chain(claim)).current);
-  const current = [chain, ...chain.joined].flatMap(({ verdicts }) => verdicts)
-    .filter(({ version }) => version?.state === "current");
-  return [chain.claim.text, ...current.flatMap((it) => [it.rating, it.rationale])];
-}
 
 const MEND = { wording: { text: "The ferry is free." }, cause: "minor", publish: true };
 

@@ -103,11 +103,11 @@ await check("a cancelled check that a laptop publishes has one row", async () =>
   laptop.run("export", "--all", "-o", `${laptop.folder}.assay`);
   host.ledger.run("import", `${laptop.folder}.assay`);
 
-  await has(editor, "cancelled", "cancelled");
-  await has(checker);
+  await has(editor, "withdrawn", "cancelled", "cancelled");
+  await has(checker, "withdrawn");
   const { items } = await editor.inbox();
   assert.deepEqual(items.map(({ claim, cause }) => [claim.id, cause]),
-    [[plans[1].claim, "public"], [plans[0].claim, "withheld"]]);
+    [[plans[1].claim, "retract"], [plans[1].claim, "public"], [plans[0].claim, "withheld"]]);
   const page = async ({ claim }) => (await fetch(`${host.url}claim/${claim}/`)).status;
   assert.deepEqual([await page(plans[0]), await page(plans[1])], [404, 200]);
   for (const item of items) await editor.markDone(item);
@@ -260,16 +260,18 @@ await check("a request to take down outlasts a new wording", async () => {
   await has(ann);
 });
 
-await check("a draft whose edit is scheduled waits only once that is cancelled", async () => {
+await check("a scheduled edit of a draft is ready to publish once that is cancelled", async () => {
   const { claim, verdict } = await draft(ben, "The zoo is closing.");
   await has(ann, "approval");
   await ann.chain(claim);
   const edit = { claim, rating: "false", rationale: "It stays open.", supersedes: [verdict] };
-  const { schedule } = await ann.verdict({ ...edit, at: Math.floor(Date.now() / 1000) + 86400 });
+  const at = Math.floor(Date.now() / 1000) + 86400;
+  const { id, schedule } = await ann.verdict({ ...edit, at });
   await has(ann);
   await ann.retract(schedule, "Too late.");
-  await has(ann, "approval");
-  await ann.approve(verdict);
+  await has(ann, "publish");
+  await ann.chain(claim);
+  await ann.publish(id);
 });
 
 await check("a member who has left is no longer on a check, but their comment stays", async () => {

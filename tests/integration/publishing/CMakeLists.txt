@@ -58,3 +58,7 @@ assay_script_test(NAME publishing_whole_acts
   COMMAND "${ASSAY_PYTHON3}" -B whole_acts.py)
 assay_released_story(NAME publishing_whole_acts_released OLDEST 3eb75266
   COMMAND "${ASSAY_PYTHON3}" -B whole_acts.py)
+assay_script_test(NAME publishing_waiting
+  COMMAND "${ASSAY_PYTHON3}" -B waiting.py)
+assay_released_story(NAME publishing_waiting_released OLDEST 9f9045c
+  COMMAND "${ASSAY_PYTHON3}" -B waiting.py)

@@ -259,7 +259,8 @@ def no_edit_takes_along_what_its_author_has_not_named(folder, _):
     check(desk.json("show", own)["body"]["review_url"] is None, "a draft's address is taken")
     for id in own, theirs:
         desk.by("cyd", "retract", id, "--reason=No.")
-    desk.by("harbor", *mend, code=3)
+    desk.by("harbor", *mend)
+    check("Slow" not in page(desk, f"claim/{claim}/index.html"), "the rejected wording is out")
 
 
 def says(desk, words):
@@ -284,12 +285,8 @@ def a_discarded_edit_does_not_go_out_with_the_next(folder, _):
     claim, cited, *_ = entered(desk, "It is slow.")
     draft = desk.by("ben", "edit", claim, "--text=Numbat.", "--source", cited, "--note=Numbat", "--update=So.")
     desk.by("ben", "retract", draft, "--reason=No.")
-    says(desk, "still waits")
+    desk.run("list", "waiting", code=1)
     mend = "edit", claim, "--headline=No", "--minor"
-    for kind in "claim", "source":
-        desk.by("ben", *mend, code=3)
-        says(desk, "left from a discarded edit")
-        desk.by("ben", "retract", re.search(rf"{kind}1\w+", desk.said)[0], "--reason=No.")
     desk.by("cyd", "endorse", desk.by("ben", *mend))
     shown = page(desk, f"claim/{claim}/index.html")
     check("Wombat" in shown and "Numbat" not in shown, shown)
@@ -478,7 +475,7 @@ def an_uncited_source_goes_out_with_its_edit(folder, _):
     check("Wombat" in page(desk, f"claim/{claim}/index.html"), "the source waits")
 
 
-def an_edit_waits_for_a_scheduled_one_and_shows_what_it_changes(folder, _):
+def an_edit_shows_what_it_changes(folder, _):
     desk = new_desk(folder)
     claim = desk.run("claim", "add", "--text=It is red.", "--topic=paint", "--topic=cars")
     source = desk.run("source", "add", claim, "--stance=refutes", "--url", URL)
@@ -489,9 +486,6 @@ def an_edit_waits_for_a_scheduled_one_and_shows_what_it_changes(folder, _):
         desk.run("edit", claim, "--source", source, "--title" if note == "One" else "--note",
                  note, "--minor")
     check("has a newer version" in desk.said, desk.said)
-    desk.run("edit", claim, "--rating=true", "--update=So.", "--at=2099-01-01T00:00:00Z")
-    desk.run("edit", claim, "--headline=No", "--minor", code=3)
-    check("Cancel that first" in " ".join(desk.said.split()), desk.said)
 
 
 def a_part_with_rival_drafts_is_not_approved_with_its_whole(folder, _):
@@ -573,7 +567,7 @@ if __name__ == "__main__":
         an_old_wording_gets_no_correction_that_would_not_count,
         the_export_keeps_the_rating_of_the_newer_wording,
         an_uncited_source_goes_out_with_its_edit,
-        an_edit_waits_for_a_scheduled_one_and_shows_what_it_changes,
+        an_edit_shows_what_it_changes,
         a_part_with_rival_drafts_is_not_approved_with_its_whole,
         only_a_change_without_a_cause_gets_the_advice_to_give_one,
         edit_lays_its_fields_over_the_newest_version,

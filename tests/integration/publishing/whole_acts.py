@@ -281,12 +281,12 @@ def all_versions_are_on_all_wordings_but_no_drafts(folder, _):
     same(ratings(desk), ["misleading"])
 
 
-def a_retraction_names_the_update_that_is_scheduled(folder, _):
+def a_retraction_cancels_the_update_that_is_scheduled(folder, _):
     desk, claim, _, second = corrected(folder)
     schedule = desk.run("edit", claim, "--rationale", "More.", "--update", "New.",
                         "--at", "2040-01-01T10:00:00Z")
     effect = desk.json("retract", second, "--versions", "--dry-run")
-    same([(each["id"], each["goes_out"]) for each in effect["schedules"]], [(schedule, True)])
+    same([(each["id"], each["goes_out"]) for each in effect["schedules"]], [(schedule, False)])
 
 
 def a_checker_cannot_withdraw_a_colleagues_version(folder, _):
@@ -434,7 +434,7 @@ main([parts_go_and_return_with_their_whole,
       nobody_is_asked_if_no_rating_returns,
       a_version_for_other_words_goes_along_and_never_returns,
       all_versions_are_on_all_wordings_but_no_drafts,
-      a_retraction_names_the_update_that_is_scheduled,
+      a_retraction_cancels_the_update_that_is_scheduled,
       a_checker_cannot_withdraw_a_colleagues_version,
       a_corrected_speaker_is_offered_to_the_parts,
       a_reworded_or_unlinked_part_returns_with_its_whole,

@@ -52,6 +52,7 @@ class Draft:
     hour: int = None
     is_reserved: bool = False  # It is or was scheduled.
     is_stale: bool = False
+    is_copy: bool = False
 
     def version(self):
         return {**self.base, **self.own}
@@ -107,6 +108,8 @@ class Check:
         if act == "approve" and (draft.hour or self.is_plan_left):
             return MAY  # Assay may ask for the cancellation first.
         can_edit = draft.is_reserved and not draft.is_stale and not self.is_down
+        if act in ("amend", "revise") and draft.base != self.last:
+            return None  # It lacks a minor edit, and has to be applied again first.
         return MUST if {"approve": True, "reject": True, "schedule": not draft.hour,
                         "move": draft.hour, "cancel": draft.hour,
                         "withdraw": draft.is_checkers, "amend": can_edit,
@@ -158,8 +161,6 @@ class Check:
 
     def release(self, draft):
         self.drafts.remove(draft)
-        if draft.kind == "minor" and draft.base != self.last:
-            self.rivals.append(self.last)
         self.publish(draft.version(), draft.kind == "minor")
 
     def announce(self):
@@ -198,7 +199,7 @@ class Check:
     def amend(self, fields):
         self.draft.own, self.draft.hour = {**self.draft.own, **fields}, self.hour_of_amendment()
         self.is_plan_left &= not self.draft.hour
-        self.draft.is_checkers = False
+        self.draft.is_checkers = self.draft.is_copy = False
 
     def hour_of_amendment(self):
         """An editor can take over a checker's edit only by publishing or scheduling it."""
@@ -207,11 +208,16 @@ class Check:
     def again(self):
         """An editor's version of a published check goes out in the same step."""
         self.draft.base, self.draft.is_stale, self.draft.is_reserved = self.last, False, False
+        self.draft.is_copy = False
         if self.is_published and not self.draft.is_checkers:
             self.approve()
 
     def mend(self, fields):
+        """Readers would get a second minor edit, or a black-out's copy, beside this one."""
         self.publish({**self.last, **fields}, True)
+        for draft in self.drafts:
+            if draft.kind == "minor" or draft.is_copy:
+                draft.is_stale, draft.hour = True, None
 
     def overrule(self, fields):
         self.publish({**self.last, **fields}, False)
@@ -236,7 +242,7 @@ class Check:
         for draft in self.drafts:
             draft.is_stale |= draft.base != self.last
             draft.own, draft.base = barred(draft.own), barred(draft.base)
-            draft.hour, draft.is_checkers = None, False
+            draft.hour, draft.is_checkers, draft.is_copy = None, False, True
         self.name, self.last = BAR, barred(self.last)
 
 

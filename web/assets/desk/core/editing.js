@@ -8,15 +8,13 @@ import { KIND, RELATION } from "../../verify/kinds.js";
 import { named } from "../../verify/payload.js";
 import { LIST_MAX, asList } from "../../verify/shapes.js";
 import * as drafts from "./drafts.js";
-import { expect, need } from "./error.js";
+import { need } from "./error.js";
 import { recordOf } from "./evidence.js";
 import { holds, waits } from "./holding.js";
 import * as input from "./input.js";
 import { entryOf } from "./member.js";
 import { act, encoded, hourOf, signPlan } from "./plan.js";
 import { write } from "./turns.js";
-import { chain } from "./views.js";
-import { ownParts } from "./wordings.js";
 
 /** @import { SignedRecord } from "../../verify/record.js" */
 /** @import { Json } from "./evidence.js" */

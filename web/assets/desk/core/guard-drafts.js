@@ -12,7 +12,7 @@ import { hasOnly, isEqual } from "./planned.js";
 /** @import { Plan } from "./planned.js" */
 
 const { on } = RELATION;
-const BAR = "█";
+const BAR = /█+/;
 const CANCELLED = [
   "The check has changed since it was scheduled.",
   "The check was scheduled anew.",

@@ -241,6 +241,7 @@ async function checkCancellations(batch, whole) {
 
   for (const record of whole.records) {
     if (await isCancellation(whole, record)) {
+      expect(countTwins(whole, record) === 1);
       await checkMarks(batch, whole, record);
     } else {
       rest.push(record);

@@ -46,7 +46,7 @@ function firstOriginal(rules, record) {
   for (let step = 0; step < STEPS_MAX; step++) {
     const original = ownNamed(rules, at, editedFrom);
 
-    if (!original) break;
+    if (!original || !wasPublic(rules, original)) break;
     at = original;
   }
   return at;
