@@ -141,13 +141,10 @@ static const struct {
     [STORE_REFUSAL_CLAIM_REMOVED] =
         {"dropped", "The claim was withdrawn after this was written."},
     [STORE_REFUSAL_RESERVED_DRAFT] =
-        {"scheduled", "A verdict that was scheduled would go out with this."},
-    [STORE_REFUSAL_LACKS_MINOR_EDIT] =
-        {"lacks-minor-edit", "The published check has had a minor edit since "
-                             "this draft began. Apply the draft again first."},
+        {"scheduled", "A draft that was scheduled would go out with this."},
     [STORE_REFUSAL_BLACKED_OUT] =
-        {"edits-removed", "This edit has changed a text in which words were "
-                          "blacked out. Make its changes by hand."},
+        {"edits-removed", "This draft may bring back words that were blacked "
+                          "out. Make its changes by hand."},
 };
 
 const char *store_refusal_code(enum store_refusal refusal)

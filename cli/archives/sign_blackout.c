@@ -6,6 +6,7 @@
 #include "../report.h"
 #include "batch_signer.h"
 #include "formats/quote/phrases.h"
+#include "store/desk/schedule.h"
 #include "store/transfer/unsigned_write.h"
 #include "system/array.h"
 #include "workflow/import/erasure_marks.h"
@@ -159,6 +160,10 @@ enum cli_exit cli_blackout_sign(struct cli_context *context,
                             context->effect.found, CLI_EFFECT_STAYS, NULL);
         }
         writer.code = finds_nothing ? CLI_NO : CLI_REFUSED;
+    }
+    if (writer.code == CLI_DONE) {
+        (void)cli_batch_ok(
+            &writer, store_schedule_give_back(writer.batch, writer.before_lsn));
     }
     writer.code = cli_context_batch_end(context, writer.batch, writer.code);
     context->effect.blackout = NULL;

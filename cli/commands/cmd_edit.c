@@ -17,6 +17,7 @@
 #include "store/chain/withheld.h"
 #include "store/chain/wordings.h"
 #include "store/desk/schedule.h"
+#include "workflow/blackout/warnings.h"
 
 #include <string.h>
 
@@ -703,8 +704,9 @@ static enum cli_exit read_again(struct cli_statement *statement)
     }
     if (code == CLI_DONE) {
         store_again_clear(&request->again);
-        request->again = (struct store_again){.edit.changes_sense =
-                                                  search_sense_has_changed};
+        request->again =
+            (struct store_again){.edit.changes_sense = search_sense_has_changed,
+                                 .bar = blackout_bar_known};
         code = read_overtaken(statement, request);
     }
     if (code == CLI_DONE) {

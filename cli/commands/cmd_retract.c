@@ -354,11 +354,6 @@ static void tell_of_versions(struct store_act *act, const struct assay_id *id)
     struct store_target verdict;
     uint64_t cursor = 0;
 
-    if (store_act_find(act, id, 0, &verdict) && verdict.item.is_waiting &&
-        assay_has_earlier(&verdict.row.record)) {
-        cli_note("A new wording or a changed source still waits, if that edit "
-                 "had one. See: assay list waiting");
-    }
     while (store_act_next_own(act, id, ASSAY_KIND_VERDICT, &cursor, &verdict)) {
         if (!verdict.item.is_waiting &&
             assay_record_names(&verdict.row.record, ASSAY_REL_MINOR_EDIT_OF,

@@ -15,7 +15,8 @@ enum step_flag {
     WITH_CAUSE = 8, /* Only for an item that has one. */
     WITHOUT_CAUSE = 16,
     WITH_ORIGINAL = 32,
-    WITH_HOUR = 64 /* Only while the hour of an earlier schedule is to come. */
+    IF_REPEATABLE = 64,
+    WITH_HOUR = 128 /* Only while the hour of an earlier schedule is to come. */
 };
 
 /* Writes a command, without "assay", and returns its purpose. */
@@ -106,8 +107,8 @@ static const struct step steps[] = {
      "retract {subject} --erase --reason TEXT", NULL},
     {WEB_INBOX_CANCELLED, SIGNS, "public", "to take it down",
      "takedown {claim}", NULL},
-    {WEB_INBOX_CANCELLED, SIGNS, "withheld", "to publish it after all",
-     "publish {claim}", NULL},
+    {WEB_INBOX_CANCELLED, SIGNS | IF_REPEATABLE, "withheld",
+     "to publish it after all", "publish {claim}", NULL},
     {WEB_INBOX_LATE, SIGNS, "editor", "to let the change out",
      "publish {claim} --late", NULL},
     {WEB_INBOX_LATE, WHOLE_LEDGER, "operator", "to see what is hidden",
@@ -345,6 +346,7 @@ static bool applies(const struct writer *writer, const struct step *step)
     const bool has_hour = item->at_s > writer->inbox->call.request->now_s;
     const unsigned unfit = (is_checker ? FOR_EDITORS : 0U) |
                            (has_hour ? 0U : WITH_HOUR) |
+                           (item->can_be_repeated ? 0U : IF_REPEATABLE) |
                            (item->can_take_over ? 0U : WITH_ORIGINAL) |
                            (item->cause != NULL ? WITHOUT_CAUSE : WITH_CAUSE);
 

@@ -6,6 +6,10 @@
 #include "candidates.h"
 #include "formats/url/claim_page.h"
 #include "resolve_text.h"
+#include "store/chain/withheld.h"
+#include "store/chain/wordings.h"
+#include "store/desk/schedule.h"
+#include "store/desk/stale_draft.h"
 #include "store/fact_check/wordings.h"
 #include "store/refs.h"
 
@@ -238,6 +242,25 @@ static void warn_if_fallen(struct store_view *view, const struct assay_id *id)
     }
 }
 
+/* Words never choose a wording that is stale, or is or was scheduled. */
+static void prefer_published(struct store_view *view,
+                             const struct assay_id *team, struct assay_id *id)
+{
+    enum assay_err err = ASSAY_OK;
+    struct store_schedule schedule;
+    struct assay_id published;
+    struct store_row row;
+
+    if (team != NULL && store_is_draft(view, id) &&
+        store_view_by_id(view, id, &row) == ASSAY_OK &&
+        store_wordings_public(view, id, &published) == ASSAY_OK &&
+        (store_is_stale_draft(view, team, &row.record, &err) ||
+         store_schedule_of_draft(view, team, &row.record, &schedule) ==
+             ASSAY_OK)) {
+        *id = published;
+    }
+}
+
 enum cli_exit cli_resolve_certain(struct cli_context *context,
                                   struct store_view *view,
                                   const struct assay_id *team, const char *text,
@@ -249,6 +272,9 @@ enum cli_exit cli_resolve_certain(struct cli_context *context,
             ? find_by_id(context, view, text, ASSAY_KIND_CLAIM, id_out)
             : find_named(context, view, text, options, id_out);
 
+    if (code == CLI_DONE && !cli_hint_begins_as_id(text)) {
+        prefer_published(view, team, id_out);
+    }
     if (code == CLI_DONE) {
         warn_if_fallen(view, id_out);
     }

@@ -105,8 +105,8 @@ static void put_reason(struct cli_term *term, const struct web_waiting *entry)
         char when[FMT_TIME_MAX];
 
         fmt_time_words(entry->earlier_at_s, when);
-        cli_putf(term, CLI_PLAIN, "was scheduled for %s, which is cancelled",
-                 when);
+        cli_putf(term, CLI_PLAIN,
+                 "is not scheduled; an earlier schedule was for %s", when);
         cli_end(term);
     }
     if (entry->item.row->record.payload.kind == ASSAY_KIND_IMPORT) {

@@ -47,11 +47,6 @@ void cli_hints_report(const struct store_outcome *outcome)
                  "takes only those that you name with --cite. See: assay list "
                  "waiting");
     }
-    if ((outcome->hints & STORE_HINT_BLACKED_OUT) != 0) {
-        cli_note("Warning: words were blacked out in this check since the "
-                 "draft began. Assay has kept the bars that it could place, "
-                 "but can't know those words. Read the new version.");
-    }
     if ((outcome->hints & STORE_HINT_NOTE_LEFT_OUT) != 0) {
         cli_note(
             "Readers never saw the earlier version, so the note is left out.");

@@ -159,20 +159,19 @@ static const struct row {
     {STORE_REFUSAL_SCHEDULED, CLI_REFUSED, NULL,
      "this check was scheduled for {time}. Cancel that first, or give another "
      "hour with --at TIME. To cancel: assay retract {id}"},
+    {STORE_REFUSAL_RESERVED_DRAFT, CLI_REFUSED, "correct",
+     "an edit of this check waits with another wording, which would go out "
+     "with yours. To change only the published one, use: assay edit {id}"},
     {STORE_REFUSAL_RESERVED_DRAFT, CLI_REFUSED, NULL,
      "this edit would also publish {id}, which was scheduled for later. To "
      "publish both then, give --at TIME in place of --publish."},
     {STORE_REFUSAL_CLAIM_REMOVED, CLI_REFUSED, NULL,
      "your desk has withdrawn the claim of {id}, so nothing was saved. To "
      "discard the draft: assay retract {id}"},
-    {STORE_REFUSAL_LACKS_MINOR_EDIT, CLI_REFUSED, NULL,
-     "the published check has had a minor edit since this draft began. First "
-     "bring the two together, with --at TIME if it needs no sign-off: assay "
-     "edit {id} --again"},
     {STORE_REFUSAL_BLACKED_OUT, CLI_REFUSED, NULL,
-     "words were blacked out in a text that this draft has changed, and Assay "
-     "can't tell which they are. Make the change with assay edit, and discard "
-     "the draft with assay retract."},
+     "{id} may bring back words that were blacked out. First have an editor "
+     "black them out in the drafts, too, with assay blackout. Or make the "
+     "change with assay edit, and discard it: assay retract {id}"},
     {STORE_REFUSAL_NOT_FOR_LATER, CLI_REFUSED, "source",
      "a schedule can't replace the published source {id}. Publish the edit "
      "without --at when it is due."},

@@ -59,8 +59,7 @@ enum store_hint {
     STORE_HINT_CANCELLED = 4096,      /* The act has ended a schedule, */
     STORE_HINT_MOVED = 8192,          /* or made another in its place, */
     STORE_HINT_NOT_CANCELLED = 16384, /* or stopped one that it can't cancel. */
-    STORE_HINT_DRAFT_LEFT = 32768,    /* The edit is not laid over a draft. */
-    STORE_HINT_BLACKED_OUT = 65536    /* The draft had missed a black-out. */
+    STORE_HINT_DRAFT_LEFT = 32768     /* The edit is not laid over a draft. */
 };
 
 struct store_outcome {

@@ -1,13 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "cancel.h"
 
+#include "../chain/version.h"
 #include "../chain/wordings.h"
 #include "../desk/schedule.h"
 #include "../handle.h"
 #include "../lists.h"
+#include "../log.h"
 #include "../public/cover.h"
 #include "../public/removal.h"
 #include "../refs.h"
+#include "protocol/rules/overtaken.h"
 
 #define STALE "The check has changed since it was scheduled."
 #define MOVED "The check was scheduled anew."
@@ -16,8 +19,13 @@ static bool find_own(struct store_act *act, struct store_target *target,
                      struct store_schedule *schedule_out)
 {
     struct store_view *view = store_act_view(act);
+    struct store_log log;
 
-    return store_act_ok(act,
+    return store_act_ok(
+               act, store_log_find(view, assay_record_log(&target->row.record),
+                                   &log)) &&
+           assay_id_equal(&log.team, &act->by.team) &&
+           store_act_ok(act,
                         store_schedule_of(view, &target->row, schedule_out)) &&
            schedule_out->state != STORE_SCHEDULE_OVER &&
            store_act_ok(act, store_item_fill(view, &target->row, false,
@@ -79,6 +87,28 @@ static bool takes_down(struct store_act *act, struct store_view *before,
     return is_found;
 }
 
+/* A checker may have made the plan stale already, without cancelling it. */
+static bool replaces_base(struct store_act *act, struct store_view *before,
+                          const struct store_schedule *schedule)
+{
+    struct store_view *view = store_act_view(act);
+    enum store_version_state then = STORE_VERSION_NONE;
+    enum store_version_state now = STORE_VERSION_NONE;
+    struct assay_record verdict;
+    struct store_row base;
+
+    return store_schedule_planned(view, schedule, ASSAY_KIND_VERDICT,
+                                  &verdict) &&
+           assay_overtaken_base(&verdict) != NULL &&
+           store_act_found(act, store_view_by_id(before,
+                                                 assay_overtaken_base(&verdict),
+                                                 &base)) &&
+           store_act_ok(act,
+                        store_version_state(before, &base.record, &then)) &&
+           store_act_ok(act, store_version_state(view, &base.record, &now)) &&
+           then != now;
+}
+
 static bool is_ended(struct store_act *act, const struct store_target *target,
                      const struct store_schedule *schedule)
 {
@@ -90,7 +120,8 @@ static bool is_ended(struct store_act *act, const struct store_target *target,
         store_act_ok(act, store_view_begin(ledger, STORE_NOW, &before)) &&
         store_act_found(act, store_view_by_id(before, &schedule->id, &row)) &&
         store_act_ok(act, store_schedule_of(before, &row, &then)) &&
-        ((schedule->is_stale && !then.is_stale) ||
+        ((schedule->is_stale &&
+          (!then.is_stale || replaces_base(act, before, schedule))) ||
          takes_down(act, before, target, schedule));
 
     store_view_end(before);

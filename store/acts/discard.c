@@ -2,6 +2,7 @@
 #include "discard.h"
 
 #include "../chain/wordings.h"
+#include "../desk/schedule.h"
 #include "../publish/edited.h"
 #include "protocol/record/earlier.h"
 #include "system/array.h"
@@ -29,8 +30,21 @@ static void add(struct discarding *discarding, const struct store_item *item)
     }
 }
 
+/* Whether a schedule that nobody has cancelled would publish a draft. */
+static bool is_planned(struct store_act *act, const struct store_target *draft)
+{
+    struct store_view *view = store_act_view(act);
+    struct store_schedule schedule;
+
+    return store_act_found(act, store_schedule_of_draft(view, &act->by.team,
+                                                        &draft->row.record,
+                                                        &schedule)) &&
+           schedule.state != STORE_SCHEDULE_OVER &&
+           store_schedule_releases(view, &schedule, &draft->item.id);
+}
+
 /* They come back in its place only if their author takes back her last step,
- * and they can still go out. */
+ * or they are scheduled, and they can still go out. */
 static void add_earlier_drafts(struct discarding *discarding,
                                const struct store_target *verdict)
 {
@@ -49,7 +63,7 @@ static void add_earlier_drafts(struct discarding *discarding,
             assay_validity_same_person(earlier.item.validity.authority,
                                        verdict->item.validity.authority) &&
             earlier.item.is_waiting &&
-            (!is_undone ||
+            ((!is_undone && !is_planned(discarding->act, &earlier)) ||
              store_act_is_stale(discarding->act, &earlier.row.record))) {
             add(discarding, &earlier.item);
         }

@@ -415,7 +415,7 @@ static void check_kept(struct store_act *act,
 /* With keeps_verdict, the member has changed nothing, and signs for the claim's
  * newest wording even if readers have not been told of that. */
 static void run(struct store_act *act, const struct store_edit *edit,
-                bool keeps_verdict, const struct assay_id *set_aside)
+                bool keeps_verdict, struct store_replacing replacing)
 {
     struct store_editing *editing = calloc(1, sizeof(*editing));
 
@@ -425,9 +425,13 @@ static void run(struct store_act *act, const struct store_edit *edit,
     }
     editing->act = act;
     editing->edit = edit;
-    editing->set_aside = set_aside;
+    editing->set_aside = replacing.wording;
     editing->draft.kind = ASSAY_KIND_VERDICT;
     store_editing_read(editing);
+    if (replacing.planned != NULL) {
+        store_act_name(act, &editing->draft, ASSAY_REL_SUPERSEDES,
+                       replacing.planned);
+    }
     if (keeps_verdict) {
         const struct store_edit_decision decision = {.cause =
                                                          STORE_EDIT_UNSTATED};
@@ -450,7 +454,8 @@ void store_act_keep_verdict(struct store_act *act, const struct assay_id *claim)
         check_kept(act, &succession);
     }
     store_succession_clear(&succession);
-    run(act, &(struct store_edit){.claim = *claim}, true, NULL);
+    run(act, &(struct store_edit){.claim = *claim}, true,
+        (struct store_replacing){NULL, NULL});
 }
 
 void store_act_edit_source(struct store_act *act,
@@ -464,12 +469,12 @@ void store_act_edit_source(struct store_act *act,
 
 void store_act_edit(struct store_act *act, const struct store_edit *edit)
 {
-    run(act, edit, false, NULL);
+    run(act, edit, false, (struct store_replacing){NULL, NULL});
 }
 
 void store_act_edit_replacing(struct store_act *act,
                               const struct store_edit *edit,
-                              const struct assay_id *set_aside)
+                              struct store_replacing replacing)
 {
-    run(act, edit, false, set_aside);
+    run(act, edit, false, replacing);
 }

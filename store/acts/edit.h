@@ -115,6 +115,11 @@ void store_editing_read(struct store_editing *editing);
 void store_editing_leave_drafts(struct store_editing *editing,
                                 struct store_succession *succession);
 
+/* Makes the next version of a reserved draft replace no minor edit that the
+ * draft lacks. */
+void store_editing_leave_minor_edits(struct store_editing *editing,
+                                     const struct store_succession *succession);
+
 /* Whether the edit begins from the published wording, although the newest one
  * waits. It comes after that. */
 bool store_editing_leaves_wording(struct store_editing *editing,
@@ -194,11 +199,15 @@ bool store_edit_adds_only_details(const struct assay_claim *now,
 bool store_act_has_room_for_minor(struct store_act *act,
                                   struct assay_id verdict);
 
-/* As store_act_edit. A new wording also replaces set_aside, unless that is
- * NULL. */
+/* What an edit that is applied again takes the place of. Each may be NULL. */
+struct store_replacing {
+    const struct assay_id *wording; /* One that is set aside. */
+    const struct assay_id *planned; /* A reserved draft; the new one is, too. */
+};
+
 void store_act_edit_replacing(struct store_act *act,
                               const struct store_edit *edit,
-                              const struct assay_id *set_aside);
+                              struct store_replacing replacing);
 
 /* For an import: signs a judgement as a minor edit of the verdict that readers
  * have, and publishes nothing. Its verdict's change is not read. */

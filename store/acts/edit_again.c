@@ -366,18 +366,37 @@ static bool has_public_wording_aside(struct store_act *act,
            wordings.all.claims[0].is_set_aside;
 }
 
-/* The earlier edits of its row go with it. */
-static void discard(struct store_act *act, const struct store_again *again)
+/* The earlier edits of its row go with it, and the drafts that it was made
+ * from.
+ */
+static void discard(struct store_act *act, const struct store_target *edit)
 {
-    store_act_withdraw(
-        act, &(struct store_withdrawal){.id = again->id,
-                                        .reason = assay_bytes_of(APPLIED),
-                                        .reach = STORE_ALONE});
+    struct assay_id drafts[ASSAY_LIST_MAX];
+    struct store_withdrawal withdrawal = {.id = edit->item.id,
+                                          .reason = assay_bytes_of(APPLIED),
+                                          .reach = STORE_ALONE,
+                                          .along = {drafts, 0}};
+    const struct assay_id *id;
+    struct store_target earlier;
+    size_t at = 0;
+
+    while (edit->item.is_waiting && !edit->item.is_overtaken &&
+           !act->omits_retractions &&
+           (id = assay_next_earlier(&edit->row.record, &at)) != NULL) {
+        if (store_act_found(act,
+                            store_item_find(store_act_view(act), id,
+                                            &earlier.row, &earlier.item)) &&
+            earlier.item.is_waiting && !earlier.item.is_retracted &&
+            store_act_may_retract(act, &earlier.item)) {
+            drafts[withdrawal.along.count++] = *id;
+        }
+    }
+    store_act_withdraw(act, &withdrawal);
 }
 
 /* The old edit goes first: the new one is not laid over it, and a schedule has
  * no room for a retraction. */
-void store_again_apply(struct store_act *act, const struct store_again *again)
+void store_again_apply(struct store_act *act, struct store_again *again)
 {
     const bool has_aside = has_public_wording_aside(act, again);
     struct store_stale_draft stale;
@@ -389,17 +408,21 @@ void store_again_apply(struct store_act *act, const struct store_again *again)
     }
     const bool may_discard = store_act_may_retract(act, &edit.item);
     const bool makes_drafts = act->makes_drafts;
-    const bool is_reserved = store_again_is_reserved(act, &edit);
+    struct assay_id planned;
+    const bool is_reserved = store_again_find_reserved(act, &edit, &planned);
+    const struct store_replacing replacing = {
+        has_aside ? &again->wording.id : NULL,
+        is_reserved && again->verdict.is_there ? &planned : NULL};
 
+    again->edit.note = store_again_barred(act, again, again->edit.note);
     if (may_discard) {
-        discard(act, again);
+        discard(act, &edit);
     }
     const struct store_outcome discarded = act->outcome;
 
     act->outcome.has_subject = false;
     act->makes_drafts |= is_reserved;
-    store_act_edit_replacing(act, &again->edit,
-                             has_aside ? &again->wording.id : NULL);
+    store_act_edit_replacing(act, &again->edit, replacing);
     act->makes_drafts = makes_drafts;
     if (act->err == ASSAY_E_REFUSED &&
         act->outcome.refusal == STORE_REFUSAL_UNCHANGED) {
@@ -409,9 +432,6 @@ void store_again_apply(struct store_act *act, const struct store_again *again)
                              &again->id);
     }
     act->outcome.hints &= ~(unsigned)STORE_HINT_DRAFT_LEFT;
-    if (again->missed == STORE_MISSED_BLACKOUT) {
-        act->outcome.hints |= STORE_HINT_BLACKED_OUT;
-    }
 }
 
 void store_again_clear(struct store_again *again)

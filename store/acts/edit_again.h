@@ -11,11 +11,19 @@
 #include "edit.h"
 #include "system/arena.h"
 
-/* Begin with zeros, don't copy it, and clear it in any case. */
+/* Adds a text to a buffer, with a bar for the words that a team has blacked out
+ * in the check of a record. */
+typedef void (*store_bar_fn)(struct store_view *view,
+                             const struct assay_id *team,
+                             const struct store_row *row,
+                             struct assay_bytes text, struct assay_buffer *out);
+
+/* Begin with zeros and bar, don't copy it, and clear it in any case. */
 struct store_again {
     /* It has the overtaken edit's cause and note, which the caller may replace.
      * Only an update or a correction brings back a retracted verdict. */
     struct store_edit edit;
+    store_bar_fn bar;
     struct assay_id id; /* A verdict; or a wording or source without one. */
     enum store_missed missed; /* Nothing, unless it is a draft. */
     struct assay_id from;
@@ -34,7 +42,7 @@ void store_again_read(struct store_act *act, const struct assay_id *id,
 
 /* Makes the edit, and retracts the overtaken one if the member may. If the
  * check has the changes already, the outcome is only that retraction. */
-void store_again_apply(struct store_act *act, const struct store_again *again);
+void store_again_apply(struct store_act *act, struct store_again *again);
 
 void store_again_clear(struct store_again *again);
 

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "edit_again_draft.h"
 
+#include "../chain/stale_copy.h"
 #include "../chain/withheld.h"
 #include "../chain/wordings.h"
 #include "../desk/schedule.h"
@@ -9,7 +10,9 @@
 #include "../publish/edited.h"
 #include "../refs.h"
 #include "../view_rules.h"
-#include "bars.h"
+#include "protocol/reading/ascii.h"
+#include "protocol/record/earlier.h"
+#include "protocol/rules/trace.h"
 #include "sources.h"
 #include "system/array.h"
 
@@ -113,6 +116,128 @@ static void add_source(struct store_act *act, const struct store_target *draft,
     }
 }
 
+/* Reads a version's body into the arena if it is a black-out's copy. */
+static bool read_copy(struct store_act *act, struct store_again *again,
+                      const struct assay_id *id, struct assay_bytes *body_out)
+{
+    struct store_target target;
+
+    if (!store_act_find(act, id, 0, &target) ||
+        !target.item.publication.is_copy ||
+        target.item.body != STORE_BODY_HELD) {
+        return false;
+    }
+    const struct assay_bytes body = target.row.record.body;
+
+    *body_out = (struct assay_bytes){
+        system_arena_copy(&again->bodies, body.data, body.len), body.len};
+    return store_act_ok(act, body_out->data != NULL ? ASSAY_OK : ASSAY_E_NOMEM);
+}
+
+static bool has_bar(struct assay_bytes text)
+{
+    return assay_ascii_find(text, 0, STORE_BAR) < text.len;
+}
+
+/* Bars a text of the draft. If the desk's note of the words hasn't come, they
+ * would be back where the published copy has a bar. */
+static void bar(struct store_act *act, struct store_again *again,
+                struct assay_bytes *text, struct assay_bytes copy)
+{
+    const struct assay_bytes barred = store_again_barred(act, again, *text);
+
+    (void)store_act_need(act,
+                         !has_bar(copy) || has_bar(barred) || text->len == 0,
+                         STORE_REFUSAL_BLACKED_OUT, &again->id);
+    *text = barred;
+}
+
+static void bar_verdict(struct store_act *act, struct store_again *again)
+{
+    struct assay_verdict *draft = &again->verdict.fields;
+    struct assay_verdict copy = {0};
+    struct assay_bytes body;
+
+    if (again->edit.from_verdict != NULL &&
+        read_copy(act, again, &again->from, &body)) {
+        (void)store_act_ok(act, assay_verdict_read(body, &copy, NULL));
+    }
+    bar(act, again, &draft->headline, copy.headline);
+    bar(act, again, &draft->rationale, copy.rationale);
+    bar(act, again, &draft->label, copy.label);
+}
+
+/* Topics and places lose their words without a bar, so those of the copy stay.
+ */
+static void bar_wording(struct store_act *act, struct store_again *again)
+{
+    struct assay_claim *draft = &again->wording.fields;
+    struct assay_claim copy = {.place_count = 0};
+    struct assay_bytes body;
+
+    if (read_copy(act, again, &again->edit.claim, &body) &&
+        store_act_ok(act, assay_claim_read(body, &copy, NULL))) {
+        draft->topics = copy.topics;
+        draft->place_count = copy.place_count;
+        memcpy(draft->places, copy.places, sizeof(copy.places));
+    }
+    bar(act, again, &draft->text, copy.text);
+    bar(act, again, &draft->speaker, copy.speaker);
+}
+
+static void bar_source(struct store_act *act, struct store_again *again,
+                       struct store_source_edit *edit)
+{
+    struct assay_source copy = {.stance = 0};
+    struct assay_bytes body;
+
+    if (read_copy(act, again, &edit->from, &body) &&
+        store_act_ok(act, assay_source_read(body, &copy, NULL))) {
+        edit->source.place = copy.place;
+    }
+    bar(act, again, &edit->source.title, copy.title);
+    bar(act, again, &edit->source.note, copy.note);
+}
+
+static bool has_words(struct store_act *act, struct store_again *again,
+                      struct assay_bytes text)
+{
+    return !assay_bytes_equal(store_again_barred(act, again, text), text);
+}
+
+/* A new source is not signed again, so it would go out as it is. */
+static void check_new_source(struct store_act *act, struct store_again *again,
+                             const struct store_target *draft)
+{
+    struct assay_source source;
+
+    if (store_edited_published(store_act_view(act), &draft->row.record) ==
+            NULL &&
+        assay_source_read(draft->row.record.body, &source, NULL) == ASSAY_OK) {
+        (void)store_act_need(
+            act,
+            !has_words(act, again, source.title) &&
+                !has_words(act, again, source.note) &&
+                !has_words(act, again, assay_trace_quote(&source.place)),
+            STORE_REFUSAL_BLACKED_OUT, &draft->item.id);
+    }
+}
+
+static void put_bars(struct store_act *act, struct store_again *again)
+{
+    struct store_source_edit *sources = (void *)again->sources.data;
+
+    if (again->verdict.is_there) {
+        bar_verdict(act, again);
+    }
+    if (again->wording.is_there) {
+        bar_wording(act, again);
+    }
+    for (size_t i = 0; i < again->sources.len / sizeof(*sources); i++) {
+        bar_source(act, again, &sources[i]);
+    }
+}
+
 /* Adds the versions of published sources that came with the verdict. */
 static void add_sources(struct store_act *act, struct store_again *again)
 {
@@ -129,6 +254,10 @@ static void add_sources(struct store_act *act, struct store_again *again)
         while (store_act_next_own(act, &wordings.entries[i].id,
                                   ASSAY_KIND_SOURCE, &cursor, &source)) {
             if (source.item.is_waiting &&
+                again->missed == STORE_MISSED_BLACKOUT) {
+                check_new_source(act, again, &source);
+            }
+            if (source.item.is_waiting &&
                 store_edited_last_verdict(view, &source.item.id, &verdict) &&
                 assay_id_equal(&verdict.record.id, &again->id)) {
                 add_source(act, &source, again);
@@ -136,118 +265,6 @@ static void add_sources(struct store_act *act, struct store_again *again)
         }
     }
     store_lineage_clear(&wordings);
-}
-
-static struct assay_bytes body_of(struct store_act *act,
-                                  const struct assay_id *id)
-{
-    struct store_target target;
-
-    return store_act_find(act, id, 0, &target) &&
-                   store_act_need(act, target.item.body == STORE_BODY_HELD,
-                                  STORE_REFUSAL_BLACKED_OUT, id)
-               ? target.row.record.body
-               : ASSAY_BYTES_NONE;
-}
-
-static bool is_copy(struct store_act *act, const struct assay_id *id)
-{
-    struct store_target target;
-
-    return store_act_find(act, id, 0, &target) &&
-           target.item.publication.is_copy;
-}
-
-static void add_text(struct assay_buffer *texts, struct assay_bytes copy,
-                     struct assay_bytes *draft)
-{
-    const struct store_barred_text text = {copy, draft};
-
-    SYSTEM_ARRAY_ADD(texts, text);
-}
-
-static void list_verdict(struct store_act *act, struct store_again *again,
-                         struct assay_buffer *texts)
-{
-    struct assay_verdict *draft = &again->verdict.fields;
-    struct assay_verdict copy = {0};
-
-    if (again->edit.from_verdict != NULL) {
-        (void)store_act_ok(
-            act, assay_verdict_read(body_of(act, &again->from), &copy, NULL));
-    }
-    add_text(texts, copy.headline, &draft->headline);
-    add_text(texts, copy.rationale, &draft->rationale);
-    add_text(texts, copy.label, &draft->label);
-    add_text(texts, ASSAY_BYTES_NONE, &again->edit.note);
-}
-
-/* Topics and places lose their words without a bar, so those of the copy stay.
- */
-static void list_wording(struct store_act *act, struct store_again *again,
-                         struct assay_buffer *texts)
-{
-    struct assay_claim *draft = &again->wording.fields;
-    const struct assay_bytes body = body_of(act, &again->edit.claim);
-    const struct assay_bytes kept = {
-        system_arena_copy(&again->bodies, body.data, body.len), body.len};
-    struct assay_claim copy;
-
-    if (!store_act_ok(act, kept.data != NULL
-                               ? assay_claim_read(kept, &copy, NULL)
-                               : ASSAY_E_NOMEM)) {
-        return;
-    }
-    if (is_copy(act, &again->edit.claim)) {
-        draft->topics = copy.topics;
-        draft->place_count = copy.place_count;
-        memcpy(draft->places, copy.places, sizeof(copy.places));
-    }
-    add_text(texts, copy.text, &draft->text);
-    add_text(texts, copy.speaker, &draft->speaker);
-}
-
-static void list_source(struct store_act *act, struct store_again *again,
-                        struct store_source_edit *edit,
-                        struct assay_buffer *texts)
-{
-    const struct assay_bytes body = body_of(act, &edit->from);
-    const struct assay_bytes kept = {
-        system_arena_copy(&again->bodies, body.data, body.len), body.len};
-    struct assay_source copy;
-
-    if (!store_act_ok(act, kept.data != NULL
-                               ? assay_source_read(kept, &copy, NULL)
-                               : ASSAY_E_NOMEM)) {
-        return;
-    }
-    if (is_copy(act, &edit->from)) {
-        edit->source.place = copy.place;
-    }
-    add_text(texts, copy.title, &edit->source.title);
-    add_text(texts, copy.note, &edit->source.note);
-}
-
-static void carry_bars(struct store_act *act, struct store_again *again)
-{
-    struct store_source_edit *sources = (void *)again->sources.data;
-    struct assay_buffer texts = {0};
-
-    if (again->verdict.is_there) {
-        list_verdict(act, again, &texts);
-    }
-    if (again->wording.is_there) {
-        list_wording(act, again, &texts);
-    }
-    for (size_t i = 0; i < again->sources.len / sizeof(*sources); i++) {
-        list_source(act, again, &sources[i], &texts);
-    }
-    if (store_act_ok(act, assay_buffer_err(&texts))) {
-        store_act_carry_bars(act, system_array_items(&texts),
-                             texts.len / sizeof(struct store_barred_text),
-                             &again->bodies);
-    }
-    assay_buffer_clear(&texts);
 }
 
 /* Without a verdict to begin from, the edit begins from the published wording,
@@ -294,7 +311,7 @@ void store_again_read_draft(struct store_act *act,
         choose_wording(act, stale, again);
     }
     if (act->err == ASSAY_OK && stale->missed == STORE_MISSED_BLACKOUT) {
-        carry_bars(act, again);
+        put_bars(act, again);
     }
 }
 
@@ -318,13 +335,46 @@ struct assay_id store_again_cited(struct store_act *act,
     return store_again_newest_copy(act, published != NULL ? published : source);
 }
 
-bool store_again_is_reserved(struct store_act *act,
-                             const struct store_target *draft)
+struct assay_bytes store_again_barred(struct store_act *act,
+                                      struct store_again *again,
+                                      struct assay_bytes text)
 {
-    struct store_schedule schedule;
+    struct assay_buffer out = {0};
+    struct store_target draft;
 
-    return draft->item.is_waiting &&
-           store_act_found(
-               act, store_schedule_of_draft(store_act_view(act), &act->by.team,
-                                            &draft->row.record, &schedule));
+    if (text.len == 0 || again->missed != STORE_MISSED_BLACKOUT ||
+        !store_act_find(act, &again->id, 0, &draft)) {
+        return text;
+    }
+    again->bar(store_act_view(act), &act->by.team, &draft.row, text, &out);
+    const struct assay_bytes barred = {
+        system_arena_copy(&again->bodies, out.data, out.len), out.len};
+
+    (void)store_act_ok(act, assay_buffer_err(&out));
+    assay_buffer_clear(&out);
+    return store_act_ok(act, barred.data != NULL ? ASSAY_OK : ASSAY_E_NOMEM)
+               ? barred
+               : text;
+}
+
+bool store_again_find_reserved(struct store_act *act,
+                               const struct store_target *draft,
+                               struct assay_id *planned_out)
+{
+    struct store_view *view = store_act_view(act);
+    const struct assay_record *record = &draft->row.record;
+    struct store_schedule schedule;
+    struct assay_record planned;
+
+    if (!draft->item.is_waiting ||
+        !store_act_found(act, store_schedule_of_draft(view, &act->by.team,
+                                                      record, &schedule))) {
+        return false;
+    }
+    const bool is_earlier =
+        store_schedule_planned(view, &schedule, ASSAY_KIND_VERDICT, &planned) &&
+        assay_names_earlier(record, &planned.id);
+
+    *planned_out = is_earlier ? planned.id : record->id;
+    return true;
 }

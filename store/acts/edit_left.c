@@ -5,7 +5,7 @@
 #include "edit.h"
 
 #include "../desk/schedule.h"
-#include "../desk/stale_draft.h"
+#include "../desk/stage.h"
 #include "../publish/edited.h"
 #include "protocol/record/earlier.h"
 
@@ -46,8 +46,8 @@ static bool is_named(const struct store_editing *editing,
             assay_names_earlier(draft, from));
 }
 
-/* An edit without a note of its own mends the one that waits for its hour,
- * unless it is to go out at once. */
+/* An edit mends the one that waits for its hour if it has an hour, too, or if
+ * it stays a draft and has no note of its own. */
 static bool continues(const struct store_editing *editing,
                       const struct store_chain_verdict *draft,
                       const struct store_schedule *schedule)
@@ -55,13 +55,14 @@ static bool continues(const struct store_editing *editing,
     const struct store_edit *edit = editing->edit;
     const struct assay_change *change = &draft->verdict.change;
     const struct store_act *act = editing->act;
+    const bool has_own_note =
+        edit->cause != STORE_EDIT_UNSTATED &&
+        (edit->cause != store_edit_cause_of(change->cause) ||
+         !assay_bytes_equal(edit->note, change->what));
 
     return edit->from_verdict == NULL &&
            schedule->state != STORE_SCHEDULE_OVER &&
-           (act->at_s != 0 || !act->publishes) &&
-           (edit->cause == STORE_EDIT_UNSTATED ||
-            (edit->cause == store_edit_cause_of(change->cause) &&
-             assay_bytes_equal(edit->note, change->what)));
+           (act->at_s != 0 || (!act->publishes && !has_own_note));
 }
 
 static bool has_public(const struct store_succession *succession)
@@ -93,17 +94,6 @@ static bool is_left(struct store_editing *editing,
     const bool is_taken = is_meant || !has_public(succession) ||
                           continues(editing, draft, &schedule);
 
-    struct store_stale_draft stale = {.lacks_minor_edit = false};
-
-    /* The edit would replace that minor edit, and undo it unseen. */
-    if (is_taken) {
-        (void)store_act_ok(editing->act,
-                           store_stale_draft_of(store_act_view(editing->act),
-                                                &editing->act->by.team, record,
-                                                &stale));
-    }
-    (void)store_act_need(editing->act, !stale.lacks_minor_edit,
-                         STORE_REFUSAL_LACKS_MINOR_EDIT, &record->id);
     editing->is_reserved |= is_taken;
     return !is_taken;
 }
@@ -147,6 +137,29 @@ void store_editing_leave_drafts(struct store_editing *editing,
         }
     }
     succession->count = count;
+}
+
+/* Readers then prefer the edit, and the inbox offers to apply the minor one
+ * again. If the edit replaced it, its changes would be undone unseen. */
+void store_editing_leave_minor_edits(struct store_editing *editing,
+                                     const struct store_succession *succession)
+{
+    const struct store_draft *newest = &editing->verdicts[STORE_NEWEST].named;
+    struct store_draft *next = &editing->draft;
+    size_t count = 0;
+
+    for (size_t i = 0; editing->is_reserved && i < next->about_count; i++) {
+        const struct assay_id *id = &next->about[i].id;
+        const struct store_chain_verdict *old =
+            store_succession_verdict(succession, id);
+
+        if (old == NULL || old->item.is_waiting ||
+            !old->item.publication.is_minor_edit ||
+            store_draft_names(newest, ASSAY_REL_SUPERSEDES, id)) {
+            next->about[count++] = next->about[i];
+        }
+    }
+    next->about_count = editing->is_reserved ? count : next->about_count;
 }
 
 bool store_editing_leaves_wording(struct store_editing *editing,

@@ -148,18 +148,25 @@ find_public(const struct store_succession *succession,
     return found;
 }
 
-/* Readers last had the retracted version, so the next one follows that. */
-static void read_retracted(struct store_editing *editing)
+/* The next version follows the one that readers had last, which is retracted.
+ */
+static void read_retracted(struct store_editing *editing,
+                           const struct store_chain_verdict *past)
 {
     const struct assay_id *from = editing->edit->from_verdict;
+    const bool is_later = past != NULL && !past->item.is_overtaken &&
+                          past->item.body == STORE_BODY_HELD &&
+                          descends(past, from);
+    const struct assay_id *last = is_later ? &past->item.id : from;
     struct store_act *act = editing->act;
 
     (void)store_act_need(act, editing->edit->cause > STORE_EDIT_MINOR,
                          STORE_REFUSAL_EDITS_REMOVED, from);
     for (size_t i = 0; i < STORE_VERSIONS; i++) {
-        store_edited_copy_verdict(act, from, &editing->verdicts[i]);
+        store_edited_copy_verdict(act, i == STORE_FROM ? from : last,
+                                  &editing->verdicts[i]);
     }
-    store_act_name(act, &editing->draft, ASSAY_REL_SUPERSEDES, from);
+    store_act_name(act, &editing->draft, ASSAY_REL_SUPERSEDES, last);
 }
 
 static void read_verdicts(struct store_editing *editing,
@@ -175,7 +182,8 @@ static void read_verdicts(struct store_editing *editing,
         editing->past = succession->past->item.id;
     }
     if (from != NULL && newest == NULL && editing->edit->restores) {
-        read_retracted(editing);
+        read_retracted(editing,
+                       act->omits_retractions ? NULL : succession->past);
         return;
     }
     if (from != NULL) {
@@ -265,6 +273,7 @@ static void read_versions(struct store_editing *editing,
         }
         read_verdicts(editing, &succession);
         store_act_hint_at_rest(editing->act, &succession, &editing->draft);
+        store_editing_leave_minor_edits(editing, &succession);
     }
     store_succession_clear(&succession);
 }

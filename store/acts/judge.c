@@ -52,17 +52,40 @@ static void name_given(struct store_act *act,
     }
 }
 
+/* A reserved or stale edit stays if the new verdict goes out at once, or would
+ * leave its wording behind. */
+static bool is_left(struct store_act *act,
+                    const struct store_succession *succession,
+                    const struct store_chain_verdict *open)
+{
+    const struct assay_record *record = &open->item.row->record;
+    bool has_public = false;
+
+    for (size_t i = 0; i < succession->count; i++) {
+        has_public |= store_succession_is_public(succession->open[i]);
+    }
+    return has_public && !act->omits_retractions &&
+           !succession->chain->item.is_waiting &&
+           ((act->publishes && act->at_s == 0) ||
+            !assay_record_is_on(record, &succession->chain->item.id)) &&
+           store_act_leaves(act, record);
+}
+
 static void name_open(struct store_act *act,
                       const struct store_succession *succession,
                       struct store_draft *draft)
 {
+    act->outcome.replaced_count = 0;
     for (size_t i = 0; i < succession->count; i++) {
-        store_act_name(act, draft, ASSAY_REL_SUPERSEDES,
-                       &succession->open[i]->item.id);
-    }
-    act->outcome.replaced_count = succession->count;
-    if (succession->count > 0) {
-        act->outcome.replaced = succession->open[0]->item.id;
+        const struct store_chain_verdict *open = succession->open[i];
+
+        if (is_left(act, succession, open)) {
+            continue;
+        }
+        store_act_name(act, draft, ASSAY_REL_SUPERSEDES, &open->item.id);
+        if (act->outcome.replaced_count++ == 0) {
+            act->outcome.replaced = open->item.id;
+        }
     }
 }
 

@@ -77,6 +77,10 @@ bool store_act_is_publishing(const struct store_act *act);
 bool store_act_is_stale(struct store_act *act,
                         const struct assay_record *draft);
 
+/* Whether a draft is stale or reserved, so that only a member who names it
+ * builds on it (RECORDS 12.14). */
+bool store_act_leaves(struct store_act *act, const struct assay_record *draft);
+
 /* As store_edited_is_covered_alone, for the team's own room. */
 bool store_act_is_covered_alone(struct store_act *act,
                                 const struct store_item *item);

@@ -2,6 +2,7 @@
 #include "wordings.h"
 
 #include "../fact_check/wordings.h"
+#include "../publish/edited.h"
 #include "../publish/reach.h"
 #include "edit.h"
 #include "merge.h"
@@ -102,6 +103,31 @@ static void hint_at_verdict(struct store_act *act,
     }
 }
 
+/* The words of a reserved or stale edit would go out with their next version.
+ */
+static void check_not_of_edit(struct store_act *act,
+                              const struct assay_id *claim)
+{
+    struct store_view *view = store_act_view(act);
+    struct store_wordings wordings;
+    struct assay_id published;
+    struct store_row current;
+    struct store_row verdict;
+
+    if (store_act_found(act, store_wordings_public(view, claim, &published)) &&
+        store_act_ok(
+            act, store_wordings_find(view, claim, STORE_FOR_DESK, &wordings)) &&
+        store_act_ok(act,
+                     store_view_by_id(view, &wordings.current, &current)) &&
+        store_act_leaves(act, &current.record)) {
+        (void)store_act_need(
+            act,
+            assay_id_equal(claim, &wordings.current) &&
+                !store_edited_last_verdict(view, claim, &verdict),
+            STORE_REFUSAL_RESERVED_DRAFT, &published);
+    }
+}
+
 /* Returns whether the new wording only changes topics or adds places. */
 static bool check_rewording(struct store_act *act, const struct assay_id *claim,
                             const struct assay_claim *wording)
@@ -116,6 +142,7 @@ static bool check_rewording(struct store_act *act, const struct assay_id *claim,
                                            &options, &old))) {
         (void)store_act_need(act, store_act_is_own(act, &old->item),
                              STORE_REFUSAL_OTHER_DESK, claim);
+        check_not_of_edit(act, claim);
         (void)store_act_need(act, !old->is_replaced, STORE_REFUSAL_REWORDED,
                              &old->replaced_by);
         (void)store_act_may_reword(act, &old->item);

@@ -1,20 +1,55 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "schedule.h"
 
+#include "../chain/takedown.h"
 #include "../chain/withheld.h"
 #include "../lists.h"
 #include "../log.h"
 #include "../refs.h"
+#include "../teams/choices.h"
 #include "../teams/restored.h"
 #include "../write/batch_end.h"
 #include "protocol/record/grant.h"
 #include "protocol/rules/holding.h"
+#include "protocol/rules/overtaken.h"
 #include "stage.h"
 #include "stale_draft.h"
 #include "system/array.h"
 
 /* A schedule is on a claim, and a sign-off is two steps away from that. */
 #define CHECK_STEPS_MAX 2
+
+static bool is_hidden(struct store_view *view, const struct assay_id *id)
+{
+    struct store_choice choice;
+
+    return store_choice_get(view, STORE_CHOICE_HIDDEN, id, &choice) == ASSAY_OK;
+}
+
+/* Whether a verdict has the words of one that is taken down or hidden without
+ * its claim. Whoever did that may not have had the plan. */
+static bool uncovers(struct store_view *view, const struct assay_id *team,
+                     const struct assay_record *verdict)
+{
+    const struct assay_id *base = assay_overtaken_base(verdict);
+    const struct assay_id *claim = assay_record_about(verdict, ASSAY_REL_ON);
+    struct store_takedown takedown;
+    struct store_row old;
+
+    return verdict->payload.kind == ASSAY_KIND_VERDICT && base != NULL &&
+           claim != NULL && store_view_by_id(view, base, &old) == ASSAY_OK &&
+           store_draft_repeats(verdict, &old.record) &&
+           ((is_hidden(view, base) && !is_hidden(view, claim)) ||
+            store_takedown_by_team(view, base, team, &takedown) == ASSAY_OK);
+}
+
+static bool may_not_go_out(struct store_view *view, const struct assay_id *team,
+                           const struct assay_record *draft,
+                           enum assay_err *err)
+{
+    return store_is_stale_draft(view, team, draft, err) ||
+           uncovers(view, team, draft);
+}
 
 /* Notes whether a planned record, or what it releases, may no longer go out. */
 static enum assay_err check_planned(struct store_view *view,
@@ -27,7 +62,7 @@ static enum assay_err check_planned(struct store_view *view,
     struct store_row row;
     enum assay_err err = ASSAY_OK;
 
-    schedule->is_stale |= store_is_stale_draft(view, team, planned, &err);
+    schedule->is_stale |= may_not_go_out(view, team, planned, &err);
     for (size_t i = 0; err == ASSAY_OK && i < payload->about_count; i++) {
         err = payload->about[i].relation == ASSAY_REL_RELEASES
                   ? store_stage_find(view, &payload->about[i].id, &row, &stage)
@@ -35,8 +70,7 @@ static enum assay_err check_planned(struct store_view *view,
         schedule->is_stale |=
             err == ASSAY_OK &&
             (stage.is_dropped ||
-             (stage.waits &&
-              store_is_stale_draft(view, team, &row.record, &err)));
+             (stage.waits && may_not_go_out(view, team, &row.record, &err)));
         err = assay_allow_not_found(err);
     }
     return err;

@@ -395,3 +395,20 @@ enum assay_err store_stale_draft_among(struct store_view *view,
     }
     return err == ASSAY_OK ? ASSAY_E_NOT_FOUND : err;
 }
+
+bool store_draft_repeats(const struct assay_record *next,
+                         const struct assay_record *old)
+{
+    struct assay_verdict now;
+    struct assay_verdict then;
+
+    if (assay_record_about(next, ASSAY_REL_SAW) == NULL) {
+        return true;
+    }
+    return next->body.data != NULL && old->body.data != NULL &&
+           assay_verdict_read(next->body, &now, NULL) == ASSAY_OK &&
+           assay_verdict_read(old->body, &then, NULL) == ASSAY_OK &&
+           (assay_bytes_equal(now.rationale, then.rationale) ||
+            (then.headline.len > 0 &&
+             assay_bytes_equal(now.headline, then.headline)));
+}

@@ -59,6 +59,11 @@ bool store_is_stale_draft(struct store_view *view, const struct assay_id *team,
 bool store_draft_is_open(struct store_view *view, const struct store_row *row,
                          const struct store_stage *stage);
 
+/* Whether the next version of a record has its words. Only an update or a
+ * correction with new reasons and a new headline has not. */
+bool store_draft_repeats(const struct assay_record *next,
+                         const struct assay_record *old);
+
 /* Finds the first of some drafts that is stale; ASSAY_E_NOT_FOUND. Those after
  * fresh_lsn are being written, so they have missed nothing. */
 ASSAY_MUST_CHECK

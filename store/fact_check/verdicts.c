@@ -235,7 +235,7 @@ static enum assay_err name_source(struct store_view *view,
 }
 
 /* A list that lacks a version would say that the signer had missed it. A draft
- * is left out on purpose if it would bring the rating back. */
+ * is left out on purpose, since it has to be applied again. */
 static enum assay_err name_successors(struct store_view *view,
                                       struct store_draft *retraction)
 {
@@ -253,7 +253,6 @@ static enum assay_err name_successors(struct store_view *view,
         !item.publication.was_public) {
         return assay_allow_not_found(err);
     }
-    const enum assay_rating rating = item.rating;
     bool is_whole = name_seen(retraction, &id);
 
     while (err == ASSAY_OK &&
@@ -263,8 +262,7 @@ static enum assay_err name_successors(struct store_view *view,
 
         if (base != NULL && assay_id_equal(base, &id) &&
             (err = store_item_fill(view, &row, false, &item)) == ASSAY_OK &&
-            (item.publication.was_public || item.rating != rating) &&
-            !item.is_overtaken) {
+            item.publication.was_public && !item.is_overtaken) {
             is_whole &= name_seen(retraction, &item.id);
         }
     }

@@ -3,6 +3,7 @@
 
 #include "../chain/chain.h"
 #include "../chain/withheld.h"
+#include "../desk/stale_draft.h"
 #include "../log.h"
 #include "../public/cover.h"
 #include "../refs.h"
@@ -31,24 +32,6 @@ static const char *minor_source_obstacle(const struct assay_record *next,
     return assay_minor_source_obstacle(&now, &then);
 }
 
-/* Only new reasons and a new headline may follow those that are covered. */
-static bool repeats_words(const struct assay_record *next,
-                          const struct assay_record *old)
-{
-    struct assay_verdict now;
-    struct assay_verdict then;
-
-    if (assay_record_about(next, ASSAY_REL_SAW) == NULL) {
-        return true;
-    }
-    return next->body.data != NULL && old->body.data != NULL &&
-           assay_verdict_read(next->body, &now, NULL) == ASSAY_OK &&
-           assay_verdict_read(old->body, &then, NULL) == ASSAY_OK &&
-           (assay_bytes_equal(now.rationale, then.rationale) ||
-            (then.headline.len > 0 &&
-             assay_bytes_equal(now.headline, then.headline)));
-}
-
 /* What follows a retracted version is stale instead (stale_draft.h). */
 static void compare(struct checking *checking, const struct assay_record *next,
                     const struct store_item *old)
@@ -56,7 +39,7 @@ static void compare(struct checking *checking, const struct assay_record *next,
     const struct assay_record *record = &old->row->record;
     struct store_release *plan = checking->plan;
     const bool is_removed =
-        !old->is_blacked_out && repeats_words(next, record) &&
+        !old->is_blacked_out && store_draft_repeats(next, record) &&
         (old->body != STORE_BODY_HELD || old->validity.state != ASSAY_STANDS ||
          store_edited_is_covered_alone(&checking->room, record));
 

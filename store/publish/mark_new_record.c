@@ -104,7 +104,7 @@ static enum assay_err look_at(struct store_view *view,
         about->relation == ASSAY_REL_SUPERSEDES && !stage.waits &&
         store_why_withheld(view, &row.record, STORE_IS_RETRACTED) == 0;
     named->replaces_ready |= about->relation == ASSAY_REL_SUPERSEDES &&
-                             stage.waits && !stage.is_dropped &&
+                             stage.waits && stage.author != NULL &&
                              stage.author->signoffs == 0;
     if (!stage.waits && stage.author != NULL &&
         !assay_id_equal(&stage.author->team, team)) {

@@ -71,11 +71,12 @@ struct web_inbox_item {
     struct assay_id claim;
     char report[STORE_REPORT_NAME_SIZE];
     bool is_import;
-    bool can_take_over; /* What its subject had copied has a new version. */
-    bool was_public;    /* Readers had the work that has fallen. */
-    bool is_quiet;      /* It causes no notice. */
-    uint64_t at_s;      /* The hour for which a draft was scheduled; or 0. */
-    const char *cause;  /* Static; or NULL. */
+    bool can_take_over;   /* What its subject had copied has a new version. */
+    bool can_be_repeated; /* A publication that is withheld. */
+    bool was_public;      /* Readers had the work that has fallen. */
+    bool is_quiet;        /* It causes no notice. */
+    uint64_t at_s;        /* The hour for which a draft was scheduled; or 0. */
+    const char *cause;    /* Static; or NULL. */
     /* The grants of a draft's author and of those who have approved it. */
     struct assay_id signers[1 + ASSAY_SIGNOFFS_MAX];
     size_t signer_count;

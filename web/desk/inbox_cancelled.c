@@ -5,8 +5,10 @@
 
 #include "entries.h"
 #include "protocol/rules/holding.h"
-#include "store/desk/stage.h"
+#include "store/desk/schedule.h"
+#include "store/desk/stale_draft.h"
 #include "store/lists.h"
+#include "store/public/cover.h"
 #include "store/refs.h"
 
 /* How far back a cancellation is found, among the ledger's retractions. */
@@ -40,6 +42,37 @@ static bool names_draft(struct store_view *view,
         }
     }
     return false;
+}
+
+/* Whether a withheld publication could be made again just as it was. */
+static bool can_be_repeated(struct web_desk_call *call,
+                            const struct assay_id *id)
+{
+    enum assay_err err = ASSAY_OK;
+    struct store_schedule schedule;
+    struct store_stage stage;
+    struct store_row publish;
+    struct store_row row;
+    bool is_whole = store_view_by_id(call->view, id, &publish) == ASSAY_OK;
+
+    for (size_t i = 0; is_whole && i < publish.record.payload.about_count;
+         i++) {
+        const struct assay_about *about = &publish.record.payload.about[i];
+
+        if (about->relation != ASSAY_REL_RELEASES) {
+            continue;
+        }
+        is_whole =
+            store_stage_find(call->view, &about->id, &row, &stage) ==
+                ASSAY_OK &&
+            !stage.is_dropped &&
+            !store_is_stale_draft(call->view, &call->me.team, &row.record,
+                                  &err) &&
+            (store_schedule_of_draft(call->view, &call->me.team, &row.record,
+                                     &schedule) != ASSAY_OK ||
+             schedule.state == STORE_SCHEDULE_OVER);
+    }
+    return is_whole;
 }
 
 /* NULL if the publish record has not come, or has done no harm. */
@@ -91,7 +124,13 @@ static enum assay_err add_retraction(struct web_desk_call *call,
         has_row(inbox, &wording.current)) {
         return ASSAY_OK;
     }
+    if (strcmp(item.cause, "public") == 0 &&
+        store_cover_of(call->view, &call->me.team, &wording.current)
+            .is_taken_down) {
+        return ASSAY_OK;
+    }
     item.claim = wording.current;
+    item.can_be_repeated = can_be_repeated(call, item.known_as);
     return web_inbox_add(inbox, &item, assay_bytes_of(item.cause));
 }
 

@@ -5,6 +5,7 @@
 #include "store/acts/edit_again.h"
 #include "store/acts/sign_again.h"
 #include "system/arena.h"
+#include "workflow/blackout/warnings.h"
 #include "workflow/import/erasure_marks.h"
 
 #include <string.h>
@@ -274,7 +275,8 @@ static void edit_again(const struct reader *reader)
 {
     const struct assay_id *id = read_id(reader, reader->in, "edit");
     const enum store_edit_cause cause = read_cause(reader);
-    struct store_again again = {.edit.changes_sense = search_sense_has_changed};
+    struct store_again again = {.edit.changes_sense = search_sense_has_changed,
+                                .bar = blackout_bar_known};
 
     if (is_right(reader, id != NULL) && id != NULL) {
         store_again_read(reader->act, id, &again);

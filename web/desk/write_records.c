@@ -323,14 +323,7 @@ static enum assay_err take_all(struct web_desk_call *call,
     for (size_t i = 0; err == ASSAY_OK && i < count; i++) {
         err = take(call, json_array_get(records, i), is_trial, after_lsn);
     }
-    if (err == ASSAY_OK) {
-        err = web_desk_check_outcome(call, after_lsn);
-    }
-    if (err == ASSAY_OK && !is_trial) {
-        err = store_schedule_give_back(call->batch, after_lsn);
-        call->view = store_batch_view(call->batch);
-    }
-    return err;
+    return err == ASSAY_OK ? web_desk_check_outcome(call, after_lsn) : err;
 }
 
 enum assay_err web_desk_put_record(struct web_desk_call *call,
@@ -359,7 +352,11 @@ enum assay_err web_desk_check_outcome(struct web_desk_call *call,
             }
         }
     }
-    return assay_allow_not_found(err);
+    if (err == ASSAY_E_NOT_FOUND) {
+        err = store_schedule_give_back(call->batch, after_lsn);
+        call->view = store_batch_view(call->batch);
+    }
+    return err;
 }
 
 enum assay_err web_desk_write(struct web_desk_call *call)

@@ -246,7 +246,9 @@ static bool is_alive(struct store_view *view, const struct store_row *row)
     }
     return on == NULL ||
            store_stage_find(view, on, &target, &stage) != ASSAY_OK ||
-           !stage.waits || !stage.is_dropped || stage.is_replaced;
+           !stage.waits || !stage.is_dropped ||
+           (stage.is_replaced &&
+            row->record.payload.kind != ASSAY_KIND_ENDORSE);
 }
 
 static enum assay_err add(const struct walk *walk, struct store_row *row,

@@ -47,7 +47,8 @@ struct blackout_part {
 
     bool is_copied;
     bool is_erased;
-    bool has_copy; /* By now. */
+    bool is_cancelled; /* A schedule without the words keeps its plan. */
+    bool has_copy;     /* By now. */
     struct assay_id copy;
 };
 

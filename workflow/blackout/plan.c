@@ -356,10 +356,10 @@ static void decide_schedule(const struct step *step)
 
     blackout_is_ok(step->blackout,
                    store_schedule_of(step->view, step->row, &schedule));
-    step->part->is_erased =
-        step->part->has_words ||
-        (schedule.state != STORE_SCHEDULE_OVER &&
-         (names_copied(step) || (may_cancel && changes_plan(step, &schedule))));
+    step->part->is_erased = step->part->has_words;
+    step->part->is_cancelled =
+        !step->part->has_words && schedule.state != STORE_SCHEDULE_OVER &&
+        (names_copied(step) || (may_cancel && changes_plan(step, &schedule)));
 }
 
 static void decide(const struct step *step)
@@ -430,8 +430,8 @@ static enum blackout_refusal refusal_of(const struct blackout *blackout)
         const struct blackout_part *part = &blackout->parts[i];
 
         changes_any |= part->is_erased || part->is_copied;
-        needs_editor |=
-            part->is_erased && !(part->is_draft && part->is_signers);
+        needs_editor |= (part->is_erased || part->is_cancelled) &&
+                        !(part->is_draft && part->is_signers);
         signs_verdict |= part->is_copied && !part->is_draft &&
                          part->kind == ASSAY_KIND_VERDICT;
     }

@@ -340,3 +340,17 @@ enum assay_err blackout_warnings(struct store_ledger *ledger,
     assay_buffer_clear(&search.phrases);
     return assay_allow_not_found(err);
 }
+
+void blackout_bar_known(struct store_view *view, const struct assay_id *team,
+                        const struct store_row *row, struct assay_bytes text,
+                        struct assay_buffer *out)
+{
+    struct assay_buffer phrases = {0};
+    struct assay_buffer ranges = {0};
+
+    blackout_phrases_of(view, team, row, &phrases);
+    fmt_phrases_find(&phrases, text, &ranges);
+    fmt_phrases_bar(text, &ranges, NULL, out);
+    assay_buffer_clear_for(&phrases, out);
+    assay_buffer_clear_for(&ranges, out);
+}

@@ -22,6 +22,11 @@ void blackout_phrases_of(struct store_view *view, const struct assay_id *team,
                          const struct store_row *row,
                          struct assay_buffer *phrases);
 
+/* Adds a text with a bar for each of those phrases; a store_bar_fn. */
+void blackout_bar_known(struct store_view *view, const struct assay_id *team,
+                        const struct store_row *row, struct assay_bytes text,
+                        struct assay_buffer *out);
+
 /* Adds the warnings of docs/engineers/json.md for the records after an LSN, and
  * for those that these release. The view's errors; ASSAY_E_NOMEM. */
 ASSAY_MUST_CHECK

@@ -249,6 +249,16 @@ static void name_cancelled(struct blackout *blackout, struct store_view *view,
     }
 }
 
+static void cancel(struct blackout *blackout, struct store_batch *batch,
+                   const struct blackout_part *schedule)
+{
+    struct store_draft record =
+        reply(blackout, ASSAY_KIND_RETRACT, schedule->id, true);
+
+    name_cancelled(blackout, store_batch_view(batch), schedule, &record);
+    sign_text(blackout, &record, assay_bytes_of(REASON));
+}
+
 static void erase(struct blackout *blackout, struct store_batch *batch,
                   const struct blackout_part *part, bool is_last)
 {
@@ -363,6 +373,8 @@ static void erase_all(struct blackout *blackout, struct store_batch *batch,
 
         if (part->is_erased && is_last == are_last) {
             erase(blackout, batch, part, is_last);
+        } else if (part->is_cancelled && !are_last) {
+            cancel(blackout, batch, part);
         }
     }
 }

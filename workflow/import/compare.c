@@ -139,7 +139,10 @@ static void decide_unchanged(struct import_entry *entry,
     const struct import_hand_edits *edits = entry->hand_edits;
     const char *remark = what_force_adds(change);
 
-    if (edits != NULL && edits->has_conflict) {
+    if (edits != NULL && edits->has_conflict &&
+        edits->obstacle == IMPORT_OBSTACLE_WAITING) {
+        (void)stop_at_obstacle(entry);
+    } else if (edits != NULL && edits->has_conflict) {
         import_entry_refuse(entry,
                             edits->lacks_reasons ? NO_REASONS : CONFLICT);
     } else if (remark == NULL && edits != NULL && edits->has_old_cell) {

@@ -14,6 +14,7 @@
 #include "protocol/rules/minor_edit.h"
 #include "reasons.h"
 #include "search/similar/changed_sense.h"
+#include "store/desk/schedule.h"
 #include "store/fact_check/verdicts.h"
 
 /* A field's number is in the keys of marks, so add new ones at the end. */
@@ -496,10 +497,34 @@ static void settle_all(const struct walk *walk, struct import_hand_edits *edits)
     }
 }
 
+/* Not even --force lays a row over an edit that is or was scheduled. */
+static void stop_at_reserved(struct import_job *job, struct store_view *view,
+                             struct import_entry *entry)
+{
+    const struct store_item *held = &job->held.item;
+    struct store_schedule schedule;
+    struct import_hand_edits *edits =
+        held->is_waiting && held->validity.authority != NULL &&
+                store_schedule_of_draft(view, &held->validity.authority->team,
+                                        &job->held.row.record,
+                                        &schedule) == ASSAY_OK
+            ? fmt_table_alloc(&job->table, 1, sizeof(*edits))
+            : NULL;
+
+    if (edits != NULL) {
+        *edits =
+            (struct import_hand_edits){.obstacle = IMPORT_OBSTACLE_WAITING};
+        entry->hand_edits = edits;
+    }
+}
+
 void import_hand_edits_keep(struct import_job *job, struct store_view *view,
                             struct import_entry *entry,
                             const struct import_known *known)
 {
+    if (job->is_forced && known->is_verdict && entry->check.is_verdict) {
+        stop_at_reserved(job, view, entry);
+    }
     /* Most checks have never changed. */
     if (job->is_forced || entry->difference != NULL || !known->is_verdict ||
         !entry->check.is_verdict ||

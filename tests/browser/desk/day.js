@@ -290,7 +290,7 @@ export async function planning({ harbor, inland, ann, ben, ida }) {
     await ida.look("planned");
     await ida.press("unschedule");
     await ida.confirm("unschedule");
-    await ida.press("check.judge");
+    await ida.press("approve.revise");
     assert.equal(await reasonsOf(ida), "We counted them.");
   });
 

@@ -393,7 +393,7 @@ await step("a colleague's correction and source don't go out as a minor edit", a
   await ann.confirm("publish");
   await ann.press("unschedule");
   await ann.confirm("unschedule");
-  await ann.press("approve.edit", "approve.last");
+  await ann.press("publish.open", "publish.time.now");
   await ann.confirm("publish");
   assert.equal(current(harbor, claim)[0].change, "We named the wrong office.");
 });

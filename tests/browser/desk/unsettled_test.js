@@ -152,5 +152,68 @@ await step("a wording that was set aside is dismissed", async () => {
   await hasRows(0);
 });
 
+const hours = () => harbor.ledger.json("list", "waiting").records.map((it) => it.publish_at);
+
+await step("a scheduled update is moved and edited, and no other edit takes it along", async () => {
+  const [claim] = rated("The dam is wet.");
+  asDan("edit", claim, "--text=The Numbat dam is wet.", "--rationale=Numbat.", "--update=So.",
+    "--at=2099-01-01T11:00:00Z");
+  await ann.open(`claim=${claim}`);
+  await ann.reads("Numbat.");
+  await look("scheduled");
+  await ann.press("reschedule.open");
+  await ann.fill({ "publish.hour": "2099-02-01T12:00" });
+  await look("move");
+  await ann.confirm("reschedule");
+  const moved = hours();
+  assert.match(`${moved}`, /^2099-02-01T\d\d:00:00Z$/);
+
+  await ann.press("approve.revise");
+  await ann.fill({ "judge.reasons": "Numbat, again." });
+  await ann.page.locator(".step-bar .primary").click();
+  await look("same-hour");
+  await ann.confirm("publish");
+  assert.deepEqual(hours(), moved);
+
+  await ann.press("check.correct.published");
+  await ann.fill({ "judge.headline": "It is dry" });
+  await ann.press("judge.cause.error");
+  await ann.fill({ "judge.what": "We had no headline." });
+  await ann.page.locator(".step-bar .primary").click();
+  await ann.sees("effect.schedules");
+  await ann.confirm("publish");
+  const page = async () => (await fetch(`${harbor.url}claim/${claim}/`)).text();
+  assert.match(await page(), /It is dry/);
+  assert.doesNotMatch(await page(), /Numbat/);
+
+  await hasRows(1);
+  await ann.press("again.open", "again.do");
+  await ann.sees("publish.text");
+  await ann.confirm("publish");
+  assert.deepEqual(hours(), moved);
+});
+
+await step("a withdrawal that came too late is carried out from the inbox", async () => {
+  harbor.ledger.run("key", "new", "--name=cem");
+  harbor.ledger.run("--as=root", "team", "member", "cem", "--name=Cem", "--role=checker", "--signoffs=1");
+  const claim = harbor.ledger.run("--as=cem", "claim", "add", "--text=The quay is shut.");
+  const verdict =
+    harbor.ledger.run("--as=cem", "verdict", "add", claim, "--rating=true", "--rationale=Yes.");
+  const laptop = new Ledger("laptop-cem", { env: harbor.ledger.env });
+  const filter = (path) => !path.endsWith(".sock");
+  fs.cpSync(harbor.ledger.folder, laptop.folder, { recursive: true, filter });
+  laptop.run("--as=cem", "retract", verdict, "--reason=My source lied.");
+  asDan("endorse", verdict);
+  laptop.run("export", "--all", "--unpublished", "-o", `${laptop.folder}.assay`);
+  harbor.ledger.run("import", `${laptop.folder}.assay`);
+  await hasRows(1);
+  await ann.reads("My source lied.");
+  await look("withdrawn");
+  await ann.press("inbox.withdrawn.do");
+  await ann.page.getByRole("dialog").getByRole("textbox").fill("The source lied.");
+  await ann.confirm("withdraw");
+  await hasRows(0);
+});
+
 await browser.close();
 await harbor.node.stop();

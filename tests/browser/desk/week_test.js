@@ -213,7 +213,7 @@ await step("a check is sent back, and the only editor mends the rest", async () 
   await ann.fill({ "publish.hour": "2099-01-01T12:00" });
   await ann.confirm("publish");
   await lookAt(ann, "scheduled", "unschedule");
-  assert.doesNotMatch(await ann.page.innerText("main"), /mesured/);
+  await ann.reads("It was measured.");
   await ben.sees("stop.ask");
   await ann.open("today");
   await ann.reads("2099");
@@ -224,11 +224,9 @@ await step("the year was wrong, and cancelling keeps the editor's words", async 
   await ann.open(`claim=${claim}`);
   await ann.press("unschedule");
   await ann.confirm("unschedule");
-  await ann.sees("waits.edited", ann);
-  await lookAt(ann, "cancelled", "approve.edit");
-  await ann.press("approve.edit");
-  assert.equal(await reasonsOf(ann), "It was measured.");
-  await ann.press("approve.last");
+  await ann.reads("It was measured.");
+  await lookAt(ann, "cancelled", "publish.open");
+  await ann.press("publish.open", "publish.time.now");
   await ann.confirm("publish");
   await ann.reads("Written by Ben Ito · edited and approved by Ann Lee");
   await lookAt(ann, "published", "share");

@@ -112,6 +112,26 @@ await check("a first verdict and a wording are applied to a corrected claim", as
   }
 });
 
+await check("a stale draft is applied with its edited source", async () => {
+  const base = await published("The lock is shut.");
+  const [{ record: { id } }] = (await ann.chain(base.claim)).sources;
+  const { made } = await onLaptop("checker", edits(base, { ...UPDATE, sources: [{ id, note: "Wombat" }] }),
+    () => ann.edit({ ...base, ...REVERSE }));
+  const { other } = await has(ann, "overtaken");
+  await ann.editAgain({ edit: made.id, from: other.id, cause: "new-facts", what: "So.", publish: true });
+  assert.match(await (await fetch(`${node.url}claim/${base.claim}/`)).text(), /Wombat/);
+});
+
+await check("a scheduled update is edited after a minor edit, which it then overtakes", async () => {
+  const base = await published("The dam is wet.");
+  const { id } = await ann.edit({ ...base, ...UPDATE, wording: undefined, at });
+  await hours(base.claim);
+  const minor = await ann.edit({ ...base, verdict: { headline: "Hi" }, cause: "minor", publish: true });
+  assert.deepEqual(await hours(base.claim), [at]);
+  await ann.edit({ ...base, from: id, verdict: { rationale: "Numbat!" }, publish: true });
+  assert.equal((await has(ann, "overtaken")).subject.id, minor.id);
+});
+
 await check("a closed desk can cancel, and do nothing else", async () => {
   const { claim, verdict } = await draft(ann, "The zoo is shut.");
   await ann.chain(claim);

@@ -70,9 +70,9 @@ def no_other_edit_takes_a_scheduled_one_along(folder, _):
     says(desk, f"assay edit {draft[:14]}")
     desk.by("cyd", "endorse", desk.by("ben", "edit", claim, "--headline=Hi", "--minor"))
     check("Numbat" not in shown(desk, claim), "the cancelled edit is out")
-    desk.by("harbor", "edit", draft, "--rationale=Numbat!", code=3)
-    says(desk, "--again")
-    desk.by("harbor", "edit", draft, "--again", "--publish")
+    desk.by("harbor", "edit", draft, "--rationale=Numbat!", "--publish")
+    ((_, minor),) = stale(desk)
+    desk.by("harbor", "edit", minor, "--again", "--publish")
     check(all(word in shown(desk, claim) for word in ("It is Numbat", "Hi")), "a change is lost")
     same((stale(desk), hours(desk)), ([], []))
 
@@ -154,16 +154,14 @@ def a_draft_that_missed_a_black_out_keeps_the_bars(folder, _):
     for number, (reasons, wanted) in enumerate((
             (why, "We asked █ about the timetable."),
             (why + " Ann Leeberg has replied.", "We asked █ about the timetable. █ has replied."),
-            ("Says Ann Leeberg.", None))):
+            ("Says Ms Ann Leeberg, who left.", "Says Ms █, who left."))):
         claim = desk.add_claim(f"It is slow, {number}.", by="harbor")
         desk.add_verdict(claim, "false", why, "--publish", by="harbor")
         draft = apart(desk, ("edit", claim, "--headline=Ann Leeberg knows", "--rationale", reasons, "--update=So."),
                       ("blackout", claim, "--words=Ann Leeberg"))
         desk.by("cyd", "endorse", draft, code=3)
-        made = desk.by("harbor", "edit", draft, "--again", "--publish", code=0 if wanted else 3)
-        if wanted:
-            body = desk.json("show", made)["body"]
-            same([re.sub("█+", "█", body[key]) for key in ("headline", "rationale")], ["█ knows", wanted])
+        body = desk.json("show", desk.by("harbor", "edit", draft, "--again", "--publish"))["body"]
+        same([re.sub("█+", "█", body[key]) for key in ("headline", "rationale")], ["█ knows", wanted])
         check("Leeberg" not in shown(desk, claim), "the name is back")
 
 
@@ -174,14 +172,96 @@ def a_first_verdict_waits_for_its_changed_claim(folder, _):
             (("blackout", "--words=Leeberg"), "overtaken"), (("retract", WHY), "after-removal"))):
         claim = desk.add_claim(f"Leeberg is slow, {number}.", by="harbor")
         desk.by("harbor", "publish", claim)
-        draft = apart(desk, ("verdict", "add", claim, "--rating=false", "--rationale=Numbat."),
+        draft = apart(desk, ("verdict", "add", claim, "--rating=false", "--rationale=Numbat, Leeberg."),
                       (change[0], claim, *change[1:]))
         desk.by("cyd", "endorse", draft, code=3)
         same(stale(desk), [(cause, draft)])
         if cause == "overtaken":
             desk.by("cyd", "endorse", desk.by("ben", "edit", draft, "--again"))
             check("Numbat" in shown(desk, claim), "the verdict is not out")
+            same("Leeberg" in shown(desk, claim), change[0] != "blackout")
     desk.by("ben", "edit", draft, "--again", code=3)
+
+
+def a_new_source_with_blacked_out_words_holds_its_edit_back(folder, _):
+    desk = staffed_desk(folder)
+    claim, *_ = entered(desk, "It is slow.")
+    laptop = desk.copy("laptop")
+    laptop.by("ben", "source", "add", claim, "--stance=refutes", "--url=https://a.example/", "--note=By Quokka")
+    draft = laptop.by("ben", "edit", claim, "--headline=Hi", "--update=So.")
+    desk.by("harbor", "blackout", claim, "--words=Quokka")
+    desk.run("import", laptop.export("export", "--all", "--unpublished"))
+    desk.by("ben", "edit", draft, "--again", code=3)
+    says(desk, "may bring back words")
+
+
+def a_plan_does_not_bring_back_what_is_covered(folder, _):
+    desk = staffed_desk(folder)
+    claim, _, _, verdict = entered(desk, "It is slow.")
+    laptop = desk.copy("laptop")
+    desk.by("harbor", "edit", claim, "--headline=Hi", "--update=So.", "--at", SOON)
+    desk.run("hide", verdict, WHY)
+    same(rows(desk), ["stopped"])
+    desk.run("hide", verdict, "--undo")
+    same(rows(desk), [])
+    laptop.by("cyd", "takedown", verdict, WHY)
+    desk.run("import", laptop.export("export", "--all"))
+    same(rows(desk), ["stopped"])
+
+
+def no_other_command_publishes_a_scheduled_wording(folder, _):
+    desk = staffed_desk(folder)
+    claim, *_ = entered(desk, "It is slow.")
+    desk.by("harbor", "edit", claim, *UPDATE, "--at", SOON)
+    draft = the_draft(desk)
+    for wording in claim, desk.json("show", draft)["about"][0]["id"]:
+        desk.by("harbor", "claim", "correct", wording, "--speaker=Olm", "--publish", code=3)
+    desk.by("harbor", "edit", claim, "--update=Another note.", "--at", SOON, code=3)
+    desk.by("harbor", "verdict", "add", "It is Numbat", "--rating=true", "--rationale=Yes.",
+            "--correction=We erred.", "--publish")
+    check("Numbat" not in shown(desk, claim), "the wording is out")
+    same((stale(desk), rows(desk)), ([("overtaken", draft)], ["overtaken"]))
+
+
+def an_edit_that_is_applied_again_keeps_its_embargo(folder, _):
+    desk = staffed_desk(folder)
+    for number, author in enumerate(("harbor", "ben")):
+        claim, *_ = entered(desk, f"It is slow, {number}.")
+        made = desk.by(author, "edit", claim, *UPDATE, *["--at", SOON] * (author == "harbor"))
+        if author == "ben":
+            desk.by("cyd", "endorse", made, "--at", SOON)
+        desk.by("harbor", "edit", claim, "--rating=true", "--correction=We erred.", "--publish")
+        ((_, draft),) = stale(desk)
+        again = desk.by(author, "edit", draft, "--again")
+        same(waiting_in(desk)[again]["was_scheduled_for"], SOON)
+        desk.by("cyd", "endorse", desk.by("ben", "edit", claim, "--headline=Ho", "--minor"))
+        check("Numbat" not in shown(desk, claim), "the update is out")
+
+
+def an_editor_settles_a_plan_that_a_checker_has_ended(folder, _):
+    desk = staffed_desk(folder)
+    claim, *_ = entered(desk, "It is slow.")
+    first = desk.by("ben", "edit", claim, *UPDATE)
+    schedule = desk.by("cyd", "endorse", first, "--at", SOON)
+    desk.by("cyd", "retract", desk.by("ben", "edit", claim, "--headline=Hi"), WHY)
+    same(waiting_in(desk)[first]["waits_for"], "hour")
+    desk.by("ben", "edit", claim, "--headline=Ho")
+    desk.by("harbor", "edit", claim, "--rating=true", "--correction=We erred.", "--publish")
+    check(desk.state(schedule)["retraction"], "the schedule is not cancelled")
+
+
+def an_import_is_not_laid_over_a_scheduled_edit(folder, _):
+    desk = staffed_desk(folder)
+    sheet = "Claim,Rating,URL,Rationale\nIt is slow.,{},https://a.example/1,No.\n"
+    words = "import", desk.write("sheet.csv", sheet.format("False")), "--own", "--yes", "--publish"
+    desk.by("harbor", *words)
+    (claim,) = desk.claims()
+    desk.by("harbor", "edit", claim, *UPDATE, "--at", SOON)
+    desk.write("sheet.csv", sheet.format("True"))
+    for more in (), ("--force",):
+        done = desk.attempt(*words, *more, by="harbor")
+        check("an edit of its check waits" in " ".join((done.stdout + done.stderr).split()), done)
+    same(hours(desk), [SOON])
 
 
 def a_new_topic_makes_no_draft_stale(folder, _):
@@ -245,7 +325,7 @@ def plans_of_a_release_go_out_move_and_give_their_text_back(folder, start):
     old = staffed_desk(folder, programs=RELEASED)
     old.by("harbor", "desk", "add")
     plans = {}
-    for name in "kept", "moved", "cancelled", "stale":
+    for name in "kept", "moved", "cancelled", "stale", "barred":
         claim = old.add_claim(f"It is {name}.", by="harbor")
         first = old.add_verdict(claim, "false", "No.", "--publish", by="harbor")
         plans[name] = claim, first, old.add_verdict(
@@ -254,7 +334,8 @@ def plans_of_a_release_go_out_move_and_give_their_text_back(folder, start):
     desk = Ledger(folder, "desk", TODAY)
     desk.by("harbor", "publish", plans["moved"][0], "--at", LATER)
     desk.by("harbor", "retract", plans["cancelled"][2], WHY)
-    for name in "cancelled", "moved":
+    desk.by("harbor", "blackout", plans["barred"][0], "--words=It is")
+    for name in "cancelled", "moved", "barred":
         check(f"Numbat{name}" in desk.run("chain", plans[name][0], "--full"), f"{name}: the text is lost")
     clock = Clock(folder)
     clock.set(7200)
@@ -279,6 +360,12 @@ if __name__ == "__main__":
         a_stale_draft_gets_no_first_approval_either,
         a_draft_that_missed_a_black_out_keeps_the_bars,
         a_first_verdict_waits_for_its_changed_claim,
+        a_new_source_with_blacked_out_words_holds_its_edit_back,
+        a_plan_does_not_bring_back_what_is_covered,
+        no_other_command_publishes_a_scheduled_wording,
+        an_edit_that_is_applied_again_keeps_its_embargo,
+        an_editor_settles_a_plan_that_a_checker_has_ended,
+        an_import_is_not_laid_over_a_scheduled_edit,
         a_new_topic_makes_no_draft_stale,
         a_wording_or_source_is_applied_again,
         a_rejected_edit_goes_with_its_earlier_drafts,

@@ -53,6 +53,7 @@ class Draft:
     is_reserved: bool = False  # It is or was scheduled.
     is_stale: bool = False
     is_copy: bool = False
+    has_lost_base: bool = False  # A black-out has erased it, so nobody can tell the changes.
 
     def version(self):
         return {**self.base, **self.own}
@@ -100,16 +101,13 @@ class Check:
     def promise_on_draft(self, act, draft):
         if act == "again":
             clashes = any(draft.base.get(name) != self.last.get(name) for name in draft.own)
+            clashes |= draft.has_lost_base
             return (MAY if self.is_retracted or clashes else MUST) if draft.is_stale else None
         if act in ("approve", "schedule") and draft.is_stale:
             return MUST_NOT
-        if act == "approve" and self.name == BAR and NAME in str(draft.own):
-            return None  # The editor reads it first.
         if act == "approve" and (draft.hour or self.is_plan_left):
             return MAY  # Assay may ask for the cancellation first.
         can_edit = draft.is_reserved and not draft.is_stale and not self.is_down
-        if act in ("amend", "revise") and draft.base != self.last:
-            return None  # It lacks a minor edit, and has to be applied again first.
         return MUST if {"approve": True, "reject": True, "schedule": not draft.hour,
                         "move": draft.hour, "cancel": draft.hour,
                         "withdraw": draft.is_checkers, "amend": can_edit,
@@ -154,6 +152,9 @@ class Check:
         if not is_minor:
             self.rivals = []
             self.overtake()
+        for draft in self.drafts:  # Readers would get these beside a minor edit.
+            if draft.kind == "minor" or draft.is_copy:
+                draft.is_stale, draft.hour = True, None
 
     def overtake(self):
         for draft in self.drafts:
@@ -207,17 +208,13 @@ class Check:
 
     def again(self):
         """An editor's version of a published check goes out in the same step."""
-        self.draft.base, self.draft.is_stale, self.draft.is_reserved = self.last, False, False
+        self.draft.base, self.draft.is_stale = self.last, False
         self.draft.is_copy = False
         if self.is_published and not self.draft.is_checkers:
             self.approve()
 
     def mend(self, fields):
-        """Readers would get a second minor edit, or a black-out's copy, beside this one."""
         self.publish({**self.last, **fields}, True)
-        for draft in self.drafts:
-            if draft.kind == "minor" or draft.is_copy:
-                draft.is_stale, draft.hour = True, None
 
     def overrule(self, fields):
         self.publish({**self.last, **fields}, False)
@@ -241,9 +238,10 @@ class Check:
         """The drafts that the ledger has are replaced by the editor's copies."""
         for draft in self.drafts:
             draft.is_stale |= draft.base != self.last
+            draft.has_lost_base |= draft.base != self.last
             draft.own, draft.base = barred(draft.own), barred(draft.base)
             draft.hour, draft.is_checkers, draft.is_copy = None, False, True
-        self.name, self.last = BAR, barred(self.last)
+        self.name, self.last, self.is_plan_left = BAR, barred(self.last), False
 
 
 # --- Two ledgers that are apart
@@ -267,7 +265,7 @@ def merged(before, unaware, act, aware, other):
     if act in DRAFTS:
         draft = unaware.draft
         draft.is_stale, aware.drafts = True, [*aware.drafts, draft]
-        if other == "blackout" and act != "first":  # No earlier reasons show where the name is.
+        if other == "blackout":
             draft.own, draft.base = barred(draft.own), barred(draft.base)
         return aware
     if other in ("withdraw", "revise"):  # A checker can't stop what an editor has approved.
@@ -280,6 +278,8 @@ def merged(before, unaware, act, aware, other):
         aware.drafts.pop()
         if other == "overrule" and before.draft.kind != "minor":
             aware.rivals.append(unaware.last)
+            aware.approved |= unaware.approved
+        if other == "retract":  # The history has it, as a version that doesn't count.
             aware.approved |= unaware.approved
         if other == "blackout" and before.draft.kind != "minor":
             aware.is_retracted = True  # The blacked-out copy would undo the approved change.

@@ -26,12 +26,10 @@ def operators_reason(turn):
 
 @action(2, fits=Check.standing, commands="retract")
 def withdraw(turn, check):
-    """A published verdict. The odd variants erase it. The product would still send out
-    a scheduled verdict with its rating, which is a fault, so the editor cancels that."""
+    """A published verdict. The odd variants erase it. That cancels the schedule of a
+    verdict that repeats it."""
     verdict = check.standing()[turn.variant // 2 % len(check.standing())]
     versions, erases = [verdict, *verdict.unmended()], turn.variant % 2 == 1
-    if turn.is_editor and check.pending and check.pending.repeats is verdict:
-        clear_hour(turn, check)
     if turn.attempt(turn.is_editor,
                     ["retract", verdict.id, "--reason", "Wrong.", *["--erase"] * erases],
                     ["retract", verdict.id, "Wrong.", {"erase": erases}],
@@ -40,6 +38,8 @@ def withdraw(turn, check):
         for each in versions:
             each.is_withdrawn = True
             each.is_erased |= erases
+        if check.pending and check.pending.repeats is verdict:
+            check.schedule, check.planned = None, []
 
 
 @action(0, fits=public_sources)

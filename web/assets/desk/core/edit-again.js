@@ -75,18 +75,16 @@ async function overtakenSources(member, edit, claim) {
 }
 
 /**
- * The versions of published sources that a draft has brought.
- * @type {(member: Member, edit: SignedRecord, claim: string) =>
- *   Promise<Change[]>}
+ * The versions of published sources that drafts have brought.
+ * @type {(member: Member, claim: string) => Promise<Change[]>}
  */
-async function draftedSources(member, edit, claim) {
+async function draftedSources(member, claim) {
   const all = ownParts(await chain(member, claim))
     .flatMap((part) => part.sources).map((it) => it.record);
   const published = all.filter((it) => !waits(it)).map(recordOf)
     .filter(({ body }) => body);
 
   return all.filter((it) => waits(it) && !it.state.retraction).map(recordOf)
-    .filter(({ auth }) => auth === edit.auth)
     .flatMap((made) => published
       .filter((it) => [it.id, ...named(it, RELATION.editedFrom)]
         .some((id) => named(made, RELATION.editOf).includes(id)))
@@ -143,8 +141,9 @@ async function wishOfVerdict(member, made, typed, isDraft) {
   const id = formatId("claim", old.id);
   const own = await changedVerdict(member,
     { claim: "", from: formatId("verdict", made.id), cause: typed.cause });
-  const sources = await (isDraft ? draftedSources : overtakenSources)(
-    member, made, id);
+  const sources = await (isDraft
+    ? draftedSources(member, id)
+    : overtakenSources(member, made, id));
   const wording = next.body ? next : old;
 
   expect(!from || descends(made, from));

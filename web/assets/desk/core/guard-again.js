@@ -58,8 +58,9 @@ function hasChange(record, { fields, from } = { fields: {} }) {
  * @param {Plan} plan
  */
 export async function checkNothingLost(plan) {
-  if (plan.records.some(({ kind }) =>
-    kind === KIND.verdict || kind === KIND.claim)) return;
+  const [edit] = await plan.find([hex(plan.wish.applies ?? "")]);
+
+  if (plan.records.some(({ kind }) => kind === edit.kind)) return;
   const [wording] = await plan.find([hex((await plan.chain()).current)]);
   const verdicts = plan.own(await plan.openVerdicts());
 

@@ -19,7 +19,8 @@ const CANCELLED = [
 ];
 
 /**
- * Whether a record cancels a schedule of the desk, as any act may.
+ * Whether a record cancels a schedule of the check, as any act may. A removal
+ * may also reach the parts of a claim.
  * @type {(plan: Plan, record: SignedRecord) => Promise<boolean>}
  */
 export async function isCancellation(plan, record) {
@@ -29,9 +30,24 @@ export async function isCancellation(plan, record) {
   }
   const old = await plan.named(record, on);
 
-  return old.length === 1 && old[0].kind === KIND.schedule &&
-    plan.isOwn(old[0].id);
+  if (old.length !== 1 || old[0].kind !== KIND.schedule || !plan.id) {
+    return false;
+  }
+  const [claim] = named(old[0], on);
+
+  return plan.isOwn(old[0].id) &&
+    (Boolean(plan.wish.takes ?? plan.wish.withdraws) ||
+      await plan.hadWording(claim) || (await plan.withParts()).has(claim));
 }
+
+/** @type {(plan: Plan, id: string) => boolean} A draft that it replaces. */
+export const isApplied = (plan, id) =>
+  Boolean(plan.wish.applies && plan.mayLeave(id));
+
+/** @param {Plan} plan Whether it applies a draft to a black-out's copy. */
+export const missedBlackout = ({ wish }) => Boolean(wish.applies) &&
+  [wish.claim, wish.verdict, ...wish.sources ?? []].some((it) =>
+    it?.from && named(it.from, RELATION.editedFrom).length > 0);
 
 /**
  * Whether a draft may go with another one of its check that is discarded.

@@ -12,7 +12,7 @@ import { fieldsOf } from "./drafts.js";
 import { expect, need } from "./error.js";
 import { recordOf } from "./evidence.js";
 import { waits } from "./holding.js";
-import { isBarred } from "./guard-drafts.js";
+import { isApplied, isBarred, missedBlackout } from "./guard-drafts.js";
 import { hex } from "./input.js";
 import { hasOnly, isEqual } from "./planned.js";
 import { endsOf, isLive, ownParts, sameBranch } from "./wordings.js";
@@ -51,7 +51,7 @@ function checkFields(plan, planned, { fields, from }, newest, settled = []) {
    * @type {(value: unknown, asked: unknown) => boolean}
    */
   const isAsAsked = (value, asked) => isSame(value, asked) ||
-    Boolean(plan.wish.applies && isBarred(value, asked));
+    (missedBlackout(plan) && isBarred(value, asked));
 
   for (const key of Object.keys(all).map(Number)) {
     if (settled.includes(key)) continue;
@@ -306,7 +306,12 @@ async function checkEvidence(plan, verdict, later) {
     const isAsked = versions.some(({ id }) => asked.includes(id));
     const isTakenOut = from && hasIt(from) && !(isAsked && later.every(hasIt));
 
-    expect(isEdit && (plan.entries.get(source.id).is_dropped || isTakenOut));
+    // The version that a stale draft had is signed anew.
+    const isRenewed = plan.wish.applies && plan.mayLeave(source.id) &&
+      named(source, editOf).length > 0;
+
+    expect(isEdit &&
+      (plan.entries.get(source.id).is_dropped || isTakenOut || isRenewed));
   }
   const basis = wanted.basis ? hex(wanted.basis) : "";
   const isKept = from && `${named(from, restsOn)}` === basis;
@@ -398,8 +403,13 @@ async function newestVerdicts(plan, from) {
   const later = heads.filter((it) =>
     it.id === from.id || named(it, supersedes).includes(from.id));
 
+  const taken = plan.records.flatMap((it) => named(it, supersedes));
+  const retracted = plan.own(plan.wish.applies ? await plan.ownVerdicts() : [])
+    .filter((it) => taken.includes(it.id) && it.body &&
+      named(it, supersedes).includes(from.id));
+
   // A verdict that is carried on is not on one of the check's own wordings.
-  return [later, heads].find((some) => some.length > 0) ?? [from];
+  return [later, heads, retracted].find((some) => some.length > 0) ?? [from];
 }
 
 /**
@@ -424,8 +434,12 @@ async function checkCause(plan, planned, versions, old) {
     .some(({ id }) => replaced.includes(id));
 
   if (!planned[CHANGE]) expect(!(number || isKept) || !wasRead);
-  else if (wish.verdict?.cause) expect(isSame(planned[CHANGE], stated));
-  else {
+  else if (wish.verdict?.cause) {
+    const note = /** @type {any} */ (planned[CHANGE]).get?.(2);
+
+    if (missedBlackout(plan) && isBarred(note, wish.text)) stated.set(2, note);
+    expect(isSame(planned[CHANGE], stated));
+  } else {
     expect(versions.some((it) =>
       isSame(fieldsOf(it)[CHANGE], planned[CHANGE])));
   }
@@ -444,7 +458,7 @@ export async function checkVerdict(plan, verdict) {
   const open = plan.own((await plan.openVerdicts()).filter(isLatest));
 
   // A correction also names the last version that was taken back.
-  need(!isEdit || from || old.length === 0 ||
+  need(!isEdit || from || old.every(({ id }) => isApplied(plan, id)) ||
     (open.length === 0 && planned[CHANGE]),
   "changed", "The check has got a verdict. Read it again.");
   const newest = from ? await newestVerdicts(plan, from) : [];

@@ -192,16 +192,21 @@ export class Plan {
       .filter(({ is_superseded: isOld, version, record: { state } }) =>
         !isOld && state.stands && !state.retraction &&
         version?.state !== "overtaken");
-    const { isEdit, from } = this.wish.verdict ?? {};
+    const { from } = this.wish.verdict ?? {};
     const taken = this.records.flatMap((it) => named(it, RELATION.supersedes));
-    const drafts = isEdit ? open.filter(({ record }) => waits(record)) : [];
-    const left = (await this.find(drafts.map(({ record }) => hex(record.id))))
+    const all = await this.find(open.map(({ record }) => hex(record.id)));
+    const drafts = all
       .filter(({ id }) => id !== from?.id && this.mayLeave(id))
-      .flatMap((it) => [it.id, ...named(it, RELATION.supersedes)])
-      .filter((id) => !taken.includes(id));
+      .flatMap((it) => [it.id, ...named(it, RELATION.supersedes)]);
+    const isReserved =
+      all.some(({ id }) => id === from?.id && this.mayLeave(id));
+    /** @param {SignedRecord} it A scheduled edit may lack a minor one. */
+    const isLeft = (it) => (this.waits(it.id)
+      ? drafts.includes(it.id)
+      : isReserved && named(it, RELATION.minorEditOf).length > 0);
 
-    return open.filter(({ record }) =>
-      !waits(record) || !left.includes(hex(record.id)));
+    return open.filter((_, i) =>
+      !this.wish.verdict || taken.includes(all[i].id) || !isLeft(all[i]));
   }
 
   /** The desk's links of the check's newest wording. */
