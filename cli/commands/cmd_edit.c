@@ -4,16 +4,15 @@
 #include "../report.h"
 #include "../terminal/term.h"
 #include "../write/confirm.h"
+#include "../write/edit_request.h"
 #include "../write/hints.h"
 #include "../write/parts.h"
 #include "../write/sign_again.h"
 #include "../write/verdict_options.h"
 #include "formats/text/display.h"
 #include "search/similar/changed_sense.h"
-#include "store/acts/edit_again.h"
 #include "store/acts/merge.h"
 #include "store/acts/sources.h"
-#include "store/chain/original.h"
 #include "store/chain/withheld.h"
 #include "store/chain/wordings.h"
 #include "store/desk/schedule.h"
@@ -67,27 +66,6 @@ static const struct cli_option options[] = {
     CLI_EFFECT_OPTIONS,
     {0}};
 
-/* A check's fields. */
-struct fields {
-    struct assay_claim claim;
-    struct assay_verdict verdict;
-    struct assay_source source;
-};
-
-struct request {
-    struct store_edit edit;
-    struct assay_id from;
-    struct store_editing versions; /* Those that the edit begins from. */
-    struct assay_buffer source_body;
-    struct fields before;
-    struct fields after;
-    struct store_source_edit source;
-    struct cli_ids cites;
-    struct store_evidence evidence;
-    struct store_original original;
-    struct store_again again;
-};
-
 /* The first options, which give the cause. */
 #define CAUSE_COUNT 3
 #define TEXT_COUNT 12
@@ -95,7 +73,7 @@ struct request {
 /* The first three are required, and --clear may name the others. */
 #define REQUIRED_COUNT 3
 
-static void list_texts(struct fields *fields,
+static void list_texts(struct cli_edit_fields *fields,
                        struct cli_field_option list_out[TEXT_COUNT + 1])
 {
     const struct cli_field_option list[TEXT_COUNT + 1] = {
@@ -138,7 +116,7 @@ static enum cli_exit clear_text(const struct cli_args *args,
 }
 
 static enum cli_exit read_fields(const struct cli_args *args,
-                                 struct fields *fields)
+                                 struct cli_edit_fields *fields)
 {
     const char *stance = cli_args_value(args, "stance");
     struct cli_field_option list[TEXT_COUNT + 1];
@@ -203,7 +181,7 @@ static void tell_of_newer(const struct cli_statement *statement,
 }
 
 static enum cli_exit read_source(const struct cli_statement *statement,
-                                 struct request *request)
+                                 struct cli_edit_request *request)
 {
     const struct cli_args *args = statement->args;
     const char *text = cli_args_value(args, "source");
@@ -269,7 +247,7 @@ static bool names_draft(const struct cli_statement *statement,
 
 /* Without --from, the edit begins from the newest versions. */
 static enum cli_exit read_versions(const struct cli_statement *statement,
-                                   struct request *request)
+                                   struct cli_edit_request *request)
 {
     struct store_editing *versions = &request->versions;
     const char *from = cli_args_value(statement->args, "from");
@@ -300,7 +278,7 @@ static enum cli_exit read_versions(const struct cli_statement *statement,
 }
 
 static enum cli_exit read_cites(const struct cli_statement *statement,
-                                struct request *request)
+                                struct cli_edit_request *request)
 {
     const struct store_draft *named =
         &request->versions.verdicts[STORE_FROM].named;
@@ -318,92 +296,6 @@ static enum cli_exit read_cites(const struct cli_statement *statement,
     request->evidence.cites = cli_ids_of(&request->cites);
     request->edit.evidence = &request->evidence;
     return code;
-}
-
-static bool find_original(struct store_view *view, struct request *request,
-                          struct store_target *own_out,
-                          struct store_target *current_out)
-{
-    return request->edit.from_verdict != NULL &&
-           store_item_find(view, &request->from, &own_out->row,
-                           &own_out->item) == ASSAY_OK &&
-           store_basis_follow(view, &own_out->item, &request->original) ==
-               ASSAY_OK &&
-           request->original.has_current &&
-           store_item_find(view, &request->original.current, &current_out->row,
-                           &current_out->item) == ASSAY_OK;
-}
-
-/* The verdict cites the sources of its new basis in place of the old one's. */
-static void take_cites(struct store_view *view, struct request *request,
-                       const struct assay_payload *current)
-{
-    const struct cli_ids own = request->cites;
-    struct store_row old;
-    const bool has_old =
-        store_view_by_id(view, &request->original.basis, &old) == ASSAY_OK;
-
-    request->cites.count = 0;
-    for (size_t i = 0; i < own.count; i++) {
-        if (!has_old ||
-            !assay_record_names(&old.record, ASSAY_REL_CITES, &own.items[i])) {
-            (void)cli_ids_add(&request->cites, &own.items[i]);
-        }
-    }
-    for (size_t i = 0; i < current->about_count; i++) {
-        if (current->about[i].relation == ASSAY_REL_CITES) {
-            (void)cli_ids_add(&request->cites, &current->about[i].id);
-        }
-    }
-    request->evidence =
-        (struct store_evidence){.cites = cli_ids_of(&request->cites),
-                                .basis = &request->original.current};
-}
-
-/* Only what the team had copied changes. A verdict is stale if it had copied a
- * rating that no longer holds. */
-static enum cli_exit take_over(struct store_view *view, struct request *request)
-{
-    const struct store_original *original = &request->original;
-    struct assay_verdict *ours = &request->after.verdict;
-    struct store_target current;
-    struct store_target own;
-
-    if (!find_original(view, request, &own, &current)) {
-        cli_report("--take-over: your verdict rests on no check that has a "
-                   "newer version. See: assay list stale");
-        return CLI_REFUSED;
-    }
-    /* A new basis alone would need a note, and theirs is not true of ours. */
-    if (!own.item.basis.is_stale && !store_original_outdates(original) &&
-        assay_record_is_on(&own.row.record, &request->edit.claim) &&
-        request->edit.cause == STORE_EDIT_UNSTATED) {
-        cli_report("--take-over: there is nothing to take over, since you had "
-                   "copied nothing that has changed. To rest on the new "
-                   "version anyway, add --update TEXT.");
-        return CLI_REFUSED;
-    }
-    const struct assay_verdict *theirs = &current.item.verdict;
-
-    if (own.item.basis.is_stale) {
-        ours->rating = theirs->rating;
-    }
-    if (original->is_headline_outdated) {
-        ours->headline = theirs->headline;
-    }
-    if (original->is_rationale_outdated) {
-        ours->rationale = theirs->rationale;
-        ours->is_commonmark = theirs->is_commonmark;
-        ours->lang = theirs->lang;
-    }
-    if (request->edit.cause == STORE_EDIT_UNSTATED && original->note.len > 0) {
-        request->edit.cause = original->notice == STORE_EVENT_ERROR
-                                  ? STORE_EDIT_CORRECTION
-                                  : STORE_EDIT_UPDATE;
-        request->edit.note = original->note;
-    }
-    take_cites(view, request, &current.row.record.payload);
-    return CLI_DONE;
 }
 
 static void show_change(const char *name, struct assay_bytes before,
@@ -427,7 +319,7 @@ static void join_topics(const struct assay_text_list *topics,
     }
 }
 
-static void show_topics(const struct request *request)
+static void show_topics(const struct cli_edit_request *request)
 {
     struct assay_buffer before = {0};
     struct assay_buffer after = {0};
@@ -442,7 +334,7 @@ static void show_topics(const struct request *request)
 
 /* If the edit begins from a draft, that draft's changes are new to readers,
  * too. */
-static void compare_with_public(struct request *request)
+static void compare_with_public(struct cli_edit_request *request)
 {
     const struct store_edited_claim *claims = request->versions.claims;
     const struct store_edited_verdict *verdicts = request->versions.verdicts;
@@ -460,7 +352,7 @@ static void compare_with_public(struct request *request)
 /* Whoever calls an edit minor has seen both versions. With --publish, the
  * command asks by itself. */
 static enum cli_exit show_changes(const struct cli_statement *statement,
-                                  struct request *request)
+                                  struct cli_edit_request *request)
 {
     const struct cli_effect *effect = &statement->context->effect;
     struct cli_field_option before[TEXT_COUNT + 1];
@@ -492,7 +384,7 @@ static enum cli_exit show_changes(const struct cli_statement *statement,
 }
 
 /* What --from and --take-over lead to, and the member may not expect. */
-static void warn_of_versions(const struct request *request)
+static void warn_of_versions(const struct cli_edit_request *request)
 {
     const struct store_edited_verdict *verdicts = request->versions.verdicts;
     const enum assay_rating from = verdicts[STORE_FROM].fields.rating;
@@ -536,7 +428,7 @@ static enum cli_exit read_claim(const struct cli_statement *statement,
 }
 
 /* What the edit doesn't change is the newest version's. */
-static bool keeps_old_headline(const struct request *request)
+static bool keeps_old_headline(const struct cli_edit_request *request)
 {
     const struct store_edited_verdict *verdicts = request->versions.verdicts;
     const struct assay_verdict *from = &verdicts[STORE_FROM].fields;
@@ -555,7 +447,7 @@ static bool keeps_old_headline(const struct request *request)
 
 /* A headline says what is true, so it seldom outlasts its rating. */
 static enum cli_exit check_headline(const struct cli_statement *statement,
-                                    const struct request *request)
+                                    const struct cli_edit_request *request)
 {
     const struct cli_args *args = statement->args;
     const struct assay_bytes headline =
@@ -575,7 +467,7 @@ static enum cli_exit check_headline(const struct cli_statement *statement,
 
 static enum cli_exit read_request(struct cli_statement *statement)
 {
-    struct request *request = statement->request;
+    struct cli_edit_request *request = statement->request;
     const bool takes_over = cli_args_has(statement->args, "take-over");
     enum cli_exit code = read_claim(statement, &request->edit.claim);
     struct assay_id newest;
@@ -600,7 +492,7 @@ static enum cli_exit read_request(struct cli_statement *statement)
     }
     request->after = request->before;
     if (code == CLI_DONE && takes_over) {
-        code = take_over(statement->view, request);
+        code = cli_edit_take_over(statement->view, request);
     }
     if (code == CLI_DONE) {
         code = read_fields(statement->args, &request->after);
@@ -620,7 +512,7 @@ static enum cli_exit read_request(struct cli_statement *statement)
 static void plan(struct cli_statement *statement, struct store_act *act,
                  struct assay_bytes text)
 {
-    struct request *request = statement->request;
+    struct cli_edit_request *request = statement->request;
 
     (void)text;
     request->source.source = request->after.source;
@@ -633,7 +525,7 @@ static void plan(struct cli_statement *statement, struct store_act *act,
 
 static void warn(struct cli_statement *statement, struct store_act *act)
 {
-    const struct request *request = statement->request;
+    const struct cli_edit_request *request = statement->request;
     const struct store_editing *versions = &request->versions;
 
     if (versions->claims[STORE_NEWEST].is_colleagues_draft ||
@@ -667,7 +559,7 @@ static enum cli_exit check_again_options(const struct cli_args *args,
 }
 
 static enum cli_exit read_overtaken(const struct cli_statement *statement,
-                                    struct request *request)
+                                    struct cli_edit_request *request)
 {
     struct store_again *again = &request->again;
     struct store_act act;
@@ -692,7 +584,7 @@ static enum cli_exit read_overtaken(const struct cli_statement *statement,
 static enum cli_exit read_again(struct cli_statement *statement)
 {
     const struct cli_args *args = statement->args;
-    struct request *request = statement->request;
+    struct cli_edit_request *request = statement->request;
     enum cli_exit code = check_again_options(args, true);
 
     if (code == CLI_DONE) {
@@ -721,7 +613,7 @@ static enum cli_exit read_again(struct cli_statement *statement)
 static void plan_again(struct cli_statement *statement, struct store_act *act,
                        struct assay_bytes text)
 {
-    struct request *request = statement->request;
+    struct cli_edit_request *request = statement->request;
 
     (void)text;
     if (request->again.wording.is_there) {
@@ -735,7 +627,7 @@ static void plan_again(struct cli_statement *statement, struct store_act *act,
 
 static void warn_again(struct cli_statement *statement, struct store_act *act)
 {
-    const struct request *request = statement->request;
+    const struct cli_edit_request *request = statement->request;
     struct store_target target;
 
     warn(statement, act);
@@ -763,7 +655,7 @@ static enum cli_exit run(struct cli_context *context,
                                                     .plan = plan_again,
                                                     .warn = warn_again,
                                                     .offers_hour = true};
-    struct request request = {.cites.count = 0};
+    struct cli_edit_request request = {.cites.count = 0};
 
     context->publishing.is_asked = cli_args_has(args, "publish");
     enum cli_exit code = cli_act_options(context, args);

@@ -144,22 +144,26 @@ void store_editing_leave_drafts(struct store_editing *editing,
 void store_editing_leave_minor_edits(struct store_editing *editing,
                                      const struct store_succession *succession)
 {
-    const struct store_draft *newest = &editing->verdicts[STORE_NEWEST].named;
+    const struct store_chain_verdict *newest = store_succession_verdict(
+        succession, &editing->verdicts[STORE_NEWEST].id);
     struct store_draft *next = &editing->draft;
     size_t count = 0;
 
-    for (size_t i = 0; editing->is_reserved && i < next->about_count; i++) {
+    if (!editing->is_reserved || newest == NULL) {
+        return;
+    }
+    for (size_t i = 0; i < next->about_count; i++) {
         const struct assay_id *id = &next->about[i].id;
         const struct store_chain_verdict *old =
             store_succession_verdict(succession, id);
 
         if (old == NULL || old->item.is_waiting ||
             !old->item.publication.is_minor_edit ||
-            store_draft_names(newest, ASSAY_REL_SUPERSEDES, id)) {
+            assay_names_earlier(&newest->item.row->record, id)) {
             next->about[count++] = next->about[i];
         }
     }
-    next->about_count = editing->is_reserved ? count : next->about_count;
+    next->about_count = count;
 }
 
 bool store_editing_leaves_wording(struct store_editing *editing,

@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/*
+ * edit_request.h - what assay edit has read from its options and the ledger.
+ */
+#ifndef ASSAY_CLI_WRITE_EDIT_REQUEST_H
+#define ASSAY_CLI_WRITE_EDIT_REQUEST_H
+
+#include "statement.h"
+#include "store/acts/edit_again.h"
+#include "store/chain/original.h"
+
+/* A check's fields. */
+struct cli_edit_fields {
+    struct assay_claim claim;
+    struct assay_verdict verdict;
+    struct assay_source source;
+};
+
+struct cli_edit_request {
+    struct store_edit edit;
+    struct assay_id from;
+    struct store_editing versions; /* Those that the edit begins from. */
+    struct assay_buffer source_body;
+    struct cli_edit_fields before;
+    struct cli_edit_fields after;
+    struct store_source_edit source;
+    struct cli_ids cites;
+    struct store_evidence evidence;
+    struct store_original original;
+    struct store_again again;
+};
+
+/* For --take-over: makes the request follow the check that its verdict rests
+ * on.
+ */
+enum cli_exit cli_edit_take_over(struct store_view *view,
+                                 struct cli_edit_request *request);
+
+#endif
