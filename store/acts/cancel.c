@@ -194,9 +194,28 @@ static void cancel_earlier(struct store_act *act, const struct assay_id *id)
     }
 }
 
+/* Once its hour has passed, a stale plan keeps no embargo. */
+static void cancel_lapsed(struct store_act *act, const struct assay_id *id)
+{
+    struct store_schedule schedule;
+    struct store_target target;
+
+    if (store_act_find(act, id, 0, &target) &&
+        store_act_found(
+            act, store_schedule_of_draft(store_act_view(act), &act->by.team,
+                                         &target.row.record, &schedule)) &&
+        schedule.is_stale && schedule.at_s <= act->now_s &&
+        store_act_find(act, &schedule.id, 0, &target) &&
+        store_act_may_retract(act, &target.item)) {
+        cancel(act, &target, &schedule, STORE_HINT_CANCELLED);
+    }
+}
+
 void store_act_make_way(struct store_act *act, const struct assay_id *id)
 {
-    if (act->at_s != 0 && act->schedule_lsn == 0) {
+    if (act->at_s == 0) {
+        cancel_lapsed(act, id);
+    } else if (act->schedule_lsn == 0) {
         cancel_earlier(act, id);
     }
     store_act_cancel_stale(act);

@@ -18,7 +18,8 @@
 void store_act_cancel_stale(struct store_act *act);
 
 /* Comes before a record is approved or published. It does the same, and with
- * at_s it also cancels the check's other schedules. */
+ * at_s it also cancels the check's other schedules; without, a stale one whose
+ * hour has passed. */
 void store_act_make_way(struct store_act *act, const struct assay_id *id);
 
 #endif

@@ -340,13 +340,13 @@ struct assay_bytes store_again_barred(struct store_act *act,
                                       struct assay_bytes text)
 {
     struct assay_buffer out = {0};
-    struct store_target draft;
+    struct store_target claim;
 
     if (text.len == 0 || again->missed != STORE_MISSED_BLACKOUT ||
-        !store_act_find(act, &again->id, 0, &draft)) {
+        !store_act_find(act, &again->edit.claim, 0, &claim)) {
         return text;
     }
-    again->bar(store_act_view(act), &act->by.team, &draft.row, text, &out);
+    again->bar(store_act_view(act), &act->by.team, &claim.row, text, &out);
     const struct assay_bytes barred = {
         system_arena_copy(&again->bodies, out.data, out.len), out.len};
 

@@ -109,12 +109,13 @@ def a_retracted_correction_still_overtakes_what_it_has_ended(folder, _):
     same(exported(desk), [("The quay is lnog.", "true")])
 
 
-def a_waiting_reversal_outlasts_the_retraction_of_the_old_rating(folder, _):
+def a_waiting_reversal_is_applied_again_after_a_retraction(folder, _):
     desk = newsroom(folder)
     claim, first = rated(desk)
     draft = edit(desk, "cy", claim, *REVERSAL)
     desk.by("ann", "retract", first, *WHY)
-    desk.by("ann", "endorse", draft)
+    desk.by("ann", "endorse", draft, code=3)
+    desk.by("ann", "endorse", desk.by("cy", "edit", draft, "--again"))
     same(exported(desk), [("The pier is lnog.", "true")])
 
 
@@ -282,7 +283,7 @@ if __name__ == "__main__":
         retracting_an_earlier_version_on_purpose_leaves_its_edit,
         concurrent_corrections_end_with_the_next_edit_or_a_retraction,
         a_retracted_correction_still_overtakes_what_it_has_ended,
-        a_waiting_reversal_outlasts_the_retraction_of_the_old_rating,
+        a_waiting_reversal_is_applied_again_after_a_retraction,
         old_words_find_the_check_but_the_wrong_speaker_does_not,
         a_mended_source_undoes_no_correction_of_it,
         a_mended_source_undoes_no_withdrawal_of_it,

@@ -157,6 +157,7 @@ class Check:
                 draft.is_stale, draft.hour = True, None
 
     def overtake(self):
+        self.is_plan_left &= not self.is_published
         for draft in self.drafts:
             draft.is_stale, draft.hour = True, None
 

@@ -41,6 +41,7 @@ FEW = [
     "waiting schedule amend|hour",
     "announced schedule restate approve",
     "waiting withdraw|approve",
+    "waiting reject blackout|first",
     "published reword schedule cancel mend",
     "published reword reject minor",
     "published reword+ overrule approve",
