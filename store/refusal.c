@@ -142,6 +142,9 @@ static const struct {
         {"dropped", "The claim was withdrawn after this was written."},
     [STORE_REFUSAL_RESERVED_DRAFT] =
         {"scheduled", "A draft that was scheduled would go out with this."},
+    [STORE_REFUSAL_OTHER_WORDING_WAITS] =
+        {"changed", "Another wording of the claim waits. Publish, apply or "
+                    "discard that first."},
     [STORE_REFUSAL_BLACKED_OUT] =
         {"edits-removed", "This draft may bring back words that were blacked "
                           "out. Make its changes by hand."},

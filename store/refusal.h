@@ -93,7 +93,8 @@ enum store_refusal {
     /* Drafts that have waited. */
     STORE_REFUSAL_CLAIM_REMOVED,
     STORE_REFUSAL_RESERVED_DRAFT,
-    STORE_REFUSAL_BLACKED_OUT
+    STORE_REFUSAL_BLACKED_OUT,
+    STORE_REFUSAL_OTHER_WORDING_WAITS
 };
 
 /* The error code of docs/engineers/desk-api.md, such as "forbidden". Several

@@ -18,6 +18,7 @@
 #include "../verify/verify_proof.h"
 #include "../write/covers.h"
 #include "../write/input.h"
+#include "../write/schedules.h"
 #include "formats/text/display.h"
 #include "store/chain/chain.h"
 #include "store/fact_check/state.h"
@@ -337,6 +338,7 @@ static enum cli_exit walk(const struct request *request,
         }
         write_original(view, chain, *options);
         tell_takedowns(context, view, chain);
+        cli_schedules_tell_of_check(view, own, &chain->item.id);
     }
     store_chain_free(chain);
     store_teams_clear(&counted);

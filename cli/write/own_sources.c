@@ -7,6 +7,8 @@
 
 #include "../report.h"
 #include "confirm.h"
+#include "protocol/rules/overtaken.h"
+#include "store/desk/schedule.h"
 #include "store/fact_check/wordings.h"
 #include "store/public/cover.h"
 #include "store/publish/edited.h"
@@ -20,6 +22,23 @@ struct sources {
     size_t count;
 };
 
+/* Whether a verdict that goes out at once would publish the source of an edit
+ * that is or was scheduled. */
+static bool is_reserved(const struct cli_statement *statement,
+                        const struct store_item *source)
+{
+    const struct cli_publishing *publishing = &statement->context->publishing;
+    struct store_schedule schedule;
+    struct store_row verdict;
+
+    return source->is_waiting && publishing->is_asked &&
+           publishing->at_s == 0 &&
+           store_edited_last_verdict(statement->view, &source->id, &verdict) &&
+           assay_overtaken_base(&verdict.record) != NULL &&
+           store_schedule_of_draft(statement->view, &statement->signer.team,
+                                   &verdict.record, &schedule) == ASSAY_OK;
+}
+
 static bool is_citable(const struct cli_statement *statement,
                        const struct store_item *item)
 {
@@ -29,6 +48,7 @@ static bool is_citable(const struct cli_statement *statement,
                           &statement->signer.team) &&
            !store_cover_is_any(
                store_cover_of(statement->view, NULL, &item->id)) &&
+           !is_reserved(statement, item) &&
            !store_edited_is_left_over(statement->view, &item->row->record,
                                       NULL);
 }

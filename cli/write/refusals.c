@@ -168,6 +168,9 @@ static const struct row {
     {STORE_REFUSAL_CLAIM_REMOVED, CLI_REFUSED, NULL,
      "your desk has withdrawn the claim of {id}, so nothing was saved. To "
      "discard the draft: assay retract {id}"},
+    {STORE_REFUSAL_OTHER_WORDING_WAITS, CLI_REFUSED, NULL,
+     "another wording of this claim waits, so nothing was saved. Make your "
+     "change there, or first discard it: assay retract {id}"},
     {STORE_REFUSAL_BLACKED_OUT, CLI_REFUSED, NULL,
      "{id} may bring back words that were blacked out. First have an editor "
      "black them out in the drafts, too, with assay blackout. Or make the "

@@ -5,6 +5,7 @@
 #include "confirm.h"
 #include "formats/text/display.h"
 #include "protocol/rules/holding.h"
+#include "store/chain/wordings.h"
 #include "store/desk/schedule.h"
 #include "web/item_id.h"
 
@@ -92,6 +93,35 @@ void cli_schedules_warn(uint64_t at_s)
     cli_note("Warning: this publishes now what was scheduled for later. To "
              "keep that hour, add: --at %s",
              when);
+}
+
+void cli_schedules_tell_of_check(struct store_view *view,
+                                 const struct store_teams *teams,
+                                 const struct assay_id *claim)
+{
+    struct store_wordings wordings;
+    struct store_schedule schedule;
+    char id[ASSAY_ID_TEXT_MAX];
+    char when[FMT_TIME_MAX];
+
+    if (store_wordings_find(view, claim, STORE_FOR_DESK, &wordings) !=
+        ASSAY_OK) {
+        return;
+    }
+    for (size_t i = 0; i < wordings.all.count * teams->count; i++) {
+        const struct assay_authority member = {
+            .team = teams->ids[i % teams->count]};
+
+        if (store_schedule_find(view, &wordings.all.claims[i / teams->count].id,
+                                &member, &schedule) == ASSAY_OK &&
+            schedule.state == STORE_SCHEDULE_SET) {
+            fmt_time_words(schedule.at_s, when);
+            fmt_id_short(ASSAY_ID_RECORD, schedule.id.hash, 0, id);
+            cli_note("A draft of this check is scheduled for %s. "
+                     "See: assay show %s",
+                     when, id);
+        }
+    }
 }
 
 void cli_schedules_note(struct cli_context *context, struct store_act *act)

@@ -8,6 +8,7 @@
 
 #include "../context.h"
 #include "store/acts/planner.h"
+#include "store/teams/counted.h"
 
 /* The hour for which the draft that an act has written or published was once
  * scheduled, if that is still to come; else 0. */
@@ -21,6 +22,11 @@ enum cli_exit cli_schedules_offer(struct cli_context *context, uint64_t at_s);
 
 /* Warns that an act publishes a draft before that hour. */
 void cli_schedules_warn(uint64_t at_s);
+
+/* Says when one of these teams will publish something of a check. */
+void cli_schedules_tell_of_check(struct store_view *view,
+                                 const struct store_teams *teams,
+                                 const struct assay_id *claim);
 
 /* Notes in the context what an act has done to a schedule, and says it once
  * that is saved. */

@@ -335,6 +335,10 @@ static void check_reserved(const struct store_editing *editing,
         verdicts[STORE_NEWEST].is_there && !verdicts[STORE_PUBLIC].is_there &&
         !decision->has_new_fields && !editing->edit->resends;
 
+    /* Nothing would list a wording without a verdict once it is set aside. */
+    (void)store_act_need(
+        act, !decision->has_new_wording || !editing->leaves_bare,
+        STORE_REFUSAL_OTHER_WORDING_WAITS, &editing->left_wording);
     (void)store_act_need(act, !takes_along || !act->publishes || act->at_s != 0,
                          STORE_REFUSAL_RESERVED_DRAFT,
                          &verdicts[STORE_NEWEST].id);

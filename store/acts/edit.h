@@ -60,6 +60,7 @@ struct store_editing {
     struct store_edited_verdict verdicts[STORE_VERSIONS];
     const struct assay_id *set_aside; /* As in struct store_rewording. */
     struct assay_id left_wording;     /* What set_aside may point to. */
+    bool leaves_bare;                 /* That wording has no verdict. */
     bool is_reserved; /* The newest verdict or wording is or was scheduled. */
     size_t wording_count;
     size_t public_count; /* Laptops that were offline may each publish one. */

@@ -9,6 +9,7 @@
 #include "../chain/version.h"
 #include "../chain/wordings.h"
 #include "../public/unsettled.h"
+#include "edit_again_bars.h"
 #include "edit_again_draft.h"
 #include "protocol/reading/ascii.h"
 #include "protocol/record/earlier.h"

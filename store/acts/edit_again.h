@@ -12,8 +12,8 @@
 #include "system/arena.h"
 
 /* Adds a text to a buffer, with a bar for the words that a team has blacked out
- * in the check of a record. */
-typedef void (*store_bar_fn)(struct store_view *view,
+ * in the check of a record. False if the ledger knows of no such words. */
+typedef bool (*store_bar_fn)(struct store_view *view,
                              const struct assay_id *team,
                              const struct store_row *row,
                              struct assay_bytes text, struct assay_buffer *out);
@@ -24,6 +24,7 @@ struct store_again {
      * Only an update or a correction brings back a retracted verdict. */
     struct store_edit edit;
     store_bar_fn bar;
+    bool knows_words;   /* What bar has answered. */
     struct assay_id id; /* A verdict; or a wording or source without one. */
     enum store_missed missed; /* Nothing, unless it is a draft. */
     struct assay_id from;

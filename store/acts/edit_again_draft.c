@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "edit_again_draft.h"
 
-#include "../chain/stale_copy.h"
 #include "../chain/withheld.h"
 #include "../chain/wordings.h"
 #include "../desk/schedule.h"
@@ -10,9 +9,8 @@
 #include "../publish/edited.h"
 #include "../refs.h"
 #include "../view_rules.h"
-#include "protocol/reading/ascii.h"
+#include "edit_again_bars.h"
 #include "protocol/record/earlier.h"
-#include "protocol/rules/trace.h"
 #include "sources.h"
 #include "system/array.h"
 
@@ -116,128 +114,6 @@ static void add_source(struct store_act *act, const struct store_target *draft,
     }
 }
 
-/* Reads a version's body into the arena if it is a black-out's copy. */
-static bool read_copy(struct store_act *act, struct store_again *again,
-                      const struct assay_id *id, struct assay_bytes *body_out)
-{
-    struct store_target target;
-
-    if (!store_act_find(act, id, 0, &target) ||
-        !target.item.publication.is_copy ||
-        target.item.body != STORE_BODY_HELD) {
-        return false;
-    }
-    const struct assay_bytes body = target.row.record.body;
-
-    *body_out = (struct assay_bytes){
-        system_arena_copy(&again->bodies, body.data, body.len), body.len};
-    return store_act_ok(act, body_out->data != NULL ? ASSAY_OK : ASSAY_E_NOMEM);
-}
-
-static bool has_bar(struct assay_bytes text)
-{
-    return assay_ascii_find(text, 0, STORE_BAR) < text.len;
-}
-
-/* Bars a text of the draft. If the desk's note of the words hasn't come, they
- * would be back where the published copy has a bar. */
-static void bar(struct store_act *act, struct store_again *again,
-                struct assay_bytes *text, struct assay_bytes copy)
-{
-    const struct assay_bytes barred = store_again_barred(act, again, *text);
-
-    (void)store_act_need(act,
-                         !has_bar(copy) || has_bar(barred) || text->len == 0,
-                         STORE_REFUSAL_BLACKED_OUT, &again->id);
-    *text = barred;
-}
-
-static void bar_verdict(struct store_act *act, struct store_again *again)
-{
-    struct assay_verdict *draft = &again->verdict.fields;
-    struct assay_verdict copy = {0};
-    struct assay_bytes body;
-
-    if (again->edit.from_verdict != NULL &&
-        read_copy(act, again, &again->from, &body)) {
-        (void)store_act_ok(act, assay_verdict_read(body, &copy, NULL));
-    }
-    bar(act, again, &draft->headline, copy.headline);
-    bar(act, again, &draft->rationale, copy.rationale);
-    bar(act, again, &draft->label, copy.label);
-}
-
-/* Topics and places lose their words without a bar, so those of the copy stay.
- */
-static void bar_wording(struct store_act *act, struct store_again *again)
-{
-    struct assay_claim *draft = &again->wording.fields;
-    struct assay_claim copy = {.place_count = 0};
-    struct assay_bytes body;
-
-    if (read_copy(act, again, &again->edit.claim, &body) &&
-        store_act_ok(act, assay_claim_read(body, &copy, NULL))) {
-        draft->topics = copy.topics;
-        draft->place_count = copy.place_count;
-        memcpy(draft->places, copy.places, sizeof(copy.places));
-    }
-    bar(act, again, &draft->text, copy.text);
-    bar(act, again, &draft->speaker, copy.speaker);
-}
-
-static void bar_source(struct store_act *act, struct store_again *again,
-                       struct store_source_edit *edit)
-{
-    struct assay_source copy = {.stance = 0};
-    struct assay_bytes body;
-
-    if (read_copy(act, again, &edit->from, &body) &&
-        store_act_ok(act, assay_source_read(body, &copy, NULL))) {
-        edit->source.place = copy.place;
-    }
-    bar(act, again, &edit->source.title, copy.title);
-    bar(act, again, &edit->source.note, copy.note);
-}
-
-static bool has_words(struct store_act *act, struct store_again *again,
-                      struct assay_bytes text)
-{
-    return !assay_bytes_equal(store_again_barred(act, again, text), text);
-}
-
-/* A new source is not signed again, so it would go out as it is. */
-static void check_new_source(struct store_act *act, struct store_again *again,
-                             const struct store_target *draft)
-{
-    struct assay_source source;
-
-    if (store_edited_published(store_act_view(act), &draft->row.record) ==
-            NULL &&
-        assay_source_read(draft->row.record.body, &source, NULL) == ASSAY_OK) {
-        (void)store_act_need(
-            act,
-            !has_words(act, again, source.title) &&
-                !has_words(act, again, source.note) &&
-                !has_words(act, again, assay_trace_quote(&source.place)),
-            STORE_REFUSAL_BLACKED_OUT, &draft->item.id);
-    }
-}
-
-static void put_bars(struct store_act *act, struct store_again *again)
-{
-    struct store_source_edit *sources = (void *)again->sources.data;
-
-    if (again->verdict.is_there) {
-        bar_verdict(act, again);
-    }
-    if (again->wording.is_there) {
-        bar_wording(act, again);
-    }
-    for (size_t i = 0; i < again->sources.len / sizeof(*sources); i++) {
-        bar_source(act, again, &sources[i]);
-    }
-}
-
 /* Adds the versions of published sources that came with the verdict. */
 static void add_sources(struct store_act *act, struct store_again *again)
 {
@@ -255,7 +131,7 @@ static void add_sources(struct store_act *act, struct store_again *again)
                                   ASSAY_KIND_SOURCE, &cursor, &source)) {
             if (source.item.is_waiting &&
                 again->missed == STORE_MISSED_BLACKOUT) {
-                check_new_source(act, again, &source);
+                store_again_check_new_source(act, again, &source);
             }
             if (source.item.is_waiting &&
                 store_edited_last_verdict(view, &source.item.id, &verdict) &&
@@ -311,7 +187,7 @@ void store_again_read_draft(struct store_act *act,
         choose_wording(act, stale, again);
     }
     if (act->err == ASSAY_OK && stale->missed == STORE_MISSED_BLACKOUT) {
-        put_bars(act, again);
+        store_again_put_bars(act, again);
     }
 }
 
@@ -333,28 +209,6 @@ struct assay_id store_again_cited(struct store_act *act,
             : NULL;
 
     return store_again_newest_copy(act, published != NULL ? published : source);
-}
-
-struct assay_bytes store_again_barred(struct store_act *act,
-                                      struct store_again *again,
-                                      struct assay_bytes text)
-{
-    struct assay_buffer out = {0};
-    struct store_target claim;
-
-    if (text.len == 0 || again->missed != STORE_MISSED_BLACKOUT ||
-        !store_act_find(act, &again->edit.claim, 0, &claim)) {
-        return text;
-    }
-    again->bar(store_act_view(act), &act->by.team, &claim.row, text, &out);
-    const struct assay_bytes barred = {
-        system_arena_copy(&again->bodies, out.data, out.len), out.len};
-
-    (void)store_act_ok(act, assay_buffer_err(&out));
-    assay_buffer_clear(&out);
-    return store_act_ok(act, barred.data != NULL ? ASSAY_OK : ASSAY_E_NOMEM)
-               ? barred
-               : text;
 }
 
 bool store_again_find_reserved(struct store_act *act,

@@ -30,11 +30,6 @@ struct assay_id store_again_cited(struct store_act *act,
                                   const struct store_again *again,
                                   const struct assay_id *source);
 
-/* A text with bars for the words of a black-out that the draft has missed. */
-struct assay_bytes store_again_barred(struct store_act *act,
-                                      struct store_again *again,
-                                      struct assay_bytes text);
-
 /* Whether a draft is reserved, and which draft makes it so. */
 bool store_again_find_reserved(struct store_act *act,
                                const struct store_target *draft,

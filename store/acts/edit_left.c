@@ -201,6 +201,7 @@ bool store_editing_leaves_wording(struct store_editing *editing,
         editing->is_reserved |= is_scheduled && !had_verdict;
         return false;
     }
+    editing->leaves_bare = !had_verdict && !wording->is_retracted;
     tell_of(editing, record);
     return true;
 }

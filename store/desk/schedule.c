@@ -18,6 +18,9 @@
 /* A schedule is on a claim, and a sign-off is two steps away from that. */
 #define CHECK_STEPS_MAX 2
 
+/* More earlier versions than a draft has. */
+#define ORIGINS_MAX 128
+
 static bool is_hidden(struct store_view *view, const struct assay_id *id)
 {
     struct store_choice choice;
@@ -262,24 +265,76 @@ static enum assay_err look_for_plan(struct store_view *view,
     return assay_allow_not_found(err);
 }
 
+/* A draft, and those from which it was made. */
+struct origins {
+    struct assay_id ids[ORIGINS_MAX];
+    size_t count;
+};
+
+static void add_origin(struct store_view *view, const struct assay_id *id,
+                       struct origins *origins)
+{
+    if (origins->count < ORIGINS_MAX && store_is_draft(view, id) &&
+        !system_array_has_id(origins->ids, origins->count, id)) {
+        origins->ids[origins->count++] = *id;
+    }
+}
+
+/* A wording with a verdict is reserved through that, and may be set aside. */
+static void add_reworded(struct store_view *view, const struct assay_id *claim,
+                         struct origins *origins)
+{
+    struct store_row verdict;
+    struct store_row link;
+    uint64_t lsn = 0;
+
+    while (store_refs_next(view, claim, ASSAY_KIND_LINK, &lsn, &link) ==
+           ASSAY_OK) {
+        const struct assay_id *old =
+            assay_record_about(&link.record, ASSAY_REL_REPLACES);
+        uint64_t first = 0;
+
+        if (old != NULL && assay_record_is_on(&link.record, claim) &&
+            store_refs_next(view, old, ASSAY_KIND_VERDICT, &first, &verdict) ==
+                ASSAY_E_NOT_FOUND) {
+            add_origin(view, old, origins);
+        }
+    }
+}
+
+static void add_origins(struct store_view *view,
+                        const struct assay_record *draft,
+                        struct origins *origins)
+{
+    for (size_t i = 0; i < draft->payload.about_count; i++) {
+        const struct assay_about *about = &draft->payload.about[i];
+
+        if (about->relation == ASSAY_REL_EDITED_FROM ||
+            assay_names_earlier(draft, &about->id)) {
+            add_origin(view, &about->id, origins);
+        }
+    }
+    if (draft->payload.kind == ASSAY_KIND_CLAIM) {
+        add_reworded(view, &draft->id, origins);
+    }
+}
+
 enum assay_err store_schedule_of_draft(struct store_view *view,
                                        const struct assay_id *team,
                                        const struct assay_record *draft,
                                        struct store_schedule *schedule_out)
 {
-    const struct assay_payload *payload = &draft->payload;
     struct store_schedule found = {.state = STORE_SCHEDULE_OVER};
-    struct store_row earlier;
-    enum assay_err err = look_for_plan(view, team, draft, &found);
+    struct origins origins = {.ids = {draft->id}, .count = 1};
+    struct store_row row = {.record = *draft};
+    enum assay_err err = ASSAY_OK;
 
-    for (size_t i = 0; err == ASSAY_OK && i < payload->about_count; i++) {
-        const struct assay_about *about = &payload->about[i];
-
-        if ((assay_names_earlier(draft, &about->id) ||
-             about->relation == ASSAY_REL_EDITED_FROM) &&
-            store_is_draft(view, &about->id) &&
-            store_view_by_id(view, &about->id, &earlier) == ASSAY_OK) {
-            err = look_for_plan(view, team, &earlier.record, &found);
+    /* The list grows while it is read. */
+    for (size_t i = 0; err == ASSAY_OK && i < origins.count; i++) {
+        err = i > 0 ? store_view_by_id(view, &origins.ids[i], &row) : err;
+        if (err == ASSAY_OK) {
+            add_origins(view, &row.record, &origins);
+            err = look_for_plan(view, team, &row.record, &found);
         }
     }
     if (err != ASSAY_OK || found.lsn == 0) {

@@ -341,7 +341,7 @@ enum assay_err blackout_warnings(struct store_ledger *ledger,
     return assay_allow_not_found(err);
 }
 
-void blackout_bar_known(struct store_view *view, const struct assay_id *team,
+bool blackout_bar_known(struct store_view *view, const struct assay_id *team,
                         const struct store_row *row, struct assay_bytes text,
                         struct assay_buffer *out)
 {
@@ -351,6 +351,9 @@ void blackout_bar_known(struct store_view *view, const struct assay_id *team,
     blackout_phrases_of(view, team, row, &phrases);
     fmt_phrases_find(&phrases, text, &ranges);
     fmt_phrases_bar(text, &ranges, NULL, out);
+    const bool has_phrases = phrases.len > 0;
+
     assay_buffer_clear_for(&phrases, out);
     assay_buffer_clear_for(&ranges, out);
+    return has_phrases;
 }

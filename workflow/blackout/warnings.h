@@ -23,7 +23,7 @@ void blackout_phrases_of(struct store_view *view, const struct assay_id *team,
                          struct assay_buffer *phrases);
 
 /* Adds a text with a bar for each of those phrases; a store_bar_fn. */
-void blackout_bar_known(struct store_view *view, const struct assay_id *team,
+bool blackout_bar_known(struct store_view *view, const struct assay_id *team,
                         const struct store_row *row, struct assay_bytes text,
                         struct assay_buffer *out);
 

@@ -53,6 +53,8 @@ def the_hour_moves_with_its_sign_off(folder, _):
     schedule = desk.by("cyd", "publish", claim, "--at", LATER)
     says(desk, "replaces the schedule for 2199-01-01")
     same(hours(desk), [LATER])
+    check("Quokka" in desk.run("chain", claim), "the chain lacks the draft")
+    says(desk, "is scheduled for 2199-01-02")
     check("Quokka" in desk.run("show", schedule), "the schedule doesn't show its verdict")
     desk.by("cyd", "retract", schedule, WHY)
     desk.by("cyd", "endorse", verdict)
@@ -264,6 +266,47 @@ def an_import_is_not_laid_over_a_scheduled_edit(folder, _):
     same(hours(desk), [SOON])
 
 
+def an_embargo_outlasts_two_black_outs(folder, _):
+    desk = staffed_desk(folder)
+    claim, *_ = entered(desk, "It is slow.")
+    desk.by("harbor", "edit", claim, "--rationale=Tilda sold Numbat to Olm.", "--update=So.", "--at", SOON)
+    for name in "Tilda", "Olm":
+        desk.by("harbor", "blackout", claim, "--words", name)
+    desk.by("harbor", "edit", claim, "--topic=boats", "--publish")
+    check("Numbat" not in shown(desk, claim), "the update is out")
+
+
+def a_black_out_takes_only_its_words_from_a_draft(folder, _):
+    desk = staffed_desk(folder)
+    claim, cited, *_ = entered(desk, "Wombat and Quokka are slow.")
+    draft = apart(desk, ("edit", claim, "--topic=Wombat", "--topic=boats", "--rationale=A man did it.",
+                         "--source", cited, "--url=https://new.example/", "--update=So."),
+                  ("blackout", claim, "--words=Wombat", "--words=Quokka"))
+    made = desk.by("harbor", "edit", draft, "--again", "--publish")
+    same(desk.json("chain", made)["claim"]["topics"], ["boats"])
+    check(all(word in shown(desk, claim) for word in ("new.example", "A man did it")), "a change is lost")
+
+
+def a_scheduled_wording_is_neither_lost_nor_taken_along(folder, _):
+    desk = staffed_desk(folder)
+    claim = desk.add_claim("It is slow.", by="harbor")
+    desk.by("harbor", "publish", claim)
+    desk.by("harbor", "edit", claim, "--text=It is Numbat.", "--update=So.", "--at", SOON)
+    for speaker in "Olm", "Ulm":
+        desk.by("harbor", "edit", claim, "--topic=boats", "--publish", code=3)
+        desk.by("harbor", "edit", the_draft(desk), "--speaker", speaker, "--update=So.")
+    check("Numbat" not in shown(desk, claim), "the wording is out")
+
+
+def citing_all_leaves_the_source_of_a_cancelled_edit(folder, _):
+    desk = staffed_desk(folder)
+    claim, *_ = entered(desk, "It is slow.")
+    source = desk.by("harbor", "source", "add", claim, "--stance=refutes", "--url=https://a.example/", "--note=Numbat")
+    desk.by("harbor", "retract", desk.by("harbor", "edit", claim, "--cite", source, "--update=So.", "--at", SOON), WHY)
+    desk.add_verdict(claim, "true", "Yes.", "--correction=We erred.", "--cite-all", "--publish", by="harbor")
+    check("Numbat" not in shown(desk, claim), "the source is out")
+
+
 def a_new_topic_makes_no_draft_stale(folder, _):
     desk = staffed_desk(folder)
     claim = desk.add_claim("It is slow.", by="harbor")
@@ -366,6 +409,10 @@ if __name__ == "__main__":
         an_edit_that_is_applied_again_keeps_its_embargo,
         an_editor_settles_a_plan_that_a_checker_has_ended,
         an_import_is_not_laid_over_a_scheduled_edit,
+        an_embargo_outlasts_two_black_outs,
+        a_black_out_takes_only_its_words_from_a_draft,
+        a_scheduled_wording_is_neither_lost_nor_taken_along,
+        citing_all_leaves_the_source_of_a_cancelled_edit,
         a_new_topic_makes_no_draft_stale,
         a_wording_or_source_is_applied_again,
         a_rejected_edit_goes_with_its_earlier_drafts,

@@ -18,15 +18,10 @@ import { chain } from "./views.js";
 import { endsOf, ownParts } from "./wordings.js";
 
 /** @import { SignedRecord } from "../../verify/record.js" */
-/** @import { Fields } from "./drafts.js" */
 /** @import { Json } from "./evidence.js" */
 /** @import { Change, Wish } from "./guard.js" */
 /** @import { Typed } from "./input.js" */
 /** @import { Member } from "./member.js" */
-
-const [TOPICS, PLACES] = [5, 6];
-// The keys of a source's place.
-const PLACE = [1, 2, 3, 4, 5, 8, 10, 11, 12, 13];
 
 /**
  * Whether an edit has come of a version, or of one that is now blacked out.
@@ -88,21 +83,7 @@ async function draftedSources(member, claim) {
     .flatMap((made) => published
       .filter((it) => [it.id, ...named(it, RELATION.editedFrom)]
         .some((id) => named(made, RELATION.editOf).includes(id)))
-      .map((from) =>
-        ({ from, fields: withoutUnbarred(from, made, ...PLACE) })));
-}
-
-/**
- * A black-out takes its words out of some fields without a bar, so a copy keeps
- * these.
- * @type {(from: SignedRecord, made: SignedRecord, ...keys: number[]) => Fields}
- */
-function withoutUnbarred(from, made, ...keys) {
-  const isCopy = named(from, RELATION.editedFrom).length > 0 &&
-    named(made, RELATION.editedFrom).length === 0;
-  const kept = isCopy ? keys.map((key) => [key, fieldsOf(from)[key]]) : [];
-
-  return { ...fieldsOf(made), ...Object.fromEntries(kept) };
+      .map((from) => ({ from, fields: fieldsOf(made) })));
 }
 
 /**
@@ -144,17 +125,11 @@ async function wishOfVerdict(member, made, typed, isDraft) {
   const sources = await (isDraft
     ? draftedSources(member, id)
     : overtakenSources(member, made, id));
-  const wording = next.body ? next : old;
 
   expect(!from || descends(made, from));
   return {
     ...{ id, sources },
-    claim: {
-      from: old,
-      fields: isDraft
-        ? withoutUnbarred(old, wording, TOPICS, PLACES)
-        : fieldsOf(wording),
-    },
+    claim: { from: old, fields: fieldsOf(next.body ? next : old) },
     // Where a black-out has erased that version, no field may change.
     verdict: { ...own, from, ...(from && !from.body && { fields: {} }) },
   };
@@ -166,7 +141,7 @@ async function wishOfWording(member, made) {
 
   return {
     id: formatId("claim", from.id),
-    claim: { from, fields: withoutUnbarred(from, made, TOPICS, PLACES) },
+    claim: { from, fields: fieldsOf(made) },
   };
 }
 

@@ -13,6 +13,10 @@ import { hasOnly, isEqual } from "./planned.js";
 
 const { on } = RELATION;
 const BAR = /█+/;
+// The keys of a claim's topics and places, and of a source's place.
+const UNBARRED = new Map([
+  [KIND.claim, [5, 6]], [KIND.source, [1, 2, 3, 4, 5, 8, 10, 11, 12, 13]],
+]);
 const CANCELLED = [
   "The check has changed since it was scheduled.",
   "The check was scheduled anew.",
@@ -81,4 +85,18 @@ export function isBarred(barred, text) {
     at = found + piece.length;
   }
   return text.endsWith(last) && text.length - last.length > at;
+}
+
+/**
+ * Whether a field that gets no bar has only what the draft or a published
+ * version has there.
+ * @type {(from: SignedRecord, key: number, planned: unknown,
+ *   givers: unknown[]) => boolean}
+ */
+export function isKeptFrom(from, key, planned, givers) {
+  const offered = givers.flat();
+
+  return Boolean(UNBARRED.get(Number(from.kind))?.includes(key)) &&
+    [planned ?? []].flat().every((value) =>
+      offered.some((it) => isEqual({ 1: it }, { 1: value })));
 }

@@ -12,7 +12,9 @@ import { fieldsOf } from "./drafts.js";
 import { expect, need } from "./error.js";
 import { recordOf } from "./evidence.js";
 import { waits } from "./holding.js";
-import { isApplied, isBarred, missedBlackout } from "./guard-drafts.js";
+import {
+  isApplied, isBarred, isKeptFrom, missedBlackout,
+} from "./guard-drafts.js";
 import { hex } from "./input.js";
 import { hasOnly, isEqual } from "./planned.js";
 import { endsOf, isLive, ownParts, sameBranch } from "./wordings.js";
@@ -54,7 +56,13 @@ function checkFields(plan, planned, { fields, from }, newest, settled = []) {
     (missedBlackout(plan) && isBarred(value, asked));
 
   for (const key of Object.keys(all).map(Number)) {
+    const givers = [fields, before, ...newest.map(fieldsOf)];
+
     if (settled.includes(key)) continue;
+    if (from && missedBlackout(plan) &&
+      isKeptFrom(from, key, planned[key], givers.map((it) => it?.[key]))) {
+      continue;
+    }
     if (newest.length === 0 || !isAsAsked(before?.[key], fields[key])) {
       expect(isAsAsked(planned[key], fields[key]));
       continue;
