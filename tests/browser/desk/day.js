@@ -65,7 +65,8 @@ export async function surviving({ harbor, inland, ann, ben }) {
     assert.equal(waiting.publish_at, "2099-01-01T11:00:00Z");
     await ann.press("unschedule");
     await ann.confirm("unschedule");
-    await approve(ann, claim);
+    await ann.press("approve.last", "publish.time.now");
+    await ann.confirm("publish");
     assert.equal(current(harbor, claim)[0].rating, "unproven");
   });
   return claim;
