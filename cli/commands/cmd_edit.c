@@ -2,7 +2,6 @@
 /* assay edit: changes a check's claim, source and verdict in one step. */
 #include "../query/resolve.h"
 #include "../report.h"
-#include "../terminal/term.h"
 #include "../write/confirm.h"
 #include "../write/edit_request.h"
 #include "../write/hints.h"
@@ -68,31 +67,9 @@ static const struct cli_option options[] = {
 
 /* The first options, which give the cause. */
 #define CAUSE_COUNT 3
-#define TEXT_COUNT 12
 
 /* The first three are required, and --clear may name the others. */
 #define REQUIRED_COUNT 3
-
-static void list_texts(struct cli_edit_fields *fields,
-                       struct cli_field_option list_out[TEXT_COUNT + 1])
-{
-    const struct cli_field_option list[TEXT_COUNT + 1] = {
-        {"text", FMT_TEXT_LONG, &fields->claim.text},
-        {"rationale", FMT_TEXT_LONG, &fields->verdict.rationale},
-        {"url", FMT_TEXT_URL, &fields->source.place.url},
-        {"speaker", FMT_TEXT_NAME, &fields->claim.speaker},
-        {"said", FMT_TEXT_DATE, &fields->claim.said},
-        {"label", FMT_TEXT_NAME, &fields->verdict.label},
-        {"headline", FMT_TEXT_TITLE, &fields->verdict.headline},
-        {"lang", FMT_TEXT_LANG, &fields->verdict.lang},
-        {"published", FMT_TEXT_DATE, &fields->verdict.published},
-        {"review-url", FMT_TEXT_URL, &fields->verdict.review_url},
-        {"title", FMT_TEXT_TITLE, &fields->source.title},
-        {"note", FMT_TEXT_LONG, &fields->source.note},
-        {0}};
-
-    memcpy(list_out, list, sizeof(list));
-}
 
 static enum cli_exit clear_text(const struct cli_args *args,
                                 const struct cli_field_option *list,
@@ -119,9 +96,9 @@ static enum cli_exit read_fields(const struct cli_args *args,
                                  struct cli_edit_fields *fields)
 {
     const char *stance = cli_args_value(args, "stance");
-    struct cli_field_option list[TEXT_COUNT + 1];
+    struct cli_field_option list[CLI_EDIT_TEXT_COUNT + 1];
 
-    list_texts(fields, list);
+    cli_edit_list_texts(fields, list);
     enum cli_exit code = cli_field_options(args, list);
 
     for (size_t i = 0; code == CLI_DONE && i < cli_args_count(args, "clear");
@@ -227,7 +204,6 @@ static bool names_draft(const struct cli_statement *statement,
 {
     const char *text = cli_args_positional(statement->args, 0);
     enum assay_err err = ASSAY_OK;
-    struct store_schedule schedule;
     struct assay_id_prefix prefix;
     struct store_row row;
 
@@ -239,10 +215,8 @@ static bool names_draft(const struct cli_statement *statement,
         return false;
     }
     *id_out = row.record.id;
-    return store_is_stale_draft(statement->view, &statement->signer.team,
-                                &row.record, &err) ||
-           store_schedule_of_draft(statement->view, &statement->signer.team,
-                                   &row.record, &schedule) == ASSAY_OK;
+    return store_draft_needs_naming(statement->view, &statement->signer.team,
+                                    &row.record, &err);
 }
 
 /* Without --from, the edit begins from the newest versions. */
@@ -296,91 +270,6 @@ static enum cli_exit read_cites(const struct cli_statement *statement,
     request->evidence.cites = cli_ids_of(&request->cites);
     request->edit.evidence = &request->evidence;
     return code;
-}
-
-static void show_change(const char *name, struct assay_bytes before,
-                        struct assay_bytes after)
-{
-    if (!assay_bytes_equal(before, after)) {
-        cli_note("%s, before: %.*s", name, (int)before.len,
-                 before.len > 0 ? (const char *)before.data : "");
-        after = after.len > 0 ? after : assay_bytes_of("(none)");
-        cli_note("%s, after:  %.*s", name, (int)after.len,
-                 (const char *)after.data);
-    }
-}
-
-static void join_topics(const struct assay_text_list *topics,
-                        struct assay_buffer *out)
-{
-    for (size_t i = 0; i < topics->count; i++) {
-        assay_buffer_add(out, assay_bytes_of(i > 0 ? ", " : ""));
-        assay_buffer_add(out, topics->items[i]);
-    }
-}
-
-static void show_topics(const struct cli_edit_request *request)
-{
-    struct assay_buffer before = {0};
-    struct assay_buffer after = {0};
-
-    join_topics(&request->before.claim.topics, &before);
-    join_topics(&request->after.claim.topics, &after);
-    show_change("topics", assay_buffer_bytes(&before),
-                assay_buffer_bytes(&after));
-    assay_buffer_clear(&before);
-    assay_buffer_clear(&after);
-}
-
-/* If the edit begins from a draft, that draft's changes are new to readers,
- * too. */
-static void compare_with_public(struct cli_edit_request *request)
-{
-    const struct store_edited_claim *claims = request->versions.claims;
-    const struct store_edited_verdict *verdicts = request->versions.verdicts;
-
-    if (claims[STORE_PUBLIC].is_there &&
-        assay_id_equal(&claims[STORE_FROM].id, &claims[STORE_NEWEST].id)) {
-        request->before.claim = claims[STORE_PUBLIC].fields;
-    }
-    if (verdicts[STORE_PUBLIC].is_there &&
-        assay_id_equal(&verdicts[STORE_FROM].id, &verdicts[STORE_NEWEST].id)) {
-        request->before.verdict = verdicts[STORE_PUBLIC].fields;
-    }
-}
-
-/* Whoever calls an edit minor has seen both versions. With --publish, the
- * command asks by itself. */
-static enum cli_exit show_changes(const struct cli_statement *statement,
-                                  struct cli_edit_request *request)
-{
-    const struct cli_effect *effect = &statement->context->effect;
-    struct cli_field_option before[TEXT_COUNT + 1];
-    struct cli_field_option after[TEXT_COUNT + 1];
-
-    if (effect->agreed != NULL ||
-        (!effect->is_dry_run && !cli_is_terminal(stderr))) {
-        return CLI_DONE;
-    }
-    compare_with_public(request);
-    list_texts(&request->before, before);
-    list_texts(&request->after, after);
-    for (size_t i = 0; i < TEXT_COUNT; i++) {
-        show_change(before[i].option, *before[i].text, *after[i].text);
-    }
-    show_topics(request);
-    show_change(
-        "rating",
-        assay_bytes_of(assay_rating_name(request->before.verdict.rating)),
-        assay_bytes_of(assay_rating_name(request->after.verdict.rating)));
-    show_change(
-        "stance",
-        assay_bytes_of(assay_stance_name(request->before.source.stance)),
-        assay_bytes_of(assay_stance_name(request->after.source.stance)));
-    return !statement->signer.does_team_hold && !effect->is_wanted &&
-                   cli_confirm_asks(statement->args)
-               ? cli_confirm_ask()
-               : CLI_DONE;
 }
 
 /* What --from and --take-over lead to, and the member may not expect. */
@@ -506,7 +395,7 @@ static enum cli_exit read_request(struct cli_statement *statement)
         code = cli_parts_offer_speaker(statement, &request->edit.claim,
                                        request->after.claim.speaker);
     }
-    return code == CLI_DONE ? show_changes(statement, request) : code;
+    return code == CLI_DONE ? cli_edit_show_changes(statement, request) : code;
 }
 
 static void plan(struct cli_statement *statement, struct store_act *act,
@@ -607,7 +496,7 @@ static enum cli_exit read_again(struct cli_statement *statement)
     if (code == CLI_DONE && statement->context->effect.agreed == NULL) {
         code = check_headline(statement, request);
     }
-    return code == CLI_DONE ? show_changes(statement, request) : code;
+    return code == CLI_DONE ? cli_edit_show_changes(statement, request) : code;
 }
 
 static void plan_again(struct cli_statement *statement, struct store_act *act,

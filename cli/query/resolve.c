@@ -9,7 +9,6 @@
 #include "store/chain/withheld.h"
 #include "store/chain/wordings.h"
 #include "store/desk/schedule.h"
-#include "store/desk/stale_draft.h"
 #include "store/fact_check/wordings.h"
 #include "store/refs.h"
 
@@ -247,16 +246,13 @@ static void prefer_published(struct store_view *view,
                              const struct assay_id *team, struct assay_id *id)
 {
     enum assay_err err = ASSAY_OK;
-    struct store_schedule schedule;
     struct assay_id published;
     struct store_row row;
 
     if (team != NULL && store_is_draft(view, id) &&
         store_view_by_id(view, id, &row) == ASSAY_OK &&
         store_wordings_public(view, id, &published) == ASSAY_OK &&
-        (store_is_stale_draft(view, team, &row.record, &err) ||
-         store_schedule_of_draft(view, team, &row.record, &schedule) ==
-             ASSAY_OK)) {
+        store_draft_needs_naming(view, team, &row.record, &err)) {
         *id = published;
     }
 }

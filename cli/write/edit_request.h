@@ -8,6 +8,7 @@
 #include "statement.h"
 #include "store/acts/edit_again.h"
 #include "store/chain/original.h"
+#include "verdict_options.h"
 
 /* A check's fields. */
 struct cli_edit_fields {
@@ -29,6 +30,17 @@ struct cli_edit_request {
     struct store_original original;
     struct store_again again;
 };
+
+#define CLI_EDIT_TEXT_COUNT 12
+
+/* Lists the fields that are texts, with their options; the last is zeros. */
+void cli_edit_list_texts(
+    struct cli_edit_fields *fields,
+    struct cli_field_option list_out[CLI_EDIT_TEXT_COUNT + 1]);
+
+/* Shows the changes in a dry run and on a terminal, where it may ask. */
+enum cli_exit cli_edit_show_changes(const struct cli_statement *statement,
+                                    struct cli_edit_request *request);
 
 /* For --take-over: makes the request follow the check that its verdict rests
  * on.

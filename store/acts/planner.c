@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "planner.h"
 
-#include "../chain/withheld.h"
 #include "../desk/schedule.h"
 #include "../desk/stale_draft.h"
 #include "../public/cover.h"
@@ -197,13 +196,8 @@ bool store_act_is_stale(struct store_act *act, const struct assay_record *draft)
 
 bool store_act_leaves(struct store_act *act, const struct assay_record *draft)
 {
-    struct store_schedule schedule;
-
-    return store_is_draft(store_act_view(act), &draft->id) &&
-           (store_act_is_stale(act, draft) ||
-            store_act_found(act, store_schedule_of_draft(store_act_view(act),
-                                                         &act->by.team, draft,
-                                                         &schedule)));
+    return store_draft_needs_naming(store_act_view(act), &act->by.team, draft,
+                                    &act->err);
 }
 
 bool store_act_is_covered_alone(struct store_act *act,

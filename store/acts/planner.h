@@ -77,8 +77,7 @@ bool store_act_is_publishing(const struct store_act *act);
 bool store_act_is_stale(struct store_act *act,
                         const struct assay_record *draft);
 
-/* Whether a draft is stale or reserved, so that only a member who names it
- * builds on it (RECORDS 12.14). */
+/* As store_draft_needs_naming, for the member's team. */
 bool store_act_leaves(struct store_act *act, const struct assay_record *draft);
 
 /* As store_edited_is_covered_alone, for the team's own room. */

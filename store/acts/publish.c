@@ -81,7 +81,8 @@ static struct assay_id release_with(struct store_act *act,
 }
 
 /* Adds the team's verdict that waits on a claim. Of several, a person has to
- * choose one. A stale one is added only if there is no other, to be refused. */
+ * choose one. If all are stale, it adds one of those, so that the refusal can
+ * name it. */
 static void add_waiting(struct store_act *act, const struct assay_id *claim,
                         struct assay_buffer *ids)
 {

@@ -344,6 +344,26 @@ enum assay_err store_schedule_of_draft(struct store_view *view,
     return ASSAY_OK;
 }
 
+bool store_draft_needs_naming(struct store_view *view,
+                              const struct assay_id *team,
+                              const struct assay_record *draft,
+                              enum assay_err *err)
+{
+    struct store_schedule schedule;
+
+    if (!store_is_draft(view, &draft->id)) {
+        return false;
+    }
+    if (store_is_stale_draft(view, team, draft, err) || *err != ASSAY_OK) {
+        return *err == ASSAY_OK;
+    }
+    const enum assay_err found =
+        store_schedule_of_draft(view, team, draft, &schedule);
+
+    *err = assay_allow_not_found(found);
+    return found == ASSAY_OK;
+}
+
 static bool find_released(struct store_view *view,
                           const struct assay_payload *publish,
                           enum assay_kind kind, struct assay_record *record_out)

@@ -56,6 +56,14 @@ enum assay_err store_schedule_of_draft(struct store_view *view,
                                        const struct assay_record *draft,
                                        struct store_schedule *schedule_out);
 
+/* Whether a draft is stale or reserved, so that only a member who names it
+ * builds on it (RECORDS 12.14). False after an error, which is noted in *err.
+ */
+bool store_draft_needs_naming(struct store_view *view,
+                              const struct assay_id *team,
+                              const struct assay_record *draft,
+                              enum assay_err *err);
+
 /* Whether a planned record names id with this relation; false on any error. */
 bool store_schedule_names(struct store_view *view,
                           const struct store_schedule *schedule,

@@ -5,7 +5,6 @@
 #include "protocol/rules/holding.h"
 #include "store/chain/picture.h"
 #include "store/desk/last_good.h"
-#include "store/desk/stale_draft.h"
 #include "store/fact_check/parts.h"
 #include "store/fact_check/still_replaces.h"
 #include "store/fact_check/verdicts.h"
@@ -56,15 +55,12 @@ static bool may_be_left(struct web_desk_call *call,
 {
     const struct assay_id *team = &call->me.team;
     enum assay_err err = ASSAY_OK;
-    struct store_schedule schedule;
     struct store_row verdict;
 
     if (!web_desk_is_ours(call, draft)) {
         return false;
     }
-    return store_is_stale_draft(call->view, team, draft, &err) ||
-           store_schedule_of_draft(call->view, team, draft, &schedule) ==
-               ASSAY_OK ||
+    return store_draft_needs_naming(call->view, team, draft, &err) ||
            (draft->payload.kind == ASSAY_KIND_CLAIM &&
             store_edited_last_verdict(call->view, &draft->id, &verdict));
 }

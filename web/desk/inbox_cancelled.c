@@ -11,7 +11,7 @@
 #include "store/public/cover.h"
 #include "store/refs.h"
 
-/* How far back a cancellation is found, among the ledger's retractions. */
+/* How far back a row is found, among the ledger's retractions. */
 #define RETRACTIONS_MAX 20000
 
 static bool is_withheld(struct store_view *view,
@@ -134,8 +134,9 @@ static enum assay_err add_retraction(struct web_desk_call *call,
     return web_inbox_add(inbox, &item, assay_bytes_of(item.cause));
 }
 
-enum assay_err web_inbox_add_cancelled(struct web_desk_call *call,
-                                       struct web_inbox *inbox)
+enum assay_err web_inbox_add_by_retractions(struct web_desk_call *call,
+                                            struct web_inbox *inbox,
+                                            web_inbox_row_fn add)
 {
     const struct store_list_query query = {.list = STORE_LIST_KIND,
                                            .kind = ASSAY_KIND_RETRACT,
@@ -147,10 +148,16 @@ enum assay_err web_inbox_add_cancelled(struct web_desk_call *call,
     for (size_t i = 0; err == ASSAY_OK && i < RETRACTIONS_MAX; i++) {
         err = store_list_next(call->view, &query, &cursor, &row);
         if (err == ASSAY_OK) {
-            err = add_retraction(call, &row, inbox);
+            err = add(call, &row, inbox);
         }
     }
     return assay_allow_not_found(err);
+}
+
+enum assay_err web_inbox_add_cancelled(struct web_desk_call *call,
+                                       struct web_inbox *inbox)
+{
+    return web_inbox_add_by_retractions(call, inbox, add_retraction);
 }
 
 bool web_inbox_is_cancelled(struct store_view *view,

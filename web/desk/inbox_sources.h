@@ -94,4 +94,14 @@ enum assay_err web_inbox_add_conditions(struct web_desk_call *call,
 enum assay_err web_inbox_add_remembered(struct web_desk_call *call,
                                         struct web_inbox *inbox);
 
+typedef enum assay_err (*web_inbox_row_fn)(struct web_desk_call *call,
+                                           const struct store_row *row,
+                                           struct web_inbox *inbox);
+
+/* Offers the ledger's newest retractions to a source. */
+ASSAY_MUST_CHECK
+enum assay_err web_inbox_add_by_retractions(struct web_desk_call *call,
+                                            struct web_inbox *inbox,
+                                            web_inbox_row_fn add);
+
 #endif

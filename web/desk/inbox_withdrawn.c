@@ -6,11 +6,7 @@
 #include "entries.h"
 #include "protocol/rules/holding.h"
 #include "store/chain/withheld.h"
-#include "store/lists.h"
 #include "store/public/cover.h"
-
-/* How far back a withdrawal is found, among the ledger's retractions. */
-#define RETRACTIONS_MAX 20000
 
 static bool is_part_of_check(uint64_t kind)
 {
@@ -83,18 +79,5 @@ static enum assay_err add_retraction(struct web_desk_call *call,
 enum assay_err web_inbox_add_withdrawn(struct web_desk_call *call,
                                        struct web_inbox *inbox)
 {
-    const struct store_list_query query = {.list = STORE_LIST_KIND,
-                                           .kind = ASSAY_KIND_RETRACT,
-                                           .newest_first = true};
-    struct store_row row;
-    uint64_t cursor = 0;
-    enum assay_err err = ASSAY_OK;
-
-    for (size_t i = 0; err == ASSAY_OK && i < RETRACTIONS_MAX; i++) {
-        err = store_list_next(call->view, &query, &cursor, &row);
-        if (err == ASSAY_OK) {
-            err = add_retraction(call, &row, inbox);
-        }
-    }
-    return assay_allow_not_found(err);
+    return web_inbox_add_by_retractions(call, inbox, add_retraction);
 }
