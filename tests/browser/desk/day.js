@@ -7,7 +7,7 @@ import { join } from "node:path";
 
 import { Clock, scratch, startNode, until } from "../../driver/index.js";
 import {
-  SENTENCE, addPage, approve, current, rate, reasonsOf, site, startCheck, step, takeIn,
+  SENTENCE, addPage, current, rate, reasonsOf, site, startCheck, step, takeIn,
 } from "./world.js";
 
 const MARKUP = "<img src=x onerror=alert(1)></script> الجسر آمن تمامًا";
